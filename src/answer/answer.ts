@@ -1,3 +1,4 @@
+// The types of the answers of all commands.
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { LostState, Point } from "../analysis/compare/index.ts";
 import type { SearchStatistics } from "../search/counters.ts";

@@ -19,7 +19,7 @@ import {
 } from "../analysis/tlc/index.ts";
 import type { Trace } from "../core/trace/index.ts";
 
-export type RunTlc = (asked: TlcModel) => Promise<TlcAnswer>;
+export type RunTlc = (tlcModel: TlcModel) => Promise<TlcAnswer>;
 
 /** The parts of a model that every TLC run receives. */
 export type TlcContext = Omit<BoundedContext, "invariants" | "checkDeadlock" | "properties">;
@@ -35,8 +35,8 @@ export function opinionsOfTlc(
   run: RunTlc,
 ): Promise<Opinions> {
   const variables = problem.program.variables.map((v) => v.name);
-  return opinionsOf("TLC", names, async (some): Promise<Opinion> => {
-    const answer = await run(livenessModel({ ...context, properties: some.map(nameOf) }));
+  return opinionsOf("TLC", names, async (properties): Promise<Opinion> => {
+    const answer = await run(livenessModel({ ...context, properties: properties.map(nameOf) }));
     if (answer.kind === "missing") return { kind: "open", reason: answer.reason };
     if (answer.kind === "stopped") return { kind: "open", reason: "it timed out", spent: true };
     const { verdict, text, lasso } = answer.run;

@@ -21,20 +21,20 @@ export type CheckOptions = OptionsOf<
  *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. `endOfRun`
  *  decides when the run ends. */
 export async function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
-  return pastUndefined(model, options, (own) => checkAsTlc(model, own));
+  return pastUndefined(model, options, (checkOptions) => checkWithTlcSemantics(model, checkOptions));
 }
 
-async function checkAsTlc(model: Model, options: CheckOptions): Promise<Checked> {
+async function checkWithTlcSemantics(model: Model, options: CheckOptions): Promise<Checked> {
   const run = begin(options);
   const posed = pose(model, checkAbilities);
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const { names, warnings } = chooseEngines(options);
-  const warned = (answer: Checked): Checked =>
+  const withWarnings = (answer: Checked): Checked =>
     answer.verdict.kind === "error" ? answer : { ...answer, warnings: [...answer.warnings, ...warnings] };
-  const own: Options = {
+  const engineOptions: Options = {
     ...options,
-    onDraft: options.onDraft && ((draft, left) => options.onDraft?.(warned(draft), left)),
+    onDraft: options.onDraft && ((partial, left) => options.onDraft?.(withWarnings(partial), left)),
   };
   const [copy, bound] = [copyOf(model), boundOf(options)];
   const explained = async (answer: Checked): Promise<Checked> => {
@@ -44,12 +44,12 @@ async function checkAsTlc(model: Model, options: CheckOptions): Promise<Checked>
     return withExplanation(answer, problem, options, run);
   };
   if ((names.length === 1 && options.elsewhere === undefined) || problem.init === null || copy === null) {
-    const answer = infinityAsLimit(await engines[names[0]](model, { ...own, bound }));
-    return explained(warned(reportBound({ ...answer, command: "check" }, bound)));
+    const answer = infinityAsLimit(await engines[names[0]](model, { ...engineOptions, bound }));
+    return explained(withWarnings(reportBound({ ...answer, command: "check" }, bound)));
   }
-  const wrongView = await errorsOfView(model, options);
-  if (wrongView.length > 0) return refused("check", model, [...posed.diagnostics, ...wrongView], run);
-  return explained(warned(await runCheck({ model, posed, problem, run, copy }, names, own)));
+  const viewErrors = await errorsOfView(model, options);
+  if (viewErrors.length > 0) return refused("check", model, [...posed.diagnostics, ...viewErrors], run);
+  return explained(withWarnings(await runCheck({ model, posed, problem, run, copy }, names, engineOptions)));
 }
 
 /** Validates `--view` up front, since the engine that reads it may start too late to reject it. */

@@ -15,16 +15,16 @@ const maxTries = 200;
 export function chooseSamples(program: Program, samples: ReadonlyMap<DefId, readonly Value[]>): Values {
   const known = [...samples].filter(([, values]) => values.length > 0);
   let chosen: Values = new Map(known.map(([id, values]) => [id, values[0]]));
-  const kept: Expr[] = [];
+  const satisfied: Expr[] = [];
   for (const { expr } of program.assumptions) {
     const reached = reachableDefinitions(program.definitions, [expr]);
     if ([...samples].some(([id, values]) => values.length === 0 && reached.has(id))) continue;
-    const own = known.filter(([id]) => reached.has(id));
-    for (const values of combinations(own)) {
+    const mentioned = known.filter(([id]) => reached.has(id));
+    for (const values of combinations(mentioned)) {
       const tried = new Map([...chosen, ...values]);
-      if (!areTrue(program, tried, [...kept, expr])) continue;
+      if (!areTrue(program, tried, [...satisfied, expr])) continue;
       chosen = tried;
-      kept.push(expr);
+      satisfied.push(expr);
       break;
     }
   }

@@ -87,21 +87,21 @@ function samplesOf({ program, unassignedConstants, names }: Lowered): readonly C
  * Returns entries for definitions such as `None == CHOOSE v : v \notin Value`, which must be replaced by a model value.
  */
 function unboundedChoices({ program }: Lowered): readonly Constant[] {
-  const entries = program.definitions.flatMap((one) =>
-    one.span.file.startsWith("<") ? [] : (modelValueEntry(one) ?? []),
+  const entries = program.definitions.flatMap((item) =>
+    item.span.file.startsWith("<") ? [] : (modelValueEntry(item) ?? []),
   );
   return [...new Map(entries.map((entry) => [`${entry.name} ${entry.value}`, entry])).values()];
 }
 
-interface Tried {
+interface DraftTest {
   readonly draft: Draft;
   /** The ASSUME that the sample values violate. */
   readonly unfit: Span | null;
 }
 
-/** Marks as doubtful the invariants that cannot be evaluated in an initial state, and the undeclared ones that are false
- *  there: those usually describe a goal. */
-async function testDraft(draft: Draft, model: Model, run: Run): Promise<Tried> {
+/** Marks as doubtful the invariants that cannot be evaluated in an initial state, and the undeclared ones that are
+ *  false there: those usually describe a goal. */
+async function testDraft(draft: Draft, model: Model, run: Run): Promise<DraftTest> {
   const invariants = draft.candidates.filter(({ kind, doubt }) => kind === "invariant" && doubt === null);
   const drafted = withConfig(model, draftConfig({ ...draft, candidates: invariants }));
   const { verdict, problem } = await bounded(drafted, {
@@ -116,7 +116,7 @@ async function testDraft(draft: Draft, model: Model, run: Run): Promise<Tried> {
   const failed = invariants.find(({ name }) => name === property);
   if (failed === undefined || (isFalse && failed.isDeclared)) return { draft, unfit: null };
   const doubt = isFalse ? "is false in an initial state" : "cannot be evaluated";
-  const candidates = draft.candidates.map((one) => (one === failed ? { ...one, doubt } : one));
+  const candidates = draft.candidates.map((item) => (item === failed ? { ...item, doubt } : item));
   return testDraft({ ...draft, candidates }, model, run);
 }
 

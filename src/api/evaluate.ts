@@ -39,8 +39,8 @@ function valueOf({ lowered, diagnostics }: Model, text: string, print: (text: st
   if (lowered === null || definition === null || hasErrors(diagnostics)) return { value: null, diagnostics };
   const { program } = lowered;
   const { body, level, span } = definition;
-  const wrong = level > 0 ? [runDiagnostic("E712", {}, span)] : missingConstants(lowered, [body]);
-  if (wrong.length > 0) return { value: null, diagnostics: [...diagnostics, ...wrong] };
+  const errors = level > 0 ? [runDiagnostic("E712", {}, span)] : missingConstants(lowered, [body]);
+  if (errors.length > 0) return { value: null, diagnostics: [...diagnostics, ...errors] };
   try {
     return { value: createEvaluator(program, { print }).constant(body), diagnostics };
   } catch (error) {

@@ -20,23 +20,23 @@ export async function explainWith(
   options: ExplainOptions,
 ): Promise<Checked | Replayed> {
   if (options.trace !== undefined) return explainSaved(model, options.trace, options);
-  const onDraft: CheckOptions["onDraft"] = (answer, left) => options.onDraft?.(ofExplain(answer), left);
-  return ofExplain(await search(model, { ...options, explain: true, onDraft }));
+  const onDraft: CheckOptions["onDraft"] = (answer, left) => options.onDraft?.(asExplainAnswer(answer), left);
+  return asExplainAnswer(await search(model, { ...options, explain: true, onDraft }));
 }
 
 /** An explanation refers to the variables, so the trace is shown without an ALIAS. */
-const ofExplain = (answer: Checked): Checked => ({ ...answer, command: "explain", shown: (trace) => trace });
+const asExplainAnswer = (answer: Checked): Checked => ({ ...answer, command: "explain", shown: (trace) => trace });
 
 async function explainSaved(given: Model, path: string, options: ExplainOptions): Promise<Checked | Replayed> {
   const run = begin(options);
   const { model, saved, diagnostics } = await openTrace(given, path, options);
   if (saved === null) return refused("explain", model, diagnostics, run);
   const { problem, trace } = saved;
-  const judged = verdictOfTrace(problem, trace);
-  if (judged.kind === "refused") return replayed("explain", model, judged.replay, saved, diagnostics, run);
-  if (judged.kind === "fine")
+  const outcome = verdictOfTrace(problem, trace);
+  if (outcome.kind === "refused") return replayed("explain", model, outcome.replay, saved, diagnostics, run);
+  if (outcome.kind === "fine")
     return replayed("explain", model, { kind: "accepted", violations: [] }, saved, diagnostics, run);
-  const { verdict } = judged;
+  const { verdict } = outcome;
   const report: Result = {
     ...bareResult(verdict),
     depth: trace.states.length - 1,
@@ -44,7 +44,7 @@ async function explainSaved(given: Model, path: string, options: ExplainOptions)
     solver: "no solver",
   };
   const answer = (details: Details): Checked =>
-    ofExplain(checked("explain", model, problem, report, diagnostics, run, details));
+    asExplainAnswer(checked("explain", model, problem, report, diagnostics, run, details));
   if (!isCounterexample(verdict)) return answer({});
   return explainVerdict(problem, verdict, model, options, run, (explanation) => answer({ explanation }));
 }

@@ -46,8 +46,8 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
       details,
     );
   };
-  const wrong = checkAssumptions(problem) ?? (await initialFailure(problem, run));
-  if (wrong !== null) return answer(wrong, "none", 0);
+  const failure = checkAssumptions(problem) ?? (await initialFailure(problem, run));
+  if (failure !== null) return answer(failure, "none", 0);
   const machine = createMachine(problem.program, "bits");
   const elapsed = stopwatch();
   const built = await buildSystem(machine, problem, (round) => {

@@ -7,9 +7,9 @@ import * as report from "./report/index.ts";
 
 /** Wraps a function of a model or an answer so that it runs with that model's model values. */
 function inValueOrder<Subject extends Model | Answer, Rest extends unknown[], Result>(
-  ask: (subject: Subject, ...rest: Rest) => Result,
+  command: (subject: Subject, ...rest: Rest) => Result,
 ): (subject: Subject, ...rest: Rest) => Result {
-  return (subject, ...rest) => withValueOrderOf(modelOf(subject), () => ask(subject, ...rest));
+  return (subject, ...rest) => withValueOrderOf(modelOf(subject), () => command(subject, ...rest));
 }
 
 const modelOf = (subject: Model | Answer): Model => ("lowered" in subject ? subject : subject.model);

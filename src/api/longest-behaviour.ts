@@ -33,8 +33,10 @@ export async function longestBehaviour(model: Model, length: number, options: Op
   ) {
     const isShorter = `${levelText} # ${states}`;
     const query = readModel({ ...request, invariants: [isShorter, ...kept] }, model.host);
-    const { verdict } = await pastUndefined(query, { ...options, length: states - 1, findVacuous: false }, (own) =>
-      bounded(query, own),
+    const { verdict } = await pastUndefined(
+      query,
+      { ...options, length: states - 1, findVacuous: false },
+      (searchOptions) => bounded(query, searchOptions),
     );
     if (verdict.kind === "violated" && verdict.property === isShorter) longest = verdict.trace;
     else if (verdict.kind === "holds" && verdict.except === undefined) maxStates = states - 1;

@@ -20,11 +20,11 @@ export async function tests(model: Model, options: TestsOptions = {}): Promise<C
   const { init, next } = problem;
   if (init === null || next === null)
     return refused("tests", model, [...diagnostics, runDiagnostic("E706", {}, noSpan)], run);
-  const { goal = "actions", depth: length = null, states: most = 200_000 } = options;
+  const { goal = "actions", depth: length = null, states: maxStates = 200_000 } = options;
   const { sources } = model;
   try {
     const report = await run.engine(problem.program, (common) =>
-      cover({ ...problem, init, next }, { ...common, goal, length, most, sources }, run.reporter),
+      cover({ ...problem, init, next }, { ...common, goal, length, maxStates, sources }, run.reporter),
     );
     const stats = run.measured({ distinct: report.states });
     const undecided = report.isUndecided ? "a branch condition that cannot be evaluated on its own" : null;

@@ -1,3 +1,4 @@
+// The state of a strategy in a portfolio, how events update it, and queries on the states of all strategies.
 import type { Details, EngineName } from "../answer/index.ts";
 import { mergeObligations, type Obligation } from "../eval/verdict/obligation.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
@@ -26,7 +27,8 @@ export interface Attempt<Name extends string = EngineName> {
   readonly failure: Failure | null;
   /** Its latest progress report. */
   readonly progress: StepProgress | null;
-  /** Its report after its last finished step. Unlike `progress`, that of a parallel search does not depend on timing. */
+  /** Its report after its last finished step. Unlike `progress`, that of a parallel search does not depend on
+   *  timing. */
   readonly lastStep: StepProgress | null;
   readonly forecast: Forecast | null;
   /** When its Houdini last refuted candidates, in seconds of the schedule. */

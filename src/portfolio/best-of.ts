@@ -70,8 +70,9 @@ function undecided(states: readonly Attempt[], cut: Cut): Result<Details> {
     cut !== "budget" &&
     !rejectsFormula(given) &&
     states.some((s) => coversBehaviours(s) && s.isRunning && s.answer === null);
-  const own = given?.verdict.kind === "unknown" ? given.verdict : null;
-  const verdict = own === null || (isCut && own.reason === "incomplete") ? reasonOf(states, cut) : own;
+  const givenUnknown = given?.verdict.kind === "unknown" ? given.verdict : null;
+  const verdict =
+    givenUnknown === null || (isCut && givenUnknown.reason === "incomplete") ? reasonOf(states, cut) : givenUnknown;
   return {
     ...(given ?? bareResult(verdict)),
     verdict: { ...verdict, depth: Math.max(verdict.depth, depth) },

@@ -63,13 +63,13 @@ export function hidesStates(problem: Problem): boolean {
  * Returns the strongest result for each obligation. An engine that was stopped contributes the depth that it reached.
  */
 function obligationsOf(
-  asked: readonly Obligation[],
+  required: readonly Obligation[],
   best: Result<Details>,
   states: readonly Attempt[],
   problem: Problem,
 ): readonly Obligation[] {
   const listOf = (answer: Result<Details>): readonly Obligation[] =>
-    answer.obligations ?? decideObligations(asked, answer);
+    answer.obligations ?? decideObligations(required, answer);
   const isViolated = strengthOf(best.verdict) === "violated";
   const isRefuted = isViolated || best.details.beyond !== undefined;
   const answers = states.flatMap((s) => [
@@ -84,11 +84,13 @@ function obligationsOf(
     // a search that continued beyond its bound before it gave up has checked its obligations to a greater depth
     const held = answer === null ? [] : listOf(answer).filter(({ result }) => result.status === "holds");
     const isDeeper = answer?.verdict.kind === "holds" && answer.verdict.depth < depth;
-    return reached.filter(({ kind, name }) => isDeeper && held.some((one) => one.kind === kind && one.name === name));
+    return reached.filter(
+      ({ kind, name }) => isDeeper && held.some((obligation) => obligation.kind === kind && obligation.name === name),
+    );
   });
   // after a violation, the depths of the other engines depend on timing, so they are omitted
   const known = isViolated ? answers.filter(({ result }) => result.status === "proved") : [...answers, ...progress];
-  return mergeObligations([listOf(best), known, asked], "strongest");
+  return mergeObligations([listOf(best), known, required], "strongest");
 }
 
 /** Removes duplicate diagnostics, which arise because all engines read the same model. */

@@ -1,3 +1,4 @@
+// The policy that decides when `check` ends.
 import { unmet } from "../eval/verdict/obligation.ts";
 import { tuning } from "../runtime/index.ts";
 import {
@@ -53,7 +54,7 @@ export function endOfBudget(states: readonly Attempt[], goal: Goal): number {
   if (!awaitsSearch && states.some((s) => isComplete(s, states))) return 0;
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (states.some((s) => s.beyond !== undefined) && states.some((s) => isBounded(s) && !isInexact(s))) return 0;
-  // all states are checked; the open question is about more than states, so random walks cannot decide it
+  // all states are checked; the open property is not about single states, so random walks cannot decide it
   if (states.some(hasSeenAll) && states.every((s) => !s.isRunning || onlyFindsViolations(s))) return 0;
   // an explicit search that has ended without a complete answer was a sample, or has stopped at the bound
   const searched = states.find((s) => coversStates(s) && !s.isRunning && isBounded(s));
@@ -74,10 +75,12 @@ function endOfShortening(states: readonly Attempt[], goal: Goal): number {
   if (states.some((s) => s.isRunning && findsMoreErrors(s, goal)))
     return isBoundOpen ? Infinity : first + maxShortening;
   if (isShortest(violations[0], states)) return 0;
-  const isAsked = goal.asksFor !== "all" && isBoundOpen && states.some((s) => s.isThorough && s.isRunning);
+  const isBoundRequested = goal.asksFor !== "all" && isBoundOpen && states.some((s) => s.isThorough && s.isRunning);
   return (
     first +
-    (isAsked || violations.some(isMinimizing) ? maxShortening : Math.min(maxShortening, Math.max(minExtraWork, first)))
+    (isBoundRequested || violations.some(isMinimizing)
+      ? maxShortening
+      : Math.min(maxShortening, Math.max(minExtraWork, first)))
   );
 }
 

@@ -21,12 +21,12 @@ const engineLimitCodes: ReadonlySet<string> = new Set(["W304", "E601"]);
  * null for a counterexample, which makes vacuity irrelevant.
  */
 export function findingsOf(best: Result<Details>, states: readonly Attempt[] | null): readonly Diagnostic[] {
-  const own = best.warnings.filter(({ code }) => !engineLimitCodes.has(code));
-  if (states === null) return own;
+  const ofBest = best.warnings.filter(({ code }) => !engineLimitCodes.has(code));
+  if (states === null) return ofBest;
   const answers = states.flatMap(({ answer }) => (answer === null ? [] : [answer]));
   const untaken = answers.flatMap(({ details }) => (details.untaken === undefined ? [] : [details.untaken]));
   return [
-    ...own.filter(({ code }) => !untakenActionCodes.has(code)),
+    ...ofBest.filter(({ code }) => !untakenActionCodes.has(code)),
     ...answers.flatMap(({ warnings }) => warnings.filter(({ code }) => modelWarningCodes.has(code))),
     ...untakenFindings(untakenByAll(untaken)),
   ];

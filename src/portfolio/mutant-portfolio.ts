@@ -25,12 +25,12 @@ export interface MutantOptions extends Options {
  * budget. If the mutant survives, its steps are compared with the original's, for `details.isEquivalent`.
  */
 export async function checkMutant(model: Model, options: MutantOptions): Promise<Checked> {
-  const worked = workwatch();
+  const workSpent = workwatch();
   const answer = await decide(model, options);
   if (strengthOf(answer.verdict) !== "complete") return answer;
   if (model.request.mutation?.startsWith("drop-fairness") === true) return { ...answer, details: {} };
   const compared = { ...model, request: { ...model.request, comparesSteps: true } };
-  const workSeconds = Math.min(options.workSeconds, Math.max(tuning.mutation.minComparison, worked()));
+  const workSeconds = Math.min(options.workSeconds, Math.max(tuning.mutation.minComparison, workSpent()));
   const { verdict } = await decide(compared, { ...options, workSeconds });
   return { ...answer, details: { isEquivalent: strengthOf(verdict) === "complete" && !skipsStates(verdict) } };
 }
@@ -51,7 +51,7 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
     react: () => {},
   };
   const portfolio = new Portfolio(inlineExecutor({ model, problem, run }), policy, 1, run);
-  const own: Options = {
+  const strategyOptions: Options = {
     ...options,
     memoryMegabytes: memoryMegabytes && memoryMegabytes / checkStrategies.length,
     diskMegabytes: 0,
@@ -62,7 +62,7 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
     const attempt = newAttempt(strategy.name, hidesStates(problem));
     const isLate = coversBehaviours(attempt) && attempt.engine !== lead;
     const delay = isLate ? workSeconds / 2 : coversBehaviours(attempt) || isProver(attempt) ? hunt : 0;
-    portfolio.add({ strategy, options: optionsOf(strategy.name, own, 1) }, delay, attempt);
+    portfolio.add({ strategy, options: optionsOf(strategy.name, strategyOptions, 1) }, delay, attempt);
   }
   return conclude(model, posed, await portfolio.run(), run);
 }

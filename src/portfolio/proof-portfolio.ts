@@ -47,12 +47,12 @@ export async function runProofPortfolio(subject: Subject, options: ProofPortfoli
   const policy: Policy<string> = {
     endsAt: ({ attempts }) => endOfProof(attempts, subject.problem),
     weight: ({ attempts }, name) => {
-      const own = (one: string): number =>
-        weightOf(requests.find((r) => r.strategy.name === one)?.strategy ?? traceByWalks, attempts);
-      if (proofTraits(name).candidates !== "searched") return own(name);
+      const baseWeight = (strategyName: string): number =>
+        weightOf(requests.find((r) => r.strategy.name === strategyName)?.strategy ?? traceByWalks, attempts);
+      if (proofTraits(name).candidates !== "searched") return baseWeight(name);
       const others = attempts.filter((a) => a.isRunning && a.engine !== name);
-      const total = others.reduce((sum, a) => sum + own(a.engine), 0);
-      return own(name) * Math.max(1, total);
+      const total = others.reduce((sum, a) => sum + baseWeight(a.engine), 0);
+      return baseWeight(name) * Math.max(1, total);
     },
     react: (portfolio, attempt, event) => {
       if (event.kind === "note") return run.reporter.note(event.text);
@@ -118,11 +118,9 @@ const isUnbounded = ({ answer }: Attempt<string>): boolean =>
 const isDecided = ({ answer, isRunning }: Attempt<string>): boolean =>
   answer !== null && !isRunning && answer.verdict.kind !== "unknown" && answer.verdict.kind !== "holds";
 
-/**
- * Returns the second at which `prove` ends. A proof ends the run, unless its invariant is hard to read or names elements
- * of a set, and another strategy may improve on it: `smaller` with a proof for any size, or `guards` with a shorter
- * invariant.
- */
+/** Returns the second at which `prove` ends. A proof ends the run, unless its invariant is hard to read or names
+ *  elements of a set, and another strategy may improve on it: `smaller` with a proof for any size, or `guards` with a
+ *  shorter invariant. */
 function endOfProof(attempts: readonly Attempt<string>[], problem: Problem): number {
   const [main, ...others] = attempts;
   if (main.failure !== null || attempts.some(isRefuted)) return 0;
@@ -136,8 +134,8 @@ function endOfProof(attempts: readonly Attempt<string>[], problem: Problem): num
   const { readableClauses, hopelessClauses, minWait, shorterWait, generalWait } = tuning.prove;
   const clauses = Math.min(...decided.map((a) => a.answer?.details.certificate?.clauses ?? 0));
   const since = Math.min(...decided.map((a) => a.seconds));
-  const mayImprove = (what: "size" | "length"): boolean =>
-    others.some((a) => proofTraits(a.engine).improves === what && a.isRunning);
+  const mayImprove = (aspect: "size" | "length"): boolean =>
+    others.some((a) => proofTraits(a.engine).improves === aspect && a.isRunning);
   const mayShorten = mayImprove("length") && !others.some(isDecided) && clauses < hopelessClauses;
   const maxWait = mayImprove("size") ? generalWait : mayShorten ? shorterWait : 0;
   const fixesSize = ({ answer }: Attempt<string>): boolean =>

@@ -25,12 +25,12 @@ export function alsoRemote(local: StrategyExecutor<EngineName>, remote: StartEng
     const emit = (event: StrategyEvent, at?: number): void => {
       if (!isLast(event) || decides(event)) return listener.emit(event, at);
       if (undecided.push(event) < 2) return onAwaited();
-      const answers = undecided.filter((one) => one.kind === "answer");
+      const answers = undecided.filter((result) => result.kind === "answer");
       listener.emit(answers.sort((a, b) => compareResults(a.answer, b.answer)).at(0) ?? event, at);
     };
-    const here = local(request, { emit, worked: listener.worked, ended: () => listener.worked(Infinity) });
+    const running = local(request, { emit, worked: listener.worked, ended: () => listener.worked(Infinity) });
     const endRemote = remote(request.strategy.name, request.options, emit, awaited);
-    return { ...here, stop: async () => void (await Promise.all([here.stop(), endRemote()])) };
+    return { ...running, stop: async () => void (await Promise.all([running.stop(), endRemote()])) };
   };
 }
 

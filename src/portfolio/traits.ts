@@ -71,4 +71,5 @@ export const coversStates = ({ engine }: Named): boolean => traits[engine].cover
 export const onlyFindsViolations = ({ engine }: Named): boolean => !traits[engine].decides.includes("complete");
 
 /** Whether it can decide the model without covering it step by step. */
-export const isProver = (one: Named): boolean => traits[one.engine].covers === null && !onlyFindsViolations(one);
+export const isProver = (strategy: Named): boolean =>
+  traits[strategy.engine].covers === null && !onlyFindsViolations(strategy);

@@ -1,3 +1,4 @@
+// Compares the engines on temporal properties, and cross-checks each lasso that one of them finds.
 import type { Budget } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -14,9 +15,9 @@ import type { PartyName, Point } from "./point.ts";
 /** The checkers' results on the temporal properties. */
 export interface LivenessComparison {
   readonly opinions: readonly Opinions[];
-  /** For each counterexample, whether the other checkers accept it. */
+  /** One row of the comparison table for each counterexample: whether the other checkers accept it. */
   readonly points: readonly Point[];
-  /** Computes such points for the counterexamples of another checker. */
+  /** Cross-checks the counterexamples of another checker, such as TLC, in the same manner. */
   readonly judge: (opinions: Opinions) => Promise<readonly Point[]>;
   /** Whether the state space is small enough for an unbounded search. */
   readonly finite: boolean;
@@ -47,21 +48,21 @@ export async function compareLiveness(problem: Problem, settings: LivenessSettin
   const expired = (): boolean => budget.spent() !== null;
   const finite = engines.enumerate(restrictTo(problem, []), { depth: Infinity, states: maxStates, expired }).complete;
   const opinions = [
-    await opinionsOf("check", names, async (some) => {
+    await opinionsOf("check", names, async (properties) => {
       const limited = { ...options, maxErrors: 1, budget: share(0.4) };
-      return opinionOr(
-        async () => allVerdicts(await engines.check(restrictTo(problem, some), limited, silentReporter)),
-        some,
+      return runEngine(
+        async () => allVerdicts(await engines.check(restrictTo(problem, properties), limited, silentReporter)),
+        properties,
       );
     }),
-    await opinionsOf("explore", names, async (some) => {
+    await opinionsOf("explore", names, async (properties) => {
       const { seed, length } = options;
       const depth = finite ? null : length;
-      const asked = { budget: share(0.4), depth, workers: 1, seed, now: () => 0 };
-      return opinionOr(() => engines.liveness(restrictTo(problem, some), asked, () => {}), some);
+      const exploreOptions = { budget: share(0.4), depth, workers: 1, seed, now: () => 0 };
+      return runEngine(() => engines.liveness(restrictTo(problem, properties), exploreOptions, () => {}), properties);
     }),
   ];
-  const judge = (of: Opinions): Promise<readonly Point[]> => counterexamplePoints(problem, of, settings);
+  const judge = (result: Opinions): Promise<readonly Point[]> => counterexamplePoints(problem, result, settings);
   const points = [...(await judge(opinions[0])), ...(await judge(opinions[1]))];
   return { opinions, points, judge, finite };
 }
@@ -84,12 +85,12 @@ function restrictTo(problem: Problem, names: readonly string[]): Problem {
 
 /** Runs an engine. A counterexample that fails the engine's own replay still counts, so that the comparison reports
  *  it. */
-async function opinionOr(
-  ask: () => Promise<Parameters<typeof opinionIn>[0]>,
+async function runEngine(
+  run: () => Promise<Parameters<typeof opinionIn>[0]>,
   names: readonly string[],
 ): Promise<Opinion> {
   try {
-    return opinionIn(await ask(), names);
+    return opinionIn(await run(), names);
   } catch (error) {
     if (error instanceof ReplayRefused) return { kind: "violated", trace: error.trace };
     throw error;
@@ -117,10 +118,10 @@ async function counterexamplePoint(
   trace: Trace,
   { acceptance, engines, options }: LivenessSettings,
 ): Promise<Point> {
-  const validity = byDefinition(problem, name, trace, options.seed);
+  const validity = validateLasso(problem, name, trace, options.seed);
   const { walk } = walkOf(trace);
-  const asked = party !== "check" && walk.states.length - 1 <= options.length;
-  const answer = asked ? await engines.accepts(problem, walk, acceptance()) : null;
+  const needsAcceptance = party !== "check" && walk.states.length - 1 <= options.length;
+  const answer = needsAcceptance ? await engines.accepts(problem, walk, acceptance()) : null;
   const kinds = [validity.kind, ...(answer === null ? [] : [answer.kind])];
   const words = { accepted: "accepted", refused: "refused", unknown: "cannot tell" };
   const notes = [
@@ -143,7 +144,7 @@ async function counterexamplePoint(
 type Validity = { readonly kind: "accepted" } | { readonly kind: "refused" | "unknown"; readonly reason: string };
 
 /** Evaluates the spec and the property on a lasso, to confirm that it is a behaviour and violates the property. */
-function byDefinition(problem: Problem, name: string, trace: Trace, seed: number): Validity {
+function validateLasso(problem: Problem, name: string, trace: Trace, seed: number): Validity {
   const parts = problem.liveness
     .filter((property) => property.name === name)
     .map((property): Validity => {

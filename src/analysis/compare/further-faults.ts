@@ -7,32 +7,30 @@ import { faultPoint, partyPoints } from "./party-points.ts";
 import { type Point, refusedPoint } from "./point.ts";
 
 /** The checkers' results on one problem. */
-export interface Answers {
+export interface CheckerResults {
   readonly parties: readonly Party[];
   /** All errors at the least depth that has one. */
   readonly findings: readonly Finding[];
 }
 
-/**
- * Compares the errors that the first one hides. Every search stops at its first error, so the checkers run again
- * without the checks that have failed, until they find nothing. Returns a point for each round, named like
- * `apart from Small, Odd`.
- */
+/** Compares the errors that the first one hides. Every search stops at its first error, so the checkers run again
+ *  without the checks that have failed, until they find nothing. Returns one point (a row of the comparison table) for
+ *  each round, named like `apart from Small, Odd`. */
 export async function furtherPoints(
   problem: Problem,
   findings: readonly Finding[],
-  ask: (problem: Problem) => Promise<Answers>,
+  runCheckers: (problem: Problem) => Promise<CheckerResults>,
 ): Promise<readonly Point[]> {
   const points: Point[] = [];
-  const known: string[] = [];
+  const removed: string[] = [];
   let found = nearest(findings);
-  for (let rest = without(problem, found); rest !== null; rest = without(rest, found)) {
-    known.push(
+  for (let rest = withoutFailedChecks(problem, found); rest !== null; rest = withoutFailedChecks(rest, found)) {
+    removed.push(
       ...found.map(({ wrong }) => ("property" in wrong && wrong.property !== null ? wrong.property : faultText(wrong))),
     );
-    const what = `apart from ${known.join(", ")}`;
+    const what = `apart from ${removed.join(", ")}`;
     try {
-      const answers = await ask(rest);
+      const answers = await runCheckers(rest);
       points.push({ what, ...mergePoints(partyPoints(answers.parties)) });
       found = nearest(answers.findings);
     } catch (error) {
@@ -45,7 +43,7 @@ export async function furtherPoints(
 
 /** Removes the failed checks from a problem. Null if none failed, if a failure is not a removable check (such as an
  *  assertion), or if no check would remain. */
-function without(problem: Problem, found: readonly Finding[]): Problem | null {
+function withoutFailedChecks(problem: Problem, found: readonly Finding[]): Problem | null {
   const names = new Set<string>();
   let { checkDeadlock } = problem;
   for (const { wrong } of found) {
@@ -54,9 +52,9 @@ function without(problem: Problem, found: readonly Finding[]): Problem | null {
     else names.add(wrong.property);
   }
   const checks = problem.checks.filter(({ role, name }) => role !== "required" || !names.has(name));
-  const isLess = checks.length < problem.checks.length || checkDeadlock !== problem.checkDeadlock;
-  const asksMore = checkDeadlock || checks.some(({ role }) => role === "required");
-  return isLess && asksMore ? { ...problem, checks, checkDeadlock } : null;
+  const isReduced = checks.length < problem.checks.length || checkDeadlock !== problem.checkDeadlock;
+  const hasChecksLeft = checkDeadlock || checks.some(({ role }) => role === "required");
+  return isReduced && hasChecksLeft ? { ...problem, checks, checkDeadlock } : null;
 }
 
 /** Merges the points of one round: the reported errors, and the first disagreement or open result. */

@@ -39,7 +39,7 @@ export function firstOnlyIn(states: readonly Listed[], others: readonly Listed[]
 }
 
 /** Returns a problem whose only invariant excludes this state, so that a counterexample is a path to it. */
-export function avoiding(problem: Problem, values: readonly Value[]): Problem {
+export function reachabilityProblem(problem: Problem, values: readonly Value[]): Problem {
   const check: Check = {
     name: "not this state",
     expr: { kind: "builtin", operator: "~", arguments: [isState(problem.program, values)], span: noSpan },

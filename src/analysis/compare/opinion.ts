@@ -1,3 +1,4 @@
+// Each checker's result ("opinion") on each temporal property, and the rows of the comparison table that they yield.
 import type { Trace } from "../../core/trace/trace.ts";
 import { walkOf } from "../../eval/lasso/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
@@ -23,12 +24,12 @@ export interface Opinions {
 export async function opinionsOf(
   party: PartyName,
   names: readonly string[],
-  ask: (names: readonly string[]) => Promise<Opinion>,
+  runChecker: (names: readonly string[]) => Promise<Opinion>,
 ): Promise<Opinions> {
-  const together = await ask(names);
-  const on = new Map(names.map((name) => [name, together]));
-  const isFinal = together.kind === "holds" || (together.kind === "open" && together.spent === true);
-  if (!isFinal && names.length > 1) for (const name of names) on.set(name, await ask([name]));
+  const combined = await runChecker(names);
+  const on = new Map(names.map((name) => [name, combined]));
+  const isFinal = combined.kind === "holds" || (combined.kind === "open" && combined.spent === true);
+  if (!isFinal && names.length > 1) for (const name of names) on.set(name, await runChecker([name]));
   return { party, on };
 }
 
@@ -43,8 +44,8 @@ export function opinionIn(verdicts: readonly Verdict[], names: readonly string[]
     const { reason, detail } = unknown;
     return { kind: "open", reason: detail === "" ? reason : detail, spent: reason !== "incomplete" };
   }
-  const wrong = faultOf(verdict);
-  return { kind: "open", reason: wrong === null ? "it has no result" : faultText(wrong) };
+  const fault = faultOf(verdict);
+  return { kind: "open", reason: fault === null ? "it has no result" : faultText(fault) };
 }
 
 /** Returns the counterexamples with names for their files, such as `check_Liveness1` for the first property. */
@@ -64,37 +65,39 @@ export function behavioursIn(
 export function opinionPoints(all: readonly Opinions[]): readonly Point[] {
   const names = [...new Set(all.flatMap(({ on }) => [...on.keys()]))];
   return names.map((name) => {
-    const said = all.flatMap(({ party, on }) => {
+    const results = all.flatMap(({ party, on }) => {
       const opinion = on.get(name);
       return opinion === undefined ? [] : [{ party, opinion }];
     });
     return {
       what: `liveness of ${name}`,
-      said: Object.fromEntries(said.map(({ party, opinion }) => [party, opinionText(opinion)])),
-      ...judged(name, said),
+      said: Object.fromEntries(results.map(({ party, opinion }) => [party, opinionText(opinion)])),
+      ...agreementOn(name, results),
     };
   });
 }
 
-interface Said {
+interface PartyOpinion {
   readonly party: PartyName;
   readonly opinion: Opinion;
 }
 
-function judged(name: string, said: readonly Said[]): Pick<Point, "agree" | "note"> {
-  for (const a of said)
-    for (const b of said)
+function agreementOn(name: string, results: readonly PartyOpinion[]): Pick<Point, "agree" | "note"> {
+  for (const a of results)
+    for (const b of results)
       if (contradict(a.opinion, b.opinion))
         return { agree: false, note: `${a.party} says that ${name} is violated, and ${b.party} that it is not` };
-  const open = said.flatMap(({ party, opinion }) => (opinion.kind === "open" ? [`${party}: ${opinion.reason}`] : []));
+  const open = results.flatMap(({ party, opinion }) =>
+    opinion.kind === "open" ? [`${party}: ${opinion.reason}`] : [],
+  );
   if (open.length > 0) return { agree: null, note: open.join("; ") };
-  const violated = said.filter(({ opinion }) => opinion.kind === "violated");
-  if (said.length > 1 && violated.length !== 1) return { agree: true, note: null };
-  if (violated.length === 0) return { agree: null, note: `only ${said[0].party} has a result` };
+  const violated = results.filter(({ opinion }) => opinion.kind === "violated");
+  if (results.length > 1 && violated.length !== 1) return { agree: true, note: null };
+  if (violated.length === 0) return { agree: null, note: `only ${results[0].party} has a result` };
   const [{ party, opinion }] = violated;
   const steps = stepsOf(opinion);
-  const long = steps > 0 ? `, which takes ${steps} ${steps === 1 ? "step" : "steps"}` : "";
-  return { agree: null, note: `only ${party} has a counterexample${long}` };
+  const lengthNote = steps > 0 ? `, which takes ${steps} ${steps === 1 ? "step" : "steps"}` : "";
+  return { agree: null, note: `only ${party} has a counterexample${lengthNote}` };
 }
 
 /** Whether `a` has a counterexample within the range in which `b` claims that the property holds. */

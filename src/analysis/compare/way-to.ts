@@ -1,3 +1,4 @@
+// Finds a state on which two checkers disagree, and a path to it.
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/index.ts";
@@ -5,7 +6,7 @@ import { ReplayRefused } from "../../eval/verdict/confirm.ts";
 import type { Result } from "../../eval/verdict/result.ts";
 import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
 import type { Enumeration } from "./enumerate.ts";
-import { avoiding, firstOnlyIn, type Listed, type LostState } from "./lost-state.ts";
+import { reachabilityProblem, firstOnlyIn, type Listed, type LostState } from "./lost-state.ts";
 import type { Party } from "./party.ts";
 import { sameState } from "../../core/value/state-map.ts";
 
@@ -21,12 +22,12 @@ export interface Asked {
 
 /** Returns a shallowest state that only one of `explore` and the reference enumeration has, if their counts differ.
  *  This repeats the search. */
-export async function lostByExplore(problem: Problem, party: Party, asked: Asked): Promise<LostState | null> {
+export async function lostByExplore(problem: Problem, party: Party, checkers: Asked): Promise<LostState | null> {
   const { distinct, open } = party;
   if (distinct === null || open !== null || distinct.found === distinct.expected) return null;
   const found: Listed[] = [];
-  await asked.explore(problem, (values, depth) => found.push({ values: values.slice(), depth }));
-  const { states } = asked.enumeration;
+  await checkers.explore(problem, (values, depth) => found.push({ values: values.slice(), depth }));
+  const { states } = checkers.enumeration;
   const variables = problem.program.variables.map((v) => v.name);
   const surplus = firstOnlyIn(found, states);
   const missing = firstOnlyIn(states, found);
@@ -42,17 +43,19 @@ export const stateAlone = async ({ variables, values }: LostState): Promise<Trac
 });
 
 /** Returns a path to the state, from the checker that found it; the state alone if that checker gives none. */
-export async function wayTo(problem: Problem, lost: LostState, asked: Asked): Promise<Trace> {
+export async function wayTo(problem: Problem, lost: LostState, checkers: Asked): Promise<Trace> {
   const { foundBy, values, depth } = lost;
-  const { enumeration } = asked;
+  const { enumeration } = checkers;
   if (foundBy === "enumeration") {
     const reached = enumeration.states.find((state) => sameState(state.values, values));
     return reached === undefined ? stateAlone(lost) : enumeration.wayTo(reached);
   }
   if (foundBy === "TLC") return stateAlone(lost);
-  const question = avoiding(problem, values);
+  const reachability = reachabilityProblem(problem, values);
   try {
-    const report = await (foundBy === "check" ? asked.check(question, depth ?? 0) : asked.explore(question));
+    const report = await (foundBy === "check"
+      ? checkers.check(reachability, depth ?? 0)
+      : checkers.explore(reachability));
     const { verdict } = report;
     return verdict.kind === "violated" ? verdict.trace : stateAlone(lost);
   } catch (error) {

@@ -5,8 +5,8 @@ import { reachable } from "../../core/ir/reachable.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
 import { assignedVariables, mayChange, subactions } from "./assigned-variables.ts";
 
-/** A decision tree that leads from an action to the named actions inside it. Its expressions are closed: they read bound
- *  variables from slots, which are extra state variables, so each is compiled once for all steps. */
+/** A decision tree that leads from an action to the named actions inside it. Its expressions are closed: they read
+ *  bound variables from slots, which are extra state variables, so each is compiled once for all steps. */
 export type ActionTree =
   /** The first branch whose test holds over the step. */
   | { readonly kind: "branches"; readonly branches: readonly { readonly test: Expr; readonly tree: ActionTree }[] }
@@ -41,13 +41,12 @@ interface Position {
   /**
    * No conjunction lies between Next and the subexpression, so every definition names an action, as in a step's label.
    */
-  readonly isOpen: boolean;
-  /**
-   * The subexpression is one of several alternatives of that action, so the action's name does not say what happened.
-   */
+  readonly isTopLevel: boolean;
+  /** The subexpression is one of several alternatives of that action, so the action's name does not identify the
+   *  step. */
   readonly isAlternative: boolean;
   /** No other conjunct changes a variable. */
-  readonly isAlone: boolean;
+  readonly isOnlyChange: boolean;
   readonly usedSlots: number;
   /**
    * The step's label, as long as only disjunctions and \E lie between its definition and the subexpression. An action
@@ -86,7 +85,7 @@ export class ActionTrees {
     );
     const usedSlots = label.arguments.length;
     if (usedSlots > slotCount) return null;
-    const position = { isOpen: true, isAlternative: true, isAlone: true, usedSlots, label: null };
+    const position = { isTopLevel: true, isAlternative: true, isOnlyChange: true, usedSlots, label: null };
     const fromNext = (): ActionTree | null => this.#tree({ expr: this.#next, frames: [] }, position);
     if (definition === undefined) return fromNext();
     const { parameters, body } = definition;
@@ -119,7 +118,7 @@ export class ActionTrees {
       case "if":
       case "case": {
         const branches = subactions(expr).map((item): [Expr, Expr] => [branchCondition(expr, item), item]);
-        return this.#branches(branches, frames, { ...position, isOpen: false, label: null, isAlternative: true });
+        return this.#branches(branches, frames, { ...position, isTopLevel: false, label: null, isAlternative: true });
       }
       case "box-action":
       case "angle-action":
@@ -151,7 +150,12 @@ export class ActionTrees {
   #conjunction(items: readonly Expr[], frames: readonly Frame[], position: Position): ActionTree | null {
     if (items.length === 1) return this.#tree({ expr: items[0], frames }, position);
     const changing = items.filter((expr) => mayChange(assignedVariables(this.#program, { expr, frames })));
-    const inside = { ...position, isOpen: false, label: null, isAlone: position.isAlone && changing.length === 1 };
+    const inside = {
+      ...position,
+      isTopLevel: false,
+      label: null,
+      isOnlyChange: position.isOnlyChange && changing.length === 1,
+    };
     const trees = changing.flatMap((expr) => this.#tree({ expr, frames }, inside) ?? []);
     return trees.length === 1 ? trees[0] : null;
   }
@@ -188,7 +192,7 @@ export class ActionTrees {
     if (position.label !== null) return null;
     const definition = this.#program.definitions[expr.definition];
     const body = unfold(this.#program, { expr, frames });
-    if (body === null || !(position.isOpen || this.#isAction(definition, body, position))) return null;
+    if (body === null || !(position.isTopLevel || this.#isAction(definition, body, position))) return null;
     const values = definition.parameters.flatMap(({ name }, i) => {
       const argument = expr.arguments[i];
       if (argument.kind === "lambda" || assignedVariables(this.#program, { expr: argument, frames }).size > 0)
@@ -197,20 +201,20 @@ export class ActionTrees {
     });
     return {
       kind: "action",
-      name: position.isOpen ? definition.name : this.#shortName(definition),
+      name: position.isTopLevel ? definition.name : this.#shortName(definition),
       span: definition.body.span,
       arguments: values,
-      tree: this.#tree(body, { ...position, isAlternative: false, isAlone: true }),
+      tree: this.#tree(body, { ...position, isAlternative: false, isOnlyChange: true }),
     };
   }
 
   /** Distinguishes an action, such as `RequestVote`, from a helper, such as `Send`; see docs/internals/analyses.md. */
-  #isAction({ id, body: { kind } }: Definition, body: Part, { isAlternative, isAlone }: Position): boolean {
+  #isAction({ id, body: { kind } }: Definition, body: Part, { isAlternative, isOnlyChange }: Position): boolean {
     const assigned = assignedVariables(this.#program, body);
     if (!mayChange(assigned)) return false;
     const isShared = this.#callers.get(id) !== 1;
     if (assigned.size > Math.max(1, this.#program.variables.length / 2)) return isAlternative || !isShared;
-    return isAlternative && !isShared && (isAlone || kind === "or" || kind === "exists");
+    return isAlternative && !isShared && (isOnlyChange || kind === "or" || kind === "exists");
   }
 
   /** Returns `RequestVote` for `etcd!RequestVote`, unless another action has that name. */

@@ -34,38 +34,44 @@ export interface Slice {
   readonly from: number;
 }
 
-type Wanted = TracePlace & Pick<Write, "readBy">;
+type NeededPlace = TracePlace & Pick<Write, "readBy">;
 
-/** Extends the data flow by the guards of its steps: a step that writes what such a guard reads joins the slice, with its
- *  own guards. A step that changes no wanted location is not evaluated. Stops after `workSeconds`. */
+/** Extends the data flow by the guards of its steps: a step that writes what such a guard reads joins the slice, with
+ *  its own guards. A step that changes no wanted location is not evaluated. Stops after `workSeconds`. */
 export function followGuards(problem: Problem, trace: Trace, flow: Flow, workSeconds: number): Slice {
   const { next } = problem;
   const steps: SliceStep[] = [];
   if (next === null) return { steps, from: 0 };
   let from = trace.states.length - 1;
   metered(workSeconds * ticksPerSecond, () => {
-    let wanted: readonly Wanted[] = [];
+    let needed: readonly NeededPlace[] = [];
     for (; from > 0; from--) {
       const before = trace.states[from - 1].values;
       const fresh = new Set(flow[from].fresh.map(({ text }) => text));
-      const isWritten = ({ variable, path, value, text }: Wanted): boolean => {
+      const isWritten = ({ variable, path, value, text }: NeededPlace): boolean => {
         const old = valueAt(before[variable], path);
         return fresh.has(text) || old === undefined || !equalValues(old, value);
       };
-      const all = distinct([...wanted, ...flow[from].places.map((place) => ({ ...place, readBy: null }))]);
+      const all = distinct([...needed, ...flow[from].places.map((place) => ({ ...place, readBy: null }))]);
       const written = all.filter(isWritten);
-      wanted = all.filter((place) => !written.includes(place));
+      needed = all.filter((place) => !written.includes(place));
       if (written.length === 0) continue;
       const step = sliceStep(problem, next, trace, from, written);
       const reads = [...step.guards, ...step.writes.flatMap(({ origins }) => origins)];
-      wanted = [...reads.map((place) => ({ ...place, readBy: step.state })), ...wanted];
+      needed = [...reads.map((place) => ({ ...place, readBy: step.state })), ...needed];
       steps.push(step);
     }
   });
   return { steps: steps.reverse(), from };
 }
 
-function sliceStep(problem: Problem, next: Expr, trace: Trace, state: number, written: readonly Wanted[]): SliceStep {
+function sliceStep(
+  problem: Problem,
+  next: Expr,
+  trace: Trace,
+  state: number,
+  written: readonly NeededPlace[],
+): SliceStep {
   const { values, action } = trace.states[state];
   const scene = makeScene(problem.program, new Map(), trace.states[state - 1].values, values, state);
   const { part, sets } = takenAction(scene, next, action);
@@ -74,10 +80,10 @@ function sliceStep(problem: Problem, next: Expr, trace: Trace, state: number, wr
     distinct(reads.filter(({ primed }) => !primed).map((read) => placeOf(read, trace, false)));
   const originsOf = (
     { variable, path }: Pick<Read, "variable" | "path">,
-    open: readonly VariableId[],
+    visiting: readonly VariableId[],
   ): readonly Read[] => {
-    const origins = open.includes(variable) ? [] : (assignment(variable)?.origins?.(path) ?? []);
-    return origins.flatMap((read) => (read.primed ? originsOf(read, [...open, variable]) : [read]));
+    const origins = visiting.includes(variable) ? [] : (assignment(variable)?.origins?.(path) ?? []);
+    return origins.flatMap((read) => (read.primed ? originsOf(read, [...visiting, variable]) : [read]));
   };
   return {
     state,

@@ -14,8 +14,8 @@ import { type ActionTree, ActionTrees, slotCount, slotOf } from "./action-tree.t
 
 /** Labels each step with the innermost named action that it takes: `RequestVote(s1, s2)` for `MCNextAsync(s1)`. The
  *  result is for display; replay and the stored formats need the original labels. `shown` is the trace under an ALIAS.
- *  Returns `shown` itself if no label changes. Only steps whose action contains another one are evaluated, from the last
- *  to the first, within `tuning.budgets.stepNames`. */
+ *  Returns `shown` itself if no label changes. Only steps whose action contains another one are evaluated, from the
+ *  last to the first, within `tuning.budgets.stepNames`. */
 export function nameSteps(problem: Problem | null, trace: Trace, shown: Trace = trace): Trace {
   const namer = problem && namerOf(problem);
   if (namer === null) return shown;
@@ -46,9 +46,9 @@ class StepNamer {
   readonly #program: Program;
   readonly #trees: ActionTrees;
   /** Caches the trees by the name and the source offset of a label. */
-  readonly #known = new Map<string, Map<number, ActionTree | null>>();
+  readonly #treeCache = new Map<string, Map<number, ActionTree | null>>();
   /** Tests and sets that have once been too large to enumerate. */
-  readonly #wide = new Set<Expr>();
+  readonly #tooLarge = new Set<Expr>();
   /** Tests that were cheap in one step. From then on, only the budget of the whole trace limits them. */
   readonly #cheap = new Set<Expr>();
   #levelled: Levelled | null = null;
@@ -87,8 +87,8 @@ class StepNamer {
   }, new WeakMap<Trace, ReadonlyMap<number, ActionLabel>>());
 
   #treeOf(label: ActionLabel): ActionTree | null {
-    const trees = this.#known.get(label.name) ?? new Map<number, ActionTree | null>();
-    this.#known.set(label.name, trees);
+    const trees = this.#treeCache.get(label.name) ?? new Map<number, ActionTree | null>();
+    this.#treeCache.set(label.name, trees);
     const key = label.span.start * (slotCount + 1) + label.arguments.length;
     if (!trees.has(key)) trees.set(key, this.#trees.of(label));
     return trees.get(key) ?? null;
@@ -120,10 +120,10 @@ class StepNamer {
           const holds = this.#value(tree.member, step) === true && this.#value(tree.test, step) === true;
           return holds ? this.#walk(tree.tree, step) : null;
         }
-        const set = this.#wide.has(tree.set) ? null : this.#value(tree.set, step);
+        const set = this.#tooLarge.has(tree.set) ? null : this.#value(tree.set, step);
         const elements = typeof set === "object" && set?.kind === "set" ? set.elements : null;
-        if (elements === null || elements.length > tuning.integers.maxNarrow) this.#wide.add(tree.set);
-        const isWide = this.#wide.has(tree.set);
+        if (elements === null || elements.length > tuning.integers.maxNarrow) this.#tooLarge.add(tree.set);
+        const isWide = this.#tooLarge.has(tree.set);
         for (const element of isWide || elements === null ? step.witnesses() : elements) {
           step.before[tree.slot] = element;
           step.after[tree.slot] = element;
@@ -151,7 +151,7 @@ class StepNamer {
   #value(expr: Expr, step: Step): Value | null {
     const { evaluator } = this.#evaluator();
     const { before, after } = step;
-    const isWide = this.#wide.has(expr);
+    const isWide = this.#tooLarge.has(expr);
     try {
       if (isWide) return evaluator.step(expr, before, after, step.witnesses());
       if (this.#cheap.has(expr)) return evaluator.step(expr, before, after);
@@ -164,7 +164,7 @@ class StepNamer {
       if (!(error instanceof EvaluationError)) throw error;
       if (isWide || !isUnlistable(error.diagnostic)) return null;
     }
-    this.#wide.add(expr);
+    this.#tooLarge.add(expr);
     return this.#value(expr, step);
   }
 }

@@ -6,8 +6,8 @@ import { placeOf, type TracePlace } from "./flow.ts";
 import type { Slice, SliceStep } from "./follow-guards.ts";
 import type { Read } from "./reads.ts";
 
-/** A process reads a location, another one overwrites it, and the first then acts on what it read. Steps are given by the
- *  index of the state that they lead to. */
+/** A process reads a location, another one overwrites it, and the first then acts on what it read. Steps are given by
+ *  the index of the state that they lead to. */
 export interface Race {
   /** `charges[k1]`. */
   readonly place: string;
@@ -27,8 +27,8 @@ export interface Race {
 /** Only the last `maxSteps` steps of the slice are searched, and `maxRaces` races are kept. */
 const [maxSteps, maxRaces] = [200, 3];
 
-/** Finds the races among the steps of a slice. Reads that decide a value come before those of guards alone, and late uses
- *  before early ones. `failing` are the reads of an action that cannot be evaluated in the last state. */
+/** Finds the races among the steps of a slice. Reads that decide a value come before those of guards alone, and late
+ *  uses before early ones. `failing` are the reads of an action that cannot be evaluated in the last state. */
 export function racesOf(trace: Trace, slice: Slice, failing: readonly Read[]): readonly Race[] {
   const guards = failing.filter(({ primed }) => !primed).map((read) => placeOf(read, trace, false));
   const steps = [...slice.steps.slice(-maxSteps), { state: trace.states.length, guards, writes: [] }];
@@ -48,36 +48,38 @@ export function racesOf(trace: Trace, slice: Slice, failing: readonly Read[]): r
     .slice(0, maxRaces);
 }
 
+/** Returns the race on `place`, which `reader` reads, or null. It follows the carriers, the locations that hold the
+ *  result of the read, through the `later` steps until the reading process uses one after the overwrite. */
 function raceOf(trace: Trace, reader: SliceStep, place: TracePlace, later: readonly SliceStep[]): Race | null {
   const { states, variables } = trace;
   const valueIn = (state: number): Value | null => valueAt(states[state].values[place.variable], place.path) ?? null;
-  const isOld = (state: number): boolean => {
+  const hasReadValue = (state: number): boolean => {
     const value = valueIn(state);
     return value !== null && equalValues(value, place.value);
   };
   let write = reader.state;
-  while (write < states.length && isOld(write)) write++;
+  while (write < states.length && hasReadValue(write)) write++;
   if (write === reader.state || write === states.length) return null;
   if (movesSingleCounter(trace, reader.state) && movesSingleCounter(trace, write)) return null;
   const actor = actorOf(trace, reader.state);
   let carriers = dependents(reader, [place]);
-  const isOwn = (state: number): boolean => actorOf(trace, state) === actor;
+  const isByReader = (state: number): boolean => actorOf(trace, state) === actor;
   // Without a known process, a step that changes the reader's results is taken to be its own.
   const changesResult = ({ variable, path }: TracePlace): boolean =>
     !equalValues(
       valueAt(states[write - 1].values[variable], path) ?? false,
       valueAt(states[write].values[variable], path) ?? false,
     );
-  if (isOwn(write) && (actor !== null || reader.writes.some(changesResult))) return null;
+  if (isByReader(write) && (actor !== null || reader.writes.some(changesResult))) return null;
   for (const step of later) {
     const reads = [...step.guards, ...step.writes.flatMap(({ origins }) => origins)];
-    const isReader = step.state !== write && (step.state === states.length || isOwn(step.state));
+    const isReader = step.state !== write && (step.state === states.length || isByReader(step.state));
     const used = isReader ? carriers.find((carrier) => touches(reads, carrier)) : undefined;
     if (used !== undefined && step.state > write) {
-      const isRestored = isOld(step.state - 1);
+      const isRestored = hasReadValue(step.state - 1);
       if (!isRestored && touches(step.guards, place)) return null; // the process validates its read, and notices
       let restore = step.state - 1;
-      while (isRestored && isOld(restore - 1)) restore--;
+      while (isRestored && hasReadValue(restore - 1)) restore--;
       return {
         place: placeText(variables[place.variable], place.path),
         read: reader.state,

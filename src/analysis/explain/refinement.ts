@@ -25,8 +25,8 @@ export interface Refinement {
 /** The maximum number of instances that are examined for one quantifier. */
 const maxInstances = 200;
 
-/** Explains a property that is false over the step of the scene; null unless it fails at `[Next]_vars` of an instantiated
- *  module. `concrete` is the name of the step, which breaks ties. */
+/** Explains a property that is false over the step of the scene; null unless it fails at `[Next]_vars` of an
+ *  instantiated module. `concrete` is the name of the step, which breaks ties. */
 export function refinementOf(scene: Scene, property: Part, concrete: string): Refinement | null {
   const box = failingBox(scene, property);
   if (box === null) return null;
@@ -34,12 +34,12 @@ export function refinementOf(scene: Scene, property: Part, concrete: string): Re
   const next: Part = { expr: expr.action, frames };
   const module = instanceOf(scene, next) ?? instanceAround(scene, expr);
   if (module === null) return null;
-  const found: (Distance & { readonly name: string; readonly action: string })[] = [];
+  const candidates: (Distance & { readonly name: string; readonly action: string })[] = [];
   visitActions(scene, next, { name: "Next", arguments: [], sets: [] }, (part, label) =>
-    found.push({ ...distanceOf(scene, part), name: label.name, action: labelText(label) }),
+    candidates.push({ ...distanceOf(scene, part), name: label.name, action: labelText(label) }),
   );
-  const isNamesake = ({ name }: { readonly name: string }): number => Number(lastName(name) === lastName(concrete));
-  const [nearest] = found.sort((a, b) => a.cost - b.cost || isNamesake(b) - isNamesake(a));
+  const hasSameName = ({ name }: { readonly name: string }): number => Number(lastName(name) === lastName(concrete));
+  const [nearest] = candidates.sort((a, b) => a.cost - b.cost || hasSameName(b) - hasSameName(a));
   return {
     module,
     variables: componentsOf(scene, { expr: expr.subscript, frames }).map((part) => ({
@@ -49,7 +49,7 @@ export function refinementOf(scene: Scene, property: Part, concrete: string): Re
     })),
     action: nearest.action,
     reasons: nearest.failing.map((part) => reasonOf(scene, part)),
-    others: [...new Set(found.map(({ name }) => name))].slice(1),
+    others: [...new Set(candidates.map(({ name }) => name))].slice(1),
   };
 }
 
@@ -151,8 +151,8 @@ function costOfLeaf(scene: Scene, { expr, frames }: Part): number {
   if (left.kind !== "prime" || right.kind === "lambda") return costs.condition;
   const variable: Part = { expr: left.body, frames };
   if (changedIn(scene, variable).length === 0) return costs.missingChange;
-  const keeps = sourceText(variable, scene.sources) === sourceText({ expr: right, frames }, scene.sources);
-  return keeps ? costs.forbiddenChange : costs.condition;
+  const isUnchanged = sourceText(variable, scene.sources) === sourceText({ expr: right, frames }, scene.sources);
+  return isUnchanged ? costs.forbiddenChange : costs.condition;
 }
 
 function changedIn(scene: Scene, subscript: Part): readonly Part[] {
@@ -171,7 +171,7 @@ function reasonOf(scene: Scene, part: Part): Reason {
   const reason = because(scene, part, false);
   if (reason.kind !== "leaf") return reason;
   if (expr.kind === "unchanged") {
-    const names = changedIn(scene, { expr: expr.body, frames }).map((one) => sourceText(one, scene.sources));
+    const names = changedIn(scene, { expr: expr.body, frames }).map((item) => sourceText(item, scene.sources));
     return { ...reason, values: [], note: `the step changes ${names.join(", ")}` };
   }
   const operands = expr.kind === "builtin" ? expr.arguments.filter((operand) => operand.kind !== "lambda") : [];

@@ -45,26 +45,26 @@ export function searchEnd(
   const formulas = problem.liveness.filter(({ name }) => name === property).map(({ expr }) => expr);
   return {
     queue,
-    next: formulas.map((e) => nextOfLog(scene, e)).find((found) => found !== null) ?? null,
+    next: formulas.map((e) => nextLogLine(scene, e)).find((found) => found !== null) ?? null,
     actions: queue > 0 || next === null ? [] : nearestActions(scene, next),
   };
 }
 
-interface Guarded {
+interface GuardedAction {
   readonly part: Part;
   readonly label: Label;
-  readonly passed: Passed;
+  readonly passed: GuardCounts;
 }
 
 /** The number of guards that hold before the first false one, followed by the same counts inside that guard. */
-type Passed = readonly number[];
+type GuardCounts = readonly number[];
 
 /**
  * Returns the actions that pass the most guards. A trace spec has an action for each kind of line, and all but one fail
  * at their first guard.
  */
 function nearestActions(scene: Scene, next: Expr): readonly DisabledAction[] {
-  const found: Guarded[] = [];
+  const found: GuardedAction[] = [];
   visitChoices(scene, { expr: next, frames: [] }, { name: "Next", arguments: [], sets: [] }, (part, label) => {
     found.push({ part, label, passed: guardsPassed(scene, part) });
   });
@@ -73,13 +73,13 @@ function nearestActions(scene: Scene, next: Expr): readonly DisabledAction[] {
   const names = [...new Set(closest.map(({ label }) => label.name))];
   if (names.length > maxActions) return [];
   return names.flatMap((name) => {
-    const [{ part, label }, ...others] = closest.filter((one) => one.label.name === name);
+    const [{ part, label }, ...others] = closest.filter((item) => item.label.name === name);
     const action = disabledAction(scene, part, label);
     return action === null ? [] : [{ ...action, choices: others.length + 1 }];
   });
 }
 
-function guardsPassed(scene: Scene, { expr, frames }: Part): Passed {
+function guardsPassed(scene: Scene, { expr, frames }: Part): GuardCounts {
   const items = expr.kind === "and" ? expr.items : [expr];
   let passed = 0;
   for (const item of items) {
@@ -99,20 +99,20 @@ function guardsPassed(scene: Scene, { expr, frames }: Part): Passed {
   return [passed];
 }
 
-function furthest(all: readonly Passed[]): Passed {
+function furthest(all: readonly GuardCounts[]): GuardCounts {
   return all.reduce((a, b) => (compare(b, a) > 0 ? b : a), []);
 }
 
-function compare(a: Passed, b: Passed): number {
+function compare(a: GuardCounts, b: GuardCounts): number {
   const at = a.findIndex((count, i) => count !== b[i]);
   return at < 0 ? a.length - b.length : a[at] - (b[at] ?? -1);
 }
 
-function nextOfLog(scene: Scene, property: Expr): SearchEnd["next"] {
+function nextLogLine(scene: Scene, property: Expr): SearchEnd["next"] {
   for (const e of reachable(property, (part) => evaluatedParts(part, scene.program))) {
     if (e.kind !== "builtin" || !["\\leq", ">"].includes(e.operator)) continue;
     const [position, length] = e.arguments;
-    const log = lengthOf(scene.program, length);
+    const log = operandOfLen(scene.program, length);
     const found = log === null ? null : elementAt(scene, log, position);
     if (found !== null) return found;
   }
@@ -120,8 +120,9 @@ function nextOfLog(scene: Scene, property: Expr): SearchEnd["next"] {
 }
 
 /** Returns `Log` if `e` is `Len(Log)`. */
-function lengthOf(program: Program, e: Argument): Expr | null {
-  if (e.kind === "apply" && e.arguments.length === 0) return lengthOf(program, program.definitions[e.definition].body);
+function operandOfLen(program: Program, e: Argument): Expr | null {
+  if (e.kind === "apply" && e.arguments.length === 0)
+    return operandOfLen(program, program.definitions[e.definition].body);
   const [log] = e.kind === "builtin" && e.operator === "Len" ? e.arguments : [];
   return log === undefined || log.kind === "lambda" ? null : log;
 }

@@ -40,7 +40,8 @@ const maxInstances = 200;
 const maxStates = 2000;
 
 /** Narrows a temporal property that the lasso violates to one instance and one state predicate. Null if it has another
- *  form, such as a fairness condition, if the lasso is very long, or if that takes more than `tuning.budgets.starvation`. */
+ *  form, such as a fairness condition, if the lasso is very long, or if that takes more than
+ *  `tuning.budgets.starvation`. */
 export function starvationOf(problem: Problem, trace: Trace, property: string, sources: Sources): Starvation | null {
   if (trace.states.length > maxStates) return null;
   const formulas = problem.liveness.filter(({ name }) => name === property).map(({ expr }) => ({ expr, frames: [] }));
@@ -53,6 +54,7 @@ export function starvationOf(problem: Problem, trace: Trace, property: string, s
   return metered(tuning.budgets.starvation * ticksPerSecond, search).result ?? null;
 }
 
+/** Evaluates formulas and their parts on one lasso. */
 class Lasso {
   readonly #problem: Problem;
   readonly #trace: Trace;
@@ -74,10 +76,12 @@ class Lasso {
     return truthOverLasso(this.#problem, evaluator, this.#trace, formula, atLevel).kind === "false";
   }
 
+  /** Descends into a violated formula to the eventuality that fails; null if it has another form. `always`: the formula
+   *  is under `[]`. */
   obligationIn(part: Part, always: boolean, bound: readonly Value[]): Obligation | null {
     const { expr, frames } = unfoldFully(this.#problem.program, part);
     const at = (e: Expr): Part => ({ expr: e, frames });
-    const conjunct = this.#conjuncts(at(expr)).find((one) => this.violates(one, always));
+    const conjunct = this.#conjuncts(at(expr)).find((item) => this.violates(item, always));
     if (conjunct !== undefined) return this.obligationIn(conjunct, always, [...bound, ...conjunct.bound]);
     if (expr.kind === "builtin" && expr.operator === "=>") {
       const [left, right] = expr.arguments.filter((operand) => operand.kind !== "lambda");
@@ -103,7 +107,7 @@ class Lasso {
   }
 
   /** Evaluates a state predicate in the states of the trace; it is compiled once. */
-  #truth(part: Part): (state: number) => unknown {
+  #predicate(part: Part): (state: number) => unknown {
     const closed: Part = { expr: close(part), frames: [] };
     const { program, sources } = this.#scene;
     return (state) => evaluate(makeScene(program, sources, this.#trace.states[state].values, null, state + 1), closed);
@@ -114,23 +118,24 @@ class Lasso {
    * them.
    */
   #failsAt(goal: Part, recurs: boolean): number | undefined {
-    const truth = this.#truth(goal);
+    const truth = this.#predicate(goal);
     const states = [...this.#trace.states.keys()].slice(this.#loop);
     if (recurs) return states.find((state) => truth(state) === false);
     return states.every((state) => truth(state) === false) ? this.#loop : undefined;
   }
 
+  /** Narrows the goal to a failing conjunct, and finds the state from which it is false. */
   describe(obligation: Obligation): Starvation | null {
     const { trigger, goal, recurs, bound } = obligation;
     const conjuncts = this.#conjuncts(unfoldFully(this.#problem.program, goal));
-    const narrower = conjuncts.find((one) => this.#failsAt(one, recurs) !== undefined);
+    const narrower = conjuncts.find((item) => this.#failsAt(item, recurs) !== undefined);
     if (narrower !== undefined)
       return this.describe({ ...obligation, goal: narrower, bound: [...bound, ...narrower.bound] });
     let since = this.#failsAt(goal, recurs);
     if (since === undefined) return null;
-    const truth = this.#truth(goal);
+    const truth = this.#predicate(goal);
     while (!recurs && since > 0 && truth(since - 1) === false) since--;
-    const isTriggered = trigger && !recurs ? this.#truth(trigger) : null;
+    const isTriggered = trigger && !recurs ? this.#predicate(trigger) : null;
     const start =
       isTriggered && [...this.#trace.states.keys()].slice(since).find((state) => isTriggered(state) === true);
     const { sources } = this.#scene;
@@ -155,13 +160,14 @@ class Lasso {
     const keys = new Set(readsOf(this.#scene, goal).flatMap(({ path }) => path.slice(0, 1).map(printValue)));
     const indexed = [...keys].filter((key) => actors.includes(key));
     const known = new Set([...indexed, ...[...processIds(named), ...fair].map(printValue)]);
-    const process = [...bound.map(printValue), ...(keys.size === 1 ? keys : [])].find((one) => known.has(one)) ?? null;
-    const own = labels.filter((_, i) => i > this.#loop && process !== null && actors[i] === process);
-    return { process, actions: [...new Set(own.flatMap((label) => label?.name ?? []))] };
+    const process =
+      [...bound.map(printValue), ...(keys.size === 1 ? keys : [])].find((item) => known.has(item)) ?? null;
+    const processSteps = labels.filter((_, i) => i > this.#loop && process !== null && actors[i] === process);
+    return { process, actions: [...new Set(processSteps.flatMap((label) => label?.name ?? []))] };
   }
 
   #boundIn(part: Part): readonly Value[] {
     const conjuncts = this.#conjuncts(unfoldFully(this.#problem.program, part));
-    return conjuncts.flatMap((one) => (one.bound.length > 0 ? one.bound.slice(0, 1) : this.#boundIn(one)));
+    return conjuncts.flatMap((item) => (item.bound.length > 0 ? item.bound.slice(0, 1) : this.#boundIn(item)));
   }
 }

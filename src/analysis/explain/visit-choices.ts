@@ -13,15 +13,15 @@ export function visitChoices(scene: Scene, part: Part, label: Label, visit: (par
     const { expr, frames } = action;
     const items = expr.kind === "and" ? expr.items : [];
     const at = items.findIndex((item) => isChoice(scene, { expr: item, frames }));
-    const isOpen = items.slice(0, at).every((e) => isPossible(scene, { expr: e, frames }));
-    if (at < 0 || !isOpen) return visit(action, named);
+    const guardsMayHold = items.slice(0, at).every((e) => isPossible(scene, { expr: e, frames }));
+    if (at < 0 || !guardsMayHold) return visit(action, named);
     visitChoices(scene, { expr: items[at], frames }, named, ({ expr: chosen, frames: scope }, inner) => {
       const conjuncts = items.toSpliced(at, 1, ...(chosen.kind === "and" ? chosen.items : [chosen]));
-      const together: Part = {
+      const combined: Part = {
         expr: { kind: "and", items: conjuncts, span: expr.span },
         frames: [...new Set([...frames, ...scope])],
       };
-      visit(together, inner);
+      visit(combined, inner);
     });
   });
 }

@@ -1,3 +1,4 @@
+// Replays counterexamples on mutants, to reuse them and to find all properties that kill a mutant.
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { createLevelled, replay } from "../../eval/explicit/index.ts";
@@ -15,8 +16,8 @@ function behaviourTest(mutant: Problem): (trace: Trace) => boolean {
       : judgeLasso(mutant, evaluator, trace, atLevel).kind === "accepted";
 }
 
-/** Returns a test of whether a counterexample of another mutant is one of this problem too. Properties that read ENABLED
- *  differ between mutants, so they are evaluated again. */
+/** Returns a test of whether a counterexample of another mutant is one of this problem too. Properties that read
+ *  ENABLED differ between mutants, so they are evaluated again. */
 export function counterexampleTest(problem: Problem): (verdict: Verdict | null) => boolean {
   const allows = behaviourTest(problem);
   const isDependent = readsEnabled(problem);

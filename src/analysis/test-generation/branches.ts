@@ -1,3 +1,4 @@
+// Enumerates the branches of Next for branch coverage. Each comes with a copy of the program in which it is disabled.
 import { noSpan } from "../../base/span.ts";
 import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
@@ -11,25 +12,25 @@ export interface Branch {
   readonly without: Program;
 }
 
-/** Returns the program with `part` in place of the current subexpression. `more` are the definitions that `part`
+/** Returns the program with `part` in place of the current subexpression. `added` are the definitions that `part`
  *  needs. */
-type Put = (part: Expr, more?: readonly Definition[]) => Program;
+type Replace = (part: Expr, added?: readonly Definition[]) => Program;
 
 /** The context of a subexpression of Next. */
 interface Position {
   readonly action: string | null;
   /** The operators between the action and this subexpression. */
-  readonly around: readonly DefId[];
+  readonly enclosing: readonly DefId[];
   /** Inside a conjunction, where a definition no longer names the step. */
   readonly isConjunct: boolean;
-  readonly put: Put;
+  readonly replace: Replace;
 }
 
 /** Returns the branches in source order: each action, its disjuncts and those of the operators in its guards, and the
  *  arms of IF and CASE in it and in its values. A disjunct that is itself an action is not counted twice. */
 export function branchesOf(program: Program, next: Expr): readonly Branch[] {
   const finder = new BranchFinder(program, next);
-  finder.walk(next, { action: null, around: [], isConjunct: false, put: () => program });
+  finder.walk(next, { action: null, enclosing: [], isConjunct: false, replace: () => program });
   return finder.found;
 }
 
@@ -48,54 +49,54 @@ class BranchFinder {
   }
 
   walk(e: Expr, at: Position): void {
-    const below = (rebuild: (part: Expr) => Expr): Position => ({
+    const childPosition = (rebuild: (part: Expr) => Expr): Position => ({
       ...at,
       isConjunct: at.isConjunct || e.kind === "and",
-      put: (part, more) => at.put(rebuild(part), more),
+      replace: (part, added) => at.replace(rebuild(part), added),
     });
-    const operands = (elements: readonly Expr[], isAfter = false): void =>
+    const visitOperands = (elements: readonly Expr[], isAfter = false): void =>
       this.#values({ kind: "tuple", elements, span: e.span }, e, at, isAfter);
     switch (e.kind) {
       case "and":
       case "or":
         for (const [i, item] of e.items.entries()) {
-          const position = below((part) => ({ ...e, items: e.items.with(i, part) }));
+          const position = childPosition((part) => ({ ...e, items: e.items.with(i, part) }));
           if (e.kind === "or" && e.items.length > 1) this.#branch(item, position);
           else this.walk(item, position);
         }
         return;
       case "if":
-        operands([e.condition]);
+        visitOperands([e.condition]);
         this.#branch(
           e.then,
-          below((part) => ({ ...e, then: part })),
+          childPosition((part) => ({ ...e, then: part })),
         );
         return this.#branch(
           e.else,
-          below((part) => ({ ...e, else: part })),
+          childPosition((part) => ({ ...e, else: part })),
         );
       case "case":
-        operands([{ kind: "or", items: e.arms.map(({ guard }) => guard), span: e.span }]);
+        visitOperands([{ kind: "or", items: e.arms.map(({ guard }) => guard), span: e.span }]);
         for (const [i, arm] of e.arms.entries())
           this.#branch(
             arm.value,
-            below((value) => ({ ...e, arms: e.arms.with(i, { ...arm, value }) })),
+            childPosition((value) => ({ ...e, arms: e.arms.with(i, { ...arm, value }) })),
           );
         if (e.other !== null)
           this.#branch(
             e.other,
-            below((other) => ({ ...e, other })),
+            childPosition((other) => ({ ...e, other })),
           );
         return;
       case "exists":
       case "let":
-        if (e.kind === "exists") operands(e.bindings.map(({ set }) => set));
+        if (e.kind === "exists") visitOperands(e.bindings.map(({ set }) => set));
         return this.walk(
           e.body,
-          below((body) => ({ ...e, body })),
+          childPosition((body) => ({ ...e, body })),
         );
       case "apply":
-        operands(
+        visitOperands(
           e.arguments.filter((argument) => argument.kind !== "lambda"),
           at.isConjunct,
         );
@@ -107,29 +108,32 @@ class BranchFinder {
 
   #branch(part: Expr, at: Position): void {
     if (at.action !== null && !isAction(this.#program, part))
-      this.found.push({ goal: { name: at.action, after: null, span: part.span }, without: at.put(truth(false, part)) });
+      this.found.push({
+        goal: { name: at.action, after: null, span: part.span },
+        without: at.replace(booleanAt(false, part)),
+      });
     this.walk(part, at);
   }
 
   /** Forbids each branch of `value` by a test of its path condition, before or after the `formula` that contains it. */
-  #values(value: Expr, formula: Expr, { action, put }: Position, isAfter: boolean): void {
+  #values(value: Expr, formula: Expr, { action, replace }: Position, isAfter: boolean): void {
     if (action === null) return;
     for (const { arm, condition, definitions } of this.#valueBranches(value)) {
       const fresh = { name: action, after: null, span: arm.span };
       const goal = this.#valueGoals.get(keyOf(fresh)) ?? fresh;
       this.#valueGoals.set(keyOf(goal), goal);
       // an IF without a span does not change the label of a step
-      const unless = (rest: Expr): Expr => ({
+      const unlessTaken = (rest: Expr): Expr => ({
         kind: "if",
         condition,
-        then: truth(false, arm),
+        then: booleanAt(false, arm),
         else: rest,
         span: noSpan,
       });
       const guarded: Expr = isAfter
-        ? { kind: "and", items: [formula, unless(truth(true, arm))], span: formula.span }
-        : unless(formula);
-      this.found.push({ goal, without: put(guarded, definitions) });
+        ? { kind: "and", items: [formula, unlessTaken(booleanAt(true, arm))], span: formula.span }
+        : unlessTaken(formula);
+      this.found.push({ goal, without: replace(guarded, definitions) });
     }
   }
 
@@ -140,25 +144,25 @@ class BranchFinder {
     if (level === 2) {
       if (this.#actions.has(id)) return;
       this.#actions.add(id);
-      const put: Put = (part, more = []) => ({
+      const replace: Replace = (part, added = []) => ({
         ...this.#program,
-        definitions: [...definitions.with(id, { ...definition, body: part }), ...more],
+        definitions: [...definitions.with(id, { ...definition, body: part }), ...added],
       });
       const goal = { name, after: null, span: body.span };
-      if (this.#named.has(keyOf(goal))) this.found.push({ goal, without: put(truth(false, body)) });
-      return this.walk(body, { action: name, around: [], isConjunct: false, put });
+      if (this.#named.has(keyOf(goal))) this.found.push({ goal, without: replace(booleanAt(false, body)) });
+      return this.walk(body, { action: name, enclosing: [], isConjunct: false, replace });
     }
-    if (at.around.includes(id)) return;
+    if (at.enclosing.includes(id)) return;
     // a copy, because other actions apply the operator as well
-    const put: Put = (part, more = []) => {
-      const copy = (definitions.length + more.length) as DefId; // ids are indices
-      return at.put({ ...e, definition: copy }, [...more, { ...definition, id: copy, body: part }]);
+    const replace: Replace = (part, added = []) => {
+      const copy = (definitions.length + added.length) as DefId; // ids are indices
+      return at.replace({ ...e, definition: copy }, [...added, { ...definition, id: copy, body: part }]);
     };
-    this.walk(body, { ...at, around: [...at.around, id], put });
+    this.walk(body, { ...at, enclosing: [...at.enclosing, id], replace });
   }
 }
 
-const truth = (value: boolean, { span }: Expr): Expr => ({ kind: "literal", value, span });
+const booleanAt = (value: boolean, { span }: Expr): Expr => ({ kind: "literal", value, span });
 
 /** Whether an expression is an application of an action, possibly under `\E`. */
 function isAction(program: Program, e: Expr): boolean {

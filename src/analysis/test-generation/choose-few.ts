@@ -1,6 +1,7 @@
 import type { Goal } from "./goal.ts";
 import type { Edge } from "./state-graph.ts";
 
+/** A behaviour, and the goals that it covers. */
 interface Choice {
   readonly steps: readonly Edge[];
   readonly covers: readonly Goal[];
@@ -13,20 +14,20 @@ export function chooseFew(
   found: ReadonlyMap<Goal, readonly Edge[]>,
   coveredBy: (steps: readonly Edge[]) => readonly Goal[],
 ): readonly Choice[] {
-  const open = new Set(found.keys());
+  const uncovered = new Set(found.keys());
   const chosen: Choice[] = [];
   for (const [goal, steps] of [...found].sort(([, a], [, b]) => b.length - a.length)) {
-    if (!open.delete(goal)) continue;
+    if (!uncovered.delete(goal)) continue;
     const covers = coveredBy(steps);
-    for (const one of covers) open.delete(one);
+    for (const one of covers) uncovered.delete(one);
     chosen.push({ steps, covers });
   }
   const count = new Map<Goal, number>();
   for (const { covers } of chosen) for (const goal of covers) count.set(goal, (count.get(goal) ?? 0) + 1);
   const needed = chosen.filter(({ covers }) => {
-    const isNeedless = covers.every((goal) => (count.get(goal) ?? 0) > 1);
-    if (isNeedless) for (const goal of covers) count.set(goal, (count.get(goal) ?? 0) - 1);
-    return !isNeedless;
+    const isRedundant = covers.every((goal) => (count.get(goal) ?? 0) > 1);
+    if (isRedundant) for (const goal of covers) count.set(goal, (count.get(goal) ?? 0) - 1);
+    return !isRedundant;
   });
   return needed.reverse();
 }

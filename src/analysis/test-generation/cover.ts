@@ -6,8 +6,8 @@ import type { Reporter } from "../../eval/verdict/report.ts";
 import { traverseGraph } from "../../search/traverse-graph.ts";
 import { chooseFew } from "./choose-few.ts";
 import type { CoverGoal, Missing, TestBehaviour } from "./goal.ts";
-import { Judge } from "./judge.ts";
-import { behaviourOf, type Found, type Edge } from "./state-graph.ts";
+import { CoverageTracker } from "./coverage-tracker.ts";
+import { behaviourOf, type StateNode, type Edge } from "./state-graph.ts";
 import { whyMissing } from "./why-missing.ts";
 
 export interface CoverOptions {
@@ -15,7 +15,7 @@ export interface CoverOptions {
   /** The maximum number of steps of a behaviour; null for no limit. */
   readonly length: number | null;
   /** The maximum number of states to explore. */
-  readonly most: number;
+  readonly maxStates: number;
   readonly budget: Budget;
   /** The spec's sources, for explanations. */
   readonly sources: Sources;
@@ -46,14 +46,14 @@ type WithNext = Problem & { readonly init: Expr; readonly next: Expr };
  */
 export async function cover(problem: WithNext, options: CoverOptions, reporter: Reporter): Promise<CoverReport> {
   const { program, next } = problem;
-  const judge = new Judge(problem, next, options.goal);
-  const { cut, states, depth } = await search(problem, judge, options, reporter);
+  const tracker = new CoverageTracker(problem, next, options.goal);
+  const { cut, states, depth } = await search(problem, tracker, options, reporter);
   const variables = program.variables.map(({ name }) => name);
-  const missing = judge.goals.filter((goal) => !judge.found.has(goal));
+  const missing = tracker.goals.filter((goal) => !tracker.found.has(goal));
   // explanations take time, and a stopped run has none left
   const isExplained = options.goal !== "branches" && cut !== "timeout" && cut !== "interrupted";
   return {
-    behaviours: chooseFew(judge.found, (steps) => judge.coveredBy(steps)).map(({ steps, covers }) => ({
+    behaviours: chooseFew(tracker.found, (steps) => tracker.coveredBy(steps)).map(({ steps, covers }) => ({
       trace: behaviourOf(steps, variables),
       covers,
     })),
@@ -62,7 +62,7 @@ export async function cover(problem: WithNext, options: CoverOptions, reporter: 
       why: isExplained ? whyMissing(program, next, options.sources, goal, states) : null,
     })),
     cut: missing.length === 0 ? null : cut,
-    isUndecided: missing.some((goal) => judge.undecided.has(goal)),
+    isUndecided: missing.some((goal) => tracker.undecided.has(goal)),
     states: states.length,
     depth,
   };
@@ -75,35 +75,41 @@ const throwError: Tell = (_, error) => {
 /** Searches breadth-first, and keeps the steps around each state. `cut` is null if no state or no goal is left. */
 async function search(
   problem: WithNext,
-  judge: Judge,
+  tracker: CoverageTracker,
   options: CoverOptions,
   { step }: Reporter,
-): Promise<Pick<CoverReport, "cut" | "depth"> & { readonly states: readonly Found[] }> {
+): Promise<Pick<CoverReport, "cut" | "depth"> & { readonly states: readonly StateNode[] }> {
   const [elapsed, budget] = [stopwatch(), options.budget.child()];
-  const states: Found[] = [];
+  const states: StateNode[] = [];
   let [depth, generated] = [0, 0];
   for (const { source, arrivals } of traverseGraph(problem, throwError)) {
     const from = source === null ? null : states[source.index];
     if (source !== null && from !== null) {
-      if (judge.isDone) break;
+      if (tracker.isDone) break;
       const counts = { generated, distinct: states.length, queue: states.length - source.index };
       if (from.depth > depth) step({ depth, done: true, seconds: elapsed(), terms: 0, states: counts });
       depth = from.depth;
       if (depth === options.length) return { cut: "length", states, depth };
-      if (states.length > options.most) return { cut: "states", states, depth };
+      if (states.length > options.maxStates) return { cut: "states", states, depth };
     }
     for (const { values, action, index, status } of arrivals) {
       generated++;
       if (status === "excluded") continue;
       if (status === "new")
-        states.push({ values, depth: from === null ? 0 : depth + 1, way: null, before: new Map(), after: new Map() });
+        states.push({
+          values,
+          depth: from === null ? 0 : depth + 1,
+          parent: null,
+          before: new Map(),
+          after: new Map(),
+        });
       if (from === null || action === null) continue;
       const to = states[index];
       const edge: Edge = { from, action, to };
-      if (status === "new") to.way = edge;
+      if (status === "new") to.parent = edge;
       if (!from.after.has(action.name)) from.after.set(action.name, edge);
       if (!to.before.has(action.name)) to.before.set(action.name, edge);
-      judge.look(edge);
+      tracker.recordStep(edge);
     }
     try {
       if (budget.due) await budget.pause(0);

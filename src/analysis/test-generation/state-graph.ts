@@ -2,12 +2,12 @@ import type { ActionLabel, Trace } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/index.ts";
 
 /** A state in the explored graph. */
-export interface Found {
+export interface StateNode {
   readonly values: readonly Value[];
   /** Its distance from the initial states. */
   readonly depth: number;
   /** The step by which it was discovered; null for an initial state. */
-  way: Edge | null;
+  parent: Edge | null;
   /** One incoming step (`before`) and one outgoing step (`after`) for each action, by the action's name. */
   readonly before: Map<string, Edge>;
   readonly after: Map<string, Edge>;
@@ -15,15 +15,15 @@ export interface Found {
 
 /** A step between two states. */
 export interface Edge {
-  readonly from: Found;
+  readonly from: StateNode;
   readonly action: ActionLabel;
-  readonly to: Found;
+  readonly to: StateNode;
 }
 
 /** Prepends a shortest path from an initial state to these consecutive steps. */
 export function stepsTo(steps: readonly Edge[]): readonly Edge[] {
   const all = [...steps];
-  for (let way = steps[0].from.way; way !== null; way = way.from.way) all.unshift(way);
+  for (let parent = steps[0].from.parent; parent !== null; parent = parent.from.parent) all.unshift(parent);
   return all;
 }
 

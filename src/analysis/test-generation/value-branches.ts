@@ -1,3 +1,4 @@
+// Finds the IF and CASE arms inside the values of an action, and the path condition of each.
 import { children } from "../../core/ir/children.ts";
 import type { Argument, DefId, Definition, Expr, LocalDefinition, LocalId, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
@@ -66,33 +67,36 @@ function partsOf({ program, locals }: Scope, e: Argument): readonly Argument[] {
 }
 
 /** Added to the id of a LET definition to name its path condition; above every id of a program. */
-const conditionIds = 2 ** 28;
+const conditionIdOffset = 2 ** 28;
 
 /** Builds the path condition of one arm. Each operator on the path gets a copy that returns the condition. */
 class PathCondition {
   readonly definitions: Definition[] = [];
   readonly #scope: Scope;
   readonly #arm: Expr;
-  readonly #false: Expr;
+  readonly #falseLiteral: Expr;
   readonly #copies = new Map<DefId, DefId>();
   readonly #openLocals = new Set<LocalId>();
 
   constructor(scope: Scope, arm: Expr) {
     this.#scope = scope;
     this.#arm = arm;
-    this.#false = { kind: "literal", value: false, span: arm.span };
+    this.#falseLiteral = { kind: "literal", value: false, span: arm.span };
   }
 
+  /** Returns the condition under which evaluating `e` takes the arm. */
   within(e: Argument): Expr {
-    if (e.kind === "lambda" || !armsBelow(this.#scope, e).includes(this.#arm)) return this.#false;
-    const items = this.#paths(e).filter((item) => item !== this.#false);
-    return items.length > 1 ? { kind: "or", items, span: e.span } : (items[0] ?? this.#false);
+    if (e.kind === "lambda" || !armsBelow(this.#scope, e).includes(this.#arm)) return this.#falseLiteral;
+    const items = this.#paths(e).filter((item) => item !== this.#falseLiteral);
+    return items.length > 1 ? { kind: "or", items, span: e.span } : (items[0] ?? this.#falseLiteral);
   }
 
+  /** Returns one disjunct of that condition for each part of `e` that may lead to the arm. */
   #paths(e: Expr): readonly Expr[] {
     const { span } = e;
-    const inside = (parts: readonly Argument[]): readonly Expr[] => parts.map((part) => this.within(part));
-    const taken = (arm: Expr): Expr => (arm === this.#arm ? { kind: "literal", value: true, span } : this.within(arm));
+    const conditionsOf = (parts: readonly Argument[]): readonly Expr[] => parts.map((part) => this.within(part));
+    const armCondition = (arm: Expr): Expr =>
+      arm === this.#arm ? { kind: "literal", value: true, span } : this.within(arm);
     const choice = (condition: Expr, then: Expr, otherwise: Expr): Expr => ({
       kind: "or",
       items: [this.within(condition), { kind: "if", condition, then, else: otherwise, span }],
@@ -100,19 +104,22 @@ class PathCondition {
     });
     switch (e.kind) {
       case "if":
-        return [choice(e.condition, taken(e.then), taken(e.else))];
+        return [choice(e.condition, armCondition(e.then), armCondition(e.else))];
       case "case":
         return [
-          e.arms.reduceRight((rest, arm) => choice(arm.guard, taken(arm.value), rest), taken(e.other ?? this.#false)),
+          e.arms.reduceRight(
+            (rest, arm) => choice(arm.guard, armCondition(arm.value), rest),
+            armCondition(e.other ?? this.#falseLiteral),
+          ),
         ];
       case "and":
-        return [e.items.reduceRight((rest, item) => choice(item, rest, this.#false), this.#false)];
+        return [e.items.reduceRight((rest, item) => choice(item, rest, this.#falseLiteral), this.#falseLiteral)];
       case "or":
-        return [e.items.reduceRight((rest, item) => choice(item, this.#false, rest), this.#false)];
+        return [e.items.reduceRight((rest, item) => choice(item, this.#falseLiteral, rest), this.#falseLiteral)];
       case "builtin": {
         const [left, right] = e.arguments;
         const isGuarded = e.operator === "=>" && left.kind !== "lambda";
-        return isGuarded ? [choice(left, this.within(right), this.#false)] : inside(e.arguments);
+        return isGuarded ? [choice(left, this.within(right), this.#falseLiteral)] : conditionsOf(e.arguments);
       }
       case "let":
       case "prime":
@@ -122,7 +129,7 @@ class PathCondition {
       case "map":
       case "function":
         return [
-          ...inside(e.bindings.map(({ set }) => set)),
+          ...conditionsOf(e.bindings.map(({ set }) => set)),
           { kind: "exists", bindings: e.bindings, body: this.within(e.body), span },
         ];
       case "filter":
@@ -133,16 +140,16 @@ class PathCondition {
           : this.#paths({ ...e, kind: "filter", binding: { variable: e.variable, set: e.set } });
       case "except":
         return [
-          ...inside([e.base, ...e.updates.flatMap(({ path }) => path)]),
+          ...conditionsOf([e.base, ...e.updates.flatMap(({ path }) => path)]),
           ...e.updates.map((_, i) => this.#update(e, i)),
         ];
       case "apply":
-        return [...inside(e.arguments), { ...e, definition: this.#copy(e.definition) }];
+        return [...conditionsOf(e.arguments), { ...e, definition: this.#copy(e.definition) }];
       case "local":
       case "apply-local":
-        return [...inside(children(e)), this.#local(e)];
+        return [...conditionsOf(children(e)), this.#local(e)];
       default:
-        return inside(children(e));
+        return conditionsOf(children(e));
     }
   }
 
@@ -155,6 +162,7 @@ class PathCondition {
     return { kind: "let", definitions: [definition], body: this.within(value), span };
   }
 
+  /** Returns the id of a copy of an operator that yields the path condition of its body. */
   #copy(original: DefId): DefId {
     const known = this.#copies.get(original);
     if (known !== undefined) return known;
@@ -166,10 +174,11 @@ class PathCondition {
     return id;
   }
 
+  /** Returns the path condition of a LET definition's body, as a LET of its own. A recursive use refers to it. */
   #local(e: Extract<Expr, { kind: "local" | "apply-local" }>): Expr {
     const definition = this.#scope.locals.get(e.id);
-    if (definition === undefined) return this.#false;
-    const id = (e.id + conditionIds) as LocalId; // ids are branded numbers
+    if (definition === undefined) return this.#falseLiteral;
+    const id = (e.id + conditionIdOffset) as LocalId; // ids are branded numbers
     if (this.#openLocals.has(id)) return { ...e, id };
     this.#openLocals.add(id);
     const body = this.within(definition.body);

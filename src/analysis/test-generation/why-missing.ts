@@ -2,7 +2,7 @@ import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import { type DisabledAction, disabledActions, makeScene } from "../explain/index.ts";
 import type { Goal } from "./goal.ts";
-import type { Found } from "./state-graph.ts";
+import type { StateNode } from "./state-graph.ts";
 
 /** The maximum number of states in which an action is examined. */
 const maxStates = 50;
@@ -14,14 +14,14 @@ export function whyMissing(
   next: Expr,
   sources: Sources,
   { name, after }: Goal,
-  states: readonly Found[],
+  states: readonly StateNode[],
 ): DisabledAction | null {
-  const those = after === null ? states : states.filter(({ before }) => before.has(after));
-  const some = those.filter((_, i) => i % Math.ceil(those.length / maxStates) === 0);
-  const found = some.flatMap(({ values, depth }) =>
+  const candidates = after === null ? states : states.filter(({ before }) => before.has(after));
+  const sample = candidates.filter((_, i) => i % Math.ceil(candidates.length / maxStates) === 0);
+  const reasons = sample.flatMap(({ values, depth }) =>
     disabledActions(makeScene(program, sources, values, null, depth + 1), { expr: next, frames: [] }, (label) => {
       return label.name === name;
     }),
   );
-  return found.length === 0 ? null : found.reduce((a, b) => (b.passed > a.passed ? b : a));
+  return reasons.length === 0 ? null : reasons.reduce((a, b) => (b.passed > a.passed ? b : a));
 }

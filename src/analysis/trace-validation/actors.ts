@@ -18,33 +18,33 @@ export const noChoice: ActorChoice = { parameters: new Map(), key: "" };
  *  matches. */
 export type StatedActors = Readonly<Record<string, readonly string[]>>;
 
-/** Ties the `process` of a line to an argument of its step, the actor. Unless the user states it, the actor of an action
- *  may be any parameter that ranges over processes, but is the same one throughout a behaviour. */
+/** Ties the `process` of a line to an argument of its step, the actor. Unless the user states it, the actor of an
+ *  action may be any parameter that ranges over processes, but is the same one throughout a behaviour. */
 export class Actors {
   /** The actions of matched lines that have no possible actor or several, with those parameters. */
   readonly unclear = new Map<string, readonly string[]>();
   readonly #problem: Problem;
-  readonly #stated: readonly (readonly [string, readonly string[]])[];
+  readonly #userActors: readonly (readonly [string, readonly string[]])[];
   #sets: ProcessSets | undefined;
 
   constructor(problem: Problem, stated: StatedActors) {
     this.#problem = problem;
-    this.#stated = Object.entries(stated);
+    this.#userActors = Object.entries(stated);
   }
 
   /** Returns the updated choice after `process` takes the step to `state`; null if the step belongs to another
    *  process. */
   choose(choice: ActorChoice, process: Json, action: ActionLabel, state: readonly Value[]): ActorChoice | null {
     if (process === null) return choice;
-    const acts = (path: string): boolean => isProcess(argumentAt(action, path), process);
+    const isActor = (path: string): boolean => isProcess(argumentAt(action, path), process);
     const stated = this.#statedFor(action);
-    if (stated !== undefined) return stated.length === 0 || stated.some(acts) ? choice : null;
-    const possible = this.#possible(process, action, state);
+    if (stated !== undefined) return stated.length === 0 || stated.some(isActor) ? choice : null;
+    const possible = this.#possibleActors(process, action, state);
     if (possible.length === 0) return choice;
     const names = action.arguments.map(({ name }) => name);
     const signature = `${action.name}(${names})`;
     const before = choice.parameters.get(signature) ?? names;
-    const after = before.filter((name) => possible.includes(name) && acts(name));
+    const after = before.filter((name) => possible.includes(name) && isActor(name));
     if (after.length === 0) return null;
     if (after.length === before.length) return choice;
     const parameters = new Map(choice.parameters).set(signature, after);
@@ -54,7 +54,7 @@ export class Actors {
   /** Records a step that matches a line. */
   record(process: Json, action: ActionLabel, state: readonly Value[]): void {
     if (process === null || this.unclear.has(action.name) || this.#statedFor(action) !== undefined) return;
-    const possible = this.#possible(process, action, state);
+    const possible = this.#possibleActors(process, action, state);
     if (possible.length !== 1) this.unclear.set(action.name, possible);
   }
 
@@ -68,11 +68,11 @@ export class Actors {
   }
 
   #statedFor(action: ActionLabel): readonly string[] | undefined {
-    return this.#stated.find(([name]) => isNamed({ action: name }, action))?.[1];
+    return this.#userActors.find(([name]) => isNamed({ action: name }, action))?.[1];
   }
 
   /** The parameters whose values are processes of the same kind. In PlusCal that is `self`. */
-  #possible(process: Json, { arguments: given }: ActionLabel, state: readonly Value[]): readonly string[] {
+  #possibleActors(process: Json, { arguments: given }: ActionLabel, state: readonly Value[]): readonly string[] {
     const sets = this.#setsWith(process, state);
     const isPeer = (value: Value): boolean =>
       sets.length === 0 ? hasSameType(value, process) : sets.some((set) => set.has(keyText(value)));

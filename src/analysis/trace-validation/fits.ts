@@ -19,7 +19,7 @@ export function misfitsOfState(problem: Problem, values: readonly Value[], line:
     const logged = ownValue(line.values, name);
     if (logged === undefined) return [];
     const value = values[variable];
-    const entry = placeOf(value, line.process);
+    const entry = entryOfProcess(value, line.process);
     const place = entry === null || sequenceVariables(problem).has(variable) ? null : entry;
     const misfits = place === null ? misfitsOf(value, logged) : misfitsOf(place.value, logged, [place.key]);
     return misfits.map((m) => ({ ...m, variable, name }));
@@ -40,11 +40,11 @@ export function isNamed(line: Pick<LogLine, "action">, { name }: Pick<ActionLabe
 function fitsArguments(logged: Json, { arguments: given }: ActionLabel): boolean {
   if (logged === null) return true;
   if (isList(logged))
-    return logged.length <= given.length && logged.every((one, i) => misfitsOf(given[i].value, one).length === 0);
+    return logged.length <= given.length && logged.every((item, i) => misfitsOf(given[i].value, item).length === 0);
   if (typeof logged !== "object") return given.length > 0 && misfitsOf(given[0].value, logged).length === 0;
-  return Object.entries(logged).every(([name, one]) => {
+  return Object.entries(logged).every(([name, item]) => {
     const argument = given.find((g) => g.name === name);
-    return argument !== undefined && misfitsOf(argument.value, one).length === 0;
+    return argument !== undefined && misfitsOf(argument.value, item).length === 0;
   });
 }
 
@@ -55,7 +55,7 @@ export function isProcess(value: Value | undefined, process: Json): boolean {
 }
 
 /** Returns a function's entry for the process; null if the value is not a function with that process in its domain. */
-function placeOf(value: Value, process: Json): { readonly key: Value; readonly value: Value } | null {
+function entryOfProcess(value: Value, process: Json): { readonly key: Value; readonly value: Value } | null {
   if (process === null || typeof value !== "object" || !isFunction(value)) return null;
   const i = domainList(value).findIndex((key) => isProcess(key, process));
   return i < 0 ? null : { key: domainList(value)[i], value: rangeList(value)[i] };

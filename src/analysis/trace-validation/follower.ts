@@ -28,7 +28,7 @@ export interface FollowOptions {
 }
 
 /** A snapshot of the follower: the possible states after `level` lines. */
-export interface Place {
+export interface Snapshot {
   /** Null before the first line. */
   readonly candidates: readonly Candidate[] | null;
   readonly level: number;
@@ -47,7 +47,7 @@ export type LineAnswer =
 
 /** A `LineAnswer` without the costly explanation. `states` are those in which the line was tried or, for "violated",
  *  those after it. */
-export type Tried =
+export type LineOutcome =
   | Exclude<LineAnswer, { kind: "refused" }>
   | { readonly kind: "refused"; readonly states: readonly Candidate[] }
   | { readonly kind: "violated"; readonly states: readonly Candidate[] };
@@ -62,7 +62,7 @@ interface Enumerator {
  *  bind a real run. Each line costs the successors of all current states. */
 export class Follower {
   readonly #problem: Problem;
-  readonly #whole: Enumerator;
+  readonly #fullNext: Enumerator;
   /** Caches Next restricted to the actions that a line names, by those names. */
   readonly #narrowed = new Map<string, Enumerator>();
   readonly #options: Required<Omit<FollowOptions, "actors">>;
@@ -79,7 +79,7 @@ export class Follower {
   constructor(problem: Problem, options: FollowOptions = {}) {
     const { unlogged = 0, most = 50_000, kept = 1000, sources = new Map(), width = Infinity } = options;
     this.#problem = problem;
-    this.#whole = { next: problem.next ?? never, levelled: createLevelled(problem.program) };
+    this.#fullNext = { next: problem.next ?? falseLiteral, levelled: createLevelled(problem.program) };
     this.#options = { unlogged, most, kept, sources, width };
     this.#actors = new Actors(problem, options.actors ?? {});
     this.#invariants = checksOf(problem, "required", "state");
@@ -90,15 +90,15 @@ export class Follower {
     return this.#actors.unclear;
   }
 
-  /** Like `takes`, but explains a rejection. */
+  /** Like `consume`, but explains a rejection. */
   accepts(line: LogLine): LineAnswer {
-    const tried = this.takes(line);
-    if (tried.kind === "violated") {
-      const names = [...new Set(tried.states.flatMap(({ violation }) => violation?.name ?? []))];
+    const outcome = this.consume(line);
+    if (outcome.kind === "violated") {
+      const names = [...new Set(outcome.states.flatMap(({ violation }) => violation?.name ?? []))];
       const refusal: Refusal = { line, reason: { kind: "invariant", names }, instead: [], since: [] };
-      return { kind: "refused", refusal, violating: tried.states[0] };
+      return { kind: "refused", refusal, violating: outcome.states[0] };
     }
-    if (tried.kind !== "refused") return tried;
+    if (outcome.kind !== "refused") return outcome;
     const successors = (c: Candidate): readonly Candidate[] => this.#successors(c).map((step) => ({ ...step, line }));
     const context = {
       problem: this.#problem,
@@ -106,32 +106,32 @@ export class Follower {
       level: this.#level,
       actors: this.#actors,
     };
-    return { kind: "refused", refusal: refusalOf(context, line, tried.states, successors) };
+    return { kind: "refused", refusal: refusalOf(context, line, outcome.states, successors) };
   }
 
   /** Consumes the next line. If it does not match, the follower's state is unchanged. */
-  takes(line: LogLine): Tried {
+  consume(line: LogLine): LineOutcome {
     this.#error = null;
-    const begin = this.#candidates ?? this.#initial();
+    const start = this.#candidates ?? this.#initial();
     const isFirst = this.#candidates === null;
     const isInitial = isFirst && line.action === "Init";
     const matched = new StateMap<true>();
     // a line without an action may describe the current state, or the initial one
-    const found = (line.action === null || isInitial ? begin : [])
+    const found = (line.action === null || isInitial ? start : [])
       .filter((c) => misfitsOfState(this.#problem, c.values, line).length === 0 && addNew(matched, c))
       .map((c) => (isFirst ? { ...c, line } : c));
-    if (this.#options.width < Infinity && !isInitial) return this.#acceptsNearest(line, begin, found);
-    const layers = [begin];
+    if (this.#options.width < Infinity && !isInitial) return this.#beamStep(line, start, found);
+    const layers = [start];
     const seen = new StateMap<true>();
     for (let left = this.#options.unlogged; !isInitial; left--) {
       const later: Candidate[] = [];
       // an unlogged step may be of any action
-      const enumerator = left === 0 ? this.#enumeratorFor(line) : this.#whole;
+      const enumerator = left === 0 ? this.#enumeratorFor(line) : this.#fullNext;
       for (const before of layers[layers.length - 1]) {
         for (const step of this.#successors(before, enumerator)) {
           const match = this.#match(step, line);
-          if (match !== null && addNew(matched, match)) found.push(this.#checked(match));
-          if (left > 0 && addNew(seen, step)) later.push(this.#checked(step));
+          if (match !== null && addNew(matched, match)) found.push(this.#withInvariants(match));
+          if (left > 0 && addNew(seen, step)) later.push(this.#withInvariants(step));
         }
         if (found.length + seen.size > this.#options.most)
           return { kind: "too many", states: found.length + seen.size };
@@ -144,16 +144,16 @@ export class Follower {
 
   /** Returns to the start, for a new run. */
   restart(): void {
-    this.returnTo({ candidates: null, level: 0 });
+    this.restore({ candidates: null, level: 0 });
     this.#kept.clear();
   }
 
-  get place(): Place {
+  get snapshot(): Snapshot {
     return { candidates: this.#candidates, level: this.#level };
   }
 
   /** Restores an earlier snapshot. */
-  returnTo({ candidates, level }: Place): void {
+  restore({ candidates, level }: Snapshot): void {
     this.#candidates = candidates;
     this.#level = level;
   }
@@ -175,21 +175,21 @@ export class Follower {
     };
   }
 
-  /** Beam search: expands only the nearest states, and stops at the first layer with a match. `still` are the states
-   *  that match without a step. */
-  #acceptsNearest(line: LogLine, begin: readonly Candidate[], still: readonly Candidate[]): Tried {
+  /** Beam search: expands only the nearest states, and stops at the first layer with a match. `withoutStep` are the
+   *  states that match without a step. */
+  #beamStep(line: LogLine, start: readonly Candidate[], withoutStep: readonly Candidate[]): LineOutcome {
     const { unlogged, width } = this.#options;
     const enumerator = this.#enumeratorFor(line);
     const nearest = (states: readonly Candidate[], count: number): readonly Candidate[] =>
       nearestStates(this.#problem.program, line, states, count)
-        .map((c) => this.#checked(c))
+        .map((c) => this.#withInvariants(c))
         .filter(isSafe);
-    let layer = begin;
+    let layer = start;
     for (let left = unlogged; ; left--) {
       const steps = layer.flatMap((c) =>
         this.#successors(c, enumerator).flatMap((step) => this.#match(step, line) ?? []),
       );
-      const found = nearest([...still, ...steps], unlogged === 0 ? width : Math.ceil(width / 50));
+      const found = nearest([...withoutStep, ...steps], unlogged === 0 ? width : Math.ceil(width / 50));
       if (found.length > 0) return this.#advance(found);
       if (left === 0) return { kind: "too many", states: layer.length };
       layer = nearest(
@@ -210,9 +210,9 @@ export class Follower {
   }
 
   /** Evaluates the invariants. A violating candidate stays, since later lines may show that it was the real state. */
-  #checked(candidate: Candidate): Candidate {
+  #withInvariants(candidate: Candidate): Candidate {
     if (!isSafe(candidate)) return candidate;
-    const { evaluator, atLevel } = this.#whole.levelled;
+    const { evaluator, atLevel } = this.#fullNext.levelled;
     atLevel(this.#level + (candidate.before === null ? 1 : 2));
     for (const check of this.#invariants) {
       const truth = truthOf(evaluator, check, candidate.values, null);
@@ -223,7 +223,7 @@ export class Follower {
   }
 
   /** Classifies a line that leads from `states` to no candidate, or only to the `violating` ones. */
-  #failure(line: LogLine, states: readonly Candidate[], violating: readonly Candidate[]): Tried {
+  #failure(line: LogLine, states: readonly Candidate[], violating: readonly Candidate[]): LineOutcome {
     if (this.#error !== null) return { kind: "error", subject: "a step", diagnostic: this.#error };
     for (const { violation } of violating)
       if (violation?.error)
@@ -239,7 +239,7 @@ export class Follower {
     return { kind: "refused", states };
   }
 
-  #advance(candidates: readonly Candidate[]): Tried {
+  #advance(candidates: readonly Candidate[]): LineOutcome {
     this.#candidates = candidates;
     const kept = this.#kept.get(++this.#level) ?? [];
     kept.push(candidates);
@@ -253,33 +253,35 @@ export class Follower {
   #initial(): readonly Candidate[] {
     const { init } = this.#problem;
     if (init === null) return [];
-    const { levelled } = this.#whole;
-    return this.#evaluated(levelled, 0, () => levelled.evaluator.initialStates(init)).map(({ values, action }) => {
-      return this.#checked({ values, action, line: null, before: null, actors: noChoice, violation: null });
+    const { levelled } = this.#fullNext;
+    return this.#catchingErrors(levelled, 0, () => levelled.evaluator.initialStates(init)).map(({ values, action }) => {
+      return this.#withInvariants({ values, action, line: null, before: null, actors: noChoice, violation: null });
     });
   }
 
-  #successors(before: Candidate, { levelled, next }: Enumerator = this.#whole): readonly Candidate[] {
+  #successors(before: Candidate, { levelled, next }: Enumerator = this.#fullNext): readonly Candidate[] {
     const { actors, violation } = before;
-    const steps = this.#evaluated(levelled, this.#level + 1, () => levelled.evaluator.successors(next, before.values));
+    const steps = this.#catchingErrors(levelled, this.#level + 1, () =>
+      levelled.evaluator.successors(next, before.values),
+    );
     return steps.map(({ values, action }) => ({ values, action, line: null, before, actors, violation }));
   }
 
   /** Returns Next restricted to the actions that the line allows. */
   #enumeratorFor(line: LogLine): Enumerator {
-    if (line.action === null) return this.#whole;
+    if (line.action === null) return this.#fullNext;
     const key = actionsOf(line).join();
     const known = this.#narrowed.get(key);
     if (known !== undefined) return known;
-    const { program, next } = onlyActions(this.#problem.program, this.#whole.next, (d) => isNamed(line, d));
-    const enumerator = next === this.#whole.next ? this.#whole : { next, levelled: createLevelled(program) };
+    const { program, next } = onlyActions(this.#problem.program, this.#fullNext.next, (d) => isNamed(line, d));
+    const enumerator = next === this.#fullNext.next ? this.#fullNext : { next, levelled: createLevelled(program) };
     this.#narrowed.set(key, enumerator);
     return enumerator;
   }
 
   /** Runs `find`, and returns nothing after an evaluation error. The error is reported only if no state matches the
    *  line. */
-  #evaluated<T>(levelled: Levelled, level: number, find: () => readonly T[]): readonly T[] {
+  #catchingErrors<T>(levelled: Levelled, level: number, find: () => readonly T[]): readonly T[] {
     levelled.atLevel(level);
     try {
       return find();
@@ -293,4 +295,4 @@ export class Follower {
 
 const isSafe = ({ violation }: Candidate): boolean => violation === null;
 
-const never: Expr = { kind: "literal", value: false, span: { file: "", start: 0, end: 0 } };
+const falseLiteral: Expr = { kind: "literal", value: false, span: { file: "", start: 0, end: 0 } };

@@ -39,13 +39,13 @@ export function nearestStates(
 /** Returns the arguments that a line gives its action, as text, by parameter name. */
 export function argumentsOf({ definitions }: Program, line: LogLine): ReadonlyMap<string, string> {
   const logged = line.arguments;
-  if (isObject(logged)) return new Map(Object.entries(logged).map(([name, one]) => [name, String(one)]));
+  if (isObject(logged)) return new Map(Object.entries(logged).map(([name, item]) => [name, String(item)]));
   const action = definitions.find((d) => line.action !== null && isNamed(line, d));
   return new Map(
     isList(logged)
-      ? logged.flatMap((one, i) => {
+      ? logged.flatMap((item, i) => {
           const parameter = action?.parameters.at(i);
-          return parameter === undefined ? [] : [[parameter.name, String(one)] as const];
+          return parameter === undefined ? [] : [[parameter.name, String(item)] as const];
         })
       : [],
   );

@@ -1,3 +1,4 @@
+// Explains why a line of a log is rejected.
 import { nearest } from "../../base/nearest.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -59,7 +60,7 @@ export function refusalOf(
   if (unknown !== null) return { line, reason: unknown, instead: [], since: [] };
   if (level === 0 && line.action === "Init") return refusalOfInit(problem, line, states);
   const steps = states.slice(0, maxStates).flatMap(successors);
-  const instead = insteadOf(problem, line, steps);
+  const instead = alternativeSteps(problem, line, steps);
   const named = steps.filter((c) => c.action !== null && isNamed(line, c.action));
   const exact = named.filter(
     (c) =>
@@ -68,10 +69,10 @@ export function refusalOf(
       actors.choose(c.actors, line.process, c.action, c.values) !== null,
   );
   if (exact.length > 0) {
-    const judged = exact.map((to) => ({ to, misfits: misfitsOfState(problem, to.values, line) }));
-    const { to, misfits } = judged.reduce((a, b) => (b.misfits.length < a.misfits.length ? b : a));
+    const withMisfits = exact.map((to) => ({ to, misfits: misfitsOfState(problem, to.values, line) }));
+    const { to, misfits } = withMisfits.reduce((a, b) => (b.misfits.length < a.misfits.length ? b : a));
     const since = misfits
-      .flatMap((p) => (p.value === null ? [] : sinceWhen(problem, to, p.variable, p.path)))
+      .flatMap((p) => (p.value === null ? [] : lastChange(problem, to, p.variable, p.path)))
       .filter(({ candidate }) => candidate !== to);
     return { line, reason: { kind: "values", action: to.action, misfits }, instead, since };
   }
@@ -82,7 +83,7 @@ export function refusalOf(
   const disabled = nearestDisabled(context, line, states);
   if (disabled === null) return { line, reason: { kind: "no step" }, instead, since: [] };
   const { action, from } = disabled;
-  const since = action.reads.flatMap((r) => (r.primed ? [] : sinceWhen(problem, from, r.variable, r.path)));
+  const since = action.reads.flatMap((r) => (r.primed ? [] : lastChange(problem, from, r.variable, r.path)));
   return { line, reason: { kind: "disabled", action }, instead, since };
 }
 
@@ -97,12 +98,12 @@ function unknownAction({ program }: Problem, line: LogLine): Refusal["reason"] |
 
 function refusalOfInit(problem: Problem, line: LogLine, states: readonly Candidate[]): Refusal {
   const all = states.map((c) => misfitsOfState(problem, c.values, line));
-  const nearestOnes = all.length === 0 ? [] : all.reduce((a, b) => (b.length < a.length ? b : a));
-  return { line, reason: { kind: "values", action: null, misfits: nearestOnes }, instead: [], since: [] };
+  const fewest = all.length === 0 ? [] : all.reduce((a, b) => (b.length < a.length ? b : a));
+  return { line, reason: { kind: "values", action: null, misfits: fewest }, instead: [], since: [] };
 }
 
 /** Returns other steps that lead to the line's values, if it has any values. */
-function insteadOf(problem: Problem, line: LogLine, steps: readonly Candidate[]): readonly string[] {
+function alternativeSteps(problem: Problem, line: LogLine, steps: readonly Candidate[]): readonly string[] {
   if (line.action === null || Object.keys(line.values).length === 0) return [];
   const fitting = steps.filter((c) => misfitsOfState(problem, c.values, line).length === 0);
   return [...new Set(fitting.flatMap((c) => (c.action === null ? [] : [actionText(c.action)])))].slice(0, 3);
@@ -123,10 +124,11 @@ function nearestDisabled(
   if (next === null || line.action === null) return null;
   const process = typeof line.process === "string" || typeof line.process === "number" ? String(line.process) : null;
   const isText = (text: string, logged: string): boolean => text === logged || text === `"${logged}"`;
-  const isTaken = (args: readonly string[]): boolean => process === null || args.some((text) => isText(text, process));
+  const matchesProcess = (args: readonly string[]): boolean =>
+    process === null || args.some((text) => isText(text, process));
   const given = argumentsOf(program, line);
   const parameters = program.definitions.find((d) => isNamed(line, d))?.parameters ?? [];
-  const isMeant = (args: readonly string[]): boolean =>
+  const matchesArguments = (args: readonly string[]): boolean =>
     args.every((text, i) => isText(text, given.get(parameters.at(i)?.name ?? "") ?? text));
   const disabledWith = (wanted: (args: readonly string[]) => boolean): readonly NearestDisabled[] =>
     states.slice(0, 10).flatMap((from) => {
@@ -134,7 +136,11 @@ function nearestDisabled(
       const isWanted = (label: Label): boolean => isNamed(line, label) && wanted(label.arguments);
       return disabledActions(scene, { expr: next, frames: [] }, isWanted).map((action) => ({ action, from }));
     });
-  for (const wanted of [(args: readonly string[]) => isTaken(args) && isMeant(args), isTaken, () => true]) {
+  for (const wanted of [
+    (args: readonly string[]) => matchesProcess(args) && matchesArguments(args),
+    matchesProcess,
+    () => true,
+  ]) {
     const found = disabledWith(wanted);
     if (found.length > 0) return found.reduce((a, b) => (b.action.passed > a.action.passed ? b : a));
   }
@@ -143,7 +149,7 @@ function nearestDisabled(
 
 /** Finds the step that set a part of a variable to its value in the state `to`. Returns nothing if the value is
  *  initial, or if that step is no longer kept. */
-function sinceWhen({ program }: Problem, to: Candidate, variable: number, path: readonly Value[]): readonly Since[] {
+function lastChange({ program }: Problem, to: Candidate, variable: number, path: readonly Value[]): readonly Since[] {
   const value = valueAt(to.values[variable], path);
   if (value === undefined) return [];
   let at = to;

@@ -4,14 +4,14 @@ import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 
 const sequenceOperators: readonly BuiltinName[] = ["Append", "Head", "Len", "SelectSeq", "SubSeq", "Tail"];
 
-const known = new WeakMap<Problem, ReadonlySet<VariableId>>();
+const cache = new WeakMap<Problem, ReadonlySet<VariableId>>();
 
 /** Returns the variables that the spec uses as sequences or tuples: those passed to an operator of Sequences, or
  *  assigned `<<...>>` in a step. Values alone cannot show this, since a function of the processes 1..n is a tuple
  *  too. */
 export function sequenceVariables(problem: Problem): ReadonlySet<VariableId> {
-  const found = known.get(problem) ?? findSequences(problem);
-  known.set(problem, found);
+  const found = cache.get(problem) ?? findSequences(problem);
+  cache.set(problem, found);
   return found;
 }
 

@@ -3,7 +3,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { check, type CheckOptions, needsThisMachine } from "../check.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { jobStarter } from "../jobs/start-jobs.ts";
-import { alone, forThisMachine } from "./alone.ts";
+import { withLocalWarning, localOnlyReason } from "./local-warning.ts";
 import { NoQueue } from "./connect.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
@@ -14,7 +14,7 @@ import type { StartEngine } from "../../portfolio/remote-executor.ts";
  *  unavailable, the check runs locally, with a warning (W751). */
 export async function checkOnCluster(model: Model, options: CheckOptions, url: string): Promise<Checked> {
   if (model.lowered === null) return check(model, options);
-  if (needsThisMachine(options)) return alone(await check(model, options), url, forThisMachine);
+  if (needsThisMachine(options)) return withLocalWarning(await check(model, options), url, localOnlyReason);
   const deadline = deadlineIn(options.timeoutSeconds ?? null);
   const bundle = bundleOf(model);
   const joining = joinOrReason(url, bundle, (text) => options.onNote?.(text));

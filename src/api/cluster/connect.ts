@@ -1,3 +1,4 @@
+// Connects to the Redis server of a queue, names its keys, and words its errors.
 import { isIP } from "node:net";
 import type { Redis } from "ioredis";
 import { within } from "../../runtime/within.ts";
@@ -21,7 +22,7 @@ export const keys = {
 } as const;
 
 /** Seconds without a heartbeat after which a run or a worker counts as dead. */
-export const lifetime = 15;
+export const heartbeatTimeout = 15;
 
 /** The queue cannot be used. The message gives the reason, as a phrase that follows a colon. */
 export class NoQueue extends Error {}
@@ -89,17 +90,17 @@ export async function replyTo<T>(request: Promise<T>): Promise<T> {
   throw new NoQueue(noReply);
 }
 
-const missingRight = /NOPERM|user executing the script|ACL failure/;
+const missingPermission = /NOPERM|user executing the script|ACL failure/;
 
 /** Whether the server refuses the user, so that trying again cannot help. */
 export const isDenial = (error: unknown): boolean =>
-  missingRight.test(String(error)) || /WRONGPASS|NOAUTH/.test(String(error));
+  missingPermission.test(String(error)) || /WRONGPASS|NOAUTH/.test(String(error));
 
 /** Returns the cause of a failed request, as a phrase that follows a colon. */
 export function reasonOf(error: unknown): string {
   // Redis quotes the arguments of a command that it does not know, and they may include the password
   const message = (error instanceof Error ? error.message : String(error)).replace(/, with args .*/s, "");
-  if (missingRight.test(message))
+  if (missingPermission.test(message))
     return `the Redis user lacks a permission (${message}); it needs ~talus:* &talus:* +@all -@dangerous +info`;
   if (/\bOOM\b/.test(message)) return "the server is out of memory";
   if (/certificate/.test(message)) return `${message} (NODE_EXTRA_CA_CERTS names a file of certificates to trust)`;
@@ -112,8 +113,8 @@ export function reasonOf(error: unknown): string {
 }
 
 /** Runs a graceful shutdown, but waits only three seconds for it, since a dead server never replies. */
-export function leave(inOrder: () => Promise<unknown>): Promise<void> {
-  const left = inOrder().then(
+export function shutDown(close: () => Promise<unknown>): Promise<void> {
+  const left = close().then(
     () => {},
     () => {},
   );

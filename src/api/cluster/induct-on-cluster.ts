@@ -7,8 +7,8 @@ import { bundleOf } from "../jobs/bundle.ts";
 import { concludeInduction } from "../jobs/conclude-induction.ts";
 import { inductionOf, type Job, newJob } from "../jobs/job.ts";
 import { splitterOf, spread } from "../jobs/split-job.ts";
-import { firstAttemptSeconds, settle, type TimeLeft, together } from "../jobs/start-jobs.ts";
-import { alone, forThisMachine } from "./alone.ts";
+import { firstAttemptSeconds, runUntilDecided, type TimeLeft, runParts } from "../jobs/start-jobs.ts";
+import { withLocalWarning, localOnlyReason } from "./local-warning.ts";
 import { NoQueue } from "./connect.ts";
 import { joinOrReason, type Queued } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
@@ -17,7 +17,7 @@ import { leaveQueue } from "./leave-queue.ts";
 /** Checks an induction both locally and, split by obligation, on the workers of a queue. The first to finish gives the
  *  answer. If the queue is unavailable, the check runs locally, with a warning (W751). */
 export async function inductOnCluster(model: Model, options: InductOptions, url: string): Promise<Checked> {
-  if (needsThisMachine(options)) return alone(await induct(model, options), url, forThisMachine);
+  if (needsThisMachine(options)) return withLocalWarning(await induct(model, options), url, localOnlyReason);
   const deadline = deadlineIn(options.timeoutSeconds ?? null);
   const bundle = bundleOf(model, [], options);
   const joining = joinOrReason(url, bundle, (text) => options.onNote?.(text));
@@ -50,8 +50,10 @@ async function inductByJobs(
   };
   const job = newJob({ bundle, request: model.request, engine: "induction", options: jobOptions });
   const split = splitterOf(model);
-  const ask = (part: Job): Promise<PlainAnswer> => queued.run(part, signal);
-  const answer = await together(spread(job, split, queued.places), (part) => settle(part, ask, split, signal, left));
+  const runPart = (part: Job): Promise<PlainAnswer> => queued.run(part, signal);
+  const answer = await runParts(spread(job, split, queued.places), (part) =>
+    runUntilDecided(part, runPart, split, signal, left),
+  );
   const concluded = await concludeInduction(model, [{ job, answer }], options);
   return concluded?.verdict.kind === "unknown" ? null : concluded;
 }

@@ -1,3 +1,4 @@
+// The client's side of a queue: posts the jobs of one run, and collects their answers.
 import { randomUUID } from "node:crypto";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 import { answerIn } from "../jobs/answer-text.ts";
@@ -10,8 +11,8 @@ import {
   connect,
   type Connection,
   keys,
-  leave,
-  lifetime,
+  shutDown,
+  heartbeatTimeout,
   NoQueue,
   prefix,
   queueName,
@@ -98,10 +99,10 @@ export async function joinOrReason(
 
 /** Returns the total number of slots of the live workers of this build. Throws `NoQueue` if no such worker exists. */
 async function countSlots({ redis }: Connection): Promise<number> {
-  const seen = await redis.zrangebyscore(keys.workers, (await serverTime(redis)) - lifetime, "+inf");
+  const seen = await redis.zrangebyscore(keys.workers, (await serverTime(redis)) - heartbeatTimeout, "+inf");
   const workers = seen.map((text) => text.split(" "));
-  const own = workers.filter(([, talus]) => talus === buildId);
-  if (own.length > 0) return own.reduce((sum, [, , places]) => sum + Number(places), 0);
+  const sameBuild = workers.filter(([, talus]) => talus === buildId);
+  if (sameBuild.length > 0) return sameBuild.reduce((sum, [, , places]) => sum + Number(places), 0);
   const [other] = workers;
   throw new NoQueue(
     other === undefined
@@ -165,7 +166,7 @@ class PendingJobs {
     const { redis } = this.#connection;
     const open = [...this.#pending.keys()];
     for (const id of open) this.#settle(id, unanswered("interrupted", ""));
-    const leaving = leave(async () => {
+    const leaving = shutDown(async () => {
       await redis.publish(keys.ended, this.#run);
       await redis.del(keys.run(this.#run));
       await Promise.allSettled(open.map((id) => this.#queue.remove(id)));
@@ -222,7 +223,7 @@ class PendingJobs {
   /** Renews the run's heartbeat, and uploads the bundle if the server does not have it. */
   async #heartbeat(): Promise<void> {
     const { redis } = this.#connection;
-    await redis.set(keys.run(this.#run), "", "EX", lifetime);
+    await redis.set(keys.run(this.#run), "", "EX", heartbeatTimeout);
     const texts = keys.texts(this.#bundle.hash);
     if ((await redis.expire(texts, keptSeconds)) === 0) await redis.set(texts, this.#bundle.text, "EX", keptSeconds);
     await renewExpiry(this.#connection);

@@ -5,11 +5,12 @@ import { timerMilliseconds } from "../../runtime/timer-milliseconds.ts";
 import { within } from "../../runtime/within.ts";
 import { jobDiagnostic } from "../jobs/catalogue.ts";
 import { shownUrl } from "./address.ts";
-import { alone } from "./alone.ts";
+import { withLocalWarning } from "./local-warning.ts";
 import { NoQueue, noReply } from "./connect.ts";
 import type { Queued } from "./join-queue.ts";
 
-/** Waits for the answer, leaves the queue, and adds a warning if the queue was never joined (W751) or was lost (W756). */
+/** Waits for the answer, leaves the queue, and adds a warning if the queue was never joined (W751) or was lost
+ *  (W756). */
 export async function leaveQueue(
   answering: Promise<Checked>,
   joining: Promise<Queued | NoQueue>,
@@ -18,7 +19,7 @@ export async function leaveQueue(
 ): Promise<Checked> {
   await Promise.allSettled([answering]);
   const queue = await within(timerMilliseconds((left() ?? Infinity) * 1000), joining, new NoQueue(noReply));
-  if (queue instanceof NoQueue) return alone(await answering, url, queue.message);
+  if (queue instanceof NoQueue) return withLocalWarning(await answering, url, queue.message);
   const reason = queue.outage();
   await queue.end();
   const answer = await answering;

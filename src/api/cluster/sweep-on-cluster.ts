@@ -7,7 +7,7 @@ import { type Combination, sweep } from "../sweep.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { jobStarter, type Runner } from "../jobs/start-jobs.ts";
 import { NoQueue } from "./connect.ts";
-import { alone, forThisMachine } from "./alone.ts";
+import { withLocalWarning, localOnlyReason } from "./local-warning.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 import { leaveQueue } from "./leave-queue.ts";
@@ -24,23 +24,34 @@ export async function sweepOnCluster(
   options: CheckOptions,
   url: string,
 ): Promise<Checked> {
-  if (needsThisMachine(options)) return alone(await sweep(model, combinations, options, check), url, forThisMachine);
+  if (needsThisMachine(options))
+    return withLocalWarning(await sweep(model, combinations, options, check), url, localOnlyReason);
   const run = begin(options);
   const bundle = bundleOf(model, combinations);
   const joined = await joinOrReason(url, bundle, (text) => options.onNote?.(text));
   const rest = { ...options, timeoutSeconds: run.budget.deadline.left() ?? undefined };
-  if (joined instanceof NoQueue) return alone(await sweep(model, combinations, rest, check), url, joined.message);
-  const atOnce = Math.min(combinations.length, Math.max(1, Math.floor(joined.places / minSlotsPerCheck)));
-  const runner: Runner = { ...joined, places: Math.ceil(joined.places / atOnce) };
-  const here = new Slots(1);
-  const ask = async (one: Model, own: CheckOptions): Promise<Checked> => {
-    const { left } = deadlineIn(own.timeoutSeconds ?? null);
-    const turn = here.take();
+  if (joined instanceof NoQueue)
+    return withLocalWarning(await sweep(model, combinations, rest, check), url, joined.message);
+  const concurrency = Math.min(combinations.length, Math.max(1, Math.floor(joined.places / minSlotsPerCheck)));
+  const runner: Runner = { ...joined, places: Math.ceil(joined.places / concurrency) };
+  const localSlots = new Slots(1);
+  const checkCombination = async (instance: Model, checkOptions: CheckOptions): Promise<Checked> => {
+    const { left } = deadlineIn(checkOptions.timeoutSeconds ?? null);
+    const turn = localSlots.take();
     try {
-      return await check(one, { ...own, elsewhere: jobStarter(one, bundle.hash, runner, left), turn });
+      return await check(instance, {
+        ...checkOptions,
+        elsewhere: jobStarter(instance, bundle.hash, runner, left),
+        turn,
+      });
     } finally {
-      void turn.then(() => here.release());
+      void turn.then(() => localSlots.release());
     }
   };
-  return leaveQueue(sweep(model, combinations, rest, ask, atOnce), Promise.resolve(joined), url, run.budget.deadline);
+  return leaveQueue(
+    sweep(model, combinations, rest, checkCombination, concurrency),
+    Promise.resolve(joined),
+    url,
+    run.budget.deadline,
+  );
 }

@@ -1,3 +1,4 @@
+// The worker's side of a queue: takes jobs, runs them, and sends heartbeats.
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { hostname } from "node:os";
@@ -12,8 +13,8 @@ import {
   type Connection,
   isDenial,
   keys,
-  leave,
-  lifetime,
+  shutDown,
+  heartbeatTimeout,
   NoQueue,
   noReply,
   prefix,
@@ -30,7 +31,7 @@ import { renewExpiry } from "./renew-expiry.ts";
 
 export interface WorkOptions {
   /** The number of jobs to run in parallel. */
-  readonly places: number;
+  readonly slots: number;
   readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<PlainAnswer>;
   /** Stops the worker; running jobs go back to the queue. */
   readonly signal: AbortSignal;
@@ -69,9 +70,9 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
     worker.on(event, () => void renewExpiry(connection, []).catch(onError));
   listener.on("error", onError);
   listener.on("message", (_, name: string) => {
-    for (const [id, ended] of active) if (id.startsWith(name)) ended.abort();
+    for (const [id, cancellation] of active) if (id.startsWith(name)) cancellation.abort();
   });
-  const self = `${hostname()} ${buildId} ${options.places} ${randomUUID()}`;
+  const self = `${hostname()} ${buildId} ${options.slots} ${randomUUID()}`;
   const start = async (): Promise<void> => {
     await Promise.all([listener.subscribe(keys.ended), worker.waitUntilReady()]);
     await heartbeat(connection, self, active);
@@ -81,16 +82,16 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
   };
   replyTo(start()).catch((error: unknown) => denied.abort(error));
   const availability = new Availability((text) => options.onNote?.(text));
-  const stopHeartbeat = repeatEvery(lifetime / 4, () => {
+  const stopHeartbeat = repeatEvery(heartbeatTimeout / 4, () => {
     replyTo(heartbeat(connection, self, active))
       .then(() => availability.succeed())
       .catch((error: unknown) => (isDenial(error) ? denied.abort(error) : availability.fail(reasonOf(error))));
   });
   await stopped;
   stopHeartbeat();
-  await leave(async () => {
+  await shutDown(async () => {
     const paused = worker.pause(true); // pause first, so that it does not take again the jobs that it returns
-    for (const ended of active.values()) ended.abort();
+    for (const cancellation of active.values()) cancellation.abort();
     await Promise.allSettled([paused, redis.zrem(keys.workers, self)]);
     await worker.close();
     await renewExpiry(connection);
@@ -114,12 +115,12 @@ async function heartbeat(connection: Connection, self: string, active: Active): 
     redis.zremrangebyscore(keys.workers, "-inf", now - tuning.queue.keptSeconds),
     renewExpiry(connection),
   ]);
-  for (const [id, ended] of active) if ((await redis.exists(keys.run(runOf(id)))) === 0) ended.abort();
+  for (const [id, cancellation] of active) if ((await redis.exists(keys.run(runOf(id)))) === 0) cancellation.abort();
 }
 
 /** Returns BullMQ's consumer of the queue, not yet running. */
 function consumerOf(connection: Connection, active: Active, options: WorkOptions): Worker<string, string> {
-  const { places, signal, lockMilliseconds = 15_000 } = options;
+  const { slots, signal, lockMilliseconds = 15_000 } = options;
   const { redis, Worker: QueueConsumer, WaitingError } = connection;
   const bundles = new Map<string, Bundle>();
   const bundleOf = async (hash: string): Promise<Bundle> => {
@@ -129,24 +130,24 @@ function consumerOf(connection: Connection, active: Active, options: WorkOptions
     bundles.set(hash, known);
     return known;
   };
-  const giveBack = async (queued: QueuedJob, token: string | undefined): Promise<never> => {
+  const requeue = async (queued: QueuedJob, token: string | undefined): Promise<never> => {
     await queued.moveToWait(token);
     throw new WaitingError();
   };
   return new QueueConsumer<string, string>(
     queueName,
     async (queued, token) => {
-      if (signal.aborted) return giveBack(queued, token);
+      if (signal.aborted) return requeue(queued, token);
       const id = queued.id ?? "";
       if ((await redis.exists(keys.run(runOf(id)))) === 0) throw new Error("no client is waiting for this job");
       const job = jobOf(jsonIn(queued.data));
       if (job === null || job.build !== buildId) throw new Error(`this is not a job for Talus ${buildId}`);
-      const ended = new AbortController();
-      active.set(id, ended);
+      const cancellation = new AbortController();
+      active.set(id, cancellation);
       try {
-        const answer = await options.answer(job, await bundleOf(job.bundle), ended.signal);
-        if (signal.aborted) return await giveBack(queued, token);
-        if (!ended.signal.aborted) options.onAnswered?.(job, answer);
+        const answer = await options.answer(job, await bundleOf(job.bundle), cancellation.signal);
+        if (signal.aborted) return await requeue(queued, token);
+        if (!cancellation.signal.aborted) options.onAnswered?.(job, answer);
         return answerToText(answer);
       } finally {
         active.delete(id);
@@ -156,7 +157,7 @@ function consumerOf(connection: Connection, active: Active, options: WorkOptions
       connection: redis,
       prefix,
       autorun: false,
-      concurrency: places,
+      concurrency: slots,
       lockDuration: lockMilliseconds,
       stalledInterval: lockMilliseconds / 2,
       maxStalledCount: 20, // a job survives the death of many workers, but must not be able to crash them all

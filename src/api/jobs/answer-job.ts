@@ -14,10 +14,10 @@ export async function answerJob(
   listeners: Pick<Options, "onProgress" | "onNote"> = {},
 ): Promise<Checked> {
   const { host, missing } = bundleHost(bundle);
-  const answer = await askEngine(job, readModel(job.request, host), listeners);
-  const lacking = missing();
-  if (lacking === null) return answer;
-  const detail = `the spec reads ${lacking}, which jobs cannot access`;
+  const answer = await runEngine(job, readModel(job.request, host), listeners);
+  const missingInput = missing();
+  if (missingInput === null) return answer;
+  const detail = `the spec reads ${missingInput}, which jobs cannot access`;
   return {
     ...answer,
     verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
@@ -28,7 +28,7 @@ export async function answerJob(
 }
 
 /** Runs the job's engine, with the job's options, on a model that is already read. */
-export async function askEngine({ engine, options }: Job, model: Model, listeners: Options = {}): Promise<Checked> {
+export async function runEngine({ engine, options }: Job, model: Model, listeners: Options = {}): Promise<Checked> {
   const common = { ...options, ...listeners, workers: 1, diskMegabytes: 0 }; // one thread for each job
   const { workSeconds } = options;
   if (engine !== "induction" && workSeconds !== undefined) {

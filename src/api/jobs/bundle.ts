@@ -24,10 +24,10 @@ export interface Bundle {
 export function bundleOf(model: Model, combinations: readonly Combination[] = [], induction?: Induction): Bundle {
   const requests = combinations.map((constants) => withConstants(model.request, constants));
   const invariants = induction && [...induction.candidate, ...(induction.safety ?? [])];
-  if (invariants !== undefined) requests.push(...[model.request, ...requests].map((one) => ({ ...one, invariants })));
+  if (invariants !== undefined) requests.push(...[model.request, ...requests].map((item) => ({ ...item, invariants })));
   // all of them read through the model's host, which keeps the texts
-  for (const one of [model, ...requests.map((request) => readModel(request, model.host))]) {
-    const { problem } = pose(one, checkAbilities);
+  for (const item of [model, ...requests.map((request) => readModel(request, model.host))]) {
+    const { problem } = pose(item, checkAbilities);
     if (problem !== null) readDataFiles(problem);
   }
   // absent Java overrides are left out, so that they do not change the hash
@@ -54,7 +54,7 @@ export function bundleHost({ text }: Bundle): { readonly host: FileHost; readonl
   const read = jsonIn(text);
   const texts = new Map(isObject(read) ? Object.entries(read) : []);
   const environment = new WatchedEnvironment();
-  let unknown: string | null = null;
+  let firstMissing: string | null = null;
   return {
     host: {
       environment,
@@ -63,11 +63,11 @@ export function bundleHost({ text }: Bundle): { readonly host: FileHost; readonl
       read: (path) => {
         // a certificate may extend a standard module that the spec does not; no file can replace one
         const isStandard = isAlwaysBuiltIn(/(\w+)\.tla$/.exec(path)?.[1] ?? "");
-        if (!texts.has(path) && !isStandard && !isJavaFile(path)) unknown ??= `the file "${path}"`;
+        if (!texts.has(path) && !isStandard && !isJavaFile(path)) firstMissing ??= `the file "${path}"`;
         const found = texts.get(path);
         return typeof found === "string" ? found : null;
       },
     },
-    missing: () => (environment.wasRead ? "environment variables" : unknown),
+    missing: () => (environment.wasRead ? "environment variables" : firstMissing),
   };
 }

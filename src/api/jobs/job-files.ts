@@ -1,3 +1,4 @@
+// The files of a job folder: their names, and how they are written and read.
 import type { OutFile } from "../report/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { noSpan } from "../../base/span.ts";
@@ -19,12 +20,12 @@ import { unanswered } from "./run-job.ts";
 /** Returns the content of a file in the job folder; null if it does not exist. */
 export type ReadFile = (name: string) => string | null;
 
-const numbered = (content: object): string => plainJson({ formatVersion: formatVersions.jobs, ...content });
+const versioned = (content: object): string => plainJson({ formatVersion: formatVersions.jobs, ...content });
 
 /** The manifest of a job folder. */
 export const runFile = "run.json";
 export const jobFile = (number: number): string => `job-${number}.json`;
-export const fileOfJob = (number: number, job: Job): OutFile => ({ name: jobFile(number), text: numbered(job) });
+export const fileOfJob = (number: number, job: Job): OutFile => ({ name: jobFile(number), text: versioned(job) });
 const answerFile = (job: string): string => `answer-of-${job}`;
 
 /** The marker file that a job writes when it finds an error. Other jobs with the same constants can then stop. */
@@ -57,23 +58,23 @@ export interface ListedJob {
 /** Reads the folder's manifest, or returns E750. */
 export function readRun(read: ReadFile): SplitRun | Diagnostic {
   const text = read(runFile);
-  if (text === null) return wrong(runFile, "cannot be read");
+  if (text === null) return fileError(runFile, "cannot be read");
   const run = jsonIn(text);
   const unsupported = unsupportedFormat("jobs", run);
-  if (unsupported !== null) return wrong(runFile, unsupported);
+  if (unsupported !== null) return fileError(runFile, unsupported);
   const request = isObject(run) ? requestOf(run["request"]) : null;
   const combinations = isObject(run) ? combinationsIn(run["combinations"]) : null;
   const listed = isObject(run) && Array.isArray(run["jobs"]) ? run["jobs"] : [];
-  const jobs = listed.flatMap((one, i) => listedJob(one, i, combinations?.length ?? 0) ?? []);
+  const jobs = listed.flatMap((item, i) => listedJob(item, i, combinations?.length ?? 0) ?? []);
   if (!isObject(run) || request === null || combinations === null || typeof run["bundle"] !== "string")
-    return wrong(runFile, "is not a list of jobs");
-  if (jobs.length < listed.length) return wrong(runFile, "is not a list of jobs for this version of Talus");
+    return fileError(runFile, "is not a list of jobs");
+  if (jobs.length < listed.length) return fileError(runFile, "is not a list of jobs for this version of Talus");
   return { request, bundle: run["bundle"], combinations, jobs };
 }
 
 function combinationsIn(value: unknown): readonly Combination[] | null {
-  const isText = (one: unknown): one is string => typeof one === "string";
-  const isCombination = (one: unknown): one is Combination => Array.isArray(one) && one.every(isText);
+  const isText = (item: unknown): item is string => typeof item === "string";
+  const isCombination = (item: unknown): item is Combination => Array.isArray(item) && item.every(isText);
   return Array.isArray(value) && value.length > 0 && value.every(isCombination) ? value : null;
 }
 
@@ -89,17 +90,17 @@ function listedJob(value: unknown, index: number, combinations: number): ListedJ
 
 /** Serializes the manifest. */
 export function fileOfRun(run: SplitRun): OutFile {
-  return { name: runFile, text: numbered(run) };
+  return { name: runFile, text: versioned(run) };
 }
 
 /** Reads a job and its bundle, or returns E750. */
 export function readJob(name: string, read: ReadFile): { readonly job: Job; readonly bundle: Bundle } | Diagnostic {
   const text = read(name);
-  if (text === null) return wrong(name, "cannot be read");
+  if (text === null) return fileError(name, "cannot be read");
   const unsupported = unsupportedFormat("jobs", jsonIn(text));
-  if (unsupported !== null) return wrong(name, unsupported);
+  if (unsupported !== null) return fileError(name, unsupported);
   const job = jobOf(jsonIn(text));
-  if (job === null) return wrong(name, "is not a job");
+  if (job === null) return fileError(name, "is not a job");
   const bundle = readBundle(job.bundle, read);
   return "code" in bundle ? bundle : { job, bundle };
 }
@@ -107,17 +108,17 @@ export function readJob(name: string, read: ReadFile): { readonly job: Job; read
 /** Reads the bundle with this hash, or returns E750. */
 export function readBundle(hash: string, read: ReadFile): Bundle | Diagnostic {
   const texts = read(textsFile(hash));
-  if (texts === null) return wrong(textsFile(hash), "cannot be read: it must be in the same folder as the jobs");
-  return bundleWith(texts, hash) ?? wrong(textsFile(hash), "has been changed");
+  if (texts === null) return fileError(textsFile(hash), "cannot be read: it must be in the same folder as the jobs");
+  return bundleWith(texts, hash) ?? fileError(textsFile(hash), "has been changed");
 }
 
-function wrong(path: string, reason: string): Diagnostic {
+function fileError(path: string, reason: string): Diagnostic {
   return jobDiagnostic("E750", { path, reason }, noSpan);
 }
 
 /** Serializes the answer to the job in the file `name`. */
 export function fileOfAnswer(name: string, job: Job, answer: PlainAnswer): OutFile {
-  const text = numbered({ job: idOf(job), build: buildId, answer: jsonIn(answerToText(answer)) });
+  const text = versioned({ job: idOf(job), build: buildId, answer: jsonIn(answerToText(answer)) });
   return { name: answerFile(name), text };
 }
 
@@ -149,17 +150,18 @@ export function isStopped(name: string, job: Job, read: ReadFile): boolean {
   return stored?.build === buildId && strengthOf(stored.answer.verdict) === "violated";
 }
 
-/** Returns the files of the folder's run that are obsolete once `files` replace it. An unchanged job keeps its answer. */
+/** Returns the files of the folder's run that are obsolete once `files` replace it. An unchanged job keeps its
+ *  answer. */
 export function obsoleteFiles(read: ReadFile, files: readonly OutFile[]): readonly string[] {
   const run = readRun(read);
   if ("code" in run) return [];
   const texts = new Map(files.map(({ name, text }) => [name, text]));
-  const ofJobs = run.jobs.flatMap(({ job }, i) => {
+  const jobFiles = run.jobs.flatMap(({ job }, i) => {
     const { name, text } = fileOfJob(i + 1, job);
     return texts.get(name) === text ? [] : [name, answerFile(name), stopFileOf(job)];
   });
   const isHash = /^[0-9a-f]+$/.test(run.bundle); // anything else could name a file outside the folder
-  return [...ofJobs, ...(isHash ? [textsFile(run.bundle)] : [])].filter((name) => !texts.has(name));
+  return [...jobFiles, ...(isHash ? [textsFile(run.bundle)] : [])].filter((name) => !texts.has(name));
 }
 
 /** Whether this answer makes the other jobs unnecessary. An induction continues, to report every failed obligation. */

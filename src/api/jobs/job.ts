@@ -1,3 +1,4 @@
+// The type of a job, and the validation of one that was read from a file or a queue.
 import { type EngineName, engineNames } from "../../answer/index.ts";
 import { version } from "../report/index.ts";
 import type { Share } from "../../certificate/induction/obligation.ts";

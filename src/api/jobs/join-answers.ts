@@ -22,7 +22,7 @@ export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
   const [{ job, answer: only }, ...others] = parts;
   if (job.engine === "induction") return joinObligations(parts.map(({ answer }) => answer));
   if (others.length === 0 && job.request.first === undefined) return only;
-  const answers = parts.map((part) => ofPart(part.job, part.answer));
+  const answers = parts.map((part) => liftPartAnswer(part.job, part.answer));
   const violated = answers
     .filter(({ verdict }) => strengthOf(verdict) === "violated")
     .sort(compareResults)
@@ -59,14 +59,14 @@ export function strongerOf(whole: PlainAnswer, parts: PlainAnswer): PlainAnswer 
 function sumWalks(answers: readonly PlainAnswer[]): Details {
   const all = answers.flatMap(({ details: { walks } }) => (walks === undefined ? [] : [walks]));
   if (all.length === 0) return {};
-  const sum = (count: (one: (typeof all)[number]) => number): number => all.reduce((n, one) => n + count(one), 0);
+  const sum = (count: (stats: (typeof all)[number]) => number): number => all.reduce((n, stats) => n + count(stats), 0);
   const coverages = answers.flatMap(({ details }) => details.coverage ?? []);
   return {
     ...(coverages.length === 0 ? {} : { coverage: joinCoverage(coverages) }),
     walks: {
-      walks: sum((one) => one.walks),
-      generated: sum((one) => one.generated),
-      longest: Math.max(...all.map((one) => one.longest)),
+      walks: sum((stats) => stats.walks),
+      generated: sum((stats) => stats.generated),
+      longest: Math.max(...all.map((stats) => stats.longest)),
       seed: all[0].seed,
     },
   };
@@ -76,12 +76,12 @@ function sumWalks(answers: readonly PlainAnswer[]): Details {
  *  another part can have a shorter one. An evaluation error within the restricted first steps becomes `unknown`: the
  *  restriction evaluates one action on the steps of another, which can fail (`"none" = 3`) although the spec does
  *  not. */
-export function ofPart({ request }: Job, answer: PlainAnswer): PlainAnswer {
+export function liftPartAnswer({ request }: Job, answer: PlainAnswer): PlainAnswer {
   const { verdict, details } = answer;
   if (strengthOf(verdict) !== "violated") return answer;
-  const isOfValue = verdict.kind === "evaluation-error" || verdict.kind === "assert";
+  const isEvaluationFailure = verdict.kind === "evaluation-error" || verdict.kind === "assert";
   const steps = traceLength(verdict);
-  if (!isOfValue || steps < 1 || steps > (request.first?.length ?? 0))
+  if (!isEvaluationFailure || steps < 1 || steps > (request.first?.length ?? 0))
     return { ...answer, details: { ...details, isShortest: false } };
   const detail = "an action cannot be evaluated in one of the first steps";
   const obligations = answer.obligations && allUnchecked(answer.obligations, detail);
@@ -93,11 +93,11 @@ function joinVerdicts(verdicts: readonly Verdict[]): Verdict {
   const within = restrictionsIn(verdicts);
   const restriction = within.length === 0 ? {} : { within };
   const depth = Math.min(...verdicts.map(reach));
-  const excepting = verdicts.find((verdict) => verdict.kind === "unknown" && verdict.otherwise !== undefined);
-  const unknown = excepting ?? verdicts.find((verdict) => strengthOf(verdict) === "unknown");
+  const partlyDecided = verdicts.find((verdict) => verdict.kind === "unknown" && verdict.otherwise !== undefined);
+  const unknown = partlyDecided ?? verdicts.find((verdict) => strengthOf(verdict) === "unknown");
   if (unknown !== undefined) {
     const open = unknown.kind === "unknown" ? unknown : { reason: "incomplete" as const, detail: refusalIn(unknown) };
-    const otherwise = excepting === undefined || depth < 0 ? {} : { otherwise: "no error up to depth" as const };
+    const otherwise = partlyDecided === undefined || depth < 0 ? {} : { otherwise: "no error up to depth" as const };
     return { kind: "unknown", depth, reason: open.reason, detail: open.detail, ...otherwise, ...restriction };
   }
   const temporal = [...new Set(verdicts.flatMap((verdict) => ("temporal" in verdict ? (verdict.temporal ?? []) : [])))];
@@ -139,6 +139,6 @@ function refusalIn(verdict: Verdict): string {
  *  splitting. */
 function restrictionsIn(verdicts: readonly Verdict[]): readonly Restriction[] {
   const all = verdicts.flatMap((verdict) => ("within" in verdict ? (verdict.within ?? []) : []));
-  const own = all.filter((restriction) => !isFirstStepsRestriction(restriction));
-  return [...new Map(own.map((restriction) => [`${restriction.kind} ${restriction.name}`, restriction])).values()];
+  const ofModel = all.filter((restriction) => !isFirstStepsRestriction(restriction));
+  return [...new Map(ofModel.map((restriction) => [`${restriction.kind} ${restriction.name}`, restriction])).values()];
 }

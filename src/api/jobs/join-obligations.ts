@@ -9,13 +9,14 @@ export function joinObligations(answers: readonly PlainAnswer[], cut?: PlainAnsw
   const known = answers.filter(({ details }) => details.induction !== undefined);
   if (known.length === 0) return cut ?? answers[0];
   const all = known.flatMap(({ details }) => details.induction ?? []);
-  const decidedBefore = named(cut?.details.induction).filter(([, { answer }]) => answer !== "unknown");
+  const decidedBefore = keyed(cut?.details.induction).filter(([, { answer }]) => answer !== "unknown");
   const obligations = new Map<string, Obligation>();
-  for (const [name, obligation] of [...all.flatMap(named), ...decidedBefore]) {
+  for (const [name, obligation] of [...all.flatMap(keyed), ...decidedBefore]) {
     const before = obligations.get(name);
     if (before === undefined || rank(before) < rank(obligation)) obligations.set(name, obligation);
   }
-  const sum = (of: (stats: PlainAnswer["stats"]) => number): number => known.reduce((n, { stats }) => n + of(stats), 0);
+  const sum = (select: (stats: PlainAnswer["stats"]) => number): number =>
+    known.reduce((n, { stats }) => n + select(stats), 0);
   return {
     ...known[0],
     stats: { solverSeconds: sum((stats) => stats.solverSeconds), terms: sum((stats) => stats.terms) },
@@ -31,12 +32,12 @@ function rank({ answer, reason }: Obligation): number {
 }
 
 /** Gives each obligation a unique key. Obligations with the same description are numbered. */
-function named(induction: Induction | undefined): readonly (readonly [string, Obligation])[] {
+function keyed(induction: Induction | undefined): readonly (readonly [string, Obligation])[] {
   const counts = new Map<string, number>();
   return (induction?.obligations ?? []).map((o) => {
-    const words = keyOf(o);
-    const count = (counts.get(words) ?? 0) + 1;
-    counts.set(words, count);
-    return [`${words} ${count}`, o];
+    const key = keyOf(o);
+    const count = (counts.get(key) ?? 0) + 1;
+    counts.set(key, count);
+    return [`${key} ${count}`, o];
   });
 }

@@ -43,7 +43,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
   const run = begin(options);
   const listed = readRun(read);
   if ("code" in listed) return mergeJobs(model, [], run);
-  const none = unanswered("incomplete", "a job has no result");
+  const missingAnswer = unanswered("incomplete", "a job has no result");
   const models = listed.combinations.map((constants) =>
     constants.length === 0 ? model : readIndependentModel(withConstants(model.request, constants), model.host),
   );
@@ -54,26 +54,28 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
       return stored && admitAnswer(models[combination], { name, job }, stored, options.acceptOtherBuilds ?? false);
     });
   });
-  const answers = admitted.map((one) => one?.answer ?? null);
-  const whole = (i: number, about: Model): PlainAnswer => {
-    const own = withObligations(answers[i] ?? none, listed.jobs[i].job, about);
-    const parts = listed.jobs.flatMap(({ job, of }, part) => (of === i ? [{ job, answer: whole(part, about) }] : []));
+  const answers = admitted.map((item) => item?.answer ?? null);
+  const mergedAnswer = (i: number, instance: Model): PlainAnswer => {
+    const own = withObligations(answers[i] ?? missingAnswer, listed.jobs[i].job, instance);
+    const parts = listed.jobs.flatMap(({ job, of }, part) =>
+      of === i ? [{ job, answer: mergedAnswer(part, instance) }] : [],
+    );
     return parts.length === 0 ? own : strongerOf(own, joinAnswers(parts));
   };
   const merging = listed.combinations.map(async (constants, combination): Promise<Swept> => {
     const own = models[combination];
-    const jobs = listed.jobs.flatMap((one, i) =>
-      one.combination === combination && one.of === null ? [{ job: one.job, answer: whole(i, own) }] : [],
+    const jobs = listed.jobs.flatMap((item, i) =>
+      item.combination === combination && item.of === null ? [{ job: item.job, answer: mergedAnswer(i, own) }] : [],
     );
     return { constants, answer: await withValueOrderOf(own, () => mergeJobs(own, jobs, run)) };
   });
   const merged = await Promise.all(merging);
   const answer = merged.length === 1 && merged[0].constants.length === 0 ? merged[0].answer : joinSweep(merged);
-  const refuted = answers.flatMap((one) => disagreementIn(one ?? none) ?? []).at(0);
+  const refuted = answers.flatMap((item) => disagreementIn(item ?? missingAnswer) ?? []).at(0);
   if (refuted !== undefined && !isCounterexample(answer.verdict)) throw new InternalError(refuted);
   const isOpen = merged.some(({ answer: { verdict } }) => ["bounded", "unknown"].includes(strengthOf(verdict)));
   const trustWarnings = new Map(
-    admitted.flatMap((one) => one?.warning ?? []).map((warning) => [warning.message, warning]),
+    admitted.flatMap((item) => item?.warning ?? []).map((warning) => [warning.message, warning]),
   );
   const open = isOpen ? openJobs(listed.jobs, answers) : [];
   return { ...answer, warnings: [...answer.warnings, ...trustWarnings.values(), ...open] };

@@ -21,10 +21,16 @@ export type MutantChecker = (
 export function mutantCheckers(model: Model, options: Options, remote: Runner | null): readonly MutantChecker[] {
   const { seed = 1, crossCheck = true, workers = processors(), memoryMegabytes = defaultMegabytes() } = options;
   const bundle = bundleOf(model);
-  const checkersOf = ({ places, run }: Runner, more: Partial<JobOptions>): readonly MutantChecker[] =>
+  const checkersOf = ({ places, run }: Runner, extraOptions: Partial<JobOptions>): readonly MutantChecker[] =>
     Array.from({ length: places }, () => ({ request, lead, workSeconds }, signal) => {
-      const own = { seed, crossCheck, workSeconds, timeoutSeconds: tuning.queue.unlimitedSeconds, ...more };
-      return run(newJob({ bundle: bundle.hash, request, engine: lead, options: own }), signal);
+      const jobOptions = {
+        seed,
+        crossCheck,
+        workSeconds,
+        timeoutSeconds: tuning.queue.unlimitedSeconds,
+        ...extraOptions,
+      };
+      return run(newJob({ bundle: bundle.hash, request, engine: lead, options: jobOptions }), signal);
     });
   const places = Math.min(workers, processesWithin(memoryMegabytes));
   const local: Runner = { places, run: (job, signal) => runJob(job, bundle, signal).then(revived) };

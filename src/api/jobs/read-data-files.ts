@@ -37,7 +37,7 @@ export function readDataFiles(problem: Problem): void {
     const parts = e.kind === "if" && taken !== null ? [taken ? e.then : e.else] : children(e);
     for (const part of parts) visit(part, [...scope, ...bindersOf(e)]);
   };
-  for (const root of [init, next, ...fairness, ...named.map((one) => one?.expr ?? null)])
+  for (const root of [init, next, ...fairness, ...named.map((formula) => formula?.expr ?? null)])
     if (root !== null) visit(root, []);
   if (!isComplete) evaluateOnWalks(problem);
 }
@@ -67,7 +67,8 @@ function bindersOf(e: Argument): Scope {
   return e.kind === "filter" ? [e.binding] : "bindings" in e ? e.bindings : [];
 }
 
-/** Returns a function that evaluates an expression for all values of its bound variables; null unless it is constant. */
+/** Returns a function that evaluates an expression for all values of its bound variables; null unless it is
+ *  constant. */
 function constantEvaluator(program: Program): (e: Expr, scope: Scope) => Value | null {
   const evaluator = createEvaluator(program);
   return (e, scope) => {

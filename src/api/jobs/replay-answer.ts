@@ -31,12 +31,12 @@ export function replayAnswer(
 ): readonly ReplayFailure[] {
   if (details.induction !== undefined)
     return details.induction.obligations.flatMap(({ kind, counterexamples }) =>
-      counterexamples.flatMap((one) => replayInduction(model, job, kind === "initiation", one) ?? []),
+      counterexamples.flatMap((item) => replayInduction(model, job, kind === "initiation", item) ?? []),
     );
-  const errors = [verdict, ...others, details.beyond ?? []].flat().filter((one) => strengthOf(one) === "violated");
+  const errors = [verdict, ...others, details.beyond ?? []].flat().filter((item) => strengthOf(item) === "violated");
   if (errors.length === 0) return [];
   const { problem } = pose({ ...model, request: { ...job.request, first: [] } }, checkAbilities);
-  return problem === null ? [invalidModel] : errors.flatMap((one) => replayVerdict(problem, one) ?? []);
+  return problem === null ? [invalidModel] : errors.flatMap((item) => replayVerdict(problem, item) ?? []);
 }
 
 const invalidModel: ReplayFailure = { reason: "the model has errors", undecided: false };
@@ -73,7 +73,7 @@ function claimsOf({ checks }: Problem, verdict: Counterexample): readonly Wrong[
 
 /** Returns null if the trace is a behaviour of the problem that ends as one of the claims says. */
 function replayClaims(problem: Problem, verdict: Counterexample, claims: readonly Wrong[]): ReplayFailure | null {
-  const trace = fitted(problem, verdict.trace);
+  const trace = fitToProblem(problem, verdict.trace);
   if (trace === null) return { reason: "its states do not have the spec's variables", undecided: false };
   const failure = (reason: string, undecided: boolean): ReplayFailure => ({
     reason,
@@ -97,7 +97,7 @@ function replayClaims(problem: Problem, verdict: Counterexample, claims: readonl
 }
 
 /** Returns the trace over the problem's variables. Answers omit the history that trace invariants read. */
-function fitted({ program }: Problem, trace: Trace): Trace | null {
+function fitToProblem({ program }: Problem, trace: Trace): Trace | null {
   const { variables, states } = trace;
   if (states.length === 0) return trace;
   if (states.some(({ values }) => values.length !== variables.length)) return null;

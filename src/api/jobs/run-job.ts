@@ -9,7 +9,7 @@ import type { CutReason } from "../../runtime/supervised-messages.ts";
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 10;
 
-const details: Readonly<Record<CutReason, string>> = {
+const cutDetails: Readonly<Record<CutReason, string>> = {
   timeout: "",
   interrupted: "",
   memory: "the checker's memory",
@@ -22,7 +22,7 @@ export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Pro
   const limits = { megabytes, timeoutSeconds: timeoutSeconds + graceSeconds, soon: signal, now: signal };
   try {
     const ending = await supervise<never, PlainAnswer>("job-worker", { job, bundle }, { ...limits, onEvent: () => {} });
-    return ending.kind === "done" ? ending.result : unanswered(ending.reason, details[ending.reason]);
+    return ending.kind === "done" ? ending.result : unanswered(ending.reason, cutDetails[ending.reason]);
   } catch (error) {
     return unanswered("incomplete", `a bug in Talus: ${error instanceof Error ? error.message : String(error)}`);
   }

@@ -5,9 +5,9 @@ import type { PlainAnswer } from "../../portfolio/result.ts";
 /** Summarizes a job's answer in one sentence. */
 export function sentenceOf({ verdict, details: { induction } }: PlainAnswer): string {
   if (induction === undefined) return headline(verdict);
-  const own = induction.obligations.filter(({ reason }) => reason !== leftToOthers);
-  const count = (answer: Obligation["answer"]): number => own.filter((o) => o.answer === answer).length;
+  const attempted = induction.obligations.filter(({ reason }) => reason !== leftToOthers);
+  const count = (answer: Obligation["answer"]): number => attempted.filter((o) => o.answer === answer).length;
   const [fails, open] = [count("fails"), count("unknown")];
   const failing = fails === 0 ? "" : `, ${fails} ${fails === 1 ? "fails" : "fail"}`;
-  return `${count("holds")} of ${own.length} obligations hold${failing}${open === 0 ? "" : `, ${open} undecided`}.`;
+  return `${count("holds")} of ${attempted.length} obligations hold${failing}${open === 0 ? "" : `, ${open} undecided`}.`;
 }

@@ -14,7 +14,7 @@ import { findingsOfInduction } from "../induct.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 
 /** The number of guided walks in one job: about a million steps. */
-const walks = 100_000;
+const walksPerJob = 100_000;
 
 /** Splits a check into files: the jobs, numbered from 1, the bundle and the manifest. `mergeRun` combines their
  *  answers. With a `candidate`, the jobs are those of `induct`. `timeoutSeconds` (default 600) and `memoryMegabytes`
@@ -28,8 +28,8 @@ export function splitRun(
   const { request } = model;
   const all = combinations.length === 0 ? [[]] : combinations;
   const jobs = all.flatMap((constants, combination) => {
-    const one = constants.length === 0 ? model : readModel(withConstants(request, constants), model.host);
-    return jobsOf(one, bundle, options).map((job): ListedJob => ({ job, combination, of: null }));
+    const instance = constants.length === 0 ? model : readModel(withConstants(request, constants), model.host);
+    return jobsOf(instance, bundle, options).map((job): ListedJob => ({ job, combination, of: null }));
   });
   return [
     ...jobs.map(({ job }, i) => fileOfJob(i + 1, job)),
@@ -63,7 +63,10 @@ function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] 
     const jobOptions = { ...optionsFor(optionsOf(engine, { ...options, seed }, 1), timeoutSeconds), ...memory };
     const job = newJob({ bundle: bundle.hash, request, engine, options: jobOptions });
     return engine === "walks"
-      ? Array.from({ length: parts }, (_, i) => ({ ...job, options: { ...jobOptions, walks, seed: seed + i } }))
+      ? Array.from({ length: parts }, (_, i) => ({
+          ...job,
+          options: { ...jobOptions, walks: walksPerJob, seed: seed + i },
+        }))
       : spread(job, split, parts);
   });
 }

@@ -5,7 +5,7 @@ import { strengthOf } from "../../portfolio/rank.ts";
 import type { StartEngine } from "../../portfolio/remote-executor.ts";
 import type { LastEvent } from "../../portfolio/strategy.ts";
 import { disagreementIn } from "./disagreement-in.ts";
-import { hasTimedOut, joinAnswers, ofPart, strongerOf } from "./join-answers.ts";
+import { hasTimedOut, joinAnswers, liftPartAnswer, strongerOf } from "./join-answers.ts";
 import { type Job, newJob, optionsFor } from "./job.ts";
 import { smallerJobs, splitterOf, spread } from "./split-job.ts";
 import { tuning } from "../../runtime/tuning.ts";
@@ -33,10 +33,10 @@ export const firstAttemptSeconds = 20;
  *  every engine. `bundle` is the hash of the model's bundle. */
 export function jobStarter(model: Model, bundle: string, runner: Runner, left: TimeLeft = () => null): StartEngine {
   const split = splitterOf(model);
-  const found = new AbortController();
+  const errorFound = new AbortController();
   return (engine, options, emit, awaited) => {
     const ended = new AbortController();
-    const signal = AbortSignal.any([found.signal, ended.signal]);
+    const signal = AbortSignal.any([errorFound.signal, ended.signal]);
     setMaxListeners(0, signal); // every job listens
     let isReported = false;
     const end = (event: LastEvent): void => {
@@ -45,65 +45,65 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
       emit(event);
     };
     const finish = (answer: PlainAnswer): void => end({ kind: "answer", answer });
-    const ask = async (job: Job): Promise<PlainAnswer> => {
+    const runPart = async (job: Job): Promise<PlainAnswer> => {
       const given = await runner.run(job, signal);
       const message = disagreementIn(given);
       if (message !== null) end({ kind: "failure", failure: "bug", message });
-      const answer = job.request === model.request ? given : ofPart(job, given);
+      const answer = job.request === model.request ? given : liftPartAnswer(job, given);
       if (strengthOf(answer.verdict) === "violated") {
         finish(answer);
-        found.abort();
+        errorFound.abort();
       }
       return answer;
     };
     const job = newJob({ bundle, request: model.request, engine, options: optionsFor(options, firstAttemptSeconds) });
-    const whole =
+    const merged =
       engine === "walks"
-        ? walk(job, runner.places, ask, signal)
-        : together(spread(job, split, runner.places), (part) => settle(part, ask, split, signal, left));
-    void whole.then(finish);
+        ? runWalks(job, runner.places, runPart, signal)
+        : runParts(spread(job, split, runner.places), (part) => runUntilDecided(part, runPart, split, signal, left));
+    void merged.then(finish);
     // an outage matters only once the local engines have finished; until then the queue may recover
     void awaited?.then(() => runner.whenUnavailable?.().then((reason) => finish(unanswered("incomplete", reason))));
     return async () => ended.abort();
   };
 }
 
-type Ask = (job: Job) => Promise<PlainAnswer>;
+type RunJob = (job: Job) => Promise<PlainAnswer>;
 
 /** Runs a job, and splits it recursively if it times out. A job that cannot be split runs again with the remaining
  *  time; its first attempt is short so that other jobs get their turn. */
-export async function settle(
+export async function runUntilDecided(
   job: Job,
-  ask: Ask,
+  runPart: RunJob,
   split: (job: Job) => readonly Job[],
   signal: AbortSignal,
   left: TimeLeft,
 ): Promise<PlainAnswer> {
-  const answer = await ask(job);
+  const answer = await runPart(job);
   if (signal.aborted || !hasTimedOut(answer)) return answer;
   const obligations = answer.details.induction?.obligations.filter(({ reason }) => reason !== leftToOthers);
   const parts = obligations?.length === 1 ? [] : smallerJobs(job, split);
   if (parts.length > 0)
-    return strongerOf(answer, await together(parts, (part) => settle(part, ask, split, signal, left)));
+    return strongerOf(answer, await runParts(parts, (part) => runUntilDecided(part, runPart, split, signal, left)));
   const timeoutSeconds = (left() ?? tuning.queue.unlimitedSeconds) * tuning.queue.lastJobShare;
   if (timeoutSeconds <= job.options.timeoutSeconds) return answer;
-  return strongerOf(answer, await ask({ ...job, options: { ...job.options, timeoutSeconds } }));
+  return strongerOf(answer, await runPart({ ...job, options: { ...job.options, timeoutSeconds } }));
 }
 
 /** Runs the parts of a job in parallel, and merges their answers. */
-export async function together(parts: readonly Job[], ask: Ask): Promise<PlainAnswer> {
-  return joinAnswers(await Promise.all(parts.map(async (job) => ({ job, answer: await ask(job) }))));
+export async function runParts(parts: readonly Job[], runPart: RunJob): Promise<PlainAnswer> {
+  return joinAnswers(await Promise.all(parts.map(async (job) => ({ job, answer: await runPart(job) }))));
 }
 
 /** Runs walk jobs in `places` worker slots, each job with a new seed. Returns when the run ends. */
-async function walk(job: Job, places: number, ask: Ask, signal: AbortSignal): Promise<PlainAnswer> {
+async function runWalks(job: Job, places: number, runPart: RunJob, signal: AbortSignal): Promise<PlainAnswer> {
   let seed = job.options.seed ?? 1;
-  const go = async (): Promise<PlainAnswer> => {
+  const walkUntilEnd = async (): Promise<PlainAnswer> => {
     for (;;) {
-      const answer = await ask({ ...job, options: { ...job.options, seed: seed++ } });
+      const answer = await runPart({ ...job, options: { ...job.options, seed: seed++ } });
       if (signal.aborted || !hasTimedOut(answer)) return answer;
     }
   };
-  const [answer] = await Promise.all(Array.from({ length: places }, go));
+  const [answer] = await Promise.all(Array.from({ length: places }, walkUntilEnd));
   return answer;
 }

@@ -1,11 +1,11 @@
 import {
   Follower,
   type FollowOptions,
-  followTogether,
+  followInterleaved,
   type LineAnswer,
   type SearchOrder,
   type TimedLine,
-  type Together,
+  type InterleavingResult,
 } from "../../analysis/trace-validation/index.ts";
 import type { Checked, Followed, LogSummary } from "../../answer/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
@@ -61,7 +61,7 @@ async function validateOnce(
   const pause = pauseOf(run);
   try {
     const found = isMerged
-      ? await followTogether(follower, logs, pause, order)
+      ? await followInterleaved(follower, logs, pause, order)
       : await followOne(follower, logs[0], pause);
     const { lines, answer: last } = found;
     const missing = last?.kind === "accepted" ? reader.missingField() : null;
@@ -93,7 +93,7 @@ async function validateOnce(
 
 type Pause = (lines: number) => Promise<boolean>;
 
-async function followOne(follower: Follower, log: AsyncIterable<TimedLine>, pause: Pause): Promise<Together> {
+async function followOne(follower: Follower, log: AsyncIterable<TimedLine>, pause: Pause): Promise<InterleavingResult> {
   let lines = 0;
   for await (const { line } of log) {
     const answer = follower.accepts(line);

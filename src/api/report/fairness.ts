@@ -2,7 +2,7 @@ import { absurd } from "../../base/invariant.ts";
 import type { IdleAction, Starvation, WhyFair } from "../../analysis/explain/index.ts";
 
 /** The maximum number of fairness conditions that get a sentence each. */
-const most = 5;
+const maxSentences = 5;
 
 /** Returns sentences that explain why the spec's fairness allows a behaviour that violates a liveness property. The
  *  list is empty if the reason is not known. */
@@ -10,8 +10,9 @@ export function fairnessSentences(fair: WhyFair): readonly string[] {
   switch (fair.kind) {
     case "idle": {
       const { length } = fair.actions;
-      const more = length > most ? [`${length - most} more fairness conditions allow it in the same way.`] : [];
-      return [...fair.actions.slice(0, most).map(idleSentence), ...more];
+      const more =
+        length > maxSentences ? [`${length - maxSentences} more fairness conditions allow it in the same way.`] : [];
+      return [...fair.actions.slice(0, maxSentences).map(idleSentence), ...more];
     }
     case "taken":
       return ["The fairness conditions allow this behaviour: it takes each of their actions infinitely often."];

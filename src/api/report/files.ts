@@ -1,4 +1,3 @@
-import { asciiAiger, binaryAiger, hornClauses } from "../../analysis/export/index.ts";
 import { fileName } from "../../base/path.ts";
 import { cpuProfile, type Profile } from "../../analysis/profile/index.ts";
 import type { Expr } from "../../core/ir/ir.ts";
@@ -6,24 +5,15 @@ import { logOfTrace } from "../../core/log/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { type Model, textInScope, writtenExpressions } from "../../frontend/model/index.ts";
 import { printTrace, toItf } from "../../core/trace/index.ts";
-import type { Answer, Checked, Compared, Covered, Details, Induction, Written } from "../../answer/answer.ts";
+import type { Answer, Checked, Compared, Covered, Induction } from "../../answer/answer.ts";
 import { falseLemmas } from "../../answer/lemma-test.ts";
 import { makesFormulas } from "./profile-json.ts";
+import { exportFiles } from "./export-files.ts";
+import { isNew, type OutFile } from "./out-file.ts";
 import { pageFiles } from "./page-files.ts";
 import { recordOf } from "./record.ts";
 import { type TraceFileContext, traceFiles } from "./trace-files.ts";
-import { version } from "./version.ts";
 import { strykerReport } from "./mutation-json.ts";
-
-/** An output file. Its name has no folder part. */
-export interface OutFile {
-  readonly name: string;
-  readonly text: string;
-  /** "latin1": `text` holds bytes, one a character. Default: UTF-8. */
-  readonly encoding?: "latin1";
-  /** The user maintains this file: keep its encoding and line ends, and follow a symbolic link. */
-  readonly isUserFile?: true;
-}
 
 /** Returns all output files of an answer: counterexamples in every format and as pages, certificates, explanations,
  *  exported systems, profiles, and comparisons of checkers. TLC's format needs the times at which the run `started` and
@@ -75,26 +65,11 @@ function resultFiles(answer: Answer, started: Date, finished: Date): readonly Ou
   ];
 }
 
-/** Whether there is a text to write and it differs from the file's current content. */
-export function isNew({ text, path, model }: Written): boolean {
-  return text !== null && text !== model.sources.get(path);
-}
-
 /** Returns flame graphs for a browser's profiler: one by time, and one by term count if the run built formulas. */
 export function profileFiles(profile: Profile, { name, sources, algorithms }: Model): readonly OutFile[] {
   const time = { name: `${name}_Time.cpuprofile`, text: cpuProfile(profile.root, "seconds", sources, algorithms) };
   if (!makesFormulas(profile)) return [time];
   return [{ name: `${name}_Terms.cpuprofile`, text: cpuProfile(profile.root, "terms", sources, algorithms) }, time];
-}
-
-/** The exported system; the first file is the one to show. */
-export function exportFiles(spec: string, { circuit, format }: NonNullable<Details["exported"]>): readonly OutFile[] {
-  const comment = `${spec}, written by talus ${version}`;
-  if (format === "smtlib") return [{ name: `${spec}.smt2`, text: hornClauses(circuit, comment) }];
-  return [
-    { name: `${spec}.aag`, text: asciiAiger(circuit, comment) },
-    { name: `${spec}.aig`, text: binaryAiger(circuit, comment), encoding: "latin1" },
-  ];
 }
 
 type Times = Pick<TraceFileContext, "started" | "finished">;

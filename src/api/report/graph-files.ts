@@ -1,5 +1,5 @@
 import type { Checked, GraphPlaces, StateGraph } from "../../answer/answer.ts";
-import type { OutFile } from "./files.ts";
+import type { OutFile } from "./out-file.ts";
 import { headline } from "../../answer/headline.ts";
 import { fillPage } from "./fill-page.ts";
 import { type PackedTrace, packTrace } from "../../core/trace/index.ts";

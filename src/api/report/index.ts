@@ -1,7 +1,8 @@
 // report: the output formats. Input: an `Answer`. Output: JSON (`toJson`), text (`toText`) and files (`filesOf`).
 // Invariant: a format adds no information to the answer. Start reading at `to-json.ts`.
 export { commandLine, type GivenOption, optionsOfRequest } from "./command-line.ts";
-export { filesOf, type OutFile, profileFiles } from "./files.ts";
+export { filesOf, profileFiles } from "./files.ts";
+export type { OutFile } from "./out-file.ts";
 export { pageFiles } from "./page-files.ts";
 export type { GraphPage } from "./graph-files.ts";
 export type { ProofCell, ProofPage } from "./proof-page.ts";

@@ -3,7 +3,7 @@ import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { pose } from "../../frontend/model/index.ts";
 import type { Answer, Checked } from "../../answer/answer.ts";
 import { falseLemmas } from "../../answer/lemma-test.ts";
-import type { OutFile } from "./files.ts";
+import type { OutFile } from "./out-file.ts";
 import { fillPage } from "./fill-page.ts";
 import { graphFiles } from "./graph-files.ts";
 import { proofFiles } from "./proof-page.ts";
@@ -46,8 +46,8 @@ function pagesOf(answer: Answer): readonly TracePage[] {
   if (trace.states.length === 0) return [];
   const { problem } =
     answer.kind !== "replayed" ? { problem: null } : trace.hypothesis === undefined ? pose(model) : answer;
-  const judged = problem && verdictOfTrace(problem, trace);
-  if (judged?.kind === "error" && problem != null) return [pageOfCounterexample(model, problem, judged.verdict)];
+  const replayed = problem && verdictOfTrace(problem, trace);
+  if (replayed?.kind === "error" && problem != null) return [pageOfCounterexample(model, problem, replayed.verdict)];
   const [finding] = toText(answer, { color: false, width: Infinity, brief: true }).split("\n");
   return [pageOfTrace(model, nameSteps(problem ?? null, trace), finding)];
 }
@@ -56,8 +56,10 @@ function counterexamplesOf({ model, problem, verdict, others, shown, details }: 
   if (problem === null) return [];
   const { explanation } = details;
   const known = explanation !== undefined && "explained" in explanation ? explanation.explained : undefined;
-  const pagesIn = (about: Problem, v: Verdict): readonly TracePage[] =>
-    isCounterexample(v) ? [pageOfCounterexample(model, about, v, shown, known?.verdict === v ? known : undefined)] : [];
+  const pagesIn = (checkedProblem: Problem, v: Verdict): readonly TracePage[] =>
+    isCounterexample(v)
+      ? [pageOfCounterexample(model, checkedProblem, v, shown, known?.verdict === v ? known : undefined)]
+      : [];
   if (details.induction === undefined) return [verdict, ...others].flatMap((v) => pagesIn(problem, v));
   return details.induction.obligations.flatMap((obligation) =>
     obligation.counterexamples.flatMap((v) => pagesIn(problemOfObligation(problem, obligation, v), v)),

@@ -1,3 +1,4 @@
+// The browser build has no page template; see `page-template.node.ts`.
 export function pageTemplate(): null {
   return null;
 }

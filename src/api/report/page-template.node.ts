@@ -10,12 +10,12 @@ export interface PageTemplate {
   readonly engine: string;
 }
 
-let read: PageTemplate | null | undefined;
+let cachedTemplate: PageTemplate | null | undefined;
 
 /** Returns the template, or null when Talus runs from source. Browser builds replace this file with
  *  `page-template.browser.ts`, which always returns null. */
 export function pageTemplate(): PageTemplate | null {
-  return (read ??= readTemplate());
+  return (cachedTemplate ??= readTemplate());
 }
 
 function readTemplate(): PageTemplate | null {

@@ -2,14 +2,14 @@ import { describeExpr, heaviest, type Profile } from "../../analysis/profile/ind
 import type { Model } from "../../frontend/model/index.ts";
 
 /** The maximum number of rows in the report. */
-const mostRows = 100;
+const maxRows = 100;
 
 /** Returns the most expensive expressions: by term count if the run built formulas, otherwise by time. */
 export function profileJson(
   profile: Profile,
   { sources, algorithms }: Pick<Model, "sources" | "algorithms">,
 ): readonly unknown[] {
-  return heaviest(profile, makesFormulas(profile) ? "terms" : "seconds", mostRows).map((row) => {
+  return heaviest(profile, makesFormulas(profile) ? "terms" : "seconds", maxRows).map((row) => {
     const { file, line, column, text } = describeExpr(row.expr, sources, algorithms);
     return {
       operator: row.operator,

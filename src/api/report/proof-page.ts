@@ -1,7 +1,7 @@
 import type { Checked, Induction } from "../../answer/answer.ts";
 import { describe, type Obligation, statusOf } from "../../certificate/induction/obligation.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
-import type { OutFile } from "./files.ts";
+import type { OutFile } from "./out-file.ts";
 import { fillPage } from "./fill-page.ts";
 import { type ProofTable, proofTable } from "./proof-table.ts";
 import { toText } from "./text/to-text.ts";

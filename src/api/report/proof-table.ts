@@ -17,12 +17,12 @@ export function proofTable({ obligations }: Induction): ProofTable<Obligation> {
   const listed = obligations.filter((o) => o.reason !== unfinished);
   const isOther = (o: Obligation): boolean =>
     o.kind === "safety" || o.isPlaceholder === true || o.conjunct.name.endsWith(" can be evaluated");
-  const inside = listed.filter((o) => !isOther(o));
+  const inTable = listed.filter((o) => !isOther(o));
   const actionOf = (o: Obligation): string | null => (o.kind === "initiation" ? null : (o.action ?? "Next"));
-  const actions = [...new Set([null, ...inside.map(actionOf)])];
-  const rows = [...new Set(inside.map((o) => o.conjunct.name))].map((lemma) => {
-    const own = inside.filter((o) => o.conjunct.name === lemma);
-    return { lemma, cells: actions.map((action) => own.filter((o) => actionOf(o) === action)) };
+  const actions = [...new Set([null, ...inTable.map(actionOf)])];
+  const rows = [...new Set(inTable.map((o) => o.conjunct.name))].map((lemma) => {
+    const ofLemma = inTable.filter((o) => o.conjunct.name === lemma);
+    return { lemma, cells: actions.map((action) => ofLemma.filter((o) => actionOf(o) === action)) };
   });
   return { columns: actions.map((action) => action ?? "Init"), rows, others: listed.filter(isOther) };
 }

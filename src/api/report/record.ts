@@ -30,13 +30,13 @@ export function recordOf({ model }: Checked, { explained, choices, from }: Expla
           : changesAt(trace, i, Infinity).flatMap((c) => c.lines),
     })),
     explanation: parts,
-    command: sameAgain(model.request, from),
+    command: reproducingCommand(model.request, from),
   };
   return toRecord(record);
 }
 
 /** Returns the command line that reproduces the explanation. */
-function sameAgain(request: ModelRequest, from: Explanation["from"]): string {
+function reproducingCommand(request: ModelRequest, from: Explanation["from"]): string {
   const options = optionsOfRequest(request);
   if ("trace" in from) return commandLine("explain", [request.spec, from.trace], options);
   const length: readonly GivenOption[] = from.length === 10 ? [] : [["length", String(from.length)]];

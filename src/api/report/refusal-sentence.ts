@@ -11,8 +11,9 @@ export function refusalSentence(refusal: Refusal): string {
   const given = isObject(line.arguments) ? Object.values(line.arguments) : [line.arguments].flat();
   const possible = reason.kind === "arguments" ? reason.possible.join(" ") : "";
   // no hint if the spec's own arguments include quoted numbers
-  const quoted = possible === "" || /"-?\d+"/.test(possible) ? undefined : given.find(isQuotedNumber);
-  const cause = quoted === undefined ? "" : `; the log has the string ${argumentText(quoted)}, not a number`;
+  const quotedNumber = possible === "" || /"-?\d+"/.test(possible) ? undefined : given.find(isQuotedNumber);
+  const cause =
+    quotedNumber === undefined ? "" : `; the log has the string ${argumentText(quotedNumber)}, not a number`;
   return reasonText(refusal) + cause;
 }
 
@@ -21,29 +22,29 @@ const isQuotedNumber = (json: Json): boolean => typeof json === "string" && /^-?
 const argumentText = (json: Json): string => (isQuotedNumber(json) ? JSON.stringify(json) : textOf(json));
 
 function reasonText({ line, reason }: Refusal): string {
-  const said = stepText(line);
+  const step = stepText(line);
   switch (reason.kind) {
     case "unknown action": {
-      const meant = reason.near.length === 0 ? "" : ` (did you mean ${reason.near.join(" or ")}?)`;
-      return `the spec has no action '${reason.name}'${meant}`;
+      const suggestion = reason.near.length === 0 ? "" : ` (did you mean ${reason.near.join(" or ")}?)`;
+      return `the spec has no action '${reason.name}'${suggestion}`;
     }
     case "values": {
       const [first] = reason.misfits;
-      if (first === undefined) return `${said} produces different values`;
+      if (first === undefined) return `${step} produces different values`;
       const place = placeText(first.name, first.path);
-      const is = first.value === null ? `there is no ${place}` : `${place} is ${shorten(first.value, width)}`;
+      const actual = first.value === null ? `there is no ${place}` : `${place} is ${shorten(first.value, width)}`;
       const others = reason.misfits.length === 1 ? "" : `, and ${reason.misfits.length - 1} more differ`;
       const when = reason.action === null ? "in the initial state" : `after ${actionText(reason.action)}`;
-      return `${when} ${is}; the log says ${first.said}${others}`;
+      return `${when} ${actual}; the log says ${first.said}${others}`;
     }
     case "arguments":
-      return `${said} is not enabled; enabled actions: ${reason.possible.slice(0, 3).join(", ")}${reason.possible.length > 3 ? ` and ${reason.possible.length - 3} more` : ""}`;
+      return `${step} is not enabled; enabled actions: ${reason.possible.slice(0, 3).join(", ")}${reason.possible.length > 3 ? ` and ${reason.possible.length - 3} more` : ""}`;
     case "invariant":
-      return `every behaviour that matches the log up to ${said} violates the invariant ${reason.names.join(" or ")}`;
+      return `every behaviour that matches the log up to ${step} violates the invariant ${reason.names.join(" or ")}`;
     case "disabled":
-      return `${said} is not enabled`;
+      return `${step} is not enabled`;
     case "no step":
-      return line.action === null ? "no step produces these values" : `${said} is not enabled`;
+      return line.action === null ? "no step produces these values" : `${step} is not enabled`;
   }
 }
 

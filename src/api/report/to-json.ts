@@ -1,3 +1,4 @@
+// Converts each kind of answer to the JSON report of `--json`.
 import { absurd } from "../../base/invariant.ts";
 import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
@@ -111,7 +112,9 @@ function innerActionsField(trace: Trace, { problem, model }: Checked): Partial<R
 
 /** The field is not called `obligations`: that is the list of `induct`'s solver queries. */
 function checksField(obligations: Checked["obligations"]): Partial<Report> {
-  return obligations === undefined ? {} : { checks: obligations.map(({ result, ...one }) => ({ ...one, ...result })) };
+  return obligations === undefined
+    ? {}
+    : { checks: obligations.map(({ result, ...item }) => ({ ...item, ...result })) };
 }
 
 function beyondField(answer: Checked): Partial<Report> {
@@ -125,7 +128,7 @@ function searchFields(answer: Checked): Partial<Report> {
   const found = stats.violations === undefined ? null : [verdict, ...others].filter(isCounterexample);
   return {
     ...(checkpoint === undefined ? {} : { checkpoint }),
-    ...(found === null ? {} : { counterexamples: found.map((one) => counterexampleJson(one, answer)) }),
+    ...(found === null ? {} : { counterexamples: found.map((item) => counterexampleJson(item, answer)) }),
   };
 }
 

@@ -14,7 +14,7 @@ import {
 } from "../../core/trace/index.ts";
 import { chosenConstants } from "./chosen-constants.ts";
 import { headline } from "../../answer/headline.ts";
-import type { OutFile } from "./files.ts";
+import type { OutFile } from "./out-file.ts";
 import { traceOf } from "./to-json.ts";
 import { traceConfig } from "../../frontend/config/trace-config.ts";
 import { freshNames } from "../../core/trace/fresh-names.ts";

@@ -4,9 +4,9 @@ import { isProgram } from "../../solver/names.ts";
 /** Returns the external solver that a verdict trusts without confirmation, or null. A counterexample needs no trust,
  *  but the absence of one up to some depth is only the solver's claim. */
 export function trustedProgram(verdict: Verdict, solver: string | null): string | null {
-  const rests =
+  const reliesOnSolver =
     verdict.kind === "holds" || verdict.kind === "proved" || (verdict.kind === "unknown" && verdict.depth >= 0);
-  return rests && solver !== null && isProgram(solver) ? solver : null;
+  return reliesOnSolver && solver !== null && isProgram(solver) ? solver : null;
 }
 
 /** Returns the note about a trusted solver that is printed below the verdict. */

@@ -21,12 +21,12 @@ export function boundLines({ config, sources, texts }: Model, problem: Problem):
       ({ name, body, span }) => parts.has(body) && texts.get(span.file) != null && !configured.includes(name),
     );
   };
-  const ofConstraints = usedBy(checksOf(problem, "restriction").map(({ expr }) => expr));
-  const lines = [...usedBy([init, next]), ...ofConstraints].flatMap((definition) => {
+  const constraintDefinitions = usedBy(checksOf(problem, "restriction").map(({ expr }) => expr));
+  const lines = [...usedBy([init, next]), ...constraintDefinitions].flatMap((definition) => {
     const { name, body } = definition;
     const value = valueOf(body);
     if (value !== null) return [`${name} == ${shortText(value)}`];
-    if (!ofConstraints.includes(definition)) return [];
+    if (!constraintDefinitions.includes(definition)) return [];
     const text = sources.get(body.span.file)?.slice(body.span.start, body.span.end) ?? "";
     return [`${name} == ${text.replace(/(?:\\\*.*|\(\*[^]*?\*\)|\s)+/g, " ")}`];
   });

@@ -11,34 +11,35 @@ import { serveSupervisor } from "../../runtime/serve-supervisor.node.ts";
 
 // Entry of the supervised worker of one model: reads it and runs an engine. It emits the result to use if time or memory
 // runs out later.
-serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (order, { emit }) => {
+serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) => {
   const host = diskHost();
   const environment = new WatchedEnvironment();
   for (const [name, value] of host.environment ?? []) environment.set(name, value);
-  const model = readModel(order.request, { ...host, environment });
-  const { earlier, timeoutSeconds } = order;
+  const model = readModel(caseRequest.request, { ...host, environment });
+  const { earlier, timeoutSeconds } = caseRequest;
   const certificate = earlier?.certificate ?? null;
   if (certificate !== null && (await proveAgain(model, certificate, { timeoutSeconds }))) return "confirmed";
-  const ask = (engine: EngineName): Promise<Checked> =>
+  const runEngine = (engine: EngineName): Promise<Checked> =>
     engines[engine](model, {
-      timeoutSeconds: order.timeoutSeconds,
-      memoryMegabytes: order.memoryMegabytes,
+      timeoutSeconds: caseRequest.timeoutSeconds,
+      memoryMegabytes: caseRequest.memoryMegabytes,
       diskMegabytes: 0,
-      onDraft: (draft) => {
-        if (isCounterexample(draft.verdict)) emit({ found: foundOf(draft), engine, inputs: null, certificate: null });
+      onDraft: (partial) => {
+        if (isCounterexample(partial.verdict))
+          emit({ found: foundOf(partial), engine, inputs: null, certificate: null });
       },
       uniform: true, // recorded expectations assume uniform walks and unminimized traces
       minimize: "none",
       workers: 1, // one thread for each model
-      ...(order.length === null
+      ...(caseRequest.length === null
         ? {}
-        : { length: order.length, walkLength: order.length, bound: order.length, looksBeyond: true }),
-      ...(order.walks === null ? {} : { walks: order.walks }),
+        : { length: caseRequest.length, walkLength: caseRequest.length, bound: caseRequest.length, looksBeyond: true }),
+      ...(caseRequest.walks === null ? {} : { walks: caseRequest.walks }),
     });
-  let engine = order.engine ?? "explore";
-  let answer = await ask(engine);
-  if (order.engine === null && answer.verdict.kind === "unknown") {
-    const bounded = await ask("bounded");
+  let engine = caseRequest.engine ?? "explore";
+  let answer = await runEngine(engine);
+  if (caseRequest.engine === null && answer.verdict.kind === "unknown") {
+    const bounded = await runEngine("bounded");
     if (bounded.verdict.kind !== "unknown") [engine, answer] = ["bounded", bounded];
   }
   const run = {

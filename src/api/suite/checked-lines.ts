@@ -65,16 +65,16 @@ function constantLines(
   { constants, replacements }: Config,
   valueOf: (name: string) => Value | null,
 ): readonly CheckedLine[] {
-  const of = (module: Name | null): string => (module === null ? "" : ` of ${module.text}`);
+  const moduleSuffix = (module: Name | null): string => (module === null ? "" : ` of ${module.text}`);
   return [
     ...constants.map(({ name, module, arguments: args, value, span }) => {
       const applied = args === null ? "" : `(${args.map(printValue).join(", ")})`;
-      return { text: `CONSTANT ${name.text}${applied}${of(module)} = ${shortText(value)}`, span };
+      return { text: `CONSTANT ${name.text}${applied}${moduleSuffix(module)} = ${shortText(value)}`, span };
     }),
     ...replacements.map(({ name, module, target, span }) => {
       const value = valueOf(target.text);
-      const is = value === null ? "" : `, which is ${shortText(value)}`;
-      return { text: `CONSTANT ${name.text}${of(module)} <- ${target.text}${is}`, span };
+      const valueNote = value === null ? "" : `, which is ${shortText(value)}`;
+      return { text: `CONSTANT ${name.text}${moduleSuffix(module)} <- ${target.text}${valueNote}`, span };
     }),
   ].sort(byText);
 }

@@ -1,3 +1,4 @@
+// Compares the result of a model with its entry in `talus.json`.
 import { ownValue } from "../../base/own-value.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
@@ -75,10 +76,10 @@ export function newlyVacuous({ vacuous = [], states }: Expectation, found: Found
 function sizeDifferences(expected: Expectation, found: Found): readonly string[] {
   const { checked, vacuous, states = 0, reachable, bounds = [] } = expected;
   const fewer = (what: string, steps: number | "all", before: number): readonly string[] => {
-    const now = statesWithin(found, steps);
+    const current = statesWithin(found, steps);
     const within = steps === "all" ? "" : ` within ${plural(steps, "step")}`;
-    return now !== null && now < before
-      ? [`fewer states ${what}${within}: ${count(now)}, previously ${count(before)}`]
+    return current !== null && current < before
+      ? [`fewer states ${what}${within}: ${count(current)}, previously ${count(before)}`]
       : [];
   };
   const isRecorded = checked !== undefined || vacuous !== undefined;
@@ -88,8 +89,10 @@ function sizeDifferences(expected: Expectation, found: Found): readonly string[]
     ...fewer("were checked", "all", states),
     ...(reachable === undefined ? [] : fewer("are reachable", reachable.steps, reachable.states)),
     ...bounds.flatMap((line) => {
-      const now = gained.find((other) => sectionOf(other) === sectionOf(line));
-      return now === undefined || found.bounds?.includes(line) === true ? [] : [`changed: ${now}, previously ${line}`];
+      const current = gained.find((other) => sectionOf(other) === sectionOf(line));
+      return current === undefined || found.bounds?.includes(line) === true
+        ? []
+        : [`changed: ${current}, previously ${line}`];
     }),
   ];
 }
@@ -102,11 +105,11 @@ function verdictWords(verdict: string, property: string | undefined): string {
 
 function stepDifferences({ steps, verdict = "holds" }: Expectation, found: Found): readonly string[] {
   if (steps === undefined || found.steps === steps || found.steps === null) return [];
-  const now = found.steps === "all" ? "all steps" : plural(found.steps, "step");
-  if (verdict !== "holds") return [`the error occurs after ${now}, previously after ${steps}`];
+  const current = found.steps === "all" ? "all steps" : plural(found.steps, "step");
+  if (verdict !== "holds") return [`the error occurs after ${current}, previously after ${steps}`];
   if (found.steps === "all" || (steps !== "all" && found.steps > steps)) return [];
   const before = steps === "all" ? "all reachable states" : plural(steps, "step");
-  return [`only ${now} ${found.steps === 1 ? "was" : "were"} checked, previously ${before}`];
+  return [`only ${current} ${found.steps === 1 ? "was" : "were"} checked, previously ${before}`];
 }
 
 function untakenDifferences({ actions = [] }: Expectation, found: Found): readonly Difference[] {
@@ -125,10 +128,10 @@ function checkedDifferences({ checked }: Expectation, found: Found): readonly Di
   const changes = lost
     .filter((line) => sections[sectionOf(line)]?.lost !== false)
     .map((line) => {
-      const now = replaced(line);
-      return now === undefined
+      const current = replaced(line);
+      return current === undefined
         ? { message: `no longer checked: ${line}`, place: null }
-        : { message: `changed: ${now}, previously ${line}`, place: ownValue(found.places, now) ?? null };
+        : { message: `changed: ${current}, previously ${line}`, place: ownValue(found.places, current) ?? null };
     });
   const additions = gained
     .filter((line) => sections[sectionOf(line)]?.gained !== false && !lost.some((other) => replaced(other) === line))

@@ -43,7 +43,7 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
   const nothing = { cases: [], expectations: [], sources, warnings: [] };
   if (missing.length > 0)
     return { ...nothing, diagnostics: missing.map((path) => suiteDiagnostic("E746", { path }, noSpan)) };
-  const around = given.flatMap(foldersAround);
+  const ancestors = given.flatMap(foldersAround);
   const files = new Set(
     given
       .flatMap((path) =>
@@ -58,26 +58,26 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
     return text;
   };
   const named = (name: string): readonly string[] => {
-    const above = around.map((folder) => posix.join(folder, name)).filter((path) => kindOf(path) === "file");
+    const above = ancestors.map((folder) => posix.join(folder, name)).filter((path) => kindOf(path) === "file");
     return [...new Set([...files, ...above])].filter((path) => posix.basename(path) === name).sort();
   };
   const readings = named(expectationFile).map((path) => readExpectations(path, read(path)));
   const expectations = readings.map((reading) => reading.expectations);
   const { cases, diagnostics } = mergeCases(expectations, files, named("manifest.json"), read);
-  const isAsked = ({ config, spec }: Pick<Case, "config" | "spec">): boolean =>
+  const isSelected = ({ config, spec }: Pick<Case, "config" | "spec">): boolean =>
     given.some((path) => path === spec || contains(path, config));
-  const asked = cases.filter(isAsked).sort((a, b) => (a.config < b.config ? -1 : 1));
+  const selected = cases.filter(isSelected).sort((a, b) => (a.config < b.config ? -1 : 1));
   const found = [...readings.flatMap((reading) => reading.diagnostics), ...diagnostics];
-  if (asked.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
-  const configs = asked.map(({ config }) => config);
+  if (selected.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
+  const configs = selected.map(({ config }) => config);
   const copies = new Map(
-    asked.flatMap(({ config, expected }) => {
+    selected.flatMap(({ config, expected }) => {
       const original = expected === null ? originalOf(config, configs, host) : null;
       return original === null ? [] : [[config, leftOut(config, `it is a copy of ${original}`)] as const];
     }),
   );
   const orphans = [...files]
-    .filter((config) => config.endsWith(".cfg") && !configs.includes(config) && isAsked({ config, spec: null }))
+    .filter((config) => config.endsWith(".cfg") && !configs.includes(config) && isSelected({ config, spec: null }))
     .filter((config) => !hasModules(config, files) && /^\s*(?:SPECIFICATION|INIT)\s+\w/m.test(host.read(config) ?? ""));
   const warnings = [
     ...given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : [])),
@@ -85,7 +85,7 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
     ...copies.values(),
   ];
   return {
-    cases: asked.filter(({ config }) => !copies.has(config)),
+    cases: selected.filter(({ config }) => !copies.has(config)),
     expectations,
     sources,
     diagnostics: found,
@@ -121,18 +121,23 @@ function mergeCases(
     if (models === null) continue;
     if (files.has(path)) folders.push(folderOf(path)); // a manifest above the given paths hides none of their models
     for (const { config, spec, expected, seconds } of models) {
-      const own = cases.get(config);
-      const { verdict = "holds", skip } = own?.expected ?? {};
-      if (own?.span != null && skip === undefined && expected.verdict !== undefined && verdict !== expected.verdict)
+      const existing = cases.get(config);
+      const { verdict = "holds", skip } = existing?.expected ?? {};
+      if (
+        existing?.span != null &&
+        skip === undefined &&
+        expected.verdict !== undefined &&
+        verdict !== expected.verdict
+      )
         diagnostics.push(
-          suiteDiagnostic("E745", { model: config }, own.span, [
+          suiteDiagnostic("E745", { model: config }, existing.span, [
             {
               message: `this manifest expects "${expected.verdict}"`,
               span: { file: path, start: 0, end: 0 },
             },
           ]),
         );
-      cases.set(config, { config, spec, expected, span: null, ...own, seconds });
+      cases.set(config, { config, spec, expected, span: null, ...existing, seconds });
     }
   }
   const isListed = (path: string): boolean => folders.some((folder) => contains(folder, path));

@@ -1,3 +1,4 @@
+// File system helpers of `talus test`: listing folders, and comparing paths.
 import { type Dirent, readdirSync, statSync } from "node:fs";
 import { isAbsolute, posix, relative, resolve } from "node:path";
 

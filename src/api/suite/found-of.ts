@@ -18,14 +18,14 @@ export function foundOf(answer: Checked): Found {
   const lines = checkedLines(model);
   const actions = actionsOf(answer);
   const places = new Map<string, Place>();
-  const note = (key: string, span: Span | null): void => {
+  const addPlace = (key: string, span: Span | null): void => {
     const text = span === null ? undefined : model.sources.get(span.file);
     if (span !== null && text !== undefined)
       places.set(key, { file: span.file, line: positionOf(text, span.start).line });
   };
-  for (const { name, span } of actions ?? []) note(name, span);
-  for (const { text, span } of lines) note(text, span);
-  note("", placeOf(answer));
+  for (const { name, span } of actions ?? []) addPlace(name, span);
+  for (const { text, span } of lines) addPlace(text, span);
+  addPlace("", placeOf(answer));
   return {
     verdict: known,
     property: report.property,

@@ -18,11 +18,11 @@ export function githubAnnotations({ models }: Suite): string {
 
 /** Returns the job summary in Markdown: the counts, and a table of the failed and undecided models. */
 export function markdownSummary({ models }: Suite): string {
-  const red = models.filter(failsRun);
-  const rows = red.map(({ config, status, found, differences }) => {
+  const failing = models.filter(failsRun);
+  const rows = failing.map(({ config, status, found, differences }) => {
     const why = differences.map(({ message }) => message).join("\n");
     return `| ${[config, status, resultWords(found), why].map(escapeMarkdown).join(" | ")} |`;
   });
   const table = ["| model | | found | difference |", "|---|---|---|---|", ...rows, ""];
-  return ["## TLA+ models", "", countsText(models), "", ...(red.length === 0 ? [] : table)].join("\n");
+  return ["## TLA+ models", "", countsText(models), "", ...(failing.length === 0 ? [] : table)].join("\n");
 }

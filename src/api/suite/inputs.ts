@@ -11,7 +11,7 @@ export function inputsOf(texts: ReadonlyMap<string, string | null>, environment:
 }
 
 /** Whether every input file still has its recorded hash. */
-export function areSame(inputs: Inputs, host: FileHost): boolean {
+export function areUnchanged(inputs: Inputs, host: FileHost): boolean {
   return Object.entries(inputs).every(([path, hash]) => {
     const text = host.read(path);
     return (text === null ? null : hashOf(text)) === hash;

@@ -6,13 +6,17 @@ import { escapeXml } from "../../base/escape.ts";
 export function junitXml({ models }: Suite): string {
   const folders = [...new Set(models.map(folderName))];
   const counts = (list: readonly Tested[]): string => {
-    const of = (status: Tested["status"]): number => list.filter((model) => model.status === status).length;
+    const countOf = (status: Tested["status"]): number => list.filter((model) => model.status === status).length;
     const seconds = list.reduce((sum, model) => sum + model.seconds, 0).toFixed(3);
-    return `tests="${list.length}" failures="${of("failed")}" errors="${of("unknown")}" skipped="${of("skipped")}" time="${seconds}"`;
+    return `tests="${list.length}" failures="${countOf("failed")}" errors="${countOf("unknown")}" skipped="${countOf("skipped")}" time="${seconds}"`;
   };
   const suites = folders.flatMap((folder) => {
-    const own = models.filter((model) => folderName(model) === folder);
-    return [`  <testsuite name="${escapeXml(folder)}" ${counts(own)}>`, ...own.map(testCase), "  </testsuite>"];
+    const inFolder = models.filter((model) => folderName(model) === folder);
+    return [
+      `  <testsuite name="${escapeXml(folder)}" ${counts(inFolder)}>`,
+      ...inFolder.map(testCase),
+      "  </testsuite>",
+    ];
   });
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',

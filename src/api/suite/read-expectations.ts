@@ -23,29 +23,30 @@ export function readExpectations(
   text: string,
 ): { readonly expectations: Expectations; readonly diagnostics: readonly Diagnostic[] } {
   const models = new Map<string, { readonly expected: Expectation; readonly span: Span }>();
-  const answer = (...diagnostics: readonly Diagnostic[]) => ({ expectations: { path, text, models }, diagnostics });
+  const result = (...diagnostics: readonly Diagnostic[]) => ({ expectations: { path, text, models }, diagnostics });
   const start: Span = { file: path, start: 0, end: 0 };
   let read: unknown;
   try {
     read = JSON.parse(text);
   } catch (error) {
-    return answer(syntaxError(path, text, error));
+    return result(syntaxError(path, text, error));
   }
   const reason = unsupportedFormat("expectations", read);
-  if (reason !== null) return answer(suiteDiagnostic("E749", { reason }, start));
+  if (reason !== null) return result(suiteDiagnostic("E749", { reason }, start));
   const listed = isObject(read) ? read["models"] : null;
   if (!isObject(listed))
-    return answer(suiteDiagnostic("E742", { field: "models", words: "an object with an entry for each model" }, start));
+    return result(suiteDiagnostic("E742", { field: "models", words: "an object with an entry for each model" }, start));
   const diagnostics: Diagnostic[] = [];
   for (const [name, entry] of Object.entries(listed)) {
-    const [span = start, again] = keysIn(text, path, name);
+    const [span = start, duplicate] = keysIn(text, path, name);
     const model = canonical(posix.join(folderOf(path), name));
-    if (again !== undefined) diagnostics.push(suiteDiagnostic("E745", { model }, again, [{ message: "here", span }]));
-    const wrong = findingsOf(name, entry, span);
-    diagnostics.push(...wrong);
-    if (wrong.length === 0) models.set(model, { expected: entry as Expectation, span }); // validated by `findingsOf`
+    if (duplicate !== undefined)
+      diagnostics.push(suiteDiagnostic("E745", { model }, duplicate, [{ message: "here", span }]));
+    const errors = validateEntry(name, entry, span);
+    diagnostics.push(...errors);
+    if (errors.length === 0) models.set(model, { expected: entry as Expectation, span }); // validated by `findingsOf`
   }
-  return answer(...diagnostics);
+  return result(...diagnostics);
 }
 
 /**
@@ -66,16 +67,16 @@ function syntaxError(file: string, text: string, original: unknown): Diagnostic 
   return at(known, text.trimEnd().length);
 }
 
-function findingsOf(name: string, entry: unknown, span: Span): readonly Diagnostic[] {
+function validateEntry(name: string, entry: unknown, span: Span): readonly Diagnostic[] {
   if (!isObject(entry)) return [suiteDiagnostic("E742", { field: name, words: "an object" }, span)];
   const kinds = new Map(Object.entries(fields));
-  const wrong = Object.entries(entry).flatMap(([field, value]) => {
+  const errors = Object.entries(entry).flatMap(([field, value]) => {
     const kind = kinds.get(field);
     if (kind === undefined) return [suiteDiagnostic("E743", { field, known: [...kinds.keys()] }, span)];
     return kind.accepts(value) ? [] : [suiteDiagnostic("E742", { field, words: kind.words }, span)];
   });
-  const reason = wrong.length === 0 ? contradictionIn(entry as Expectation) : null; // validated above
-  return reason === null ? wrong : [suiteDiagnostic("E744", { reason }, span)];
+  const reason = errors.length === 0 ? contradictionIn(entry as Expectation) : null; // validated above
+  return reason === null ? errors : [suiteDiagnostic("E744", { reason }, span)];
 }
 
 /** Returns the locations at which `name` occurs as an object key. */

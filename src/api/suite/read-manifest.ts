@@ -33,16 +33,16 @@ export function readManifest(path: string, text: string, files: ReadonlySet<stri
   const manifest = jsonIn(text);
   if (!isObject(manifest) || !Array.isArray(manifest["modules"])) return null;
   const folder = folderOf(path);
-  const here = (name: unknown): string | null => {
+  const resolvePath = (name: unknown): string | null => {
     const parts = typeof name === "string" ? name.split("/") : [];
     const candidates = parts.map((_, i) => canonical(posix.join(folder, ...parts.slice(i))));
     return candidates.find((candidate) => files.has(candidate)) ?? null;
   };
   return manifest["modules"].filter(isObject).flatMap((module) => {
-    const spec = here(module["path"]);
+    const spec = resolvePath(module["path"]);
     const models: readonly unknown[] = Array.isArray(module["models"]) ? module["models"] : [];
     return models.filter(isObject).flatMap((model) => {
-      const config = here(model["path"]);
+      const config = resolvePath(model["path"]);
       if (spec === null || config === null) return [];
       const seconds = secondsOf(model["runtime"]);
       return [{ config, spec, expected: { ...expectedOf(model, seconds) }, seconds }];

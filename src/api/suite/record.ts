@@ -25,25 +25,25 @@ export function isRecordable({ status, found: { verdict, checked } }: Tested): b
  *  that are not `isRecordable` stay unchanged. */
 export function recordedFiles({ models, expectations }: Suite): readonly RecordedFile[] {
   const known = new Map(expectations.map(({ path, text }) => [path, text]));
-  const homeOf = (model: Tested): string => {
+  const fileFor = (model: Tested): string => {
     if (model.span !== null) return model.span.file;
-    const around = [...known.keys()].filter((path) => contains(folderOf(path), model.config));
-    return around.sort((a, b) => posix.resolve(b).length - posix.resolve(a).length).at(0) ?? expectationFile;
+    const enclosing = [...known.keys()].filter((path) => contains(folderOf(path), model.config));
+    return enclosing.sort((a, b) => posix.resolve(b).length - posix.resolve(a).length).at(0) ?? expectationFile;
   };
-  const found = models.filter(isRecordable);
-  return [...new Set(found.map(homeOf))].flatMap((path) => {
-    const own = found.filter((model) => homeOf(model) === path);
-    const file = recordedFile(path, known.get(path) ?? null, own);
+  const recordable = models.filter(isRecordable);
+  return [...new Set(recordable.map(fileFor))].flatMap((path) => {
+    const inFile = recordable.filter((model) => fileFor(model) === path);
+    const file = recordedFile(path, known.get(path) ?? null, inFile);
     return file.changed.length === 0 ? [] : [file];
   });
 }
 
-function recordedFile(path: string, before: string | null, found: readonly Tested[]): RecordedFile {
+function recordedFile(path: string, before: string | null, recordable: readonly Tested[]): RecordedFile {
   const read: unknown = JSON.parse(before ?? "{}");
   const whole = isObject(read) ? read : {};
   const models = new Map(Object.entries(isObject(whole["models"]) ? whole["models"] : {}));
   const changed: string[] = [];
-  for (const model of found) {
+  for (const model of recordable) {
     const name = posix.relative(folderOf(path), model.config);
     const entry = recordOf(model, path);
     if (JSON.stringify(entry) !== JSON.stringify(models.get(name))) changed.push(model.config);
@@ -76,9 +76,9 @@ function recordOf({ spec, span, expected, engine, found }: Tested, path: string)
 }
 
 /** Returns the expectation that this result meets exactly. */
-export function expectationOf(found: Found): Expectation {
-  const { verdict, property, steps, states, actions, checked, bounds = [], vacuous = [] } = found;
-  const { within = [], complete = false } = found.reachable ?? {};
+export function expectationOf(recordable: Found): Expectation {
+  const { verdict, property, steps, states, actions, checked, bounds = [], vacuous = [] } = recordable;
+  const { within = [], complete = false } = recordable.reachable ?? {};
   const last = within.length - 1;
   return {
     verdict: verdict === "unknown" ? undefined : verdict, // an accepted partial run

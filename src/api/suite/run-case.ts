@@ -16,29 +16,31 @@ const causes: Readonly<Record<CutReason, string>> = {
 
 /** Checks one model in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that
  *  the other models still run. Returns `order.earlier` if its certificate is still valid. */
-export async function runCase(order: CaseRequest, signal: AbortSignal): Promise<CaseRun> {
-  const unanswered = (why: string, isCut: boolean): CaseRun => ({
+export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Promise<CaseRun> {
+  const unknownRun = (why: string, isCut: boolean): CaseRun => ({
     found: nothingFound(why, isCut),
-    engine: order.engine ?? "explore",
+    engine: caseRequest.engine ?? "explore",
     inputs: null,
     certificate: null,
   });
-  let draft: CaseRun | undefined;
+  let partial: CaseRun | undefined;
   try {
-    const ending = await supervise<CaseRun, CaseResult>("case-worker", order, {
-      megabytes: order.memoryMegabytes,
-      timeoutSeconds: order.timeoutSeconds * (order.engine === null || order.earlier !== null ? 2 : 1) + graceSeconds,
+    const ending = await supervise<CaseRun, CaseResult>("case-worker", caseRequest, {
+      megabytes: caseRequest.memoryMegabytes,
+      timeoutSeconds:
+        caseRequest.timeoutSeconds * (caseRequest.engine === null || caseRequest.earlier !== null ? 2 : 1) +
+        graceSeconds,
       soon: signal,
       now: signal,
       onEvent: (run) => {
-        draft = run;
+        partial = run;
       },
     });
-    if (ending.kind === "cut") return draft ?? unanswered(causes[ending.reason], ending.reason !== "incomplete");
-    const run = ending.result === "confirmed" ? order.earlier : ending.result;
+    if (ending.kind === "cut") return partial ?? unknownRun(causes[ending.reason], ending.reason !== "incomplete");
+    const run = ending.result === "confirmed" ? caseRequest.earlier : ending.result;
     invariant(run !== null, "only an earlier proof is confirmed");
     return run;
   } catch (error) {
-    return unanswered(`A bug in Talus: ${error instanceof Error ? error.message : String(error)}`, false);
+    return unknownRun(`A bug in Talus: ${error instanceof Error ? error.message : String(error)}`, false);
   }
 }

@@ -14,7 +14,8 @@ export interface SuiteTextOptions {
 export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions): string {
   const paint = paintFor(color);
   const shown = brief ? models.filter(failsRun) : models;
-  const width = (of: (model: Tested) => string): number => Math.max(0, ...shown.map((model) => of(model).length));
+  const width = (textOf: (model: Tested) => string): number =>
+    Math.max(0, ...shown.map((model) => textOf(model).length));
   const [names, results] = [width(({ config }) => config), width(({ found }) => resultWords(found))];
   const rows = shown.map((model) => {
     const { status, config, found, seconds, isKnown } = model;
@@ -67,8 +68,8 @@ function detailsOf(model: Tested, paint: Paint): string {
     const where = place === null ? "" : `${place.file}:${place.line}: `;
     return `  ${paint.note(where)}${message}`;
   });
-  const isVerdict = found.verdict !== (model.expected?.verdict ?? "holds");
-  const text = isVerdict && found.text !== "" ? [found.text.replace(/^(?=.)/gm, "    ")] : [];
+  const hasOtherVerdict = found.verdict !== (model.expected?.verdict ?? "holds");
+  const text = hasOtherVerdict && found.text !== "" ? [found.text.replace(/^(?=.)/gm, "    ")] : [];
   return [`${marks(paint)[status](status)} ${paint.strong(config)}`, ...lines, ...text, ...hintsFor(model)].join("\n");
 }
 
@@ -78,14 +79,14 @@ function hintsFor({ config, spec, engine, expected, found, status }: Tested): re
   const length: readonly GivenOption[] =
     expected?.length === undefined || engine === "explore" ? [] : [["length", String(expected.length)]];
   const options: readonly GivenOption[] = [["config", config], ...length];
-  const again = {
+  const rerun = {
     explore: commandLine("explore", [spec], options),
     bounded: commandLine("check", [spec], [...options, ["engine", "bounded"]]),
     walks: commandLine("simulate", [spec], options),
     proof: commandLine("prove", [spec], options),
   }[engine];
   return [
-    `  To run it alone: ${again}`,
+    `  To run it alone: ${rerun}`,
     ...(status === "failed" && found.verdict !== "error"
       ? [`  To accept this result: ${commandLine("test", [config], [["update", null]])}`]
       : []),

@@ -8,7 +8,7 @@ import { type Difference, differences, isUndecided } from "./differences.ts";
 import { type Case, findCases } from "./find-cases.ts";
 import { kindOf } from "./find-files.ts";
 import { nothingFound } from "./found.ts";
-import { KnownResults } from "./known-results.ts";
+import { ResultCache } from "./result-cache.ts";
 import { runCase } from "./run-case.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { warningsOf } from "./warnings-of.ts";
@@ -39,40 +39,40 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
   const host = diskHost();
   const { cases, ...files } = findCases(paths, host);
   if (hasErrors(files.diagnostics)) return { ...files, models: [] };
-  const known = new KnownResults(options.results ?? null, readFileSync(workerFile("case-worker"), "utf8"));
+  const cache = new ResultCache(options.results ?? null, readFileSync(workerFile("case-worker"), "utf8"));
   const tested: Tested[] = [];
   const finish = (model: Tested): void => {
     tested.push(model);
     options.onTested?.(model, cases.length);
   };
-  const toRun: (Case & { readonly order: CaseRequest })[] = [];
-  for (const one of cases) {
-    const order = requestFor(one, options, workers);
-    if (order === null) finish(unrun(one));
+  const toRun: (Case & { readonly caseRequest: CaseRequest })[] = [];
+  for (const testCase of cases) {
+    const caseRequest = requestFor(testCase, options, workers);
+    if (caseRequest === null) finish(withoutRun(testCase));
     else {
-      const run = known.find(one.config, order, host);
-      const compared = run === null ? null : compareWithExpectation(one, run);
-      if (compared === null || compared.status === "unknown") toRun.push({ ...one, order });
-      else if (run?.certificate != null) toRun.push({ ...one, order: { ...order, earlier: run } });
-      else finish({ ...compared, seconds: known.secondsOf(one.config) ?? 0, isKnown: true });
+      const run = cache.find(testCase.config, caseRequest, host);
+      const compared = run === null ? null : compareWithExpectation(testCase, run);
+      if (compared === null || compared.status === "unknown") toRun.push({ ...testCase, caseRequest });
+      else if (run?.certificate != null) toRun.push({ ...testCase, caseRequest: { ...caseRequest, earlier: run } });
+      else finish({ ...compared, seconds: cache.secondsOf(testCase.config) ?? 0, isKnown: true });
     }
   }
-  const expectedSeconds = ({ config, seconds }: Case): number => known.secondsOf(config) ?? seconds ?? Infinity;
-  const waiting = toRun.sort((a, b) => Math.sign(expectedSeconds(b) - expectedSeconds(a)) || 0).values();
-  const work = async (): Promise<void> => {
-    for (const { order, ...one } of waiting) {
+  const expectedSeconds = ({ config, seconds }: Case): number => cache.secondsOf(config) ?? seconds ?? Infinity;
+  const queue = toRun.sort((a, b) => Math.sign(expectedSeconds(b) - expectedSeconds(a)) || 0).values();
+  const runQueue = async (): Promise<void> => {
+    for (const { caseRequest, ...testCase } of queue) {
       const elapsed = stopwatch();
-      const run = await runCase(order, signal);
+      const run = await runCase(caseRequest, signal);
       const seconds = elapsed();
-      const compared = compareWithExpectation(one, run);
+      const compared = compareWithExpectation(testCase, run);
       if (!signal.aborted) {
-        known.add(one.config, order, run, seconds, compared.status !== "unknown");
-        options.onResults?.(known.toText());
+        cache.add(testCase.config, caseRequest, run, seconds, compared.status !== "unknown");
+        options.onResults?.(cache.toText());
       }
-      finish({ ...compared, seconds, isKnown: run === order.earlier });
+      finish({ ...compared, seconds, isKnown: run === caseRequest.earlier });
     }
   };
-  await Promise.all(Array.from({ length: workers }, work));
+  await Promise.all(Array.from({ length: workers }, runQueue));
   const warned = new Set(tested.flatMap(({ found }) => found.impossibleTests ?? []).flatMap(filesOfDiagnostic));
   const sources = new Map([...[...warned].map((file) => [file, host.read(file) ?? ""] as const), ...files.sources]);
   return { ...files, sources, models: tested.sort((a, b) => (a.config < b.config ? -1 : 1)) };
@@ -93,32 +93,32 @@ function requestFor({ config, spec, expected }: Case, options: TestOptions, work
   };
 }
 
-function unrun(one: Case): Tested {
-  const skip = one.expected?.skip;
+function withoutRun(testCase: Case): Tested {
+  const skip = testCase.expected?.skip;
   const why =
     skip ??
-    (kindOf(one.config) === null
+    (kindOf(testCase.config) === null
       ? "There is no such file. If that is intended, remove its entry from talus.json."
       : 'No module matches the name of this configuration: name one as "spec" in talus.json.');
   const found = nothingFound(why, false);
-  const common = { ...one, found, engine: "explore", seconds: 0, isKnown: false } as const;
+  const common = { ...testCase, found, engine: "explore", seconds: 0, isKnown: false } as const;
   return skip === undefined
-    ? { ...common, status: "failed", differences: [{ message: why, place: { file: one.config, line: 1 } }] }
+    ? { ...common, status: "failed", differences: [{ message: why, place: { file: testCase.config, line: 1 } }] }
     : { ...common, status: "skipped", differences: [] };
 }
 
 const filesOfDiagnostic = ({ span, related = [] }: Diagnostic): readonly string[] =>
-  [span, ...related.map((one) => one.span)].map(({ file }) => file);
+  [span, ...related.map((testCase) => testCase.span)].map(({ file }) => file);
 
-function compareWithExpectation(one: Case, { found, engine }: CaseRun): Omit<Tested, "seconds" | "isKnown"> {
-  const list: readonly Difference[] = differences(one.expected ?? {}, found);
-  const status = list.length === 0 ? "passed" : isUndecided(one.expected ?? {}, found) ? "unknown" : "failed";
+function compareWithExpectation(testCase: Case, { found, engine }: CaseRun): Omit<Tested, "seconds" | "isKnown"> {
+  const list: readonly Difference[] = differences(testCase.expected ?? {}, found);
+  const status = list.length === 0 ? "passed" : isUndecided(testCase.expected ?? {}, found) ? "unknown" : "failed";
   return {
-    ...one,
+    ...testCase,
     status,
     found,
     engine,
     differences: list,
-    warnings: status === "passed" ? warningsOf(one, found) : [],
+    warnings: status === "passed" ? warningsOf(testCase, found) : [],
   };
 }

@@ -6,15 +6,16 @@ import type { Case } from "./find-cases.ts";
 import type { Found } from "./found.ts";
 import { expectationOf } from "./record.ts";
 
-/** Warnings about a model that has passed: it is vacuous (W741), its entry lacks its size (W742), or a part of its entry
- *  could not be compared (W743). Comparisons that are never true come first. */
+/** Warnings about a model that has passed: it is vacuous (W741), its entry lacks its size (W742), or a part of its
+ *  entry could not be compared (W743). Comparisons that are never true come first. */
 export function warningsOf({ config: model, expected, span }: Case, found: Found): readonly Diagnostic[] {
   const { checked, states, reachable, bounds, actions } = expected ?? {};
   const at = span ?? noSpan;
-  const now = expectationOf(found);
-  const lacksSize = (states ?? reachable ?? bounds) === undefined && (now.reachable ?? now.bounds) !== undefined;
+  const current = expectationOf(found);
+  const lacksSize =
+    (states ?? reachable ?? bounds) === undefined && (current.reachable ?? current.bounds) !== undefined;
   const isFinished = found.verdict === "holds"; // a partial run is not expected to know everything
-  const unknown = {
+  const uncompared = {
     states: isFinished && states !== undefined && statesWithin(found, "all") === null,
     actions: isFinished && actions !== undefined && found.actions === null,
     reachable: reachable !== undefined && statesWithin(found, reachable.steps) === null,
@@ -24,6 +25,8 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
     ...(found.impossibleTests ?? []),
     ...newlyVacuous(expected ?? {}, found).map((reason) => suiteDiagnostic("W741", { model, reason }, at)),
     ...(checked !== undefined && lacksSize ? [suiteDiagnostic("W742", { model }, at)] : []),
-    ...Object.entries(unknown).flatMap(([field, is]) => (is ? [suiteDiagnostic("W743", { model, field }, at)] : [])),
+    ...Object.entries(uncompared).flatMap(([field, isMissing]) =>
+      isMissing ? [suiteDiagnostic("W743", { model, field }, at)] : [],
+    ),
   ];
 }

@@ -1,3 +1,4 @@
+// Parses Apalache's command line.
 import { homedir } from "node:os";
 import { delimiter } from "node:path";
 import { Parser } from "yargs/helpers";
@@ -34,7 +35,7 @@ export interface ApalacheRequest {
 }
 
 /** The supported options, each with the placeholder of its value (empty for a switch) and its help text. */
-const honoured = {
+const supportedOptions = {
   config: ["FILE", "TLC configuration; none is read without it"],
   init: ["NAME", "initial predicate (default Init)"],
   next: ["NAME", "next-state relation (default Next)"],
@@ -57,14 +58,17 @@ const honoured = {
 
 const ignoredValues = ["algo", "smt-encoding", "smt-solver", "timeout-smt", "features", "nworkers"];
 const ignoredSwitches = ["discard-disabled", "smtprof", "profiling", "write-intermediate", "infer-poly", "debug"];
-const known = [...Object.keys(honoured), ...ignoredValues, ...ignoredSwitches];
-const switches = [...Object.entries(honoured).flatMap(([name, [v]]) => (v === "" ? [name] : [])), ...ignoredSwitches];
+const knownOptions = [...Object.keys(supportedOptions), ...ignoredValues, ...ignoredSwitches];
+const switches = [
+  ...Object.entries(supportedOptions).flatMap(([name, [v]]) => (v === "" ? [name] : [])),
+  ...ignoredSwitches,
+];
 
 /** Returns the help of `talus apalache`. */
 export function apalacheHelp(): string {
   return [
     `Usage: talus apalache ${commands.join("|")} [OPTIONS] SPEC.tla\n       talus apalache version\n`,
-    ...Object.entries(honoured).map(([name, [v, text]]) => `  ${`--${name}${v && `=${v}`}`.padEnd(28)}${text}`),
+    ...Object.entries(supportedOptions).map(([name, [v, text]]) => `  ${`--${name}${v && `=${v}`}`.padEnd(28)}${text}`),
     `\nIgnored: --${ignoredValues.join(" --")}\n         --${ignoredSwitches.join(" --")}\n`,
   ].join("\n");
 }
@@ -83,14 +87,14 @@ export function readApalacheArguments(
   const stored = readOptionsFile(given.get("config-file") ?? env.CONFIG_FILE);
   rejectUnknown(given, "");
   rejectUnknown(stored.options, ` in ${stored.path}`);
-  const text = (name: keyof typeof honoured, variable?: string): string | undefined =>
+  const text = (name: keyof typeof supportedOptions, variable?: string): string | undefined =>
     (given.get(name) ?? (variable || stored.options.get(name)))?.replace(/^~(?=\/|$)/, homedir);
   const tuning = new Map([
     ...stored.tuning,
     ...readTuningFile(text("tuning-options-file")),
     ...tuningPairs(text("tuning-options") ?? ""),
   ]);
-  const length = count("--length", text("length"), 0) ?? 10;
+  const length = parseCount("--length", text("length"), 0) ?? 10;
   const outputTraces = text("output-traces") ?? text("save-runs") ?? tuning.get("search.outputTraces");
   return {
     command,
@@ -103,14 +107,14 @@ export function readApalacheArguments(
     constantInit: text("cinit"),
     invariants: text("inv")?.split(","),
     properties: text("temporal")?.split(","),
-    noDeadlock: truth("--no-deadlock", text("no-deadlock")),
+    noDeadlock: parseBoolean("--no-deadlock", text("no-deadlock")),
     length,
-    maxErrors: count("--max-error", text("max-error"), 1) ?? 1,
-    maxRuns: count("--max-run", text("max-run"), 1) ?? 100,
+    maxErrors: parseCount("--max-error", text("max-error"), 1) ?? 1,
+    maxRuns: parseCount("--max-run", text("max-run"), 1) ?? 100,
     view: text("view"),
-    seed: count("smt.randomSeed", tuning.get("smt.randomSeed"), 0),
+    seed: parseCount("smt.randomSeed", tuning.get("smt.randomSeed"), 0),
     filter: invariantFilter(tuning, length),
-    outputTraces: truth("--output-traces", outputTraces) ?? false,
+    outputTraces: parseBoolean("--output-traces", outputTraces) ?? false,
     outDir: text("out-dir", env.OUT_DIR) ?? "_apalache-out",
     runDir: text("run-dir", env.RUN_DIR),
   };
@@ -124,7 +128,7 @@ function parse(args: readonly string[]): {
   const { _, ...options } = Parser(
     args.map((word) => (switches.some((s) => word === `--${s}`) ? `${word}=true` : word)),
     {
-      string: [...known],
+      string: [...knownOptions],
       configuration: { "boolean-negation": false, "camel-case-expansion": false, "dot-notation": false },
     },
   );
@@ -136,7 +140,7 @@ function parse(args: readonly string[]): {
 }
 
 function operands([name, ...files]: readonly string[]): Pick<ApalacheRequest, "command" | "spec"> {
-  const command = commands.find((one) => one === name);
+  const command = commands.find((candidate) => candidate === name);
   if (command === undefined) {
     const problem = name === undefined ? "no command is given" : `the command '${name}' is not supported`;
     throw new UsageError(problem, `the commands are ${commands.join(", ")} and version`);
@@ -148,19 +152,19 @@ function operands([name, ...files]: readonly string[]): Pick<ApalacheRequest, "c
 }
 
 function rejectUnknown(options: ReadonlyMap<string, string>, origin: string): void {
-  const name = [...options.keys()].find((one) => !known.includes(one));
+  const name = [...options.keys()].find((candidate) => !knownOptions.includes(candidate));
   if (name !== undefined)
     throw new UsageError(`the option --${name}${origin} is not supported`, "talus apalache help lists the options");
 }
 
-function count(name: string, text: string | undefined, min: number): number | undefined {
+function parseCount(name: string, text: string | undefined, min: number): number | undefined {
   if (text === undefined) return undefined;
   if (!/^\d{1,10}$/.test(text) || Number(text) < min)
     throw new UsageError(`${name} takes an integer of at least ${min}, not '${text}'`);
   return Number(text);
 }
 
-function truth(name: string, text: string | undefined): boolean | undefined {
+function parseBoolean(name: string, text: string | undefined): boolean | undefined {
   if (text === undefined) return undefined;
   if (!/^(true|yes|1|false|no|0)$/.test(text)) throw new UsageError(`${name} takes true or false, not '${text}'`);
   return /^[ty1]/.test(text);

@@ -26,7 +26,7 @@ export function readApalacheModel(request: ApalacheRequest): Model {
 
 /** Returns the model with each state and action invariant required only at the steps that the filter selects. The
  *  invariants keep their order. */
-export function filtered(model: Model, filter: InvariantFilter | null): Model {
+export function withInvariantFilter(model: Model, filter: InvariantFilter | null): Model {
   if (filter === null) return model;
   const invariants = model.request.invariants?.map((name) => {
     const definition = model.lowered?.find(name);

@@ -20,19 +20,20 @@ import { violationLine } from "./violation-line.ts";
 interface Run extends Session {
   readonly request: ApalacheRequest;
   readonly model: Model;
-  readonly say: (line: string) => void;
+  readonly print: (line: string) => void;
   /** Writes a file into the output directory and `--run-dir`, and returns its path in the former. */
   readonly write: (name: string, text: string) => string;
 }
 
-/** Runs an Apalache command line: emits Apalache's closing lines, fills its output directory and returns its exit code. */
+/** Runs an Apalache command line: emits Apalache's closing lines, fills its output directory and returns its exit
+ *  code. */
 export async function runApalache(request: ApalacheRequest, session: Session): Promise<number> {
   const { command, outDir, runDir, spec } = request;
   const elapsed = stopwatch();
   const time = timeText(new Date()).replace(" ", "T").replaceAll(":", "-");
   const directory = resolve(outDir, basename(spec), `${time}_${randomInt(2 ** 47)}`);
   let log = "";
-  const say = (line: string): void => {
+  const print = (line: string): void => {
     log += `${line}\n`;
     session.emit(`${line}\n`);
   };
@@ -43,47 +44,47 @@ export async function runApalache(request: ApalacheRequest, session: Session): P
   let code: number;
   try {
     write("run.txt", `${request.args.join(" ")}\n`);
-    say(`Output directory: ${directory}\n# Talus ${version}, with Apalache's command line`);
-    const run: Run = { ...session, request, model: readApalacheModel(request), say, write };
+    print(`Output directory: ${directory}\n# Talus ${version}, with Apalache's command line`);
+    const run: Run = { ...session, request, model: readApalacheModel(request), print, write };
     code = command === "parse" || command === "typecheck" ? parse(run) : await check(run);
-    say(`Total time: ${elapsed().toFixed(3)} sec`);
+    print(`Total time: ${elapsed().toFixed(3)} sec`);
     write("detailed.log", log);
   } catch (error) {
     if (!(error instanceof OutputError)) throw error;
-    say(`Error: ${error.message}`);
+    print(`Error: ${error.message}`);
     code = apalacheCodes.error;
   }
   session.emit(exitLine(code));
   return code;
 }
 
-function sayDiagnostics(diagnostics: readonly Diagnostic[], { model, say }: Run): void {
-  if (diagnostics.length > 0) say(renderDiagnostics(diagnostics, model.sources, { color: false }));
+function printDiagnostics(diagnostics: readonly Diagnostic[], { model, print }: Run): void {
+  if (diagnostics.length > 0) print(renderDiagnostics(diagnostics, model.sources, { color: false }));
 }
 
 function parse(run: Run): number {
-  const { request, model, say } = run;
-  sayDiagnostics(model.diagnostics, run);
+  const { request, model, print } = run;
+  printDiagnostics(model.diagnostics, run);
   if (hasErrors(model.diagnostics)) return reportFailure({ kind: "error", diagnostics: model.diagnostics }, run);
-  say(`Parsed successfully\nRoot module: ${model.name}`);
-  if (request.command === "typecheck") say("Types were not checked: Talus needs none, and has no type checker.");
+  print(`Parsed successfully\nRoot module: ${model.name}`);
+  if (request.command === "typecheck") print("Types were not checked: Talus needs none, and has no type checker.");
   return apalacheCodes.ok;
 }
 
 async function check(run: Run): Promise<number> {
-  const { request, model, say, signal, poll } = run;
+  const { request, model, print, signal, poll } = run;
   const isRandom = request.command === "simulate";
   const seed = request.seed ?? (isRandom ? randomInt(2 ** 31) : 1);
-  if (isRandom) say(`Tuning: smt.randomSeed=${seed}`);
+  if (isRandom) print(`Tuning: smt.randomSeed=${seed}`);
   const outcome = await findOutcome(model, request, {
     seed,
     signal,
     poll,
     onProgress: ({ depth, done }) =>
-      done === true && depth <= request.length ? say(`Step ${depth}: searched`) : undefined,
+      done === true && depth <= request.length ? print(`Step ${depth}: searched`) : undefined,
   });
   // W731 reports a violation beyond the bound
-  sayDiagnostics(
+  printDiagnostics(
     outcome.warnings.filter(({ code }) => code !== "W731"),
     run,
   );
@@ -98,54 +99,54 @@ async function check(run: Run): Promise<number> {
   return counterexamples.length > 0 ? reportCounterexamples(counterexamples, run) : codes[0];
 }
 
-function reportSuccess({ isTooShort, caveat, examples }: Outcome, { request, say }: Run): number {
+function reportSuccess({ isTooShort, caveat, examples }: Outcome, { request, print }: Run): number {
   if (request.command === "simulate" && request.outputTraces && examples.length < request.maxRuns)
-    say(
+    print(
       `Warning: wrote ${examples.length} of ${request.maxRuns} examples, because random walks do not support this run.`,
     );
-  if (isTooShort === true) say("All executions are shorter than the provided bound.");
-  say(`The outcome is: ${isTooShort === true ? "ExecutionsTooShort" : "NoError"}`);
-  say(`Checker reports no error up to computation length ${request.length}${caveat}`);
+  if (isTooShort === true) print("All executions are shorter than the provided bound.");
+  print(`The outcome is: ${isTooShort === true ? "ExecutionsTooShort" : "NoError"}`);
+  print(`Checker reports no error up to computation length ${request.length}${caveat}`);
   return apalacheCodes.ok;
 }
 
 function reportCounterexamples(verdicts: readonly Counterexample[], run: Run): number {
-  const { model, say } = run;
+  const { model, print } = run;
   const [first] = verdicts;
   if (first.kind === "deadlock") {
     const isEmpty = first.trace.states.length === 0;
     if (!isEmpty) writeTrace(first.trace, first, 0, run);
-    say(`Found a deadlock.${isEmpty ? " No state satisfies the initial predicate." : ""}\nThe outcome is: Deadlock`);
+    print(`Found a deadlock.${isEmpty ? " No state satisfies the initial predicate." : ""}\nThe outcome is: Deadlock`);
   } else {
     for (const [i, verdict] of verdicts.entries()) {
       writeTrace(verdict.trace, verdict, i + 1, run);
-      if (verdict.kind === "violated") say(`${violationLine(verdict, model)}\n  ${headline(verdict)}`);
+      if (verdict.kind === "violated") print(`${violationLine(verdict, model)}\n  ${headline(verdict)}`);
     }
-    say(`Found ${verdicts.length} error(s)\nThe outcome is: Error`);
+    print(`Found ${verdicts.length} error(s)\nThe outcome is: Error`);
   }
-  say("Checker has found an error");
+  print("Checker has found an error");
   return apalacheCodes.counterexample;
 }
 
 /** Reports a result that is neither a success nor a counterexample. */
 function reportFailure(verdict: Verdict, run: Run): number {
-  const { model, say } = run;
+  const { model, print } = run;
   if (verdict.kind === "error") {
     const isParser = exitCodeOfVerdict(verdict) === exitCodes.spec.code;
-    say(isParser ? "Parser has failed" : `Configuration error: ${headline(verdict)}`);
+    print(isParser ? "Parser has failed" : `Configuration error: ${headline(verdict)}`);
     return apalacheCodes.error;
   }
-  say(headline(verdict, { brief: true }));
-  if ("diagnostic" in verdict) sayDiagnostics([verdict.diagnostic], run);
-  if ("trace" in verdict) say(printTrace(verdict.trace, { color: false, sources: model.sources, marks: false }));
-  say(`The outcome is: ${verdict.kind === "unknown" ? "Unknown" : "RuntimeError"}`);
+  print(headline(verdict, { brief: true }));
+  if ("diagnostic" in verdict) printDiagnostics([verdict.diagnostic], run);
+  if ("trace" in verdict) print(printTrace(verdict.trace, { color: false, sources: model.sources, marks: false }));
+  print(`The outcome is: ${verdict.kind === "unknown" ? "Unknown" : "RuntimeError"}`);
   return verdict.kind === "unknown" && verdict.reason !== "incomplete" ? apalacheCodes.error : apalacheCodes.evaluation;
 }
 
-function writeTrace(trace: Trace, verdict: Counterexample | null, number: number, { model, say, write }: Run): void {
+function writeTrace(trace: Trace, verdict: Counterexample | null, number: number, { model, print, write }: Run): void {
   const { files, mistyped } = apalacheTraceFiles(trace, verdict, number, model);
   for (const name of mistyped)
-    say(`Warning: a value of ${name} contradicts its @type, so it is written without a type.`);
+    print(`Warning: a value of ${name} contradicts its @type, so it is written without a type.`);
   const paths = files.map(({ name, text }) => write(name, text));
-  say(`Check the trace in: ${paths.slice(0, paths.length / 2).join(", ")}`);
+  print(`Check the trace in: ${paths.slice(0, paths.length / 2).join(", ")}`);
 }

@@ -9,10 +9,12 @@ import { type Model, pose } from "../../frontend/model/index.ts";
 import type { ApalacheRequest } from "./arguments.ts";
 import type { Outcome } from "./find-outcome.ts";
 
-const isMiss = ({ verdict }: Checked): boolean => verdict.kind === "unknown" && verdict.cause === "walks";
+/** Whether the runs ended without finding a violation. */
+const foundNoViolation = ({ verdict }: Checked): boolean => verdict.kind === "unknown" && verdict.cause === "walks";
 
-/** Apalache's `simulate`: random actions, and the solver for their data. Concrete walks give the examples, and stand in
- *  where the solver cannot be used. Null where runs cannot answer the request; the bounded search then covers every run. */
+/** Runs Apalache's `simulate`: chooses actions at random, and lets the solver choose their data. Concrete walks supply
+ *  the example traces, and replace the solver where it cannot be used. Returns null if random runs cannot answer the
+ *  request; the caller then uses the bounded search, which covers every run. */
 export async function simulateRuns(
   model: Model,
   request: ApalacheRequest,
@@ -21,24 +23,24 @@ export async function simulateRuns(
 ): Promise<Outcome | null> {
   const { length, maxRuns, maxErrors, outputTraces, properties = model.config?.properties ?? [] } = request;
   if (maxErrors > 1 || properties.length > 0) return null;
-  const asked = { ...model, request: { ...model.request, deadlock: checksDeadlock } };
-  const solved = await symbolicRuns(asked, maxRuns, { ...options, length, choosesUndefined: true });
-  const { verdict, stats } = solved;
+  const withDeadlockCheck = { ...model, request: { ...model.request, deadlock: checksDeadlock } };
+  const symbolic = await symbolicRuns(withDeadlockCheck, maxRuns, { ...options, length, choosesUndefined: true });
+  const { verdict, stats } = symbolic;
   // W310 is about a configuration that checks only for deadlock
-  const warnings = solved.warnings.filter(({ code }) => code !== "W310");
+  const warnings = symbolic.warnings.filter(({ code }) => code !== "W310");
   const failed = ({ verdict: failure }: Checked): Outcome => ({
     failures: [failure],
     warnings,
     caveat: "",
     examples: [],
   });
-  if (verdict.kind !== "unknown") return verdict.kind === "holds" ? null : failed(solved);
-  const isUndecided = !isMiss(solved);
+  if (verdict.kind !== "unknown") return verdict.kind === "holds" ? null : failed(symbolic);
+  const isUndecided = !foundNoViolation(symbolic);
   // if only a later run hits a limit, the cause is a set that is too large for concrete walks as well
-  if (isUndecided && (verdict.reason !== "incomplete" || stats.runs > 1)) return failed(solved);
+  if (isUndecided && (verdict.reason !== "incomplete" || stats.runs > 1)) return failed(symbolic);
   const examples: Trace[] = [];
-  const isWalked = (outputTraces || isUndecided) && pose(model).problem !== null;
-  const walked = isWalked ? await walk(model, request, options, examples) : null;
+  const needsWalks = (outputTraces || isUndecided) && pose(model).problem !== null;
+  const walked = needsWalks ? await walk(model, request, options, examples) : null;
   const passed = (runs: string, longest: number | undefined): Outcome => ({
     failures: [],
     warnings,
@@ -47,10 +49,10 @@ export async function simulateRuns(
     ...(longest === length ? { isTooShort: false } : {}),
   });
   // the walks stop at an undefined value, which the symbolic runs have already handled
-  const isFound = walked !== null && !isMiss(walked) && !isUnsupportedByWalks(walked);
-  if (isFound && (isUndecided || walked.verdict.kind !== "evaluation-error")) return failed(walked);
+  const walksFailed = walked !== null && !foundNoViolation(walked) && !isUnsupportedByWalks(walked);
+  if (walksFailed && (isUndecided || walked.verdict.kind !== "evaluation-error")) return failed(walked);
   if (!isUndecided) return passed(verdict.detail, stats.longest);
-  if (walked === null || !isMiss(walked)) return failed(solved);
+  if (walked === null || !foundNoViolation(walked)) return failed(symbolic);
   return passed(
     `${plural(maxRuns, "random run")} with random data, because ${verdict.detail}`,
     walked.details.walks?.longest,

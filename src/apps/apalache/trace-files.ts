@@ -10,12 +10,12 @@ import { elementType, modelValuePrefix } from "../../core/trace/typed-itf.ts";
 /** Returns Apalache's files of a trace, numbered and then once more without the number, and the variables whose values
  *  contradict their annotations. Without a verdict the trace is an example. */
 export function apalacheTraceFiles(
-  found: Trace,
+  original: Trace,
   verdict: Counterexample | null,
   number: number,
   given: Model,
 ): { readonly files: readonly OutFile[]; readonly mistyped: readonly string[] } {
-  const { trace, model } = withConstants(found, given);
+  const { trace, model } = withConstants(original, given);
   const vars = model.lowered?.program.variables.map(({ name }) => name) ?? [];
   const params = trace.variables.filter((name) => !vars.includes(name));
   const description = verdict === null ? "An example run." : headline(verdict);
@@ -65,7 +65,7 @@ function traceModule(
   const equations = (names: readonly string[], i: number): string => {
     const all = names
       .toSorted()
-      .map((name) => `${name} = ${expression(states[i].values[variables.indexOf(name)], model.types?.get(name))}`);
+      .map((name) => `${name} = ${apalacheText(states[i].values[variables.indexOf(name)], model.types?.get(name))}`);
     return all.length > 1 ? `\n  ${all.join("\n    /\\ ")}` : ` ${all[0] ?? "TRUE"}`;
   };
   return [
@@ -80,12 +80,12 @@ function traceModule(
 }
 
 /** Prints a value in Apalache's notation, in which a function is never written as a tuple or a record. */
-function expression(given: Value, type: Type | undefined): string {
+function apalacheText(given: Value, type: Type | undefined): string {
   if (typeof given !== "object") return printValue(given);
   if (given.kind === "model") return printValue(modelValuePrefix + given.name);
   if (given.kind === "record" && shownRecord(given) !== given) return printValue(given);
   const list = (values: readonly Value[]): string =>
-    values.map((value, i) => expression(value, type && elementType(type, i))).join(", ");
+    values.map((value, i) => apalacheText(value, type && elementType(type, i))).join(", ");
   const braced = (values: readonly Value[]): string =>
     values.length > 1 ? `{ ${list(values)} }` : `{${list(values)}}`;
   if (given.kind === "set") return braced(given.elements);
@@ -96,7 +96,7 @@ function expression(given: Value, type: Type | undefined): string {
   }
   if (given.kind === "tuple") return `<<${list(given.elements)}>>`;
   if (type?.kind !== "record" && type?.kind !== "variant") return printValue(given);
-  const parts = given.fields.map((name, i) => expression(given.values[i], type.fields.get(name)));
+  const parts = given.fields.map((name, i) => apalacheText(given.values[i], type.fields.get(name)));
   if (type.kind === "variant" && parts.length === 1) return `Variant(${printValue(given.fields[0])}, ${parts[0]})`;
   return `[${given.fields.map((name, i) => `${name} |-> ${parts[i]}`).join(", ")}]`;
 }

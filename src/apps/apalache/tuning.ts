@@ -1,3 +1,4 @@
+// Apalache's tuning options, of which only the invariant filter changes what is checked.
 import { plural } from "../../base/format-count.ts";
 import { UsageError } from "../cli/usage-error.ts";
 
@@ -19,8 +20,8 @@ const supported = /^((z3|cvc5|smt|rewriter)\..*|search\.(invariant\.mode|invaria
 /** A filter is supported only if it gives the same answer for all of these invariant numbers. */
 const invariantNumbers = [...Array(1000).keys()];
 
-/** Returns the meaning of search.invariantFilter, a regular expression over words such as `1->state0`; null without one.
- *  Throws `UsageError` for an unsupported key, and for a filter that depends on how Apalache numbers conjuncts. */
+/** Returns the meaning of search.invariantFilter, a regular expression over words such as `1->state0`; null without
+ *  one. Throws `UsageError` for an unsupported key, and for a filter that depends on how Apalache numbers conjuncts. */
 export function invariantFilter(tuning: ReadonlyMap<string, string>, length: number): InvariantFilter | null {
   const other = [...tuning.keys()].find((key) => !supported.test(key));
   if (other !== undefined) throw new UsageError(`the tuning option ${other} is not supported`);

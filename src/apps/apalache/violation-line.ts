@@ -8,9 +8,10 @@ export function violationLine(verdict: Extract<Verdict, { kind: "violated" }>, m
   const { of, property, trace } = verdict;
   const { invariants = [] } = model.request;
   const steps = trace.states.length - (trace.loop === undefined ? 1 : 0); // with the step that closes a lasso
-  const ofTraces = invariants.filter((name) => model.lowered?.find(name)?.parameters.length === 1);
-  if (ofTraces.includes(property)) return `State ${steps}: trace invariant ${ofTraces.indexOf(property)} violated.`;
+  const traceInvariants = invariants.filter((name) => model.lowered?.find(name)?.parameters.length === 1);
+  if (traceInvariants.includes(property))
+    return `State ${steps}: trace invariant ${traceInvariants.indexOf(property)} violated.`;
   const isAction = of === "action-property";
-  const number = violatedConjunct(verdict, model, ofTraces);
+  const number = violatedConjunct(verdict, model, traceInvariants);
   return `State ${isAction ? `${steps - 1}: action` : `${steps}: state`} invariant ${number} violated.`;
 }

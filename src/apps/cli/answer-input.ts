@@ -38,17 +38,17 @@ export async function answerInput(settings: Settings, terminal: Terminal, signal
   deadlineIn(settings.options.timeoutSeconds ?? null).onExpiry(() => expired.abort());
   const end = AbortSignal.any([signals.soon, expired.signal]);
   end.addEventListener("abort", () => lines.close(), { once: true });
-  let [fits, checked, skipped] = [true, 0, 0];
+  let [allAccepted, checked, skipped] = [true, 0, 0];
   for await (const line of lines) {
     const reply = answer(line);
     if (reply === null) continue;
-    fits &&= reply.accepted;
+    allAccepted &&= reply.accepted;
     if (reply.skipped) skipped++;
     else checked++;
     for (const warning of reply.warnings ?? []) terminal.tell(`warning ${warning}\n`);
     terminal.print(`${JSON.stringify(reply)}\n`);
   }
-  if (!fits) return exitCodes.disagree.code;
+  if (!allAccepted) return exitCodes.disagree.code;
   if (end.aborted) return exitCodes.unknown.code;
   const error = checked === 0 ? nothingChecked("-", skipped, run.reader) : run.reader.missingField();
   if (error === null) return exitCodes.ok.code;

@@ -12,7 +12,7 @@ export function combinationsOf(values: readonly string[]): readonly (readonly st
     const [, name, value] = /^\s*(\w+)\s*=\s*(.*)$/s.exec(text) ?? [];
     if (name === undefined) throw new UsageError(`--sweep needs NAME=VALUE, not '${text}'`, "--sweep N=2..5");
     const known = byName.get(name) ?? [];
-    byName.set(name, [...known, ...valuesIn(value).map((one) => `${name}=${one}`)]);
+    byName.set(name, [...known, ...valuesIn(value).map((item) => `${name}=${item}`)]);
   }
   if (byName.size === 0) return [];
   const lists = [...byName.values()];
@@ -20,7 +20,7 @@ export function combinationsOf(values: readonly string[]): readonly (readonly st
   if (count > maxCombinations)
     throw new UsageError(`--sweep has ${count} combinations; the limit is ${maxCombinations}`);
   return lists.reduce<readonly (readonly string[])[]>(
-    (combinations, list) => combinations.flatMap((some) => list.map((one) => [...some, one])),
+    (combinations, list) => combinations.flatMap((prefix) => list.map((item) => [...prefix, item])),
     [[]],
   );
 }

@@ -1,3 +1,4 @@
+// The completion scripts for bash, zsh and fish, generated from the tables of commands and options.
 import type { CommandName } from "../../answer/index.ts";
 import { commands } from "./commands.ts";
 import { type OptionEntry, options, optionsOf } from "./options.ts";

@@ -1,3 +1,4 @@
+// Builds the outcome of a run that a time limit, a memory limit or Ctrl-C has killed.
 import type { CommandName, Verdict } from "../../answer/index.ts";
 import type { Outcome } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
@@ -28,7 +29,7 @@ export interface KnownSoFar {
 
 /** Returns the outcome of a run that was cut short, with its profile so far. */
 export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order: RunOrder): Outcome {
-  if (known.draft !== undefined) return outcomeOfDraft(reason, withoutEarlySuccess(reason, known.draft), order);
+  if (known.draft !== undefined) return outcomeOfPartial(reason, withoutEarlySuccess(reason, known.draft), order);
   const detail = {
     timeout: "",
     interrupted: "",
@@ -76,11 +77,11 @@ const causes: Readonly<Record<LimitReason, string>> = {
 
 /** A bounded success stands if the user ended the run. After an overflow it is `unknown`: the engines that were killed
  *  might still have found an error. */
-function withoutEarlySuccess(reason: LimitReason, draft: Outcome): Outcome {
-  const { json, text } = draft;
-  if (reason === "timeout" || reason === "interrupted" || json.verdict !== "holds" || json.complete) return draft;
+function withoutEarlySuccess(reason: LimitReason, partial: Outcome): Outcome {
+  const { json, text } = partial;
+  if (reason === "timeout" || reason === "interrupted" || json.verdict !== "holds" || json.complete) return partial;
   return {
-    ...draft,
+    ...partial,
     exitCode: exitCodes.unknown.code,
     text: `Unknown: ${causes[reason]}. Partial result:\n${text}`,
     json: { ...json, verdict: "unknown" },
@@ -88,14 +89,14 @@ function withoutEarlySuccess(reason: LimitReason, draft: Outcome): Outcome {
 }
 
 /** Turns a partial result into the outcome, with a warning that says what ended the run. */
-function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, startedAt }: RunOrder): Outcome {
+function outcomeOfPartial(reason: LimitReason, partial: Outcome, { color, width, startedAt }: RunOrder): Outcome {
   const warning = cliDiagnostic("W705", { cause: causes[reason] }, noSpan);
   const wallSeconds = (epochMilliseconds() - startedAt) / 1000;
-  const { json } = draft;
-  const advice = { timeout: draft.next, memory: memoryAdvice, interrupted: "", incomplete: "" };
+  const { json } = partial;
+  const advice = { timeout: partial.next, memory: memoryAdvice, interrupted: "", incomplete: "" };
   return {
-    ...draft,
-    messages: `${draft.messages}${renderDiagnostics([warning], new Map(), { color, width })}\n\n`,
+    ...partial,
+    messages: `${partial.messages}${renderDiagnostics([warning], new Map(), { color, width })}\n\n`,
     json: {
       ...json,
       reason: json.verdict === "unknown" ? (json.reason ?? "").replace(/^\w*/, reason) : json.reason,
@@ -103,7 +104,7 @@ function outcomeOfDraft(reason: LimitReason, draft: Outcome, { color, width, sta
       stats: { ...json.stats, wallSeconds },
     },
     summary: `${wallSeconds} s`,
-    next: json.verdict === "unknown" ? advice[reason] : draft.next,
+    next: json.verdict === "unknown" ? advice[reason] : partial.next,
   };
 }
 

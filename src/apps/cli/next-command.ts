@@ -9,15 +9,15 @@ import type { Settings } from "./settings.ts";
 import { longerTimeout, unknownAdvice } from "./unknown-advice.ts";
 import { isProvable } from "../../api/is-provable.ts";
 
-type Asked = Pick<Settings, "out" | "options">;
+type AdviceSettings = Pick<Settings, "out" | "options">;
 
 /**
  * Suggests the next command after an answer, with its purpose, as in `To see why: talus explain Spec.tla`. Empty if
  * there is nothing to suggest.
  */
-export function nextCommand(answer: Answer, settings: Asked): string {
-  const mistake = answer.warnings.find((d) => d.severity === "error" && codeExamples.has(d.code));
-  if (mistake !== undefined) return `To see an example: talus help ${mistake.code}`;
+export function nextCommand(answer: Answer, settings: AdviceSettings): string {
+  const documentedError = answer.warnings.find((d) => d.severity === "error" && codeExamples.has(d.code));
+  if (documentedError !== undefined) return `To see an example: talus help ${documentedError.code}`;
   const next = followUp(answer, settings);
   if (isSkippable(answer, settings))
     return `${next}${next && "\n"}To skip the steps that need this value: ${answer.command === "check" ? "add" : "use talus check with"} --undefined skip`;
@@ -26,14 +26,14 @@ export function nextCommand(answer: Answer, settings: Asked): string {
     : next;
 }
 
-function isSkippable(answer: Answer, { options }: Asked): boolean {
+function isSkippable(answer: Answer, { options }: AdviceSettings): boolean {
   if (answer.kind !== "checked" || options.undefinedValues === "skip") return false;
   const { command, verdict } = answer;
   const isSearch = command === "check" || command === "explore" || command === "simulate" || command === "dfs";
   return isSearch && isAboutUndefined(verdict) && verdict.in === "next";
 }
 
-function followUp(answer: Answer, settings: Asked): string {
+function followUp(answer: Answer, settings: AdviceSettings): string {
   if (answer.kind !== "checked") return "";
   const { request } = answer.model;
   const given = optionsOfRequest(request);

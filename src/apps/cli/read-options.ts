@@ -12,10 +12,10 @@ export function readOptions(command: CommandName, operands: Changes, given: Give
     throw new UsageError("--check-deadlock cannot be used with --no-deadlock");
   if (command === "explore") checkCombinations(given);
   const settings = optionsOf(command).reduce(
-    (known, [name, { read }]) => {
+    (accumulated, [name, { read }]) => {
       const value = given[name];
-      if (value === undefined) return known;
-      return withChanges(known, read(optionValue(name, value === true ? [] : [value].flat()), command));
+      if (value === undefined) return accumulated;
+      return withChanges(accumulated, read(optionValue(name, value === true ? [] : [value].flat()), command));
     },
     withChanges(noSettings, operands),
   );

@@ -31,7 +31,7 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
       ? await readSpec(settings.request, host, { command, options: settings.options })
       : { model: await row.read(settings), options: settings.options };
   emit({ kind: "scope", scope: scopeOf(command, model, given) });
-  const shown = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());
+  const format = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());
   const options = (): Options => ({
     ...given,
     timeoutSeconds: secondsLeft(order),
@@ -41,12 +41,12 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
     onNote: (text) => emit({ kind: "note", text }),
     onProfile: (profile) => emit({ kind: "profile", forms: profileForms(profile, model, order) }),
     keptProofs: proofs && { proofs, digest: hashOf, onProved: (proved) => emit({ kind: "proved", proofs: proved }) },
-    onDraft: (draft) => emit({ kind: "draft", outcome: shown(draft) }),
+    onDraft: (draft) => emit({ kind: "draft", outcome: format(draft) }),
   });
   const answer = await row.ask(model, options(), settings);
-  if (!settings.explain || answer.kind !== "checked") return shown(answer);
+  if (!settings.explain || answer.kind !== "checked") return format(answer);
   const { explainAnswer } = await import("../../api/explain-answer.ts");
-  return shown(await explainAnswer(answer, options()));
+  return format(await explainAnswer(answer, options()));
 }
 
 function secondsLeft({ settings, startedAt }: RunOrder): number | undefined {

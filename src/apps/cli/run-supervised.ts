@@ -32,7 +32,7 @@ export async function runSupervised(
       if (message.kind === "proved") return store?.add(message.proofs);
       if (message.kind === "step") reporter.step(message.progress);
       if (message.kind === "draft") onDraft?.(message.outcome);
-      known = learn(known, message);
+      known = withMessage(known, message);
     },
   });
   if (ending.kind === "done") return ending.result;
@@ -40,7 +40,7 @@ export async function runSupervised(
   return (await import("./cut-short.ts")).outcomeOfCutShort(ending.reason, known, order);
 }
 
-function learn(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" | "proved" }>): KnownSoFar {
+function withMessage(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" | "proved" }>): KnownSoFar {
   if (message.kind === "profile") return { ...known, profile: message.forms };
   if (message.kind === "scope") return { ...known, scope: message.scope };
   if (message.kind === "draft") return { ...known, draft: message.outcome };

@@ -38,7 +38,7 @@ async function runOnce(settings: Settings, terminal: Terminal, signals: Signals)
   const { paths, request, options, json, quiet, fresh } = settings;
   const progress = json || quiet ? null : progressOn(terminal);
   const results = fresh ? null : textOf(`${resultsFolder}/${resultsFile}`);
-  let unwritten: readonly Diagnostic[] = [];
+  let cacheErrors: readonly Diagnostic[] = [];
   const suite = await testModels({
     ...options,
     paths,
@@ -46,15 +46,15 @@ async function runOnce(settings: Settings, terminal: Terminal, signals: Signals)
     ...(results === null ? {} : { results }),
     signal: signals.soon,
     onResults: (text) => {
-      unwritten = writeTo(resultsFolder, resultsFile, text);
+      cacheErrors = writeTo(resultsFolder, resultsFile, text);
     },
-    onTested: (model, count) => progress?.tell(model, count),
+    onTested: (model, count) => progress?.report(model, count),
   });
   progress?.end();
-  if (hasErrors(suite.diagnostics)) return refuse(suite, settings, terminal);
+  if (hasErrors(suite.diagnostics)) return reportInvalidSuite(suite, settings, terminal);
   const recorded = settings.update ? record(suite) : null;
   const shown = recorded?.suite ?? suite;
-  const errors = [...(recorded?.errors ?? []), ...writeReports(shown, settings, terminal), ...unwritten];
+  const errors = [...(recorded?.errors ?? []), ...writeReports(shown, settings, terminal), ...cacheErrors];
   if (json) terminal.print(`${JSON.stringify(suiteJson(shown))}\n`);
   else terminal.print(suiteText(shown, { color: terminal.color, brief: quiet }) + (recorded?.text ?? ""));
   for (const diagnostic of [...(json ? [] : allWarnings(shown)), ...errors])
@@ -63,7 +63,7 @@ async function runOnce(settings: Settings, terminal: Terminal, signals: Signals)
 }
 
 /** Reports invalid expectations, which prevent any model from being checked, and returns the exit code. */
-function refuse(suite: Suite, { json }: Settings, terminal: Terminal): number {
+function reportInvalidSuite(suite: Suite, { json }: Settings, terminal: Terminal): number {
   if (json) terminal.print(`${JSON.stringify(suiteJson(suite))}\n`);
   else
     terminal.tell(
@@ -133,10 +133,10 @@ function textOf(path: string): string | null {
 /**
  * Returns a progress display: one updating line on a terminal, and otherwise a line for each model that was checked.
  */
-function progressOn(terminal: Terminal): { tell(model: Tested, count: number): void; end(): void } {
+function progressOn(terminal: Terminal): { report(model: Tested, count: number): void; end(): void } {
   let done = 0;
   return {
-    tell({ config, status, isKnown }, count) {
+    report({ config, status, isKnown }, count) {
       done++;
       const line = `${done} of ${count}: ${config} ${status}`;
       if (terminal.live) terminal.overwrite(line.slice(0, terminal.width - 1));

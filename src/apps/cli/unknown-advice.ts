@@ -43,7 +43,7 @@ export function longerTimeout({ stats }: Checked): string {
 /** Advice for a check that no engine supports, so that no amount of time or memory decides it. */
 function unsupportedAdvice({ verdict, others, obligations, details }: Checked): string | null {
   const verdicts = [verdict, ...others, ...(details.engines ?? []).map((engine) => engine.verdict)];
-  if (verdicts.some((one) => one?.kind === "unknown" && one.cause === "formula"))
+  if (verdicts.some((other) => other?.kind === "unknown" && other.cause === "formula"))
     return "No engine supports this temporal formula: rewrite it, or remove it from the model";
   return unmet(obligations).some(({ kind }) => kind === "periodic")
     ? "No engine supports _PERIODIC: remove it from the configuration"

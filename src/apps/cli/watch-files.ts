@@ -9,7 +9,7 @@ import type { Terminal } from "./terminal.ts";
 const watched = /\.(?:tla|cfg|json|ndjson|csv)$/;
 
 /** The polling interval, in milliseconds. */
-const pause = 500;
+const pollMilliseconds = 500;
 
 /** Calls `run`, and again after each change in these folders or beside these files. Returns its last exit code once
  *  `signal` is aborted. `written`: the absolute paths of the files that the runs write, which are not watched. */
@@ -21,19 +21,19 @@ export async function watchFiles(
   written: ReadonlySet<string> = new Set(),
 ): Promise<number> {
   for (;;) {
-    const before = stateOf(paths);
+    const before = snapshotOf(paths);
     const code = await run();
     process.exitCode = code;
     if (signal.aborted) return code;
     terminal.tell(`${paintFor(terminal.errorColor).faint("Watching for changes; press Ctrl-C to stop.")}\n`);
-    if (!(await changeBelow(paths, before, written, signal))) return code;
+    if (!(await waitForChange(paths, before, written, signal))) return code;
   }
 }
 
-type State = readonly { readonly path: string; readonly changed: number }[];
+type Snapshot = readonly { readonly path: string; readonly changed: number }[];
 
 /** The files of these folders, and those beside single files. */
-function stateOf(paths: readonly string[]): State {
+function snapshotOf(paths: readonly string[]): Snapshot {
   const files = paths.flatMap((path) => {
     const deep = kindOf(path) === "folder";
     return filesBelow(deep ? path : dirname(path), { deep });
@@ -44,16 +44,16 @@ function stateOf(paths: readonly string[]): State {
 }
 
 /** Waits until the snapshot of the files differs from `before`. Returns false if the signal is aborted first. */
-async function changeBelow(
+async function waitForChange(
   paths: readonly string[],
-  before: State,
+  before: Snapshot,
   written: ReadonlySet<string>,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const textOf = (state: State): string => JSON.stringify(state.filter(({ path }) => !written.has(resolve(path))));
+  const textOf = (state: Snapshot): string => JSON.stringify(state.filter(({ path }) => !written.has(resolve(path))));
   while (!signal.aborted) {
-    if (textOf(stateOf(paths)) !== textOf(before)) return true;
-    await new Promise<void>((done) => callAfter(pause, done));
+    if (textOf(snapshotOf(paths)) !== textOf(before)) return true;
+    await new Promise<void>((done) => callAfter(pollMilliseconds, done));
   }
   return false;
 }

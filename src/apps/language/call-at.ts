@@ -15,13 +15,13 @@ export interface Call {
 }
 
 /** The maximum number of characters to scan before the cursor. */
-const most = 1000;
+const maxScanned = 1000;
 
 /** Returns the innermost operator application around `offset`, or null if it applies no operator of the module. */
 export function callAt(view: View, offset: number): Call | null {
   let depth = 0;
   let active = 0;
-  for (let i = offset - 1; i >= Math.max(0, offset - most); i--) {
+  for (let i = offset - 1; i >= Math.max(0, offset - maxScanned); i--) {
     const pair = view.text.slice(i - 1, i + 1);
     const char = pair === ">>" ? "}" : pair === "<<" ? "{" : view.text[i]; // count << >> like braces
     if (pair === ">>" || pair === "<<") i--;
@@ -29,7 +29,7 @@ export function callAt(view: View, offset: number): Call | null {
     else if ("([{".includes(char) && depth > 0) depth--;
     else if (char === "," && depth === 0) active++;
     else if (char === "(") {
-      const [name] = /\w+$/.exec(view.text.slice(Math.max(0, i - most), i)) ?? [];
+      const [name] = /\w+$/.exec(view.text.slice(Math.max(0, i - maxScanned), i)) ?? [];
       return name === undefined ? null : callOf(view, name, active);
     } else if ("[{".includes(char)) active = 0;
   }

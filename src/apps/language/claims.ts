@@ -5,7 +5,7 @@ import { load } from "../../frontend/module/load.ts";
 import { findModel } from "../../frontend/model/find-model.ts";
 import { readConfigFile } from "../../frontend/model/read-config.ts";
 import { lookup } from "../../frontend/lower/module-scope.ts";
-import type { Place, View } from "./view.ts";
+import type { Environment, View } from "./view.ts";
 import { symbolSpan } from "../../frontend/lower/symbol.ts";
 
 /** An invariant, property or theorem that can be checked on a model. */
@@ -18,11 +18,11 @@ export interface Claim {
 
 /** Returns the claims of this file in source order: the invariants and properties that it defines and that the
  *  configuration next to it names, and the invariants that its theorems state. Empty without a configuration. */
-export function claimsOf(view: View, place: Place): readonly Claim[] {
+export function claimsOf(view: View, place: Environment): readonly Claim[] {
   const config = configOf(view.path, place);
   if (config === null) return [];
   const scope = view.scopes.rootScope();
-  const claims = (kind: Claim["kind"], names: readonly { readonly text: string }[]): readonly Claim[] =>
+  const definedClaims = (kind: Claim["kind"], names: readonly { readonly text: string }[]): readonly Claim[] =>
     names.flatMap(({ text: name }) => {
       const found = lookup(scope, name, Number.MAX_SAFE_INTEGER);
       const span = found === null ? null : symbolSpan(found.symbol);
@@ -34,19 +34,19 @@ export function claimsOf(view: View, place: Place): readonly Claim[] {
       : [],
   );
   return [
-    ...claims("invariant", config.invariants),
-    ...claims("property", config.properties),
+    ...definedClaims("invariant", config.invariants),
+    ...definedClaims("property", config.properties),
     ...theorems.filter(({ span }) => span.file === view.path),
   ].sort((a, b) => a.span.start - b.span.start);
 }
 
 /** The configuration next to a spec; null if there is none. */
-export function configOf(path: string, { host }: Place): Config | null {
+export function configOf(path: string, { host }: Environment): Config | null {
   return readConfigFile(findModel(path, null, host).config, host).config;
 }
 
 /** The texts that an answer about the model of a file depends on, by path. */
-export function modelTexts(path: string, { host, libraries, parse }: Place): ReadonlyMap<string, string> {
+export function modelTexts(path: string, { host, libraries, parse }: Environment): ReadonlyMap<string, string> {
   const { spec, config } = findModel(path, null, host);
   const { sources } = load(spec, host, { libraryPaths: libraries, parse });
   const text = config === null ? null : host.read(config);

@@ -8,16 +8,16 @@ export function commentAt(text: string, offset: number): string {
     const line = text.slice(start, end).trim();
     const closes = line.endsWith("*)") && (line.startsWith("(*") || !line.includes("(*"));
     if (!inBlock && !line.startsWith("\\*") && !closes) break;
-    above.unshift(withoutSigns(line));
+    above.unshift(withoutDelimiters(line));
     inBlock = (inBlock || closes) && !line.startsWith("(*");
     end = start - 1;
   }
   const lineEnd = text.indexOf("\n", offset);
-  const behind = /\\\*(.*)/.exec(text.slice(offset, lineEnd < 0 ? undefined : lineEnd))?.[1] ?? "";
-  return [above.join("\n").trim(), behind.trim()].filter((part) => part !== "").join("\n");
+  const trailing = /\\\*(.*)/.exec(text.slice(offset, lineEnd < 0 ? undefined : lineEnd))?.[1] ?? "";
+  return [above.join("\n").trim(), trailing.trim()].filter((part) => part !== "").join("\n");
 }
 
-function withoutSigns(line: string): string {
+function withoutDelimiters(line: string): string {
   if (/^[(*)\\]*$/.test(line)) return "";
   return line
     .replace(/^(?:\(\*+|\\\*+|\*+\)?(?=\s|$))/, "")

@@ -20,17 +20,17 @@ export interface Description {
 }
 
 /** The maximum number of lines shown of a definition, and of characters of a value. */
-const most = { lines: 12, characters: 500 };
+const limits = { lines: 12, characters: 500 };
 
 /** The budget for computing a value, in evaluated expressions. It amounts to a few milliseconds. */
-const evaluations = 100_000;
+const maxEvaluations = 100_000;
 
 /** Describes a name. Returns null for a record field and for an undocumented built-in. `model` supplies levels and
  *  values if the spec has no errors. */
 export function describe(meaning: Meaning, view: Pick<View, "loaded">, model: Model | null): Description | null {
   const { loaded } = view;
   const { sources } = loaded;
-  const written = ({ file, start, end }: Span): string => shortened(sources.get(file)?.slice(start, end) ?? "");
+  const sourceOf = ({ file, start, end }: Span): string => shortened(sources.get(file)?.slice(start, end) ?? "");
   const comment = ({ file, start }: Span): string => commentAt(sources.get(file) ?? "", start);
   switch (meaning.kind) {
     case "field":
@@ -42,7 +42,7 @@ export function describe(meaning: Meaning, view: Pick<View, "loaded">, model: Mo
         ? { code: `MODULE ${meaning.name}`, facts: ["a standard module"], comment: "" }
         : { code: `MODULE ${meaning.name}`, facts: [], comment: comment(meaning.node.span) };
     case "local":
-      return { code: written(meaning.span), facts: [roles[meaning.role]], comment: "" };
+      return { code: sourceOf(meaning.span), facts: [roles[meaning.role]], comment: "" };
     case "symbol": {
       const symbol = innermost(meaning.symbol);
       if (symbol.kind === "builtin") return usageOf(symbol.name);
@@ -51,7 +51,7 @@ export function describe(meaning: Meaning, view: Pick<View, "loaded">, model: Mo
       const from = home.name === loaded.root.name.text ? [] : [`from module ${home.name}`];
       const known = { facts: [...factsOf(span, model), ...from], comment: comment(span) };
       return symbol.kind === "definition" || symbol.kind === "instance"
-        ? { ...known, code: written({ ...span, end: endOf(symbol) }) }
+        ? { ...known, code: sourceOf({ ...span, end: endOf(symbol) }) }
         : { ...known, code: `${symbol.kind.toUpperCase()} ${text}` };
     }
   }
@@ -82,12 +82,12 @@ function factsOf({ file, start }: Span, model: Model | null): readonly string[] 
   const definition = lowered?.program.definitions.find(({ span }) => span.file === file && span.start === start);
   if (lowered === null || definition === undefined) return [];
   const { level } = definition;
-  const value = definitionValue(lowered.program, definition, evaluations);
+  const value = definitionValue(lowered.program, definition, maxEvaluations);
   const text = value === null ? "" : printValue(value);
-  return text === "" || text.length > most.characters ? [levelName(level)] : [levelName(level), `value: ${text}`];
+  return text === "" || text.length > limits.characters ? [levelName(level)] : [levelName(level), `value: ${text}`];
 }
 
 function shortened(text: string): string {
   const lines = text.split("\n");
-  return lines.length <= most.lines ? text : `${lines.slice(0, most.lines).join("\n")}\n...`;
+  return lines.length <= limits.lines ? text : `${lines.slice(0, limits.lines).join("\n")}\n...`;
 }

@@ -8,7 +8,7 @@ import { valueWarningsOfSpec } from "../../frontend/model/value-warnings.ts";
 import { load } from "../../frontend/module/load.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
 import { specOf } from "./spec-of.ts";
-import type { Place } from "./view.ts";
+import type { Environment } from "./view.ts";
 
 /** Diagnostics, and the source texts that they refer to. */
 export interface Findings {
@@ -18,12 +18,13 @@ export interface Findings {
 
 /** Returns the diagnostics of a `.tla` file and the configuration next to it, or of a `.cfg` file and its module,
  *  including those in the other files that they load. */
-export function findingsOf(path: string, place: Place): Findings {
+export function findingsOf(path: string, place: Environment): Findings {
   const { spec, config } = modelFiles(path, place.host);
   if (spec === null) return { diagnostics: [], sources: new Map() };
-  const findings = spec === path && config === null ? ofSpec(path, place, true) : ofModel(spec, config, place);
+  const findings =
+    spec === path && config === null ? specFindings(path, place, true) : modelFindings(spec, config, place);
   // if the model's root is another module, as MCX is for X, also check this module on its own
-  const own = path.endsWith(".tla") && spec !== path ? ofSpec(path, place, false) : null;
+  const own = path.endsWith(".tla") && spec !== path ? specFindings(path, place, false) : null;
   return {
     diagnostics: sortDiagnostics([...(own?.diagnostics ?? []), ...findings.diagnostics]),
     sources: new Map([...findings.sources, ...(own?.sources ?? [])]),
@@ -36,22 +37,22 @@ function modelFiles(path: string, host: FileHost): { readonly spec: string | nul
 
 /** Returns the model that a module or configuration belongs to, or null. Its spans point into PlusCal algorithms
  *  instead of their translations. */
-export function modelOf(path: string, { host, libraries, parseAlgorithms }: Place): Model | null {
+export function modelOf(path: string, { host, libraries, parseAlgorithms }: Environment): Model | null {
   const { spec, config } = modelFiles(path, host);
   if (spec === null) return null;
   return readModel({ spec, libraries, ...(config === null ? {} : { config }) }, host, [], parseAlgorithms);
 }
 
-function ofSpec(path: string, { host, libraries, parse }: Place, isWholeModel: boolean): Findings {
+function specFindings(path: string, { host, libraries, parse }: Environment, isWholeModel: boolean): Findings {
   const { loaded, sources, diagnostics } = load(path, host, { libraryPaths: libraries, parse });
   if (loaded === null) return { diagnostics, sources };
-  const { lowered, diagnostics: ofLowering } = lower(loaded, null);
-  const ofValues = isWholeModel && lowered !== null ? valueWarningsOfSpec(lowered, sources) : [];
-  return { diagnostics: [...diagnostics, ...ofLowering, ...ofValues], sources };
+  const { lowered, diagnostics: loweringDiagnostics } = lower(loaded, null);
+  const valueWarnings = isWholeModel && lowered !== null ? valueWarningsOfSpec(lowered, sources) : [];
+  return { diagnostics: [...diagnostics, ...loweringDiagnostics, ...valueWarnings], sources };
 }
 
 /** Returns the diagnostics of a model. A check counts as supported if any command supports it. */
-function ofModel(spec: string, config: string | null, { host, libraries, parse }: Place): Findings {
+function modelFindings(spec: string, config: string | null, { host, libraries, parse }: Environment): Findings {
   const model = readModel({ spec, libraries, ...(config === null ? {} : { config }) }, host, [], parse);
   const { diagnostics } = pose(model, { traceInvariants: true, checks: ["POSTCONDITION", "_POSSIBLE"] });
   return { diagnostics, sources: model.sources };

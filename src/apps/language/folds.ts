@@ -18,13 +18,13 @@ export function foldsOf({ text, path, loaded }: View): readonly Fold[] {
     const end = lineOf(starts, to);
     if (end > start && (folds.get(start)?.end ?? -1) < end) folds.set(start, { start, end, kind });
   };
-  const work: unknown[] = [loaded.root, ...loaded.modules.values()].filter(({ span }) => span.file === path);
-  while (work.length > 0) {
-    const part = work.pop();
+  const stack: unknown[] = [loaded.root, ...loaded.modules.values()].filter(({ span }) => span.file === path);
+  while (stack.length > 0) {
+    const part = stack.pop();
     if (typeof part !== "object" || part === null) continue;
     if ("file" in part && "start" in part && "end" in part) {
       if (part.file === path) add(Number(part.start), Number(part.end) - 1, "region");
-    } else work.push(...Object.values(part));
+    } else stack.push(...Object.values(part));
   }
   for (const { index, 0: comment } of text.matchAll(/^[ \t]*\\\*.*(?:\r?\n[ \t]*\\\*.*)+|\(\*[^]*?\*\)/gm))
     add(index + comment.search(/\S/), index + comment.length - 1, "comment");

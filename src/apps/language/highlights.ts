@@ -18,33 +18,33 @@ export interface Highlight {
 
 /** Returns the semantic tokens of a file, in order and without overlaps. */
 export function highlightsOf({ text, path, occurrences }: View): readonly Highlight[] {
-  const names = new Map(occurrences.map((one) => [one.span.start, one]));
+  const names = new Map(occurrences.map((entry) => [entry.span.start, entry]));
   const algorithm = findAlgorithm(text);
   const found: Highlight[] = [];
-  const add = (start: number, end: number, kind: Highlight["kind"], of?: Occurrence): void =>
+  const add = (start: number, end: number, kind: Highlight["kind"], occurrence?: Occurrence): void =>
     void found.push({
       span: { file: path, start, end },
       kind,
-      declares: of?.declares === true,
-      isConstant: of?.meaning.kind === "symbol" && of.meaning.symbol.kind === "constant",
-      isStandard: of?.meaning.kind === "symbol" && of.meaning.symbol.kind === "builtin",
+      declares: occurrence?.declares === true,
+      isConstant: occurrence?.meaning.kind === "symbol" && occurrence.meaning.symbol.kind === "constant",
+      isStandard: occurrence?.meaning.kind === "symbol" && occurrence.meaning.symbol.kind === "builtin",
     });
   const token = /\\\*.*|\(\*|\*\)|"(?:[^"\\\n]|\\.)*"|\b[0-9]+\b|\w+/g;
   let depth = 0;
-  let opened = 0;
-  const comment = (end: number): void => {
-    if (algorithm !== null && opened < algorithm.start && algorithm.start < end) return;
-    for (const line of text.slice(opened, end).matchAll(/\S.*/g))
-      add(opened + line.index, opened + line.index + line[0].length, "comment");
+  let commentStart = 0;
+  const addComment = (end: number): void => {
+    if (algorithm !== null && commentStart < algorithm.start && algorithm.start < end) return;
+    for (const line of text.slice(commentStart, end).matchAll(/\S.*/g))
+      add(commentStart + line.index, commentStart + line.index + line[0].length, "comment");
   };
   for (let match = token.exec(text); match !== null; match = token.exec(text)) {
     const { 0: image, index } = match;
     const end = index + image.length;
     const isCode = algorithm !== null && algorithm.start <= index && index < algorithm.end;
     if (image === "(*") {
-      if (depth++ === 0) opened = index;
+      if (depth++ === 0) commentStart = index;
     } else if (image === "*)") {
-      if (depth > 0 && --depth === 0) comment(end);
+      if (depth > 0 && --depth === 0) addComment(end);
     } else if (depth > (isCode ? 1 : 0)) continue;
     else if (image.startsWith("\\*")) add(index, end, "comment");
     else if (image.startsWith('"')) add(index, end, "string");
@@ -62,7 +62,7 @@ export function highlightsOf({ text, path, occurrences }: View): readonly Highli
       else if (kind !== null) add(index, end, kind, name);
     }
   }
-  if (depth > 0) comment(text.length);
+  if (depth > 0) addComment(text.length);
   return found;
 }
 

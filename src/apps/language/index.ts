@@ -17,5 +17,5 @@ export { quickFixOf } from "./quick-fixes.ts";
 export { parseAlgorithms, rememberParsed } from "./remember-parsed.ts";
 export { rename, renameable, type TextEdit } from "./rename.ts";
 export { type Suggestion, suggestionsAt } from "./suggestions.ts";
-export { type Place, type View, viewOf } from "./view.ts";
+export { type Environment, type View, viewOf } from "./view.ts";
 export type { OutlineEntry } from "./outline-entry.ts";

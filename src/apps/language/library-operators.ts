@@ -14,13 +14,13 @@ export interface LibraryOperator {
   readonly comment: string;
 }
 
-let known: readonly LibraryOperator[] | undefined;
+let cache: readonly LibraryOperator[] | undefined;
 
 /** Returns the operators of all standard and library modules whose names are identifiers, except those of theorem
  *  libraries. They are found once, by pattern matching, because parsing all modules takes too long. */
 export function libraryOperators(): readonly LibraryOperator[] {
-  known ??= [...builtIn(), ...defined()];
-  return known;
+  cache ??= [...builtIn(), ...defined()];
+  return cache;
 }
 
 function builtIn(): readonly LibraryOperator[] {

@@ -1,7 +1,7 @@
 import { directoryOf, inDirectory } from "../../base/path.ts";
 import type { Span } from "../../base/span.ts";
 import { declarationOf, identityOf, type Occurrence } from "./occurrence.ts";
-import type { Place, View } from "./view.ts";
+import type { Environment, View } from "./view.ts";
 
 /** A caching function that returns the view of a file. */
 export type ViewOf = (path: string) => View | null;
@@ -11,7 +11,7 @@ export type ViewOf = (path: string) => View | null;
 export function mentionsOf(
   view: View,
   { meaning, span: { start, end } }: Occurrence,
-  place: Place,
+  place: Environment,
   viewOf: ViewOf,
 ): readonly Span[] {
   const identity = identityOf(meaning);
@@ -20,13 +20,15 @@ export function mentionsOf(
   const files =
     meaning.kind === "local" || meaning.kind === "field" ? from.slice(0, 1) : filesNaming(name, from, place);
   return files.flatMap((path) =>
-    (viewOf(path)?.occurrences ?? []).filter((one) => identityOf(one.meaning) === identity).map(({ span }) => span),
+    (viewOf(path)?.occurrences ?? [])
+      .filter((occurrence) => identityOf(occurrence.meaning) === identity)
+      .map(({ span }) => span),
   );
 }
 
 /** Returns the modules and configurations whose text contains the name. A module can see only files in its own folder
  *  and in the library folders. */
-function filesNaming(name: string, from: readonly string[], { host, libraries }: Place): readonly string[] {
+function filesNaming(name: string, from: readonly string[], { host, libraries }: Environment): readonly string[] {
   const directories = new Set([...from.map(directoryOf), ...libraries]);
   const files = [...directories].flatMap((directory) =>
     (host.list?.(directory) ?? []).map((file) => inDirectory(directory, file)),

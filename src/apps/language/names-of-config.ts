@@ -26,14 +26,14 @@ export function namesOfConfig(text: string, path: string, scope: ModuleScope): r
 function occurrenceOf({ text, span }: Name, scope: ModuleScope): Occurrence | null {
   const steps = text.split("!");
   let symbol: ModuleSymbol | null = null;
-  let here: ModuleScope | null = scope;
+  let current: ModuleScope | null = scope;
   for (const [i, step] of steps.entries()) {
-    if (here === null) return null;
+    if (current === null) return null;
     const key = canonicalName(step);
     const found: ModuleSymbol | null =
-      i === 0 ? (lookup(here, key, Number.MAX_SAFE_INTEGER)?.symbol ?? null) : exported(here, key);
+      i === 0 ? (lookup(current, key, Number.MAX_SAFE_INTEGER)?.symbol ?? null) : exported(current, key);
     symbol = found && innermost(found);
-    here = symbol?.kind === "instance" ? symbol.site.target : null;
+    current = symbol?.kind === "instance" ? symbol.site.target : null;
   }
   const last = steps.at(-1) ?? "";
   return symbol === null

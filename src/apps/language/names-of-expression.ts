@@ -139,7 +139,7 @@ const definedLocal = (name: Name, span: Span): Local => ({
 export function namesOfInstance(names: Names, instance: InstanceNode, locals: Locals): ReturnType<Names["module"]> {
   const target = names.module(instance.module);
   for (const { name, value } of instance.substitutions) {
-    names.replaced(name, target);
+    names.substituted(name, target);
     namesOfExpression(names, value, locals);
   }
   return target;

@@ -27,25 +27,25 @@ function namesOfUnit(names: Names, unit: Unit): void {
   switch (unit.kind) {
     case "constants":
     case "recursive":
-      return unit.declarations.forEach(({ name }) => names.own(name));
+      return unit.declarations.forEach(({ name }) => names.declared(name));
     case "variables":
-      return unit.names.forEach((name) => names.own(name));
+      return unit.names.forEach((name) => names.declared(name));
     case "operator":
-      names.own(unit.name);
+      names.declared(unit.name);
       return namesOfExpression(names, unit.body, names.parameters(unit.parameters, null));
     case "function":
-      names.own(unit.name);
+      names.declared(unit.name);
       return namesOfExpression(names, unit.body, namesOfBounds(names, unit.bounds, null));
     case "instance-definition":
-      names.own(unit.name);
+      names.declared(unit.name);
       return void namesOfInstance(names, unit.instance, names.parameters(unit.parameters, null));
     case "instance":
       return void namesOfInstance(names, unit.instance, null);
     case "assume":
-      if (unit.name !== null) names.own(unit.name);
+      if (unit.name !== null) names.declared(unit.name);
       return namesOfExpression(names, unit.body, null);
     case "theorem":
-      if (unit.name !== null) names.own(unit.name);
+      if (unit.name !== null) names.declared(unit.name);
       return namesOfProof(names, unit.proof, namesOfStatement(names, unit.statement, null));
     case "facts":
       return namesOfFacts(names, unit.facts, null);

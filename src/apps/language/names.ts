@@ -39,7 +39,7 @@ export class Names {
   }
 
   /** Records a name that the module itself declares or defines. */
-  own(name: Name): void {
+  declared(name: Name): void {
     this.add(name, this.#symbol(this.scope, name.text));
   }
 
@@ -67,7 +67,7 @@ export class Names {
   }
 
   /** Records the left side of `x <- e` in an INSTANCE of `target`. */
-  replaced(name: Name, target: ModuleScope | null): void {
+  substituted(name: Name, target: ModuleScope | null): void {
     if (target !== null) this.add(name, this.#symbol(target, name.text));
   }
 

@@ -12,18 +12,18 @@ export function outlineOf({ path, text, loaded }: View): readonly OutlineEntry[]
     at.file === path && !(algorithm !== null && algorithm.span.start <= at.start && at.start < algorithm.span.end);
   const withAlgorithm = (entry: OutlineEntry): OutlineEntry => {
     const children = entry.children.filter(isWritten).map(withAlgorithm);
-    const isHere = algorithm !== null && entry.kind === "module" && isIn(algorithm.span, entry.span);
-    return isHere ? { ...entry, children: inOrder([...children, algorithm]) } : { ...entry, children };
+    const isHere = algorithm !== null && entry.kind === "module" && isInside(algorithm.span, entry.span);
+    return isHere ? { ...entry, children: sortByPosition([...children, algorithm]) } : { ...entry, children };
   };
-  return inOrder(modules.map(ofModule).map(withAlgorithm));
+  return sortByPosition(modules.map(moduleEntry).map(withAlgorithm));
 }
 
-function ofModule(module: ModuleNode): OutlineEntry {
+function moduleEntry(module: ModuleNode): OutlineEntry {
   const { name, span, units } = module;
-  return { kind: "module", name: name.text, span, at: name.span, children: units.flatMap(ofUnit) };
+  return { kind: "module", name: name.text, span, at: name.span, children: units.flatMap(unitEntries) };
 }
 
-function ofUnit(unit: Unit): readonly OutlineEntry[] {
+function unitEntries(unit: Unit): readonly OutlineEntry[] {
   const entry = (kind: OutlineEntry["kind"], { text, span: at }: Name, whole?: Span): OutlineEntry => {
     const span = whole?.file === at.file ? joinSpans(whole, at) : at;
     return { kind, name: text, span, at, children: [] };
@@ -42,7 +42,7 @@ function ofUnit(unit: Unit): readonly OutlineEntry[] {
     case "assume":
       return unit.name === null ? [] : [entry(unit.kind === "assume" ? "assumption" : "theorem", unit.name, unit.span)];
     case "module":
-      return [ofModule(unit)];
+      return [moduleEntry(unit)];
     case "recursive":
     case "instance":
     case "facts":
@@ -50,8 +50,8 @@ function ofUnit(unit: Unit): readonly OutlineEntry[] {
   }
 }
 
-const isIn = (inner: Span, outer: Span): boolean => outer.start <= inner.start && inner.end <= outer.end;
+const isInside = (inner: Span, outer: Span): boolean => outer.start <= inner.start && inner.end <= outer.end;
 
-function inOrder(entries: readonly OutlineEntry[]): readonly OutlineEntry[] {
+function sortByPosition(entries: readonly OutlineEntry[]): readonly OutlineEntry[] {
   return [...entries].sort((a, b) => a.span.start - b.span.start);
 }

@@ -3,18 +3,18 @@ import { type ParsedFile, parseFile } from "../../frontend/module/parse-file.ts"
 import { findAlgorithm } from "../../frontend/pluscal/index.ts";
 
 /** The maximum number of cached syntax trees. A large spec has about twenty files. */
-const most = 100;
+const maxCached = 100;
 
 /** Parses a file only when its text has changed since the last time. Memory: the trees of the last 100 files. */
 export function rememberParsed(): ParseFile {
-  const known = new Map<string, { readonly text: string; readonly parsed: ParsedFile }>();
+  const cache = new Map<string, { readonly text: string; readonly parsed: ParsedFile }>();
   return (text, file) => {
-    const before = known.get(file);
+    const before = cache.get(file);
     const parsed = before?.text === text ? before.parsed : parseFile(text, file);
-    known.delete(file); // reinserted at the end, so the first entry is the least recently used
-    known.set(file, { text, parsed });
-    const [oldest] = known.keys();
-    if (known.size > most && oldest !== undefined) known.delete(oldest);
+    cache.delete(file); // reinserted at the end, so the first entry is the least recently used
+    cache.set(file, { text, parsed });
+    const [oldest] = cache.keys();
+    if (cache.size > maxCached && oldest !== undefined) cache.delete(oldest);
     return parsed;
   };
 }

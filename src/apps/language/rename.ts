@@ -7,7 +7,7 @@ import { mentionsOf, type ViewOf } from "./mentions.ts";
 import { newTranslation } from "./new-translation.ts";
 import { declarationOf, type Occurrence } from "./occurrence.ts";
 import { parseAlgorithms, rememberParsed } from "./remember-parsed.ts";
-import type { Place, View } from "./view.ts";
+import type { Environment, View } from "./view.ts";
 
 /** A replacement for a span of a file. */
 export interface TextEdit {
@@ -39,7 +39,7 @@ export function rename(
   view: View,
   occurrence: Occurrence,
   to: string,
-  place: Place,
+  place: Environment,
   viewOf: ViewOf,
 ): readonly TextEdit[] | Refusal {
   const refused = renameable(view, occurrence);
@@ -55,9 +55,12 @@ export function rename(
     texts.set(file, text.slice(0, start) + to + text.slice(end));
   }
   const before = new Map([...texts.keys()].map((path) => [path, findingsOf(path, place).diagnostics] as const));
-  const byHand = [...before.values()].flat().find(({ code, span: { file } }) => code === "W208" && texts.has(file));
-  if (byHand !== undefined) return { refusal: `${byHand.message}; renaming would overwrite those edits.` };
-  const edits = spans.map((one): TextEdit => ({ span: one, text: to }));
+  const editedTranslation = [...before.values()]
+    .flat()
+    .find(({ code, span: { file } }) => code === "W208" && texts.has(file));
+  if (editedTranslation !== undefined)
+    return { refusal: `${editedTranslation.message}; renaming would overwrite those edits.` };
+  const edits = spans.map((mention): TextEdit => ({ span: mention, text: to }));
   // replace the whole file where a PlusCal translation must be regenerated
   const translated = [...texts].flatMap(([file, changed]): TextEdit[] => {
     const text = newTranslation(changed, file);

@@ -10,7 +10,7 @@ import { describe } from "./describe.ts";
 import { libraryOperators } from "./library-operators.ts";
 import { extendEdit } from "./quick-fixes.ts";
 import type { TextEdit } from "./rename.ts";
-import type { Place, View } from "./view.ts";
+import type { Environment, View } from "./view.ts";
 import { symbolSpan } from "../../frontend/lower/symbol.ts";
 
 /** A completion item. */
@@ -31,7 +31,7 @@ export interface Suggestions {
 }
 
 /** Names, keywords and modules that fit at `offset`. Nothing inside of strings. */
-export function suggestionsAt(view: View, offset: number, { host }: Place): Suggestions {
+export function suggestionsAt(view: View, offset: number, { host }: Environment): Suggestions {
   const { text, path } = view;
   const line = text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
   const [typed] = /\\?\w*$/.exec(line) ?? [""];
@@ -45,12 +45,12 @@ export function suggestionsAt(view: View, offset: number, { host }: Place): Sugg
     if (/\b(?:EXTENDS|INSTANCE)\b[\w\s,]*$/.test(before)) return plain("module", moduleNames(path, host));
     if (instance !== undefined) return exportedBy(view, instance);
     if (/[\w\])]\.$/.test(before)) return plain("field", fieldsIn(view));
-    if (typed.startsWith("\\")) return operatorsBySign();
+    if (typed.startsWith("\\")) return backslashOperators();
     return [
       ...inScope(view, offset),
       ...wordsAround(view, offset),
       ...plain("keyword", keywords.keys()),
-      ...missing(view, offset),
+      ...unextendedOperators(view, offset),
     ];
   };
   return { span, items: items() };
@@ -60,10 +60,10 @@ function plain(kind: Suggestion["kind"], names: Iterable<string>): readonly Sugg
   return [...new Set(names)].map((text) => ({ kind, text, detail: "", comment: "", edits: [] }));
 }
 
-function moduleNames(path: string, host: Place["host"]): readonly string[] {
-  const beside = (host.list?.(directoryOf(path)) ?? []).filter((file) => file.endsWith(".tla"));
+function moduleNames(path: string, host: Environment["host"]): readonly string[] {
+  const siblings = (host.list?.(directoryOf(path)) ?? []).filter((file) => file.endsWith(".tla"));
   const known = [...standardModules.keys(), ...libraryModules.keys()].filter((name) => !/^_|^TalusFolds$/.test(name));
-  return [...beside.map((file) => file.replace(/\.tla$/, "")), ...known];
+  return [...siblings.map((file) => file.replace(/\.tla$/, "")), ...known];
 }
 
 /** Returns the symbols that the root module has in scope before `offset`. */
@@ -94,11 +94,11 @@ const fieldsIn = ({ occurrences }: View): readonly string[] =>
   occurrences.flatMap(({ meaning }) => (meaning.kind === "field" ? [meaning.name] : []));
 
 /** The maximum number of characters before the cursor that are searched for words. */
-const mostAround = 5_000;
+const maxScanned = 5_000;
 
 /** Suggests the words of the definition being edited, because its bound names cannot be resolved yet. */
 function wordsAround({ text, scopes }: View, offset: number): readonly Suggestion[] {
-  const start = Math.max(text.lastIndexOf("\n\n", offset), offset - mostAround, 0);
+  const start = Math.max(text.lastIndexOf("\n\n", offset), offset - maxScanned, 0);
   const words = text.slice(start, offset).match(/\b[A-Za-z_]\w*\b(?!$)/g) ?? [];
   return plain(
     "word",
@@ -106,7 +106,7 @@ function wordsAround({ text, scopes }: View, offset: number): readonly Suggestio
   );
 }
 
-function operatorsBySign(): readonly Suggestion[] {
+function backslashOperators(): readonly Suggestion[] {
   return ["\\A", "\\E", "\\X", ...Object.keys(builtinDocs)]
     .filter((name) => /^\\\w+$/.test(name))
     .map((text) => {
@@ -116,7 +116,7 @@ function operatorsBySign(): readonly Suggestion[] {
 }
 
 /** Operators of library modules that are not extended yet; choosing one extends its module. */
-function missing(view: View, offset: number): readonly Suggestion[] {
+function unextendedOperators(view: View, offset: number): readonly Suggestion[] {
   const { entries } = view.scopes.rootScope();
   return libraryOperators().flatMap(({ name, module, usage, comment }) => {
     const edit = entries.has(name) ? null : extendEdit(view, offset, module);

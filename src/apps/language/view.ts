@@ -8,7 +8,7 @@ import type { Occurrence } from "./occurrence.ts";
 import { specOf } from "./spec-of.ts";
 
 /** The source of files, unsaved editor buffers included, and the parsers for them. */
-export interface Place {
+export interface Environment {
   readonly host: FileHost;
   /** Directories with more modules. */
   readonly libraries: readonly string[];
@@ -30,7 +30,7 @@ export interface View {
 
 /** Returns the view of a file, or null if there is no module. Cost: parsing the files that `place` has not cached, and
  *  one traversal of the file's syntax tree. */
-export function viewOf(path: string, place: Place): View | null {
+export function viewOf(path: string, place: Environment): View | null {
   const { host, libraries, parseAlgorithms } = place;
   const text = host.read(path);
   const root = path.endsWith(".cfg") ? specOf(path, host) : path;
@@ -44,9 +44,9 @@ export function viewOf(path: string, place: Place): View | null {
           .filter(({ span }) => span.file === path)
           .flatMap((module) => namesOfModule(scopes, loaded, module))
       : namesOfConfig(text, path, scopes.rootScope());
-  const isWritten = findAlgorithm(text) === null ? () => true : (one: Occurrence) => isName(one, text);
-  const own = occurrences.filter((one) => one.span.file === path && isWritten(one));
-  return { path, text, loaded, scopes, occurrences: inOrder(own) };
+  const isWritten = findAlgorithm(text) === null ? () => true : (occurrence: Occurrence) => isName(occurrence, text);
+  const inFile = occurrences.filter((occurrence) => occurrence.span.file === path && isWritten(occurrence));
+  return { path, text, loaded, scopes, occurrences: sortUnique(inFile) };
 }
 
 /** Whether the source text at the occurrence's span is its name. The PlusCal translation generates names that are not
@@ -58,8 +58,10 @@ function isName({ name, span }: Occurrence, text: string): boolean {
 }
 
 /** Sorts by position and removes duplicates, which arise because a PlusCal macro is also visited at each use. */
-function inOrder(occurrences: readonly Occurrence[]): readonly Occurrence[] {
-  return [...new Map(occurrences.map((one) => [`${one.span.start} ${one.span.end}`, one])).values()].sort(
-    (a, b) => a.span.start - b.span.start || a.span.end - b.span.end,
-  );
+function sortUnique(occurrences: readonly Occurrence[]): readonly Occurrence[] {
+  return [
+    ...new Map(
+      occurrences.map((occurrence) => [`${occurrence.span.start} ${occurrence.span.end}`, occurrence]),
+    ).values(),
+  ].sort((a, b) => a.span.start - b.span.start || a.span.end - b.span.end);
 }

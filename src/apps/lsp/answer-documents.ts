@@ -44,7 +44,7 @@ export function answerDocuments(
     workspace.modules().flatMap((path) => {
       const text = workspace.place.host.read(path) ?? "";
       return definitionsIn(text)
-        .filter(({ name }) => isIn(query.toLowerCase(), name.toLowerCase()))
+        .filter(({ name }) => isSubsequence(query.toLowerCase(), name.toLowerCase()))
         .map(({ name, start }) => ({
           name,
           kind: symbolKinds.operator,
@@ -95,7 +95,7 @@ export function answerDocuments(
     if (client.codeAction?.codeActionLiteralSupport === undefined) return [];
     const path = pathOf(uri);
     const [from, to] = [workspace.offset(path, range.start), workspace.offset(path, range.end)];
-    return workspace.present.findings(path).diagnostics.flatMap((diagnostic): CodeAction[] => {
+    return workspace.snapshot.findings(path).diagnostics.flatMap((diagnostic): CodeAction[] => {
       const { span } = diagnostic;
       if (span.file !== path || span.end < from || to < span.start) return [];
       const fix = quickFixOf(diagnostic, workspace.view(path));
@@ -157,7 +157,7 @@ function flatSymbols(symbols: readonly DocumentSymbol[], uri: string, containerN
 }
 
 /** Whether `query` is a subsequence of `name`. */
-function isIn(query: string, name: string): boolean {
+function isSubsequence(query: string, name: string): boolean {
   let at = 0;
   for (const letter of name) if (letter === query[at]) at++;
   return at === query.length;

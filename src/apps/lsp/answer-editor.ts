@@ -15,7 +15,7 @@ import { pathOf, Workspace } from "./workspace.ts";
 
 /** Sets up the workspace and all handlers, once the editor has sent `initialize`. */
 export function answerEditor(connection: Connection, client: InitializeParams, settings: Settings): void {
-  const { workspace: known, textDocument = {} } = client.capabilities;
+  const { workspace: workspaceCapabilities, textDocument = {} } = client.capabilities;
   const folders = client.workspaceFolders?.map(({ uri }) => uri) ?? (client.rootUri == null ? [] : [client.rootUri]);
   const workspace = new Workspace(settings.request.libraries ?? [], folders.map(pathOf));
   const findings = new FindingsPublisher(
@@ -25,10 +25,11 @@ export function answerEditor(connection: Connection, client: InitializeParams, s
   );
   const { showsAnswers = false } = (client.initializationOptions ?? {}) as { readonly showsAnswers?: boolean };
   const refresh = (): void => {
-    if (known?.codeLens?.refreshSupport === true) connection.sendRequest(CodeLensRefreshRequest.type).catch(() => {}); // the editor is gone
+    if (workspaceCapabilities?.codeLens?.refreshSupport === true)
+      connection.sendRequest(CodeLensRefreshRequest.type).catch(() => {}); // the editor is gone
   };
   connection.onInitialized(() => {
-    if (known?.didChangeWatchedFiles?.dynamicRegistration === true)
+    if (workspaceCapabilities?.didChangeWatchedFiles?.dynamicRegistration === true)
       connection.client
         .register(DidChangeWatchedFilesNotification.type, { watchers: [{ globPattern: "**/*.{tla,cfg}" }] })
         .catch(() => {});

@@ -33,7 +33,7 @@ export function answerNames(
   workspace: Workspace,
   client: TextDocumentClientCapabilities,
 ): void {
-  const at = <T>(
+  const atPosition = <T>(
     { textDocument, position }: TextDocumentPositionParams,
     find: (view: View, offset: number) => Occurrence | null,
     answer: (view: View, occurrence: Occurrence) => T,
@@ -50,13 +50,13 @@ export function answerNames(
   const mentions = (view: View, occurrence: Occurrence): readonly Span[] =>
     mentionsOf(view, occurrence, workspace.place, (path) => workspace.view(path));
   connection.onDefinition((params) =>
-    at(params, wordAt, (_, { meaning }) => {
+    atPosition(params, wordAt, (_, { meaning }) => {
       const span = declarationOf(meaning);
       return span === null ? null : locationOf(span);
     }),
   );
   connection.onReferences((params) =>
-    at(params, wordAt, (view, occurrence) => {
+    atPosition(params, wordAt, (view, occurrence) => {
       const declaration = declarationOf(occurrence.meaning);
       return mentions(view, occurrence)
         .filter(({ file, start }) => params.context.includeDeclaration || !isAt(declaration, file, start))
@@ -64,9 +64,9 @@ export function answerNames(
     }),
   );
   connection.onDocumentHighlight((params) =>
-    at(params, occurrenceAt, (view, { meaning }) =>
+    atPosition(params, occurrenceAt, (view, { meaning }) =>
       view.occurrences
-        .filter((one) => identityOf(one.meaning) === identityOf(meaning))
+        .filter((other) => identityOf(other.meaning) === identityOf(meaning))
         .map(({ span, declares }) => ({
           range: workspace.range(span),
           kind: declares ? DocumentHighlightKind.Write : DocumentHighlightKind.Read,
@@ -74,21 +74,21 @@ export function answerNames(
     ),
   );
   connection.onHover((params) =>
-    at(params, wordAt, (view, { meaning, span }) => {
-      const description = describe(meaning, view, workspace.present.model(view.path));
+    atPosition(params, wordAt, (view, { meaning, span }) => {
+      const description = describe(meaning, view, workspace.snapshot.model(view.path));
       if (description === null) return null;
       return { contents: hoverContents(description, client.hover?.contentFormat), range: workspace.range(span) };
     }),
   );
   connection.onPrepareRename((params) =>
-    at(params, occurrenceAt, (view, occurrence) => {
+    atPosition(params, occurrenceAt, (view, occurrence) => {
       const refused = renameable(view, occurrence);
       if (refused !== null) throw new ResponseError(ErrorCodes.InvalidRequest, refused.refusal);
       return workspace.range(occurrence.span);
     }),
   );
   connection.onRenameRequest((params) =>
-    at(params, occurrenceAt, (view, occurrence) => {
+    atPosition(params, occurrenceAt, (view, occurrence) => {
       const edits = rename(view, occurrence, params.newName, workspace.place, (path) => workspace.view(path));
       if ("refusal" in edits) throw new ResponseError(ErrorCodes.InvalidRequest, edits.refusal);
       return workspaceEdit(edits, workspace);

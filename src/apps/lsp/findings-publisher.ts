@@ -5,9 +5,10 @@ import { findingsOf, rememberParsed } from "../language/index.ts";
 import { reportBug } from "../cli/bug-report.ts";
 import { isFile, type Workspace } from "./workspace.ts";
 
-const warmEnough = 5;
+/** The number of extra analyses after which V8 has compiled the hot code. */
+const warmUpRuns = 5;
 /** Event loop turns to wait for pending messages. A message takes one turn to arrive and one to be dispatched. */
-const turnsOfMessage = 3;
+const turnsPerMessage = 3;
 
 /** Keeps the editor's diagnostics up to date. Analyses one file at a time, the most recently changed first, and handles
  *  incoming messages in between. */
@@ -18,11 +19,11 @@ export class FindingsPublisher {
   /** For each open file, the diagnostics of its analysis, by the file they are in. `#read` has the files it loaded. */
   readonly #found = new Map<string, ReadonlyMap<string, readonly Shown[]>>();
   readonly #read = new Map<string, ReadonlySet<string>>();
-  readonly #shown = new Set<string>();
-  #waiting: readonly string[] = [];
+  readonly #publishedFiles = new Set<string>();
+  #queue: readonly string[] = [];
   #running = false;
   #hasFailed = false;
-  #warm = 0; // the number of warm-up analyses so far
+  #warmUps = 0; // the number of warm-up analyses so far
 
   constructor(workspace: Workspace, connection: Connection, showsRelated: boolean) {
     this.#showsRelated = showsRelated;
@@ -45,44 +46,44 @@ export class FindingsPublisher {
     const before = this.#found.get(path);
     this.#found.delete(path);
     this.#read.delete(path);
-    this.#waiting = this.#waiting.filter((one) => one !== path);
-    for (const file of before?.keys() ?? []) this.#show(file);
+    this.#queue = this.#queue.filter((item) => item !== path);
+    for (const file of before?.keys() ?? []) this.#publishFile(file);
     this.changedAll();
   }
 
   #enqueue(paths: readonly string[]): void {
-    this.#waiting = [...new Set([...paths, ...this.#waiting])];
-    if (!this.#running) void this.#work();
+    this.#queue = [...new Set([...paths, ...this.#queue])];
+    if (!this.#running) void this.#drainQueue();
   }
 
-  async #work(): Promise<void> {
+  async #drainQueue(): Promise<void> {
     this.#running = true;
-    while (this.#waiting.length > 0) {
-      await this.#messagesRead();
-      const [path, ...rest] = this.#waiting;
-      this.#waiting = rest;
+    while (this.#queue.length > 0) {
+      await this.#awaitPendingEdits();
+      const [path, ...rest] = this.#queue;
+      this.#queue = rest;
       if (path === undefined) continue;
       try {
-        this.#publish(path);
-        if (this.#waiting.length === 0) await this.#warmUp(path);
+        this.#analyse(path);
+        if (this.#queue.length === 0) await this.#warmUp(path);
       } catch (error) {
-        this.#tellBug(error);
+        this.#logInternalError(error);
       }
     }
     this.#running = false;
   }
 
   /** Resolves once all pending edits have been received, so that only the latest text is analysed. */
-  async #messagesRead(): Promise<void> {
-    for (let before: readonly string[] | null = null; before !== this.#waiting; ) {
-      before = this.#waiting;
-      for (let i = 0; i < turnsOfMessage; i++) await nextTurn();
+  async #awaitPendingEdits(): Promise<void> {
+    for (let before: readonly string[] | null = null; before !== this.#queue; ) {
+      before = this.#queue;
+      for (let i = 0; i < turnsPerMessage; i++) await nextTurn();
     }
   }
 
   /** Logs an internal error; the editor continues without that file's diagnostics. Only the first error is logged,
    *  because each key press would cause another. */
-  #tellBug(error: unknown): void {
+  #logInternalError(error: unknown): void {
     if (!this.#hasFailed) this.#connection.console.error(reportBug(error, ["lsp"]).message);
     this.#hasFailed = true;
   }
@@ -90,42 +91,42 @@ export class FindingsPublisher {
   /** Analyses a file a few more times while the user is idle. This lets V8 compile the hot code, so the first key
    *  presses are answered as fast as later ones. */
   async #warmUp(path: string): Promise<void> {
-    for (; this.#warm < warmEnough && this.#waiting.length === 0; this.#warm++) {
+    for (; this.#warmUps < warmUpRuns && this.#queue.length === 0; this.#warmUps++) {
       const parse = rememberParsed();
       findingsOf(path, { ...this.#workspace.place, parse, parseAlgorithms: parse });
       await nextTurn();
     }
   }
 
-  #publish(path: string): void {
-    const { diagnostics, sources } = this.#workspace.present.findings(path);
+  #analyse(path: string): void {
+    const { diagnostics, sources } = this.#workspace.snapshot.findings(path);
     const found = new Map<string, Shown[]>([[path, []]]);
     for (const diagnostic of diagnostics) {
       if (diagnostic.code === "E204" && !isFile(path)) continue; // it has no file name yet
       const file =
         sources.has(diagnostic.span.file) && !diagnostic.span.file.startsWith("<") ? diagnostic.span.file : path;
-      found.set(file, [...(found.get(file) ?? []), this.#shape(diagnostic, file)]);
+      found.set(file, [...(found.get(file) ?? []), this.#toLspDiagnostic(diagnostic, file)]);
     }
     const before = this.#found.get(path);
     this.#found.set(path, found);
     this.#read.set(path, new Set(sources.keys()));
-    for (const file of new Set([...found.keys(), ...(before?.keys() ?? [])])) this.#show(file);
+    for (const file of new Set([...found.keys(), ...(before?.keys() ?? [])])) this.#publishFile(file);
   }
 
   /** Publishes the diagnostics in `file`, collected from the analyses of all open files, without duplicates. */
-  #show(file: string): void {
+  #publishFile(file: string): void {
     const all = [...this.#found.values()].flatMap((found) => found.get(file) ?? []);
     const diagnostics = [
-      ...new Map(all.map((one) => [JSON.stringify([one.code, one.range, one.message]), one])).values(),
+      ...new Map(all.map((item) => [JSON.stringify([item.code, item.range, item.message]), item])).values(),
     ];
-    if (diagnostics.length === 0 && !this.#shown.has(file) && !this.#found.has(file)) return;
-    this.#shown.add(file);
+    if (diagnostics.length === 0 && !this.#publishedFiles.has(file) && !this.#found.has(file)) return;
+    this.#publishedFiles.add(file);
     const version = this.#workspace.versionOf(file);
     const uri = this.#workspace.uriOf(file);
     void this.#connection.sendDiagnostics({ uri, ...(version === null ? {} : { version }), diagnostics });
   }
 
-  #shape({ code, severity, message, hint, span, related = [] }: Diagnostic, file: string): Shown {
+  #toLspDiagnostic({ code, severity, message, hint, span, related = [] }: Diagnostic, file: string): Shown {
     const workspace = this.#workspace;
     const places = related.filter(({ span: { file: other } }) => workspace.document(other) !== null);
     return {
@@ -136,9 +137,9 @@ export class FindingsPublisher {
       range: workspace.range(span.file === file ? span : { file, start: 0, end: 0 }),
       relatedInformation: !this.#showsRelated
         ? undefined
-        : places.map((one) => ({
-            message: one.message,
-            location: { uri: workspace.uriOf(one.span.file), range: workspace.range(one.span) },
+        : places.map((item) => ({
+            message: item.message,
+            location: { uri: workspace.uriOf(item.span.file), range: workspace.range(item.span) },
           })),
     };
   }

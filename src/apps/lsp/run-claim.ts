@@ -29,7 +29,7 @@ export interface RunAnswer {
 }
 
 /** An answer with a short summary for the code lens, such as "violated after 3 steps". */
-export interface Ran extends RunAnswer {
+export interface ClaimResult extends RunAnswer {
   readonly brief: string;
 }
 
@@ -49,32 +49,35 @@ export async function runClaim(
   texts: Readonly<Record<string, string>>,
   reporter: Reporter,
   signal: AbortSignal,
-): Promise<Ran> {
+): Promise<ClaimResult> {
   const [invariants, properties] = claim.isProperty ? [[], [name ?? ""]] : [[name ?? ""], []];
-  const alone = name === null ? {} : { invariants, properties, deadlock: false };
+  const singleClaim = name === null ? {} : { invariants, properties, deadlock: false };
   const candidate = name === null ? claim.configured : [name];
   if (command === "induct" && candidate.length === 0)
-    return unanswered("error", "The configuration names no INVARIANT: list the conjuncts of the candidate there.");
+    return resultWithoutRun(
+      "error",
+      "The configuration names no INVARIANT: list the conjuncts of the candidate there.",
+    );
   const settings: Settings = {
     ...noSettings,
-    request: { ...server.request, spec: claim.path, ...alone },
+    request: { ...server.request, spec: claim.path, ...singleClaim },
     options: { timeoutSeconds, ...server.options, ...(command === "induct" ? { candidate } : {}) },
     html: true,
   };
-  const order = { command, settings, color: false, width: 100, startedAt: epochMilliseconds(), texts };
+  const job = { command, settings, color: false, width: 100, startedAt: epochMilliseconds(), texts };
   try {
-    return answerOf(await runSupervised(order, reporter, { soon: signal, now: signal }, { store }));
+    return answerOf(await runSupervised(job, reporter, { soon: signal, now: signal }, { store }));
   } catch (error) {
     const headline = systemRefusal(error) ?? reportBug(error, ["lsp", command, claim.path]).message.trim();
-    return unanswered("unknown", headline);
+    return resultWithoutRun("unknown", headline);
   }
 }
 
-function unanswered(verdict: string, headline: string): Ran {
+function resultWithoutRun(verdict: string, headline: string): ClaimResult {
   return { verdict, headline, text: headline, page: null, brief: verdict };
 }
 
-function answerOf({ json, text, messages, files }: Outcome): Ran {
+function answerOf({ json, text, messages, files }: Outcome): ClaimResult {
   const plain = terminalText(text, false).trim();
   const findings = terminalText(messages, false).trim();
   const [first = ""] = (json.verdict === "error" ? findings : plain).split("\n");
@@ -83,11 +86,11 @@ function answerOf({ json, text, messages, files }: Outcome): Ran {
     headline: first,
     text: [findings, plain].filter((part) => part !== "").join("\n\n"),
     page: files.find((file) => file.name.endsWith(".html"))?.text ?? null,
-    brief: briefly(json),
+    brief: summaryOf(json),
   };
 }
 
-function briefly({ command, verdict, depth, complete }: Outcome["json"]): string {
+function summaryOf({ command, verdict, depth, complete }: Outcome["json"]): string {
   if (command === "induct" && verdict === "violated") return "not inductive";
   const steps = depth === 1 ? "1 step" : `${depth} steps`;
   switch (verdict) {

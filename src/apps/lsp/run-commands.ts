@@ -8,7 +8,7 @@ import { type Claim, claimsOf, configOf } from "../language/index.ts";
 import { options } from "../cli/options.ts";
 import { toldProgress } from "../cli/progress.ts";
 import type { Settings } from "../cli/settings.ts";
-import { editorCommands, type Ran, runClaim, type RunAnswer, type RunRequest } from "./run-claim.ts";
+import { editorCommands, type ClaimResult, runClaim, type RunAnswer, type RunRequest } from "./run-claim.ts";
 import { isFile, pathOf, type Workspace } from "./workspace.ts";
 import type { Reporter } from "../../api/options.ts";
 
@@ -38,8 +38,8 @@ export interface EditorAbilities {
 }
 
 /** The last result for a claim, and the source texts for which it was computed. */
-interface Known {
-  readonly ran: Ran;
+interface CachedResult {
+  readonly result: ClaimResult;
   readonly texts: ReadonlyMap<string, string>;
 }
 
@@ -50,13 +50,13 @@ export function runCommands(
   settings: Settings,
   editor: EditorAbilities,
 ): RunCommands {
-  const answers = new Map<string, Known>();
+  const answers = new Map<string, CachedResult>();
   const keyOf = (uri: string, name: string | null): string => JSON.stringify([uri, name]);
   connection.onExecuteCommand(async ({ command, arguments: [request] = [] }, token): Promise<RunAnswer | null> => {
     if (command !== "talus.run" || !isRequest(request)) return null;
     const { uri, name } = request;
     const path = pathOf(uri);
-    const texts = workspace.present.modelTexts(path);
+    const texts = workspace.snapshot.modelTexts(path);
     const view = workspace.view(path);
     const claims = view === null ? [] : claimsOf(view, workspace.place);
     const isProperty = claims.some((claim) => claim.name === name && claim.kind === "property");
@@ -65,11 +65,11 @@ export function runCommands(
     const module = isFile(path) || path.endsWith(".tla") ? undefined : view?.loaded.root.name.text;
     const spec = module === undefined ? path : `${module}.tla`;
     const buffers = spec === path ? workspace.texts : { ...workspace.texts, [spec]: workspace.texts[path] };
-    const ran = await withProgress(connection, request, token, (reporter, signal) =>
+    const result = await withProgress(connection, request, token, (reporter, signal) =>
       runClaim(request, { path: spec, isProperty, configured }, settings, buffers, reporter, signal),
     );
-    answers.set(keyOf(uri, name), { ran, texts });
-    const { verdict, headline, brief, text, page } = ran;
+    answers.set(keyOf(uri, name), { result, texts });
+    const { verdict, headline, brief, text, page } = result;
     void connection.sendNotification("talus/verdict", { uri, name, verdict, headline, brief });
     if (!editor.showsAnswers)
       void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Info, message: headline });
@@ -79,9 +79,9 @@ export function runCommands(
   return {
     offered(uri, name, kind) {
       const known = answers.get(keyOf(uri, name));
-      const isNew = known !== undefined && isSame(known.texts, workspace.present.modelTexts(pathOf(uri)));
+      const isCurrent = known !== undefined && haveSameTexts(known.texts, workspace.snapshot.modelTexts(pathOf(uri)));
       return offersOf[kind].map((command, i) => ({
-        title: i === 0 && isNew ? `${known.ran.brief} · ${command} again` : command,
+        title: i === 0 && isCurrent ? `${known.result.brief} · ${command} again` : command,
         command,
       }));
     },
@@ -95,17 +95,17 @@ async function withProgress<T>(
   token: CancellationToken,
   run: (reporter: Reporter, signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
-  const shown = await connection.window.createWorkDoneProgress();
+  const progressBar = await connection.window.createWorkDoneProgress();
   const stop = new AbortController();
-  for (const one of [token, shown.token]) one.onCancellationRequested(() => stop.abort());
+  for (const item of [token, progressBar.token]) item.onCancellationRequested(() => stop.abort());
   if (token.isCancellationRequested) stop.abort();
-  const progress = toldProgress(Number(options.length.default), (sentence) => shown.report(sentence));
-  shown.begin(`talus ${command}${name === null ? "" : ` ${name}`}`, undefined, undefined, true);
+  const progress = toldProgress(Number(options.length.default), (sentence) => progressBar.report(sentence));
+  progressBar.begin(`talus ${command}${name === null ? "" : ` ${name}`}`, undefined, undefined, true);
   try {
     return await run(progress, stop.signal);
   } finally {
     progress.end();
-    shown.done();
+    progressBar.done();
   }
 }
 
@@ -114,12 +114,12 @@ function isRequest(value: unknown): value is RunRequest {
     return false;
   const { command, uri, name } = value;
   return (
-    editorCommands.some((one) => one === command) &&
+    editorCommands.some((item) => item === command) &&
     typeof uri === "string" &&
     (name === null || typeof name === "string")
   );
 }
 
-function isSame(a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>): boolean {
+function haveSameTexts(a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>): boolean {
   return a.size === b.size && [...a].every(([path, text]) => b.get(path) === text);
 }

@@ -9,7 +9,7 @@ import {
   modelOf,
   modelTexts,
   parseAlgorithms,
-  type Place,
+  type Environment,
   rememberParsed,
   type View,
   viewOf,
@@ -25,7 +25,7 @@ export class Workspace {
   readonly #folders: readonly string[];
   readonly #parse = rememberParsed();
   readonly #parseAlgorithms = parseAlgorithms(this.#parse);
-  #present: Present | null = null;
+  #snapshot: Snapshot | null = null;
 
   /** `folders` are the workspace folders that the editor has open. */
   constructor(libraries: readonly string[], folders: readonly string[]) {
@@ -52,7 +52,7 @@ export class Workspace {
 
   /** Drops the cached analyses, for example because files on disk have changed. */
   forget(): void {
-    this.#present = null;
+    this.#snapshot = null;
   }
 
   /** The texts of the open documents by path. They may differ from the files on disk. */
@@ -61,26 +61,26 @@ export class Workspace {
   }
 
   /** A snapshot of the current texts with their analyses. It does not see later changes. */
-  get present(): Present {
-    this.#present ??= presentOf({
+  get snapshot(): Snapshot {
+    this.#snapshot ??= snapshotOf({
       host: memoryHost(this.texts, diskHost()),
       libraries: this.#libraries,
       parse: this.#parse,
       parseAlgorithms: this.#parseAlgorithms,
     });
-    return this.#present;
+    return this.#snapshot;
   }
 
-  get place(): Place {
-    return this.present.place;
+  get place(): Environment {
+    return this.snapshot.place;
   }
 
   view(path: string): View | null {
-    return this.present.view(path);
+    return this.snapshot.view(path);
   }
 
   document(path: string): TextDocument | null {
-    return this.#open.get(path) ?? this.present.closed(path);
+    return this.#open.get(path) ?? this.snapshot.closed(path);
   }
 
   /** Null for a file that is not open. */
@@ -107,9 +107,9 @@ export class Workspace {
 }
 
 /** The analyses of a snapshot of the texts, each computed on demand and once per path. */
-type Present = ReturnType<typeof presentOf>;
+type Snapshot = ReturnType<typeof snapshotOf>;
 
-function presentOf(place: Place) {
+function snapshotOf(place: Environment) {
   return {
     place,
     view: remember((path: string) => viewOf(path, place)),

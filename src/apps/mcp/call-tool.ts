@@ -27,7 +27,7 @@ export type ToolInput = Readonly<Record<string, string | number | boolean | read
 /** The default limits. Many clients give up after a minute. */
 const limits = { timeoutSeconds: 30, memoryMegabytes: 2048 };
 /** The maximum length of an answer, in characters. */
-const longest = 4_000;
+const maxAnswerLength = 4_000;
 
 /** Caches the obligations that `induct` has proved in this process. */
 const store = new ProofStore();
@@ -49,52 +49,52 @@ export async function callTool(
   const results = resultsFolderIn(roots);
   const text = (operand: Operand): string | undefined => (operand in input ? String(input[operand]) : undefined);
   const spec = text("spec") ?? "";
-  const question = hashOf(JSON.stringify([name, input])).slice(0, 6); // concurrent calls get separate folders
-  const folder = `${results}/${spec === "" ? "" : `${basename(spec, ".tla")}-`}${name}-${question}`;
+  const callId = hashOf(JSON.stringify([name, input])).slice(0, 6); // concurrent calls get separate folders
+  const folder = `${results}/${spec === "" ? "" : `${basename(spec, ".tla")}-`}${name}-${callId}`;
   const given = options.flatMap((option) => {
     const value = input[option];
     return value === undefined || value === false ? [] : [[option, typeof value === "number" ? String(value) : value]];
   });
   const hasFiles = optionsOf(command).some(([option]) => option === "out");
   const all: GivenOptions = { ...(hasFiles ? { out: folder } : {}), ...Object.fromEntries(given) };
-  const own = readOptions(
+  const toolSettings = readOptions(
     command,
     { request: { spec }, options: { trace: text("trace") }, expression: text("expression") ?? "" },
     all,
   );
-  const settings = withChanges(own, {
+  const settings = withChanges(toolSettings, {
     request: { libraries: server.request.libraries },
     options: {
-      timeoutSeconds: own.options.timeoutSeconds ?? server.options.timeoutSeconds ?? limits.timeoutSeconds,
+      timeoutSeconds: toolSettings.options.timeoutSeconds ?? server.options.timeoutSeconds ?? limits.timeoutSeconds,
       memoryMegabytes: server.options.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
     },
     quiet: command !== "parse", // `parse` lists the definitions only when it is not quiet
   });
-  const order = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
+  const job = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
   const folders = [...withoutDiskRoots([".", dirname(spec)]), ...server.allowRead, ...roots];
   const access = { folders, environment: server.allowEnvironment };
-  const outcome = await runSupervised({ ...order, access }, reporter, { soon: signal, now: signal }, { store });
+  const outcome = await runSupervised({ ...job, access }, reporter, { soon: signal, now: signal }, { store });
   return answerOf(outcome, folder, results);
 }
 
 /** Builds the answer and writes the outcome's files, plus the full text if it is too long for an answer. The answer
  *  ends with the names of these files. */
 function answerOf({ json, text, messages, files, directory }: Outcome, folder: string, results: string): ToolAnswer {
-  const isWrong = json.verdict === "error" && messages !== ""; // the text only counts the errors
-  const parts = (isWrong ? [messages] : [text, messages]).map((part) => terminalText(part, false).trim());
+  const hasErrors = json.verdict === "error" && messages !== ""; // the text only counts the errors
+  const parts = (hasErrors ? [messages] : [text, messages]).map((part) => terminalText(part, false).trim());
   const whole = parts.filter((part) => part !== "").join("\n\n");
-  const isLong = whole.length > longest;
+  const isLong = whole.length > maxAnswerLength;
   const byFolder = new Map([[directory ?? folder, files]]);
   // never in `directory`, which for `init` is the folder of the spec
   if (isLong) byFolder.set(folder, [...(byFolder.get(folder) ?? []), { name: "answer.txt", text: `${whole}\n` }]);
   const written = [...byFolder]
-    .filter(([, own]) => own.length > 0)
-    .map(([to, own]) => writeInto(to, own, results)?.message ?? wroteText(to, own));
+    .filter(([, folderFiles]) => folderFiles.length > 0)
+    .map(([to, folderFiles]) => writeInto(to, folderFiles, results)?.message ?? wroteText(to, folderFiles));
   return { verdict: json.verdict, answer: [isLong ? withoutMiddle(whole) : whole, ...written].join("\n\n") };
 }
 
 /** Shortens a text to its beginning, which has the result, and its end, which shows how the run ends. */
 function withoutMiddle(text: string): string {
-  const count = (text.length - longest).toLocaleString("en");
-  return `${text.slice(0, longest / 2)}\n\n(${count} characters omitted; see answer.txt)\n\n${text.slice(-longest / 2)}`;
+  const count = (text.length - maxAnswerLength).toLocaleString("en");
+  return `${text.slice(0, maxAnswerLength / 2)}\n\n(${count} characters omitted; see answer.txt)\n\n${text.slice(-maxAnswerLength / 2)}`;
 }

@@ -68,25 +68,25 @@ async function answer(
   context: ServerContext,
 ): Promise<CallToolResult> {
   const progress = progressFor(context, Number(input.length ?? options.length.default));
-  let found: ToolAnswer;
+  let result: ToolAnswer;
   try {
-    found = await callTool(name, input, settings, roots, progress, context.mcpReq.signal);
+    result = await callTool(name, input, settings, roots, progress, context.mcpReq.signal);
   } catch (error) {
-    found = failed(error, name, input);
+    result = failed(error, name, input);
   } finally {
     progress.end();
   }
   return {
-    content: [{ type: "text", text: `Verdict: ${found.verdict}\n${found.answer}` }],
-    structuredContent: { ...found },
-    isError: found.verdict === "unknown" || found.verdict === "error",
+    content: [{ type: "text", text: `Verdict: ${result.verdict}\n${result.answer}` }],
+    structuredContent: { ...result },
+    isError: result.verdict === "unknown" || result.verdict === "error",
   };
 }
 
 function failed(error: unknown, name: string, input: ToolInput): ToolAnswer {
   if (error instanceof UsageError) return { verdict: "error", answer: error.message };
-  const refused = systemRefusal(error);
-  if (refused !== null) return { verdict: "unknown", answer: refused };
+  const systemError = systemRefusal(error);
+  if (systemError !== null) return { verdict: "unknown", answer: systemError };
   return { verdict: "unknown", answer: reportBug(error, ["mcp", name, JSON.stringify(input)]).message.trim() };
 }
 

@@ -1,6 +1,7 @@
+// Parses TLC's command line.
 import { javaArguments } from "../cli/java-arguments.ts";
 import { UsageError } from "../cli/usage-error.ts";
-import { type Flag, honoured, ignored, refused } from "./flags.ts";
+import { type Flag, supportedFlags, ignoredFlags, rejectedFlags } from "./flags.ts";
 
 export const traceFormats = ["json", "tla", "tlcplain", "dot"] as const;
 export type TraceFormat = (typeof traceFormats)[number];
@@ -39,13 +40,13 @@ export interface Simulation {
 }
 
 /** The values of each occurrence of a flag; operands are under "". */
-type Given = (flag: Flag | "") => readonly (readonly string[])[];
+type FlagValues = (flag: Flag | "") => readonly (readonly string[])[];
 
 /** Reads the arguments of `java ... tlc2.TLC`, or of TLC alone. Throws `UsageError`. */
 export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv): TlcRequest | "help" | "version" {
   const { rest, libraries, foreignCode, properties } = javaArguments(args, "tlc2.TLC", env);
   const groups = groupWords(rest);
-  const given: Given = (flag) => groups.filter(([name]) => name === flag).map((group) => group.slice(1));
+  const given: FlagValues = (flag) => groups.filter(([name]) => name === flag).map((group) => group.slice(1));
   const last = (flag: Flag): string | undefined => given(flag).at(-1)?.[0];
   const flags = new Set(groups.map(([name]) => name));
   if (flags.has("help")) return "help";
@@ -53,8 +54,8 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
   const specs = given("").flat();
   if (specs.length === 0) throw new UsageError("Missing input TLA+ module", "talus tlc -help lists the flags");
   if (specs.length > 1) throw new UsageError(`more than one input files: ${specs.join(" and ")}`);
-  integer("-coverage", last("coverage"), 0);
-  const stopAfter = integer("-Dtlc2.TLC.stopAfter", properties.get("tlc2.TLC.stopAfter"), -1) ?? -1;
+  parseInteger("-coverage", last("coverage"), 0);
+  const stopAfter = parseInteger("-Dtlc2.TLC.stopAfter", properties.get("tlc2.TLC.stopAfter"), -1) ?? -1;
   return {
     spec: specs[0],
     config: last("config"),
@@ -63,14 +64,15 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
     writable: [".", ...given("-allow-write").flat()],
     invariants: given("inv").flat(),
     flags,
-    workers: last("workers")?.toLowerCase() === "auto" ? undefined : integer("-workers", last("workers") ?? "1", 1),
+    workers:
+      last("workers")?.toLowerCase() === "auto" ? undefined : parseInteger("-workers", last("workers") ?? "1", 1),
     seed: seedOf(last("seed")),
     timeoutSeconds: stopAfter < 0 ? undefined : stopAfter,
     simulation: simulationOf(given),
     dump: dumpOf(given("dump").at(-1)),
     traces: given("dumpTrace").flatMap(traceOf),
     userFile: last("userFile"),
-    checkpointMinutes: integer("-checkpoint", last("checkpoint"), 0),
+    checkpointMinutes: parseInteger("-checkpoint", last("checkpoint"), 0),
     metadir: last("metadir"),
     recover: last("recover"),
     skipped: skippedOutputs(given),
@@ -86,8 +88,8 @@ const optionalValues: Readonly<Partial<Record<string, RegExp>>> = {
 };
 
 const arities: ReadonlyMap<string, number> = new Map([
-  ...Object.entries(honoured).map(([name, [values]]) => [name, values.match(/(^| )\w/g)?.length ?? 0] as const),
-  ...ignored.flatMap((names, arity) => names.map((name) => [name, arity] as const)),
+  ...Object.entries(supportedFlags).map(([name, [values]]) => [name, values.match(/(^| )\w/g)?.length ?? 0] as const),
+  ...ignoredFlags.flatMap((names, arity) => names.map((name) => [name, arity] as const)),
 ]);
 
 /** Returns each flag's name followed by its values. */
@@ -111,13 +113,15 @@ function groupWords(args: readonly string[]): readonly (readonly string[])[] {
 function flagName(word: string): string {
   if (word === "-h" || word === "--help") return "help";
   if (word === "--version") return "version";
-  const name = [...arities.keys(), ...Object.keys(refused)].find((n) => `-${n.toLowerCase()}` === word.toLowerCase());
+  const name = [...arities.keys(), ...Object.keys(rejectedFlags)].find(
+    (n) => `-${n.toLowerCase()}` === word.toLowerCase(),
+  );
   if (name === undefined) throw new UsageError(`unrecognized option: ${word}`, "talus tlc -help lists the flags");
-  if (name in refused) throw new UsageError(`${word} is not supported`, refused[name]);
+  if (name in rejectedFlags) throw new UsageError(`${word} is not supported`, rejectedFlags[name]);
   return name;
 }
 
-function integer(name: string, text: string | undefined, min: number): number | undefined {
+function parseInteger(name: string, text: string | undefined, min: number): number | undefined {
   if (text === undefined) return undefined;
   if (!/^-?\d+$/.test(text) || Number(text) < min)
     throw new UsageError(`${name} takes an integer${min === -Infinity ? "" : ` of at least ${min}`}, not '${text}'`);
@@ -126,21 +130,21 @@ function integer(name: string, text: string | undefined, min: number): number | 
 
 /** Reduces a seed of TLC, which has 64 bits, to 31. */
 function seedOf(text: string | undefined): number | undefined {
-  integer("-seed", text, -Infinity);
+  parseInteger("-seed", text, -Infinity);
   return text === undefined ? undefined : Number(BigInt.asUintN(31, BigInt(text)));
 }
 
-function simulationOf(given: Given): Simulation | null {
+function simulationOf(given: FlagValues): Simulation | null {
   const mode = (["generate", "simulate"] as const).find((flag) => given(flag).length > 0);
   if (mode === undefined) return null;
   if (given("recover").length > 0) throw new UsageError(`-recover is not supported with -${mode}`);
   const settings = given(mode).flat().join(",").split(",");
   const setting = (name: string): string | undefined =>
     settings.findLast((s) => s.startsWith(name))?.slice(name.length);
-  const walksPerWorker = integer(`-${mode} num`, setting("num="), 1) ?? Infinity;
+  const walksPerWorker = parseInteger(`-${mode} num`, setting("num="), 1) ?? Infinity;
   const prefix = setting("file=");
   if (prefix !== undefined && walksPerWorker === Infinity) throw new UsageError(`-${mode} file= needs num= too`);
-  const depth = integer("-depth", given("depth").at(-1)?.[0], -1) ?? 100;
+  const depth = parseInteger("-depth", given("depth").at(-1)?.[0], -1) ?? 100;
   return { mode, walksPerWorker, length: depth < 0 ? Infinity : depth, prefix };
 }
 
@@ -159,7 +163,7 @@ function traceOf([name, path]: readonly string[]): TlcRequest["traces"] {
   return [{ format, path }];
 }
 
-function skippedOutputs(given: Given): readonly string[] {
+function skippedOutputs(given: FlagValues): readonly string[] {
   const has = (flag: Flag, pattern = /^/): boolean => given(flag).some(([value = ""]) => pattern.test(value));
   const walks = (pattern?: RegExp): boolean => has("simulate", pattern) || has("generate", pattern);
   return [

@@ -1,3 +1,4 @@
+// TLC's messages about state counts: progress, closing statistics and coverage.
 import type { Checked } from "../../answer/index.ts";
 import { formatCount } from "../../base/format-count.ts";
 import { actionPlace } from "../../core/trace/index.ts";

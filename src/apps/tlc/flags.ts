@@ -1,5 +1,5 @@
 /** TLC's flags that are honoured: the names of their values, and their line in the help. */
-export const honoured = {
+export const supportedFlags = {
   config: ["FILE", "model configuration (default SPEC.cfg)"],
   workers: ["N|auto", "threads (default 1)"],
   deadlock: ["", "do not check for deadlock"],
@@ -25,16 +25,16 @@ export const honoured = {
   version: ["", "show the version"],
 } as const satisfies Readonly<Record<string, readonly [string, string]>>;
 
-export type Flag = keyof typeof honoured;
+export type Flag = keyof typeof supportedFlags;
 
 /** Tuning flags without a meaning here, by their number of values. */
-export const ignored: readonly (readonly string[])[] = [
+export const ignoredFlags: readonly (readonly string[])[] = [
   ["modelcheck", "cleanup", "gzip", "terse", "debug", "noGenerateSpecTE", "noTE", "noGenerateSpecTEBin", "noTEBin"],
   ["lncheck", "fp", "fpmem", "fpbits", "maxSetSize", "aril", "teSpecOutDir", "suppressMessages"],
 ];
 
-/** Flags that change the question or the result and are not supported, with the alternative. */
-export const refused: Readonly<Record<string, string>> = {
+/** Unsupported flags that would change the check or its result, each with its alternative. */
+export const rejectedFlags: Readonly<Record<string, string>> = {
   debugger: "talus explore --html writes a trace that can be stepped through",
   dfid: "talus dfs searches depth-first",
   loadTrace: "talus replay checks a trace",
@@ -49,8 +49,8 @@ export function tlcHelp(): string {
   const dashed = (names: readonly string[]): string => names.map((name) => `-${name}`).join(" ");
   return [
     "Usage: talus tlc [JAVA OPTIONS] [-jar JAR | tlc2.TLC] [FLAGS] SPEC\n",
-    ...Object.entries(honoured).map(([name, [values, text]]) => `  ${`-${name} ${values}`.padEnd(31)}${text}`),
-    `\nIgnored: ${ignored.map(dashed).join("\n         ")}`,
-    `Rejected: ${dashed(Object.keys(refused))}\n`,
+    ...Object.entries(supportedFlags).map(([name, [values, text]]) => `  ${`-${name} ${values}`.padEnd(31)}${text}`),
+    `\nIgnored: ${ignoredFlags.map(dashed).join("\n         ")}`,
+    `Rejected: ${dashed(Object.keys(rejectedFlags))}\n`,
   ].join("\n");
 }

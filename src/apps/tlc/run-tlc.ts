@@ -18,7 +18,7 @@ import { closingMessages, coverageMessages, initialMessage, progressMessage } fr
 import { dumpText } from "./dump.ts";
 import { readTlcModel } from "./read-tlc-model.ts";
 import { traceText, walkText } from "./trace-formats.ts";
-import { framed, verdictMessages } from "./verdict-messages.ts";
+import { withCodeFrame, verdictMessages } from "./verdict-messages.ts";
 import type { Options } from "../../api/options.ts";
 
 /** TLC's exit code for a failure that has none of its own, such as a missing file. */
@@ -29,19 +29,19 @@ interface Run extends Session {
   readonly seed: number;
   /** This run's directory below `-metadir`. */
   readonly folder: string;
-  readonly say: (message: TlcMessage) => void;
+  readonly print: (message: TlcMessage) => void;
 }
 
 /** Runs a TLC command line: emits TLC's output, writes its files and returns its exit code. */
 export async function runTlc(request: TlcRequest, session: Session): Promise<number> {
   const { flags, simulation, metadir = "states" } = request;
   const started = new Date();
-  const say = (message: TlcMessage): void => {
+  const print = (message: TlcMessage): void => {
     if (message.kind !== "warning" || !flags.has("nowarning")) session.emit(tlcText(message, flags.has("tool")));
   };
   const seed = request.seed ?? (simulation === null ? 1 : randomInt(2 ** 31));
   const folder = request.recover ?? join(metadir, `${timeText(started).replace(/\D/g, "-")}.${process.pid}`);
-  const run: Run = { ...session, request, seed, folder, say };
+  const run: Run = { ...session, request, seed, folder, print };
   try {
     const model = start(run);
     const sampled = simulation === null ? await search(model, run) : await walk(model, simulation, run);
@@ -51,48 +51,48 @@ export async function runTlc(request: TlcRequest, session: Session): Promise<num
     return code === exitCodes.usage.code ? generalError : code;
   } catch (error) {
     if (!(error instanceof OutputError)) throw error;
-    say({ code: 1000, kind: "error", text: error.message });
+    print({ code: 1000, kind: "error", text: error.message });
     return generalError;
   } finally {
-    say(finishedMessage(started, new Date()));
+    print(finishedMessage(started, new Date()));
   }
 }
 
 function start(run: Run): Model {
-  const { request, seed, say, emit } = run;
+  const { request, seed, print, emit } = run;
   const isTool = request.flags.has("tool");
-  say({ code: 2262, text: `TLC2 Version of Talus ${version}` });
+  print({ code: 2262, text: `TLC2 Version of Talus ${version}` });
   if (request.simulation === null)
-    say({ code: 2187, text: `Running breadth-first search Model-Checking with seed ${seed}.` });
-  else say({ code: 2188, text: `Running Random Simulation with seed ${seed}.` });
-  for (const text of request.skipped) say({ code: 1000, text: `Note: ${text}` });
+    print({ code: 2187, text: `Running breadth-first search Model-Checking with seed ${seed}.` });
+  else print({ code: 2188, text: `Running Random Simulation with seed ${seed}.` });
+  for (const text of request.skipped) print({ code: 1000, text: `Note: ${text}` });
   for (const { path } of request.traces) prepareOutput(path);
   if (request.dump !== null) prepareOutput(inFolder(request.dump.path, run));
   if (request.userFile !== undefined) writeOutput(request.userFile, []);
-  if (isTool) say({ code: 2220, text: "Starting SANY..." });
+  if (isTool) print({ code: 2220, text: "Starting SANY..." });
   const model = readTlcModel(request);
   const modules = model.modules.filter(({ file }) => !file.startsWith("<"));
   for (const { file } of modules) emit(`Parsing file ${resolve(file)}\n`);
   for (const { name } of modules) emit(`Semantic processing of module ${name}\n`);
-  if (isTool) say({ code: 2219, text: "SANY finished." });
-  say({ code: 2185, text: `Starting... (${timeText(new Date())})` });
-  if (!hasErrors(model.diagnostics)) say({ code: 2189, text: "Computing initial states..." });
+  if (isTool) print({ code: 2219, text: "SANY finished." });
+  print({ code: 2185, text: `Starting... (${timeText(new Date())})` });
+  if (!hasErrors(model.diagnostics)) print({ code: 2189, text: "Computing initial states..." });
   return model;
 }
 
 const inFolder = (path: string, { folder }: Run): string => path.replace(/^\$\{metadir\}/, () => folder);
 
-function runOptions({ request: { timeoutSeconds, userFile, simulation }, signal, poll, emit, say }: Run): Options {
-  let due: number = tuning.tlcProgress.first;
+function runOptions({ request: { timeoutSeconds, userFile, simulation }, signal, poll, emit, print }: Run): Options {
+  let nextProgressAt: number = tuning.tlcProgress.first;
   return {
     timeoutSeconds,
     signal,
     poll,
     onNote: (text) => (userFile === undefined ? emit(`${text}\n`) : appendFileSync(userFile, `${text}\n`)),
     onProgress: ({ depth, states, seconds }) => {
-      if (states === undefined || seconds < due) return;
-      due = seconds + tuning.tlcProgress.interval;
-      say(progressMessage(depth + 1, states, simulation !== null));
+      if (states === undefined || seconds < nextProgressAt) return;
+      nextProgressAt = seconds + tuning.tlcProgress.interval;
+      print(progressMessage(depth + 1, states, simulation !== null));
     },
   };
 }
@@ -105,7 +105,7 @@ async function search(model: Model, run: Run): Promise<Sampled> {
     ...(flags.has("continue") ? { continue: true, maxErrors: Infinity } : {}),
     workers: dump === null ? workers : 1, // the dump repeats the order of one thread
     seed: run.seed,
-    onInitialStates: (count) => run.say(initialMessage(count)),
+    onInitialStates: (count) => run.print(initialMessage(count)),
   });
   return { answer, isClean: isCleanExit(answer), actions: answer.details.search?.actions ?? [] };
 }
@@ -115,7 +115,7 @@ function isCleanExit({ verdict, others, problem }: Checked): boolean {
   return isExitVerdict(verdict) && others.length === 0 && problem?.liveness.length === 0;
 }
 
-function checkpointOptions({ request, folder, say }: Run): Options {
+function checkpointOptions({ request, folder, print }: Run): Options {
   const { metadir, recover, checkpointMinutes } = request;
   const minutes = checkpointMinutes ?? ((metadir ?? recover) === undefined ? 0 : 30);
   if (metadir !== undefined && recover === undefined) prepareOutput(folder);
@@ -126,9 +126,12 @@ function checkpointOptions({ request, folder, say }: Run): Options {
     resume: recover !== undefined,
     onCheckpoint: ({ kind, distinct, queue }) => {
       if (kind === "resumed")
-        return say({ code: 2198, text: `Recovery completed. ${distinct} states examined. ${queue} states on queue.` });
-      say({ code: 2195, text: `Checkpointing of run ${folder}` });
-      say({ code: 2196, text: `Checkpointing completed at (${timeText(new Date())})` });
+        return print({
+          code: 2198,
+          text: `Recovery completed. ${distinct} states examined. ${queue} states on queue.`,
+        });
+      print({ code: 2195, text: `Checkpointing of run ${folder}` });
+      print({ code: 2196, text: `Checkpointing completed at (${timeText(new Date())})` });
     },
   };
 }
@@ -154,16 +157,16 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
   });
 }
 
-function report({ answer, isClean, actions }: Sampled, { request: { flags }, say }: Run): void {
+function report({ answer, isClean, actions }: Sampled, { request: { flags }, print }: Run): void {
   for (const warning of answer.warnings)
-    if (warning.severity === "warning") say({ code: 1000, kind: "warning", text: framed(warning, answer) });
+    if (warning.severity === "warning") print({ code: 1000, kind: "warning", text: withCodeFrame(warning, answer) });
   // a partial success among the other verdicts must not print TLC's sentence for success
   const verdicts = [answer.verdict, ...answer.others.filter(({ kind }) => kind !== "holds" && kind !== "proved")];
   const sample = isExitVerdict(answer.verdict) ? 'The search up to TLCSet("exit", TRUE)' : "The random walks";
-  if (isClean) say({ code: 1000, text: `${sample} met no violation. This is not a proof.` });
-  else for (const verdict of verdicts) verdictMessages(verdict, answer, flags.has("difftrace")).forEach(say);
-  if (flags.has("coverage")) coverageMessages(answer, actions).forEach(say);
-  closingMessages(answer, flags.has("tool")).forEach(say);
+  if (isClean) print({ code: 1000, text: `${sample} met no violation. This is not a proof.` });
+  else for (const verdict of verdicts) verdictMessages(verdict, answer, flags.has("difftrace")).forEach(print);
+  if (flags.has("coverage")) coverageMessages(answer, actions).forEach(print);
+  closingMessages(answer, flags.has("tool")).forEach(print);
 }
 
 function writeResults(answer: Checked, run: Run): void {
@@ -176,6 +179,6 @@ function writeResults(answer: Checked, run: Run): void {
     }
   if (dump === null || answer.details.search === undefined) return;
   if (verdict.kind === "unknown" && verdict.reason !== "incomplete")
-    run.say({ code: 1000, text: "Note: -dump: nothing is written for a search that was stopped." });
+    run.print({ code: 1000, text: "Note: -dump: nothing is written for a search that was stopped." });
   else writeOutput(inFolder(dump.path, run), dumpText(answer, dump.dot, run.seed));
 }

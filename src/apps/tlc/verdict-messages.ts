@@ -19,16 +19,19 @@ export function verdictMessages(verdict: Verdict, answer: Checked, isDiff: boole
     case "error": {
       const errors = verdict.diagnostics.filter(({ severity }) => severity === "error");
       const failed = exitCodeOf(answer) === exitCodes.spec.code ? ["Parsing or semantic analysis failed."] : [];
-      return [...errors.map((one) => error(1000, framed(one, answer))), ...failed.map((text) => error(3002, text))];
+      return [
+        ...errors.map((item) => error(1000, withCodeFrame(item, answer))),
+        ...failed.map((text) => error(3002, text)),
+      ];
     }
     case "assumption": {
       const { diagnostic, name } = verdict;
-      const assumption = answer.problem?.program.assumptions.find((one) => one.name === name);
+      const assumption = answer.problem?.program.assumptions.find((item) => item.name === name);
       const place = actionPlace(assumption?.expr ?? diagnostic, answer.model.sources);
       if (diagnostic.code === "E534") return [error(2104, `Assumption ${place} is false.`)];
       if (diagnostic.code === "E535") return [error(2404, `Postcondition ${name} at ${place} is false.`)];
       if (diagnostic.code === "E538") return [error(1000, headline(verdict))];
-      return [error(2105, `Evaluating assumption ${place} failed.\n${framed(diagnostic, answer)}`)];
+      return [error(2105, `Evaluating assumption ${place} failed.\n${withCodeFrame(diagnostic, answer)}`)];
     }
     default:
       return counterexampleMessages(verdict, answer, isDiff);
@@ -36,7 +39,7 @@ export function verdictMessages(verdict: Verdict, answer: Checked, isDiff: boole
 }
 
 /** Renders a diagnostic with its code frame, to follow "Error: " or "Warning: ". */
-export function framed(diagnostic: Diagnostic, { model }: Pick<Checked, "model">): string {
+export function withCodeFrame(diagnostic: Diagnostic, { model }: Pick<Checked, "model">): string {
   return renderDiagnostics([diagnostic], model.sources, { color: false }).replace(/^(error|warning) /, "");
 }
 
@@ -49,19 +52,19 @@ function counterexampleMessages(verdict: Counterexample, answer: Checked, isDiff
     return [verdict.of === "invariant" ? error(2107, `Invariant ${rest}`) : error(2108, `Property ${rest}`)];
   }
   const states = trace.states.length === 0 ? [] : traceMessages(trace, answer.model.sources, isDiff);
-  return [error(tlcMessage(verdict).code, sentence(verdict, answer)), ...states];
+  return [error(tlcMessage(verdict).code, counterexampleSentence(verdict, answer)), ...states];
 }
 
-function sentence(verdict: Counterexample, answer: Checked): string {
+function counterexampleSentence(verdict: Counterexample, answer: Checked): string {
   if (verdict.kind === "assert") {
     const argument = verdict.diagnostic.message.replace(/^Assert failed: /, "");
-    return `The first argument of Assert evaluated to FALSE; the second argument was:\n${argument}\n${framed(verdict.diagnostic, answer)}`;
+    return `The first argument of Assert evaluated to FALSE; the second argument was:\n${argument}\n${withCodeFrame(verdict.diagnostic, answer)}`;
   }
   if (verdict.kind === "evaluation-error") {
     const subject = verdict.in === "invariant" ? "invariant" : "action property";
     const first =
       verdict.in === "next" ? headline(verdict, { brief: true }) : `Evaluating ${subject} ${verdict.property} failed.`;
-    return `${first}\n${framed(verdict.diagnostic, answer)}`;
+    return `${first}\n${withCodeFrame(verdict.diagnostic, answer)}`;
   }
   const { code, text } = tlcMessage(verdict);
   // scripts match the sentence of the TLC version that they were written for

@@ -1,7 +1,7 @@
 // The entry point of dist/browser.js: the library for browsers, which a trace page also runs in a web worker.
 import { serve } from "./serve.ts";
-import { traceAnswers } from "./trace-answers.ts";
+import { traceHandlers } from "./trace-answers.ts";
 
 export * from "../../browser.ts";
 
-serve(traceAnswers);
+serve(traceHandlers);

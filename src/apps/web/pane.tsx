@@ -1,3 +1,4 @@
+// Layout components of the web pages: foldable panes, and the splitters between them.
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 

@@ -1,41 +1,41 @@
-import { type Answered, type Ask, type Asked, engineName } from "./questions.ts";
+import { type ReplyMessage, type Ask, type QueryMessage, engineName } from "./queries.ts";
 import { type Port, startWebWorker } from "../../runtime/web-worker.ts";
 
-export interface Engine<Q extends { readonly [K in keyof Q]: (question: never) => unknown }> {
+export interface Engine<Q extends { readonly [K in keyof Q]: (query: never) => unknown }> {
   readonly ask: Ask<Q>;
   /** Terminates the worker and rejects all pending queries. The next query starts a new worker. */
   end(): void;
 }
 
 /** Returns an engine whose worker starts at the first query. `library` loads a script that calls `serve`. */
-export function startEngine<Q extends { readonly [K in keyof Q]: (question: never) => unknown }>(
+export function startEngine<Q extends { readonly [K in keyof Q]: (query: never) => unknown }>(
   library: () => Promise<string>,
 ): Engine<Q> {
   let worker: Promise<Port> | null = null;
-  let last = 0;
-  const waiting = new Map<number, (answer: Answered) => void>();
+  let lastId = 0;
+  const pending = new Map<number, (answer: ReplyMessage) => void>();
   const start = async (): Promise<Port> => {
     const script = new Blob([await library()], { type: "text/javascript" });
     const started = startWebWorker(URL.createObjectURL(script), engineName);
-    started.onmessage = ({ data }: { readonly data: Answered }) => waiting.get(data.id)?.(data);
+    started.onmessage = ({ data }: { readonly data: ReplyMessage }) => pending.get(data.id)?.(data);
     return started;
   };
   return {
     ask: (name, question) =>
       new Promise((resolve, reject) => {
-        const id = ++last;
-        waiting.set(id, (answer) => {
-          waiting.delete(id);
+        const id = ++lastId;
+        pending.set(id, (answer) => {
+          pending.delete(id);
           if ("error" in answer) reject(new Error(answer.error));
           else resolve(answer.answer as never); // `Q` gives the answer's type for this name
         });
         worker ??= start();
-        worker.then((w) => w.postMessage({ id, name, question } satisfies Asked), reject);
+        worker.then((w) => w.postMessage({ id, name, question } satisfies QueryMessage), reject);
       }),
     end() {
       void worker?.then((w) => w.terminate());
       worker = null;
-      for (const [id, tell] of waiting) tell({ id, error: "Stopped." });
+      for (const [id, settle] of pending) settle({ id, error: "Stopped." });
     },
   };
 }

@@ -1,3 +1,4 @@
+// A tokenizer for highlighting TLA+, PlusCal and configurations in the browser.
 export type TokenKind = "comment" | "string" | "number" | "keyword" | "operator" | "definition";
 
 export interface Token {

@@ -24,8 +24,8 @@ export function readCertificate(
   { certificate, config, problem, request }: CertificateText,
   host: FileHost,
 ): ReadCertificate | { readonly kind: "rejected"; readonly reason: string } {
-  const beside = (file: string): string => inDirectory(directoryOf(request.spec), file);
-  const files = { spec: beside(`${certificate.module}.tla`), config: beside(`${certificate.module}.cfg`) };
+  const nextToSpec = (file: string): string => inDirectory(directoryOf(request.spec), file);
+  const files = { spec: nextToSpec(`${certificate.module}.tla`), config: nextToSpec(`${certificate.module}.cfg`) };
   const texts = { [files.spec]: certificate.text, [files.config]: config };
   const model = readModel({ ...request, ...files }, memoryHost(texts, host));
   const { problem: again, constantInit, diagnostics } = pose(model);

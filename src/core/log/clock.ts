@@ -1,3 +1,4 @@
+// Parses and compares the clocks that order the lines of several logs.
 import { isList, isObject, type Json, numberText } from "./json.ts";
 
 /** An exact logical or physical time. A scalar clock is a vector with one component; a missing component is 0. */
@@ -11,9 +12,9 @@ export interface Clock {
 }
 
 const decimals = 30;
-const one = 10n ** BigInt(decimals);
+const scale = 10n ** BigInt(decimals);
 const epochUnits = ["seconds", "milliseconds", "microseconds", "nanoseconds"].map((name, i) => {
-  const min = 10n ** BigInt(9 + 3 * i) * one;
+  const min = 10n ** BigInt(9 + 3 * i) * scale;
   return { name, min, max: 4n * min };
 });
 
@@ -68,12 +69,12 @@ function timespec(components: ReadonlyMap<string, bigint>): Clock | null {
   return components.size === 0 ? null : scalar("a pair of seconds and nanoseconds", sum);
 }
 
-const iso =
+const isoPattern =
   /^(\d{4})-?(\d\d)-?(\d\d)[T ](\d\d):?([0-5]\d)(?::?([0-5]\d|60)(?:[.,](\d+))?)? ?(Z|UTC|([+-])([01]\d|2[0-3])(?::?([0-5]\d))?)?$/i;
 
 /** Date.parse would round to milliseconds, read a time without a zone as local, and accept 30 February. */
 function isoTime(text: string): Clock | null {
-  const match = iso.exec(text);
+  const match = isoPattern.exec(text);
   if (match === null) return null;
   const [year, month, day, hour, minute, second] = match.slice(1, 7).map((part) => Number(part ?? 0));
   const [digits = "0", zone, sign, zoneHours = "0", zoneMinutes = "0"] = match.slice(7);
@@ -82,5 +83,5 @@ function isoTime(text: string): Clock | null {
   if (!isDate || hour > 23 || fraction === null) return null;
   const offset = (sign === "-" ? -1 : 1) * (Number(zoneHours) * 60 + Number(zoneMinutes));
   const seconds = Date.UTC(year, month - 1, day, hour, minute - offset, second) / 1000;
-  return scalar(`a time ${zone === undefined ? "without" : "with"} a zone`, BigInt(seconds) * one + fraction);
+  return scalar(`a time ${zone === undefined ? "without" : "with"} a zone`, BigInt(seconds) * scale + fraction);
 }

@@ -1,3 +1,4 @@
+// JSON values in logs: exact parsing, and conversion from TLA+ values.
 import { printValue, type Value } from "../value/index.ts";
 
 /** A JSON value. Objects with a key that begins with `#` are values of the Informal Trace Format. */

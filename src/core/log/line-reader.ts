@@ -31,7 +31,7 @@ export class LineReader {
   /** Time stamps that were used as clocks without the user saying so. */
   readonly inferredClocks = new Set<string>();
   readonly #variables: readonly string[];
-  readonly #stated: ReadonlyMap<string, FieldRole>;
+  readonly #assignedRoles: ReadonlyMap<string, FieldRole>;
   /** The roles that the user has not assigned. Each goes to the field with the same name. */
   readonly #defaults: readonly FieldRole[];
   readonly #infersClock: boolean;
@@ -39,12 +39,13 @@ export class LineReader {
   /** `needsClock`: a logger's time stamp stands in for a missing clock. */
   constructor(variables: readonly string[], roles: Readonly<Record<string, FieldRole>> = {}, needsClock = false) {
     this.#variables = variables;
-    this.#stated = new Map(Object.entries(roles));
+    this.#assignedRoles = new Map(Object.entries(roles));
     this.#defaults = stepRoles.filter((role) => !Object.values(roles).includes(role));
     this.#infersClock = needsClock && this.#defaults.includes("clock");
   }
 
-  /** Returns the line; null for a message that is not about the spec; or a problem, as a phrase that follows "line 3". */
+  /** Returns the line; null for a message that is not about the spec; or a problem, as a phrase that follows "line
+   *  3". */
   read(json: Json, source: LineSource): LogLine | null | { readonly problem: string } {
     if (!isObject(json)) return { problem: "is not a JSON object" };
     const step: Partial<Record<FieldRole, Json>> = {};
@@ -72,7 +73,8 @@ export class LineReader {
     const values = Object.fromEntries(entries); // an assignment would lose a variable named __proto__
     const line = { file: source.file, line: source.line, action, arguments: args, process, clock, values };
     // a line that states nothing allows any step, which a logger's "listening on port 80" must not do
-    const isMessage = extra.length > 0 || Object.keys(json).some((field) => this.#stated.get(field) === "ignore");
+    const isMessage =
+      extra.length > 0 || Object.keys(json).some((field) => this.#assignedRoles.get(field) === "ignore");
     const isSkipped = isMessage && !isCheckable(line);
     if (time !== undefined && !isSkipped) {
       this.inferredClocks.add(time);
@@ -90,8 +92,8 @@ export class LineReader {
   }
 
   #roleOf(field: string, { isState = false }: LineSource): FieldRole | null {
-    const stated = this.#stated.get(field);
-    if (stated !== undefined) return stated;
+    const assigned = this.#assignedRoles.get(field);
+    if (assigned !== undefined) return assigned;
     const reserved = /^[_#]/.test(field) ? "ignore" : (this.#defaults.find((role) => role === field) ?? null);
     if (!this.#variables.includes(field)) return reserved;
     if (reserved === null || isState) return "variable";
@@ -104,9 +106,9 @@ export class LineReader {
     if (isExtra && (loggerFields.has(field) || ownKeys.has(field))) return null;
     const names = [...this.#variables, ...this.#defaults.filter((role) => !(role in json))];
     const [stem] = field.trim().split(/[.[']/);
-    const meant = this.#variables.includes(stem) ? stem : nearest(field, names).at(0);
-    if (meant === undefined) return isExtra ? null : `has the unknown field '${field}'`;
-    return `has the unknown field '${field}' (did you mean '${meant}'?)`;
+    const suggestion = this.#variables.includes(stem) ? stem : nearest(field, names).at(0);
+    if (suggestion === undefined) return isExtra ? null : `has the unknown field '${field}'`;
+    return `has the unknown field '${field}' (did you mean '${suggestion}'?)`;
   }
 }
 

@@ -1,3 +1,4 @@
+// Matches a TLA+ value against the partial JSON value that a log records for it.
 import { domainList, isFunction, printValue, rangeList, type Value } from "../value/index.ts";
 import { isList, isObject, type Json, keyText, numberText } from "./json.ts";
 
@@ -11,35 +12,35 @@ export interface Misfit {
 }
 
 /**
- * Returns the mismatches between `value` and the logged JSON `said`; empty if they match. `null` matches everything,
+ * Returns the mismatches between `value` and the logged JSON `logged`; empty if they match. `null` matches everything,
  * and an object constrains only the fields and keys that it names. A list matches a sequence, or a set with as many
  * elements. A string also matches the model value of that name.
  */
-export function misfitsOf(value: Value, said: Json, path: readonly Value[] = []): readonly Misfit[] {
-  if (said === null) return [];
-  const wrong = (): readonly Misfit[] => [{ path, value, said: contrasted(said, value) }];
-  if (isList(said)) return listMisfits(value, said, path, wrong);
-  if (!isObject(said)) return matchesScalar(value, said) ? [] : wrong();
-  const [special = ""] = Object.keys(said).filter((key) => key.startsWith("#"));
-  const content = said[special];
+export function misfitsOf(value: Value, logged: Json, path: readonly Value[] = []): readonly Misfit[] {
+  if (logged === null) return [];
+  const mismatch = (): readonly Misfit[] => [{ path, value, said: loggedText(logged, value) }];
+  if (isList(logged)) return listMisfits(value, logged, path, mismatch);
+  if (!isObject(logged)) return matchesScalar(value, logged) ? [] : mismatch();
+  const [special = ""] = Object.keys(logged).filter((key) => key.startsWith("#"));
+  const content = logged[special];
   switch (special) {
     case "":
-      return fieldMisfits(value, Object.entries(said), path, wrong);
+      return fieldMisfits(value, Object.entries(logged), path, mismatch);
     case "#bigint":
-      return typeof value !== "object" && String(value) === content ? [] : wrong();
+      return typeof value !== "object" && String(value) === content ? [] : mismatch();
     case "#set":
     case "#tup":
       return (typeof value === "object" && value.kind === "set") === (special === "#set") && isList(content)
-        ? listMisfits(value, content, path, wrong)
-        : wrong();
+        ? listMisfits(value, content, path, mismatch)
+        : mismatch();
     case "#map": {
       const pairs = isList(content) ? content.map((pair: Json) => (isList(pair) ? pair : [])) : [];
-      const entries = pairs.map(([key = null, one = null]): [string, Json] => [textOf(key), one]);
-      const isWhole = typeof value === "object" && isFunction(value) && domainList(value).length === pairs.length;
-      return isWhole ? fieldMisfits(value, entries, path, wrong) : wrong();
+      const entries = pairs.map(([key = null, entry = null]): [string, Json] => [textOf(key), entry]);
+      const hasSameSize = typeof value === "object" && isFunction(value) && domainList(value).length === pairs.length;
+      return hasSameSize ? fieldMisfits(value, entries, path, mismatch) : mismatch();
     }
     default:
-      return printValue(value) === content ? [] : wrong();
+      return printValue(value) === content ? [] : mismatch();
   }
 }
 
@@ -47,65 +48,65 @@ export function misfitsOf(value: Value, said: Json, path: readonly Value[] = [])
  * Formats a logged value for a mismatch. A string logged for a number or a Boolean is marked as a string: without
  * quotes, the two would look the same.
  */
-function contrasted(said: Json, value: Value): string {
-  if (typeof said !== "string" || typeof value === "string" || typeof value === "object") return textOf(said);
-  return `the string ${JSON.stringify(said)}, not ${typeof value === "boolean" ? "a Boolean" : "a number"}`;
+function loggedText(logged: Json, value: Value): string {
+  if (typeof logged !== "string" || typeof value === "string" || typeof value === "object") return textOf(logged);
+  return `the string ${JSON.stringify(logged)}, not ${typeof value === "boolean" ? "a Boolean" : "a number"}`;
 }
 
-function matchesScalar(value: Value, said: boolean | number | string): boolean {
-  return value === said || (typeof value === "object" && value.kind === "model" && value.name === said);
+function matchesScalar(value: Value, logged: boolean | number | string): boolean {
+  return value === logged || (typeof value === "object" && value.kind === "model" && value.name === logged);
 }
 
 function listMisfits(
   value: Value,
-  said: readonly Json[],
+  logged: readonly Json[],
   path: readonly Value[],
-  wrong: () => readonly Misfit[],
+  mismatch: () => readonly Misfit[],
 ): readonly Misfit[] {
-  if (typeof value !== "object") return wrong();
+  if (typeof value !== "object") return mismatch();
   if (value.kind === "set")
-    return value.elements.length === said.length && hasPerfectMatching(value.elements, said) ? [] : wrong();
-  if (value.kind !== "tuple" || value.elements.length !== said.length) return wrong();
-  return value.elements.flatMap((element, i) => misfitsOf(element, said[i], [...path, i + 1]));
+    return value.elements.length === logged.length && hasPerfectMatching(value.elements, logged) ? [] : mismatch();
+  if (value.kind !== "tuple" || value.elements.length !== logged.length) return mismatch();
+  return value.elements.flatMap((element, i) => misfitsOf(element, logged[i], [...path, i + 1]));
 }
 
 /**
  * Whether each logged item can be paired with an element of its own. A partial item may match several elements, so this
  * is bipartite matching by augmenting paths.
  */
-function hasPerfectMatching(elements: readonly Value[], said: readonly Json[]): boolean {
-  const taken = new Map<number, number>(); // from an element to the item paired with it
+function hasPerfectMatching(elements: readonly Value[], logged: readonly Json[]): boolean {
+  const pairedWith = new Map<number, number>(); // from an element to the item paired with it
   const augment = (i: number, tried: Set<number>): boolean =>
     elements.some((element, e) => {
-      if (tried.has(e) || misfitsOf(element, said[i]).length > 0) return false;
+      if (tried.has(e) || misfitsOf(element, logged[i]).length > 0) return false;
       tried.add(e);
-      const other = taken.get(e);
+      const other = pairedWith.get(e);
       if (other !== undefined && !augment(other, tried)) return false;
-      taken.set(e, i);
+      pairedWith.set(e, i);
       return true;
     });
-  return said.every((_, i) => augment(i, new Set()));
+  return logged.every((_, i) => augment(i, new Set()));
 }
 
 function fieldMisfits(
   value: Value,
   entries: readonly (readonly [string, Json])[],
   path: readonly Value[],
-  wrong: () => readonly Misfit[],
+  mismatch: () => readonly Misfit[],
 ): readonly Misfit[] {
-  if (typeof value !== "object") return wrong();
-  if (!isFunction(value)) return value.kind === "set" && value.elements.length + entries.length === 0 ? [] : wrong();
+  if (typeof value !== "object") return mismatch();
+  if (!isFunction(value)) return value.kind === "set" && value.elements.length + entries.length === 0 ? [] : mismatch();
   const keys = domainList(value);
   const values = rangeList(value);
-  return entries.flatMap(([name, said]) => {
+  return entries.flatMap(([name, logged]) => {
     const i = keys.findIndex((key) => keyText(key) === name);
-    if (i < 0) return said === null ? [] : [{ path: [...path, name], value: null, said: textOf(said) }];
-    return misfitsOf(values[i], said, [...path, keys[i]]);
+    if (i < 0) return logged === null ? [] : [{ path: [...path, name], value: null, said: textOf(logged) }];
+    return misfitsOf(values[i], logged, [...path, keys[i]]);
   });
 }
 
 /** Formats a logged value for messages: strings and numbers without quotes, anything else as JSON. */
-export function textOf(said: Json): string {
-  if (typeof said === "string") return said;
-  return numberText(said) ?? JSON.stringify(said);
+export function textOf(logged: Json): string {
+  if (typeof logged === "string") return logged;
+  return numberText(logged) ?? JSON.stringify(logged);
 }

@@ -18,30 +18,30 @@ type Chunks = AsyncIterable<string> | Iterable<string>;
 export async function* readLog(chunks: Chunks): AsyncGenerator<LogEntry, void> {
   let isFirst = true;
   // the last record may be torn, so each one waits for the next
-  let held: RecordText | null = null;
+  let pending: RecordText | null = null;
   for await (const records of recordsOf(chunks)) {
     for (const { line, text } of records) {
       if (text.length > tuning.logs.maxRecordCharacters) return yield { kind: "error", line, problem: "is too long" };
       if (text.trim() === "") continue;
-      if (held === null && isBanner(text)) {
+      if (pending === null && isBanner(text)) {
         yield { kind: "banner", line };
         continue;
       }
-      if (held !== null) {
-        const entry = entryOf(held);
+      if (pending !== null) {
+        const entry = entryOf(pending);
         yield entry;
         if (entry.kind === "error") return;
         isFirst = false;
       }
-      held = { line, text: text.trim() };
+      pending = { line, text: text.trim() };
     }
   }
-  if (held === null) return;
-  const last = entryOf(held);
-  const mayBeTrace = isFirst && /^\{\s*"(?:#meta|vars|states|params|loop)"/.test(held.text);
+  if (pending === null) return;
+  const last = entryOf(pending);
+  const mayBeTrace = isFirst && /^\{\s*"(?:#meta|vars|states|params|loop)"/.test(pending.text);
   if (mayBeTrace && last.kind === "record" && isObject(last.json) && isList(last.json.states))
     yield* last.json.states.map((json, i): LogEntry => ({ kind: "state", line: i + 1, json }));
-  else yield last.kind === "error" && isTruncated(held.text) ? { kind: "torn", line: held.line } : last;
+  else yield last.kind === "error" && isTruncated(pending.text) ? { kind: "torn", line: pending.line } : last;
 }
 
 function entryOf({ line, text }: RecordText): LogEntry {

@@ -1,3 +1,4 @@
+// Splits the text of a log into records: one a line, or one for each JSON value.
 /** The text of one record of a log, and the line on which it starts. */
 export interface RecordText {
   readonly line: number;
@@ -27,7 +28,8 @@ export function lineSplitter(line: number): Splitter {
 }
 
 /** One record for each top-level object or element of a top-level array, whatever the layout. It only matches brackets:
- *  stray text becomes part of a record, which then fails to parse. Records that share a line are numbered on from it. */
+ *  stray text becomes part of a record, which then fails to parse. Records that share a line are numbered on from
+ *  it. */
 export function valueSplitter(line: number): Splitter {
   let [pending, start, depth] = ["", 0, 0];
   let [inArray, inRecord, inString, isEscaped] = [false, false, false, false];

@@ -63,16 +63,16 @@ export function byProcess(trace: Trace, algorithms: readonly Algorithm[]): reado
   const [pc] = counters;
   if (algorithm === undefined || typeof pc !== "object" || !isFunction(pc)) return [{ title: "", trace, declared: [] }];
   const { processes, ofAll } = algorithm;
-  const functions = new Set([...ofAll, ...processes.flatMap((one) => (one.isSingle ? [] : one.variables))]);
+  const functions = new Set([...ofAll, ...processes.flatMap((entry) => (entry.isSingle ? [] : entry.variables))]);
   const owned = new Set(functions);
   const parts = domainList(pc).map((id): TracePart => {
     const process = processes.find(({ labels }) => counters.some((at) => labels.has(textAt(at, id))));
     const single: readonly string[] = process?.isSingle === true ? process.variables : [];
     for (const name of single) owned.add(name);
-    const own = (name: string, value: Value): Value | undefined =>
+    const localValue = (name: string, value: Value): Value | undefined =>
       functions.has(name) ? valueAt(value, [id]) : single.includes(name) ? value : undefined;
     const title = process?.isSingle === true ? process.name : `${process?.name ?? "process"}(${printValue(id)})`;
-    return { title, trace: partOf(trace, own), declared: process?.variables ?? [] };
+    return { title, trace: partOf(trace, localValue), declared: process?.variables ?? [] };
   });
   const shared = partOf(trace, (name, value) => (owned.has(name) ? undefined : value));
   return [{ title: "", trace: shared, declared: [] }, ...parts];

@@ -42,17 +42,17 @@ export function changeLines(
   losses: readonly Loss[] = [],
 ): readonly string[] {
   const at = place === "" ? "" : `${place}: `;
-  const whole = (head: string, value: Value): readonly string[] =>
+  const inFull = (head: string, value: Value): readonly string[] =>
     layoutBehind(head, (room) => layoutValue(inReadingOrder(value), room), width);
   switch (change.kind) {
     case "becomes": {
       const before = inReadingOrder(change.before);
       const flat = `${at}${printValue(before)} -> `;
       const fits = flat.length + printValue(change.after).length <= width;
-      return whole(fits ? flat : `${at}${shorten(before, Math.min(40, width / 3))} -> `, change.after);
+      return inFull(fits ? flat : `${at}${shorten(before, Math.min(40, width / 3))} -> `, change.after);
     }
     case "new":
-      return whole(`${at}new: `, change.value);
+      return inFull(`${at}new: `, change.value);
     case "gone":
       return [`${at}gone`];
     case "gains":
@@ -83,15 +83,18 @@ function elementLines(
     values.length === 0 ? [] : layoutBehind(head, (room) => layoutList(values.map(inReadingOrder), room), width);
   const all = list(elements);
   if (all.length === 1) return all;
-  const known = new Map<Value, string>();
+  const abbreviated = new Map<Value, string>();
   for (const { elements: lost, all: siblings } of losses) {
     const distinguishing = distinguishingFields(siblings);
     const texts = siblings.map((value) => shorten(withFieldsFirst(value, distinguishing), width - head.length));
     for (const value of elements) {
       const text = texts[siblings.findIndex((s) => equalValues(s, value))];
       if (lost.some((l) => equalValues(l, value)) && texts.indexOf(text) === texts.lastIndexOf(text))
-        known.set(value, text);
+        abbreviated.set(value, text);
     }
   }
-  return [...list(elements.filter((value) => !known.has(value))), ...[...known.values()].map((text) => head + text)];
+  return [
+    ...list(elements.filter((value) => !abbreviated.has(value))),
+    ...[...abbreviated.values()].map((text) => head + text),
+  ];
 }

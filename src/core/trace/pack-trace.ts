@@ -69,7 +69,7 @@ interface PackedList {
 
 class Packer {
   readonly nodes: PackedNode[] = [];
-  readonly #known = new Map<string, number>();
+  readonly #nodeIndex = new Map<string, number>();
   readonly #lists = new Map<readonly Value[], PackedList>();
 
   /**
@@ -102,8 +102,8 @@ class Packer {
 
   #node(node: PackedNode): number {
     const key = JSON.stringify(node);
-    const index = this.#known.get(key) ?? this.nodes.push(node) - 1;
-    this.#known.set(key, index);
+    const index = this.#nodeIndex.get(key) ?? this.nodes.push(node) - 1;
+    this.#nodeIndex.set(key, index);
     return index;
   }
 }

@@ -21,7 +21,7 @@ export const inLanguageOf = <T>({ quint }: { readonly quint?: QuintSpec }, work:
  * uses the first matching type that occurs within the declared ones.
  */
 function quintNotation(types: Types): Notation {
-  const known = [...types.values()].flatMap(typesWithin);
+  const knownTypes = [...types.values()].flatMap(typesWithin);
   const typeOfCopy = new WeakMap<object, Type>();
   const typed = (value: Value, type: Type | undefined): Value => {
     if (typeof value !== "object" || type === undefined || type.kind === "name" || !hasForm(value, type)) return value;
@@ -30,12 +30,12 @@ function quintNotation(types: Types): Notation {
     return copy;
   };
   const partsOf = (given: Value): Parts => {
-    if (typeof given !== "object" || given.kind === "model") return written("", [], "");
+    if (typeof given !== "object" || given.kind === "model") return delimited("", [], "");
     const value = typeOfCopy.has(given)
       ? given
       : typed(
           given,
-          known.find((type) => type.kind !== "name" && hasType(given, type)),
+          knownTypes.find((type) => type.kind !== "name" && hasType(given, type)),
         );
     return partsByType(value, typeof value === "object" ? typeOfCopy.get(value) : undefined, print);
   };
@@ -111,16 +111,16 @@ function hasType(value: Value, type: Type | undefined): boolean {
 function copyOf(value: Composite, type: Type, part: (value: Value, type: Type | undefined) => Value): Composite {
   if (type.kind === "function" && isFunction(value)) {
     const keys = domainList(value).map((key) => part(key, type.key));
-    return { kind: "function", keys, values: rangeList(value).map((one) => part(one, type.value)) };
+    return { kind: "function", keys, values: rangeList(value).map((item) => part(item, type.value)) };
   }
   if (value.kind === "record" && "fields" in type)
-    return { ...value, values: value.values.map((one, i) => part(one, type.fields.get(value.fields[i]))) };
+    return { ...value, values: value.values.map((item, i) => part(item, type.fields.get(value.fields[i]))) };
   return "elements" in value
-    ? { ...value, elements: value.elements.map((one, i) => part(one, elementType(type, i))) }
+    ? { ...value, elements: value.elements.map((item, i) => part(item, elementType(type, i))) }
     : value;
 }
 
-function written(open: string, values: readonly Value[], close: string, labels: readonly string[] = []): Parts {
+function delimited(open: string, values: readonly Value[], close: string, labels: readonly string[] = []): Parts {
   return {
     open,
     close,
@@ -130,19 +130,19 @@ function written(open: string, values: readonly Value[], close: string, labels: 
 }
 
 function partsByType(value: Value, type: Type | undefined, print: (value: Value) => string): Parts {
-  if (typeof value !== "object" || value.kind === "model") return written("", [], "");
-  if (value.kind === "set") return written("Set(", value.elements, ")");
+  if (typeof value !== "object" || value.kind === "model") return delimited("", [], "");
+  if (value.kind === "set") return delimited("Set(", value.elements, ")");
   if (value.kind === "tuple")
-    return type?.kind === "tuple" ? written("(", value.elements, ")") : written("[", value.elements, "]");
+    return type?.kind === "tuple" ? delimited("(", value.elements, ")") : delimited("[", value.elements, "]");
   if (value.kind === "function")
-    return written(
+    return delimited(
       "Map(",
       value.values,
       ")",
       value.keys.map((key) => `${print(key)} -> `),
     );
   if (type?.kind !== "variant")
-    return written(
+    return delimited(
       "{ ",
       value.values,
       " }",
@@ -151,6 +151,6 @@ function partsByType(value: Value, type: Type | undefined, print: (value: Value)
   const [tag] = value.fields;
   const content = type.fields.get(tag);
   return content?.kind === "tuple" && content.elements.length === 0
-    ? written(tag, [], "")
-    : written(`${tag}(`, value.values, ")");
+    ? delimited(tag, [], "")
+    : delimited(`${tag}(`, value.values, ")");
 }

@@ -54,9 +54,9 @@ export function distinguishingFields(values: readonly Value[]): ReadonlySet<stri
     if (typeof record !== "object" || record.kind !== "record") continue;
     record.fields.forEach((field, i) => {
       const known = first.get(field);
-      const here = record.values[i];
-      if (known === undefined) first.set(field, here);
-      else if ((typeof here !== "object" || here.kind === "model") && !equalValues(known, here))
+      const current = record.values[i];
+      if (known === undefined) first.set(field, current);
+      else if ((typeof current !== "object" || current.kind === "model") && !equalValues(known, current))
         distinguishing.add(field);
     });
   }

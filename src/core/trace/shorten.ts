@@ -24,6 +24,6 @@ export function shorten(value: Value, width: number): string {
 
 function shortenPart({ label, key, value }: ValuePart, width: number): string {
   if (key === null || label.length <= width / 2) return label + shorten(value, width - label.length);
-  const behind = shorten(value, width / 3);
-  return `${shorten(key, width - behind.length - " :> ".length)} :> ${behind}`;
+  const valueText = shorten(value, width / 3);
+  return `${shorten(key, width - valueText.length - " :> ".length)} :> ${valueText}`;
 }

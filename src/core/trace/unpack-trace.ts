@@ -6,18 +6,18 @@ import type { ActionLabel, Trace } from "./trace.ts";
 
 /** Inverts `packTrace`. States share the objects of unchanged values. */
 export function unpackTrace({ variables, nodes, states, loop, back, hypothesis }: PackedTrace): Trace {
-  const made: (Value | readonly Value[])[] = [];
+  const unpacked: (Value | readonly Value[])[] = [];
   const valueAt = (node: number): Value => {
-    const value = made[node];
+    const value = unpacked[node];
     if (isList(value)) throw new InternalError("a list is not a value");
     return value;
   };
   const listAt = (node: number): readonly Value[] => {
-    const list = made[node];
+    const list = unpacked[node];
     if (!isList(list)) throw new InternalError("a set, tuple or function has a list");
     return list;
   };
-  for (const node of nodes) made.push(unpackNode(node, valueAt, listAt));
+  for (const node of nodes) unpacked.push(unpackNode(node, valueAt, listAt));
   const action = (packed: PackedAction | null): ActionLabel | null =>
     packed && { ...packed, arguments: packed.arguments.map(({ name, value }) => ({ name, value: valueAt(value) })) };
   const values: Value[] = [];

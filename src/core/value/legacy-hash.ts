@@ -18,9 +18,10 @@ const seeds = {
 } as const;
 
 /** Marks this hash in `Hashed.permuted`, where no symmetric hash has the same id. */
-const id = -1;
+const cacheId = -1;
 
-let second = 0;
+/** The second result of the last hash function that was called, kept here to avoid allocating a pair. */
+let secondLane = 0;
 
 /** Returns one step of the first lane. */
 export function mixFirstLane(hash: number, next: number): number {
@@ -35,54 +36,54 @@ export function mixSecondLane(hash: number, next: number): number {
 }
 
 /** Returns the second lane of the value that `legacyHash` was last called with. */
-export const legacySecondLane = (): number => second;
+export const legacySecondLane = (): number => secondLane;
 
 /** Writes the fingerprint of a state, as in a checkpoint of format 1. */
 export function legacyFingerprint(values: readonly Value[], into: Int32Array): void {
   const first = fold(values.length, 0x71374491, values);
   into[0] = first;
-  into[1] = first === 0 && second === 0 ? 1 : second;
+  into[1] = first === 0 && secondLane === 0 ? 1 : secondLane;
 }
 
 /** Returns the first lane; computed once for composite values. */
 export function legacyHash(value: Value): number {
   switch (typeof value) {
     case "boolean":
-      second = value ? 0x3c6ef372 : 0x510e527f;
+      secondLane = value ? 0x3c6ef372 : 0x510e527f;
       return value ? 0x6c078965 : 0x2545f491;
     case "number":
-      return ofNumber(value);
+      return hashNumber(value);
     case "string":
-      return ofText(seeds.string, value);
+      return hashText(seeds.string, value);
     case "bigint":
-      return ofText(seeds.bigint, value.toString());
+      return hashText(seeds.bigint, value.toString());
     default: {
       if (!(value instanceof Hashed)) {
         const whole = listed(value);
-        return whole === value ? ofComposite(value) : legacyHash(whole);
+        return whole === value ? hashComposite(value) : legacyHash(whole);
       }
       let known = Hashed.permuted(value);
-      if (known === null || known[0] !== id) {
-        known = [id, ofComposite(value) || 1, second];
+      if (known === null || known[0] !== cacheId) {
+        known = [cacheId, hashComposite(value) || 1, secondLane];
         Hashed.storePermuted(value, known);
       }
-      second = known[2];
+      secondLane = known[2];
       return known[1];
     }
   }
 }
 
-function ofNumber(value: number): number {
+function hashNumber(value: number): number {
   const low = value | 0;
-  second = mixSecondLane(0x1f83d9ab, low);
+  secondLane = mixSecondLane(0x1f83d9ab, low);
   const first = mixFirstLane(0x3ade68b1, low);
   if (low === value) return first;
   const high = Math.floor(value / 0x100000000) | 0;
-  second = mixSecondLane(second, high);
+  secondLane = mixSecondLane(secondLane, high);
   return mixFirstLane(first, high);
 }
 
-function ofText(seed: number, text: string): number {
+function hashText(seed: number, text: string): number {
   let a = seed ^ text.length;
   let b = seed + text.length;
   for (let i = 0; i < text.length; i++) {
@@ -90,27 +91,27 @@ function ofText(seed: number, text: string): number {
     a = Math.imul(a ^ code, 0x01000193);
     b = (Math.imul(b, 0x5bd1e995) + code) | 0;
   }
-  second = mixSecondLane(seed, b);
+  secondLane = mixSecondLane(seed, b);
   return mixFirstLane(seed, a);
 }
 
-function ofComposite(value: Exclude<Value, boolean | number | bigint | string>): number {
+function hashComposite(value: Exclude<Value, boolean | number | bigint | string>): number {
   const seed = seeds[value.kind];
   switch (value.kind) {
     case "model":
-      return ofText(seed, value.name);
+      return hashText(seed, value.name);
     case "set":
     case "tuple":
-      return ofList(seed, seed, value.elements);
+      return hashList(seed, seed, value.elements);
     case "record":
     case "function": {
-      const first = ofList(seed, seed, value.kind === "record" ? value.fields : value.keys);
-      return ofList(first, second, value.values);
+      const first = hashList(seed, seed, value.kind === "record" ? value.fields : value.keys);
+      return hashList(first, secondLane, value.values);
     }
   }
 }
 
-function ofList(seedFirst: number, seedSecond: number, list: readonly Value[]): number {
+function hashList(seedFirst: number, seedSecond: number, list: readonly Value[]): number {
   spend(list.length * ticks.element);
   return fold(mixFirstLane(seedFirst, list.length), mixSecondLane(seedSecond, list.length), list);
 }
@@ -120,8 +121,8 @@ function fold(startFirst: number, startSecond: number, list: readonly Value[]): 
   let b = startSecond;
   for (let i = 0; i < list.length; i++) {
     a = mixFirstLane(a, legacyHash(list[i]));
-    b = mixSecondLane(b, second);
+    b = mixSecondLane(b, secondLane);
   }
-  second = b;
+  secondLane = b;
   return a;
 }

@@ -18,8 +18,8 @@ export interface CustomaryNames {
  * conventional names, and from levels. `emptyConfig` is a configuration without entries.
  */
 export function customaryNames(lowered: Lowered, root: ModuleNode, emptyConfig: Config): CustomaryNames {
-  const theorems = root.units.flatMap((unit) => (unit.kind === "theorem" ? claimOf(unit.statement.goal) : []));
-  const own = lowered.names.filter((name) => !name.includes("!"));
+  const theorems = root.units.flatMap((unit) => (unit.kind === "theorem" ? specificationOf(unit.statement.goal) : []));
+  const rootNames = lowered.names.filter((name) => !name.includes("!"));
   const isPlain = (name: string, level: Definition["level"]): boolean => {
     const definition = lowered.find(name);
     return definition?.parameters.length === 0 && definition.level === level && !definition.span.file.startsWith("<");
@@ -36,10 +36,11 @@ export function customaryNames(lowered: Lowered, root: ModuleNode, emptyConfig: 
     const [definition, next] = [lowered.find(name), lowered.find("Next")];
     return definition !== null && next !== null && isRefinement(lowered.program, definition.body, [next.body]);
   };
-  const specifications = ["Spec", ...theorems, ...own.filter((n) => /spec/i.test(n) && !isRefined(n))];
+  const specifications = ["Spec", ...theorems, ...rootNames.filter((n) => /spec/i.test(n) && !isRefined(n))];
   const specification = specifications.find(isSpecification) ?? null;
   const named = (level: 1 | 2, ...patterns: readonly RegExp[]): string | null =>
-    patterns.map((p) => own.find((name) => p.test(name) && isPlain(name, level))).find((n) => n !== undefined) ?? null;
+    patterns.map((p) => rootNames.find((name) => p.test(name) && isPlain(name, level))).find((n) => n !== undefined) ??
+    null;
   return {
     specification,
     init: specification === null ? named(1, /^Init$/, /^Init|Init$/) : null,
@@ -50,7 +51,7 @@ export function customaryNames(lowered: Lowered, root: ModuleNode, emptyConfig: 
 const noSpecification = { diagnostics: null };
 
 /** Returns `Spec` for a theorem `Spec => []Inv`. */
-function claimOf(goal: ExprNode): readonly string[] {
+function specificationOf(goal: ExprNode): readonly string[] {
   return goal.kind === "operator-application" && goal.operator.text === "=>"
     ? namesIn(goal.arguments[0]).slice(0, 1)
     : [];

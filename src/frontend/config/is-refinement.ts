@@ -30,8 +30,8 @@ export function isRefinement(program: Program, formula: Expr, behaviour: readonl
   if (!isOfInstance(formula)) return false;
   const actionsOf = (formulas: readonly Expr[]): readonly number[] =>
     [...reachableDefinitions(program.definitions, formulas)].filter((id) => program.definitions[id].level === 2);
-  const [own, abstract] = [actionsOf(behaviour), actionsOf(instanced)];
-  if (abstract.length > 0 && abstract.every((id) => own.includes(id))) return false;
+  const [concrete, abstract] = [actionsOf(behaviour), actionsOf(instanced)];
+  if (abstract.length > 0 && abstract.every((id) => concrete.includes(id))) return false;
   return (
     splitSpecification(program, "", formula, formula.span).specification.next !== null || formula.kind === "forall"
   );

@@ -2,22 +2,24 @@ import type { ExprNode, Unit } from "../syntax/tree.ts";
 
 /** How the translation in a file compares with a fresh translation of its algorithm. */
 export interface Comparison {
-  /** Definitions with the same syntax tree in both, up to the form of UNCHANGED and the positions in assertion messages. */
+  /** Definitions with the same syntax tree in both, up to the form of UNCHANGED and the positions in assertion
+   *  messages. */
   readonly alike: ReadonlySet<string>;
   /** Definitions of the fresh translation that the file lacks or defines with another meaning. */
   readonly different: readonly string[];
 }
 
-/** Compares syntax trees, so layout and parentheses count exactly where they change the parse. Any difference counts unless
- *  `normalForm` lists it as an equivalence. */
+/** Compares syntax trees, so layout and parentheses count exactly where they change the parse. Any difference counts
+ *  unless `normalForm` lists it as an equivalence. */
 export function compareDefinitions(fresh: readonly Unit[], written: readonly Unit[]): Comparison {
-  const [ours, theirs] = [definitionsOf(fresh), definitionsOf(written)];
+  const [freshDefinitions, writtenDefinitions] = [definitionsOf(fresh), definitionsOf(written)];
   const same = (name: string, acrossVersions: boolean): boolean =>
-    normalForm(name, ours, acrossVersions) === normalForm(name, theirs, acrossVersions);
-  const names = [...ours.keys()];
+    normalForm(name, freshDefinitions, acrossVersions) === normalForm(name, writtenDefinitions, acrossVersions);
+  const names = [...freshDefinitions.keys()];
   const alike = new Set(names.filter((name) => same(name, false)));
   // older translators omit these; Terminating is compared as a part of Next
-  const omitted = (name: string): boolean => (name === "Terminating" || name === "Termination") && !theirs.has(name);
+  const omitted = (name: string): boolean =>
+    (name === "Terminating" || name === "Termination") && !writtenDefinitions.has(name);
   return { alike, different: names.filter((name) => !alike.has(name) && !omitted(name) && !same(name, true)) };
 }
 
@@ -28,8 +30,8 @@ function definitionsOf(units: readonly Unit[]): ReadonlyMap<string, Unit> {
 /** Translator versions write the conjuncts, disjuncts or elements of these in different orders. */
 const unordered: ReadonlySet<string> = new Set(["Init", "Next", "Spec", "vars"]);
 
-/** A definition as text, without spans and with junctions flattened. `acrossVersions` also ignores the order in `unordered`
- *  definitions, whether Terminating is inlined, and conjuncts that only print. */
+/** A definition as text, without spans and with junctions flattened. `acrossVersions` also ignores the order in
+ *  `unordered` definitions, whether Terminating is inlined, and conjuncts that only print. */
 function normalForm(name: string, definitions: ReadonlyMap<string, Unit>, acrossVersions: boolean): string {
   const terminating = definitions.get("Terminating");
   const sorted = (texts: readonly string[]): readonly string[] =>
@@ -70,8 +72,8 @@ function calledName(e: ExprNode): string | null {
 /** The names in `UNCHANGED x`, `UNCHANGED << x, y >>` or `x' = x`; none for any other formula. */
 function unchangedBy(e: ExprNode): readonly string[] {
   if (e.kind !== "operator-application") return [];
-  const plain = (one: ExprNode): string | null =>
-    one.kind === "name" && one.path[0].arguments.length === 0 ? calledName(one) : null;
+  const plain = (operand: ExprNode): string | null =>
+    operand.kind === "name" && operand.path[0].arguments.length === 0 ? calledName(operand) : null;
   const [left, right] = e.arguments;
   if (e.operator.text === "UNCHANGED") {
     const names = (left.kind === "tuple" ? left.elements : [left]).map(plain);

@@ -16,9 +16,9 @@ export function isJavaFile(path: string): boolean {
   return /\.(?:java|class)$/.test(path);
 }
 
-/** Finds operators overridden by `M.java` or `M.class` beside `M.tla`, or by an annotation in `tlc2/overrides` there, and warns
- *  of each (W212). `placeholders` are those whose TLA+ body must not be evaluated; any other body is trusted to agree with the
- *  Java code. Jars and the rest of TLC's class path are not searched. */
+/** Finds operators overridden by `M.java` or `M.class` beside `M.tla`, or by an annotation in `tlc2/overrides` there,
+ *  and warns of each (W212). `placeholders` are those whose TLA+ body must not be evaluated; any other body is trusted
+ *  to agree with the Java code. Jars and the rest of TLC's class path are not searched. */
 export function javaOverrides(
   modules: Iterable<ModuleNode>,
   host: FileHost,
@@ -42,12 +42,12 @@ export function javaOverrides(
 function overridesOf({ name, span, units }: ModuleNode, host: FileHost): readonly JavaOverride[] {
   const directory = directoryOf(span.file);
   const folder = inDirectory(directory, "tlc2/overrides");
-  const beside = ["java", "class"].map((extension) => inDirectory(directory, `${name.text}.${extension}`));
+  const siblings = ["java", "class"].map((extension) => inDirectory(directory, `${name.text}.${extension}`));
   const annotated = (host.list?.(folder) ?? []).filter(isJavaFile).map((file) => inDirectory(folder, file));
-  const files = [...beside, ...annotated].flatMap((path) => {
+  const files = [...siblings, ...annotated].flatMap((path) => {
     const text = host.read(path) ?? "";
     // an implementation of the spec may have the module's name too, but does not use TLC's classes
-    return text.includes("tlc2") && (beside.includes(path) || hasName(path, text, name.text)) ? [{ path, text }] : [];
+    return text.includes("tlc2") && (siblings.includes(path) || hasName(path, text, name.text)) ? [{ path, text }] : [];
   });
   return units.flatMap((definition) => {
     if (definition.kind !== "operator") return [];
@@ -56,8 +56,8 @@ function overridesOf({ name, span, units }: ModuleNode, host: FileHost): readonl
   });
 }
 
-/** Whether Java source has `name` as a static method or a string, or a class has it in its constant pool (tag 1, two bytes of
- *  length, the text). */
+/** Whether Java source has `name` as a static method or a string, or a class has it in its constant pool (tag 1, two
+ *  bytes of length, the text). */
 function hasName(path: string, text: string, name: string): boolean {
   if (path.endsWith(".class")) return text.includes(String.fromCharCode(1, 0, name.length) + name);
   const methods = [...text.matchAll(/\bstatic\s[^;=(){}]*?\b(\w+)\s*\(/g)];

@@ -10,18 +10,18 @@ export function outsideOf(rootPath: string, host: FileHost): Outside {
   const directory = directoryOf(rootPath);
   const nextToSpec = (path: string): readonly string[] =>
     directory !== "" && isRelative(path) ? [inDirectory(directory, path)] : [];
-  const first = <T>(path: string, of: (path: string) => T | null): T | null =>
-    of(path) ?? nextToSpec(path).map(of)[0] ?? null;
+  const firstFound = <T>(path: string, lookUp: (path: string) => T | null): T | null =>
+    lookUp(path) ?? nextToSpec(path).map(lookUp)[0] ?? null;
   const refusal = (file: string): string | null => host.restriction?.file(file) ?? null;
   return {
     read: (path) => {
-      const text = first(path, (file) => (refusal(file) === null ? host.read(file) : null));
+      const text = firstFound(path, (file) => (refusal(file) === null ? host.read(file) : null));
       // some operators have a value for a missing file, so a forbidden file must not look missing
-      const reason = text === null ? first(path, refusal) : null;
+      const reason = text === null ? firstFound(path, refusal) : null;
       if (reason !== null) throw new Refusal(reason);
       return text;
     },
-    why: (path) => first(path, (file) => host.why?.(file) ?? null),
+    why: (path) => firstFound(path, (file) => host.why?.(file) ?? null),
     environmentRefusal: host.restriction?.environment,
     write: host.write,
     environment: host.environment ?? new Map(),

@@ -4,7 +4,8 @@ import { isPlaceholder } from "./java-overrides.ts";
 const byModule = (table: Readonly<Record<string, string>>): ReadonlyMap<string, readonly string[]> =>
   new Map(Object.entries(table).map(([module, names]) => [module, names.split(" ")]));
 
-/** Operators that TLC or Apalache recognise by module and name, and whose published definitions have another meaning. */
+/** Operators that TLC or Apalache recognise by module and name, and whose published definitions have another
+ *  meaning. */
 const undefinable = byModule({
   Apalache: "Gen Guess",
   CSV: "CSVRead CSVRecords CSVWrite CSVWriteRecord",
@@ -42,5 +43,8 @@ export function overriddenOperators({ name, span, units }: ModuleNode): readonly
   const [always, ifPlaceholder] = [undefinable, definable].map((table) => table.get(name.text) ?? []);
   return units
     .filter((unit) => unit.kind === "operator")
-    .filter((one) => always.includes(one.name.text) || (ifPlaceholder.includes(one.name.text) && isPlaceholder(one)));
+    .filter(
+      (operator) =>
+        always.includes(operator.name.text) || (ifPlaceholder.includes(operator.name.text) && isPlaceholder(operator)),
+    );
 }

@@ -1,3 +1,4 @@
+// Parses a file, and decides which PlusCal translation it uses: the one in the file, or a fresh one.
 import type { Span } from "../../base/span.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/diagnostic.ts";
 import {
@@ -110,7 +111,7 @@ function withDiagnostics(result: ParsedFile, more: readonly Diagnostic[]): Parse
 
 /** Inserts the translated definitions at offset `at` of the module that contains it. */
 function withUnits({ modules, diagnostics }: ParseResult, fresh: FreshUnits, at: number): ParsedFile {
-  const { units, diagnostics: findings, translated } = fresh;
+  const { units, diagnostics: translationErrors, translated } = fresh;
   return {
     translated,
     modules: modules.map((module) => {
@@ -119,22 +120,25 @@ function withUnits({ modules, diagnostics }: ParseResult, fresh: FreshUnits, at:
       const index = next < 0 ? module.units.length : next;
       return { ...module, units: [...module.units.slice(0, index), ...units, ...module.units.slice(index)] };
     }),
-    diagnostics: [...diagnostics, ...findings],
+    diagnostics: [...diagnostics, ...translationErrors],
   };
 }
 
 /** Replaces the definitions in `alike` by their freshly translated equivalents, which have spans in the algorithm. */
 function withAlgorithmSpans(result: ParseResult, fresh: FreshUnits, alike: ReadonlySet<Unit>): ParsedFile {
   const { units, translated } = fresh;
-  const ours = new Map(units.flatMap((unit) => (unit.kind === "operator" ? [[unit.name.text, unit] as const] : [])));
+  const freshOperators = new Map(
+    units.flatMap((unit) => (unit.kind === "operator" ? [[unit.name.text, unit] as const] : [])),
+  );
   const steps: Algorithm["steps"][number][] = [];
-  const placed = (unit: Unit): Unit => {
-    const own = unit.kind === "operator" && alike.has(unit) ? ours.get(unit.name.text) : undefined;
-    if (own === undefined || unit.kind !== "operator" || own.body.span.file === translated.file) return own ?? unit;
-    steps.push({ algorithm: own.body.span, translation: unit.body.span });
-    return own;
+  const withSpan = (unit: Unit): Unit => {
+    const freshUnit = unit.kind === "operator" && alike.has(unit) ? freshOperators.get(unit.name.text) : undefined;
+    if (freshUnit === undefined || unit.kind !== "operator" || freshUnit.body.span.file === translated.file)
+      return freshUnit ?? unit;
+    steps.push({ algorithm: freshUnit.body.span, translation: unit.body.span });
+    return freshUnit;
   };
-  const modules = result.modules.map((module) => ({ ...module, units: module.units.map(placed) }));
+  const modules = result.modules.map((module) => ({ ...module, units: module.units.map(withSpan) }));
   const { algorithm } = translated;
   return {
     ...result,
@@ -153,8 +157,8 @@ function unitsOf(translation: Translation): FreshUnits {
   const { text, placeOf } = printed(definitions, file);
   const parsed = parseUnits(text, "");
   const { units, diagnostics } = relocate(parsed, placeOf);
-  const wrong = hasErrors(diagnostics) ? syntaxErrorsIn(translation, file) : [];
-  const placed = <N extends { readonly span: Span }>(node: N, span = name.span): N =>
+  const syntaxErrors = hasErrors(diagnostics) ? syntaxErrorsIn(translation, file) : [];
+  const withSpan = <N extends { readonly span: Span }>(node: N, span = name.span): N =>
     node.span.file === file ? { ...node, span } : node;
   const steps = units.flatMap((unit, i) => {
     const written = parsed.units[i];
@@ -164,12 +168,12 @@ function unitsOf(translation: Translation): FreshUnits {
   });
   return {
     units: units.map((unit) => {
-      if (unit.kind === "variables") return placed({ ...unit, names: unit.names.map((one) => placed(one)) });
-      if (unit.kind !== "operator") return placed(unit);
-      const named = placed(unit.name);
-      return placed({ ...unit, name: named }, named.span);
+      if (unit.kind === "variables") return withSpan({ ...unit, names: unit.names.map((item) => withSpan(item)) });
+      if (unit.kind !== "operator") return withSpan(unit);
+      const named = withSpan(unit.name);
+      return withSpan({ ...unit, name: named }, named.span);
     }),
-    diagnostics: wrong.length > 0 ? wrong : diagnostics,
+    diagnostics: syntaxErrors.length > 0 ? syntaxErrors : diagnostics,
     translated: { file, text, algorithm: { ...owners, steps } },
   };
 }
@@ -178,12 +182,12 @@ function unitsOf(translation: Translation): FreshUnits {
  * Returns the syntax errors of the algorithm's expressions, each parsed alone, without the generated text around it.
  */
 function syntaxErrorsIn({ expressions, define }: Translation, file: string): readonly Diagnostic[] {
-  const findings = (
+  const errorsOf = (
     block: Translation["define"],
     read: typeof parseUnits | typeof parseExpression,
   ): readonly Diagnostic[] => {
     const { text, placeOf } = printed(block, file);
     return block.length === 0 ? [] : relocate(read(text, "").diagnostics, placeOf);
   };
-  return [...findings(define, parseUnits), ...expressions.flatMap((one) => findings(one, parseExpression))];
+  return [...errorsOf(define, parseUnits), ...expressions.flatMap((item) => errorsOf(item, parseExpression))];
 }

@@ -20,8 +20,8 @@ export interface WrittenTranslation {
 }
 
 /** Decides which side changed. "current" requires equal syntax trees, or a checksum that the user has switched off with
- *  `\in STRING`. A matching checksum is not enough: it misses indentation, most options, and all of a `--fair` algorithm.
- *  `translateWith` translates the algorithm under other options. */
+ *  `\in STRING`. A matching checksum is not enough: it misses indentation, most options, and all of a `--fair`
+ *  algorithm. `translateWith` translates the algorithm under other options. */
 export function translationStatus(
   found: Found,
   fresh: Translation,
@@ -34,7 +34,7 @@ export function translationStatus(
   const edited = textChecksum !== null && textChecksum !== "any" && !untouched;
   if (algorithmChecksum === "any") return { kind: edited ? "edited" : "current" };
   const hasChecksum = algorithmChecksum !== null && !found.fair;
-  if (hasChecksum && (["", "weak", "strong"] as const).every((one) => fresh.checksum(one) !== algorithmChecksum))
+  if (hasChecksum && (["", "weak", "strong"] as const).every((item) => fresh.checksum(item) !== algorithmChecksum))
     return { kind: "stale" };
   if (edited) return { kind: "edited" };
   if (written.different.length === 0) return { kind: "current" };
@@ -42,7 +42,9 @@ export function translationStatus(
     const { definitions } = translateWith(options) ?? fresh;
     return compareDefinitions(parseUnits(linesOf(definitions).join("\n"), "").units, written.units).different;
   };
-  const sameSteps = written.different.every((name) => frame.has(name) && !(name === "Next" && fresh.nextIsStep));
+  const sameSteps = written.different.every(
+    (name) => frameDefinitions.has(name) && !(name === "Next" && fresh.nextIsStep),
+  );
   const candidates = sameSteps ? commandLines.filter(([, { fairness }]) => !(fairness && fresh.statesFairness)) : [];
   const [option] = candidates.find(([, options]) => differences(options).length === 0) ?? [];
   if (option !== undefined) return { kind: "option", option };
@@ -50,20 +52,22 @@ export function translationStatus(
   if (hasChecksum) return { kind: textChecksum === "any" ? "current" : "edited" };
   // No checksum decides. Keep anything that a translator would not write: dropping a disjunct that was added to Next
   // would hide behaviours.
-  const ownNext =
+  const hasCustomNext =
     sameSteps && [true, false].every((stutterWhenDone) => differences({ stutterWhenDone }).includes("Next"));
-  const ownSpec = written.units.some((u) => u.kind === "operator" && u.name.text === "Spec" && !isGenerated(u.body));
+  const hasCustomSpec = written.units.some(
+    (u) => u.kind === "operator" && u.name.text === "Spec" && !isGenerated(u.body),
+  );
   // A translator ends with Spec and Termination. The model may use a definition that was added below them.
   const names = written.units.flatMap((u) => (u.kind === "operator" || u.kind === "function" ? [u.name.text] : []));
   const added = names.includes("Spec") && names.slice(names.indexOf("Spec") + 1).some((name) => name !== "Termination");
-  return { kind: ownNext || ownSpec || added ? "edited" : "stale" };
+  return { kind: hasCustomNext || hasCustomSpec || added ? "edited" : "stale" };
 }
 
 /** The definitions that translator options change, and that people extend. */
-const frame: ReadonlySet<string> = new Set(["vars", "Next", "Spec"]);
+const frameDefinitions: ReadonlySet<string> = new Set(["vars", "Next", "Spec"]);
 
-/** Options on the translator's command line leave no mark in the file: translating with -wf gives the same text, checksums
- *  included, as translating `fair process` and then deleting `fair`. */
+/** Options on the translator's command line leave no mark in the file: translating with -wf gives the same text,
+ *  checksums included, as translating `fair process` and then deleting `fair`. */
 const commandLines: readonly (readonly [string, Partial<Options>])[] = [
   ["-wf", { fairness: "weak" }],
   ["-sf", { fairness: "strong" }],
@@ -73,7 +77,7 @@ const commandLines: readonly (readonly [string, Partial<Options>])[] = [
 
 /** Whether a formula has the form of a translator's Spec. */
 function isGenerated(e: ExprNode): boolean {
-  const isName = (one: ExprNode, name: string): boolean => one.kind === "name" && one.path[0].name.text === name;
+  const isName = (item: ExprNode, name: string): boolean => item.kind === "name" && item.path[0].name.text === name;
   if (e.kind === "junction") return e.operator === "and" && e.items.every(isGenerated);
   if (e.kind === "quantifier" || e.kind === "let") return isGenerated(e.body);
   if (e.kind === "operator-application") return e.operator.text === "[]" && isGenerated(e.arguments[0]);
@@ -85,7 +89,7 @@ function isGenerated(e: ExprNode): boolean {
  * Reads a checksum from the BEGIN TRANSLATION line: "12ab" for `chksum(what) = "12ab"`, "any" for
  * `chksum(what) \in STRING`, and null if there is neither.
  */
-function recordedChecksum(what: string, head: string): string | null {
-  const found = new RegExp(`ch(?:ec)?ksum\\(${what}\\)\\s*(?:=\\s*"([0-9a-f]+)"|\\\\in)`, "i").exec(head);
+function recordedChecksum(subject: string, head: string): string | null {
+  const found = new RegExp(`ch(?:ec)?ksum\\(${subject}\\)\\s*(?:=\\s*"([0-9a-f]+)"|\\\\in)`, "i").exec(head);
   return found === null ? null : (found[1]?.toLowerCase() ?? "any");
 }

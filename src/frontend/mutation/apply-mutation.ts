@@ -14,7 +14,7 @@ export function applyMutation(problem: Problem, key: string): Problem | null {
   const { program, next, fairness } = problem;
   if (next === null) return null;
   const replacement = (e: Argument, parent: Argument | null): Expr | undefined =>
-    e.kind === "lambda" ? undefined : replacementsOf(e, parent).find((one) => keyOf(one) === key)?.result;
+    e.kind === "lambda" ? undefined : replacementsOf(e, parent).find((item) => keyOf(item) === key)?.result;
   const parts = (e: Argument): readonly Argument[] => mutableParts(e, program);
   const contains = reaches((e) => parts(e).some((part) => replacement(part, e) !== undefined), parts);
   const isAffected = (e: Expr): boolean => replacement(e, null) !== undefined || contains(program, e);
@@ -45,9 +45,9 @@ export function applyMutation(problem: Problem, key: string): Problem | null {
     return e.kind === "apply" ? { ...e, definition: copyOfProperty(program.definitions[e.definition]) } : e;
   };
   const root = (e: Expr): Expr => (isAffected(e) ? shiftLocals(mutated(e, null), offset) : e);
-  const property = <T extends NamedExpr>(one: T): T => {
-    const expr = underEnabled(one.expr);
-    return expr === one.expr ? one : { ...one, expr: shiftLocals(expr, 2 * offset) };
+  const property = <T extends NamedExpr>(item: T): T => {
+    const expr = underEnabled(item.expr);
+    return expr === item.expr ? item : { ...item, expr: shiftLocals(expr, 2 * offset) };
   };
   return {
     ...problem,

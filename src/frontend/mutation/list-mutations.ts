@@ -17,21 +17,21 @@ export interface ListedMutation extends Mutation {
 export function listMutations(problem: Problem, hasAlgorithm: boolean): readonly ListedMutation[] {
   const { program, next, fairness, liveness } = problem;
   if (next === null) return [];
-  const meanings = meaningsOf(program, next);
-  const isGuard = guardTest(program, meanings);
-  const asserted = new Set(assertedByName(program, next, meanings).flatMap((e) => candidates(program, e).map(keyOf)));
-  const all = candidates(program, next).filter((one) => !asserted.has(keyOf(one)));
+  const bindings = localBindingsOf(program, next);
+  const isGuard = guardTest(program, bindings);
+  const asserted = new Set(assertedByName(program, next, bindings).flatMap((e) => candidates(program, e).map(keyOf)));
+  const all = candidates(program, next).filter((item) => !asserted.has(keyOf(item)));
   // a call or return updates more than `pc` in one place
   const jumps = new Set(all.filter(({ original }) => hasAlgorithm && isJump(program, original)).map(keyOf));
-  const ofNext = all.filter(({ operator, original, span }) => {
+  const inNext = all.filter(({ operator, original, span }) => {
     if (span.file === "" || span.file.startsWith("<") || jumps.has(keyOf({ operator, span }))) return false;
     return operator === "drop-guard" ? isGuard(original) : operator !== "skip-update" || isUpdate(original);
   });
-  const ofFairness = (liveness.length === 0 ? [] : fairness)
+  const inFairness = (liveness.length === 0 ? [] : fairness)
     .flatMap((condition) => candidates(program, condition))
     .filter(({ operator }) => operator === "drop-fairness");
-  ofNext.sort(({ span: a }, { span: b }) => a.file.localeCompare(b.file, "en") || a.start - b.start || b.end - a.end);
-  const distinct = new Map([...ofNext, ...ofFairness].map((one) => [keyOf(one), one]));
+  inNext.sort(({ span: a }, { span: b }) => a.file.localeCompare(b.file, "en") || a.start - b.start || b.end - a.end);
+  const distinct = new Map([...inNext, ...inFairness].map((item) => [keyOf(item), item]));
   return [...distinct.values()].map(({ operator, span, result }) => ({
     operator,
     span,
@@ -47,32 +47,32 @@ interface Candidate extends Mutation {
 function candidates(program: Program, root: Argument): readonly Candidate[] {
   const parts = (e: Argument): readonly Argument[] => mutableParts(e, program);
   const at = (original: Argument, parent: Argument | null): readonly Candidate[] =>
-    original.kind === "lambda" ? [] : replacementsOf(original, parent).map((one) => ({ ...one, original }));
+    original.kind === "lambda" ? [] : replacementsOf(original, parent).map((item) => ({ ...item, original }));
   return [...at(root, null), ...[...reachable(root, parts)].flatMap((e) => parts(e).flatMap((part) => at(part, e)))];
 }
 
 const effects: ReadonlySet<string> = new Set(["Assert", "Print", "PrintT", "TLCSet"]);
 
 /** The body of each LET definition, and the arguments of each parameter. */
-type Meanings = ReadonlyMap<LocalId, readonly Argument[]>;
+type LocalBindings = ReadonlyMap<LocalId, readonly Argument[]>;
 
-function meaningsOf(program: Program, next: Expr): Meanings {
-  const meanings = new Map<LocalId, readonly Argument[]>();
-  const add = (id: LocalId, e: Argument): void => void meanings.set(id, [...(meanings.get(id) ?? []), e]);
+function localBindingsOf(program: Program, next: Expr): LocalBindings {
+  const bindings = new Map<LocalId, readonly Argument[]>();
+  const add = (id: LocalId, e: Argument): void => void bindings.set(id, [...(bindings.get(id) ?? []), e]);
   for (const e of reachable(next, (part) => evaluatedParts(part, program))) {
     if (e.kind === "let") for (const { id, body } of e.definitions) add(id, body);
     if (e.kind === "apply")
       for (const [i, { id }] of program.definitions[e.definition].parameters.entries()) add(id, e.arguments[i]);
   }
-  return meanings;
+  return bindings;
 }
 
 const connectives: ReadonlySet<string> = new Set(["and", "or", "~", "=>", "<=>", "lambda"]);
 
 /** Returns the conditions that reach an Assert through a parameter or LET. Mutating one would change the assertion. */
-function assertedByName(program: Program, next: Expr, meanings: Meanings): readonly Argument[] {
+function assertedByName(program: Program, next: Expr, bindings: LocalBindings): readonly Argument[] {
   const named = (e: Argument): readonly Argument[] =>
-    e.kind === "local" || e.kind === "apply-local" ? (meanings.get(e.id) ?? []) : [];
+    e.kind === "local" || e.kind === "apply-local" ? (bindings.get(e.id) ?? []) : [];
   const conditions = (e: Argument): readonly Argument[] =>
     connectives.has(e.kind === "builtin" ? e.operator : e.kind) ? children(e) : named(e);
   const assertions = [...reachable(next, (e) => evaluatedParts(e, program))].filter(isAssertion);
@@ -80,18 +80,18 @@ function assertedByName(program: Program, next: Expr, meanings: Meanings): reado
 }
 
 /** A guard is a conjunct without primes and effects, also in the LET definitions and arguments that it names. */
-function guardTest(program: Program, meanings: Meanings): (conjunct: Expr) => boolean {
-  const acts = reaches(
+function guardTest(program: Program, bindings: LocalBindings): (conjunct: Expr) => boolean {
+  const hasEffect = reaches(
     (e) => isPrimed(e) || (e.kind === "builtin" && effects.has(e.operator)),
     (e) => (e.kind === "enabled" ? [] : evaluatedParts(e, program)),
   );
   const named = (e: Argument): readonly Argument[] => {
     if (e.kind === "enabled") return [];
     return e.kind === "local" || e.kind === "apply-local"
-      ? [...(meanings.get(e.id) ?? []), ...children(e)]
+      ? [...(bindings.get(e.id) ?? []), ...children(e)]
       : children(e);
   };
-  return (e) => e.kind !== "literal" && ![...reachable(e, named)].some((part) => acts(program, part));
+  return (e) => e.kind !== "literal" && ![...reachable(e, named)].some((part) => hasEffect(program, part));
 }
 
 /** Whether `e` is `x' = e` or `x' \in S`, for a variable or a name for one, and is not `x' = x`. */

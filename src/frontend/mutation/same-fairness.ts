@@ -14,17 +14,21 @@ export function sameFairness(original: Problem, mutant: Problem): readonly Check
   });
 }
 
+/** Returns a formula that holds where two fairness formulas of the same structure agree; FALSE if their structures
+ *  differ. */
 function agreement(program: Program, original: Part, mutant: Part, about: "step" | "state"): Expr {
-  const [{ expr: a, frames: ofA }, { expr: b, frames: ofB }] = [original, mutant].map((p) => unfoldFully(program, p));
+  const [{ expr: a, frames: framesA }, { expr: b, frames: framesB }] = [original, mutant].map((p) =>
+    unfoldFully(program, p),
+  );
   const { span } = a;
-  const both = (operator: "<=>" | "=", x: Expr, y: Expr): Expr => {
-    const operands = [close({ expr: x, frames: ofA }), close({ expr: y, frames: ofB })];
+  const relate = (operator: "<=>" | "=", x: Expr, y: Expr): Expr => {
+    const operands = [close({ expr: x, frames: framesA }), close({ expr: y, frames: framesB })];
     return { kind: "builtin", operator, arguments: operands, span };
   };
-  const inside = (x: Expr, y: Expr, frames = ofB): Expr =>
-    agreement(program, { expr: x, frames: ofA }, { expr: y, frames }, about);
+  const agreementOf = (x: Expr, y: Expr, frames = framesB): Expr =>
+    agreement(program, { expr: x, frames: framesA }, { expr: y, frames }, about);
   if (a.kind === "and" && b.kind === "and" && a.items.length === b.items.length)
-    return { ...a, items: a.items.map((item, i) => inside(item, b.items[i])) };
+    return { ...a, items: a.items.map((item, i) => agreementOf(item, b.items[i])) };
   if (a.kind === "forall" && b.kind === "forall") {
     // The mutant's bound variables take the values of the original's.
     const renamed = b.bindings.flatMap(({ variable: { id, name, tuple } }, i): Frame[] => {
@@ -32,11 +36,11 @@ function agreement(program: Program, original: Part, mutant: Part, about: "step"
       const definition = { id, name, parameters: [], body, recursive: false, span };
       return id === body.id ? [] : [{ kind: "definitions", definitions: [definition, ...(tuple ?? [])], isLet: true }];
     });
-    const bindings = a.bindings.map(({ variable, set }) => ({ variable, set: close({ expr: set, frames: ofA }) }));
-    const sets = a.bindings.map(({ set }, i) => both("=", set, b.bindings[i].set));
+    const bindings = a.bindings.map(({ variable, set }) => ({ variable, set: close({ expr: set, frames: framesA }) }));
+    const sets = a.bindings.map(({ set }, i) => relate("=", set, b.bindings[i].set));
     return {
       kind: "and",
-      items: [...sets, { ...a, bindings, body: inside(a.body, b.body, [...ofB, ...renamed]) }],
+      items: [...sets, { ...a, bindings, body: agreementOf(a.body, b.body, [...framesB, ...renamed]) }],
       span,
     };
   }
@@ -46,5 +50,5 @@ function agreement(program: Program, original: Part, mutant: Part, about: "step"
     ({ arguments: [subscript, action, enabled] }): Expr =>
       about === "state" ? enabled : { kind: "angle-action", action, subscript, span },
   );
-  return both("<=>", x, y);
+  return relate("<=>", x, y);
 }

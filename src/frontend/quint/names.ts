@@ -3,12 +3,13 @@ import { isIdentifier } from "../../core/trace/identifier.ts";
 import { configSectionNames } from "../config/parse-config.ts";
 import { instances } from "./operators.ts";
 
-/** Keywords of configurations, and names of TLA+ and of TLC's standard modules that are not among our built-in operators. */
+/** Keywords of configurations, and names of TLA+ and of TLC's standard modules that are not among our built-in
+ *  operators. */
 const reserved = new Set([...configSectionNames, "TRUE", "FALSE", "Any", "JavaTime", "TLCEval"]);
 
-/** Returns a TLA+ identifier that is not taken: `wish` if possible, else `wish` with a number. */
-export function freshName(wish: string, isTaken: (name: string) => boolean): string {
-  const word = wish.replaceAll(/\W+/g, "_");
+/** Returns a TLA+ identifier that is not taken: `preferredName` if possible, else `preferredName` with a number. */
+export function freshName(preferredName: string, isTaken: (name: string) => boolean): string {
+  const word = preferredName.replaceAll(/\W+/g, "_");
   const stem = isIdentifier(`${word}_2`) ? word : `q${word}`;
   const isFree = (name: string): boolean =>
     isIdentifier(name) && !isBuiltin(name) && !reserved.has(name) && !instances.has(name) && !isTaken(name);
@@ -27,8 +28,8 @@ export function globalNames(names: readonly string[]): Map<string, string> {
   const result = new Map<string, string>();
   const taken = new Set<string>();
   for (const name of names.toSorted((a, b) => Number(a.includes("::")) - Number(b.includes("::")))) {
-    const wish = suffixesOf(name).find((suffix) => counts.get(suffix) === 1) ?? name;
-    const fresh = freshName(wish, (one) => taken.has(one));
+    const preferredName = suffixesOf(name).find((suffix) => counts.get(suffix) === 1) ?? name;
+    const fresh = freshName(preferredName, (candidate) => taken.has(candidate));
     result.set(name, fresh);
     taken.add(fresh);
   }

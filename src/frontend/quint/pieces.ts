@@ -1,3 +1,4 @@
+// Combinators that build the text of TLA+ expressions, with parentheses only where they are needed.
 import { isIdentifier } from "../../core/trace/identifier.ts";
 import { printString } from "../../core/value/print.ts";
 import { concat, type Doc, group, joined, line } from "../print/doc.ts";

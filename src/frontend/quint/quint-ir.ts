@@ -1,3 +1,4 @@
+// The types of Quint's IR, accessors for it, and the validation of the compiler's output.
 import { noSpan } from "../../base/span.ts";
 import { parseJson } from "../../core/outside/parse-json.ts";
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
@@ -63,7 +64,7 @@ export const noId = -1;
 
 /** Returns the declarations that have a value or state a fact. */
 export function declarationsOf({ declarations }: QuintModule): readonly Declaration[] {
-  return declarations.filter((one): one is Declaration => ["def", "var", "const", "assume"].includes(one.kind));
+  return declarations.filter((item): item is Declaration => ["def", "var", "const", "assume"].includes(item.kind));
 }
 
 export function bodyOf(declaration: Declaration): QuintExpr | null {
@@ -94,8 +95,8 @@ const isList = (json: unknown, test: (item: unknown) => boolean): boolean => Arr
 const hasName = (json: unknown): boolean => isJsonObject(json) && typeof json.name === "string";
 
 function isOutput(json: unknown): json is QuintOutput {
-  const isModule = (one: unknown): boolean =>
-    isJsonObject(one) && hasName(one) && isList(one.declarations, isDeclaration);
+  const isModule = (item: unknown): boolean =>
+    isJsonObject(item) && hasName(item) && isList(item.declarations, isDeclaration);
   return isJsonObject(json) && isList(json.modules, isModule) && (json.types === undefined || isJsonObject(json.types));
 }
 

@@ -10,7 +10,7 @@ export function arityOf({ types }: QuintOutput, id: number): number {
 
 /** Returns the type of the node with this id. The parts that Quint leaves open are type variables. */
 export function typeOf({ types }: QuintOutput, id: number): Type {
-  return converted(types?.[id]?.type);
+  return convertType(types?.[id]?.type);
 }
 
 /** Returns a type and all types within it. */
@@ -34,20 +34,20 @@ const scalars = new Map([
   ["str", "Str"],
 ]);
 
-function converted(type: unknown): Type {
+function convertType(type: unknown): Type {
   if (!isJsonObject(type)) return { kind: "name", name: "a" };
   switch (type.kind) {
     case "set":
     case "list":
-      return { kind: type.kind === "set" ? "Set" : "Seq", element: converted(type.elem) };
+      return { kind: type.kind === "set" ? "Set" : "Seq", element: convertType(type.elem) };
     case "fun":
-      return { kind: "function", key: converted(type.arg), value: converted(type.res) };
+      return { kind: "function", key: convertType(type.arg), value: convertType(type.res) };
     case "tup":
       return {
         kind: "tuple",
         elements: fieldsOf(type.fields)
           .sort(([a], [b]) => Number(a) - Number(b))
-          .map(([, one]) => one),
+          .map(([, field]) => field),
       };
     case "rec":
     case "sum":
@@ -59,8 +59,8 @@ function converted(type: unknown): Type {
 
 function fieldsOf(row: unknown): [string, Type][] {
   if (!isJsonObject(row) || !Array.isArray(row.fields)) return [];
-  const own = row.fields
+  const fields = row.fields
     .filter(isJsonObject)
-    .map((one): [string, Type] => [`${one.fieldName}`, converted(one.fieldType)]);
-  return [...own, ...fieldsOf(row.other)];
+    .map((field): [string, Type] => [`${field.fieldName}`, convertType(field.fieldType)]);
+  return [...fields, ...fieldsOf(row.other)];
 }

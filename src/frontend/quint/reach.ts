@@ -19,14 +19,14 @@ export interface Reached {
 
 type Scope = ReadonlyMap<string, { readonly binder: object; readonly uses: Uses }>;
 
-const nothing: Uses = { assignment: false, temporal: false, partial: false };
+const noUses: Uses = { assignment: false, temporal: false, partial: false };
 
 /** Walks from `roots` through the definitions that they name. */
 export function reach(roots: readonly QuintExpr[], globals: ReadonlyMap<string, Declaration>): Reached {
   const declarations = new Map<Declaration, Uses>();
   const uses = new Map<QuintExpr, Uses>();
   const locals = new Set<object>();
-  const ofName = (name: string, scope: Scope): Uses => {
+  const usesOfName = (name: string, scope: Scope): Uses => {
     const local = scope.get(name);
     if (local !== undefined) {
       locals.add(local.binder);
@@ -39,28 +39,32 @@ export function reach(roots: readonly QuintExpr[], globals: ReadonlyMap<string, 
     }
     if (!declarations.has(declaration)) {
       const body = bodyOf(declaration);
-      declarations.set(declaration, nothing);
+      declarations.set(declaration, noUses);
       if (body !== null) declarations.set(declaration, visit(body, new Map()));
     }
-    return declarations.get(declaration) ?? nothing;
+    return declarations.get(declaration) ?? noUses;
   };
-  const partsOf = (e: QuintExpr, scope: Scope): readonly Uses[] => {
+  const usesOfParts = (e: QuintExpr, scope: Scope): readonly Uses[] => {
     if (e.kind === "lambda")
       return [
         visit(
           e.expr,
-          new Map([...scope, ...e.params.map((binder) => [binder.name, { binder, uses: nothing }] as const)]),
+          new Map([...scope, ...e.params.map((binder) => [binder.name, { binder, uses: noUses }] as const)]),
         ),
       ];
     if (e.kind === "let") {
-      const own = visit(e.opdef.expr, scope);
-      return [own, visit(e.expr, new Map(scope).set(e.opdef.name, { binder: e.opdef, uses: own }))];
+      const definitionUses = visit(e.opdef.expr, scope);
+      return [
+        definitionUses,
+        visit(e.expr, new Map(scope).set(e.opdef.name, { binder: e.opdef, uses: definitionUses })),
+      ];
     }
-    const head = e.kind === "name" ? [ofName(e.name, scope)] : e.kind === "app" ? [ofName(e.opcode, scope)] : [];
+    const head =
+      e.kind === "name" ? [usesOfName(e.name, scope)] : e.kind === "app" ? [usesOfName(e.opcode, scope)] : [];
     return [...head, ...childrenOf(e).map((child) => visit(child, scope))];
   };
   const visit = (e: QuintExpr, scope: Scope): Uses => {
-    const parts = partsOf(e, scope);
+    const parts = usesOfParts(e, scope);
     const any = (key: keyof Uses): boolean => parts.some((part) => part[key]);
     const all = { assignment: any("assignment"), temporal: any("temporal"), partial: any("partial") };
     uses.set(e, all);

@@ -6,12 +6,12 @@ import { bodyOf, childrenOf, type Declaration, declarationsOf, lastSegment, type
 import type { QuintModule, QuintOutput } from "./quint-ir.ts";
 
 /** The locations of the nodes of a compiled spec by their ids, and the texts of the files. */
-export interface Places {
+export interface SourceLocations {
   readonly spans: ReadonlyMap<number, Span>;
   readonly sources: ReadonlyMap<string, string>;
 }
 
-export const noPlaces: Places = { spans: new Map(), sources: new Map() };
+export const noLocations: SourceLocations = { spans: new Map(), sources: new Map() };
 
 /** The output of `quint parse --source-map`. Indices count code points, and the end is included. */
 interface SourceMap {
@@ -20,14 +20,14 @@ interface SourceMap {
 }
 
 /** Returns the locations of the nodes of `flat`. Flattening gives new ids to the declarations of an instance, which are
- *  located by a parsed declaration of the same name and structure. A node without such a twin has no location. */
+ *  located by a parsed declaration of the same name and structure. A node without such a match has no location. */
 export function sourcePlaces(
   flat: QuintModule,
   parsed: QuintOutput,
   sourceMap: string,
   spec: string,
   host: FileHost,
-): Places {
+): SourceLocations {
   const { spans, sources } = parsedPlaces(JSON.parse(sourceMap), spec, host);
   const originals = new Map<string, { readonly module: string; readonly ids: readonly number[] }[]>();
   for (const module of parsed.modules)
@@ -38,10 +38,10 @@ export function sourcePlaces(
   for (const declaration of declarationsOf(flat)) {
     if (spans.has(declaration.id) || declaration.name.startsWith("q::")) continue;
     const { key, ids } = structureOf(declaration);
-    const twins = originals.get(key) ?? [];
-    const twin = twins.find(({ module }) => declaration.name.split("::").includes(module)) ?? twins[0];
+    const candidates = originals.get(key) ?? [];
+    const original = candidates.find(({ module }) => declaration.name.split("::").includes(module)) ?? candidates[0];
     for (const [i, id] of ids.entries()) {
-      const span = twin && spans.get(twin.ids[i]);
+      const span = original && spans.get(original.ids[i]);
       if (span !== undefined) spans.set(id, span);
     }
   }
@@ -52,7 +52,7 @@ function parsedPlaces(
   { sourceIndex, map }: SourceMap,
   spec: string,
   host: FileHost,
-): Places & { spans: Map<number, Span> } {
+): SourceLocations & { spans: Map<number, Span> } {
   const sources = new Map<string, string>();
   const files = new Map<number, { readonly file: string; readonly offsets: readonly number[] }>();
   for (const [index, path] of Object.entries(sourceIndex)) {

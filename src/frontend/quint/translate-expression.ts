@@ -1,3 +1,5 @@
+// Translates Quint's expressions and definitions to TLA+. Operators of a fixed arity come from the table in
+// `operators.ts`.
 import { noSpan } from "../../base/span.ts";
 import { isIdentifier } from "../../core/trace/identifier.ts";
 import { printString } from "../../core/value/print.ts";
@@ -18,12 +20,12 @@ import type { QuintExpr, QuintOutput } from "./quint-ir.ts";
 import { arityOf, partsOfType, typeOf } from "./quint-types.ts";
 import type { Reached } from "./reach.ts";
 import { recordSet } from "./record-set.ts";
-import type { Places } from "./source-places.ts";
+import type { SourceLocations } from "./source-places.ts";
 
 /** The module that an expression is translated into. */
 export interface Target {
   readonly output: QuintOutput;
-  readonly places: Places;
+  readonly places: SourceLocations;
   readonly reached: Reached;
   readonly globals: ReadonlyMap<string, Declaration>;
   /** Returns the TLA+ name of a declaration, which is translated on first use. */
@@ -52,8 +54,8 @@ export function translateDefinition({ id, name: original, expr }: Definition, na
     ? asLambda(expr, arityOf(target.output, expr.id), outer)
     : { params: [], expr };
   const [names, scope] = bind(params, outer);
-  const heads = params.map((one, i) => {
-    const arity = arityOf(target.output, one.id);
+  const heads = params.map((item, i) => {
+    const arity = arityOf(target.output, item.id);
     return arity === 0 ? names[i] : `${names[i]}(${Array(arity).fill("_").join(", ")})`;
   });
   const head = concat(target.located(name, id, original), heads.length === 0 ? "" : `(${heads.join(", ")})`);
@@ -62,11 +64,11 @@ export function translateDefinition({ id, name: original, expr }: Definition, na
 
 /** Returns the TLA+ expression with the same value. Rejects an unknown operator with E690. */
 export function translate(e: QuintExpr, scope: Scope): Piece {
-  const piece = unlocated(e, scope);
+  const piece = translateNode(e, scope);
   return { ...piece, doc: scope.target.located(piece.doc, e.id) };
 }
 
-function unlocated(e: QuintExpr, scope: Scope): Piece {
+function translateNode(e: QuintExpr, scope: Scope): Piece {
   switch (e.kind) {
     case "bool":
       return closed(e.value ? "TRUE" : "FALSE");
@@ -87,7 +89,7 @@ function unlocated(e: QuintExpr, scope: Scope): Piece {
         ? closed(name)
         : listed(
             `${name}(`,
-            e.args.map((one) => argument(one, scope)),
+            e.args.map((item) => translateArgument(item, scope)),
             ")",
           );
     }
@@ -115,9 +117,9 @@ function bind(binders: readonly Named[], scope: Scope): readonly [readonly strin
 }
 
 /** Returns fresh names that no Quint name refers to. */
-function reserve(wishes: readonly string[], scope: Scope): readonly [readonly string[], Scope] {
+function reserve(preferredNames: readonly string[], scope: Scope): readonly [readonly string[], Scope] {
   const [names, { bound }] = bind(
-    wishes.map((name) => ({ id: noId, name })),
+    preferredNames.map((name) => ({ id: noId, name })),
     scope,
   );
   return [names, { ...scope, bound }];
@@ -128,11 +130,11 @@ function asLambda(e: QuintExpr, arity: number, scope: Scope): Lambda {
   if (e.kind === "lambda") return e;
   if (e.kind !== "name") return reject("an operator that is neither a name nor a lambda", e, scope);
   const params = Array.from({ length: arity }, (_, i) => ({ id: noId, name: `#${i}::x` }));
-  const args = params.map((one) => ({ ...one, kind: "name" as const }));
+  const args = params.map((item) => ({ ...item, kind: "name" as const }));
   return { id: noId, kind: "lambda", params, expr: { id: noId, kind: "app", opcode: e.name, args } };
 }
 
-function argument(e: QuintExpr, outer: Scope): Piece {
+function translateArgument(e: QuintExpr, outer: Scope): Piece {
   const arity = e.kind === "lambda" ? e.params.length : arityOf(outer.target.output, e.id);
   if (arity === 0) return translate(e.kind === "lambda" ? e.expr : e, outer);
   const { params, expr } = asLambda(e, arity, outer);
@@ -156,7 +158,9 @@ function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Pi
   const inner = { ...outer, bound: scope.bound };
   if (expr.kind === "app" && expr.opcode === "apalache::generate") {
     // Gen takes the shape of a record from its uses, which would leave out tags
-    if (partsOfType(typeOf(outer.target.output, expr.id)).some((one) => one.kind === "variant" && one.fields.size > 1))
+    if (
+      partsOfType(typeOf(outer.target.output, expr.id)).some((item) => item.kind === "variant" && item.fields.size > 1)
+    )
       reject("'apalache::generate' for a value with a sum type", expr, outer);
     return open(`\\E ${name} \\in {`, translate(expr, inner).doc, "} :", line(2), translate(body, scope).doc);
   }
@@ -165,7 +169,7 @@ function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Pi
 
 function translateBuiltIn(e: Application, scope: Scope): Piece {
   const { opcode, args } = e;
-  const all = (): readonly Piece[] => args.map((one) => translate(one, scope));
+  const all = (): readonly Piece[] => args.map((item) => translate(item, scope));
   const at = (i: number): Piece => translate(args[i] ?? reject(`'${opcode}' with too few arguments`, e, scope), scope);
   switch (opcode) {
     case "and":
@@ -196,11 +200,11 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
       return mapping(args.map((pair) => [component(pair, 1, scope), component(pair, 2, scope)]));
     case "Rec":
     case "variant":
-      return record(args.flatMap((_, i) => (i % 2 === 0 ? [[label(e, i, scope), at(i + 1)] as const] : [])));
+      return record(args.flatMap((_, i) => (i % 2 === 0 ? [[labelAt(e, i, scope), at(i + 1)] as const] : [])));
     case "field":
-      return closed(operand(at(0)), selector(label(e, 1, scope)));
+      return closed(operand(at(0)), selector(labelAt(e, 1, scope)));
     case "with":
-      return closed("[", operand(at(0)), ` EXCEPT !${selector(label(e, 1, scope))} =`, line(2), at(2).doc, "]");
+      return closed("[", operand(at(0)), ` EXCEPT !${selector(labelAt(e, 1, scope))} =`, line(2), at(2).doc, "]");
     case "matchVariant":
       return translateMatch(e, scope);
     case "enabled":
@@ -209,46 +213,49 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
     case "mustChange":
     case "weakFair":
     case "strongFair":
-      return fromTable({ ...e, args: args.map((one, i) => (i === 1 ? subscript(one, scope) : one)) }, scope);
+      return fromTable({ ...e, args: args.map((item, i) => (i === 1 ? subscript(item, scope) : item)) }, scope);
     default:
-      return opcode === "assign" && scope.isInitial ? fill({ text: "$0 =\n  $1" }, e, scope) : fromTable(e, scope);
+      return opcode === "assign" && scope.isInitial
+        ? fillTemplate({ text: "$0 =\n  $1" }, e, scope)
+        : fromTable(e, scope);
   }
 }
 
 const fromTable = (e: Application, scope: Scope): Piece =>
-  fill(operators.get(e.opcode) ?? reject(`the operator '${e.opcode}'`, e, scope), e, scope);
+  fillTemplate(operators.get(e.opcode) ?? reject(`the operator '${e.opcode}'`, e, scope), e, scope);
 
-function fill(template: Template, e: Application, outer: Scope): Piece {
+/** Fills the placeholders of a template with the translated arguments of `e`. */
+function fillTemplate(template: Template, e: Application, outer: Scope): Piece {
   const { text, arity } = template;
   const count = Math.max(...[...text.matchAll(/[$#](\d)/g)].map(([, digit]) => Number(digit))) + 1;
   if (e.args.length !== count) reject(`'${e.opcode}' with ${e.args.length} arguments`, e, outer);
-  const wishes = [...new Set(text.match(/(?<=%)[a-zA-Z]/g))];
-  const [fresh, scope] = reserve(wishes, outer);
+  const preferredNames = [...new Set(text.match(/(?<=%)[a-zA-Z]/g))];
+  const [fresh, scope] = reserve(preferredNames, outer);
   const lambda = arity === undefined ? null : asLambda(e.args[count - 1], arity, scope);
   const [params, inner] = bind(lambda?.params ?? [], scope);
   if (params.length !== (arity ?? 0)) reject(`'${e.opcode}' with an operator of ${params.length} parameters`, e, outer);
-  const args = e.args.map((one, i) =>
-    lambda && i === count - 1 ? translate(lambda.expr, inner) : translate(one, scope),
+  const args = e.args.map((item, i) =>
+    lambda && i === count - 1 ? translate(lambda.expr, inner) : translate(item, scope),
   );
   const parts = text.split(/([$#]\d|%\w|\n *)/).map((part, i): Doc => {
     if (i % 2 === 0) return part;
     if (part[0] === "\n") return line(part.length - 1);
-    if (part[0] === "%") return params[Number(part[1])] ?? fresh[wishes.indexOf(part[1])];
+    if (part[0] === "%") return params[Number(part[1])] ?? fresh[preferredNames.indexOf(part[1])];
     return part[0] === "$" ? operand(args[Number(part[1])]) : args[Number(part[1])].doc;
   });
   return template.closed === true ? closed(...parts) : open(...parts);
 }
 
-/** Quint's `or` stops at the first true operand, but in an action TLC evaluates every disjunct. Where a later one may be
- *  undefined, the equivalent implication keeps the order. */
+/** Quint's `or` stops at the first true operand, but in an action TLC evaluates every disjunct. Where a later one may
+ *  be undefined, the equivalent implication keeps the order. */
 function disjunction(e: Application, items: readonly Piece[], { target }: Scope): Piece {
   const { uses } = target.reached;
-  if (uses.get(e)?.temporal === true || !e.args.slice(1).some((one) => uses.get(one)?.partial === true))
+  if (uses.get(e)?.temporal === true || !e.args.slice(1).some((item) => uses.get(item)?.partial === true))
     return junction("\\/", items);
   return open("~", operand(junction("\\/", items.slice(0, -1))), line(2), "=> ", operand(items[items.length - 1]));
 }
 
-function label(e: Application, index: number, scope: Scope): string {
+function labelAt(e: Application, index: number, scope: Scope): string {
   const name = e.args.at(index);
   return name?.kind === "str"
     ? name.value
@@ -265,43 +272,44 @@ function component(pair: QuintExpr, index: 1 | 2, scope: Scope): Piece {
  *  Rejects a subscript that may get such a set in another way, as through a parameter. */
 function subscript(e: QuintExpr, scope: Scope): QuintExpr {
   const { globals, output, reached } = scope.target;
-  const globalOf = (one: QuintExpr, locals: Scope["locals"]): Declaration | undefined =>
-    one.kind === "name" && !locals.has(one.name) ? globals.get(one.name) : undefined;
+  const globalOf = (item: QuintExpr, locals: Scope["locals"]): Declaration | undefined =>
+    item.kind === "name" && !locals.has(item.name) ? globals.get(item.name) : undefined;
   if (e.kind === "app" && ["Set", "Tup", "union"].includes(e.opcode)) {
-    const args = e.args.map((one) => subscript(one, scope));
-    return e.opcode === "Set" || args.some((one, i) => one !== e.args[i]) ? { ...e, opcode: "Tup", args } : e;
+    const args = e.args.map((item) => subscript(item, scope));
+    return e.opcode === "Set" || args.some((item, i) => item !== e.args[i]) ? { ...e, opcode: "Tup", args } : e;
   }
   const named = globalOf(e, scope.locals);
   if (named?.kind === "def") {
     const tuple = subscript(named.expr, { ...scope, locals: new Map() });
     if (tuple === named.expr) return e;
-    const captures = (one: QuintExpr): boolean =>
-      (one.kind === "name" && scope.locals.has(one.name)) || childrenOf(one).some(captures);
+    const captures = (item: QuintExpr): boolean =>
+      (item.kind === "name" && scope.locals.has(item.name)) || childrenOf(item).some(captures);
     return captures(tuple) ? reject("a subscript whose variables a bound name hides", e, scope) : tuple;
   }
   const mayBeSet = partsOfType(typeOf(output, e.id)).some(
-    (one) => one.kind === "Set" || (one.kind === "name" && one.name === "a"),
+    (item) => item.kind === "Set" || (item.kind === "name" && item.name === "a"),
   );
-  const isSetOfVariables = (one: QuintExpr): boolean =>
-    one.kind === "app" &&
-    one.opcode === "Set" &&
-    one.args.filter((arg) => globalOf(arg, new Map())?.kind === "var").length > 1;
+  const isSetOfVariables = (item: QuintExpr): boolean =>
+    item.kind === "app" &&
+    item.opcode === "Set" &&
+    item.args.filter((arg) => globalOf(arg, new Map())?.kind === "var").length > 1;
   return named === undefined && mayBeSet && [...reached.uses.keys()].some(isSetOfVariables)
     ? reject("a computed subscript that may be a set of variables instead of their tuple", e, scope)
     : e;
 }
 
-/** A variant is a record whose only field is its tag. Quint checks that the cases are exhaustive, so the last needs no test. */
+/** A variant is a record whose only field is its tag. Quint checks that the cases are exhaustive, so the last needs no
+ *  test. */
 function translateMatch(e: Application, outer: Scope): Piece {
   if (e.args.length < 3 || e.args.length % 2 === 0) reject(`'matchVariant' with ${e.args.length} arguments`, e, outer);
   const isName = e.args[0].kind === "name";
   const [[fresh], scope] = isName ? [[""], outer] : reserve(["variant"], outer);
   const matched = translate(e.args[0], scope).doc;
   const variant = isName ? matched : fresh;
-  const from = (index: number): Piece => {
-    const tag = label(e, index, scope);
+  const casesFrom = (index: number): Piece => {
+    const tag = labelAt(e, index, scope);
     const { params, expr } = asLambda(e.args[index + 1], 1, scope);
-    const isUsed = params.some((one) => one.id === noId || scope.target.reached.locals.has(one));
+    const isUsed = params.some((item) => item.id === noId || scope.target.reached.locals.has(item));
     const [[name], inner] = bind(isUsed ? params : [], scope);
     const [[any]] = reserve(["tag"], inner);
     const select = tag === "_" ? concat(`[CHOOSE ${any} \\in DOMAIN `, variant, " : TRUE]") : selector(tag);
@@ -310,7 +318,7 @@ function translateMatch(e: Application, outer: Scope): Piece {
       : translate(expr, inner);
     if (tag === "_" || index + 2 === e.args.length) return body;
     const test = concat(`IF ${printString(tag)} \\in DOMAIN `, variant);
-    return open(test, line(), "THEN ", body.doc, line(), "ELSE ", from(index + 2).doc);
+    return open(test, line(), "THEN ", body.doc, line(), "ELSE ", casesFrom(index + 2).doc);
   };
-  return isName ? from(1) : letIn(concat(`${fresh} == `, matched), from(1));
+  return isName ? casesFrom(1) : letIn(concat(`${fresh} == `, matched), casesFrom(1));
 }

@@ -11,16 +11,16 @@ import { bodyOf, type Declaration, declarationsOf, lastSegment, type Named, noId
 import type { QuintExpr, QuintModule, QuintOutput } from "./quint-ir.ts";
 import { typeOf } from "./quint-types.ts";
 import { reach, type Reached } from "./reach.ts";
-import type { Places } from "./source-places.ts";
+import type { SourceLocations } from "./source-places.ts";
 import { type Scope, type Target, translate, translateDefinition } from "./translate-expression.ts";
 
 /** The first line of every generated file. */
 export const header = "\\* Translated from Quint by Talus.";
 
-/** A formula that needs a TLA+ name. `wish` is the preferred name, unless the formula just names a definition. */
+/** A formula that needs a TLA+ name. `preferredName` is not used if the formula just names a definition. */
 export interface Entry {
   readonly expr: QuintExpr;
-  readonly wish: string;
+  readonly preferredName: string;
   readonly isInitial?: true;
 }
 
@@ -32,25 +32,29 @@ export interface TranslatedModule extends Pick<Translation, "marks" | "variables
 }
 
 /** Translates the entries and the assumptions of a flat module, with the declarations that they reach. */
-export function translateModule(output: QuintOutput, entries: readonly Entry[], places: Places): TranslatedModule {
+export function translateModule(
+  output: QuintOutput,
+  entries: readonly Entry[],
+  places: SourceLocations,
+): TranslatedModule {
   const [module] = output.modules;
   const assumptions = declarationsOf(module).filter(({ kind }) => kind === "assume");
   const writer = new ModuleWriter(output, module, places, [
     ...entries.map(({ expr }) => expr),
-    ...assumptions.flatMap((one) => bodyOf(one) ?? []),
+    ...assumptions.flatMap((item) => bodyOf(item) ?? []),
   ]);
   // Init comes last, so that an action that Next shares with it has its own name in the steps of a trace
   const ordered = entries.toSorted((a, b) => Number(a.isInitial ?? false) - Number(b.isInitial ?? false));
   const names = new Map(ordered.map((entry) => [entry, writer.entry(entry)]));
   for (const assumption of assumptions) writer.assume(assumption);
-  const name = freshName(module.name, (one) => standardModules.has(one) || libraryModules.has(one));
+  const name = freshName(module.name, (item) => standardModules.has(item) || libraryModules.has(item));
   return { ...writer.finish(name), name, entries: names };
 }
 
 /** Collects the definitions of the TLA+ module, each after those that it uses. */
 class ModuleWriter implements Target {
   readonly output: QuintOutput;
-  readonly places: Places;
+  readonly places: SourceLocations;
   readonly globals: ReadonlyMap<string, Declaration>;
   readonly reached: Reached;
   readonly #names: ReadonlyMap<string, string>;
@@ -61,24 +65,27 @@ class ModuleWriter implements Target {
   readonly #units: Doc[] = [];
   readonly #marks: SourceMark[] = [];
 
-  constructor(output: QuintOutput, module: QuintModule, places: Places, roots: readonly QuintExpr[]) {
+  constructor(output: QuintOutput, module: QuintModule, places: SourceLocations, roots: readonly QuintExpr[]) {
     this.output = output;
     this.places = places;
-    this.globals = new Map(declarationsOf(module).flatMap((one) => (one.kind === "assume" ? [] : [[one.name, one]])));
+    this.globals = new Map(
+      declarationsOf(module).flatMap((item) => (item.kind === "assume" ? [] : [[item.name, item]])),
+    );
     this.reached = reach(roots, this.globals);
     this.#names = globalNames([...this.reached.declarations].map(({ name }) => name));
     this.#taken = new Set(this.#names.values());
   }
 
   nameOf(declaration: Declaration, isInitial: boolean): string {
-    const own = this.#names.get(declaration.name) ?? declaration.name;
-    if (declaration.kind !== "def") return own;
+    const tlaName = this.#names.get(declaration.name) ?? declaration.name;
+    if (declaration.kind !== "def") return tlaName;
     const isCopy = isInitial && this.reached.uses.get(declaration.expr)?.assignment === true;
     const key = `${declaration.name} ${isCopy}`;
     const known = this.#defined.get(key);
-    if (known === null) throw new Rejection(quintDiagnostic("E690", { construct: `recursion in '${own}'` }, noSpan));
+    if (known === null)
+      throw new Rejection(quintDiagnostic("E690", { construct: `recursion in '${tlaName}'` }, noSpan));
     if (known !== undefined) return known;
-    const name = this.#defined.has(`${declaration.name} ${!isCopy}`) ? this.#newGlobal(`${own}_init`) : own;
+    const name = this.#defined.has(`${declaration.name} ${!isCopy}`) ? this.#newGlobal(`${tlaName}_init`) : tlaName;
     this.#defined.set(key, null);
     this.#units.push(translateDefinition(declaration, name, this.#scope(isCopy)));
     this.#defined.set(key, name);
@@ -88,8 +95,8 @@ class ModuleWriter implements Target {
   localName({ id, name }: Named, bound: ReadonlySet<string>): string {
     const short = lastSegment(name);
     // the compiler appends a number to a name that shadows another
-    const wish = id === noId || this.#offsetOf(short, id) >= 0 ? short : short.replace(/(?<=.)_\d+$/, "");
-    const fresh = freshName(wish, (one) => bound.has(one) || this.#taken.has(one));
+    const preferredName = id === noId || this.#offsetOf(short, id) >= 0 ? short : short.replace(/(?<=.)_\d+$/, "");
+    const fresh = freshName(preferredName, (item) => bound.has(item) || this.#taken.has(item));
     this.#everBound.add(fresh);
     return fresh;
   }
@@ -109,10 +116,10 @@ class ModuleWriter implements Target {
     );
   }
 
-  entry({ expr, wish, isInitial }: Entry): string {
+  entry({ expr, preferredName, isInitial }: Entry): string {
     const named = expr.kind === "name" ? this.globals.get(expr.name) : undefined;
     if (named?.kind === "def") return this.nameOf(named, isInitial === true);
-    const name = this.#newGlobal(wish);
+    const name = this.#newGlobal(preferredName);
     const definition = { kind: "def", id: noId, name, qualifier: "val", expr } as const;
     this.#units.push(translateDefinition(definition, name, this.#scope(isInitial === true)));
     return name;
@@ -121,23 +128,27 @@ class ModuleWriter implements Target {
   assume(declaration: Declaration): void {
     if (declaration.kind !== "assume") return;
     const { doc } = translate(declaration.assumption, this.#scope(false));
-    const wish = lastSegment(declaration.name);
-    const head = wish === "_" ? "ASSUME" : `ASSUME ${this.#newGlobal(wish)} ==`;
+    const preferredName = lastSegment(declaration.name);
+    const head = preferredName === "_" ? "ASSUME" : `ASSUME ${this.#newGlobal(preferredName)} ==`;
     this.#units.push(this.located(group(concat(head, line(2), doc)), declaration.id));
   }
 
   finish(name: string): Pick<TranslatedModule, "text" | "marks" | "variables"> {
     const declared = [...this.globals.values()].filter(
-      (one) => one.kind !== "def" && this.reached.declarations.has(one),
+      (item) => item.kind !== "def" && this.reached.declarations.has(item),
     );
-    const typed = declared.map((one) => ({ ...one, own: this.nameOf(one, false), type: typeOf(this.output, one.id) }));
-    const heads = typed.map(({ kind, id, name, own, type }) =>
-      concat(kind === "var" ? "VARIABLE" : "CONSTANT", annotation(type), this.located(own, id, name)),
+    const typed = declared.map((item) => ({
+      ...item,
+      tlaName: this.nameOf(item, false),
+      type: typeOf(this.output, item.id),
+    }));
+    const heads = typed.map(({ kind, id, name, tlaName, type }) =>
+      concat(kind === "var" ? "VARIABLE" : "CONSTANT", annotation(type), this.located(tlaName, id, name)),
     );
     const body = this.#units.map((unit) => render(unit, "", Infinity)).join("\n");
-    const used = [...instances].filter(([one]) => body.includes(`${one}!`));
+    const used = [...instances].filter(([item]) => body.includes(`${item}!`));
     let text = `${header}\n---- MODULE ${name} ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n`;
-    for (const [one, module] of used) text += `\n${one} == INSTANCE ${module}\n`;
+    for (const [item, module] of used) text += `\n${item} == INSTANCE ${module}\n`;
     const marks: SourceMark[] = [];
     for (const unit of [...heads, ...this.#units]) {
       this.#marks.length = 0;
@@ -146,8 +157,8 @@ class ModuleWriter implements Target {
       for (const [start, end, span] of this.#marks) marks.push([offset + start, offset + end, span]);
       text += `\n${rendered}\n`;
     }
-    const variables = typed.flatMap(({ kind, own, name, type }) =>
-      kind === "var" ? [{ name: own, original: name, type }] : [],
+    const variables = typed.flatMap(({ kind, tlaName, name, type }) =>
+      kind === "var" ? [{ name: tlaName, original: name, type }] : [],
     );
     return { text: `${text}====\n`, marks, variables };
   }
@@ -156,8 +167,8 @@ class ModuleWriter implements Target {
     return { target: this, isInitial, locals: new Map(), bound: new Set() };
   }
 
-  #newGlobal(wish: string): string {
-    const name = freshName(wish, (one) => this.#taken.has(one) || this.#everBound.has(one));
+  #newGlobal(preferredName: string): string {
+    const name = freshName(preferredName, (item) => this.#taken.has(item) || this.#everBound.has(item));
     this.#taken.add(name);
     return name;
   }
@@ -166,7 +177,7 @@ class ModuleWriter implements Target {
   #offsetOf(word: string, id: number): number {
     const { file, start, end } = this.places.spans.get(id) ?? noSpan;
     const text = this.places.sources.get(file)?.slice(start, end) ?? "";
-    const found = [...text.matchAll(/\/\/.*|\w+/g)].find(([one]) => one === word);
+    const found = [...text.matchAll(/\/\/.*|\w+/g)].find(([item]) => item === word);
     return found === undefined ? -1 : start + found.index;
   }
 }

@@ -6,10 +6,10 @@ import type { ModelRequest } from "../model/model.ts";
 import { translationText } from "../model/translation.ts";
 import type { FileHost } from "../module/loaded.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
-import { droppedAssumptions, mergedName } from "./flattening-losses.ts";
+import { droppedAssumptions, findMergedName } from "./flattening-losses.ts";
 import { declarationsOf, noId, parseOutput, type QuintExpr, type QuintOutput } from "./quint-ir.ts";
 import { runCompiler } from "./run-compiler.node.ts";
-import { noPlaces, type Places, sourcePlaces } from "./source-places.ts";
+import { noLocations, type SourceLocations, sourcePlaces } from "./source-places.ts";
 import { type Entry, header, translateModule } from "./translate-module.ts";
 
 /** The arguments with which `readModel` reads a Quint spec. */
@@ -25,7 +25,7 @@ export interface TranslatedSpec {
 
 interface Compiled {
   readonly output: QuintOutput;
-  readonly places: Places;
+  readonly places: SourceLocations;
   readonly init: QuintExpr;
   readonly next: QuintExpr;
   readonly invariants: readonly QuintExpr[];
@@ -34,8 +34,9 @@ interface Compiled {
   readonly warnings: readonly Diagnostic[];
 }
 
-/** Translates the Quint spec of a request. Its formulas, and the `further` ones that a command needs, are Quint expressions
- *  in the scope of the main module; for a compiled spec they are names. Returns E290, E291, E690, or E790 to E793 on failure. */
+/** Translates the Quint spec of a request. Its formulas, and the `further` ones that a command needs, are Quint
+ *  expressions in the scope of the main module; for a compiled spec they are names. Returns E290, E291, E690, or E790
+ *  to E793 on failure. */
 export async function translateSpec(
   request: ModelRequest,
   host: FileHost,
@@ -51,7 +52,7 @@ export async function translateSpec(
     const compiled = path.endsWith(".qnt")
       ? await compile(request, host, further)
       : readCompiled(request, text, further);
-    return translated(compiled, request, host, further);
+    return toTranslatedSpec(compiled, request, host, further);
   } catch (error) {
     if (error instanceof Rejection) return error.diagnostic;
     throw error;
@@ -74,7 +75,7 @@ async function compile(request: ModelRequest, host: FileHost, further: readonly 
   const output = flatOutput(texts.compiled, spec);
   const [[flat], parsed] = [output.modules, parseOutput(texts.parsed, spec)];
   const places = sourcePlaces(flat, parsed, texts.sourceMap, spec, host);
-  const merged = mergedName(flat, parsed, places);
+  const merged = findMergedName(flat, parsed, places);
   if (merged !== null) throw new Rejection(merged);
   const warnings = droppedAssumptions(flat, parsed, places);
   const entries = entriesOf(output, spec);
@@ -100,20 +101,20 @@ function readCompiled(
     throw new Rejection(
       quintDiagnostic("E791", { path: spec, problem: `its main module is '${module.name}'` }, noSpan),
     );
-  const definitions = declarationsOf(module).filter((one) => one.kind === "def" && one.expr.kind !== "lambda");
+  const definitions = declarationsOf(module).filter((item) => item.kind === "def" && item.expr.kind !== "lambda");
   const named = (name: string): QuintExpr => {
-    const exact = definitions.filter((one) => one.name === name);
+    const exact = definitions.filter((item) => item.name === name);
     const found =
       exact.length > 0
         ? exact
-        : definitions.filter((one) => one.name.endsWith(`::${name}`) && !one.name.startsWith("q::"));
+        : definitions.filter((item) => item.name.endsWith(`::${name}`) && !item.name.startsWith("q::"));
     if (found.length !== 1) throw new Rejection(quintDiagnostic("E792", { name }, noSpan));
     return { id: noId, kind: "name", name: found[0].name };
   };
   const entries = entriesOf(output, spec);
   return {
     output,
-    places: noPlaces,
+    places: noLocations,
     init: init === undefined ? entries.init : named(init),
     next: next === undefined ? entries.next : named(next),
     invariants: invariants?.map(named) ?? entries.invariants,
@@ -142,7 +143,7 @@ function entriesOf(
   path: string,
 ): Pick<Compiled, "init" | "next" | "invariants" | "properties"> {
   const [init, next, invariant, temporal] = ["q::init", "q::step", "q::inv", "q::temporalProps"].map((name) => {
-    const found = declarationsOf(modules[0]).find((one) => one.name === name);
+    const found = declarationsOf(modules[0]).find((item) => item.name === name);
     return found?.kind === "def" ? found.expr : null;
   });
   if (init === null || next === null)
@@ -154,17 +155,17 @@ function entriesOf(
 
 const isConjunction = (e: QuintExpr): e is QuintExpr & { kind: "app" } => e.kind === "app" && e.opcode === "and";
 
-function translated(
+function toTranslatedSpec(
   compiled: Compiled,
   request: ModelRequest,
   host: FileHost,
   texts: readonly string[],
 ): TranslatedSpec {
-  const numbered = (all: readonly QuintExpr[], wish: string): readonly Entry[] =>
-    all.map((expr, i) => ({ expr, wish: `${wish}${i + 1}` }));
+  const numbered = (all: readonly QuintExpr[], prefix: string): readonly Entry[] =>
+    all.map((expr, i) => ({ expr, preferredName: `${prefix}${i + 1}` }));
   const sections: Readonly<Record<string, readonly Entry[]>> = {
-    INIT: [{ expr: compiled.init, wish: "Init", isInitial: true }],
-    NEXT: [{ expr: compiled.next, wish: "Next" }],
+    INIT: [{ expr: compiled.init, preferredName: "Init", isInitial: true }],
+    NEXT: [{ expr: compiled.next, preferredName: "Next" }],
     INVARIANTS: numbered(compiled.invariants, "invariant"),
     PROPERTIES: numbered(compiled.properties, "property"),
   };
@@ -175,8 +176,8 @@ function translated(
     compiled.places,
   );
   const lines = Object.entries(sections)
-    .filter(([, own]) => own.length > 0)
-    .map(([keyword, own]) => [keyword, ...new Set(own.map((entry) => entries.get(entry)))].join(" "));
+    .filter(([, section]) => section.length > 0)
+    .map(([keyword, section]) => [keyword, ...new Set(section.map((entry) => entries.get(entry)))].join(" "));
   const [spec, config] = [".tla", ".cfg"].map((suffix) => inDirectory(directoryOf(request.spec), name + suffix));
   const translation = `<translation of ${request.spec}>`;
   const files = {
@@ -190,7 +191,7 @@ function translated(
   return {
     request: { ...rest, translation, translatedOptions },
     host: memoryHost(files, host),
-    names: new Map(further.map((entry, i) => [texts[i], entries.get(entry) ?? entry.wish])),
+    names: new Map(further.map((entry, i) => [texts[i], entries.get(entry) ?? entry.preferredName])),
     warnings: compiled.warnings,
     conflicts: [spec, config]
       .filter((path) => host.read(path)?.startsWith(header) === false)

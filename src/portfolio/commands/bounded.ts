@@ -36,9 +36,9 @@ export async function bounded(given: Model, options: Options = {}): Promise<Chec
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const report = await search(model, posed, problem, options, run);
   if ("code" in report) return refused("check", model, [...posed.diagnostics, report], run);
-  const plain = checked("check", model, problem, report, posed.diagnostics, run);
+  const base = checked("check", model, problem, report, posed.diagnostics, run);
   const answer =
-    report.details.isShortest === false ? { ...plain, details: { ...plain.details, isShortest: false } } : plain;
+    report.details.isShortest === false ? { ...base, details: { ...base.details, isShortest: false } } : base;
   return options.explain === true ? withExplanation(answer, problem, options, run) : answer;
 }
 
@@ -46,17 +46,16 @@ export async function bounded(given: Model, options: Options = {}): Promise<Chec
 export async function withExplanation(answer: Checked, problem: Problem, options: Options, run: Run): Promise<Checked> {
   const { verdict, details } = answer;
   if (!isCounterexample(verdict)) return answer;
-  const explainedBy = (explanation: Details["explanation"]): Checked => ({
+  const answerWith = (explanation: Details["explanation"]): Checked => ({
     ...answer,
     details: { ...details, explanation },
   });
   // A trace invariant is about a variable that the trace does not show.
   if (verdict.trace.variables.length < problem.program.variables.length)
-    return explainedBy({ refused: "the model has trace invariants" });
-  if (verdict.trace.states.some(({ values }) => values.some(hasSummary)))
-    return explainedBy({ refused: summaryReason });
+    return answerWith({ refused: "the model has trace invariants" });
+  if (verdict.trace.states.some(({ values }) => values.some(hasSummary))) return answerWith({ refused: summaryReason });
   const searched = answer.engine === "bmc" ? withRandomChoices(problem, "once")?.problem : undefined;
-  return explainVerdict(searched ?? problem, verdict, answer.model, options, run, explainedBy);
+  return explainVerdict(searched ?? problem, verdict, answer.model, options, run, answerWith);
 }
 
 /** Returns the model with the `view` of the options in scope. The parser is loaded only if there is a view. */
@@ -78,20 +77,20 @@ export async function search(
   run: Run,
 ): Promise<Result | Diagnostic> {
   const { solver = "auto", view } = options;
-  const viewed = model.lowered === null ? null : resolve(model.lowered, "view", view ?? null);
-  if (viewed !== null && viewed.diagnostics.length > 0) return viewed.diagnostics[0];
+  const resolvedView = model.lowered === null ? null : resolve(model.lowered, "view", view ?? null);
+  if (resolvedView !== null && resolvedView.diagnostics.length > 0) return resolvedView.diagnostics[0];
   // Trace invariants add the history as a variable. No state then repeats, so there are no lassos to find.
-  const remembers = problem.program.variables.some((v) => v.name === historyVariable);
+  const hasHistory = problem.program.variables.some((v) => v.name === historyVariable);
   // the provers cannot skip undefined values
-  const hasNoLemmas = remembers || posed.generated || problem.program.skipsUndefined === true;
+  const hasNoLemmas = hasHistory || posed.generated || problem.program.skipsUndefined === true;
   const lemmas = hasNoLemmas ? null : lemmaTask(model, problem, options, run);
   try {
     const report = await run.engine(problem.program, async (common) => {
-      const asked: CheckOptions = {
+      const checkOptions: CheckOptions = {
         ...common,
         length: options.length ?? defaultLength,
         maxErrors: options.maxErrors ?? 1,
-        view: viewed?.expr ?? problem.view,
+        view: resolvedView?.expr ?? problem.view,
         seed: options.seed ?? 1,
         crossCheck: run.crossCheck,
         findVacuous: options.findVacuous ?? true,
@@ -102,8 +101,8 @@ export async function search(
         runs: options.symbolicRuns,
         stutters: options.stutters,
       };
-      const own = remembers ? { ...problem, liveness: [] } : problem;
-      const chosen = await withinRanges(own, posed, asked, run.reporter);
+      const searched = hasHistory ? { ...problem, liveness: [] } : problem;
+      const chosen = await withinRanges(searched, posed, checkOptions, run.reporter);
       const onFound = (partial: Result): void =>
         options.onDraft?.(
           checked("check", model, problem, withoutHistory(partial), posed.diagnostics, run),
@@ -111,16 +110,16 @@ export async function search(
         );
       const found = await checkBounded(
         chosen.problem,
-        { ...asked, ...(asked.maxErrors > 1 ? { onFound } : {}) },
+        { ...checkOptions, ...(checkOptions.maxErrors > 1 ? { onFound } : {}) },
         run.reporter,
       );
-      return posed.generated ? withException(found, chosen.isAll) : found;
+      return posed.generated ? withGenCaveat(found, chosen.isAll) : found;
     });
     return judge(
       withoutHistory(infinityAsLimit(report, report.depth)),
       refusalsOf({
         ...withoutChecks(problem, "possible"),
-        ...(remembers ? {} : { liveness: [] }),
+        ...(hasHistory ? {} : { liveness: [] }),
         ...(options.besideOthers === true ? { postcondition: null } : {}),
       }),
     );
@@ -143,7 +142,7 @@ function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): 
 }
 
 /** Qualifies a success: it covers only the values of Gen that were encoded. */
-function withException(report: Result, hasAllIntegers: boolean): Result {
+function withGenCaveat(report: Result, hasAllIntegers: boolean): Result {
   const literals = hasAllIntegers ? "strings or keys" : "strings, keys or integers";
   const except = `values of Gen that are larger, have a different structure, or contain ${literals} that the spec does not use there`;
   return mapVerdicts(report, (v) => (v.kind === "holds" ? { ...v, except } : v));
@@ -152,15 +151,15 @@ function withException(report: Result, hasAllIntegers: boolean): Result {
 /** Removes the history variable of trace invariants from the report's traces. */
 function withoutHistory(report: Result): Result {
   return mapVerdicts(report, (verdict) =>
-    "trace" in verdict && verdict.trace !== null ? { ...verdict, trace: ownVariables(verdict.trace) } : verdict,
+    "trace" in verdict && verdict.trace !== null ? { ...verdict, trace: specVariables(verdict.trace) } : verdict,
   );
 }
 
-function ownVariables(trace: Trace): Trace {
-  const own = (_: unknown, i: number): boolean => trace.variables[i] !== historyVariable;
+function specVariables(trace: Trace): Trace {
+  const isSpecVariable = (_: unknown, i: number): boolean => trace.variables[i] !== historyVariable;
   return {
     ...trace,
-    variables: trace.variables.filter(own),
-    states: trace.states.map((state) => ({ ...state, values: state.values.filter(own) })),
+    variables: trace.variables.filter(isSpecVariable),
+    states: trace.states.map((state) => ({ ...state, values: state.values.filter(isSpecVariable) })),
   };
 }

@@ -10,8 +10,8 @@ export const engines: Readonly<Record<EngineName, (model: Model, options: Option
     const { explore } = await import("./explore.ts");
     return withinBound(
       options,
-      (own) => explore(model, own),
-      (own) => explore(model, { ...own, depth: own.bound }),
+      (engineOptions) => explore(model, engineOptions),
+      (engineOptions) => explore(model, { ...engineOptions, depth: engineOptions.bound }),
     );
   },
   walks: async (model, options) => {
@@ -20,16 +20,17 @@ export const engines: Readonly<Record<EngineName, (model: Model, options: Option
     if (bound === undefined) return simulate(model, { ...options, length: walkLength, onFound: options.onBound });
     return withinBound(
       options,
-      (own) => simulate(model, { ...own, length: walkLength, minimize: own.minimize ?? "quick" }),
-      (own) => simulate(model, { ...own, length: Math.min(bound, walkLength ?? bound) }),
+      (engineOptions) =>
+        simulate(model, { ...engineOptions, length: walkLength, minimize: engineOptions.minimize ?? "quick" }),
+      (engineOptions) => simulate(model, { ...engineOptions, length: Math.min(bound, walkLength ?? bound) }),
     );
   },
   proof: async (model, options) => {
     const { prove } = await import("./prove.ts");
     return withinBound(
       { ...options, looksBeyond: true },
-      (own) => prove(model, own),
-      (own) => engines.bounded(model, { ...own, length: own.bound }),
+      (engineOptions) => prove(model, engineOptions),
+      (engineOptions) => engines.bounded(model, { ...engineOptions, length: engineOptions.bound }),
     );
   },
 };

@@ -11,10 +11,8 @@ import { isSolverName, SolverUnavailable } from "../../solver/index.ts";
 import type { Run } from "../run/options.ts";
 import type { Options } from "../options.ts";
 
-/**
- * Returns the answer with an explanation of its counterexample. The choices that force the error may take long to find,
- * so `options.onDraft` first receives the explanation without them.
- */
+/** Returns the answer with an explanation of its counterexample. Finding the choices that force the error may take
+ *  long, so `options.onDraft` first receives the explanation without them. */
 export async function explainVerdict(
   problem: Problem,
   verdict: Counterexample,
@@ -30,7 +28,7 @@ export async function explainVerdict(
   if (verdict.trace.hypothesis !== undefined)
     return unknown("a counterexample to induction need not start in an initial state");
   options.onDraft?.(unknown("there was not enough time"), run.budget.millisecondsLeft());
-  const worked = workwatch();
+  const workSpent = workwatch();
   const maxWork = run.budget.deadline.left() === null ? tuning.budgets.choices : Infinity;
   const { solver = "auto", encoding = "mixed" } = options;
   let choices: ChoicesResult;
@@ -39,7 +37,7 @@ export async function explainVerdict(
       choicesOf(problem, verdict, explained.flow, {
         solver: isSolverName(solver) ? solver : "auto",
         encoding: chooseEncoding(encoding, solver),
-        limits: () => ({ budget: run.budget, workSeconds: maxWork - worked() }),
+        limits: () => ({ budget: run.budget, workSeconds: maxWork - workSpent() }),
       }),
     );
   } catch (error) {

@@ -1,3 +1,4 @@
+// The explicit engine as a strategy: sets up storage, threads and memory, and turns the search's report into an answer.
 import { threadGrant, tuning } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Checked, Details, StateGraph } from "../../answer/index.ts";
@@ -26,9 +27,9 @@ export async function explore(model: Model, options: Options = {}): Promise<Chec
   const { problem, diagnostics } = pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] });
   if (problem === null) return refused("explore", model, diagnostics, run);
   const storage = openStorage(model, problem, { ...options, seed: options.seed ?? 1 });
-  const found = [...diagnostics, ...storage.diagnostics];
-  if (hasErrors(storage.diagnostics)) return refused("explore", model, found, run);
-  const answer = await searchIn(storage, model, found, options, run).catch((error: unknown) => {
+  const allDiagnostics = [...diagnostics, ...storage.diagnostics];
+  if (hasErrors(storage.diagnostics)) return refused("explore", model, allDiagnostics, run);
+  const answer = await searchWithStorage(storage, model, allDiagnostics, options, run).catch((error: unknown) => {
     storage.close?.(false);
     throw error;
   });
@@ -45,7 +46,7 @@ function isFinished({ verdict, others, details: { search } }: Checked): boolean 
   return (search?.whole === true && search.distinct > 0) || [verdict, ...others].some(endsSearch);
 }
 
-async function searchIn(
+async function searchWithStorage(
   { problem, disk, checkpoints, gap }: Storage,
   model: Model,
   diagnostics: readonly Diagnostic[],
@@ -68,8 +69,8 @@ async function searchIn(
     liveness: [],
     postcondition: problem.init === null ? problem.postcondition : null,
   });
-  const answer = (judged: Result, details: Details, isPartial = run.isPartial): Checked =>
-    checked("explore", model, problem, judged, diagnostics, { ...run, isPartial }, details);
+  const answer = (qualified: Result, details: Details, isPartial = run.isPartial): Checked =>
+    checked("explore", model, problem, qualified, diagnostics, { ...run, isPartial }, details);
   const report = await run.engine(problem.program, (common) =>
     exploreProblem(
       problem,
@@ -94,22 +95,22 @@ async function searchIn(
       run.reporter,
     ),
   );
-  const judged = judge(withGap(await withShorterLasso(problem, report, options, run), gap), refusals);
-  const search = { ...report.details.search, whole: isWhole(report, allVerdicts(judged)) };
-  if (options.graph !== true) return answer(judged, { search });
-  const graph = await drawnGraph(problem, judged.verdict);
-  const cut = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
-  return answer({ ...judged, warnings: [...judged.warnings, ...cut] }, { search, graph });
+  const qualified = judge(withMissedStates(await withShorterLasso(problem, report, options, run), gap), refusals);
+  const search = { ...report.details.search, whole: isExhaustive(report, allVerdicts(qualified)) };
+  if (options.graph !== true) return answer(qualified, { search });
+  const graph = await drawnGraph(problem, qualified.verdict);
+  const graphWarnings = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
+  return answer({ ...qualified, warnings: [...qualified.warnings, ...graphWarnings] }, { search, graph });
 }
 
 /**
  * If a search has missed states, for the reason `detail`, turns all its verdicts except counterexamples into `unknown`.
  */
-function withGap(report: Result, detail: string | undefined): Result {
+function withMissedStates(report: Result, detail: string | undefined): Result {
   if (detail === undefined) return report;
-  const open: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", detail };
+  const incomplete: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", detail };
   return mapVerdicts({ ...report, warnings: report.warnings.filter(({ code }) => code !== "W603") }, (v) =>
-    "trace" in v ? v : open,
+    "trace" in v ? v : incomplete,
   );
 }
 
@@ -128,7 +129,7 @@ async function withShorterLasso(problem: Problem, report: Result, { seed = 1 }: 
 }
 
 /** Whether the search has expanded every state. */
-function isWhole({ details: { search, isDone } }: ExploreResult, verdicts: readonly Verdict[]): boolean {
+function isExhaustive({ details: { search, isDone } }: ExploreResult, verdicts: readonly Verdict[]): boolean {
   if (search.queue > 0 || isDone === false) return false;
   return verdicts.every(
     (v) =>

@@ -1,3 +1,4 @@
+// Applies `--length` to engines that have no bound of their own, and words the final answer accordingly.
 import { type Checked, headline } from "../../answer/index.ts";
 import { allUnchecked } from "../../eval/verdict/obligation.ts";
 import { noSpan } from "../../base/span.ts";
@@ -8,32 +9,32 @@ import { requireObligations } from "../obligations/require-obligations.ts";
 import { begin } from "../run/options.ts";
 import type { Options } from "../options.ts";
 
-type Ask = (options: Options) => Promise<Checked>;
+type RunEngine = (options: Options) => Promise<Checked>;
 
 /** Runs an engine so that its verdict is about behaviours of up to `options.bound` steps. `limited` stops at the bound.
  *  `unlimited` runs first if the engine `looksBeyond`, since it may find a complete answer. A longer violation says
  *  nothing about the bound: it goes to `details.beyond`, and `limited` decides. */
-export async function withinBound(options: Options, unlimited: Ask, limited: Ask): Promise<Checked> {
+export async function withinBound(options: Options, unlimited: RunEngine, limited: RunEngine): Promise<Checked> {
   const { bound, looksBeyond = false } = options;
   if (bound === undefined) return unlimited(options);
   // a graph of limited depth can still have a longer lasso
   const withoutLongLasso = (answer: Checked): Checked =>
-    answer.verdict.kind === "violated" ? setAside(answer, bound) : answer;
+    answer.verdict.kind === "violated" ? deferIfBeyondBound(answer, bound) : answer;
   if (!looksBeyond) return withoutLongLasso(await limited(options));
   const run = begin(options);
-  const passed: Checked[] = [];
+  const answersAtBound: Checked[] = [];
   const onBound = (answer: Checked): void => {
-    passed.push(run.isPartial ? answer : requireObligations(answer));
+    answersAtBound.push(run.isPartial ? answer : requireObligations(answer));
     options.onBound?.(answer);
   };
-  const onDraft: Options["onDraft"] = (draft, left) => options.onDraft?.(setAside(draft, bound), left);
+  const onDraft: Options["onDraft"] = (partial, left) => options.onDraft?.(deferIfBeyondBound(partial, bound), left);
   const found = await unlimited({ ...options, onBound, onDraft });
-  const aside = setAside(found, bound);
-  if (aside === found) return found.verdict.kind === "unknown" ? (passed.at(0) ?? found) : found;
-  options.onBound?.(aside);
-  const again = { ...options, timeoutSeconds: run.budget.deadline.left() ?? undefined, onNote: undefined };
-  const decided = passed.at(0) ?? withoutLongLasso(await limited(again));
-  return { ...decided, details: { ...decided.details, ...aside.details } };
+  const deferred = deferIfBeyondBound(found, bound);
+  if (deferred === found) return found.verdict.kind === "unknown" ? (answersAtBound.at(0) ?? found) : found;
+  options.onBound?.(deferred);
+  const remaining = { ...options, timeoutSeconds: run.budget.deadline.left() ?? undefined, onNote: undefined };
+  const decided = answersAtBound.at(0) ?? withoutLongLasso(await limited(remaining));
+  return { ...decided, details: { ...decided.details, ...deferred.details } };
 }
 
 /**
@@ -48,18 +49,18 @@ function boundFor(verdict: Counterexample): number {
 }
 
 /** Turns an error that may lie beyond the bound into `unknown`; returns any other answer itself. */
-function setAside(answer: Checked, bound: number): Checked {
+function deferIfBeyondBound(answer: Checked, bound: number): Checked {
   const { verdict, obligations = [] } = answer;
   if (!isCounterexample(verdict) || boundFor(verdict) <= bound) return answer;
   const detail = "the search stopped at an error beyond the bound";
-  const isOwnLimit = verdict.kind === "evaluation-error" && isUnlistable(verdict.diagnostic);
+  const isTalusLimit = verdict.kind === "evaluation-error" && isUnlistable(verdict.diagnostic);
   return {
     ...answer,
     verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
     others: [],
     depth: -1,
     obligations: allUnchecked(obligations, detail),
-    details: isOwnLimit ? {} : { beyond: verdict },
+    details: isTalusLimit ? {} : { beyond: verdict },
   };
 }
 
@@ -78,15 +79,17 @@ export function reportBound(answer: Checked, bound: number | undefined): Checked
     return { ...answer, verdict: holds, others: [verdict, ...answer.others], depth: bound };
   }
   const isBounded = verdict.kind === "holds" && !verdict.complete && verdict.sampled === undefined;
-  const atBound = isBounded && verdict.depth >= bound ? cutAt(answer, verdict, bound) : answer;
+  const atBound = isBounded && verdict.depth >= bound ? truncateAt(answer, verdict, bound) : answer;
   if (beyond === undefined) return atBound;
   const warning = runDiagnostic("W731", { bound, error: headline(beyond).replace(/\.$/, "") }, noSpan);
   return { ...atBound, warnings: [...answer.warnings, warning] };
 }
 
-function cutAt(answer: Checked, verdict: Extract<Verdict, { kind: "holds" }>, depth: number): Checked {
-  const obligations = answer.obligations?.map((one) =>
-    one.result.status === "holds" && one.result.depth > depth ? { ...one, result: { ...one.result, depth } } : one,
+function truncateAt(answer: Checked, verdict: Extract<Verdict, { kind: "holds" }>, depth: number): Checked {
+  const obligations = answer.obligations?.map((obligation) =>
+    obligation.result.status === "holds" && obligation.result.depth > depth
+      ? { ...obligation, result: { ...obligation.result, depth } }
+      : obligation,
   );
   return { ...answer, verdict: { ...verdict, depth }, depth, obligations };
 }

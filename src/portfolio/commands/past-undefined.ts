@@ -12,21 +12,22 @@ function statesToUndefined({ verdict, others }: Checked): number | null {
 }
 
 /**
- * Implements `undefinedValues: "skip"`. `asTlc` runs first, and any of its results but an undefined value is correct
- * under both semantics. After an undefined value, the bounded search runs again, since no other engine can skip it. If
- * that search does not support the spec, the first answer stands, with W735.
+ * Implements `undefinedValues: "skip"`. `runWithTlcSemantics` runs first, and any of its results but an undefined
+ * value is correct under both semantics. After an undefined value, the bounded search runs again, since no other engine
+ * can skip it. If that search does not support the spec, the first answer stands, with W735.
  */
 export async function pastUndefined(
   model: Model,
   options: Options,
-  asTlc: (options: Options) => Promise<Checked>,
+  runWithTlcSemantics: (options: Options) => Promise<Checked>,
 ): Promise<Checked> {
-  if (options.undefinedValues !== "skip" || options.engines?.includes("bounded") === false) return asTlc(options);
+  if (options.undefinedValues !== "skip" || options.engines?.includes("bounded") === false)
+    return runWithTlcSemantics(options);
   const { budget } = begin(options);
-  const first = await asTlc({
+  const first = await runWithTlcSemantics({
     ...options,
     undefinedValues: undefined,
-    onDraft: (draft, left) => (statesToUndefined(draft) === null ? options.onDraft?.(draft, left) : undefined),
+    onDraft: (partial, left) => (statesToUndefined(partial) === null ? options.onDraft?.(partial, left) : undefined),
   });
   const states = statesToUndefined(first);
   if (states === null) return first;

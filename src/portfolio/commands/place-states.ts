@@ -26,7 +26,7 @@ export async function placeStates({ states, edges }: StateGraph): Promise<GraphP
     const width = 16 + 7.3 * Math.max(...lines.map((line) => line.length));
     graph.setNode(String(i), { width, height: 12 + 16 * lines.length });
   });
-  const lines = joined(edges);
+  const lines = mergeParallelEdges(edges);
   for (const { from, to, label } of lines)
     graph.setEdge(String(from), String(to), { width: 6.6 * label.length, height: 14, labelpos: "c" });
   layout(graph);
@@ -48,17 +48,18 @@ export async function placeStates({ states, edges }: StateGraph): Promise<GraphP
 }
 
 /** Merges all steps from one state to another into one edge. */
-function joined(edges: readonly GraphEdge[]): readonly GraphEdge[] {
+function mergeParallelEdges(edges: readonly GraphEdge[]): readonly GraphEdge[] {
   const lines = new Map<string, GraphEdge>();
   for (const edge of edges) {
     const key = `${edge.from} ${edge.to}`;
     const known = lines.get(key);
     lines.set(key, known === undefined ? edge : { ...edge, label: `${known.label}, ${edge.label}` });
   }
-  return [...lines.values()].map((edge) => ({ ...edge, label: cut(edge.label) }));
+  return [...lines.values()].map((edge) => ({ ...edge, label: truncateLabel(edge.label) }));
 }
 
-const cut = (label: string): string => (label.length <= maxCharacters ? label : `${label.slice(0, maxCharacters)}…`);
+const truncateLabel = (label: string): string =>
+  label.length <= maxCharacters ? label : `${label.slice(0, maxCharacters)}…`;
 
 /** Rounds the center and the size of a node. */
 function rectangle({ x, y, width, height }: { x: number; y: number; width: number; height: number }) {

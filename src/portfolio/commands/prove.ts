@@ -1,3 +1,4 @@
+// The prover as a strategy: proves safety, then the temporal properties, and attaches the certificates.
 import type { Checked, Details } from "../../answer/index.ts";
 import { mergeObligations } from "../../eval/verdict/obligation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -26,7 +27,7 @@ import { infinityAsLimit } from "../../eval/verdict/infinity-as-limit.ts";
 export async function prove(given: Model, options: Options = {}): Promise<Checked> {
   const { run, veto } = withVeto(begin(options));
   const model = await withLemmas(given, options.lemmas);
-  const { problem, diagnostics } = posedFor(model, options);
+  const { problem, diagnostics } = problemToProve(model, options);
   if (problem === null) return refused("prove", model, diagnostics, run);
   const workers = options.profile === true ? 1 : workersFor(options.workers);
   const refusals = ({ verdict }: ProofResult): Refusals => {
@@ -51,16 +52,16 @@ export async function prove(given: Model, options: Options = {}): Promise<Checke
   const detailsOf = (certificate: Certificate): Checked["details"] => ({
     certificate: { ...certificate, config: certificateText(certificate, problem, model).config },
   });
-  const draft = (known: ProofResult): void => {
-    const { certificate } = known.details;
+  const reportPartial = (partial: ProofResult): void => {
+    const { certificate } = partial.details;
     if (certificate !== undefined && problem.liveness.length > 0) return; // `withBehaviours` reports them
     const whole = answer(
-      { report: known, certificates: [] },
-      certificate === undefined ? learnedIn(known) : detailsOf(certificate),
+      { report: partial, certificates: [] },
+      certificate === undefined ? learnedIn(partial) : detailsOf(certificate),
     );
     options.onDraft?.(whole, run.budget.millisecondsLeft());
   };
-  const report = veto(await proveModel(model, problem, options, run, { workers, onKnown: draft }));
+  const report = veto(await proveModel(model, problem, options, run, { workers, onKnown: reportPartial }));
   const { certificate } = report.details;
   const task = { model, problem, options, run, workers };
   const withSafety = (whole: WithBehaviours, details: Checked["details"]): Checked => {
@@ -75,8 +76,8 @@ export async function prove(given: Model, options: Options = {}): Promise<Checke
   const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };
   if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
   run.reporter.note("Safety is proved. Checking the temporal properties.");
-  const whole = await withBehaviours(report, task, (known) =>
-    options.onDraft?.(withSafety(known, details), run.budget.millisecondsLeft()),
+  const whole = await withBehaviours(report, task, (partial) =>
+    options.onDraft?.(withSafety(partial, details), run.budget.millisecondsLeft()),
   );
   return withSafety({ ...whole, report: veto(whole.report) }, details);
 }
@@ -91,7 +92,7 @@ function withProofsOf({ obligations = [] }: Checked, answer: Checked): Checked {
 }
 
 /** Drops the configuration's temporal properties if the request names invariants and no properties. */
-function asked({ request }: Model, problem: Problem): Problem {
+function requestedProblem({ request }: Model, problem: Problem): Problem {
   return request.invariants === undefined || request.properties !== undefined ? problem : { ...problem, liveness: [] };
 }
 
@@ -102,12 +103,12 @@ async function withLemmas(model: Model, lemmas: readonly string[] = []): Promise
 }
 
 /** Returns the problem to prove, or null after an error in the model or in a lemma. */
-function posedFor(model: Model, options: Options): Pick<ReturnType<typeof pose>, "problem" | "diagnostics"> {
+function problemToProve(model: Model, options: Options): Pick<ReturnType<typeof pose>, "problem" | "diagnostics"> {
   const { problem: posed, diagnostics } = pose(model, {}, options.lemmas);
   if (posed === null || model.lowered === null) return { problem: null, diagnostics };
   const errors = lemmaErrors(model, options.lemmas);
   if (errors.length > 0) return { problem: null, diagnostics: [...diagnostics, ...errors] };
-  const problem = options.besideOthers === true ? posed : asked(model, posed);
+  const problem = options.besideOthers === true ? posed : requestedProblem(model, posed);
   return { problem, diagnostics: [...diagnostics, ...refutedLemmas(model, problem, options.lemmas)] };
 }
 

@@ -17,6 +17,7 @@ import { workerExecutor } from "../executors.ts";
 import { checkStrategies } from "../strategies.ts";
 import { emitEvents, type Failure, type StrategyEvent } from "../strategy.ts";
 
+/** The threads of a search: the model that the workers read, their number, and their memory budget. */
 interface Threads {
   readonly copy: ModelCopy;
   readonly threads: number;
@@ -37,17 +38,17 @@ export async function simulateInParallel(
   const elapsed = stopwatch();
   const scheduler = new Scheduler<StrategyEvent>({ workers: threads.threads, budget: options.budget });
   const walks = options.walks ?? (options.uniform === true ? tuning.simulate.uniformWalks : undefined);
-  const isDivided = Number.isFinite(walks);
+  const hasWalkLimit = Number.isFinite(walks);
   const coverages = new Map<number, Coverage>([[0, noCoverage]]);
   const coverage = (): Coverage => joinCoverage([...coverages.values()]);
   const { maxErrors = 1 } = options;
   const errors = new MergedErrors(maxErrors);
   const report = (verdicts: readonly Verdict[], warnings: SimulateResult["warnings"]): SimulateResult =>
     errorsReport(verdicts, coverage(), warnings, maxErrors > 1 ? errors.verdicts.length : undefined);
-  const known: { own?: SimulateResult; failure?: Failure; isSpent?: boolean; isOver?: boolean } = {};
+  const outcome: { own?: SimulateResult; failure?: Failure; isMainDone?: boolean; isOver?: boolean } = {};
   const receive = (thread: number, event: StrategyEvent): void => {
     if (event.kind === "note") return reporter.note(event.text);
-    if (event.kind === "failure") return void (known.failure ??= event);
+    if (event.kind === "failure") return void (outcome.failure ??= event);
     const latest = event.kind === "progress" ? event.progress.coverage : event.answer.details.coverage;
     if (latest !== undefined) coverages.set(thread, latest);
     if (event.kind === "progress")
@@ -57,8 +58,8 @@ export async function simulateInParallel(
     errors.update(thread, found, event.kind === "bound" && found.length > (stats.violations ?? 0));
     if (errors.isFull) for (const [other, cancel] of cancels.entries()) if (!errors.minimizing.has(other)) cancel();
     if (event.kind === "bound") options.onFound?.(report(errors.verdicts, []));
-    else if (thread === 0) known.isSpent = !isDivided || known.own?.details.isMiss !== true;
-    known.isOver ||= known.isSpent && errors.minimizing.size === 0;
+    else if (thread === 0) outcome.isMainDone = !hasWalkLimit || outcome.own?.details.isMiss !== true;
+    outcome.isOver ||= outcome.isMainDone && errors.minimizing.size === 0;
   };
   const cancels: readonly (() => void)[] = Array.from({ length: threads.threads }, (_, thread) => {
     const share = walks === undefined ? undefined : Math.ceil((walks - thread) / threads.threads);
@@ -69,21 +70,22 @@ export async function simulateInParallel(
       onEvent: (event) => receive(thread, event),
       start: (listener) =>
         thread === 0
-          ? startHere(problem, own, listener, (own) => (known.own = own))
+          ? startInThisThread(problem, own, listener, (own) => (outcome.own = own))
           : startWorker(own, threads, listener),
     });
   });
-  await scheduler.run(() => (known.isOver === true || known.failure !== undefined ? 0 : Infinity));
-  const { own, failure } = known;
+  await scheduler.run(() => (outcome.isOver === true || outcome.failure !== undefined ? 0 : Infinity));
+  const { own, failure } = outcome;
   const warnings = own?.warnings.filter(({ code }) => code !== "W608") ?? [];
-  const ending = own?.details.isMiss === false ? allVerdicts(own).filter((verdict) => !isCounterexample(verdict)) : [];
-  if (errors.verdicts.length > 0) return report([...errors.verdicts, ...ending].slice(0, maxErrors), warnings);
+  const otherVerdicts =
+    own?.details.isMiss === false ? allVerdicts(own).filter((verdict) => !isCounterexample(verdict)) : [];
+  if (errors.verdicts.length > 0) return report([...errors.verdicts, ...otherVerdicts].slice(0, maxErrors), warnings);
   if (failure !== undefined && failure.failure !== "memory") throw failure.error ?? new InternalError(failure.message);
   if (own !== undefined && !own.details.isMiss) return own;
   return missReport(problem, failure === undefined ? options.budget.spent() : "memory", coverage(), warnings);
 }
 
-function startHere(
+function startInThisThread(
   problem: Problem,
   options: SimulateOptions,
   listener: Listener<StrategyEvent>,

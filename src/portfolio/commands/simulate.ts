@@ -24,13 +24,13 @@ export async function simulate(model: Model, options: Options = {}): Promise<Che
   const maxErrors = Math.max(1, options.maxErrors ?? 1);
   const refusals = refusalsOf({ ...problem, postcondition: null });
   // walks are not exhaustive up to their depth, so `judge` must not see it
-  const judged = (report: Result): Result => ({
+  const qualified = (report: Result): Result => ({
     ...judge({ ...report, depth: -1 }, refusals),
     depth: report.depth,
   });
   const answerOf = (report: SimulateResult): Checked => {
     const { coverage } = report.details;
-    return checked("simulate", model, problem, judged(report), diagnostics, run, {
+    return checked("simulate", model, problem, qualified(report), diagnostics, run, {
       walks: { walks: coverage.walks, longest: coverage.longest, generated: coverage.generated, seed },
       coverage,
     });
@@ -41,10 +41,14 @@ export async function simulate(model: Model, options: Options = {}): Promise<Che
   const threads = needsOneThread({ ...problem, view: null, postcondition: null }) ? 1 : threadsFor(options);
   const copy = threads > 1 ? copyOf(model) : null;
   const report = await run.engine(problem.program, async (common) => {
-    const own = { ...common, walks, length, seed, mode, uniform, minimize, maxErrors, onFound } as const;
-    if (copy === null) return simulateProblem(problem, own, run.reporter);
+    const walkOptions = { ...common, walks, length, seed, mode, uniform, minimize, maxErrors, onFound } as const;
+    if (copy === null) return simulateProblem(problem, walkOptions, run.reporter);
     const { simulateInParallel } = await import("./simulate-in-parallel.ts");
-    return simulateInParallel(problem, own, run.reporter, { copy, threads, megabytes: options.memoryMegabytes });
+    return simulateInParallel(problem, walkOptions, run.reporter, {
+      copy,
+      threads,
+      megabytes: options.memoryMegabytes,
+    });
   });
   return answerOf(report);
 }

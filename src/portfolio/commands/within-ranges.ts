@@ -5,12 +5,9 @@ import { allVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Posed } from "../../frontend/model/index.ts";
 
-/**
- * Restricts the integers that `Gen` chooses to the ranges that the spec states, so that the SAT solver can answer
- * (Ethereum's 3SF takes a minute, and has no answer in ten with all integers). Z3 first checks whether Init allows
- * other integers; if so, the problem is returned unchanged. `isAll` is true only if the result is known to cover all
- * integers that Init allows.
- */
+/** Restricts the integers that `Gen` chooses to the ranges that the spec states, so that the SAT solver, which is far
+ *  faster than Z3 here, can answer. Z3 first checks whether Init allows other integers; if so, the problem is returned
+ *  unchanged. `isAll` is true only if the result is known to cover all integers that Init allows. */
 export async function withinRanges(
   problem: Problem,
   { near }: Posed,

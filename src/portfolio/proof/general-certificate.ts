@@ -17,13 +17,13 @@ import { shareOfRun } from "../run/share-of-run.ts";
 /** Generalizes a certificate for the configured sizes to any size of these sets. The certificate may name the members
  *  of a quorum, whereas the spec's own predicates and the guards of its actions refer to the quorum as a whole. So all
  *  of them become candidates, and those that hold for all sizes are kept. Returns null if these do not suffice, or if
- *  `patience` seconds run out. */
+ *  `maxSeconds` run out. */
 export async function generalCertificate(
   model: Model,
   problem: Problem,
   certificate: Certificate,
   sets: readonly string[],
-  patience: number,
+  maxSeconds: number,
   run: Pick<Run, "budget">,
 ): Promise<Certificate | null> {
   if (certificate.property !== null) return null;
@@ -36,7 +36,7 @@ export async function generalCertificate(
     ...statedPredicates(read.model.lowered, again).filter(({ span }) => span.file !== candidate.span.file),
     ...effectLemmas(again.program, read.again.next).map((expr) => ({ ...candidate, expr })),
   ];
-  const budget = shareOfRun(run.budget, patience);
+  const budget = shareOfRun(run.budget, maxSeconds);
   const isOver = (): boolean => budget.spent() !== null;
   const inductive = await inductivePart(again, claims, budget);
   if (inductive === null) return null;

@@ -18,10 +18,10 @@ export interface MonitorModule {
   readonly textOf: (certificate: Certificate) => CertificateText;
 }
 
-/** Prints what `watched` adds to the program of `spec`. Validation compares the parsed text with `watched`. Throws
+/** Prints what `monitored` adds to the program of `spec`. Validation compares the parsed text with `monitored`. Throws
  *  NoMonitor if it is unprintable. */
-export function monitorModule(model: Model, spec: Problem, watched: Problem): MonitorModule {
-  const { program } = watched;
+export function monitorModule(model: Model, spec: Problem, monitored: Problem): MonitorModule {
+  const { program } = monitored;
   const added = program.definitions
     .slice(spec.program.definitions.length)
     .filter(({ id }) => program.namespace.definitions.has(id));
@@ -33,8 +33,8 @@ export function monitorModule(model: Model, spec: Problem, watched: Problem): Mo
     invariant(e?.kind === "apply", "a monitor defines its Init and Next");
     return program.definitions[e.definition].name;
   };
-  const invariants = checksOf(watched, "required", "state").map(({ name }) => name);
-  const overrides = { init: nameOf(watched.init), next: nameOf(watched.next), invariants, checkDeadlock: false };
+  const invariants = checksOf(monitored, "required", "state").map(({ name }) => name);
+  const overrides = { init: nameOf(monitored.init), next: nameOf(monitored.next), invariants, checkDeadlock: false };
   const written = writtenExpressions(model);
   const original = written.config && { ...written.config, properties: [] };
   const { libraries, deterministicGuess } = model.request;
@@ -47,7 +47,7 @@ export function monitorModule(model: Model, spec: Problem, watched: Problem): Mo
       return {
         certificate,
         config,
-        problem: watched,
+        problem: monitored,
         request: { spec: model.files.spec, libraries, deterministicGuess },
       };
     },

@@ -1,3 +1,4 @@
+// Extends a safety proof to the temporal properties, by the state graph and by the liveness-to-safety reduction.
 import type { Details } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
@@ -16,34 +17,34 @@ export interface WithBehaviours {
   readonly certificates: NonNullable<Details["liveness"]>;
 }
 
-type Subject = Omit<LivenessTask, "seconds" | "modules">;
+type BehavioursTask = Omit<LivenessTask, "seconds" | "modules">;
 
 /** Adds the results for the temporal properties to the report of a model with no safety error: either a violation, or
  *  the properties that hold and an `unknown` for the others. If the state graph has decided them, the search for a
- *  certificate or a shortest lasso gets a small budget. `tell` receives the partial result before each property, in
- *  case the run ends there. */
+ *  certificate or a shortest lasso gets a small budget. `onPartial` receives the partial result before each property,
+ *  in case the run ends there. */
 export async function withBehaviours(
   report: ProofResult,
-  task: Subject,
-  tell: (known: WithBehaviours) => void,
+  task: BehavioursTask,
+  onPartial: (resultSoFar: WithBehaviours) => void,
 ): Promise<WithBehaviours> {
   const { problem, run } = task;
   const { proveLiveness } = await import("./prove-liveness.ts");
   const certificates: NonNullable<Details["liveness"]>[number][] = [];
   const undecided = new Map<string, Undecided>();
-  const known = (from: number, graph: GraphResult | null): WithBehaviours => {
+  const resultSoFar = (from: number, graph: GraphResult | null): WithBehaviours => {
     if (graph?.kind === "violated") return violatedBy(graph.verdict, report);
     const rest = problem.liveness.slice(from).map(({ name, span }) => [name, { ...cutShort, span }] as const);
     const open = new Map<string, Undecided>([...rest, ...undecided]);
     const certified = certificates.filter((c) => !open.has(c.proves));
-    return { report: together(report, problem, open, graph), certificates: certified };
+    return { report: mergeResults(report, problem, open, graph), certificates: certified };
   };
-  tell(known(0, null));
+  onPartial(resultSoFar(0, null));
   const graph = await byGraph(task);
   for (const [i, property] of problem.liveness.entries()) {
     const { name, span } = property;
     if (undecided.has(name) || (graph?.kind === "violated" && graph.property !== name)) continue;
-    if (i > 0 || graph !== null) tell(known(i, graph));
+    if (i > 0 || graph !== null) onPartial(resultSoFar(i, graph));
     run.reporter.note(
       graph?.kind === "holds"
         ? `${name} holds on the complete state graph. Looking for a certificate.`
@@ -62,11 +63,11 @@ export async function withBehaviours(
     else undecided.set(name, { ...found, span });
   }
   invariant(graph?.kind !== "violated" || undecided.size > 0, "a temporal property with a lasso has no proof");
-  return known(problem.liveness.length, graph);
+  return resultSoFar(problem.liveness.length, graph);
 }
 
 /** Checks the temporal properties on the state graph after a complete search that found no inductive invariant. */
-export async function afterCompleteSearch(report: ProofResult, task: Subject): Promise<ProofResult> {
+export async function afterCompleteSearch(report: ProofResult, task: BehavioursTask): Promise<ProofResult> {
   const { verdict } = report;
   const { liveness } = task.problem;
   if (verdict.kind !== "holds" || !verdict.complete || verdict.isProved === true || liveness.length === 0)
@@ -85,7 +86,7 @@ export async function afterCompleteSearch(report: ProofResult, task: Subject): P
 
 /** Checks liveness on the state graph. Skipped in `check`, where the explicit search builds the graph, and when the
  *  user names strategies, which asks for a proof by those. */
-async function byGraph({ problem, options, run }: Subject): Promise<GraphResult | null> {
+async function byGraph({ problem, options, run }: BehavioursTask): Promise<GraphResult | null> {
   if (options.besideOthers === true || options.strategies !== undefined) return null;
   const { livenessByGraph } = await import("./liveness-by-graph.ts");
   return livenessByGraph(problem, options.seed ?? 1, run);
@@ -97,7 +98,7 @@ const violatedBy = (verdict: Verdict, report: ProofResult): WithBehaviours => ({
 });
 
 /** Adds the certified temporal properties to the report. The others hold on `graph`, or are undecided without one. */
-function together(
+function mergeResults(
   report: ProofResult,
   problem: Problem,
   uncertified: ReadonlyMap<string, Undecided>,
@@ -127,9 +128,9 @@ type Undecided = Extract<LivenessResult, { kind: "unknown" }> & { readonly span:
 /** Returns one `unknown` verdict for each distinct reason, naming the properties that it affects. */
 function verdictsOf(undecided: ReadonlyMap<string, Undecided>): readonly Verdict[] {
   const byReason = new Map<string, [string, Undecided][]>();
-  for (const one of undecided) {
-    const key = `${one[1].reason} ${one[1].detail}`;
-    byReason.set(key, [...(byReason.get(key) ?? []), one]);
+  for (const entry of undecided) {
+    const key = `${entry[1].reason} ${entry[1].detail}`;
+    byReason.set(key, [...(byReason.get(key) ?? []), entry]);
   }
   return [...byReason.values()].map((list) => {
     const [[, { reason, cause, detail, span }]] = list;

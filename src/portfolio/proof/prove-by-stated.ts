@@ -15,12 +15,12 @@ export function proveByStated(
   model: Model,
   posed: Problem,
   options: Options,
-  own: OneWayOptions,
+  searchOptions: OneWayOptions,
   onLearned?: LemmaOptions["onLearned"],
 ): Promise<StatedResult> {
   const problem = { ...posed, liveness: [] };
   const stated = statedLemmas(model, posed, options.lemmas);
-  const engine = engineOptions(model, posed, options, own);
+  const engine = engineOptions(model, posed, options, searchOptions);
   const onWeak: PartOptions["onWeak"] = async ({ conjuncts, isTruncated }, queries) => {
     const lemmas = regrouped(problem.program, stated, conjuncts).map(({ expr }) => expr);
     // an unprintable conjunct is missing from `lemmas`, and the others may depend on it
@@ -31,5 +31,5 @@ export function proveByStated(
   };
   // in `check`, the mined candidates deal with unbounded sets
   const size = options.besideOthers === true ? 0 : tuning.integerProofs.searchSize;
-  return proveStated(problem, stated, engine, own.reporter, { size, onWeak: onLearned && onWeak });
+  return proveStated(problem, stated, engine, searchOptions.reporter, { size, onWeak: onLearned && onWeak });
 }

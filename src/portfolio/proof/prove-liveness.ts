@@ -79,12 +79,12 @@ function proveMonitor(monitor: Monitor, property: NamedExpr, task: LivenessTask)
   const { problem } = monitor;
   const module = monitorModule(task.model, task.problem, problem);
   const provers = {
-    ic3: async (own: LivenessTask) =>
-      withConfig(await prove(problem, optionsOf(monitor, module, property, own), own.run.reporter), module),
-    houdini: (own: LivenessTask) => proveByProgress(monitor, property, own),
+    ic3: async (subtask: LivenessTask) =>
+      withConfig(await prove(problem, optionsOf(monitor, module, property, subtask), subtask.run.reporter), module),
+    houdini: (subtask: LivenessTask) => proveByProgress(monitor, property, subtask),
   };
   const requests = (["ic3", "houdini"] as const).map((name): ProofRequest => {
-    const run: Strategy["run"] = async (own) => (await provers[name]({ ...task, run: own.run })) ?? noProof;
+    const run: Strategy["run"] = async (subtask) => (await provers[name]({ ...task, run: subtask.run })) ?? noProof;
     return { strategy: { name, ...tuning.strategies[name], run }, options: {} };
   });
   const budget = task.run.budget.child({ timeoutSeconds: task.seconds });

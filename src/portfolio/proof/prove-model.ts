@@ -1,3 +1,4 @@
+// Plans and runs the proof strategies for a model, and then generalizes the proof to other sizes of its constants.
 import type { ProofResult } from "../../engines/prover/prove-options.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
@@ -81,9 +82,9 @@ function planOf(problem: Problem, options: Options, workers: number, hasQuorums:
   const strategies = proofStrategies.filter(({ name }) => names.includes(name));
   const ownThreads = (name: string): number => proofTraits(name).ownThreads?.(workers) ?? 0;
   const inWorker = strategies.findLast(({ name }) => ownThreads(name) > 0)?.name;
-  const apart = inWorker === undefined ? 0 : ownThreads(inWorker);
+  const workerThreads = inWorker === undefined ? 0 : ownThreads(inWorker);
   const threadsOf = (name: string): number =>
-    name === inWorker ? apart : proofTraits(name).domains === "infers" ? workers - apart : 1;
+    name === inWorker ? workerThreads : proofTraits(name).domains === "infers" ? workers - workerThreads : 1;
   const isWide = hasWideIntegers(problem);
   const headStart = isWide && startsWide(problem) ? tuning.integerProofs.headStart : 0;
   const delayOf = ({ name, delay }: ProofStrategy): number => {
@@ -93,7 +94,7 @@ function planOf(problem: Problem, options: Options, workers: number, hasQuorums:
     return ifWide === "first" && isWide ? 0 : ifWide === "sooner" ? delay - headStart : delay;
   };
   // the portfolio applies these options itself
-  const whole = {
+  const sharedOptions = {
     ...options,
     timeoutSeconds: undefined,
     profile: undefined,
@@ -102,20 +103,20 @@ function planOf(problem: Problem, options: Options, workers: number, hasQuorums:
   };
   const requests = strategies.map((strategy) => ({
     strategy: { ...strategy, delay: delayOf(strategy) },
-    options: plainOptions({ ...whole, workers: threadsOf(strategy.name) }),
+    options: plainOptions({ ...sharedOptions, workers: threadsOf(strategy.name) }),
   }));
   return { requests, inWorker };
 }
 
 /** Finds the other sizes of constants for which a proof holds. If another invariant may cover more sizes, it
- *  generalizes this invariant, or one that `again` finds. */
+ *  generalizes this invariant, or one that `searchAgain` finds. */
 async function forAnySize(
   model: Model,
   problem: Problem,
   report: ProofResult,
   run: Run,
   seconds: number,
-  again: () => Promise<ProofResult | null>,
+  searchAgain: () => Promise<ProofResult | null>,
 ): Promise<ProofResult> {
   const sizes = await sizesOf(model, problem, report, seconds, run);
   if (sizes === null) return report;
@@ -124,19 +125,19 @@ async function forAnySize(
   const possible = [...named, ...sizes.possible];
   if (possible.length === sizes.anySize.sets.length) return known;
   run.reporter.note(`Proved. Looking for an invariant for any number of elements in ${possible.join(" and ")}.`);
-  const ifBetter = async (found: ProofResult | null): Promise<ProofResult | null> => {
+  const ifMoreGeneral = async (found: ProofResult | null): Promise<ProofResult | null> => {
     const more = found === null ? null : await sizesOf(model, problem, found, seconds, run);
     if (found === null || more === null) return null;
     return more.anySize.sets.length > sizes.anySize.sets.length ? withSize(found, more) : null;
   };
   const general = async (from: ProofResult): Promise<ProofResult | null> =>
-    ifBetter(await proveGenerally(model, problem, from, possible, seconds, run));
+    ifMoreGeneral(await proveGenerally(model, problem, from, possible, seconds, run));
   const first = named.length > 0 ? null : await general(report);
   if (first !== null) return first;
-  const other = sizes.isOpen ? await again() : null;
+  const other = sizes.isOpen ? await searchAgain() : null;
   if (other === null) return known;
   if (isCounterexample(other.verdict)) return other;
-  return (await ifBetter(other)) ?? (named.length > 0 ? await general(other) : null) ?? known;
+  return (await ifMoreGeneral(other)) ?? (named.length > 0 ? await general(other) : null) ?? known;
 }
 
 /** Generalizes the invariant of `report` to any size of these sets, and validates it. Returns null if that fails. */
@@ -171,7 +172,7 @@ export async function sizesOf(
   model: Model,
   problem: Problem,
   report: ProofResult,
-  patience: number,
+  maxSeconds: number,
   run: Run,
 ): Promise<ProvedSizes | null> {
   const { certificate } = report.details;
@@ -183,5 +184,5 @@ export async function sizesOf(
   const named = certificate.constants.map(({ value }) => value.name);
   // invariants as written may spread the types over several conjuncts
   const isSpread = report.engine === "induction" && untypedVariables(again.program, claims[0]).length > 0;
-  return provedSizes(again, candidate, run, { types: isSpread ? candidate : claims[0], named, patience });
+  return provedSizes(again, candidate, run, { types: isSpread ? candidate : claims[0], named, maxSeconds });
 }

@@ -32,12 +32,12 @@ export function proveOneWay(
   problem: Problem,
   options: Options,
   guarded: Pick<EngineProveOptions, "predicates" | "lemmas"> | null,
-  own: OneWayOptions,
+  searchOptions: OneWayOptions,
 ): Promise<ProofResult> {
   return prove(
     { ...problem, liveness: [] },
-    { ...engineOptions(model, problem, options, own), ...guarded },
-    own.reporter,
+    { ...engineOptions(model, problem, options, searchOptions), ...guarded },
+    searchOptions.reporter,
   );
 }
 
@@ -68,10 +68,10 @@ export async function proveWithGuards(
   model: Model,
   problem: Problem,
   options: Options,
-  own: OneWayOptions,
+  searchOptions: OneWayOptions,
   lemmas: readonly NamedExpr[] = [],
 ): Promise<ProofResult | null> {
   const predicates = guardPredicates(problem);
-  if (predicates.length + lemmas.length === 0 || own.budget.signal.aborted) return null;
-  return proveOneWay(model, problem, options, { predicates, lemmas }, own);
+  if (predicates.length + lemmas.length === 0 || searchOptions.budget.signal.aborted) return null;
+  return proveOneWay(model, problem, options, { predicates, lemmas }, searchOptions);
 }

@@ -40,8 +40,11 @@ export async function proveSmaller(
     run.reporter.note(`Trying a smaller instance with ${size} elements in ${names.join(" and ")}.`);
     // an error of the smaller instance need not be one of the model
     const note = (text: string): void => run.reporter.note(`Smaller instance: ${text}`);
-    const own = { ...run, reporter: { ...run.reporter, note } };
-    last = await proveModel(smallerModel(model, smaller), smaller.problem, options, own, { workers, isForAll: true });
+    const smallerRun = { ...run, reporter: { ...run.reporter, note } };
+    last = await proveModel(smallerModel(model, smaller), smaller.problem, options, smallerRun, {
+      workers,
+      isForAll: true,
+    });
     const proof = allVerdicts(last).find((v) => v.kind === "proved");
     if (proof === undefined) return null;
     // the certificate's configuration assigns `I!S` as S; two sets of one name are not free

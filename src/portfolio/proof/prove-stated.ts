@@ -32,13 +32,13 @@ export async function proveStated(
 ): Promise<StatedResult> {
   const { budget } = options;
   const seconds = stopwatch();
-  const nothing = { report: null, lemmas: [] };
-  if ((await settledAtFirst(problem, options, reporter)) !== null) return nothing;
+  const noResult = { report: null, lemmas: [] };
+  if ((await settledAtFirst(problem, options, reporter)) !== null) return noResult;
   const part = await inductivePart(problem, stated, budget, {
     ...houdini,
     safetySeconds: tuning.budgets.houdiniSafety,
   });
-  if (part === null) return nothing;
+  if (part === null) return noResult;
   const conjuncts = regrouped(problem.program, stated, part.conjuncts);
   const lemmas = part.isTruncated ? [] : conjuncts;
   if (!part.isSafe) return { report: null, lemmas };
@@ -74,12 +74,12 @@ export function reportOf(
   { impossible, solver, stats }: InductReport,
   seconds: number,
 ): ProofResult {
-  const never = new Set(impossible.map(keyOf));
+  const impossibleKeys = new Set(impossible.map(keyOf));
   const actions = problem.next === null ? [] : namedActions(problem.program, problem.next);
   const untaken = actions.map((action) => ({
     name: action.name,
     span: action.span,
-    steps: never.has(keyOf(action)) ? null : 0,
+    steps: impossibleKeys.has(keyOf(action)) ? null : 0,
   }));
   const verdict = { kind: "proved", invariant: certificate.text, properties: provedNames(problem) } as const;
   return {
@@ -103,7 +103,10 @@ export function regrouped(
   const holds = new Set(part.map(({ expr }) => expr));
   const others = new Set(holds);
   const whole: NamedExpr[] = [];
-  const found = stated.map((one) => ({ one, items: splitConjuncts(program, one).map(({ expr }) => expr) }));
+  const found = stated.map((predicate) => ({
+    one: predicate,
+    items: splitConjuncts(program, predicate).map(({ expr }) => expr),
+  }));
   for (const { one, items } of found.sort((a, b) => b.items.length - a.items.length)) {
     if (!items.every((item) => holds.has(item)) || !items.some((item) => others.has(item))) continue;
     whole.push(one);

@@ -18,13 +18,13 @@ export interface ProvedSizes {
   readonly isOpen: boolean;
 }
 
-interface Known {
+interface SizeOptions {
   /** The part of the invariant that gives each variable its type. Default: the whole invariant. */
   readonly types?: NamedExpr;
   /** Elements that the invariant names but the spec does not. A set of another size need not contain them. */
   readonly named?: readonly string[];
-  /** Seconds for all sets together, and again for each single one; see `shareOfRun`. Default 10. */
-  readonly patience?: number;
+  /** The budget in seconds for all sets together, and again for each single one; see `shareOfRun`. Default 10. */
+  readonly maxSeconds?: number;
 }
 
 /** Finds the constant sets that can have any size while the invariant stays inductive. */
@@ -32,37 +32,37 @@ export async function provedSizes(
   problem: Problem,
   candidate: NamedExpr,
   run: Pick<Run, "budget">,
-  { types = candidate, named = [], patience = 10 }: Known = {},
+  { types = candidate, named = [], maxSeconds = 10 }: SizeOptions = {},
 ): Promise<ProvedSizes> {
   const { program, next } = problem;
   const evaluator = createEvaluator(program);
   const candidates = freeSets(program);
-  const budget = shareOfRun(run.budget, (candidates.length + 1) * patience);
+  const budget = shareOfRun(run.budget, (candidates.length + 1) * maxSeconds);
   // a failed attempt must not use up the work for the next, which also gets what earlier ones have left
-  const worked = workwatch();
+  const workSpent = workwatch();
   let attempts = 0;
-  const newAttempt = (): Budget => budget.child({ workSeconds: ++attempts * workOf(patience) - worked() });
+  const newAttempt = (): Budget => budget.child({ workSeconds: ++attempts * workOf(maxSeconds) - workSpent() });
   let attempt = newAttempt();
   const isOver = (): boolean => attempt.spent() !== null;
-  const askable = await askableSets(problem, types, candidates, evaluator, isOver);
+  const encodable = await askableSets(problem, types, candidates, evaluator, isOver);
   const sizes = (sets: readonly FreeSet[], quorums: readonly string[]): ProvedSizes => ({
     anySize: { sets: sets.map((s) => s.name), quorums },
-    possible: askable.map((s) => s.name),
+    possible: encodable.map((s) => s.name),
     isOpen: next !== null && choosesQuorums(program, next),
   });
-  const free = askable.filter((set) => !set.elements.some((v) => named.includes(printValue(v))));
+  const free = encodable.filter((set) => !set.elements.some((v) => named.includes(printValue(v))));
   if (free.length === 0) return sizes([], []);
   const solver = await quantifiedSolver(budget.signal);
-  const ask = (sets: readonly FreeSet[]): ReturnType<typeof holdForAll> =>
+  const checkSets = (sets: readonly FreeSet[]): ReturnType<typeof holdForAll> =>
     holdForAll(problem, candidate, sets, evaluator, solver.refutes, isOver);
   try {
-    const whole = await ask(free);
+    const whole = await checkSets(free);
     if (whole.kind === "holds") return sizes(free, whole.quorums);
     let known: readonly FreeSet[] = [];
     let quorums: readonly string[] = [];
     for (const set of free.length === 1 ? [] : free) {
       attempt = newAttempt();
-      const found = await ask([...known, set]);
+      const found = await checkSets([...known, set]);
       if (found.kind === "holds") [known, quorums] = [[...known, set], found.quorums];
     }
     return sizes(known, quorums);

@@ -16,12 +16,13 @@ export function smallerModel(model: Model, { problem, values }: Smaller): Model 
   const program = { ...withValues(lowered.program, values), modelValues: problem.program.modelValues };
   const find = (name: string): Definition | null => program.definitions[lowered.find(name)?.id ?? -1] ?? null;
   let config = model.config ?? parseConfig("", "").config;
-  for (const [id, value] of values) config = assigning(config, lowered.program.definitions[id], value);
+  for (const [id, value] of values) config = withConstant(config, lowered.program.definitions[id], value);
   return { ...model, config, lowered: { ...lowered, program, find } };
 }
 
-/** Changes the entry that gives the definition its value, in place since entries order the model values; or adds one. */
-function assigning(config: Config, { name, body, instance }: Definition, value: Value): Config {
+/** Changes the entry that gives the definition its value, in place since entries order the model values; or adds
+ *  one. */
+function withConstant(config: Config, { name, body, instance }: Definition, value: Value): Config {
   const text = name.slice(name.lastIndexOf("!") + 1);
   const given = body.kind === "literal" ? printValue(body.value) : null;
   const at = config.constants.findIndex((c) => c.name.text.split("!").at(-1) === text && printValue(c.value) === given);

@@ -42,18 +42,18 @@ export function checked(
     shown: aliasOf(problem),
     details: {
       ...details,
-      ...whyPossible(verdict, problem, model),
+      ...explainLiveness(verdict, problem, model),
       ...(untaken === undefined ? {} : { untaken }),
       profile: run.profile(problem.program),
     },
   };
   if (command === "export") return answer;
   const marked = markSampled(answer, problem);
-  const listed = { ...marked, obligations: decideObligations(askedOf(answer, problem), marked) };
+  const listed = { ...marked, obligations: decideObligations(obligationsOf(answer, problem), marked) };
   return run.isPartial ? listed : requireObligations(listed);
 }
 
-function askedOf({ command, model, details: { induction } }: Checked, problem: Problem): readonly Obligation[] {
+function obligationsOf({ command, model, details: { induction } }: Checked, problem: Problem): readonly Obligation[] {
   // `prove --inv` has removed the temporal properties from its problem
   const posed = command === "prove" ? (pose(model).problem ?? problem) : problem;
   const listed = listObligations(command, model, posed);
@@ -66,7 +66,7 @@ function askedOf({ command, model, details: { induction } }: Checked, problem: P
 }
 
 /** For a liveness violation, explains why the spec and its fairness allow the behaviour. */
-function whyPossible(
+function explainLiveness(
   verdict: Verdict,
   problem: Problem,
   { sources }: Model,

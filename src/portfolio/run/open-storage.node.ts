@@ -1,3 +1,4 @@
+// Opens the files of an explicit search: the folder for spilled states, and checkpoints.
 import fs from "node:fs";
 import { buildId } from "../../base/build-id.ts";
 import { formatCount } from "../../base/format-count.ts";
@@ -80,7 +81,7 @@ function openFolder(
         disk.close();
         accessing(folder, unlock);
       });
-    const gap = manifest !== null && lacksGuesses(manifest, model, problem) ? oneGuess : undefined;
+    const gap = manifest !== null && lacksGuesses(manifest, model, problem) ? missingGuessesReason : undefined;
     return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close, gap };
   } catch (error) {
     unlock();
@@ -110,16 +111,16 @@ function checkpointsIn(
   const dataFiles = new Map(manifest?.model.dataFiles);
   const builds = [...new Set([...(manifest?.builds ?? []), buildId])];
   const emit = request.onCheckpoint ?? ((event: CheckpointEvent): void => request.onNote?.(sentenceOf(event)));
-  let next = deadlineIn(checkpointSeconds);
+  let nextSave = deadlineIn(checkpointSeconds);
   const report = (kind: CheckpointEvent["kind"], { counts, queue }: Checkpoint): void => {
     emit({ kind, folder, distinct: counts.distinct, queue });
-    next = deadlineIn(checkpointSeconds);
+    nextSave = deadlineIn(checkpointSeconds);
   };
   return {
     disk,
     dataFiles,
     saved: manifest?.search ?? null,
-    isDue: () => next.expired(),
+    isDue: () => nextSave.expired(),
     resumed: (search) => report("resumed", search),
     save: (search) => {
       disk.commit(
@@ -138,7 +139,7 @@ function checkpointsIn(
 const lacksGuesses = ({ search }: Manifest, { request }: Model, problem: Problem): boolean =>
   search.hasLegacyFingerprints && guessesFreely(request, problem);
 
-const oneGuess = "the checkpoint has only one choice of each Guess; search again with an empty folder";
+const missingGuessesReason = "the checkpoint has only one choice of each Guess; search again with an empty folder";
 
 function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {
   const others = builds.filter((build) => build !== buildId).join(", ");

@@ -39,8 +39,8 @@ export interface Run {
 
 /** Creates the context of a command, and starts its clock. */
 export function begin(options: Options): Run {
-  const spent = stopwatch();
-  const worked = workwatch();
+  const elapsed = stopwatch();
+  const workSpent = workwatch();
   const budget = new Budget(options);
   const now = epochSeconds;
   let profiler: Profiler | undefined;
@@ -51,19 +51,19 @@ export function begin(options: Options): Run {
     budget,
     now,
     engine: async (program, work) => {
-      const drafting = options.profile === true ? draftingProfiler(program, options.onProfile) : null;
-      profiler = drafting?.profiler;
+      const interim = options.profile === true ? interimProfiler(program, options.onProfile) : null;
+      profiler = interim?.profiler;
       try {
         return await work({ budget, now, profiler });
       } finally {
-        drafting?.end();
+        interim?.end();
       }
     },
     profile: (program) =>
       options.profile === true ? profileOf(profiler ?? new Profiler(() => 0), program) : undefined,
     measured: (stats) => ({
-      wallSeconds: round(spent()),
-      workSeconds: round(worked()),
+      wallSeconds: round(elapsed()),
+      workSeconds: round(workSpent()),
       ...roundAll(stats),
       ...memory(),
     }),
@@ -73,7 +73,7 @@ export function begin(options: Options): Run {
 const profileOf = ({ root, asked }: Profiler, program: Program): Profile => summarize(root, program, asked);
 
 /** The minimum time between two interim profiles. */
-const draftMilliseconds = 1000;
+const interimMilliseconds = 1000;
 /** The pause after an interim profile is at least this many times as long as it took. */
 const minPauseFactor = 20;
 
@@ -81,29 +81,29 @@ const minPauseFactor = 20;
  * Returns a profiler that periodically reports an interim profile until `end` is called. The time spent on these
  * reports is excluded from the measurements.
  */
-function draftingProfiler(
+function interimProfiler(
   program: Program,
   onProfile: Options["onProfile"],
 ): { readonly profiler: Profiler; end(): void } {
   const elapsed = stopwatch();
   const milliseconds = (): number => elapsed() * 1000;
   if (onProfile === undefined) return { profiler: new Profiler(milliseconds), end: () => {} };
-  let drafting = 0; // total milliseconds spent on interim profiles
-  let due = milliseconds() + draftMilliseconds;
+  let interim = 0; // total milliseconds spent on interim profiles
+  let due = milliseconds() + interimMilliseconds;
   const now = (): number => {
     const time = milliseconds();
-    const measured = time - drafting;
+    const measured = time - interim;
     if (time < due) return measured;
     due = Infinity;
     onProfile(profileOf(profiler, program));
     const took = milliseconds() - time;
-    drafting += took;
-    due = time + took + Math.max(draftMilliseconds, minPauseFactor * took);
+    interim += took;
+    due = time + took + Math.max(interimMilliseconds, minPauseFactor * took);
     return measured;
   };
   const profiler = new Profiler(now);
   // a timer is needed too: while the solver works, nothing is evaluated, so nothing calls `now`
-  return { profiler, end: repeatEvery(draftMilliseconds / 1000, now) };
+  return { profiler, end: repeatEvery(interimMilliseconds / 1000, now) };
 }
 
 function roundAll(stats: Readonly<Record<string, number>>): Readonly<Record<string, number>> {

@@ -1,7 +1,7 @@
 import { defaultMegabytes, processors } from "./machine.node.ts";
 
 /** The memory that a thread may need for the code and the spec alone. */
-const megabytesOfThread = 200;
+const megabytesPerThread = 200;
 
 /**
  * A run stays in one thread for this many seconds, unless a thread count was given: most models finish before another
@@ -9,15 +9,15 @@ const megabytesOfThread = 200;
  */
 export const secondsAlone = 1;
 
-/** Returns the number of threads for a run: `asked` if given, else one per processor, limited by the memory. */
-export function workersFor(asked: number | undefined, megabytes = defaultMegabytes()): number {
-  return asked ?? Math.max(1, Math.min(processors(), Math.floor(megabytes / megabytesOfThread)));
+/** Returns the number of threads for a run: `requested` if given, else one per processor, limited by the memory. */
+export function workersFor(requested: number | undefined, megabytes = defaultMegabytes()): number {
+  return requested ?? Math.max(1, Math.min(processors(), Math.floor(megabytes / megabytesPerThread)));
 }
 
 /**
  * Returns the number of solver threads for obligations. Two are not faster than one; see docs/internals/proofs.md.
  */
-export function solversFor(asked: number | undefined): number {
-  const threads = workersFor(asked);
-  return asked === undefined && threads === 2 ? 1 : threads;
+export function solversFor(requested: number | undefined): number {
+  const threads = workersFor(requested);
+  return requested === undefined && threads === 2 ? 1 : threads;
 }

@@ -22,12 +22,12 @@ export function conjunctsOf(program: Program, formula: Expr, evaluator: Evaluato
     if (levelOf(program, close(part)) === 3) {
       if (expr.kind === "and") return expr.items.forEach((item) => split(inner(item), bindings));
       if (expr.kind === "forall") {
-        const own = expr.bindings.map((b) => ({ ...b, set: close({ expr: b.set, frames }) }));
+        const closedBindings = expr.bindings.map((b) => ({ ...b, set: close({ expr: b.set, frames }) }));
         // an operator that is applied inside its own argument binds the same variable twice
         const isNew = (b: Binding): boolean => bindings.every((outer) => outer.variable.id !== b.variable.id);
-        if (own.every((b) => isPlain(program, b) && isNew(b))) {
-          if (own.some((b) => isEmpty(evaluator, b.set))) return;
-          return split(inner(expr.body), [...bindings, ...own]);
+        if (closedBindings.every((b) => isConstantBinding(program, b) && isNew(b))) {
+          if (closedBindings.some((b) => isEmpty(evaluator, b.set))) return;
+          return split(inner(expr.body), [...bindings, ...closedBindings]);
         }
       }
       const next = unfold(program, part);
@@ -48,5 +48,5 @@ function isEmpty(evaluator: Evaluator, set: Expr): boolean {
   return evaluator.constant({ kind: "builtin", operator: "=", arguments: [set, empty], span }) === true;
 }
 
-const isPlain = (program: Program, { variable, set }: Binding): boolean =>
+const isConstantBinding = (program: Program, { variable, set }: Binding): boolean =>
   variable.tuple === null && freeLocals(set).size === 0 && levelOf(program, set) === 0;

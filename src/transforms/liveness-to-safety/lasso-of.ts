@@ -17,8 +17,8 @@ export function lassoOf(
   evaluator: Evaluator,
 ): Trace {
   const names = program.variables.map((v) => v.name);
-  const after = states.findIndex((s) => s.values[marked.variable] === true);
-  invariant(after > 0, "a state is marked on the way");
+  const firstMarked = states.findIndex((s) => s.values[marked.variable] === true);
+  invariant(firstMarked > 0, "a state is marked on the way");
   const walk: TraceState[] = [];
   let loop = 0;
   states.forEach((state, i) => {
@@ -27,7 +27,7 @@ export function lassoOf(
     if (before === undefined) walk.push({ values, action: null });
     else if (values.some((value, v) => !equalValues(value, before.values[v])))
       walk.push({ values, action: actionOfStep(next, evaluator, before.values, values) });
-    if (i === after - 1) loop = walk.length - 1;
+    if (i === firstMarked - 1) loop = walk.length - 1;
   });
   const last = walk.length - 1;
   return loop === last

@@ -1,3 +1,4 @@
+// Builds the formulas of the liveness-to-safety monitor: its Init, its Next and its invariant.
 import { noSpan as span } from "../../base/span.ts";
 import {
   bind,
@@ -31,7 +32,7 @@ export interface Condition {
   readonly enabled: Flag | null;
 }
 
-/** The variables of a monitor, and the predicates that it watches; see `Course`. */
+/** The variables of a monitor, and the predicates that it records; see `Violation`. */
 export interface MonitorParts {
   /** The variables of the spec, by name. */
   readonly state: readonly { readonly name: string; readonly value: Expr }[];
@@ -43,9 +44,9 @@ export interface MonitorParts {
   /** Whether the violation can start in the initial state; null: it always can. */
   readonly relevant: Flag | null;
   readonly throughout: readonly Expr[];
-  /** Records whether the violation has begun (see `Moment`); null if it has no such starting state. */
+  /** Records whether the violation has begun (see `Onset`); null if it has no such starting state. */
   readonly begun: { readonly variable: Expr; readonly start: readonly Expr[]; readonly since: readonly Expr[] } | null;
-  /** Records whether `Moment.before` has held; null if there is no such formula. */
+  /** Records whether `Onset.before` has held; null if there is no such formula. */
   readonly ready: Flag | null;
   readonly persistent: readonly Expr[];
   readonly conditions: readonly Condition[];
@@ -63,12 +64,13 @@ const variablesOf = (...owners: readonly ({ readonly variable: Expr } | null)[])
 const flagsOf = ({ conditions }: MonitorParts): readonly (Flag & Pick<Condition, "keys">)[] =>
   conditions.flatMap(({ keys, met, enabled }) => [met, enabled ?? []].flat().map((flag) => ({ ...flag, keys })));
 
-const at = (keys: readonly Binding[], { variable }: Flag): Expr =>
+const flagValue = (keys: readonly Binding[], { variable }: Flag): Expr =>
   keys.length === 0 ? variable : select(variable, tupled(keys.map((key) => local(key.variable))));
 
 /** Returns the record of the current state. */
 export const stateRecord = ({ state }: MonitorParts): Expr => ({ kind: "record", fields: state, span });
 
+/** Returns the monitored Init: the spec's Init, with no state saved and all flags false. */
 export function monitorInit(parts: MonitorParts, init: Expr): Expr {
   const { chosen, relevant, begun, ready, marked, mark } = parts;
   return and(
@@ -91,14 +93,18 @@ export function monitorNext(parts: MonitorParts, next: Expr): Expr {
   const waiting = and(
     call("~", marked),
     ...unchanged([marked, mark, ...variablesOf(...flags)]),
-    ...(begun === null ? [] : [or(and(call("~", begun.variable), ...unchanged([begun.variable])), beginning(parts))]),
+    ...(begun === null
+      ? []
+      : [or(and(call("~", begun.variable), ...unchanged([begun.variable])), beginsViolation(parts))]),
   );
-  const watching = and(
+  const recording = and(
     becomes(marked, literal(true)),
     becomes(mark, conditional(marked, mark, stateRecord(parts))),
-    ...(begun === null ? [] : [beginning(parts)]),
+    ...(begun === null ? [] : [beginsViolation(parts)]),
     ...parts.persistent,
-    ...flags.map((flag) => becomes(flag.variable, bind("function", flag.keys, or(at(flag.keys, flag), flag.event)))),
+    ...flags.map((flag) =>
+      becomes(flag.variable, bind("function", flag.keys, or(flagValue(flag.keys, flag), flag.event))),
+    ),
   );
   return and(
     or(next, ...unchanged(parts.state.map(({ value }) => value))),
@@ -106,11 +112,11 @@ export function monitorNext(parts: MonitorParts, next: Expr): Expr {
     ...unchanged(variablesOf(...chosen, relevant)),
     ...parts.throughout,
     ...(ready === null ? [] : [becomes(ready.variable, or(ready.variable, ready.event))]),
-    or(waiting, watching),
+    or(waiting, recording),
   );
 }
 
-function beginning({ begun, ready }: MonitorParts): Expr {
+function beginsViolation({ begun, ready }: MonitorParts): Expr {
   if (begun === null) return literal(true);
   const needed = [...variablesOf(ready).map(prime), ...begun.start].map((event) => or(begun.variable, event));
   return and(...needed, ...begun.since, becomes(begun.variable, literal(true)));
@@ -119,7 +125,11 @@ function beginning({ begun, ready }: MonitorParts): Expr {
 /** Returns the invariant that no behaviour returns to the saved state with all conditions met. */
 export function noReturn(parts: MonitorParts): Expr {
   const satisfied = parts.conditions.map(({ keys, met, enabled }) =>
-    bind("forall", keys, enabled === null ? at(keys, met) : call("=>", at(keys, enabled), at(keys, met))),
+    bind(
+      "forall",
+      keys,
+      enabled === null ? flagValue(keys, met) : call("=>", flagValue(keys, enabled), flagValue(keys, met)),
+    ),
   );
   return call("~", and(parts.marked, call("=", parts.mark, stateRecord(parts)), ...satisfied));
 }

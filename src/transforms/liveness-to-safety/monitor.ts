@@ -10,7 +10,7 @@ import { Translator } from "../../eval/temporal/translate.ts";
 import { formulasOf } from "../../frontend/config/assemble.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { conjunctsOf, type Quantified } from "./conjuncts.ts";
-import { type Course, courseOf } from "./course.ts";
+import { type Violation, violationOf } from "./violation.ts";
 import {
   type Condition,
   type Flag,
@@ -27,7 +27,8 @@ import { ProgramExtension } from "./program-extension.ts";
  * everything that fairness and the violation require has happened on the way. `lassoOf` converts a counterexample back.
  */
 export interface Monitor {
-  /** Its program extends that of the spec, and defines its Init, Next and invariants. If these hold, so does the property. */
+  /** Its program extends that of the spec, and defines its Init, Next and invariants. If these hold, so does the
+   *  property. */
   readonly problem: Problem;
   readonly parts: MonitorParts;
   /** False: the invariant may be violated although the property holds. */
@@ -38,11 +39,10 @@ export interface Monitor {
 export class NoMonitor extends Error {}
 
 /** Returns the monitors for one property; all of them have to be proved. Their names are not `taken`. Throws NoMonitor,
- *  NotCheckable and EvaluationError.
- *
- *  Precondition: every fair behaviour that violates the property leads some monitor to a state that violates its invariant.
- *  So fairness and the negated property may be weakened (`isExact`), but never strengthened. The caller ensures that the
- *  certificate confines each variable to a finite set: otherwise a violation need not be a lasso. */
+ *  NotCheckable and EvaluationError.  Precondition: every fair behaviour that violates the property leads some monitor
+ *  to a state that violates its invariant. So fairness and the negated property may be weakened (`isExact`), but never
+ *  strengthened. The caller ensures that the certificate confines each variable to a finite set: otherwise a violation
+ *  need not be a lasso. */
 export function monitorsOf(
   problem: Problem,
   property: NamedExpr,
@@ -59,7 +59,7 @@ export function monitorsOf(
     if (alternatives === null) throw new NoMonitor("it expands to too many disjuncts");
     return alternatives.map((conditions) => {
       const extension = new ProgramExtension(program, formulasOf(problem), taken, property.span);
-      return new MonitorBuilder(problem, extension, translator).build(courseOf(conditions), bindings, fairness);
+      return new MonitorBuilder(problem, extension, translator).build(violationOf(conditions), bindings, fairness);
     });
   });
 }
@@ -84,19 +84,19 @@ class MonitorBuilder {
     this.#translator = translator;
   }
 
-  build(course: Course, bindings: readonly Binding[], fairness: readonly Quantified[]): Monitor {
+  build(violation: Violation, bindings: readonly Binding[], fairness: readonly Quantified[]): Monitor {
     const { init, next } = this.#problem;
     if (init === null || next === null) throw new NoMonitor("there is no next-state relation");
     const extension = this.#extension;
-    const parts = this.#parts(course, bindings, fairness);
-    const [first, step] = [this.#named("InitOfSpec", init), this.#named("NextOfSpec", next)];
-    const watched = {
+    const parts = this.#parts(violation, bindings, fairness);
+    const [first, step] = [this.#define("InitOfSpec", init), this.#define("NextOfSpec", next)];
+    const monitored = {
       init: extension.define("WatchedInit", 1, monitorInit(parts, first)),
       next: extension.define("WatchedNext", 2, monitorNext(parts, step)),
     };
     const goal = extension.invariant("NoReturn", noReturn(parts));
     const problem: Problem = {
-      ...watched,
+      ...monitored,
       program: extension.program(),
       checks: [goal, ...checksOf(this.#problem, "restriction")],
       liveness: [],
@@ -108,36 +108,36 @@ class MonitorBuilder {
       periodic: null,
       checkDeadlock: false,
     };
-    return { problem, parts, isExact: this.#isExact && course.isExact };
+    return { problem, parts, isExact: this.#isExact && violation.isExact };
   }
 
-  #parts(course: Course, bindings: readonly Binding[], fairness: readonly Quantified[]): MonitorParts {
+  #parts(violation: Violation, bindings: readonly Binding[], fairness: readonly Quantified[]): MonitorParts {
     const extension = this.#extension;
-    const { first, moment } = course;
+    const { first, moment } = violation;
     const chosen = bindings.map((b) => ({
       variable: extension.variable(`some_${b.variable.name}`),
-      set: this.#named("Domain", b.set),
+      set: this.#define("Domain", b.set),
     }));
-    const given = new Map(bindings.map((b, i) => [b.variable.id, chosen[i].variable]));
+    const substitution = new Map(bindings.map((b, i) => [b.variable.id, chosen[i].variable]));
     const { table } = this.#translator;
-    const all = (wish: string, formulas: readonly Formula[]): readonly Expr[] =>
-      formulas.length === 0 ? [] : [this.#predicate(wish, table.and(formulas), given)];
-    const flag = (name: string, wish: string, formulas: readonly Formula[] = []): Flag | null =>
-      formulas.length === 0 ? null : this.#flag(name, wish, table.and(formulas), given);
+    const predicates = (preferredName: string, formulas: readonly Formula[]): readonly Expr[] =>
+      formulas.length === 0 ? [] : [this.#predicate(preferredName, table.and(formulas), substitution)];
+    const flag = (name: string, preferredName: string, formulas: readonly Formula[] = []): Flag | null =>
+      formulas.length === 0 ? null : this.#flag(name, preferredName, table.and(formulas), substitution);
     const own = {
       relevant: flag("relevant", "First", first),
-      throughout: all("Throughout", course.throughout),
+      throughout: predicates("Throughout", violation.throughout),
       begun: moment && {
         variable: extension.variable("begun"),
-        start: all("Start", moment.start),
-        since: all("Since", moment.since),
+        start: predicates("Start", moment.start),
+        since: predicates("Since", moment.since),
       },
       ready: flag("ready", "Before", moment?.before),
       marked: extension.variable("marked"),
       mark: extension.variable("mark"),
     };
     for (const conjunct of fairness) this.#addFairness(conjunct);
-    this.#require(course, [], given);
+    this.#addCycleConditions(violation, [], substitution);
     const state = this.#problem.program.variables.map((v) => ({ name: v.name, value: variable(v) }));
     return { ...own, state, chosen, persistent: this.#persistent, conditions: this.#conditions };
   }
@@ -152,59 +152,67 @@ class MonitorBuilder {
     if (conditions.rest.kind !== "true") this.#isExact = false;
     const keys = bindings.map((b) => ({
       variable: this.#extension.bound(b.variable.name),
-      set: this.#named("Domain", b.set),
+      set: this.#define("Domain", b.set),
     }));
-    this.#require(conditions, keys, new Map(bindings.map((b, i) => [b.variable.id, local(keys[i].variable)])));
+    this.#addCycleConditions(
+      conditions,
+      keys,
+      new Map(bindings.map((b, i) => [b.variable.id, local(keys[i].variable)])),
+    );
   }
 
   /** Requires the conditions of the cycle, for all values of `keys`. */
-  #require(
-    { strong, recurring, persistent }: Pick<Course, "strong" | "recurring" | "persistent">,
+  #addCycleConditions(
+    { strong, recurring, persistent }: Pick<Violation, "strong" | "recurring" | "persistent">,
     keys: readonly Binding[],
-    given: Arguments,
+    substitution: Arguments,
   ): void {
     const ifEnabled = ({ taken, enabled }: Strong): Condition => ({
       keys,
-      met: this.#flag("taken", "Taken", taken, given),
-      enabled: this.#flag("enabled", "Able", enabled, given),
+      met: this.#flag("taken", "Taken", taken, substitution),
+      enabled: this.#flag("enabled", "Able", enabled, substitution),
     });
     this.#conditions.push(
       ...strong.map(ifEnabled),
-      ...recurring.map((f) => ({ keys, met: this.#flag("met", "Met", f, given), enabled: null })),
+      ...recurring.map((f) => ({ keys, met: this.#flag("met", "Met", f, substitution), enabled: null })),
     );
-    this.#persistent.push(...persistent.map((f) => bind("forall", keys, this.#predicate("Lasting", f, given))));
+    this.#persistent.push(...persistent.map((f) => bind("forall", keys, this.#predicate("Lasting", f, substitution))));
   }
 
-  #flag(name: string, wish: string, f: Formula, given: Arguments): Flag {
-    return { variable: this.#extension.variable(name), event: this.#predicate(wish, f, given) };
+  #flag(name: string, preferredName: string, f: Formula, substitution: Arguments): Flag {
+    return { variable: this.#extension.variable(name), event: this.#predicate(preferredName, f, substitution) };
   }
 
   /** A variable of the monitor stands for a constant only in states of the behaviour: under ENABLED, its next value is
    *  arbitrary. Such a predicate is given the current value, as in `\E i \in {some_i} : P(i)`. */
-  #predicate(wish: string, f: Formula, given: Arguments): Expr {
+  #predicate(preferredName: string, f: Formula, substitution: Arguments): Expr {
     const body = this.#expression(f);
-    if (!hasOtherState(this.#problem.program, body)) return this.#named(wish, body, given);
-    const rigid = new Map(given);
+    if (!hasOtherState(this.#problem.program, body)) return this.#define(preferredName, body, substitution);
+    const rigid = new Map(substitution);
     const bindings: Binding[] = [];
     for (const [id, { name }] of freeLocals(body)) {
-      const argument = given.get(id);
+      const argument = substitution.get(id);
       if (argument?.kind !== "variable") continue;
       const value = this.#extension.bound(name);
       bindings.push({ variable: value, set: { kind: "set", elements: [argument], span: argument.span } });
       rigid.set(id, local(value));
     }
-    return bind("exists", bindings, this.#named(wish, body, rigid));
+    return bind("exists", bindings, this.#define(preferredName, body, rigid));
   }
 
   /** Returns the application of a new definition for the expression, or the expression if it is a name. */
-  #named(wish: string, body: Expr, given: Arguments = new Map()): Expr {
+  #define(preferredName: string, body: Expr, substitution: Arguments = new Map()): Expr {
     if (body.kind === "apply" && body.arguments.length === 0) return body;
-    const used = [...given].flatMap(([id, argument]) => {
+    const used = [...substitution].flatMap(([id, argument]) => {
       const name = freeLocals(body).get(id)?.name;
       return name === undefined ? [] : [{ parameter: { id, name, arity: 0 }, argument }];
     });
     const parameters = used.map(({ parameter }) => parameter);
-    const { id, span } = this.#extension.copy(wish, { level: levelOf(this.#problem.program, body), parameters, body });
+    const { id, span } = this.#extension.copy(preferredName, {
+      level: levelOf(this.#problem.program, body),
+      parameters,
+      body,
+    });
     return { kind: "apply", definition: id, arguments: used.map(({ argument }) => argument), span };
   }
 

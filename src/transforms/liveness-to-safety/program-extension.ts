@@ -25,12 +25,13 @@ export class ProgramExtension {
   readonly #named: Definition[] = [];
   readonly #supply: NameSupply;
   readonly #span: Span;
-  /** The locals of the program and the formulas are below this number. Each new definition gets a range of that size. */
-  readonly #limit: number;
+  /** The locals of the program and the formulas are below this number. Each new definition gets a range of that
+   *  size. */
+  readonly #localRange: number;
   #nextLocal: number;
 
-  /** `formulas`: those outside the program whose parts are copied. `taken`: names to avoid besides those of the program.
-   *  `span`: the location of all that is added. */
+  /** `formulas`: those outside the program whose parts are copied. `taken`: names to avoid besides those of the
+   *  program. `span`: the location of all that is added. */
   constructor(program: Program, formulas: readonly Expr[], taken: readonly string[], span: Span) {
     this.#base = program;
     this.#variables = [...program.variables];
@@ -38,34 +39,36 @@ export class ProgramExtension {
     // an entry `v = v` of the configuration would override a definition v
     this.#supply = new NameSupply(new Set([...taken, ...program.namespace.taken, ...program.modelValues]));
     this.#span = span;
-    this.#limit = localLimit(program, formulas);
-    this.#nextLocal = this.#limit;
+    this.#localRange = localLimit(program, formulas);
+    this.#nextLocal = this.#localRange;
   }
 
-  variable(wish: string): VariableUse {
+  /** Declares a variable, and returns a use of it. */
+  variable(preferredName: string): VariableUse {
     const id = this.#variables.length as VariableId; // ids are indices
-    this.#variables.push({ id, name: this.#supply.global(wish), span: this.#span });
+    this.#variables.push({ id, name: this.#supply.global(preferredName), span: this.#span });
     return variable({ id });
   }
 
+  /** Returns a bound variable with a fresh id. */
   bound(name: string): BoundVariable {
     return { id: this.#nextLocal++ as LocalId, name, tuple: null }; // a number that no local has
   }
 
   /** Defines a formula whose bound variables come from `bound`, and returns a use of it. */
-  define(wish: string, level: Level, body: Expr): Expr {
-    return reference(this.#name(wish, { level, body, parameters: [] }));
+  define(preferredName: string, level: Level, body: Expr): Expr {
+    return reference(this.#addNamed(preferredName, { level, body, parameters: [] }));
   }
 
   /** Defines a state predicate, and returns the check that it is an invariant. */
-  invariant(wish: string, body: Expr): Check {
-    const definition = this.#name(wish, { level: 1, body, parameters: [] });
+  invariant(preferredName: string, body: Expr): Check {
+    const definition = this.#addNamed(preferredName, { level: 1, body, parameters: [] });
     return { name: definition.name, expr: reference(definition), span: this.#span, about: "state", role: "required" };
   }
 
   /** Defines an operator that consists of parts of the program and the formulas. */
-  copy(wish: string, parts: Operator): Definition {
-    return this.#name(wish, this.#withOwnLocals(parts));
+  copy(preferredName: string, parts: Operator): Definition {
+    return this.#addNamed(preferredName, this.#withOwnLocals(parts));
   }
 
   /** Like `copy`, but the operator is not added to the namespace. */
@@ -73,6 +76,7 @@ export class ProgramExtension {
     return this.#add(name, this.#withOwnLocals(parts));
   }
 
+  /** Returns the extended program. */
   program(): Program {
     const { namespace } = this.#base;
     const paths = this.#named.map(({ id, name, parameters }) => [id, [{ name, arity: parameters.length }]] as const);
@@ -90,12 +94,12 @@ export class ProgramExtension {
   }
 
   #withOwnLocals<T>(parts: T): T {
-    this.#nextLocal += this.#limit;
-    return shiftLocals(parts, this.#nextLocal - this.#limit);
+    this.#nextLocal += this.#localRange;
+    return shiftLocals(parts, this.#nextLocal - this.#localRange);
   }
 
-  #name(wish: string, parts: Operator): Definition {
-    const definition = this.#add(this.#supply.global(wish), parts);
+  #addNamed(preferredName: string, parts: Operator): Definition {
+    const definition = this.#add(this.#supply.global(preferredName), parts);
     this.#named.push(definition);
     return definition;
   }

@@ -11,9 +11,9 @@ import { type MonitorParts, stateRecord } from "./monitor-formulas.ts";
 import { ProgramExtension } from "./program-extension.ts";
 
 /** Returns the problem of a monitor with further state predicates, as Houdini candidates: an action property of `spec`
- *  such as `[][count' < count]_vars` often relates the saved and the current state too. `types` has a finite set for each
- *  variable of the spec; they become an invariant, so a proof implies that there are finitely many states. Null: there is
- *  no such property, or the cycle has more than one condition. */
+ *  such as `[][count' < count]_vars` often relates the saved and the current state too. `types` has a finite set for
+ *  each variable of the spec; they become an invariant, so a proof implies that there are finitely many states. Null:
+ *  there is no such property, or the cycle has more than one condition. */
 export function withProgress(
   { problem, parts }: Monitor,
   spec: Problem,
@@ -27,11 +27,11 @@ export function withProgress(
   const { program } = problem;
   const actions = checksOf(spec, "required", "step")
     .map(({ expr }) => (expr.kind === "box-action" ? expr.action : expr))
-    .filter((action) => !hasNoRelation(program, action));
+    .filter((action) => !isUnconvertible(program, action));
   if (actions.length === 0) return null;
   const extension = new ProgramExtension(program, [...actions, ...types], taken, problem.checks[0].span);
-  const candidate = (wish: string, body: Expr): Expr =>
-    reference(extension.copy(wish, { level: 1, parameters: [], body }));
+  const candidate = (preferredName: string, body: Expr): Expr =>
+    reference(extension.copy(preferredName, { level: 1, parameters: [], body }));
   const sets = types.map((body, i) =>
     body.kind === "apply" && body.arguments.length === 0
       ? body
@@ -45,21 +45,26 @@ export function withProgress(
   }
   const { variable: met, event } = condition.met;
   // the condition may also be met in a state without successors
-  const meeting = throughNames(program, event);
-  const idle = (meeting.kind === "or" ? meeting.items : []).filter((item) => !mentionsPrime(program, item));
-  const still = [...idle, ...parts.throughout, ...parts.persistent].filter((item) => !mentionsPrime(program, item));
-  const ended = idle.length === 0 ? [] : [junction("and", still)];
+  const eventBody = throughNames(program, event);
+  const stateDisjuncts = (eventBody.kind === "or" ? eventBody.items : []).filter(
+    (item) => !mentionsPrime(program, item),
+  );
+  const stateConditions = [...stateDisjuncts, ...parts.throughout, ...parts.persistent].filter(
+    (item) => !mentionsPrime(program, item),
+  );
+  const metWithoutStep = stateDisjuncts.length === 0 ? [] : [junction("and", stateConditions)];
   for (const step of actions.map(relationsTo(mark, program, extension))) {
     const claims = [
       call("=>", met, marked),
       call("=>", marked, junction("or", [call("=", mark, stateRecord(parts)), step])),
-      call("=>", met, junction("or", [step, ...ended])),
+      call("=>", met, junction("or", [step, ...metWithoutStep])),
     ];
     candidate("Progress", junction("and", claims));
   }
   return { ...problem, program: extension.program(), checks: [typing, ...problem.checks] };
 }
 
+/** Returns the type invariant of the monitored spec, where `sets` has the type of each variable of the spec. */
 function typeInvariant(parts: MonitorParts, sets: readonly Expr[]): Expr {
   const { state, marked, mark, relevant, begun, ready, conditions } = parts;
   const flags = [marked, ...[relevant, begun, ready, conditions[0].met].flatMap((flag) => flag?.variable ?? [])];
@@ -70,15 +75,16 @@ function typeInvariant(parts: MonitorParts, sets: readonly Expr[]): Expr {
   ]);
 }
 
-const hasNoRelation = reaches(
+/** Whether an action uses an operator that `relationsTo` cannot convert. */
+const isUnconvertible = reaches(
   (e, { definitions }) =>
     ["unchanged", "enabled", "box-action", "angle-action"].includes(e.kind) ||
     (e.kind === "builtin" && e.operator === "\\cdot") ||
     (e.kind === "apply" && definitions[e.definition].recursive && definitions[e.definition].level > 0),
 );
 
-/** Returns a function from an action to a predicate of the saved and the current state: `count' < count` becomes `count <
- *  mark.count`. It need not be exact for primed parameters, since candidates are checked. */
+/** Returns a function from an action to a predicate of the saved and the current state: `count' < count` becomes `count
+ *  < mark.count`. It need not be exact for primed parameters, since candidates are checked. */
 function relationsTo(mark: Expr, program: Program, extension: ProgramExtension): (action: Expr) => Expr {
   const copies = new Map<DefId, DefId>();
   const relation = (e: Expr): Expr => {

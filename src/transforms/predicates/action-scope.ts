@@ -7,10 +7,10 @@ export type ActionScope = ReadonlyMap<LocalId, Binding>;
 
 /** Returns the scope within `\E x \in S`. */
 export function withBindings(bindings: readonly Binding[], scope: ActionScope): ActionScope {
-  const isName = (set: Expr): boolean =>
+  const isNamedSet = (set: Expr): boolean =>
     set.kind === "variable" ||
     (set.kind === "builtin" ? set.arguments.length === 0 : set.kind === "apply" && freeLocals(set).size === 0);
-  const named = bindings.filter(({ variable, set }) => variable.tuple === null && isName(set));
+  const named = bindings.filter(({ variable, set }) => variable.tuple === null && isNamedSet(set));
   return new Map([...scope, ...named.map((binding) => [binding.variable.id, binding] as const)]);
 }
 
@@ -22,14 +22,15 @@ export function unfoldAction(
 ): { readonly body: Expr; readonly scope: ActionScope } | null {
   const { parameters, recursive, captured, body } = program.definitions[e.definition];
   const scope = new Map<LocalId, Binding>();
-  const ofInstances = new Map<LocalId, Expr>();
+  const instanceArguments = new Map<LocalId, Expr>();
   for (const [i, { id, name }] of parameters.entries()) {
-    const given = e.arguments[i];
-    const known = given.kind === "local" ? outer.get(given.id) : undefined;
+    const argument = e.arguments[i];
+    const known = argument.kind === "local" ? outer.get(argument.id) : undefined;
     if (known !== undefined) scope.set(id, { variable: { id, name, tuple: null }, set: known.set });
-    if (i < captured && given.kind !== "lambda" && freeLocals(given).size === 0) ofInstances.set(id, given);
+    if (i < captured && argument.kind !== "lambda" && freeLocals(argument).size === 0)
+      instanceArguments.set(id, argument);
   }
-  return recursive ? null : { body: substitute(body, ofInstances), scope };
+  return recursive ? null : { body: substitute(body, instanceArguments), scope };
 }
 
 /** Returns the bindings of these locals; null if one has none. */

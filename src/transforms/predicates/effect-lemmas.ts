@@ -12,30 +12,36 @@ const maxLemmas = 40;
 const maxGuardSize = 40;
 
 /** Returns printable candidate invariants which say that an action's guards still hold wherever its effect does: `\A v
- *  \in Value : v \in decision => \E Q \in Quorum : <<Q, v>> \in decide`. They quantify over quorums, whereas a search on
- *  state bits names the members. */
+ *  \in Value : v \in decision => \E Q \in Quorum : <<Q, v>> \in decide`. They quantify over quorums, whereas a search
+ *  on state bits names the members. */
 export function effectLemmas(program: Program, next: Expr): readonly Expr[] {
   const found = new Map<string, Expr>(); // keyed by text, since several actions may give the same lemma
 
-  const claim = (effect: Expr, chosen: readonly Expr[], guards: readonly Expr[], scope: ActionScope): void => {
+  const addLemma = (effect: Expr, concluded: readonly Expr[], guards: readonly Expr[], scope: ActionScope): void => {
     const known = new Set(freeLocals(effect).keys());
-    const conclusion = junction("and", chosen);
-    const others = [...freeLocals(conclusion).keys()].filter((id) => !known.has(id));
-    const values = new Map(others.flatMap((id) => valuesOf(id, guards, known).map((value) => [id, value] as const)));
-    const open = others.filter((id) => !values.has(id));
-    const [all, some] = [bindingsIn(scope, known), bindingsIn(scope, open)];
-    if (all === null || some === null || found.size >= maxLemmas) return;
-    const lemma = bind("forall", all, call("=>", effect, bind("exists", some, substitute(conclusion, values))));
+    const conclusion = junction("and", concluded);
+    const otherLocals = [...freeLocals(conclusion).keys()].filter((id) => !known.has(id));
+    const values = new Map(
+      otherLocals.flatMap((id) => definitionsOf(id, guards, known).map((value) => [id, value] as const)),
+    );
+    const open = otherLocals.filter((id) => !values.has(id));
+    const [universal, existential] = [bindingsIn(scope, known), bindingsIn(scope, open)];
+    if (universal === null || existential === null || found.size >= maxLemmas) return;
+    const lemma = bind(
+      "forall",
+      universal,
+      call("=>", effect, bind("exists", existential, substitute(conclusion, values))),
+    );
     const printed = printExpression(program, lemma);
     if (printed.kind === "printed") found.set(printed.text, lemma);
   };
 
   /** Adds a lemma for each guard, and one for the conjunction of the guards that use a local not in the effect. */
-  const claims = (effect: Expr, guards: readonly Expr[], scope: ActionScope): void => {
+  const addLemmas = (effect: Expr, guards: readonly Expr[], scope: ActionScope): void => {
     const plain = guards.filter((guard) => [...reachable(guard)].length <= maxGuardSize && !isDefinition(guard));
-    for (const guard of plain) claim(effect, [guard], guards, scope);
+    for (const guard of plain) addLemma(effect, [guard], guards, scope);
     const open = plain.filter((guard) => [...freeLocals(guard).keys()].some((id) => !freeLocals(effect).has(id)));
-    if (open.length > 1) claim(effect, open, guards, scope);
+    if (open.length > 1) addLemma(effect, open, guards, scope);
   };
 
   const walk = (e: Expr, scope: ActionScope, guards: readonly Expr[], depth: number): void => {
@@ -45,9 +51,9 @@ export function effectLemmas(program: Program, next: Expr): readonly Expr[] {
       const inner = unfoldAction(program, e, scope);
       return inner === null ? undefined : walk(inner.body, inner.scope, [], depth + 1);
     }
-    if (e.kind !== "and" && e.kind !== "or") return effectsOf(e).forEach((effect) => claims(effect, guards, scope));
-    const own = e.kind === "and" ? e.items.filter((item) => !mentionsPrime(program, item)) : [];
-    for (const item of e.items) walk(item, scope, [...guards, ...own], depth + 1);
+    if (e.kind !== "and" && e.kind !== "or") return effectsOf(e).forEach((effect) => addLemmas(effect, guards, scope));
+    const localGuards = e.kind === "and" ? e.items.filter((item) => !mentionsPrime(program, item)) : [];
+    for (const item of e.items) walk(item, scope, [...guards, ...localGuards], depth + 1);
   };
 
   walk(next, new Map(), [], 0);
@@ -64,16 +70,16 @@ function effectsOf(e: Expr): readonly Expr[] {
   return right.updates.flatMap(({ path, value }) => effectsAt(path.reduce(at, left.body), value));
 }
 
-function effectsAt(place: Expr, value: Expr): readonly Expr[] {
-  if (value.kind === "literal") return [call("=", place, value)];
+function effectsAt(target: Expr, value: Expr): readonly Expr[] {
+  if (value.kind === "literal") return [call("=", target, value)];
   if (value.kind !== "builtin" || value.operator !== "\\union") return [];
   return value.arguments.flatMap((part) =>
-    part.kind === "set" ? part.elements.map((x) => call("\\in", x, place)) : [],
+    part.kind === "set" ? part.elements.map((x) => call("\\in", x, target)) : [],
   );
 }
 
 /** Returns `e` of the first guard `x = e` that defines the local in terms of `known`, if there is one. */
-function valuesOf(id: LocalId, guards: readonly Expr[], known: ReadonlySet<LocalId>): readonly Expr[] {
+function definitionsOf(id: LocalId, guards: readonly Expr[], known: ReadonlySet<LocalId>): readonly Expr[] {
   return guards
     .flatMap((guard) => (guard.kind === "builtin" && guard.operator === "=" ? [guard.arguments] : []))
     .flatMap((sides) =>

@@ -17,21 +17,21 @@ const maxBound = 3;
 export function guardPredicates({ program, next }: Problem): readonly Predicate[] {
   const found = new Map<string, Predicate>(); // by text, since several actions may have the same guard
 
-  const guard = (e: Expr, scope: ActionScope, action: string): void => {
+  const addGuard = (e: Expr, scope: ActionScope, action: string): void => {
     const bound = bindingsIn(scope, freeLocals(e).keys());
     if (bound === null || bound.length > maxBound || mentionedVariables(program, e).size === 0) return;
-    for (const hidden of [[], ...bound.map((one) => [one])]) {
-      const keys = bound.filter((one) => !hidden.includes(one));
-      const expr = bind("function", keys, bind("exists", hidden, e));
+    for (const quantified of [[], ...bound.map((one) => [one])]) {
+      const keys = bound.filter((one) => !quantified.includes(one));
+      const expr = bind("function", keys, bind("exists", quantified, e));
       const printed = found.size < maxGuards ? printExpression(program, expr) : null;
       if (printed?.kind === "printed" && !found.has(printed.text))
-        found.set(printed.text, { wish: `Can${action}`, expr });
+        found.set(printed.text, { preferredName: `Can${action}`, expr });
     }
   };
 
   const walk = (e: Expr, scope: ActionScope, action: string, depth: number): void => {
     if (depth > 20) return;
-    if (!mentionsPrime(program, e)) return guard(e, scope, action);
+    if (!mentionsPrime(program, e)) return addGuard(e, scope, action);
     if (e.kind === "exists") return walk(e.body, withBindings(e.bindings, scope), action, depth + 1);
     if (e.kind === "apply") {
       const inner = unfoldAction(program, e, scope);

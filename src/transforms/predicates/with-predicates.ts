@@ -11,7 +11,7 @@ import { NameSupply } from "../text/name-supply.ts";
 /** A state predicate, or a function whose values are state predicates, that clauses may refer to. */
 export interface Predicate {
   /** The preferred name, used unless it is taken. */
-  readonly wish: string;
+  readonly preferredName: string;
   readonly expr: Expr;
 }
 
@@ -23,7 +23,7 @@ export interface WithPredicates {
 }
 
 /** Predicates may add this many state bits, or as many as the system has. More would slow each query too much. */
-const leastBits = 60;
+const minExtraBits = 60;
 
 /** Extends the system with state bits that track the value of each predicate. It skips predicates that cannot be
  *  evaluated in every state of the finite domains, and those that a few literals already express. */
@@ -39,22 +39,22 @@ export async function withPredicates(
   const definitions: NamedExpr[] = [];
   const supply = new NameSupply(taken);
   let result = system;
-  for (const { wish, expr } of predicates) {
+  for (const { preferredName, expr } of predicates) {
     const values = valuesOf(machine, system, expr);
     if (values === null) continue;
     const shape = await grow(m, emptyShape, values.current, TRUE, () => Promise.resolve(true));
     const id = variables.length as VariableId; // the next unused id
-    const generic = genericValue(m, id, wish, shape);
+    const generic = genericValue(m, id, preferredName, shape);
     const current = extractBits(m, shape, values.current);
     const added = result.bits.length - system.bits.length + generic.bits.length;
-    const isSaid = current.every((t) => isCube(m.terms, t)) || !hasPlainKeys(shape);
-    if (isSaid || added > Math.max(leastBits, system.bits.length)) continue;
-    const name = supply.global(wish);
+    const isRedundant = current.every((t) => isCube(m.terms, t)) || !hasPlainKeys(shape);
+    if (isRedundant || added > Math.max(minExtraBits, system.bits.length)) continue;
+    const name = supply.global(preferredName);
     variables.push({ id, name, span: expr.span });
     definitions.push({ name, expr, span: expr.span });
     result = {
       ...result,
-      // in front, where unsatisfiable cores look first
+      // the new bits come first, so that unsat cores prefer them
       bits: [...generic.bits, ...result.bits],
       initial: { ...result.initial, values: [...extractBits(m, shape, values.initial), ...result.initial.values] },
       next: [...extractBits(m, shape, values.next), ...result.next],

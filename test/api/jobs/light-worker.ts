@@ -3,7 +3,7 @@ import { lightAnswer } from "./light-answer.ts";
 
 // A process like `talus worker` that takes little time and memory, for tests with many of them.
 void work(process.argv[2], {
-  places: 2,
+  slots: 2,
   lockMilliseconds: 2_000,
   signal: new AbortController().signal,
   onReady: () => void process.stdout.write("ready\n"),

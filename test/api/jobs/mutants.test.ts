@@ -24,7 +24,7 @@ test.skipIf(!hasRedis)("this machine and the workers of a queue share the mutant
   let remote = 0;
   const answer: typeof runJob = (...job) => runJob(...job).finally(() => remote++);
   await new Promise<void>((onReady, reject) => {
-    work(server.url, { places: 1, answer, signal: end.signal, onReady }).catch(reject);
+    work(server.url, { slots: 1, answer, signal: end.signal, onReady }).catch(reject);
   });
   const host = memoryHost({
     "Lock.tla": spec,

@@ -17,7 +17,7 @@ import {
   splitterOf,
   spread,
 } from "../../../src/api/jobs/index.ts";
-import { askEngine } from "../../../src/api/jobs/answer-job.ts";
+import { runEngine } from "../../../src/api/jobs/answer-job.ts";
 import { engines } from "../../../src/portfolio/commands/engines.ts";
 import { strengthOf } from "../../../src/portfolio/rank.ts";
 
@@ -38,7 +38,7 @@ const rows = ["small", "classics"].flatMap((folder) =>
 const asSent = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 async function answered(job: Job, given = readModel(job.request, diskHost())): Promise<Answered> {
-  const { model, problem, shown, ...answer } = await askEngine(job, given);
+  const { model, problem, shown, ...answer } = await runEngine(job, given);
   const sent = answerIn(answerToText(answer));
   expect(sent?.verdict).toEqual(answer.verdict);
   return { job, answer: sent ?? answer };

@@ -10,7 +10,7 @@ import { connect, keys } from "../../../src/api/cluster/connect.ts";
 import { inductOnCluster } from "../../../src/api/cluster/induct-on-cluster.ts";
 import { joinQueue } from "../../../src/api/cluster/join-queue.ts";
 import { work } from "../../../src/api/cluster/work.ts";
-import { settle } from "../../../src/api/jobs/start-jobs.ts";
+import { runUntilDecided } from "../../../src/api/jobs/start-jobs.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { check, memoryHost } from "../../../src/index.ts";
 import type { PlainAnswer } from "../../../src/portfolio/result.ts";
@@ -53,7 +53,7 @@ test.each([3600, 35 * 86_400, null])("a job that cannot be split gets the run's 
     limits.push(options.timeoutSeconds);
     return unanswered("timeout", "");
   };
-  await settle(
+  await runUntilDecided(
     job,
     ask,
     () => [],
@@ -103,7 +103,7 @@ describe.skipIf(!hasRedis)("a real server", () => {
         end.abort();
         return working;
       };
-      const working = work(url, { places: 1, answer, signal: end.signal, onReady: () => resolve(stop) }).catch(reject);
+      const working = work(url, { slots: 1, answer, signal: end.signal, onReady: () => resolve(stop) }).catch(reject);
     });
   }
 
@@ -115,7 +115,7 @@ describe.skipIf(!hasRedis)("a real server", () => {
     [rights, ["--maxmemory", "100000"], /out of memory/],
   ])("a refused worker ends with the reason: %s %j", async (acl, settings, reason) => {
     const { login } = await start(acl, settings);
-    await expect(work(login, { places: 1, answer, signal: never })).rejects.toThrow(reason);
+    await expect(work(login, { slots: 1, answer, signal: never })).rejects.toThrow(reason);
   });
 
   test("a worker uses TLS and a password from the environment, and obeys SIGTERM", async () => {

@@ -40,7 +40,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     const end = new AbortController();
     ends.push(end);
     await new Promise<void>((resolve, reject) => {
-      work(server.url, { places, answer, signal: end.signal, onReady: resolve }).catch(reject);
+      work(server.url, { slots: places, answer, signal: end.signal, onReady: resolve }).catch(reject);
     });
     return end;
   }

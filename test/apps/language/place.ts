@@ -1,18 +1,24 @@
-import { parseAlgorithms, type Place, rememberParsed, type View, viewOf } from "../../../src/apps/language/index.ts";
+import {
+  parseAlgorithms,
+  type Environment,
+  rememberParsed,
+  type View,
+  viewOf,
+} from "../../../src/apps/language/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import type { Span } from "../../../src/base/span.ts";
 
 export type Files = Readonly<Record<string, string>>;
 
 /** Texts that an editor has, by path. */
-export function placeOf(files: Files): Place {
+export function placeOf(files: Files): Environment {
   const parse = rememberParsed();
   return { host: memoryHost(files), libraries: [], parse, parseAlgorithms: parseAlgorithms(parse) };
 }
 
 /** A file whose text has the cursor at `¦`, which is taken out. */
 export function withCursor(files: Files): {
-  readonly place: Place;
+  readonly place: Environment;
   readonly view: View;
   readonly offset: number;
   readonly viewOf: (path: string) => View | null;
@@ -25,7 +31,7 @@ export function withCursor(files: Files): {
 }
 
 /** `Spec.tla:3:5 text` */
-export function shown(span: Span, { host }: Place): string {
+export function shown(span: Span, { host }: Environment): string {
   const text = host.read(span.file) ?? "";
   const lines = text.slice(0, span.start).split("\n");
   return `${span.file}:${lines.length}:${(lines.at(-1)?.length ?? 0) + 1} ${text.slice(span.start, span.end)}`;

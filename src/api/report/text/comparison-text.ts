@@ -32,7 +32,7 @@ function firstDifference(points: Compared["points"]): string | null {
   return (
     first.note ??
     `${first.what}: ${Object.entries(first.said)
-      .map((said) => said.join(" says "))
+      .map((entry) => entry.join(" says "))
       .join(", ")}`
   );
 }
@@ -44,13 +44,13 @@ function sentence(answer: Compared, paint: Paint): string {
     length,
     model: { name },
   } = answer;
-  const wrong = points.filter((p) => p.agree === false).length;
+  const disagreements = points.filter((p) => p.agree === false).length;
   switch (verdict) {
     case "agree":
       return paint.good(`The checkers agree on ${name} up to ${steps(length)}${within(answer)}.`);
     case "disagree":
       return paint.error(
-        `The checkers disagree on ${name} in ${wrong} ${wrong === 1 ? "point" : "points"}: one of them is wrong.`,
+        `The checkers disagree on ${name} in ${disagreements} ${disagreements === 1 ? "point" : "points"}: one of them is wrong.`,
       );
     case "unknown":
       return paint.warning(

@@ -24,25 +24,27 @@ export function coverText({ goal, report, model, sampled }: Covered, style: Styl
   const noun = (n: number): string => `${n} ${nouns[goal][n === 1 ? 0 : 1]}`;
   const tests = `${behaviours.length} ${behaviours.length === 1 ? "behaviour covers" : "behaviours cover"}`;
   const head = `${tests} ${count === 0 ? "nothing" : noun(count)} of ${count + missing.length}.`;
-  const found = behaviours.flatMap(({ trace }, i) => [
+  const listed = behaviours.flatMap(({ trace }, i) => [
     "",
     paint.strong(`Test ${i + 1}, ${steps(trace.states.length - 1)}`),
     ...trace.states.flatMap(({ action }) => (action === null ? [] : [`  ${actionText(action)}`])),
   ]);
   const layout = layoutOf(style.color, style.width, model.sources);
-  const told = new Set<string>();
-  const left = missing
+  const explained = new Set<string>();
+  const uncovered = missing
     .slice(0, shownMissing)
-    .flatMap((one) => [
-      `  ${goalText(one, model, goal === "branches")}`,
-      ...(one.why === null || goal === "pairs" ? [] : disabledLines(one.why, layout, told).map((line) => `  ${line}`)),
+    .flatMap((missed) => [
+      `  ${goalText(missed, model, goal === "branches")}`,
+      ...(missed.why === null || goal === "pairs"
+        ? []
+        : disabledLines(missed.why, layout, explained).map((line) => `  ${line}`)),
     ]);
   const more = missing.length > shownMissing ? [`  and ${missing.length - shownMissing} more`] : [];
   const why = cut === null && sampled !== undefined ? `the spec depends on ${sampled}` : cutText(report);
-  const word = cut === null && sampled === undefined ? "Unreachable" : "Not found";
+  const heading = cut === null && sampled === undefined ? "Unreachable" : "Not found";
   return [
     missing.length === 0 ? paint.good(head) : paint.warning(head),
-    ...found,
-    ...(missing.length === 0 ? [] : ["", paint.strong(`${word} (${why}):`), ...left, ...more]),
+    ...listed,
+    ...(missing.length === 0 ? [] : ["", paint.strong(`${heading} (${why}):`), ...uncovered, ...more]),
   ];
 }

@@ -23,9 +23,10 @@ export function enginesText(
 ): string {
   const hasLonger = beyond !== undefined;
   const winner = all.find(
-    (one) => one.verdict?.kind === (others.find(isComplete) ?? verdict).kind && isComplete(one.verdict),
+    (summary) => summary.verdict?.kind === (others.find(isComplete) ?? verdict).kind && isComplete(summary.verdict),
   );
-  const engines = isComplete(verdict) && winner !== undefined ? [winner] : all.filter((one) => !isSuperseded(one, all));
+  const engines =
+    isComplete(verdict) && winner !== undefined ? [winner] : all.filter((summary) => !isSuperseded(summary, all));
   const { faint } = paintFor(color);
   if (isShortest === true) return "";
   if (isShortest === false) {
@@ -38,7 +39,7 @@ export function enginesText(
   const covered = ({ engine }: EngineSummary): string =>
     engine === "walks" && coverage !== undefined && !hasLonger ? coverageText(coverage) : "";
   return engines
-    .map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${finding(e, hasLonger)}${covered(e)}`)}\n`)
+    .map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${engineResult(e, hasLonger)}${covered(e)}`)}\n`)
     .join("");
 }
 
@@ -48,7 +49,7 @@ const isSuperseded = ({ engine, verdict, depth, failure }: EngineSummary, all: r
   verdict === null &&
   failure === null &&
   depth < 0 &&
-  all.some((one) => one.verdict?.kind === "holds");
+  all.some((summary) => summary.verdict?.kind === "holds");
 
 const isComplete = (verdict: Verdict | null): boolean =>
   verdict?.kind === "proved" || (verdict?.kind === "holds" && verdict.complete);
@@ -59,7 +60,7 @@ function isExhaustive({ verdict }: EngineSummary): boolean {
   return verdict.sampled === undefined && verdict.within?.some(({ kind }) => kind === "VIEW") !== true;
 }
 
-function finding({ engine, verdict, depth, states, walks, failure }: EngineSummary, hasLonger: boolean): string {
+function engineResult({ engine, verdict, depth, states, walks, failure }: EngineSummary, hasLonger: boolean): string {
   const upTo = depth < 0 ? "no depth completed" : `no error up to ${steps(depth)}`;
   const unfinished = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
   const end = failure === null ? "" : `; ${unfinished[failure]}`;

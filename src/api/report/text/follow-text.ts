@@ -18,9 +18,9 @@ function summaryLines({ lines, result, summary }: Followed): readonly string[] {
   const { skipped, unordered, compared, ignored, invariants, uncheckedProperties } = summary;
   const list = (names: readonly string[]): string => names.join(", ") || "none";
   const checked = lines + (result.kind === "refused" ? 1 : 0);
-  const free = unordered === 0 ? "" : `; ${unordered} without a clock, which may interleave in any order`;
+  const withoutClock = unordered === 0 ? "" : `; ${unordered} without a clock, which may interleave in any order`;
   return [
-    `  Lines: ${checked} checked, ${skipped} skipped${free}.`,
+    `  Lines: ${checked} checked, ${skipped} skipped${withoutClock}.`,
     `  Fields compared: ${list(compared)}. Ignored: ${list(ignored)}.`,
     ...(invariants.length === 0 ? [] : [`  Invariants checked: ${list(invariants)}.`]),
     ...(uncheckedProperties.length === 0 ? [] : [`  Properties not checked: ${list(uncheckedProperties)}.`]),
@@ -64,14 +64,14 @@ function reasonLines(
     reason.kind === "values" && reason.misfits.length > 1
       ? ["", ...reason.misfits.slice(0, 8).map((m) => misfitLine(m, style.width))]
       : [];
-  const when = since.slice(0, 6).map(({ text, candidate: { line, action } }) => {
+  const history = since.slice(0, 6).map(({ text, candidate: { line, action } }) => {
     const step = action === null ? "" : `: ${actionText(action)}`;
     return `  ${text} since ${line === null ? "an unlogged step" : `line ${line.line}`}${step}`;
   });
   return [
     ...disabled,
     ...more,
-    ...(when.length === 0 ? [] : ["", ...new Set(when)]),
+    ...(history.length === 0 ? [] : ["", ...new Set(history)]),
     ...(instead.length === 0 ? [] : ["", `  ${instead.join(" or ")} would produce the values of this line.`]),
   ];
 }

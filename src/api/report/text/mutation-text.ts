@@ -85,14 +85,14 @@ function scoreLines(report: MutationReport): readonly string[] {
   const open = withStatus(report, "undecided", "pending");
   const score = mutationScore(report);
   if (open.length === 0) return score === null ? [] : [`Mutation score: ${Math.floor(score)} %.`];
-  const reasons = open.map(whyOpen);
+  const reasons = open.map(undecidedReason);
   return [
     `No mutation score, because ${open.length} ${open.length === 1 ? "mutant was" : "mutants were"} not decided:`,
-    ...[...new Set(reasons)].map((reason) => `  ${reasons.filter((one) => one === reason).length}: ${reason}`),
+    ...[...new Set(reasons)].map((reason) => `  ${reasons.filter((other) => other === reason).length}: ${reason}`),
   ];
 }
 
-function whyOpen({ verdict }: Mutant): string {
+function undecidedReason({ verdict }: Mutant): string {
   if (verdict === null) return "the run ended first";
   if (verdict.kind === "error") return headline(verdict);
   if (verdict.kind === "unknown" && verdict.reason === "memory") return "memory ran out";

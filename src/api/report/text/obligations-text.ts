@@ -1,13 +1,13 @@
 import { absurd } from "../../../base/invariant.ts";
 import type { Obligation } from "../../../eval/verdict/obligation.ts";
 
-/** One line with all obligations, grouped by result, the worst first: `Checks: Safe: violated; TypeOK, no deadlock: proved.`
- *  Empty where there are none. */
+/** One line with all obligations, grouped by result, the worst first: `Checks: Safe: violated; TypeOK, no deadlock:
+ *  proved.` Empty where there are none. */
 export function obligationsText(obligations: readonly Obligation[]): string {
   const groups = new Map<string, readonly Obligation[]>();
-  for (const one of obligations.toSorted((a, b) => rankOf(a) - rankOf(b))) {
-    const result = resultText(one);
-    groups.set(result, [...(groups.get(result) ?? []), one]);
+  for (const obligation of obligations.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    const result = resultText(obligation);
+    groups.set(result, [...(groups.get(result) ?? []), obligation]);
   }
   const parts = [...groups].map(([result, group]) => `${namesOf(group, obligations).join(", ")}: ${result}`);
   return parts.length === 0 ? "" : `Checks: ${parts.join("; ").replaceAll(/\s+/g, " ")}.\n`;

@@ -28,15 +28,15 @@ export function proofLines(induction: Induction, style: Style): readonly string[
   const { candidate, unneeded = [] } = induction;
   const obligations = induction.obligations.filter((o) => o.reason !== unfinished);
   const hasFailed = obligations.some((o) => o.answer === "fails");
-  const stated = hasFailed ? null : firstOpen(induction.obligations)?.reason;
-  const lineOf = (o: Obligation): string => obligationLine(o, candidate.name, stated, style);
-  const last = unneeded.length === 0 ? [] : ["", `The proof does not need ${unneeded.join(", ")}.`];
-  if (obligations.length <= maxListed || style.full === true) return [...obligations.map(lineOf), ...last];
+  const headlineReason = hasFailed ? null : firstOpen(induction.obligations)?.reason;
+  const lineOf = (o: Obligation): string => obligationLine(o, candidate.name, headlineReason, style);
+  const unneededLines = unneeded.length === 0 ? [] : ["", `The proof does not need ${unneeded.join(", ")}.`];
+  if (obligations.length <= maxListed || style.full === true) return [...obligations.map(lineOf), ...unneededLines];
   // after a failure, nothing is tried for larger sizes
   const isOpen = (o: Obligation): boolean => o.answer !== "holds" && !(hasFailed && o.size !== undefined);
   const table = proofTable(induction);
   const open = [...gridLines(table, isOpen, style), ...table.others.filter(isOpen).map(lineOf)];
-  return [...open, `  ${countText(obligations, isOpen)}`, ...last];
+  return [...open, `  ${countText(obligations, isOpen)}`, ...unneededLines];
 }
 
 /** The rows and columns with an open cell, in blocks that fit the width. */
@@ -45,17 +45,17 @@ function gridLines(table: ProofTable<Obligation>, isOpen: (o: Obligation) => boo
   const openRows = (columns: readonly number[]) =>
     table.rows.filter(({ cells }) => columns.some((i) => cells[i].some(isOpen)));
   const shown = [...table.columns.keys()].filter((i) => openRows([i]).length > 0);
-  const first = Math.max(0, ...openRows(shown).map(({ lemma }) => lemma.length));
+  const nameWidth = Math.max(0, ...openRows(shown).map(({ lemma }) => lemma.length));
   const widthOf = (i: number): number => Math.max(table.columns[i].length, markWidth) + 2;
   const blocks: number[][] = [];
   for (const i of shown) {
     const block = blocks.at(-1);
-    if (block !== undefined && [...block, i].reduce((sum, j) => sum + widthOf(j), first + 4) <= style.width)
+    if (block !== undefined && [...block, i].reduce((sum, j) => sum + widthOf(j), nameWidth + 4) <= style.width)
       block.push(i);
     else blocks.push([i]);
   }
   const line = (head: string, cells: readonly string[]): string =>
-    `  ${head.padEnd(first)}  ${cells.join("")}`.trimEnd();
+    `  ${head.padEnd(nameWidth)}  ${cells.join("")}`.trimEnd();
   const cellText = (cell: readonly Obligation[], width: number): string => {
     const mark = Object.entries(marks).find(([status]) => cell.some((o) => isOpen(o) && statusOf(o) === status))?.[1];
     return mark === undefined ? "-".padEnd(width) : paint[mark[1]](mark[0]) + " ".repeat(width - mark[0].length);
@@ -85,14 +85,14 @@ function countText(obligations: readonly Obligation[], isOpen: (o: Obligation) =
   return `${counted}--full lists each obligation.`;
 }
 
-/** Formats one obligation. `stated` is the reason given in the headline, which the line does not repeat. */
-function obligationLine(o: Obligation, name: string, stated: string | null | undefined, style: Style): string {
+/** Formats one obligation. `headlineReason` is the reason given in the headline, which the line does not repeat. */
+function obligationLine(o: Obligation, name: string, headlineReason: string | null | undefined, style: Style): string {
   const status = statusOf(o);
   const [word, color] = marks[status];
   const { size, support = [] } = o;
   const notes = [
     ...(size === undefined ? [] : [`up to size ${size}`]),
-    ...(status === "undecided" && o.reason !== stated && o.reason !== null ? [o.reason] : []),
+    ...(status === "undecided" && o.reason !== headlineReason && o.reason !== null ? [o.reason] : []),
     ...(style.full === true && support.length > 0 ? [`by ${support.join(", ")}`] : []),
     ...(o.isCached ? ["cached"] : []),
   ];

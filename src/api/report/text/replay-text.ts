@@ -14,13 +14,13 @@ export function replayText({ replay, trace, model }: Replayed, style: Style): st
   const context = { ...style, sources };
   const paint = paintFor(context.color);
   const violations = violationLines(replay.violations, context, trace.hypothesis !== undefined);
-  const again =
+  const loopNote =
     trace.loop === undefined
       ? ""
       : trace.loop === trace.states.length - 1
         ? ", then stuttering"
         : `, then looping back to state ${trace.loop + 1}`;
-  const count = `${trace.states.length} ${trace.states.length === 1 ? "state" : "states"}, ${steps(trace.states.length - 1)}${again}`;
+  const count = `${trace.states.length} ${trace.states.length === 1 ? "state" : "states"}, ${steps(trace.states.length - 1)}${loopNote}`;
   switch (replay.kind) {
     case "accepted":
       if (trace.hypothesis !== undefined) {
@@ -41,7 +41,7 @@ export function replayText({ replay, trace, model }: Replayed, style: Style): st
       const hypothesis = replay.state <= 1 ? trace.hypothesis : undefined;
       const reason =
         hypothesis !== undefined && replay.state === 0 ? "its first state violates the candidate" : replay.reason;
-      const what = trace.hypothesis === undefined ? "trace" : "counterexample to induction";
+      const subject = trace.hypothesis === undefined ? "trace" : "counterexample to induction";
       const states =
         shown.length === 0
           ? []
@@ -51,7 +51,7 @@ export function replayText({ replay, trace, model }: Replayed, style: Style): st
               ...(replay.state > 1 ? [paint.faint(`State 1 here is state ${replay.state} of the trace.`)] : []),
             ];
       return [
-        paint.error(`${spec} does not allow this ${what}: ${reason}.`),
+        paint.error(`${spec} does not allow this ${subject}: ${reason}.`),
         ...explanationLines(replay.explanation, context),
         ...states,
         ...violations,
@@ -90,24 +90,24 @@ function violationLines(
 ): readonly string[] {
   const paint = paintFor(context.color);
   return [...new Set(violations.map((v) => v.property))].flatMap((property) => {
-    const those = violations.filter((v) => v.property === property);
-    const [first] = those;
-    const what = isAssumed ? "Conjunct" : first.of === "invariant" ? "Invariant" : "Property";
+    const ofProperty = violations.filter((v) => v.property === property);
+    const [first] = ofProperty;
+    const subject = isAssumed ? "Conjunct" : first.of === "invariant" ? "Invariant" : "Property";
     const where =
       first.of === "liveness"
         ? "by the behaviour as a whole"
         : first.of === "action-property"
-          ? `by step ${those.map((v) => v.state).join(", ")}`
-          : `in state ${those.map((v) => v.state + 1).join(", ")}`;
+          ? `by step ${ofProperty.map((v) => v.state).join(", ")}`
+          : `in state ${ofProperty.map((v) => v.state + 1).join(", ")}`;
     if (first.diagnostic?.limit === true)
       return [
         "",
-        paint.warning(`Unknown: ${what} ${property} was not evaluated ${where}: ${first.diagnostic.message}.`),
+        paint.warning(`Unknown: ${subject} ${property} was not evaluated ${where}: ${first.diagnostic.message}.`),
       ];
     const head =
       first.diagnostic === null
-        ? `${what} ${property} is violated ${where}.`
-        : `${what} ${property} cannot be evaluated ${where}.`;
+        ? `${subject} ${property} is violated ${where}.`
+        : `${subject} ${property} cannot be evaluated ${where}.`;
     return ["", paint.error(head), ...first.explanation.failing.slice(0, 1).flatMap((f) => conjunctLines(f, context))];
   });
 }

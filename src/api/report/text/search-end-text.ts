@@ -8,15 +8,15 @@ import type { Style } from "./style.ts";
  *  the log, it says instead how to check whether any behaviour matches all of it. */
 export function searchEndLines({ queue, next, actions }: SearchEnd, style: Style, sources: Sources): readonly string[] {
   const layout = layoutOf(style.color, style.width, sources);
-  const said = next === null ? [] : [`  ${next.text} = ${shorten(next.value, 3 * style.width)}`];
+  const nextEntry = next === null ? [] : [`  ${next.text} = ${shorten(next.value, 3 * style.width)}`];
   if (queue > 0)
     return [
-      ...said,
+      ...nextEntry,
       `  More than one state matches the log. To check whether any behaviour matches the whole log, write TLCGet("queue") # 0.`,
     ];
-  const told = new Set<string>();
+  const explained = new Set<string>();
   return [
     ...(next === null ? [] : [`  No step matches ${next.text}:`, `    ${shorten(next.value, 3 * style.width)}`]),
-    ...(actions.length === 0 ? [] : ["", ...actions.flatMap((a) => disabledLines(a, layout, told))]),
+    ...(actions.length === 0 ? [] : ["", ...actions.flatMap((a) => disabledLines(a, layout, explained))]),
   ];
 }

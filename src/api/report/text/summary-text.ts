@@ -17,8 +17,8 @@ export function summaryText({ model: { name }, summary }: Parsed, style: Style, 
   if (brief) return head;
   const declared = variables.length === 0 ? "" : `\n${paint.strong("Variables")}  ${variables.join(", ")}\n`;
   const levels = levelNames.map((level) => {
-    const those = definitions.filter((d) => d.level === level);
-    const lines = those.map((d) => {
+    const atLevel = definitions.filter((d) => d.level === level);
+    const lines = atLevel.map((d) => {
       const parameters = d.parameters.length === 0 ? "" : `(${d.parameters.join(", ")})`;
       return `  ${d.name}${parameters}  ${paint.faint(`${d.file}:${d.line}`)}\n`;
     });

@@ -1,9 +1,11 @@
+// Chooses the text of each kind of answer, and assembles it from the other files of this folder.
 import { absurd } from "../../../base/invariant.ts";
 import { countErrors, paintFor } from "../../../core/diagnostic/index.ts";
 import { isCounterexample } from "../../../eval/verdict/verdict.ts";
 import type { Verdict } from "../../../eval/verdict/verdict.ts";
 import type { Answer, Checked, Written } from "../../../answer/answer.ts";
-import { exportFiles, isNew } from "../files.ts";
+import { exportFiles } from "../export-files.ts";
+import { isNew } from "../out-file.ts";
 import { headline } from "../../../answer/headline.ts";
 import { layoutValue } from "../../../core/trace/index.ts";
 import { inLanguageOf } from "../../../core/trace/quint-notation.ts";

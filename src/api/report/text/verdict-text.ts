@@ -23,10 +23,10 @@ export function verdictsText(answer: Checked, style: Style): string {
   // a portfolio's `unknown` already states what was proved; a second headline would read as a success
   const isOpen = answer.verdict.kind === "unknown" && answer.details.engines !== undefined;
   const verdicts = [answer.verdict, ...answer.others.filter((v) => !isOpen || v.kind !== "proved")];
-  const told = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved")
+  const printed = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved")
     ? verdicts.filter((v) => v.kind !== "holds")
     : verdicts;
-  return told.map((verdict, i) => verdictText(verdict, i, answer, style)).join("\n");
+  return printed.map((verdict, i) => verdictText(verdict, i, answer, style)).join("\n");
 }
 
 function verdictText(verdict: Verdict, index: number, answer: Checked, style: Style): string {
@@ -35,7 +35,7 @@ function verdictText(verdict: Verdict, index: number, answer: Checked, style: St
   const { end, starvation } = answer.details;
   const title = index > 0 && trace !== null ? `Counterexample ${index + 1}: ` : "";
   const lines = [
-    `${title}${(answer.details.completion === undefined ? toneOf(verdict, paint) : paint.warning)(sentence(verdict, answer))}`,
+    `${title}${(answer.details.completion === undefined ? colorOf(verdict, paint) : paint.warning)(sentence(verdict, answer))}`,
     ...(index === 0 ? beyondLines(answer, paint) : []),
     ...reasonLines(verdict, answer.model.sources, style),
     ...(index === 0 && starvation?.process != null ? starvationSentences(starvation).map((line) => `  ${line}`) : []),
@@ -92,7 +92,7 @@ function isBuiltIn(span: Span): boolean {
   return span.file.startsWith("<");
 }
 
-function toneOf(verdict: Verdict, paint: Paint): (text: string) => string {
+function colorOf(verdict: Verdict, paint: Paint): (text: string) => string {
   switch (verdict.kind) {
     case "holds":
     case "proved":

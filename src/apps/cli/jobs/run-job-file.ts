@@ -29,27 +29,28 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
   if (job.build !== buildId)
     terminal.tell(`${name} was created by Talus ${job.build ?? job.talus}; this result comes from ${buildId}.\n`);
   const stopFile = stopFileOf(job);
-  const ended = new AbortController();
+  const cancellation = new AbortController();
   const poll = (): void => {
-    if (signals.soon.aborted || isStopped(name, job, folderReader(folder))) ended.abort();
+    if (signals.soon.aborted || isStopped(name, job, folderReader(folder))) cancellation.abort();
   };
   poll();
   signals.soon.addEventListener("abort", poll, { once: true });
   const stopPolling = repeatEvery(pollSeconds, poll);
-  const answer = await runJob(job, bundle, ended.signal);
+  const answer = await runJob(job, bundle, cancellation.signal);
   stopPolling();
-  const tell = (text: string): void =>
+  const report = (text: string): void =>
     terminal.print(json ? `${JSON.stringify({ job: name, answer: text })}\n` : `${name}: ${text}\n`);
-  if (ended.signal.aborted) {
-    tell(signals.soon.aborted ? "Interrupted." : "Cancelled: another job found an error.");
+  if (cancellation.signal.aborted) {
+    report(signals.soon.aborted ? "Interrupted." : "Cancelled: another job found an error.");
     return signals.soon.aborted ? exitCodes.unknown.code : exitCodes.ok.code;
   }
   const files = [
     fileOfAnswer(name, job, answer),
     ...(stopsOthers(job, answer) ? [{ name: stopFile, text: `${name}\n` }] : []),
   ];
-  const unwritten = writeInto(folder, files);
-  if (unwritten !== null) terminal.tell(`${renderDiagnostic(unwritten, new Map(), { color: terminal.errorColor })}\n`);
-  tell(sentenceOf(answer));
-  return unwritten === null ? exitCodes.ok.code : exitCodes.usage.code;
+  const writeError = writeInto(folder, files);
+  if (writeError !== null)
+    terminal.tell(`${renderDiagnostic(writeError, new Map(), { color: terminal.errorColor })}\n`);
+  report(sentenceOf(answer));
+  return writeError === null ? exitCodes.ok.code : exitCodes.usage.code;
 }

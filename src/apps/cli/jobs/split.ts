@@ -17,36 +17,36 @@ import { obsoleteFiles } from "../../../api/jobs/job-files.ts";
 /** Runs `talus split`: writes the jobs of a check, and returns the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {
   const { request, sweep } = settings;
-  if (settings.options.continue === true) return splitFurther(settings, terminal);
+  if (settings.options.continue === true) return splitTimedOutJobs(settings, terminal);
   const { model, options } = await readSpec(request, diskHost(), { options: settings.options });
   const diagnostics = diagnoseSplit(model, options);
-  tell(terminal, diagnostics, model.sources);
+  printDiagnostics(terminal, diagnostics, model.sources);
   if (hasErrors(diagnostics)) return exitCodeOfErrors(diagnostics);
   const files = splitRun(model, options, sweep);
   const [folder] = settings.paths;
   const obsolete = obsoleteFiles(folderReader(folder), files);
-  const code = write(files, settings, terminal, packedFiles(model));
+  const code = writeJobs(files, settings, terminal, packedFiles(model));
   if (code === exitCodes.ok.code) for (const name of obsolete) rmSync(join(folder, name), { force: true });
   return code;
 }
 
 /** Runs `talus split --continue`: splits the jobs that have timed out. */
-function splitFurther(settings: Settings, terminal: Terminal): number {
+function splitTimedOutJobs(settings: Settings, terminal: Terminal): number {
   const files = continueRun(folderReader(settings.paths[0]));
-  if (!("code" in files)) return write(files, settings, terminal);
-  tell(terminal, [files]);
+  if (!("code" in files)) return writeJobs(files, settings, terminal);
+  printDiagnostics(terminal, [files]);
   return exitCodes.usage.code;
 }
 
-function write(
+function writeJobs(
   files: readonly OutFile[],
   { paths: [folder], json }: Settings,
   terminal: Terminal,
   packed?: readonly string[],
 ): number {
-  const unwritten = writeInto(folder, files);
-  if (unwritten !== null) {
-    tell(terminal, [unwritten]);
+  const writeError = writeInto(folder, files);
+  if (writeError !== null) {
+    printDiagnostics(terminal, [writeError]);
     return exitCodes.usage.code;
   }
   const jobs = files.map(({ name }) => name).filter((name) => name.startsWith("job-"));
@@ -58,7 +58,9 @@ function write(
   return exitCodes.ok.code;
 }
 
-function tell(terminal: Terminal, found: readonly Diagnostic[], sources: Sources = new Map()): void {
-  if (found.length > 0)
-    terminal.tell(`${renderDiagnostics(found, sources, { color: terminal.errorColor, width: terminal.width })}\n`);
+function printDiagnostics(terminal: Terminal, diagnostics: readonly Diagnostic[], sources: Sources = new Map()): void {
+  if (diagnostics.length > 0)
+    terminal.tell(
+      `${renderDiagnostics(diagnostics, sources, { color: terminal.errorColor, width: terminal.width })}\n`,
+    );
 }

@@ -16,26 +16,28 @@ import { buildId } from "../../../base/build-id.ts";
 export async function worker(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const [url] = settings.paths;
   const budget = settings.options.memoryMegabytes;
-  const places = settings.options.workers ?? Math.min(processors(), processesWithin(budget));
-  const memoryMegabytes = megabytesOfProcess(budget, places);
-  const tell = (text: string): void => {
+  const slots = settings.options.workers ?? Math.min(processors(), processesWithin(budget));
+  const memoryMegabytes = megabytesOfProcess(budget, slots);
+  const log = (text: string): void => {
     if (!settings.quiet) terminal.tell(`${text}\n`);
   };
   const working = work(url, {
-    places,
+    slots,
     signal: signals.soon,
     answer: (job, bundle, signal) => {
       const megabytes = Math.min(job.options.memoryMegabytes ?? Infinity, memoryMegabytes);
       return runJob({ ...job, options: { ...job.options, memoryMegabytes: megabytes } }, bundle, signal);
     },
     onReady: () =>
-      tell(`Talus ${buildId} is waiting for jobs from ${shownUrl(url)}, ${places} at a time; press Ctrl-C to stop.`),
+      log(`Talus ${buildId} is waiting for jobs from ${shownUrl(url)}, ${slots} at a time; press Ctrl-C to stop.`),
     onNote: (text) => terminal.tell(`${text}\n`),
-    onAnswered: ({ engine, request }, answer) => tell(`${request.spec}, ${engine}: ${sentenceOf(answer)}`),
+    onAnswered: ({ engine, request }, answer) => log(`${request.spec}, ${engine}: ${sentenceOf(answer)}`),
   });
-  const now = new Promise<void>((resolve) => signals.now.addEventListener("abort", () => resolve(), { once: true }));
+  const forcedStop = new Promise<void>((resolve) =>
+    signals.now.addEventListener("abort", () => resolve(), { once: true }),
+  );
   try {
-    await Promise.race([working, now]);
+    await Promise.race([working, forcedStop]);
   } catch (error) {
     if (error instanceof NoQueue) throw new UsageError(`cannot take jobs from ${shownUrl(url)}: ${error.message}`);
     throw error;

@@ -14,20 +14,21 @@ interface Props {
   readonly onChange: (text: string) => void;
 }
 
-/** A text editor that underlines diagnostics. Each file keeps its cursor and undo history, also when an edit renames it. */
+/** A text editor that underlines diagnostics. Each file keeps its cursor and undo history, also when an edit renames
+ *  it. */
 export function Editor({ file, text, findings, revealed, onChange }: Props) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
   const saved = useRef(new Map<string, EditorState>());
-  const latest = useRef(onChange);
-  latest.current = onChange;
+  const onChangeRef = useRef(onChange);
+  onChangeRef.current = onChange;
   useLayoutEffect(() => {
-    if (place.current !== null) view.current = new EditorView({ parent: place.current, state: create() });
+    if (container.current !== null) view.current = new EditorView({ parent: container.current, state: create() });
     return () => view.current?.destroy();
   }, []);
   const create = (): EditorState => {
     const onUpdate = EditorView.updateListener.of((update) => {
-      if (update.docChanged) latest.current(update.state.doc.toString());
+      if (update.docChanged) onChangeRef.current(update.state.doc.toString());
     });
     const label = EditorView.contentAttributes.of({ "aria-label": "File contents" });
     return EditorState.create({ doc: text, extensions: [basicSetup, tla, onUpdate, label] });
@@ -45,26 +46,26 @@ export function Editor({ file, text, findings, revealed, onChange }: Props) {
   useEffect(() => {
     const { current } = view;
     if (current === null || revealed === null) return;
-    current.dispatch({ selection: { anchor: underlined(current.state, revealed).from }, scrollIntoView: true });
+    current.dispatch({ selection: { anchor: toEditorDiagnostic(current.state, revealed).from }, scrollIntoView: true });
     current.focus();
   }, [revealed]);
   useEffect(() => {
     const { current } = view;
     if (current === null) return;
     const { state } = current;
-    const here = findings.filter((finding) => finding.file === file);
+    const inFile = findings.filter((diagnostic) => diagnostic.file === file);
     current.dispatch(
       setDiagnostics(
         state,
-        here.map((finding) => underlined(state, finding)),
+        inFile.map((diagnostic) => toEditorDiagnostic(state, diagnostic)),
       ),
     );
   }, [findings, file]);
-  return <div class="editor" ref={place} />;
+  return <div class="editor" ref={container} />;
 }
 
-function underlined({ doc }: EditorState, finding: JsonDiagnostic): Diagnostic {
-  const { line, column, endLine, endColumn, severity, message, hint } = finding;
+function toEditorDiagnostic({ doc }: EditorState, diagnostic: JsonDiagnostic): Diagnostic {
+  const { line, column, endLine, endColumn, severity, message, hint } = diagnostic;
   const offset = (at: number, character: number): number => {
     const { from, to } = doc.line(Math.max(1, Math.min(doc.lines, at)));
     return Math.min(to, from + Math.max(0, character - 1));

@@ -11,10 +11,10 @@ import { explain } from "../../../api/explain.ts";
 import { explore } from "../../../api/explore.ts";
 import { prove } from "../../../api/prove.ts";
 import { whatIf } from "../../../api/what-if.ts";
-import type { PageModel } from "../questions.ts";
+import type { PageModel } from "../queries.ts";
 import { serve } from "../serve.ts";
-import { traceAnswers } from "../trace-answers.ts";
-import type { PlaygroundQuestions } from "./questions.ts";
+import { traceHandlers } from "../trace-answers.ts";
+import type { PlaygroundQueries } from "./queries.ts";
 import { diagnose } from "../../../api/diagnose.ts";
 import { serveEngines } from "../../../api/serve-engines.ts";
 
@@ -22,8 +22,8 @@ const read = ({ request, files }: PageModel) => readIndependentModel(request, me
 const runs = { check, explore, prove, explain };
 
 serveEngines();
-serve<PlaygroundQuestions>({
-  ...traceAnswers,
+serve<PlaygroundQueries>({
+  ...traceHandlers,
   findings: async ({ request, files }) => {
     const model = readModel(request, memoryHost(files)); // keeps the model values of a run in progress
     return sortDiagnostics(diagnose(model)).map((d) => diagnosticToJson(d, model.sources));

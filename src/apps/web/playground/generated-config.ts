@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Engine } from "../start-engine.ts";
-import type { PlaygroundQuestions } from "./questions.ts";
+import type { PlaygroundQueries } from "./queries.ts";
 import { modelOf } from "./result.tsx";
 import { type Files, type Workspace, withGeneratedConfig } from "./workspace.ts";
 
@@ -8,7 +8,7 @@ import { type Files, type Workspace, withGeneratedConfig } from "./workspace.ts"
  *  attempt is under way. */
 export function useGeneratedConfig(
   workspace: Workspace,
-  engine: Engine<PlaygroundQuestions>,
+  engine: Engine<PlaygroundQueries>,
   update: (change: (workspace: Workspace) => Workspace) => void,
 ): boolean {
   const { files, pasted } = workspace;

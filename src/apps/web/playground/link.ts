@@ -1,10 +1,11 @@
+// Share links of the playground: the files and settings, compressed into the URL fragment.
 import { formatVersions, unsupportedFormat } from "../../../base/stored-formats.ts";
 import type { Draft } from "./workspace.ts";
 
 /** Encodes the draft for a URL fragment: raw deflate in URL-safe Base64. */
 export async function toLink({ files, spec, config, length }: Draft): Promise<string> {
   const stored = { formatVersion: formatVersions.link, files, spec, config, length };
-  const bytes = await through(new CompressionStream("deflate-raw"), new TextEncoder().encode(JSON.stringify(stored)));
+  const bytes = await pipeBytes(new CompressionStream("deflate-raw"), new TextEncoder().encode(JSON.stringify(stored)));
   const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
   return btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
@@ -16,7 +17,7 @@ export async function fromLink(link: string): Promise<Draft | string> {
   try {
     const text = atob(link.replaceAll("-", "+").replaceAll("_", "/"));
     const packed = Uint8Array.from(text, (character) => character.charCodeAt(0));
-    const bytes = await through(new DecompressionStream("deflate-raw"), packed);
+    const bytes = await pipeBytes(new DecompressionStream("deflate-raw"), packed);
     const read: unknown = JSON.parse(new TextDecoder().decode(bytes));
     const unsupported = unsupportedFormat("link", read);
     if (unsupported !== null || !isDraft(read)) return unsupported ?? damaged;
@@ -26,7 +27,7 @@ export async function fromLink(link: string): Promise<Draft | string> {
   }
 }
 
-async function through(stream: CompressionStream | DecompressionStream, bytes: BlobPart): Promise<Uint8Array> {
+async function pipeBytes(stream: CompressionStream | DecompressionStream, bytes: BlobPart): Promise<Uint8Array> {
   return new Uint8Array(await new Response(new Blob([bytes]).stream().pipeThrough(stream)).arrayBuffer());
 }
 

@@ -1,12 +1,13 @@
+// The entry point of the playground page.
 import { render } from "preact";
 import { startEngine } from "../start-engine.ts";
 import { fromLink } from "./link.ts";
 import { type Example, Playground } from "./playground.tsx";
-import type { PlaygroundQuestions } from "./questions.ts";
+import type { PlaygroundQueries } from "./queries.ts";
 
 let loaded: Promise<string> | null = null;
 /** Loads the engine's script, prefixed with the location of Z3. */
-const library = (): Promise<string> =>
+const loadEngine = (): Promise<string> =>
   (loaded ??= fetch("engine.js").then(async (response) => z3Folder + (await response.text())));
 const z3Folder = `globalThis.z3Folder = ${JSON.stringify(new URL("z3/", location.href).href)};\n`;
 
@@ -18,7 +19,7 @@ async function start(): Promise<void> {
   const root = document.getElementById("root");
   if (root === null) return;
   root.replaceChildren(); // the loading message
-  const engine = () => startEngine<PlaygroundQuestions>(library);
+  const engine = () => startEngine<PlaygroundQueries>(loadEngine);
   render(
     <Playground first={first} firstNotice={notice} examples={examples} typing={engine()} running={engine()} />,
     root,

@@ -6,7 +6,7 @@ import { Editor } from "./editor.tsx";
 import { FileTabs } from "./file-tabs.tsx";
 import { useGeneratedConfig } from "./generated-config.ts";
 import { toLink } from "./link.ts";
-import type { PlaygroundQuestions } from "./questions.ts";
+import type { PlaygroundQueries } from "./queries.ts";
 import { readFiles } from "./read-files.ts";
 import { modelOf, Result, useRuns } from "./result.tsx";
 import { RunControls } from "./run-controls.tsx";
@@ -25,12 +25,12 @@ interface Props {
   readonly firstNotice: string;
   readonly examples: readonly Example[];
   /** `typing` answers queries while the user types. `running` executes commands, which can be stopped. */
-  readonly typing: Engine<PlaygroundQuestions>;
-  readonly running: Engine<PlaygroundQuestions>;
+  readonly typing: Engine<PlaygroundQueries>;
+  readonly running: Engine<PlaygroundQueries>;
 }
 
 /** The delay between the last key press and the analysis of the text, in milliseconds. */
-const pause = 150;
+const debounceMilliseconds = 150;
 
 /** The playground page, where the user edits, checks and steps through a spec. */
 export function Playground({ first, firstNotice, examples, typing, running }: Props) {
@@ -49,7 +49,9 @@ export function Playground({ first, firstNotice, examples, typing, running }: Pr
     setNotice(notices.join(" "));
     if (Object.keys(files).length === 0) return;
     // a spec replaces an unedited example, but joins the user's own files
-    setWorkspace((now) => addFiles(isExample(now) && modulesIn(files).length > 0 ? { ...now, files: {} } : now, files));
+    setWorkspace((current) =>
+      addFiles(isExample(current) && modulesIn(files).length > 0 ? { ...current, files: {} } : current, files),
+    );
   };
   const isDragging = useFileDrop(openFiles);
   return (
@@ -143,13 +145,13 @@ function ActiveFile({ workspace, examples, typing, isWaiting, onUpdate }: Active
   useEffect(() => {
     if (isWaiting) return;
     const parse = (): void => void typing.ask("findings", modelOf(workspace)).then(setFindings, () => {});
-    const timer = setTimeout(parse, pause);
+    const timer = setTimeout(parse, debounceMilliseconds);
     return () => clearTimeout(timer);
   }, [files, spec, config, typing, isWaiting]);
   const isSupplied = (text: string): boolean => examples.some(({ draft }) => draft.files[draft.config] === text);
   const reveal = (error: JsonDiagnostic): void => {
     if (!Object.hasOwn(files, error.file)) return;
-    onUpdate((now) => ({ ...now, active: error.file }));
+    onUpdate((current) => ({ ...current, active: error.file }));
     setRevealed({ ...error });
   };
   return (
@@ -159,7 +161,7 @@ function ActiveFile({ workspace, examples, typing, isWaiting, onUpdate }: Active
         text={files[active]}
         findings={findings}
         revealed={revealed}
-        onChange={(text) => onUpdate((now) => editOrPaste(now, text, isSupplied))}
+        onChange={(text) => onUpdate((current) => editOrPaste(current, text, isSupplied))}
       />
       <ul class="errors" aria-label="Errors">
         {findings

@@ -1,17 +1,18 @@
 import { useMemo, useState } from "preact/hooks";
 import { Pane } from "../pane.tsx";
-import type { PageModel } from "../questions.ts";
+import type { PageModel } from "../queries.ts";
 import type { Engine } from "../start-engine.ts";
 import { TraceView } from "../trace/trace-view.tsx";
-import type { Command, Found, PlaygroundQuestions } from "./questions.ts";
+import type { Command, RunResult, PlaygroundQueries } from "./queries.ts";
 import type { Draft } from "./workspace.ts";
 
+/** Converts a draft to the model that the engine reads. */
 export const modelOf = ({ files, spec, config }: Draft): PageModel => ({
   files,
   request: config === "" ? { spec } : { spec, config },
 });
 
-type Shown = Found | "running" | null;
+type Shown = RunResult | "running" | null;
 
 export interface Runs {
   readonly found: Shown;
@@ -24,7 +25,7 @@ export interface Runs {
 }
 
 /** Runs commands on the draft, and keeps the last result. */
-export function useRuns(draft: Draft, running: Engine<PlaygroundQuestions>): Runs {
+export function useRuns(draft: Draft, runner: Engine<PlaygroundQueries>): Runs {
   const [checked, setChecked] = useState<Draft | null>(null);
   const isStale = checked !== null && (["files", "spec", "config"] as const).some((key) => checked[key] !== draft[key]);
   const [found, setFound] = useState<Shown>(null);
@@ -32,27 +33,27 @@ export function useRuns(draft: Draft, running: Engine<PlaygroundQuestions>): Run
   const run = (command: Command): void => {
     setFound("running");
     setChecked(draft);
-    running.ask("run", { command, model: modelOf(draft), length: draft.length }).then(setFound, failed);
+    runner.ask("run", { command, model: modelOf(draft), length: draft.length }).then(setFound, failed);
   };
   const begin = (): void => {
     setFound("running");
     setChecked(draft);
-    running.ask("begin", modelOf(draft)).then(setFound, failed);
+    runner.ask("begin", modelOf(draft)).then(setFound, failed);
   };
-  return { found, isStale, run, begin, stop: () => running.end() };
+  return { found, isStale, run, begin, stop: () => runner.end() };
 }
 
 /** The trace of the last run, or its text. */
-export function Result({ found, engine }: { readonly found: Shown; readonly engine: Engine<PlaygroundQuestions> }) {
+export function Result({ found, engine }: { readonly found: Shown; readonly engine: Engine<PlaygroundQueries> }) {
   const page = found === null || found === "running" ? null : found.page;
   const ask = useMemo(() => {
     const opened = page === null ? Promise.resolve([]) : engine.ask("open", page);
     opened.catch(() => {});
-    const asked: Engine<PlaygroundQuestions>["ask"] = async (name, question) => {
+    const askWhenOpen: Engine<PlaygroundQueries>["ask"] = async (name, query) => {
       await opened;
-      return engine.ask(name, question);
+      return engine.ask(name, query);
     };
-    return asked;
+    return askWhenOpen;
   }, [page, engine]);
   if (found === null) return <Introduction />;
   if (found === "running") return <output class="result scroll">Running…</output>;

@@ -1,5 +1,5 @@
 import { useRef } from "preact/hooks";
-import { commands } from "./questions.ts";
+import { commands } from "./queries.ts";
 import type { Runs } from "./result.tsx";
 import { configsIn, modulesIn, selectSpec, type Workspace } from "./workspace.ts";
 

@@ -1,3 +1,4 @@
+// The files of the playground, and the edits of them. Each function returns a new workspace.
 import { configSections } from "../../../frontend/syntax/config-sections.ts";
 import { tokenize } from "../tla-tokens.ts";
 
@@ -63,8 +64,8 @@ export function editOrPaste(workspace: Workspace, text: string, isSupplied: (con
   const { files, spec, config, active, generated } = workspace;
   const edited = editFile(workspace, text);
   if (active === config || edited.config === edited.spec) return { ...edited, pasted: undefined };
-  const isOwn = config !== "" && files[config] !== generated && !isSupplied(files[config]);
-  if (active !== spec || isOwn || !replacesModule(files[active], text)) return edited;
+  const isUserWritten = config !== "" && files[config] !== generated && !isSupplied(files[config]);
+  if (active !== spec || isUserWritten || !replacesModule(files[active], text)) return edited;
   if (edited.spec === spec && config !== "" && workspace.pasted !== "other name")
     return { ...edited, pasted: "same name" };
   const name = `${stem(edited.spec)}.cfg`;

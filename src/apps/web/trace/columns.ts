@@ -1,3 +1,4 @@
+// Decides which variables of a trace are shown as tables with one column for each key.
 import type { Trace } from "../../../core/trace/index.ts";
 import { domainList, isFunction, printValue, type Value, valueAt } from "../../../core/value/index.ts";
 import { nameOf } from "./step-title.ts";
@@ -44,7 +45,7 @@ export const isPerProcess = ({ keys }: Columns, processes: readonly string[]): b
  *  several rows or records under keys such as model values. */
 export function layoutVariables(trace: Trace, processes: readonly string[], locals: Locals = []): VariableLayout {
   const groups = columnsOf(trace);
-  const own = processTables(trace, groups, locals);
+  const perProcess = processTables(trace, groups, locals);
   const hasRecords = ({ keys, variables: [v] }: Columns): boolean => {
     const first = valueAt(trace.states[0].values[v], keys.slice(0, 1));
     return typeof keys[0] === "object" && typeof first === "object" && first.kind === "record";
@@ -52,14 +53,14 @@ export function layoutVariables(trace: Trace, processes: readonly string[], loca
   const rest = groups
     .map((group) => ({
       ...group,
-      variables: group.variables.filter((v) => !own.some((one) => one.variables.includes(v))),
+      variables: group.variables.filter((v) => !perProcess.some((entry) => entry.variables.includes(v))),
     }))
     .filter(({ variables }) => variables.length > 0)
     .filter(
       (group) =>
         isPerProcess(group, processes) || (group.keys.length > 1 && (group.variables.length > 1 || hasRecords(group))),
     );
-  const tables = [...own, ...rest];
+  const tables = [...perProcess, ...rest];
   const inTables = new Set(tables.flatMap(({ variables }) => variables));
   return { tables, others: [...trace.variables.keys()].filter((variable) => !inTables.has(variable)) };
 }
@@ -71,14 +72,14 @@ type Locals = readonly (readonly string[])[];
  *  `stack`, have a row in each. */
 function processTables({ variables: names }: Trace, groups: readonly Columns[], locals: Locals): readonly Columns[] {
   const pc = names.indexOf("pc");
-  const all = groups.find(({ variables }) => variables.includes(pc));
-  if (all === undefined || all.keys.length !== locals.length) return [];
+  const pcGroup = groups.find(({ variables }) => variables.includes(pc));
+  if (pcGroup === undefined || pcGroup.keys.length !== locals.length) return [];
   return [...new Set(locals.map((declared) => declared.join()))].map((kind) => {
-    const keys = all.keys.filter((_, i) => locals[i].join() === kind);
-    const declared = (locals.find((one) => one.join() === kind) ?? []).map((name) => names.indexOf(name));
+    const keys = pcGroup.keys.filter((_, i) => locals[i].join() === kind);
+    const declared = (locals.find((entry) => entry.join() === kind) ?? []).map((name) => names.indexOf(name));
     const id = keys.map(printValue).join("\n");
     const indexed = groups.find((group) => group.keys.map(printValue).join("\n") === id)?.variables ?? [];
-    const variables = [...new Set([pc, ...declared, ...all.variables])];
+    const variables = [...new Set([pc, ...declared, ...pcGroup.variables])];
     return { keys, variables, whole: declared.filter((v) => keys.length === 1 && !indexed.includes(v)) };
   });
 }

@@ -1,5 +1,6 @@
+// Watch expressions: the user's expressions, evaluated in every state of the trace.
 import { useEffect, useState } from "preact/hooks";
-import type { Ask } from "../questions.ts";
+import type { Ask } from "../queries.ts";
 import { runsOf } from "./runs.ts";
 import type { Shown } from "./shown.ts";
 

@@ -13,7 +13,7 @@ export function GraphView({ page }: { readonly page: GraphPage }) {
   const [at, setAt] = useState(path.at(-1) ?? 0);
   const [zoom, setZoom] = useState(Math.max(0.5, Math.min(1, innerWidth / places.width)));
   const onPath = new Set(path.slice(1).map((to, i) => `${path[i]} ${to}`));
-  const one = {
+  const selected = {
     trace: { ...trace, states: [trace.states[at]] },
     finding,
     fails: path.length > 0,
@@ -77,7 +77,7 @@ export function GraphView({ page }: { readonly page: GraphPage }) {
       </div>
       <main>
         <h2>State {at + 1}</h2>
-        <StateTable shown={one} at={0} layout={layoutVariables(one.trace, [])} filter={noFilter} />
+        <StateTable shown={selected} at={0} layout={layoutVariables(selected.trace, [])} filter={noFilter} />
       </main>
     </div>
   );

@@ -1,3 +1,4 @@
+// Recovers the messages of a trace from records that have a sender and a receiver field.
 import { equalValues, type RecordValue, type Value } from "../../../core/value/index.ts";
 import type { Trace } from "../../../core/trace/index.ts";
 import { nameOf } from "./step-title.ts";
@@ -36,35 +37,36 @@ function guessEnds({ fields }: RecordValue): Ends | null {
   return sender === undefined || receiver === undefined ? null : { sender, receiver };
 }
 
-/** Messages in the order in which they are sent. A message is received by the step that takes it away, or whose action has
- *  it as an argument. */
+/** Messages in the order in which they are sent. A message is received by the step that takes it away, or whose action
+ *  has it as an argument. */
 export function messagesOf({ states }: Trace, ends: Ends): readonly Message[] {
   const recordsIn = (value: Value): readonly RecordValue[] =>
     messagesIn(value, ({ fields }) => fields.includes(ends.sender) && fields.includes(ends.receiver));
+  // messages that have left the state
   const done: Message[] = [];
-  let open: Message[] = [];
+  let inFlight: Message[] = [];
   states.forEach(({ values, action }, i) => {
-    const waiting = [...open];
-    open = [];
+    const unmatched = [...inFlight];
+    inFlight = [];
     for (const record of values.flatMap((value) => recordsIn(value))) {
       const [from, to] = [fieldOf(record, ends.sender), fieldOf(record, ends.receiver)];
       if (from === null || to === null) continue;
-      const known = waiting.findIndex((message) => equalValues(message.record, record));
-      if (known >= 0) open.push(...waiting.splice(known, 1));
-      else open.push({ record, from, to, sent: i === 0 ? null : i, received: null });
+      const index = unmatched.findIndex((message) => equalValues(message.record, record));
+      if (index >= 0) inFlight.push(...unmatched.splice(index, 1));
+      else inFlight.push({ record, from, to, sent: i === 0 ? null : i, received: null });
     }
-    const taken = (action?.arguments ?? []).flatMap(({ value }) => recordsIn(value));
-    const isTaken = (message: Message): boolean => taken.some((record) => equalValues(record, message.record));
-    done.push(...waiting.map((m) => (m.received === null || isTaken(m) ? { ...m, received: i } : m)));
-    if (waiting.some(isTaken)) {
-      open = open.map((m) => (isTaken(m) ? { ...m, received: null } : m)); // other copies in a bag stay in flight
+    const handled = (action?.arguments ?? []).flatMap(({ value }) => recordsIn(value));
+    const isHandled = (message: Message): boolean => handled.some((record) => equalValues(record, message.record));
+    done.push(...unmatched.map((m) => (m.received === null || isHandled(m) ? { ...m, received: i } : m)));
+    if (unmatched.some(isHandled)) {
+      inFlight = inFlight.map((m) => (isHandled(m) ? { ...m, received: null } : m)); // other copies in a bag stay in flight
       return;
     }
-    open = open.map((message) =>
-      message.received === null && message.sent !== i && isTaken(message) ? { ...message, received: i } : message,
+    inFlight = inFlight.map((message) =>
+      message.received === null && message.sent !== i && isHandled(message) ? { ...message, received: i } : message,
     );
   });
-  return [...done, ...open].sort((a, b) => (a.sent ?? 0) - (b.sent ?? 0));
+  return [...done, ...inFlight].sort((a, b) => (a.sent ?? 0) - (b.sent ?? 0));
 }
 
 function fieldOf(record: RecordValue, name: string): string | null {

@@ -5,7 +5,7 @@ import type { Watch } from "./expressions.tsx";
 import { useKeepInView } from "./keep-in-view.ts";
 import { isSame } from "./processes.ts";
 import { type Run, runsOf } from "./runs.ts";
-import { matters, type Shown } from "./shown.ts";
+import { contributesToFailure, type Shown } from "./shown.ts";
 import { shortText } from "./value-cell.tsx";
 
 interface Row {
@@ -121,7 +121,7 @@ function rowsOf({ trace, places }: Shown, { tables, others }: VariableLayout): r
         from,
         to,
         value: value === undefined ? "–" : shortText(value, 200),
-        isCause: places.slice(from, to).some((p) => matters(p, variable, key)),
+        isCause: places.slice(from, to).some((p) => contributesToFailure(p, variable, key)),
       })),
     };
   };

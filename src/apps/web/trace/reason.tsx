@@ -1,3 +1,4 @@
+// Renders the explanation of a failure as a tree of subformulas, with their values and source locations.
 import type { DisabledJson, LeafJson, ReasonJson, RefinementJson, WhyJson } from "../../../api/report/index.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 
@@ -43,7 +44,7 @@ export function Why({ why, onPlace }: { readonly why: WhyJson; readonly onPlace:
       return (
         <>
           <p>
-            {why.message} <Place place={why.place} onPlace={onPlace} />
+            {why.message} <LocationLink place={why.place} onPlace={onPlace} />
           </p>
           {why.expression !== null && <code>{why.expression}</code>}
           <Values values={why.values} />
@@ -183,7 +184,7 @@ function Leaf({ leaf, onPlace }: { readonly leaf: LeafJson; readonly onPlace: On
   const { text, truth, place, values, error, note } = leaf;
   return (
     <div class="leaf">
-      <Truth truth={truth} /> <code>{text}</code> <Place place={place} onPlace={onPlace} />
+      <Truth truth={truth} /> <code>{text}</code> <LocationLink place={place} onPlace={onPlace} />
       {note !== "" && <span class="note"> {note}</span>}
       {error !== null && <p>{error}</p>}
       {truth === true && values.length > 0 ? (
@@ -218,24 +219,24 @@ function Values({ values }: { readonly values: LeafJson["values"] }) {
 
 /** Shows a long text truncated to one line until the user expands it. */
 function LongText({ text }: { readonly text: string }) {
-  const mostCharacters = 110;
-  if (text.length <= mostCharacters) return <code>{keepArrows(text)}</code>;
+  const maxCharacters = 110;
+  if (text.length <= maxCharacters) return <code>{keepArrows(text)}</code>;
   return (
     <details>
       <summary>
-        <code class="cut">{text.slice(0, mostCharacters)}…</code>
+        <code class="cut">{text.slice(0, maxCharacters)}…</code>
       </summary>
       <code>{keepArrows(text)}</code>
     </details>
   );
 }
 
-function Place({ place, onPlace }: { readonly place: string; readonly onPlace: OnPlace }) {
-  const found = /([^/\\]+):(\d+):\d+$/.exec(place);
-  if (found === null) return null;
+function LocationLink({ place, onPlace }: { readonly place: string; readonly onPlace: OnPlace }) {
+  const match = /([^/\\]+):(\d+):\d+$/.exec(place);
+  if (match === null) return null;
   return (
     <button type="button" class="place" data-place={place} onClick={() => onPlace(place)}>
-      {found[1]}:{found[2]}
+      {match[1]}:{match[2]}
     </button>
   );
 }

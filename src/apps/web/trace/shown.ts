@@ -17,7 +17,11 @@ export function shownOf(page: TracePage): Shown {
 }
 
 /** Whether the failure depends on a variable, or on its entry `key`. `places` are the causes in one state. */
-export function matters(places: readonly PagePlace[] | undefined, variable: number, key: string | null): boolean {
+export function contributesToFailure(
+  places: readonly PagePlace[] | undefined,
+  variable: number,
+  key: string | null,
+): boolean {
   return (places ?? []).some(
     (place) => place.variable === variable && (key === null || place.keys.length === 0 || place.keys[0] === key),
   );

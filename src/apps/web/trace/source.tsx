@@ -27,7 +27,7 @@ export function Source({ files, lines, failing }: Props) {
   const { file = "", from, to } = lines ?? { file: Object.keys(files).find((f) => f.endsWith(".tla")), from: 0, to: 0 };
   const container = useKeepInView(".marked", "top", [file, from]);
   const highlighted = useMemo(() => tokenize(files[file] ?? "").map((line) => line.map(colored)), [files, file]);
-  const wrong = new Set(failing.map((place) => place.replace(/:\d+$/, "")));
+  const failingLines = new Set(failing.map((place) => place.replace(/:\d+$/, "")));
   return (
     <Pane title="Spec" class="source" caption={fileName(file)}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable text has to be reachable by keyboard */}
@@ -36,7 +36,7 @@ export function Source({ files, lines, failing }: Props) {
           {highlighted.map((line, i) => (
             <div
               key={i}
-              class={`${i + 1 >= from && i + 1 <= to ? "marked" : ""} ${wrong.has(`${file}:${i + 1}`) ? "wrong" : ""}`}
+              class={`${i + 1 >= from && i + 1 <= to ? "marked" : ""} ${failingLines.has(`${file}:${i + 1}`) ? "wrong" : ""}`}
               data-line={i + 1}
               data-place={`${file}:${i + 1}`}
             >

@@ -4,7 +4,7 @@ import { partsOf, type Trace } from "../../../core/trace/index.ts";
 import { pathOf, type VariableLayout } from "./columns.ts";
 import { type Filter, toggled } from "./filter.ts";
 import { isSame } from "./processes.ts";
-import { matters, type Shown } from "./shown.ts";
+import { contributesToFailure, type Shown } from "./shown.ts";
 import { ValueCell } from "./value-cell.tsx";
 
 interface Props {
@@ -36,16 +36,20 @@ export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
         <PinAndHide name={variables[v]} filter={filter} onFilter={onFilter} />
       </th>
       {paths.map((path) => {
-        const [old, now] = [valueAt(before[v], path), valueAt(values[v], path)];
+        const [old, current] = [valueAt(before[v], path), valueAt(values[v], path)];
         const key = path.length === 0 ? null : printValue(path[0]);
-        const isCause = matters(shown.places[at], v, key);
+        const isCause = contributesToFailure(shown.places[at], v, key);
         return (
           <td
             key={key}
             title={isCause ? "Contributes to the error" : undefined}
-            class={`${isCause ? "cause" : ""} ${isSame(old, now) ? "" : "changed"}`}
+            class={`${isCause ? "cause" : ""} ${isSame(old, current) ? "" : "changed"}`}
           >
-            <ValueCell value={now} before={old} room={Math.max(minCellWidth, Math.floor(rowWidth / paths.length))} />
+            <ValueCell
+              value={current}
+              before={old}
+              room={Math.max(minCellWidth, Math.floor(rowWidth / paths.length))}
+            />
           </td>
         );
       })}
@@ -97,8 +101,8 @@ export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
 /** The number of states that are sampled to compute the widths of the tables. */
 const samples = 40;
 
-/** The length of each variable's longest value, and of its longest value under one key. They are taken over the trace, so
- *  that the tables stay in place from step to step. */
+/** The length of each variable's longest value, and of its longest value under one key. They are taken over the trace,
+ *  so that the tables stay in place from step to step. */
 function longestValues({ variables, states }: Trace): readonly { readonly whole: number; readonly part: number }[] {
   const stride = Math.ceil(states.length / samples);
   const sampled = states.filter((_, i) => (states.length - 1 - i) % stride === 0);

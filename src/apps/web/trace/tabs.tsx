@@ -1,6 +1,6 @@
 import { useMemo, useState } from "preact/hooks";
 import type { Trace } from "../../../core/trace/index.ts";
-import type { Ask } from "../questions.ts";
+import type { Ask } from "../queries.ts";
 import { layoutVariables } from "./columns.ts";
 import { ExpressionForm, useWatches, Watches } from "./expressions.tsx";
 import { type Filter, filterVariables } from "./filter.ts";

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { TracePage } from "../../../api/report/index.ts";
 import { actionText, type Trace } from "../../../core/trace/index.ts";
 import { Pane, Splitter } from "../pane.tsx";
-import type { Ask } from "../questions.ts";
+import type { Ask } from "../queries.ts";
 import { filterSteps, noFilter } from "./filter.ts";
 import { ProcessFilter } from "./filter-controls.tsx";
 import { keepArrows } from "./keep-arrows.tsx";
@@ -47,7 +47,7 @@ export function TraceView({ page, ask }: Props) {
       <header>
         <h1>{shown.finding}</h1>
         {shown !== original && (
-          <OwnPath
+          <ModifiedTraceControls
             ask={ask}
             shown={shown}
             goal={page.fails && original.trace.hypothesis === undefined ? original.trace : null}
@@ -63,7 +63,7 @@ export function TraceView({ page, ask }: Props) {
         <div class="split-column">
           <Tabs
             {...{ ...selection, ask, messages, processes, filter, onFilter, onEnds }}
-            onPath={(path) => show({ ...nothingWrong(path), locals: original.locals ?? [] })}
+            onPath={(path) => show({ ...modifiedTrace(path), locals: original.locals ?? [] })}
           />
           <Splitter label="Resize the changes" dimension="height" resizes="next" />
           <Changes trace={trace} at={at} />
@@ -131,7 +131,7 @@ function Dock({
 }
 
 /** Returns the display data of a trace that the user has modified, which has no failure to explain. */
-function nothingWrong(trace: Trace): Shown {
+function modifiedTrace(trace: Trace): Shown {
   const count = trace.states.length - 1;
   const start = trace.hypothesis === undefined ? "" : " from a state that need not be reachable";
   return {
@@ -144,7 +144,7 @@ function nothingWrong(trace: Trace): Shown {
   };
 }
 
-function OwnPath({
+function ModifiedTraceControls({
   ask,
   shown,
   goal,
@@ -158,13 +158,13 @@ function OwnPath({
   readonly onShow: (shown: Shown) => void;
   readonly onBack: () => void;
 }) {
-  const [said, setSaid] = useState("");
-  useEffect(() => setSaid(""), [shown]);
-  const search = (wanted: Trace): void => {
-    setSaid("Searching for the same violation…");
-    complete(ask, shown.trace, wanted).then(
-      (found) => (typeof found === "string" ? setSaid(found) : onShow(shownOf(found))),
-      (error: Error) => setSaid(error.message),
+  const [status, setStatus] = useState("");
+  useEffect(() => setStatus(""), [shown]);
+  const search = (target: Trace): void => {
+    setStatus("Searching for the same violation…");
+    complete(ask, shown.trace, target).then(
+      (found) => (typeof found === "string" ? setStatus(found) : onShow(shownOf(found))),
+      (error: Error) => setStatus(error.message),
     );
   };
   return (
@@ -177,7 +177,7 @@ function OwnPath({
       <button type="button" onClick={onBack}>
         Back to the original trace
       </button>
-      <output>{said}</output>
+      <output>{status}</output>
     </div>
   );
 }

@@ -1,3 +1,4 @@
+// Renders one value of a state, with its changes since the previous state and with long parts folded.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { type Change, changesOf, inReadingOrder, partsOf, placeText, shorten } from "../../../core/trace/index.ts";

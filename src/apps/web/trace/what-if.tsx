@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import type { TracePage } from "../../../api/report/index.ts";
 import { sameState } from "../../../core/value/state-map.ts";
 import { shorten, type Trace, type TraceState } from "../../../core/trace/index.ts";
-import type { Ask } from "../questions.ts";
+import type { Ask } from "../queries.ts";
 import type { Ends } from "./messages-of.ts";
 import { stepChanges } from "./step-changes.ts";
 import { stepTitle } from "./step-title.ts";
@@ -20,20 +20,20 @@ interface Props {
 }
 
 /** The maximum number of steps listed. The filter finds the others. */
-const mostListed = 60;
+const maxListed = 60;
 
 /** Every step that the spec allows in place of the selected one, or after it. */
 export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
   const isAtEnd = at === trace.states.length - 1;
-  const [wanted, setWanted] = useState<"instead" | "after" | null>(null);
-  const mode = wanted ?? (at > 0 && (fails || !isAtEnd) ? "instead" : "after");
+  const [chosenMode, setChosenMode] = useState<"instead" | "after" | null>(null);
+  const mode = chosenMode ?? (at > 0 && (fails || !isAtEnd) ? "instead" : "after");
   const [filter, setFilter] = useState("");
   const length = mode === "instead" ? at : at + 1;
   const path = useMemo(() => {
     const { variables, states, hypothesis } = trace;
     return { variables, states: states.slice(0, length), hypothesis: length === 0 ? undefined : hypothesis };
   }, [trace, length]);
-  const found = useNext(ask, path);
+  const found = useSuccessors(ask, path);
   const options = typeof found === "string" ? [] : found.map((state) => ({ state, ...describe(path, state, ends) }));
   const matching = options.filter(({ title, changes }) =>
     `${title} ${changes.join(" ")}`.toLowerCase().includes(filter.toLowerCase()),
@@ -44,7 +44,7 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
         <select
           aria-label="Branching point"
           value={mode}
-          onChange={({ currentTarget }) => setWanted(currentTarget.value === "after" ? "after" : "instead")}
+          onChange={({ currentTarget }) => setChosenMode(currentTarget.value === "after" ? "after" : "instead")}
         >
           <option value="instead">
             {at === 0
@@ -65,7 +65,7 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
         {length < trace.states.length - 1 && "; choosing one discards the later steps"}
       </p>
       <ul class="options">
-        {matching.slice(0, mostListed).map(({ state, title, changes }, i) => (
+        {matching.slice(0, maxListed).map(({ state, title, changes }, i) => (
           <li key={i}>
             <button type="button" onClick={() => onPath({ ...path, states: [...path.states, state] })}>
               <span>
@@ -77,13 +77,13 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
           </li>
         ))}
       </ul>
-      {matching.length > mostListed && <p class="nothing">{matching.length - mostListed} more: use the filter.</p>}
+      {matching.length > maxListed && <p class="nothing">{matching.length - maxListed} more: use the filter.</p>}
     </div>
   );
 }
 
 /** Returns the successors of a path's last state, or a message while they are computed or if that fails. */
-function useNext(ask: Ask, path: Trace): readonly TraceState[] | string {
+function useSuccessors(ask: Ask, path: Trace): readonly TraceState[] | string {
   const [found, setFound] = useState<{ readonly path: Trace; readonly states: readonly TraceState[] | string }>();
   useEffect(() => {
     ask("next", path).then(
@@ -107,10 +107,10 @@ function describe(path: Trace, state: TraceState, ends: Ends | null) {
 }
 
 /** The number of steps by which the search for the violation may exceed the length of the counterexample. */
-const further = 4;
+const extraSteps = 4;
 
 /** Extends `path` to the same violation as `goal`. Returns the page of that trace, or a sentence if it finds none. */
 export function complete(ask: Ask, path: Trace, goal: Trace): Promise<TracePage | string> {
-  const length = Math.max(1, goal.states.length - path.states.length) + further;
+  const length = Math.max(1, goal.states.length - path.states.length) + extraSteps;
   return ask("complete", { path, goal, length });
 }

@@ -4,31 +4,31 @@ import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import { sameState } from "../../core/value/state-map.ts";
 import { type Branch, branchesOf } from "./branches.ts";
 import type { CoverGoal, Goal } from "./goal.ts";
-import { type Found, stepsTo, type Edge } from "./state-graph.ts";
+import { type StateNode, stepsTo, type Edge } from "./state-graph.ts";
 
 /** Tracks the coverage goals, and a shortest behaviour for each goal that is covered so far. */
-export class Judge {
+export class CoverageTracker {
   readonly goals: Goal[];
   readonly found = new Map<Goal, readonly Edge[]>();
   /** Branches whose path condition failed to evaluate in some state, so that a covering step may have been missed. */
   readonly undecided = new Set<Goal>();
-  readonly #kind: CoverGoal;
+  readonly #criterion: CoverGoal;
   readonly #byKey = new Map<string, Goal>();
   readonly #branches: readonly (Branch & { readonly levelled: Levelled })[];
   readonly #next: Expr;
   /** The names of the actions that can label a step. */
-  readonly #names: ReadonlySet<string>;
+  readonly #actionNames: ReadonlySet<string>;
   /** For each branch, caches the successors of the last state in the program without that branch. */
-  readonly #remaining = new Map<Levelled, { readonly from: Found; readonly steps: readonly Successor[] }>();
+  readonly #remaining = new Map<Levelled, { readonly from: StateNode; readonly steps: readonly Successor[] }>();
 
   constructor({ program }: Problem, next: Expr, kind: CoverGoal) {
-    this.#kind = kind;
+    this.#criterion = kind;
     this.#next = next;
     const branches = kind === "branches" ? branchesOf(program, next) : [];
     this.#branches = branches.map((branch) => ({ ...branch, levelled: createLevelled(branch.without) }));
     this.goals = [...new Set(branches.map(({ goal }) => goal))];
     const actions = namedActions(program, next);
-    this.#names = new Set(actions.map(({ name }) => name));
+    this.#actionNames = new Set(actions.map(({ name }) => name));
     for (const second of kind === "branches" ? [] : actions)
       for (const first of kind === "pairs" ? actions : [null]) this.#goalOf(first, second);
   }
@@ -38,15 +38,15 @@ export class Judge {
   }
 
   /** Records the goals that a new step covers, alone or paired with an adjacent step. */
-  look(way: Edge): void {
-    if (this.#kind !== "pairs") return this.#record([way]);
-    for (const before of way.from.before.values()) this.#record([before, way]);
-    for (const after of way.to.after.values()) this.#record([way, after]);
+  recordStep(edge: Edge): void {
+    if (this.#criterion !== "pairs") return this.#record([edge]);
+    for (const before of edge.from.before.values()) this.#record([before, edge]);
+    for (const after of edge.to.after.values()) this.#record([edge, after]);
   }
 
   /** Returns all goals that a sequence of steps covers. */
   coveredBy(steps: readonly Edge[]): readonly Goal[] {
-    return [...new Set(steps.flatMap((way, i) => this.#goalsAt(way, steps[i - 1] ?? null, () => true)))];
+    return [...new Set(steps.flatMap((edge, i) => this.#goalsAt(edge, steps[i - 1] ?? null, () => true)))];
   }
 
   #record(steps: readonly Edge[]): void {
@@ -57,23 +57,23 @@ export class Judge {
   }
 
   /** Returns the wanted goals that a step covers when it follows `before`. */
-  #goalsAt(way: Edge, before: Edge | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
-    if (this.#kind === "branches")
+  #goalsAt(edge: Edge, before: Edge | null, isWanted: (goal: Goal) => boolean): readonly Goal[] {
+    if (this.#criterion === "branches")
       return this.#branches.flatMap(({ goal, levelled }) =>
-        isWanted(goal) && this.#mayTake(way, goal) && this.#needs(way, goal, levelled) ? [goal] : [],
+        isWanted(goal) && this.#mayTake(edge, goal) && this.#dependsOnBranch(edge, goal, levelled) ? [goal] : [],
       );
-    if (this.#kind === "pairs" && before === null) return [];
-    const goal = this.#goalOf(this.#kind === "pairs" ? (before?.action ?? null) : null, way.action);
+    if (this.#criterion === "pairs" && before === null) return [];
+    const goal = this.#goalOf(this.#criterion === "pairs" ? (before?.action ?? null) : null, edge.action);
     return isWanted(goal) ? [goal] : [];
   }
 
   /** Only an action's own steps can take its branches. Any step may take a branch of an auxiliary operator. */
   #mayTake({ action }: Edge, { name }: Goal): boolean {
-    return action.name === name || !this.#names.has(name);
+    return action.name === name || !this.#actionNames.has(name);
   }
 
   /** Whether the step disappears when the branch is disabled. */
-  #needs({ from, to, action }: Edge, goal: Goal, levelled: Levelled): boolean {
+  #dependsOnBranch({ from, to, action }: Edge, goal: Goal, levelled: Levelled): boolean {
     let remaining = this.#remaining.get(levelled);
     if (remaining?.from !== from) {
       levelled.atLevel(from.depth + 1);
@@ -86,7 +86,7 @@ export class Judge {
       }
       this.#remaining.set(levelled, remaining);
     }
-    return !remaining.steps.some((one) => one.action.name === action.name && sameState(one.values, to.values));
+    return !remaining.steps.some((step) => step.action.name === action.name && sameState(step.values, to.values));
   }
 
   /** Returns the goal for an action or a pair. It adds one for an action whose name is known only from a step. */

@@ -2,11 +2,11 @@ import { type Clock, isBefore, type LogLine } from "../../core/log/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { tuning } from "../../runtime/index.ts";
 import { addNew } from "./candidate.ts";
-import type { Follower, LineAnswer, Place } from "./follower.ts";
+import type { Follower, LineAnswer, Snapshot } from "./follower.ts";
 import { type LineStream, LogBuffer } from "./log-buffer.ts";
 
 /** The result of validating several logs. */
-export interface Together {
+export interface InterleavingResult {
   readonly lines: number;
   /** The result for the line after the first `lines`: "accepted" at the end of the logs, null if the search was
    *  stopped. */
@@ -27,7 +27,7 @@ interface Attempt {
   /** The number of lines taken from each log. */
   readonly taken: readonly number[];
   readonly lines: number;
-  readonly place: Place;
+  readonly snapshot: Snapshot;
   readonly log: number;
   readonly line: LogLine;
 }
@@ -35,21 +35,21 @@ interface Attempt {
 /** The longest matching prefix, and the lines that were rejected after it. */
 interface Furthest {
   readonly lines: number;
-  readonly place: Place;
+  readonly snapshot: Snapshot;
   readonly refused: readonly LogLine[];
 }
 
 /** Searches for an interleaving of the logs that their clocks and the spec allow. It leaves the follower at the longest
  *  matching prefix. `pause` receives that prefix's length before each line, and returns whether to stop. */
-export async function followTogether(
+export async function followInterleaved(
   follower: Follower,
   logs: readonly LineStream[],
   pause: (lines: number) => Promise<boolean>,
   { breadthFirst = false, window = Infinity }: SearchOrder = {},
-): Promise<Together> {
+): Promise<InterleavingResult> {
   const frontier = new Frontier(follower, logs, breadthFirst);
-  let furthest: Furthest = { lines: 0, place: follower.place, refused: [] };
-  let unsure: LineAnswer | null = null;
+  let furthest: Furthest = { lines: 0, snapshot: follower.snapshot, refused: [] };
+  let inconclusive: LineAnswer | null = null;
   let [reached, isPartial] = [0, false];
   if (
     await frontier.expand(
@@ -60,9 +60,9 @@ export async function followTogether(
     return { lines: 0, answer: { kind: "accepted" }, isPartial };
   for (let attempt = frontier.take(); attempt !== undefined; attempt = frontier.take()) {
     if (await pause(reached)) return { lines: reached, answer: null, isPartial };
-    const { taken, lines, place, log, line } = attempt;
-    follower.returnTo(place);
-    const answer = follower.takes(line);
+    const { taken, lines, snapshot, log, line } = attempt;
+    follower.restore(snapshot);
+    const answer = follower.consume(line);
     if (answer.kind === "accepted") {
       reached = Math.max(reached, lines + 1);
       if (await frontier.expand(taken.with(log, taken[log] + 1), lines + 1))
@@ -70,12 +70,12 @@ export async function followTogether(
       if (frontier.dropBefore(reached - window)) isPartial = true;
       continue;
     }
-    if (answer.kind !== "refused" && answer.kind !== "violated") unsure ??= answer;
-    if (lines > furthest.lines || furthest.refused.length === 0) furthest = { lines, place, refused: [line] };
-    else if (place === furthest.place) furthest = { ...furthest, refused: [...furthest.refused, line] };
+    if (answer.kind !== "refused" && answer.kind !== "violated") inconclusive ??= answer;
+    if (lines > furthest.lines || furthest.refused.length === 0) furthest = { lines, snapshot, refused: [line] };
+    else if (snapshot === furthest.snapshot) furthest = { ...furthest, refused: [...furthest.refused, line] };
   }
-  follower.returnTo(furthest.place);
-  return { lines: furthest.lines, answer: unsure ?? reasonOf(follower, furthest.refused), isPartial };
+  follower.restore(furthest.snapshot);
+  return { lines: furthest.lines, answer: inconclusive ?? reasonOf(follower, furthest.refused), isPartial };
 }
 
 /** The open attempts, in ascending order of `lines`, and the visited states that they could still reach again. */
@@ -101,7 +101,7 @@ class Frontier {
   /** Adds the lines that may follow the follower's new states. True if all logs have ended. */
   async expand(taken: readonly number[], lines: number): Promise<boolean> {
     if (lines > 0 && !this.#keepNew(taken, lines)) return false;
-    const { place } = this.#follower;
+    const { snapshot } = this.#follower;
     const attempts: Attempt[] = [];
     let hasEnded = true;
     for (const [log, buffer] of this.#logs.entries()) {
@@ -109,7 +109,7 @@ class Frontier {
       if (head === null) continue;
       hasEnded = false;
       if (head.clock === null || (await this.#isMinimal(head.clock, log, taken)))
-        attempts.push({ taken, lines, place, log, line: head.line });
+        attempts.push({ taken, lines, snapshot, log, line: head.line });
     }
     this.#open.push(...(this.#breadthFirst ? attempts : attempts.reverse()));
     return hasEnded;
@@ -130,8 +130,8 @@ class Frontier {
       buffer.releaseBefore(this.#open.reduce((min, { taken }) => Math.min(min, taken[log]), Infinity));
   }
 
-  /** Whether no remaining line of another log happened before `clock`. Precondition: the clocks of each log never decrease,
-   *  so its first one decides. */
+  /** Whether no remaining line of another log happened before `clock`. Precondition: the clocks of each log never
+   *  decrease, so its first one decides. */
   async #isMinimal(clock: Clock, log: number, taken: readonly number[]): Promise<boolean> {
     for (const [i, buffer] of this.#logs.entries()) {
       const other = i === log ? null : await buffer.clockFrom(taken[i]);

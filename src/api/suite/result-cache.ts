@@ -2,37 +2,37 @@ import type { EngineName } from "../../answer/index.ts";
 import { version } from "../report/index.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
 import type { CaseRequest, CaseRun } from "./case-messages.ts";
-import { areSame, hashOf } from "./inputs.ts";
+import { areUnchanged, hashOf } from "./inputs.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
 import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts";
 
 /** The last run of a model. */
-interface Known {
+interface CacheEntry {
   readonly seconds: number;
   /** The cache key, the time limit in seconds and the result; null if the result cannot be reused. */
   readonly answered: { readonly question: string; readonly limit: number; readonly run: CaseRun } | null;
 }
 
 /** The cache of `talus test`: earlier results, by the path of the configuration. */
-export class KnownResults {
-  readonly #known: Map<string, Known>;
-  readonly #talus: string;
+export class ResultCache {
+  readonly #entries: Map<string, CacheEntry>;
+  readonly #build: string;
 
   /** `text` is the output of `toText`, or null for an empty cache; a malformed text counts as empty. If another build
    *  wrote it or someone edited it, only the times are used. `code` is the source of the worker, and identifies the
    *  build. */
   constructor(text: string | null, code: string) {
-    this.#talus = `${version} ${hashOf(code)}`;
+    this.#build = `${version} ${hashOf(code)}`;
     const stored = text === null ? null : jsonIn(text);
     const read = unsupportedFormat("results", stored) === null ? stored : null;
     const results = isObject(read) && isObject(read["results"]) ? Object.entries(read["results"]) : [];
-    const isOwn =
-      isObject(read) && read["talus"] === this.#talus && read["hash"] === hashOf(json(read["results"] ?? null));
-    this.#known = new Map(
+    const isTrusted =
+      isObject(read) && read["talus"] === this.#build && read["hash"] === hashOf(json(read["results"] ?? null));
+    this.#entries = new Map(
       results.flatMap(([config, known]) => {
         if (!isObject(known) || typeof known["seconds"] !== "number") return [];
         const { seconds } = known;
-        const answered = isOwn ? (known["answered"] as Known["answered"]) : null; // its hash matched
+        const answered = isTrusted ? (known["answered"] as CacheEntry["answered"]) : null; // its hash matched
         return [[config, { seconds, answered }] as const];
       }),
     );
@@ -40,39 +40,42 @@ export class KnownResults {
 
   /** Returns the duration of a model's last run; null for a new model. */
   secondsOf(config: string): number | null {
-    return this.#known.get(config)?.seconds ?? null;
+    return this.#entries.get(config)?.seconds ?? null;
   }
 
   /** Returns the cached result of the same request on unchanged files, or null. The caller must validate a proof's
    *  certificate again. A result is reused under any time limit, except that an "unknown" is not reused under a longer
    *  one. */
-  find(config: string, order: CaseRequest, host: FileHost): CaseRun | null {
-    const answered = this.#known.get(config)?.answered ?? null;
+  find(config: string, caseRequest: CaseRequest, host: FileHost): CaseRun | null {
+    const answered = this.#entries.get(config)?.answered ?? null;
     if (answered === null) return null;
     const { run, question, limit } = answered;
-    if (run.found.verdict === "unknown" && order.timeoutSeconds > limit) return null;
+    if (run.found.verdict === "unknown" && caseRequest.timeoutSeconds > limit) return null;
     const chosen = run.engine === "bounded" ? "bounded" : "explore"; // used if the request names no engine
-    if (question !== questionOf(order, order.engine ?? chosen)) return null;
-    return run.inputs !== null && areSame(run.inputs, host) ? run : null;
+    if (question !== cacheKey(caseRequest, caseRequest.engine ?? chosen)) return null;
+    return run.inputs !== null && areUnchanged(run.inputs, host) ? run : null;
   }
 
-  /** Records a run. If `isEnough` is false, only its time is kept: the run was undecided, and another may do better. */
-  add(config: string, order: CaseRequest, run: CaseRun, seconds: number, isEnough: boolean): void {
-    const isFinal = isEnough && run.inputs !== null;
-    this.#known.set(config, {
+  /** Records a run. If `isDecided` is false, only its time is kept: the run was undecided, and another may do
+   *  better. */
+  add(config: string, caseRequest: CaseRequest, run: CaseRun, seconds: number, isDecided: boolean): void {
+    const isFinal = isDecided && run.inputs !== null;
+    this.#entries.set(config, {
       seconds: Math.round(seconds * 1000) / 1000,
-      answered: isFinal ? { question: questionOf(order, run.engine), limit: order.timeoutSeconds, run } : null,
+      answered: isFinal
+        ? { question: cacheKey(caseRequest, run.engine), limit: caseRequest.timeoutSeconds, run }
+        : null,
     });
   }
 
   /** Serializes all results as one JSON object. */
   toText(): string {
-    const results = Object.fromEntries([...this.#known].sort(([a], [b]) => (a < b ? -1 : 1)));
-    return `${json({ formatVersion: formatVersions.results, talus: this.#talus, hash: hashOf(json(results)), results })}\n`;
+    const results = Object.fromEntries([...this.#entries].sort(([a], [b]) => (a < b ? -1 : 1)));
+    return `${json({ formatVersion: formatVersions.results, talus: this.#build, hash: hashOf(json(results)), results })}\n`;
   }
 }
 
-function questionOf({ request, length, walks }: CaseRequest, engine: EngineName): string {
+function cacheKey({ request, length, walks }: CaseRequest, engine: EngineName): string {
   return JSON.stringify([request, engine, length, walks]);
 }
 

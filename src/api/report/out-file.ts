@@ -1,0 +1,16 @@
+import type { Written } from "../../answer/answer.ts";
+
+/** An output file. Its name has no folder part. */
+export interface OutFile {
+  readonly name: string;
+  readonly text: string;
+  /** "latin1": `text` holds bytes, one a character. Default: UTF-8. */
+  readonly encoding?: "latin1";
+  /** The user maintains this file: keep its encoding and line ends, and follow a symbolic link. */
+  readonly isUserFile?: true;
+}
+
+/** Whether there is a text to write and it differs from the file's current content. */
+export function isNew({ text, path, model }: Written): boolean {
+  return text !== null && text !== model.sources.get(path);
+}
