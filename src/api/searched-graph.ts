@@ -3,6 +3,7 @@ import { EvaluationError } from "../eval/explicit/index.ts";
 import { spend, ticks } from "../runtime/index.ts";
 import { searchTools } from "../search/search-tools.ts";
 import { SharedSearch } from "../search/shared-search.ts";
+import { StateIdentity } from "../search/state-identity.ts";
 import { type Arrival, traverseGraph } from "../search/traverse-graph.ts";
 import { symmetryGroup } from "../transforms/symmetry/symmetry.ts";
 
@@ -14,12 +15,9 @@ export type Edge = Arrival & { readonly from: bigint | null; readonly depth: num
 export function* searchedGraph({ problem, warnings, details: { search } }: Checked, seed: number): Generator<Edge> {
   if (problem === null || search === undefined || (search.distinct === 0 && !search.whole)) return;
   const symmetry = warnings.some(({ code }) => code === "W607") ? [] : symmetryGroup(problem).elements;
-  const { evaluator, identity, facts } = searchTools(problem, {
-    mode: "bfs",
-    shared: new SharedSearch(1),
-    symmetry,
-    seed,
-  });
+  // the search has checked the symmetry, so this evaluator does not
+  const { evaluator, facts } = searchTools(problem, { mode: "bfs", shared: new SharedSearch(1), seed });
+  const identity = new StateIdentity(evaluator, problem.view, symmetry);
   const atLevel = (level: number): void => void (facts.level = level);
   let count = 0;
   try {

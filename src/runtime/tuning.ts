@@ -151,6 +151,13 @@ export const tuning = {
   /** A search stays single-threaded for this long: most models finish before another thread could start. */
   secondsAlone: 1,
 
+  symmetry: {
+    /** The combinations of choices for which one evaluation is repeated; with more, SYMMETRY is dropped. It admits all
+     *  orders of 6 values, and any three choices among 8. */
+    maxCombinations: 1024,
+    /** The cache of the orders of candidates, in permutations times lists: some megabytes. */
+    cacheSize: 2 ** 21,
+  },
   memo: {
     /** The table of one evaluator, in elements of values: some tens of megabytes. */
     size: 2 ** 20,

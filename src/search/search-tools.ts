@@ -48,7 +48,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
         if (mutes === 0) settings.print?.(text);
       },
       writesFiles: () => mutes === 0 && settings.print !== undefined,
-      interchange: interchangeOf(symmetry),
+      interchange: interchangeOf(symmetry, problem.liveness.length === 0),
       statistic: (name, registers) => factValue(facts, name, registers),
     });
   const evaluator = evaluatorFor(problem.program, {});

@@ -19,11 +19,13 @@ import { positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { asCalled, Asymmetry, type Interchange } from "./runtime/asymmetry.ts";
+import { CacheGuards } from "./runtime/cache-guards.ts";
+import { type Observe, OrderComparison } from "./runtime/order-comparison.ts";
 
 export interface EvaluatorOptions extends Partial<Surroundings> {
   /** Measures each expression that is evaluated; the code is slower then. */
   readonly profiler?: Profiler;
-  /** Values that may be exchanged: Asymmetry is thrown where something depends on their order. */
+  /** Values that may be exchanged: Asymmetry is thrown where a result depends on their order. */
   readonly interchange?: Interchange | undefined;
   /** Searches find some of the states, in random order. */
   readonly sampler?: Sampler;
@@ -100,8 +102,8 @@ class CompiledEvaluator implements Evaluator {
       options.sampler !== undefined,
     );
     this.#machine = new Machine(program, this.#base.spans, {
-      print: options.print ?? (() => undefined),
-      writesFiles: options.writesFiles ?? (() => false),
+      print: (text) => (this.#machine.orders?.isRepeating ? undefined : options.print?.(text)),
+      writesFiles: () => !this.#machine.orders?.isRepeating && (options.writesFiles?.() ?? false),
       warn: options.warn ?? (() => undefined),
       seed: options.seed ?? 0,
       salt: options.salt ?? (() => 0),
@@ -110,6 +112,11 @@ class CompiledEvaluator implements Evaluator {
     });
     this.#machine.profiler = options.profiler ?? null;
     this.#machine.interchange = options.interchange ?? null;
+    const orders = options.interchange?.comparedOrders ?? null;
+    if (orders !== null) {
+      this.#base.guards = new CacheGuards(program);
+      this.#machine.orders = new OrderComparison(orders, this.#base.guards, this.#machine);
+    }
     this.#machine.sampler = options.sampler ?? null;
     if (options.onTest !== undefined) this.#base.testObserver = this.#base.object(options.onTest);
     this.#machine.profiled = this.#base.profiled ?? [];
@@ -129,7 +136,7 @@ class CompiledEvaluator implements Evaluator {
   }
 
   constant(expr: Expr): Value {
-    return this.#over("constant", null, null, () => this.#value(expr, "next-value", "traced-next-value"));
+    return this.#evaluate("constant", null, null, () => this.#value(expr, "next-value", "traced-next-value"));
   }
 
   state(expr: Expr, values: readonly Value[], witnesses?: readonly Value[]): Value {
@@ -137,7 +144,7 @@ class CompiledEvaluator implements Evaluator {
   }
 
   firstFalse(predicates: readonly Expr[], values: readonly Value[]): number {
-    return this.#over("state", values, null, () =>
+    return this.#evaluate("state", values, null, () =>
       predicates.findIndex((p) => this.#value(p, "value", "traced-value") !== true),
     );
   }
@@ -154,7 +161,7 @@ class CompiledEvaluator implements Evaluator {
     witnesses?: readonly Value[],
   ): Value {
     const run = (): Value =>
-      this.#over(next === null ? "state" : "next", values, next, () => this.#value(expr, "value", "traced-value"));
+      this.#evaluate(next === null ? "state" : "next", values, next, () => this.#value(expr, "value", "traced-value"));
     if (witnesses === undefined) return run();
     this.#machine.witnesses = witnesses;
     const positive = positiveBinders(this.program, expr);
@@ -239,6 +246,19 @@ class CompiledEvaluator implements Evaluator {
     };
   }
 
+  /** Computes a value over these states. Under symmetry it must be the same in all orders; see NOTE(orders). */
+  #evaluate<T extends Value>(
+    phase: Phase,
+    values: readonly Value[] | null,
+    next: readonly Value[] | null,
+    run: () => T,
+  ): T {
+    const { orders } = this.#machine;
+    if (orders === null) return this.#over(phase, values, next, run);
+    const evaluate = (): T => this.#over(phase, values, next, run);
+    return orders.run(evaluate, (report) => report([evaluate()]));
+  }
+
   /** Runs with these states in the machine. Within the visit of a search, its states are put back afterwards. */
   #over<T>(phase: Phase, values: readonly Value[] | null, next: readonly Value[] | null, run: () => T): T {
     const machine = this.#machine;
@@ -273,7 +293,28 @@ class CompiledEvaluator implements Evaluator {
     for (let i = 0; i < machine.next.length; i++) machine.next[i] = next === null ? undefined : next[i];
   }
 
+  /** Under symmetry, each action must have the same successors in all orders. The initial states need not be symmetric. */
   #searchOver(
+    values: readonly Value[] | null,
+    expr: Expr,
+    purpose: Purpose,
+    traced: Purpose,
+    out: Machine["out"],
+  ): void {
+    const machine = this.#machine;
+    if (machine.orders === null) return this.#searchOnce(values, expr, purpose, traced, out);
+    const observe: Observe = (report) => {
+      const { between } = machine;
+      this.#searchOnce(values, expr, purpose, traced, (label) => {
+        const { file, start } = this.#base.labels[label].defined;
+        report([file, start, ...this.#complete()]);
+      });
+      machine.between = between;
+    };
+    machine.orders.run(() => this.#searchOnce(values, expr, purpose, traced, out), values === null ? null : observe);
+  }
+
+  #searchOnce(
     values: readonly Value[] | null,
     expr: Expr,
     purpose: Purpose,

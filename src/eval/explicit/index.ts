@@ -21,4 +21,4 @@ export { replay, type Replayed } from "./replay.ts";
 export { witnessesIn } from "./witnesses.ts";
 export { type Choices, StepSampler } from "./runtime/step-sampler.ts";
 export { Sampler } from "./runtime/sampler.ts";
-export { type Interchange, Asymmetry } from "./runtime/asymmetry.ts";
+export { type Interchange, type Variants, Asymmetry } from "./runtime/asymmetry.ts";

@@ -37,8 +37,9 @@ export function exchangesOf(problem: Problem): readonly Exchange[] {
 function expandsSymmetrically({ program, liveness, fairness }: Problem, group: Interchange): boolean {
   if (liveness.length === 0) return true;
   const interchange: Interchange = {
+    comparedOrders: null,
     moves: (value) => group.moves(value),
-    firsts: (values) => values,
+    firsts: (values) => ({ all: [...values.keys()], indexes: [] }),
     orders: () => {
       throw new Asymmetry("the fold over a set", noSpan);
     },

@@ -1,27 +1,34 @@
-import type { Interchange } from "../../eval/explicit/index.ts";
+import { LRUCache } from "lru-cache";
+import type { Interchange, Variants } from "../../eval/explicit/index.ts";
 import { compareValues } from "../../core/value/compare.ts";
 import type { ModelValue, Value } from "../../core/value/value.ts";
 import { modelValue } from "../../core/value/construct.ts";
-import { spend, ticks } from "../../runtime/index.ts";
+import { hashOf, sameState } from "../../core/value/state-map.ts";
+import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { type Permutation, permute } from "./symmetry.ts";
 
 /**
  * Returns the `Interchange` with which the evaluator detects order-dependent operations when states are identified up
- * to these permutations. Undefined for an empty group.
+ * to these permutations. Undefined for an empty group. `comparesOrders`: such an operation is accepted if the evaluation
+ * around it has the same result in all orders; `group` must then be a whole group.
  */
-export function interchangeOf(group: readonly Permutation[]): Interchange | undefined {
-  return group.length === 0 ? undefined : new GroupInterchange(group);
+export function interchangeOf(group: readonly Permutation[], comparesOrders = false): Interchange | undefined {
+  return group.length === 0 ? undefined : new GroupInterchange(group, comparesOrders);
 }
 
 /** Implements `Interchange` for an explicit list of permutations. Results are cached per value. */
 class GroupInterchange implements Interchange {
+  readonly comparedOrders: number | null;
   readonly #group: readonly Permutation[];
   readonly #moved = new Set<ModelValue>();
   readonly #moves = new WeakMap<object, boolean>();
   readonly #images = new WeakMap<object, readonly Value[]>();
+  readonly #firsts = new VariantCache<number>();
+  readonly #orders = new VariantCache<readonly number[]>();
 
-  /** `group` may leave out the identity. */
-  constructor(group: readonly Permutation[]) {
+  /** `group` leaves out the identity. */
+  constructor(group: readonly Permutation[], comparesOrders: boolean) {
+    this.comparedOrders = comparesOrders ? group.length + 1 : null;
     this.#group = group;
     for (const permutation of group) {
       spend(permutation.size);
@@ -57,30 +64,35 @@ class GroupInterchange implements Interchange {
     }
   }
 
-  firsts(values: readonly Value[]): readonly Value[] {
-    spend(values.length * this.#group.length * ticks.element);
-    const images = values.map((value) => this.#imagesOf(value));
-    const found = new Set([values[0]]);
-    for (let g = 0; g < this.#group.length; g++) {
-      let least = 0;
-      for (let i = 1; i < values.length; i++) if (compareValues(images[i][g], images[least][g]) < 0) least = i;
-      found.add(values[least]);
-    }
-    return [...found];
+  firsts(values: readonly Value[]): Variants<number> {
+    return this.#firsts.get(values, () =>
+      this.#variants(values, (compare) =>
+        values.reduce<number>((least, _, i) => (compare(i, least) < 0 ? i : least), 0),
+      ),
+    );
   }
 
-  orders(values: readonly Value[]): readonly (readonly Value[])[] {
+  orders(values: readonly Value[]): Variants<readonly number[]> {
+    return this.#orders.get(values, () => this.#variants(values, (compare) => values.map((_, i) => i).sort(compare)));
+  }
+
+  /** Applies `operation` to the order of each permutation, which is given as a comparison of positions in `values`. */
+  #variants<T extends number | readonly number[]>(
+    values: readonly Value[],
+    operation: (compare: (i: number, j: number) => number) => T,
+  ): Variants<T> {
     spend(values.length * this.#group.length * ticks.element);
     const images = values.map((value) => this.#imagesOf(value));
-    const found = new Map([[values.map((_, i) => i).join(), values]]);
-    this.#group.forEach((_, g) => {
-      const order = values.map((__, i) => i).sort((a, b) => compareValues(images[a][g], images[b][g]));
-      found.set(
-        order.join(),
-        order.map((i) => values[i]),
-      );
-    });
-    return [...found.values()];
+    const all = [operation((i, j) => i - j)];
+    const known = new Map([[String(all[0]), 0]]);
+    const indexes = new Uint32Array(this.#group.length + 1);
+    for (let g = 0; g < this.#group.length; g++) {
+      const result = operation((i, j) => compareValues(images[i][g], images[j][g]));
+      const key = String(result);
+      indexes[g + 1] = known.get(key) ?? all.push(result) - 1;
+      known.set(key, indexes[g + 1]);
+    }
+    return { all, indexes };
   }
 
   #imagesOf(value: Value): readonly Value[] {
@@ -90,5 +102,24 @@ class GroupInterchange implements Interchange {
     const made = this.#group.map((p) => permute(value, p));
     this.#images.set(value, made);
     return made;
+  }
+}
+
+/** Caches variants by their list of values: a search meets the same candidates in many states. */
+class VariantCache<T> {
+  readonly #entries = new LRUCache<number, { readonly values: readonly Value[]; readonly variants: Variants<T> }>({
+    maxSize: tuning.symmetry.cacheSize,
+    sizeCalculation: ({ values, variants }) =>
+      variants.indexes.length + values.length * (variants.all.length + tuning.memo.maxKeySize),
+  });
+
+  get(values: readonly Value[], compute: () => Variants<T>): Variants<T> {
+    spend(values.length * ticks.element);
+    const hash = hashOf(values);
+    const known = this.#entries.get(hash);
+    if (known?.values.length === values.length && sameState(known.values, values)) return known.variants;
+    const variants = compute();
+    this.#entries.set(hash, { values, variants });
+    return variants;
   }
 }

@@ -276,7 +276,7 @@ function definitionFunction(definition: Definition, mode: Mode, context: Compile
     const remembered =
       mode === 0 && isWorthRemembering(definition, unit.analysis) ? remember(name, before, unit) : null;
     const isKept = !unit.traced && unit.base.profiled === null && isWorthKeeping(definition, unit.analysis);
-    const keepResult = isKept ? keepByArguments(names, before, unit) : (code: string) => code;
+    const keepResult = isKept ? keepByArguments(names, definition.body, before, unit) : (code: string) => code;
     const inner: CompileContext = {
       unit,
       frame,
@@ -303,12 +303,17 @@ function isWorthKeeping({ parameters, body }: Definition, analysis: Analysis): b
 }
 
 /** The function looks for its arguments first. Returns what makes the code of its result keep it. */
-function keepByArguments([left, right = "0"]: readonly string[], start: Block, unit: Unit): (code: string) => string {
+function keepByArguments(
+  [left, right = "0"]: readonly string[],
+  body: Expr,
+  start: Block,
+  unit: Unit,
+): (code: string) => string {
   const tag = newOperator();
   const [slot, known, unmade] = ["slot", "known", "u"].map((prefix) => unit.base.fresh(prefix));
-  start.line(
-    `const ${slot} = slotOf(${tag}, ${left}, ${right}), ${known} = recalled(${slot}, ${tag}, ${left}, ${right});`,
-  );
+  const isValid = unit.cacheCondition(body);
+  start.line(`const ${slot} = ${isValid === null ? "" : `!${isValid} ? -1 : `}slotOf(${tag}, ${left}, ${right});`);
+  start.line(`const ${known} = recalled(${slot}, ${tag}, ${left}, ${right});`);
   start.line(`if (${known} !== undefined) return ${known};`);
   start.line(`const ${unmade} = demand.unmade;`);
   return (code) => `remembered(demand.unmade === ${unmade} ? ${slot} : -1, ${tag}, ${left}, ${right}, ${code})`;

@@ -95,7 +95,10 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   RandomSubset: machine("randomSubset"),
   RandomSetOfSubsets: machine("randomSetOfSubsets"),
   TLCGetOrDefault: machine("tlcGetOrDefault"),
-  SetToSeq: (e, context) => call(context, "setToSequence", [unmoved(e, 0, context)], e.span, "value"),
+  SetToSeq: (e, context) =>
+    context.unit.base.watched
+      ? call(context, "sequenceInAnyOrder", ["R", value(e, 0, context)], e.span, "value")
+      : call(context, "setToSequence", [value(e, 0, context)], e.span, "value"),
   FoldElements: (e, context) =>
     context.unit.base.watched
       ? call(context, "foldInAnyOrder", ["R", ...operandCodes(e, context)], e.span, "value")

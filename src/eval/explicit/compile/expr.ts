@@ -62,7 +62,11 @@ function compileConstant(e: Expr, context: CompileContext): Piece {
   if (definition !== null && definition.body.kind === "literal") return literalPiece(definition.body.value, unit);
   const cache = unit.cacheName(definition === null ? e : definition.id);
   const name = unit.base.fresh("c");
-  block.line(`let ${name} = ${cache};`);
+  const isValid = unit.cacheCondition(e);
+  // another evaluation would repeat its output
+  if (isValid !== null && unit.analysis.isDrawnOnce(e))
+    block.line(`if (!${isValid}) R.refuse("a constant that prints", ${unit.base.site((definition ?? e).span)});`);
+  block.line(`let ${name} = ${isValid === null ? cache : `${isValid} ? ${cache} : undefined`};`);
   const inner = block.braced(`if (${name} === undefined)`);
   const drawn = unit.analysis.isDrawnOnce(e) ? unit.base.fresh("r") : null;
   const { start } = (definition ?? e).span; // not of the use: threads may come to another one first

@@ -28,7 +28,8 @@ export function compileMemoized(e: Expr, context: CompileContext, generate: (inn
   const memo = unit.constantName(base.object(new Memo(base.memoTable, base.constants.length)));
   // a closure keeps the variables of its frame, while \cdot or a primed ENABLED may call it in another state
   const inOwnState = mode === 1 ? [] : variables.map((id) => `${frame.stateVariable(id)} === S[${id}]`);
-  const isActive = ["R.pins === null", "R.witnesses === null", `--${memo}.pause < 0`, ...inOwnState].join(" && ");
+  const isUsable = [unit.cacheCondition(e) ?? [], "R.pins === null", "R.witnesses === null"].flat();
+  const isActive = [...isUsable, `--${memo}.pause < 0`, ...inOwnState].join(" && ");
   const entry = keep(context, `${isActive} ? ${memo}.lookUp([${keys.join(", ")}]) : null`, "any").code;
   const result = base.fresh("m");
   block.line(`let ${result} = ${entry}?.result;`);

@@ -1,8 +1,9 @@
 import type { Span } from "../../../base/span.ts";
-import type { DefId, Expr, VariableId } from "../../../core/ir/ir.ts";
+import type { Argument, DefId, Expr, VariableId } from "../../../core/ir/ir.ts";
 import { hashValue } from "../../../core/value/hash.ts";
 import { equalValues } from "../../../core/value/compare.ts";
 import type { Value } from "../../../core/value/value.ts";
+import type { CacheGuards } from "../runtime/cache-guards.ts";
 import type { Site } from "../runtime/failure.ts";
 import type { Analysis } from "./analysis.ts";
 import { Block } from "./block.ts";
@@ -38,6 +39,8 @@ export class CodeBase {
   /** The index among the constants of `EvaluatorOptions.onTest`, if it is given. */
   testObserver: number | null = null;
   memoTable: MemoTable | null = null;
+  /** Present if evaluations are repeated in other orders. */
+  guards: CacheGuards | null = null;
   readonly #constantIndex = new Map<number, number[]>();
   readonly #fieldLists = new Map<string, readonly string[]>();
   readonly #shared = new Map<object, number>();
@@ -166,6 +169,12 @@ export class Unit {
    *  `C`. */
   cacheName(owner: object | number): string {
     return `C[${this.base.cacheSlot(owner)}]`;
+  }
+
+  /** Returns the condition under which a cached value of `e` may be read; null if it always may. */
+  cacheCondition(e: Argument): string | null {
+    const guard = this.base.guards?.guardOf(e) ?? null;
+    return guard === null ? null : `${this.constantName(this.base.shared(guard))}.isValid`;
   }
 
   /** The name of a function that all units share; `generate` is run later, once, unless an earlier unit has made it. */

@@ -2,17 +2,27 @@ import type { Span } from "../../../base/span.ts";
 import type { Value } from "../../../core/value/value.ts";
 import type { OperatorCall } from "../evaluation-error.ts";
 
+/** The results of an operation in the orders of all permutations; see NOTE(orders). */
+export interface Variants<T> {
+  /** The distinct results, starting with that of the real order. */
+  readonly all: readonly T[];
+  /** For each permutation, starting with the identity, the index of its result. */
+  readonly indexes: ArrayLike<number>;
+}
+
 /**
- * The symmetry of a search: the permutations that can reorder values. Code that is generated with it rejects every
+ * The symmetry of a search: the permutations that can reorder values. Code that is generated with it watches every
  * construct whose result depends on that order; all other TLA+ constructs commute with the permutations.
  */
 export interface Interchange {
+  /** The number of permutations whose orders an evaluation may be repeated in. Null: any dependence is rejected. */
+  readonly comparedOrders: number | null;
   /** Whether some permutation changes the value. */
   moves(value: Value): boolean;
-  /** Returns the values that come first under some permutation, starting with the first in the current order. */
-  firsts(values: readonly Value[]): readonly Value[];
-  /** Returns the values in every order that a permutation gives, starting with the current one. */
-  orders(values: readonly Value[]): readonly (readonly Value[])[];
+  /** Returns the position of the value that comes first. `values` is in the real order. */
+  firsts(values: readonly Value[]): Variants<number>;
+  /** Returns the positions of the values in sorted order. `values` is in the real order. */
+  orders(values: readonly Value[]): Variants<readonly number[]>;
 }
 
 /** Thrown when an expression breaks symmetry. `construct` names the culprit, as in "the CHOOSE". */

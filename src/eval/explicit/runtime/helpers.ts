@@ -22,7 +22,7 @@ import * as bags from "./bags.ts";
 import * as scalars from "./scalars.ts";
 import * as sequences from "./sequences.ts";
 import * as sets from "./sets.ts";
-import { chosen, foldInAnyOrder, unmoved, withChosen } from "./interchange.ts";
+import { chosen, foldInAnyOrder, sequenceInAnyOrder, unmoved, withChosen } from "./interchange.ts";
 import { Thunk } from "./thunk.ts";
 import { evaluated, requireListed } from "./unlisted.ts";
 import { intervalSize } from "../../../core/value/sizes.ts";
@@ -127,6 +127,7 @@ export const helpers = {
   chosen,
   withChosen,
   foldInAnyOrder,
+  sequenceInAnyOrder,
   unmoved,
   cursor,
   candidates,

@@ -1,7 +1,8 @@
 import { equalValues } from "../../../core/value/compare.ts";
+import { makeTuple } from "../../../core/value/construct.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
-import type { Interchange } from "./asymmetry.ts";
+import type { Interchange, Variants } from "./asymmetry.ts";
 import { attempt } from "./demand.ts";
 import { Failure, isStackOverflow, type Site } from "./failure.ts";
 import { cursor, finiteSet, force, set, showOutcome } from "./force.ts";
@@ -23,21 +24,20 @@ import { Thunk } from "./thunk.ts";
 
 type SymmetricMachine = Machine & { readonly interchange: Interchange };
 type Test = (value: Value) => boolean;
+/** The result of a CHOOSE in some order. */
+type Candidate = Value | Failure;
 
 /** The maximum number of candidates that one CHOOSE compares; with more, it counts as breaking symmetry. */
 const maxCandidates = 100_000;
 
-/** Evaluates a CHOOSE, and rejects it unless it gives the same element under every permutation. */
+/** Evaluates a CHOOSE in the current order. */
 export function chosen(machine: SymmetricMachine, from: Outcome, test: Test, site: Site): Value {
-  const [first, ...others] = candidatesOf(machine, from, test, site);
-  if (first === undefined) throw withoutWitness(from, site);
-  return others.length === 0 ? first : machine.refuse("the CHOOSE", site);
+  const candidate = resolve(machine, candidatesOf(machine, from, test, site), "the CHOOSE", site);
+  if (candidate instanceof Failure) throw candidate;
+  return candidate;
 }
 
-/**
- * Evaluates `body` on the result of a CHOOSE, and rejects it unless the value is the same for the choices under all
- * permutations. If the CHOOSE fails, the error is raised only when `body` uses it.
- */
+/** Evaluates `body` on the result of a CHOOSE. If the CHOOSE fails, the error is raised only when `body` uses it. */
 export function withChosen(
   machine: SymmetricMachine,
   set: () => Outcome,
@@ -45,28 +45,17 @@ export function withChosen(
   body: (choice: Value | Thunk) => Outcome,
   site: Site,
 ): Outcome {
-  const failing = (failure: Failure): Outcome =>
-    body(
-      new Thunk(() => {
-        throw failure;
-      }),
-    );
-  const found = attempt<readonly Value[] | Failure>(
-    () => {
-      const from = set();
-      const candidates = candidatesOf(machine, from, test, site);
-      return candidates.length === 0 ? withoutWitness(from, site) : candidates;
-    },
-    (failure) => failure,
-  );
-  if (found instanceof Failure) return failing(found);
-  const value = body(found[0]);
-  if (found.length === 1) return value;
-  const others = found.slice(1).map((other) => () => body(other));
-  return requireSameResult(machine, value, others, "the CHOOSE", site);
+  const failing = (failure: Failure): Thunk =>
+    new Thunk(() => {
+      throw failure;
+    });
+  const candidates = attempt(() => candidatesOf(machine, set(), test, site), only<Candidate>);
+  const evaluate = (candidate: Candidate): Outcome =>
+    body(candidate instanceof Failure ? failing(candidate) : candidate);
+  return resolveResult(machine, candidates, evaluate, "the CHOOSE", site);
 }
 
-/** Evaluates FoldSet, and rejects it unless the result is the same under every permutation. */
+/** Evaluates FoldSet in the current order. */
 export function foldInAnyOrder(
   machine: SymmetricMachine,
   step: (element: Value, accumulator: Value) => Outcome,
@@ -75,18 +64,21 @@ export function foldInAnyOrder(
   site: Site,
 ): Value {
   const start = force(base, site);
-  const fold = (list: readonly Value[]): Value =>
-    list.reduce((accumulator, element) => force(step(element, accumulator), site), start);
   const listed = finiteSet(elements, "FoldSet", site);
-  if (!machine.interchange.moves(listed)) return fold(listed.elements);
-  const [order, ...others] = machine.interchange.orders(listed.elements);
-  return requireSameResult(
-    machine,
-    fold(order),
-    others.map((other) => () => fold(other)),
-    "the fold over a set",
-    site,
-  );
+  const add = (accumulator: Value, element: Value): Value => force(step(element, accumulator), site);
+  if (!machine.interchange.moves(listed)) return listed.elements.reduce(add, start);
+  const fold = (order: readonly number[]): Value =>
+    order.reduce<Value>((sum, i) => add(sum, listed.elements[i]), start);
+  const orders = machine.interchange.orders(listed.elements);
+  return force(resolveResult(machine, orders, fold, "the fold over a set", site), site);
+}
+
+/** Evaluates SetToSeq in the current order. */
+export function sequenceInAnyOrder(machine: SymmetricMachine, from: Outcome, site: Site): Value {
+  const listed = finiteSet(from, "SetToSeq", site);
+  if (!machine.interchange.moves(listed)) return makeTuple(listed.elements);
+  const order = resolve(machine, machine.interchange.orders(listed.elements), "SetToSeq", site);
+  return makeTuple(order.map((i) => listed.elements[i]));
 }
 
 /** Returns the value, and rejects it if a permutation changes it, since its text would then break symmetry. */
@@ -94,17 +86,53 @@ export function unmoved(machine: SymmetricMachine, value: Value, operator: strin
   return machine.interchange.moves(value) ? machine.refuse(operator, site) : value;
 }
 
-function requireSameResult(
+const only = <T>(result: T): Variants<T> => ({ all: [result], indexes: [] });
+
+function current<T>({ orders }: SymmetricMachine, { all, indexes }: Variants<T>): T {
+  return orders === null || all.length === 1 ? all[0] : all[indexes[orders.permutation]];
+}
+
+/** Returns the variant of the current order. If there are others, the whole evaluation must be compared for them. */
+function resolve<T>(machine: SymmetricMachine, variants: Variants<T>, construct: string, site: Site): T {
+  if (variants.all.length > 1) {
+    if (machine.orders === null) return machine.refuse(construct, site);
+    machine.orders.record(variants.indexes, construct, machine.spans[site]);
+  }
+  return current(machine, variants);
+}
+
+/**
+ * Evaluates the variant of the current order. If all variants give the same value, as in a sum, no comparison of the
+ * whole evaluation is needed. The attempt ends as soon as an inner choice needs one: a recursion would else take
+ * exponential time.
+ */
+function resolveResult<T>(
   machine: SymmetricMachine,
-  outcome: Outcome,
-  others: readonly (() => Outcome)[],
+  variants: Variants<T>,
+  evaluate: (variant: T) => Outcome,
   construct: string,
   site: Site,
-): Value {
-  return speculate(machine, construct, site, () => {
-    const value = force(outcome, site);
-    return others.every((other) => equalValues(value, force(other(), site))) ? value : machine.refuse(construct, site);
-  });
+): Outcome {
+  const own = current(machine, variants);
+  if (variants.all.length === 1) return evaluate(own);
+  const choices = machine.orders?.choices;
+  const outcome = attempt<Outcome | Failure>(
+    () => evaluate(own),
+    (failure) => failure,
+  );
+  if (!(outcome instanceof Failure)) {
+    const commonValue = (): Value | null => {
+      const value = force(outcome, site);
+      const agrees = (other: T): boolean =>
+        machine.orders?.choices === choices && equalValues(value, force(evaluate(other), site));
+      return variants.all.every((other) => other === own || agrees(other)) ? value : null;
+    };
+    const common = speculate(machine, construct, site, () => attempt(commonValue, () => null));
+    if (common !== null) return common;
+  }
+  resolve(machine, variants, construct, site);
+  if (outcome instanceof Failure) throw outcome;
+  return outcome;
 }
 
 /**
@@ -122,46 +150,57 @@ function speculate<T>(machine: SymmetricMachine, construct: string, site: Site, 
   return machine.refuse(construct, site);
 }
 
-/** Returns the result of a CHOOSE, followed by its results under other permutations; empty if there is no witness. */
-function candidatesOf(machine: SymmetricMachine, from: Outcome, test: Test, site: Site): readonly Value[] {
+/** Returns the results of a CHOOSE. In each order it stops at the first witness, or at an earlier error. */
+function candidatesOf(machine: SymmetricMachine, from: Outcome, test: Test, site: Site): Variants<Candidate> {
   const elements = set(from, "CHOOSE", site);
   const list = elements instanceof LazySet ? cursor(elements, null, site) : new Cursor(elements.elements);
   for (let piece = list.next(); piece !== null; piece = list.next()) {
-    const at = piece.findIndex((element) => test(element));
-    if (at < 0) continue;
-    const rest = piece;
-    return speculate(machine, "the CHOOSE", site, () =>
-      mayMove(elements, machine.interchange) ? inAllOrders(machine, rest.slice(at), list, test, site) : [rest[at]],
-    );
+    for (let at = 0; at < piece.length; at++) {
+      const first = stopAt(piece[at], test);
+      if (first === null) continue;
+      const rest = piece;
+      return speculate(machine, "the CHOOSE", site, () =>
+        mayMove(elements, machine.interchange)
+          ? inAllOrders(machine, first, rest.slice(at), list, test, site)
+          : only(first),
+      );
+    }
   }
-  return [];
+  return only(withoutWitness(from, site));
 }
 
-/** Returns the first witness in each order. `start` begins with the first in the present order, and `list` continues it.
- *  CHOOSE stops at a witness or at an error, so an error matters only if some order has it before all witnesses. */
+/** Returns the result of a CHOOSE that reaches this element, or null if it continues. */
+function stopAt(element: Value, test: Test): Candidate | null {
+  return attempt<Candidate | null>(
+    () => (test(element) ? element : null),
+    (failure) => failure,
+  );
+}
+
+/** `first` is the result in the real order. `start` begins with its element, and `list` continues `start`. */
 function inAllOrders(
   machine: SymmetricMachine,
+  first: Candidate,
   start: readonly Value[],
   list: Cursor,
   test: Test,
   site: Site,
-): readonly Value[] {
+): Variants<Candidate> {
   const stops = [start[0]];
-  const failing = new Set<Value>();
+  const results = [first];
   let seen = 0;
   for (let piece: readonly Value[] | null = start.slice(1); piece !== null; piece = list.next()) {
     for (const element of piece) {
       if (++seen > maxCandidates) machine.refuse("the CHOOSE", site);
-      const isWitness = attempt<boolean | null>(
-        () => test(element),
-        () => null,
-      );
-      if (isWitness !== false) stops.push(element);
-      if (isWitness === null) failing.add(element);
+      const result = stopAt(element, test);
+      if (result === null) continue;
+      stops.push(element);
+      results.push(result);
     }
   }
-  const firsts = stops.length === 1 ? stops : machine.interchange.firsts(stops);
-  return firsts.some((element) => failing.has(element)) ? machine.refuse("the CHOOSE", site) : firsts;
+  if (stops.length === 1) return only(first);
+  const { all, indexes } = machine.interchange.firsts(stops);
+  return { all: all.map((i) => results[i]), indexes };
 }
 
 function withoutWitness(from: Outcome, site: Site): Failure {

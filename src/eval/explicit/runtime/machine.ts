@@ -18,6 +18,7 @@ import { randomElement, randomSetOfSubsets, randomSubset } from "./random-choice
 import { randomFrom } from "./random.ts";
 import type { Sampler } from "./sampler.ts";
 import { requireListed } from "./unlisted.ts";
+import type { OrderComparison } from "./order-comparison.ts";
 import type { Pins } from "./pins.ts";
 import { Branches } from "./branches.ts";
 import { type Interchange, Asymmetry } from "./asymmetry.ts";
@@ -74,6 +75,8 @@ export class Machine {
   profiled: readonly Expr[] = [];
   /** The values that may be exchanged, where the code was generated to look out for them. */
   interchange: Interchange | null = null;
+  /** Null if an evaluation that depends on the order of those values is rejected at once. */
+  orders: OrderComparison | null = null;
   /** Resolves the choices of actions, where the code was generated for that. */
   sampler: Sampler | null = null;
   /** States between two actions of a composition that a search has found, which TLC counts. */

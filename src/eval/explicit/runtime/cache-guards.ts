@@ -1,0 +1,52 @@
+import type { Span } from "../../../base/span.ts";
+import { equivariance } from "../../../core/ir/equivariance.ts";
+import type { Argument, Program } from "../../../core/ir/ir.ts";
+import { reaches } from "../../../core/ir/reaches.ts";
+
+/** Generated code reads a cached value of the guarded expression only while `isValid` is true. */
+export interface CacheGuard {
+  isValid: boolean;
+}
+
+const mayDependOnOrder = reaches(
+  (e) => e.kind === "choose" || (e.kind === "builtin" && equivariance[e.operator] === "guarded"),
+);
+
+/**
+ * Keeps order-dependent values out of the caches that outlive an evaluation; see NOTE(orders). Once an operator has
+ * depended on the order, every expression that can reach it is evaluated anew. The test is static because a cached lazy
+ * set or function can evaluate the operator later, and then keeps the result inside itself.
+ */
+export class CacheGuards {
+  readonly #program: Program;
+  readonly #guards = new Map<Argument, CacheGuard>();
+  /** For each operator that has depended on the order, whether an expression reaches it. */
+  readonly #dependent = new Map<Span, ReturnType<typeof reaches>>();
+
+  constructor(program: Program) {
+    this.#program = program;
+  }
+
+  /** The number of operators that have depended on the order. */
+  get invalidations(): number {
+    return this.#dependent.size;
+  }
+
+  /** Returns null if no order can affect the expression, apart from its free locals. */
+  guardOf(e: Argument): CacheGuard | null {
+    if (!mayDependOnOrder(this.#program, e)) return null;
+    const guard = this.#guards.get(e) ?? {
+      isValid: ![...this.#dependent.values()].some((isReached) => isReached(this.#program, e)),
+    };
+    this.#guards.set(e, guard);
+    return guard;
+  }
+
+  /** `span` is the span object of the operator's IR node. */
+  invalidate(span: Span): void {
+    if (this.#dependent.has(span)) return;
+    const isReached = reaches((e) => e.span === span);
+    this.#dependent.set(span, isReached);
+    for (const [e, guard] of this.#guards) guard.isValid &&= !isReached(this.#program, e);
+  }
+}

@@ -1,0 +1,163 @@
+import { groupBy } from "../../../base/group-by.ts";
+import type { Span } from "../../../base/span.ts";
+import { StateMap } from "../../../core/value/state-map.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { spend, ticks, tuning } from "../../../runtime/index.ts";
+import { EvaluationError } from "../evaluation-error.ts";
+import { Asymmetry } from "./asymmetry.ts";
+import type { CacheGuards } from "./cache-guards.ts";
+
+/** Repeats an evaluation, and reports its result as a set of rows of equal length: one value, or the successors. */
+export type Observe = (report: (row: readonly Value[]) => void) => void;
+
+type Observation = StateMap<true> | EvaluationError;
+
+/** An operator whose result depends on the order. */
+interface Choice {
+  readonly construct: string;
+  readonly span: Span;
+}
+
+/** Permutations, by their index, whose orders have given the same results so far. `choice` split them from the rest. */
+interface OrderClass {
+  readonly members: readonly number[];
+  readonly choice: Choice;
+}
+
+/** The state of one evaluation and its repetitions. */
+interface Evaluation {
+  /** The first choice of the original evaluation. */
+  first: Choice | null;
+  /** During a repetition, its class; the first member gives the order. */
+  members: readonly number[] | null;
+  readonly pending: OrderClass[];
+  /** In the last repetition, which finds the operator calls around it: the choice that breaks symmetry. */
+  culprit: Span | null;
+}
+
+const newEvaluation = (): Evaluation => ({ first: null, members: null, pending: [], culprit: null });
+
+/**
+ * NOTE(orders): a permutation p defines an order of values, in which x precedes y if p(x) < p(y). Evaluating in the
+ * state p(s) gives the image under p of evaluating in s with that order. So s represents all its images if the result
+ * in s is the same in the orders of all permutations.
+ *
+ * An evaluation first runs in the real order. If a CHOOSE, a fold or SetToSeq depended on the order, it is repeated for
+ * all permutations. Each repetition uses one order throughout, so equal choices stay equal. It stands for all the
+ * permutations that make the same choices; each choice splits off those that do not, for later repetitions.
+ */
+export class OrderComparison {
+  /** The number of choices that have depended on the order. */
+  choices = 0;
+  readonly #size: number;
+  readonly #guards: CacheGuards;
+  readonly #effects: { readonly writes: number };
+  #all: readonly number[] | null = null;
+  #now = newEvaluation();
+
+  /** `size` is the number of permutations. */
+  constructor(size: number, guards: CacheGuards, effects: { readonly writes: number }) {
+    this.#size = size;
+    this.#guards = guards;
+    this.#effects = effects;
+  }
+
+  /** The index of the permutation whose order is in use; 0 is the identity. */
+  get permutation(): number {
+    return this.#now.members?.[0] ?? 0;
+  }
+
+  /** Whether an evaluation is being repeated; it must not print or write files then. */
+  get isRepeating(): boolean {
+    return this.#now.members !== null;
+  }
+
+  /** Records a choice. `indexes` has the number of its result for each permutation. */
+  record(indexes: ArrayLike<number>, construct: string, span: Span): void {
+    const now = this.#now;
+    this.choices++;
+    this.#guards.invalidate(span);
+    now.first ??= { construct, span };
+    if (span === now.culprit) throw new Asymmetry(construct, span);
+    if (now.members === null) return;
+    spend(now.members.length * ticks.permutedEntry);
+    const [own, ...others] = groupBy(now.members, (member) => indexes[member]).values();
+    now.members = own;
+    for (const members of others) now.pending.push({ members, choice: { construct, span } });
+  }
+
+  /**
+   * Runs an evaluation in the real order. If it made a choice, throws `Asymmetry` unless it had no effect and `observe`
+   * gives the same rows, or the same error, in all orders. Without `observe`, only the real order matters.
+   */
+  run<T>(evaluate: () => T, observe: Observe | null): T {
+    const outer = this.#now;
+    const own = newEvaluation();
+    const { invalidations } = this.#guards;
+    const { writes } = this.#effects;
+    this.#now = own;
+    try {
+      const result = attempt(evaluate);
+      if (own.first !== null) this.#compare(own.first, observe, writes);
+      if (result instanceof EvaluationError) throw result;
+      return result;
+    } finally {
+      this.#now = outer;
+      // the enclosing evaluation may still hold a cached lazy value in which this one has made the choice
+      if (this.#guards.invalidations !== invalidations) outer.first ??= own.first;
+    }
+  }
+
+  #compare(first: Choice, observe: Observe | null, writes: number): void {
+    if (this.#effects.writes !== writes) this.#reject(first, observe);
+    if (observe === null) return;
+    const now = this.#now;
+    this.#all ??= Array.from({ length: this.#size }, (_, i) => i);
+    now.pending.push({ members: this.#all, choice: first });
+    let real: Observation | null = null;
+    // The latest split comes first, so that a difference is attributed to the choice that made it.
+    for (let count = 1, next = now.pending.pop(); next !== undefined; count++, next = now.pending.pop()) {
+      now.members = next.members;
+      const found = observation(observe);
+      real ??= found;
+      const isTooMany = count + now.pending.length > tuning.symmetry.maxCombinations;
+      if (isTooMany || this.#effects.writes !== writes || !areEqual(real, found)) this.#reject(next.choice, observe);
+    }
+  }
+
+  /** Throws from inside the evaluation if possible, because the evaluator then attributes it to the user's call. */
+  #reject({ construct, span }: Choice, observe: Observe | null): never {
+    this.#now.members ??= [0];
+    this.#now.culprit = span;
+    if (observe !== null) observation(observe);
+    throw new Asymmetry(construct, span);
+  }
+}
+
+function attempt<T>(evaluate: () => T): T | EvaluationError {
+  try {
+    return evaluate();
+  } catch (error) {
+    if (error instanceof EvaluationError) return error;
+    throw error;
+  }
+}
+
+function observation(observe: Observe): Observation {
+  return attempt(() => {
+    const rows = new StateMap<true>();
+    observe((row) => {
+      spend(ticks.state + row.length * ticks.variable);
+      rows.set(row, true);
+    });
+    return rows;
+  });
+}
+
+function areEqual(a: Observation, b: Observation): boolean {
+  if (a instanceof StateMap && b instanceof StateMap)
+    return a.size === b.size && [...a.entries()].every(([row]) => b.get(row) === true);
+  if (a instanceof StateMap || b instanceof StateMap) return false;
+  const [x, y] = [a.diagnostic, b.diagnostic];
+  return x.code === y.code && x.span.file === y.span.file && x.span.start === y.span.start;
+}

@@ -1,0 +1,130 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { isNightly } from "../nightly.ts";
+import { searchWithAndWithout } from "../soundness/search-with-and-without.ts";
+import { problemOf } from "./problem-of.ts";
+
+const runs = isNightly ? 4000 : 50;
+const r = String.raw;
+
+type Text = fc.Arbitrary<string>;
+
+/** Joins a template whose holes are generators. */
+const text = (parts: TemplateStringsArray, ...holes: Text[]): Text =>
+  fc.tuple(...holes).map((filled) => r(parts, ...filled));
+
+/** Definitions that go through each cache of the evaluator, and each operator that chooses. */
+const definitions = r`
+Pick(S) == CHOOSE p \in S : TRUE
+First == Pick(P)
+Top(S) == {p \in S : \A q \in S : f[q] <= f[p]}
+Best == CHOOSE p \in P : \A q \in P : f[q] <= f[p]
+Led == {S \in SUBSET P : First \in S /\ Cardinality(S) = 1}
+Lazy[n \in Nat] == IF n = 0 THEN Pick(P) ELSE Lazy[n - 1]
+Rank == CHOOSE g \in [P -> 1..3] : \A p, q \in P : p # q => g[p] # g[q]
+RECURSIVE Sum(_), Weighted(_)
+Sum(S) == IF S = {} THEN 0 ELSE f[Pick(S)] + Sum(S \ {Pick(S)})
+Weighted(S) == IF S = {} THEN 0 ELSE LET p == CHOOSE p \in S : TRUE IN f[p] + 2 * Weighted(S \ {p})
+Pairs(S) == {[node |-> p, count |-> f[p]] : p \in S}`;
+
+/** No expression can fail, and no set is empty. `tied` sets and nodes have one count, so many choices are harmless. */
+const { node, number, truth } = fc.letrec<Record<"tied" | "set" | "node" | "number" | "truth", string>>((tie) => {
+  const depth = { maxDepth: 3, depthIdentifier: "expression" };
+  const tied = fc.oneof(
+    depth,
+    fc.constantFrom("Top(P)", "{turn}", "{Best}"),
+    text`{q \in P : f[q] = f[${tie("node")}]}`,
+  );
+  const set = fc.oneof(
+    depth,
+    fc.constantFrom("P", "DOMAIN f", "UNION Led"),
+    tie("tied"),
+    tie("tied"),
+    text`(P \ {${tie("node")}})`,
+  );
+  const from = fc.oneof({ arbitrary: tie("tied"), weight: 4 }, { arbitrary: tie("set"), weight: 1 });
+  return {
+    tied: tied.map(renamed),
+    set,
+    node: fc.oneof(
+      depth,
+      fc.constantFrom("turn", "Best", "Best", "Best", "First", "Lazy[1]"),
+      text`Pick(${from})`,
+      text`SetToSeq(${from})[1]`,
+      text`(CHOOSE q \in Pairs(${from}) : TRUE).node`.map(renamed),
+      text`FoldSet(LAMBDA q, qq : q, turn, ${from})`.map(renamed),
+    ),
+    number: fc.oneof(
+      depth,
+      fc.constantFrom("0", "1", "2", "x", "f[Best]"),
+      text`f[${tie("node")}]`,
+      text`f[${tie("node")}]`,
+      text`Sum(${tie("set")})`,
+      text`Weighted(${from})`,
+      text`Cardinality(${tie("set")})`,
+      text`(Rank[${tie("node")}] \div 3)`,
+      text`(LET q == CHOOSE qq \in ${from} : TRUE IN f[q] + ${tie("number")})`.map(renamed),
+      text`(IF ${tie("truth")} THEN ${tie("number")} ELSE 1)`,
+    ),
+    truth: fc.oneof(
+      depth,
+      text`(${tie("number")} ${fc.constantFrom("<", "<=", "#", ">=")} ${tie("number")})`,
+      text`(${tie("number")} <= ${tie("number")})`,
+      text`(${tie("node")} \in ${tie("set")})`,
+      text`(\E q \in ${tie("set")} : f[q] >= ${tie("number")})`.map(renamed),
+      text`(${tie("truth")} \/ ${tie("truth")})`,
+    ),
+  };
+});
+
+/** Gives the bound variables q and qq names that no inner expression has, since TLA+ forbids shadowing. */
+function renamed(expression: string): string {
+  return expression.replace(/\bqq?\b/g, (name) => `${name}${expression.length}`);
+}
+
+const idle = r`UNCHANGED <<f, turn, x>>`;
+const plain = { init: r`turn \in P`, guard: "TRUE", action: idle, assumption: "TRUE", check: "TRUE", section: "" };
+
+const part = fc.oneof<fc.Arbitrary<Partial<typeof plain>>[]>(
+  fc.record({ init: fc.constantFrom("turn = First", "turn = Best", r`turn \in P \ {Lazy[1]}`) }),
+  fc.record({ assumption: fc.constantFrom("Cardinality(Led) = 1", r`Lazy[1] \in P`, r`Rank[First] > 0`) }),
+  fc.record({ guard: truth }),
+  fc.record({ action: text`x' = ${number} % 2 /\ UNCHANGED <<f, turn>>` }),
+  fc.record({ action: text`turn' = ${node} /\ UNCHANGED <<f, x>>` }),
+  fc.record({ action: text`x' = 1 \div (IF Sum(P) < 3 \/ ${truth} THEN 1 ELSE 0) /\ UNCHANGED <<f, turn>>` }),
+  fc.record({ check: text`Sum(P) < 2 \/ ${truth}`, section: fc.constantFrom("INVARIANT", "CONSTRAINT") }),
+  fc.record({ check: text`ENABLED (${truth} /\ Next)`, section: fc.constant("INVARIANT") }),
+  fc.record({ check: text`(${number})' >= ${number}`, section: fc.constant("ACTION_CONSTRAINT") }),
+  fc.record({ check: text`[][(${number})' >= ${number}]_f`, section: fc.constant("PROPERTY") }),
+  fc.record({ check: text`<<f, turn, x, ${number}>>`, section: fc.constant("VIEW") }),
+);
+
+/** The full group, and one with two orbits of nodes. */
+const group = fc.constantFrom("Permutations(P)", "Permutations(P)", r`Permutations(P \ {Fixed})`);
+
+test("SYMMETRY changes no verdict of specs with CHOOSE, and loses no orbit", async () => {
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(part, part, group, async (one, other, symmetry) => {
+      const { init, guard, action, assumption, check, section } = { ...plain, ...one, ...other };
+      const spec = r`---- MODULE Spec ----
+EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt
+CONSTANTS P, Fixed
+VARIABLES f, turn, x
+${definitions}
+ASSUME ${assumption}
+Init == f = [p \in P |-> 0] /\ x = 0 /\ ${init}
+Up == \E p \in P : ${guard} /\ f[p] < 2 /\ f' = [f EXCEPT ![p] = @ + 1] /\ turn' = p /\ x' = x
+Next == Up \/ (${action})
+Check == ${check}
+Group == ${symmetry}
+====`;
+      const checked = section === "" ? "" : `${section} Check`;
+      const config = `CONSTANTS P = {a, b, c} Fixed = c INIT Init NEXT Next SYMMETRY Group ${checked}`;
+      const { verdict, culprit } = await searchWithAndWithout(problemOf(spec, config), `${spec}\n${config}`);
+      seen.add(`${verdict === "holds" ? "holds" : "fails"}, ${culprit === null ? "kept" : "dropped"}`);
+    }),
+    { numRuns: runs },
+  );
+  expect([...seen]).toEqual(expect.arrayContaining(["holds, kept", "holds, dropped"]));
+});
