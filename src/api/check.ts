@@ -7,7 +7,6 @@ import { boundOf, chooseEngines, givenOptions } from "../portfolio/plan-check.ts
 import { runCheck } from "../portfolio/run-check.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
-import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import { pastUndefined } from "../portfolio/commands/past-undefined.ts";
@@ -24,9 +23,12 @@ export async function check(model: Model, options: CheckOptions = {}): Promise<C
   return pastUndefined(model, options, (checkOptions) => checkWithTlcSemantics(model, checkOptions));
 }
 
-async function checkWithTlcSemantics(model: Model, options: CheckOptions): Promise<Checked> {
+async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promise<Checked> {
   const run = begin(options);
-  const posed = pose(model, checkAbilities);
+  const { view } = options;
+  const model =
+    view === undefined ? given : await (await import("../portfolio/commands/bounded.ts")).withView(given, options);
+  const posed = pose(model, checkAbilities, view === undefined ? [] : [view]);
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const { names, warnings } = chooseEngines(options);
@@ -47,17 +49,10 @@ async function checkWithTlcSemantics(model: Model, options: CheckOptions): Promi
     const answer = infinityAsLimit(await engines[names[0]](model, { ...engineOptions, bound }));
     return explained(withWarnings(reportBound({ ...answer, command: "check" }, bound)));
   }
-  const viewErrors = await errorsOfView(model, options);
+  // the engine that reads the view may start too late to reject it
+  const viewErrors = model.lowered === null ? [] : resolve(model.lowered, "view", view ?? null).diagnostics;
   if (viewErrors.length > 0) return refused("check", model, [...posed.diagnostics, ...viewErrors], run);
   return explained(withWarnings(await runCheck({ model, posed, problem, run, copy }, names, engineOptions)));
-}
-
-/** Validates `--view` up front, since the engine that reads it may start too late to reject it. */
-async function errorsOfView(model: Model, options: Options): Promise<readonly Diagnostic[]> {
-  if (options.view === undefined) return [];
-  const { withView } = await import("../portfolio/commands/bounded.ts");
-  const { lowered, diagnostics } = await withView(model, options);
-  return lowered === null ? diagnostics : resolve(lowered, "view", options.view).diagnostics;
 }
 
 /** Whether an option is set that jobs do not support. */

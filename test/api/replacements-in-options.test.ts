@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
-import { induct, prove } from "../../src/api/index.ts";
+import { check, induct, prove } from "../../src/api/index.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 
@@ -20,6 +20,8 @@ test.each<[string, (model: Model, used: string) => Promise<Checked>]>([
   ["induct --inv", (model, used) => induct(model, { candidate: ["TypeOK", used], workers })],
   ["induct --safety", (model, used) => induct(model, { candidate: ["TypeOK"], safety: [used], workers })],
   ["induct --view", (model, used) => induct(model, { candidate: ["TypeOK"], view: used, workers })],
+  ["check --view", (model, used) => check(model, { view: used, workers })],
+  ["check --engine bounded --view", (model, used) => check(model, { view: used, engines: ["bounded"], workers })],
   ["prove --lemma", (model, used) => prove(model, { lemmas: [used], workers })],
 ])("a replacement that only %s uses has an effect", async (_, run) => {
   const warns = async (used: string): Promise<boolean> =>

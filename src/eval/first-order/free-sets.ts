@@ -1,6 +1,7 @@
 import { stringSets } from "../problem/string-sets.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import type { DefId, Expr, Program } from "../../core/ir/ir.ts";
+import { perProgram } from "../../core/ir/per-program.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import {
   isElement,
@@ -27,7 +28,7 @@ export interface ListedQuorums extends FreeSet {
 
 /** The sets of model values in a program that may have more elements while all else stays as it is. Some of them may have
  *  a name, and quorums may be listed; a set that another one shares elements with, or a graph of them, is left out. */
-export function freeSets(program: Program): readonly FreeSet[] {
+export const freeSets = perProgram((program: Program): readonly FreeSet[] => {
   const given = givenValues(program);
   const strings = new Set(stringSets(program).map(({ definition }) => definition));
   return givenSets(program).filter((set) => {
@@ -39,7 +40,7 @@ export function freeSets(program: Program): readonly FreeSet[] {
       given.every((other) => other.definition === set.definition || !isTied(other))
     );
   });
-}
+});
 
 export function listedQuorums(program: Program, free: readonly FreeSet[]): readonly ListedQuorums[] {
   return givenSets(program).flatMap((set) => {

@@ -30,8 +30,9 @@ import { withRandomChoices } from "../../transforms/random/index.ts";
 export async function bounded(given: Model, options: Options = {}): Promise<Checked> {
   const model = await withView(given, options);
   const run = begin(options);
-  const { undefinedValues } = options;
-  const posed = pose(model, { traceInvariants: true, generators: true, checks: ["_POSSIBLE"], undefinedValues });
+  const { undefinedValues, view } = options;
+  const can = { traceInvariants: true, generators: true, checks: ["_POSSIBLE"], undefinedValues } as const;
+  const posed = pose(model, can, view === undefined ? [] : [view]);
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const report = await search(model, posed, problem, options, run);
