@@ -18,6 +18,7 @@ import {
   undecided,
   unfinished,
 } from "../certificate/induction/obligation.ts";
+import { ResultCache } from "../certificate/induction/result-cache.ts";
 import { unneededLemmas } from "../certificate/induction/unneeded-lemmas.ts";
 import { typeConjuncts } from "../certificate/invariant/type-conjuncts.ts";
 import { noStates } from "../eval/verdict/no-states.ts";
@@ -35,6 +36,7 @@ import { crossChecked } from "../portfolio/proof/cross-checked.ts";
 import { givenFor, including } from "../frontend/model/read-model.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
 import { hasWideIntegers } from "../portfolio/proof/integers/has-wide-integers.ts";
+import { reachableSample } from "../portfolio/proof/lemmas/reachable-sample.ts";
 import { suggestLemmas, suggestTypes } from "../portfolio/proof/lemmas/suggest-lemmas.ts";
 import { provedSizes } from "../portfolio/proof/proved-sizes.ts";
 import { refused } from "../portfolio/run/refused.ts";
@@ -60,7 +62,7 @@ export interface InductOptions
     | "profile"
     | "onProfile"
     | "onDraft"
-    | "keptProofs"
+    | "keptResults"
   > {
   readonly candidate: readonly string[];
   /** The part of the obligations to decide. If it is absent, all are decided. */
@@ -89,11 +91,17 @@ interface Task {
 /** Checks an inductive invariant, conjunct by conjunct and action by action: Init => Inv, Inv /\ Next => Inv', Inv =>
  *  Safety. `details.induction` has the obligations; a counterexample to induction has two states. */
 export async function induct(given: Model, options: InductOptions): Promise<Checked> {
-  const run = begin(options);
+  return inductIn(begin(options), given, options);
+}
+
+/** If all obligations hold with the help of kept results, they are decided again without. */
+async function inductIn(run: Run, given: Model, options: InductOptions): Promise<Checked> {
   const { model, task, diagnostics: found } = posedInduction(given, options);
   if (task === null) return refused("induct", model, found, run);
   const { problem, constantInit, candidate, safety } = task;
-  const { wrong, unchecked } = await decideAssumptions(problem, run.budget);
+  const kept = options.keptResults;
+  const cache = new ResultCache(problem, kept);
+  const { wrong, unchecked } = await decideAssumptions(problem, run.budget, cache);
   const diagnostics = [...found, ...unchecked.map(({ name, span }) => runDiagnostic("W777", { name }, span))];
   const { candidate: parts, length = 1 } = options;
   const stated = { candidate, parts, safety, length, uncheckedAssumptions: unchecked.map(({ name }) => name) };
@@ -103,19 +111,17 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
     return checked("induct", model, problem, report, diagnostics, run);
   }
   const onDecided = draftListener(model, problem, stated, options, run);
-  const decided = options.decided ?? (await decide(task, options, run, onDecided));
+  const decided = options.decided ?? (await decide(task, options, run, cache, onDecided));
   if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
+  if (kept !== undefined && cache.isTrusted && decided.obligations.every((o) => o.answer === "holds")) {
+    run.reporter.note("All obligations hold. Checking them again without the cache.");
+    return inductIn(run, model, { ...options, keptResults: { ...kept, entries: new Map() } });
+  }
   const { empty, stats, solver } = decided;
   const obligations = withHypothesis(decided.obligations, stated);
-  const isWhole = options.share === undefined;
-  const isOpen = isWhole && obligations.some((o) => o.answer === "unknown");
-  const missing = isOpen ? await missingTypes(model, task, run) : [];
-  const isFailed = isWhole && obligations.some((o) => o.answer === "fails");
-  const lemmaTests = isFailed ? await testFailingLemmas(model, problem, safety, obligations, run) : undefined;
-  const weak = obligations.filter((o) => !falseLemmas(lemmaTests).some(({ lemma }) => lemma.name === o.conjunct.name));
-  const suggestions = isWhole ? await suggestLemmas(model, problem, candidate, weak, run.budget) : undefined;
+  const advice = options.share === undefined ? await adviceFor(model, task, obligations, run, cache) : { missing: [] };
   const unneeded = unneededIn(task, length, obligations);
-  const induction: Induction = { ...stated, obligations, empty, missing, lemmaTests, suggestions, unneeded };
+  const induction: Induction = { ...stated, obligations, empty, ...advice, unneeded };
   const verdict = verdictOf(induction, problem);
   const isProved = verdict.kind === "proved";
   const isGeneral = isProved && constantInit === null && length === 1 && task.isEquivalent && unchecked.length === 0;
@@ -137,6 +143,24 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
       ...(theorem === null ? {} : { theorem }),
     },
   );
+}
+
+/** Returns the help with an unfinished proof: missing types, the tests of failing lemmas, and new lemmas. */
+async function adviceFor(
+  model: Model,
+  task: Task,
+  obligations: readonly Obligation[],
+  run: Run,
+  cache: ResultCache,
+): Promise<Pick<Induction, "missing" | "lemmaTests" | "suggestions">> {
+  const { problem, candidate, safety } = task;
+  const isFailed = obligations.some((o) => o.answer === "fails");
+  const lemmaTests = isFailed ? await testFailingLemmas(model, problem, safety, obligations, run, cache) : undefined;
+  const sample = reachableSample(problem, cache, lemmaTests);
+  const missing = obligations.some((o) => o.answer === "unknown") ? await missingTypes(model, task, run, sample) : [];
+  const weak = obligations.filter((o) => !falseLemmas(lemmaTests).some(({ lemma }) => lemma.name === o.conjunct.name));
+  const suggestions = await suggestLemmas(model, problem, candidate, weak, sample, run.budget);
+  return { missing, lemmaTests, suggestions };
 }
 
 /** Returns the errors and warnings about the model and the options, without deciding any obligation. */
@@ -191,6 +215,7 @@ async function decide(
   { problem, constantInit, candidate, safety, view, annotations }: Task,
   options: InductOptions,
   run: Run,
+  cache: ResultCache,
   onDecided: OnDecided | undefined,
 ): Promise<Decided | Diagnostic> {
   const { length = 1, maxErrors = 1, solver = "auto", encoding = "auto", share } = options;
@@ -214,7 +239,7 @@ async function decide(
           onDecided: onDecided && ((known) => onDecided(revised(known))),
           triesAll: true,
           findsSupport: true,
-          kept: options.keptProofs,
+          kept: options.keptResults && cache,
           length,
           maxErrors,
           view,
@@ -262,14 +287,19 @@ function vacuityWarnings({ hasInitialState, impossible }: InductReport, problem:
 }
 
 /** Suggests type conjuncts for the variables that the candidate leaves untyped. */
-async function missingTypes(model: Model, { problem, candidate }: Task, run: Run): Promise<readonly string[]> {
+async function missingTypes(
+  model: Model,
+  { problem, candidate }: Task,
+  run: Run,
+  sample: () => readonly (readonly Value[])[],
+): Promise<readonly string[]> {
   const { lowered } = model;
   const untyped = untypedVariables(problem.program, candidate).map((v) => v.id);
   if (untyped.length === 0 || lowered === null) return [];
   const budget = run.budget.child({ workSeconds: tuning.budgets.types });
   const isOver = (): boolean => budget.spent() !== null;
   const finite = hasWideIntegers(problem) ? [] : await typeConjuncts(problem, untyped, lowered.names, isOver);
-  return finite.length > 0 || run.budget.spent() !== null ? finite : suggestTypes(model, problem, untyped);
+  return finite.length > 0 || run.budget.spent() !== null ? finite : suggestTypes(model, problem, untyped, sample());
 }
 
 function verdictOf({ candidate, safety, obligations }: Induction, problem: Problem): Verdict {

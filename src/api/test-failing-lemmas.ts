@@ -1,6 +1,8 @@
 import type { LemmaTest } from "../answer/index.ts";
+import { groupBy } from "../base/group-by.ts";
 import { withGreatestWitness } from "../certificate/induction/greatest-witness.ts";
 import type { Obligation } from "../certificate/induction/obligation.ts";
+import type { ResultCache } from "../certificate/induction/result-cache.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import { expressionKey } from "../core/ir/expression-key.ts";
 import type { NamedExpr, Problem, Program } from "../core/ir/ir.ts";
@@ -11,13 +13,15 @@ import type { Run } from "../portfolio/run/options.ts";
 import { tuning } from "../runtime/index.ts";
 
 /** Tells false lemmas from weak ones, in the order of the obligations. Only conjuncts with a failed obligation are tested:
- *  if any conjunct is false in a reachable state, the first one to become false fails an obligation. */
+ *  if any conjunct is false in a reachable state, the first one to become false fails an obligation.
+ *  As in the induction, only the safety properties must hold after a step outside an ACTION_CONSTRAINT. */
 export async function testFailingLemmas(
   model: Model,
   problem: Problem,
   safety: readonly NamedExpr[],
   obligations: readonly Obligation[],
   run: Run,
+  cache: ResultCache,
 ): Promise<readonly LemmaTest[]> {
   const lemmas = new Map<string, NamedExpr>();
   const tests = new Map<string, LemmaTest>();
@@ -31,11 +35,14 @@ export async function testFailingLemmas(
       tests.set(lemma.name, { lemma, status: "false", counterexample: verdict });
   }
   const open = [...lemmas.values()].filter(({ name }) => !tests.has(name));
-  if (open.length > 0) {
-    const { minWork, maxWork } = tuning.counterexamplesToInduction.test;
-    const workSeconds = Math.min(maxWork, Math.max(minWork, run.measured({}).workSeconds / 3));
-    const { testLemmas } = await import("../portfolio/test-lemmas.ts");
-    for (const test of await testLemmas(model, problem, open, run, workSeconds)) tests.set(test.lemma.name, test);
+  const { minWork, maxWork } = tuning.counterexamplesToInduction.test;
+  const workSeconds = Math.min(maxWork, Math.max(minWork, run.measured({}).workSeconds / 3));
+  const ofSafety = new Set(safety.flatMap((one) => splitConjuncts(problem.program, one)).map(({ name }) => name));
+  const hasActionConstraint = checksOf(problem, "restriction", "step").length > 0;
+  for (const [isWithin, group] of groupBy(open, ({ name }) => hasActionConstraint && !ofSafety.has(name))) {
+    const { testNewLemmas } = await import("../portfolio/test-new-lemmas.ts");
+    for (const test of await testNewLemmas(model, problem, group, run, { workSeconds, isWithin }, cache))
+      tests.set(test.lemma.name, test);
   }
   const invariants = [...safety, ...checksOf(problem, "required", "state")];
   return [...lemmas.keys()]

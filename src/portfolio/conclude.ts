@@ -47,7 +47,8 @@ export function conclude(model: Model, posed: Posed, states: readonly Attempt[],
     warnings: distinct([
       ...posed.diagnostics,
       ...unchecked("check", model, problem, best.verdict),
-      ...best.warnings,
+      // an engine that ignores --view cannot tell that a replacement is unused
+      ...best.warnings.filter(({ code }) => code !== "W340"),
       ...failureWarnings(states, best.verdict),
     ]),
     stats: run.measured(best.stats),

@@ -4,7 +4,7 @@ import type { StatedActors } from "../analysis/trace-validation/index.ts";
 import type { ExportFormat } from "../answer/answer.ts";
 import type { EngineName, ProofEngineName } from "../answer/engine-names.ts";
 import type { Checked } from "../answer/index.ts";
-import type { KeptProofs } from "../certificate/induction/kept-proof.ts";
+import type { KeptResults } from "../certificate/induction/result-cache.ts";
 import type { FieldRole } from "../core/log/index.ts";
 import type { CheckpointEvent } from "../engines/bfs/disk/storage.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
@@ -38,8 +38,8 @@ export interface Options extends PlainOptions {
   readonly onCheckpoint?: (event: CheckpointEvent) => void;
   /** Also starts each engine of `check` elsewhere, such as on other machines; the stronger result counts. */
   readonly elsewhere?: StartEngine;
-  /** Lets `induct` reuse the obligations that earlier runs have proved. */
-  readonly keptProofs?: KeptProofs | undefined;
+  /** Lets `induct` reuse the results of earlier runs. */
+  readonly keptResults?: KeptResults | undefined;
   /** Resolves when this machine is free to run the engines. Default: they start at once. */
   readonly turn?: Promise<void>;
 }
@@ -190,7 +190,7 @@ const liveOptions: Readonly<Record<Exclude<keyof Options, keyof PlainOptions>, t
   onInitialStates: true,
   onCheckpoint: true,
   elsewhere: true,
-  keptProofs: true,
+  keptResults: true,
   turn: true,
 };
 

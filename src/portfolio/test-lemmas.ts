@@ -1,10 +1,13 @@
 import type { Checked, EngineName, LemmaTest } from "../answer/index.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../core/ir/ir.ts";
-import { isCounterexample } from "../eval/verdict/verdict.ts";
+import { createLevelled } from "../eval/explicit/index.ts";
+import { wrongWith } from "../eval/verdict/check-assumptions.ts";
+import { constraintsOf } from "../eval/verdict/restriction.ts";
+import { isCounterexample, type Restriction } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { tuning } from "../runtime/index.ts";
-import { newAttempt, violationsIn } from "./attempt.ts";
+import { depthOf, newAttempt, violationsIn } from "./attempt.ts";
 import { conclude, hidesStates } from "./conclude.ts";
 import { endOfRun } from "./end-of-run.ts";
 import { inlineExecutor } from "./executors.ts";
@@ -16,28 +19,56 @@ import type { Run } from "./run/options.ts";
 import { checkStrategies } from "./strategies.ts";
 import { coversBehaviours, coversStates, isProver } from "./traits.ts";
 
-/** Tests state predicates on the reachable states of the problem, with the searches of `check` in this thread. They get
- *  `workSeconds` of counted work, and as much again for the other lemmas after each false one. Precondition: the names
- *  of the lemmas are distinct. */
+/** How lemmas are tested. */
+export interface LemmaSearch {
+  /** The counted work of the searches. The other lemmas get as much again after each false one. */
+  readonly workSeconds: number;
+  /** No step outside an ACTION_CONSTRAINT is taken. */
+  readonly isWithin: boolean;
+  /** Only this search runs, until it has covered so many steps. */
+  readonly only?: { readonly engine: EngineName; readonly depth: number } | undefined;
+}
+
+/** Tests state predicates on the reachable states of the problem, with the searches of `check` in this thread.
+ *  Preconditions: the names of the lemmas are distinct, and no ASSUME is false. */
 export async function testLemmas(
   model: Model,
   problem: Problem,
   lemmas: readonly NamedExpr[],
   run: Run,
-  workSeconds: number,
+  plan: LemmaSearch,
 ): Promise<readonly LemmaTest[]> {
+  const { isWithin } = plan;
+  const searched = withEvaluableAssumptions(isWithin ? withinActionConstraints(problem) : problem);
+  const mayLeaveConstraint = !isWithin && checksOf(problem, "restriction", "step").length > 0;
   const tests: LemmaTest[] = [];
   let open = lemmas.map((lemma): Check => ({ ...lemma, role: "required", about: "state" }));
   while (open.length > 0 && run.budget.spent() === null) {
-    const answer = await search(model, checking(problem, open), run, workSeconds);
+    const answer = await search(model, checking(searched, open), run, plan);
     const { verdict } = answer;
     const lemma = "property" in verdict ? open.find(({ name }) => name === verdict.property) : undefined;
     if (lemma === undefined || !isCounterexample(verdict))
-      return [...tests, ...open.map((one) => unrefuted(one, answer))];
-    tests.push({ lemma, status: "false", counterexample: verdict });
+      return [...tests, ...open.map((one) => unrefuted(one, answer, isWithin ? constraintsOf(problem) : null))];
+    tests.push({ lemma, status: "false", counterexample: verdict, mayLeaveConstraint });
     open = open.filter((one) => one !== lemma);
   }
   return tests;
+}
+
+function withinActionConstraints(problem: Problem): Problem {
+  const { next } = problem;
+  const constraints = checksOf(problem, "restriction", "step").map(({ expr }) => expr);
+  return { ...problem, next: next && { kind: "and", items: [next, ...constraints], span: next.span } };
+}
+
+/** The searches would stop at an ASSUME that only a solver can decide. The others stay, since they may set registers. */
+function withEvaluableAssumptions(problem: Problem): Problem {
+  const { program, checkDeadlock } = problem;
+  const { evaluator } = createLevelled(program, { deadlock: checkDeadlock });
+  const assumptions = program.assumptions.filter((one) => wrongWith(one, evaluator) === null);
+  return assumptions.length === program.assumptions.length
+    ? problem
+    : { ...problem, program: { ...program, assumptions } };
 }
 
 /** A lemma need not be symmetric or determined by the VIEW, so both are dropped. */
@@ -47,7 +78,12 @@ function checking(problem: Problem, lemmas: readonly Check[]): Problem {
   return { ...problem, ...dropped, checks, liveness: [], fairness: [], checkDeadlock: false };
 }
 
-async function search(given: Model, problem: Problem, outer: Run, workSeconds: number): Promise<Checked> {
+async function search(
+  given: Model,
+  problem: Problem,
+  outer: Run,
+  { workSeconds, only }: LemmaSearch,
+): Promise<Checked> {
   const invariants = checksOf(problem, "required").map(({ name }) => name);
   const model: Model = { ...given, request: { ...given.request, invariants, properties: [] }, problem };
   const run: Run = { ...outer, reporter: { step: () => {}, note: () => {} } };
@@ -56,6 +92,7 @@ async function search(given: Model, problem: Problem, outer: Run, workSeconds: n
   const policy: Policy<EngineName> = {
     endsAt: ({ attempts }) => {
       const end = endOfRun(attempts, goal);
+      if (only !== undefined && depthOf(attempts) >= only.depth) return 0;
       const found = violationsIn(attempts).map(({ seconds }) => seconds);
       return Math.min(end, found.length === 0 ? workSeconds : Math.min(...found) + workSeconds / 2);
     },
@@ -73,21 +110,26 @@ async function search(given: Model, problem: Problem, outer: Run, workSeconds: n
   };
   for (const strategy of checkStrategies) {
     const attempt = newAttempt(strategy.name, hidesStates(problem));
-    if (isProver(attempt)) continue;
-    const delay = coversBehaviours(attempt) ? headStart : 0;
+    if (isProver(attempt) || (only !== undefined && only.engine !== strategy.name)) continue;
+    const delay = coversBehaviours(attempt) && only === undefined ? headStart : 0;
     portfolio.add({ strategy, options: optionsOf(strategy.name, options, 1) }, delay, attempt);
   }
   return conclude(model, pose(model), await portfolio.run(), run);
 }
 
-function unrefuted(lemma: NamedExpr, { verdict, depth, details }: Checked): LemmaTest {
+function unrefuted(
+  lemma: NamedExpr,
+  { verdict, depth, details }: Checked,
+  within: readonly Restriction[] | null,
+): LemmaTest {
   if (isCounterexample(verdict)) return { lemma, status: "untested", error: verdict };
   return {
     lemma,
     status: strengthOf(verdict) === "complete" ? "true" : "unrefuted",
     depth,
+    engine: details.engines?.find((one) => depth > 0 && one.depth === depth)?.engine,
     states: details.engines?.find(coversStates)?.states?.distinct ?? 0,
     walks: details.coverage?.walks ?? 0,
-    within: "within" in verdict ? (verdict.within ?? []) : [],
+    within: within ?? ("within" in verdict ? (verdict.within ?? []) : []),
   };
 }

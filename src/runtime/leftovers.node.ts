@@ -7,6 +7,10 @@ import type { LeftoverMessage } from "./supervised-messages.ts";
 export class Leftovers {
   readonly #existing = new Map<string, Leftover>();
 
+  get isEmpty(): boolean {
+    return this.#existing.size === 0;
+  }
+
   note({ leftover, exists }: LeftoverMessage): void {
     const key = JSON.stringify(leftover);
     if (exists) this.#existing.set(key, leftover);

@@ -4,7 +4,7 @@ import { InternalError, invariant } from "../base/invariant.ts";
 import { watchLeftovers } from "../base/leftover.ts";
 import { writeFrame } from "./frames.node.ts";
 import { isOutOfMemory } from "./is-out-of-memory.ts";
-import type { ChildMessage, Crash, Ending, LeftoverMessage, WorkerStart } from "./supervised-messages.ts";
+import type { ChildMessage, Crash, Ending, LeftoverMessage, WorkerOrder, WorkerStart } from "./supervised-messages.ts";
 import { dedicateThread } from "./trial.ts";
 
 /** The connection from supervised work to the parent process that called `supervise`. */
@@ -16,7 +16,8 @@ export interface Supervisor<Event> {
   readonly poll: () => void;
 }
 
-/** The body of a worker that `supervise` starts: runs `work` and sends its result, or the reason why there is none. */
+/** The body of a worker that `supervise` starts: runs `work` and sends its result, or the reason why there is none.
+ *  A `WarmChild` runs it again for each further request. */
 export function serveSupervisor<Request, Event, Result>(
   work: (request: Request, supervisor: Supervisor<Event>) => Promise<Result>,
 ): void {
@@ -26,8 +27,10 @@ export function serveSupervisor<Request, Event, Result>(
   const send = (message: ChildMessage<Event, Result>): void => writeFrame(pipe, message);
   dedicateThread();
   delayOptimization();
-  const interruption = new AbortController();
-  port.on("message", () => interruption.abort());
+  let interruption = new AbortController();
+  port.on("message", (order: WorkerOrder<Request>) =>
+    order.kind === "again" ? serve(order.request) : interruption.abort(),
+  );
   const poll = (): void => {
     if (receiveMessageOnPort(port) !== undefined) interruption.abort();
   };
@@ -37,9 +40,22 @@ export function serveSupervisor<Request, Event, Result>(
     port.postMessage(message);
     send(message);
   });
-  work(request, { emit: (event) => send({ kind: "event", event }), signal: interruption.signal, poll })
-    .then((result) => send({ kind: "done", result }))
-    .catch((error: unknown) => send(endingOf(error instanceof Error ? error : new Error(String(error)))));
+  const serve = (next: Request): void => {
+    interruption = new AbortController();
+    work(next, { emit: (event) => send({ kind: "event", event }), signal: interruption.signal, poll })
+      .then((result) => send({ kind: "done", result, residentMegabytes: residentMegabytes() }))
+      .catch((error: unknown) => send(endingOf(error instanceof Error ? error : new Error(String(error)))));
+  };
+  serve(request);
+}
+
+/** Infinity if it cannot be read, which takes a file descriptor. */
+function residentMegabytes(): number {
+  try {
+    return process.memoryUsage.rss() / 2 ** 20;
+  } catch {
+    return Infinity;
+  }
 }
 
 /**

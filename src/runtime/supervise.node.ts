@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import type { EventEmitter } from "node:events";
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { InternalError } from "../base/invariant.ts";
@@ -8,6 +9,7 @@ import { Leftovers } from "./leftovers.node.ts";
 import { defaultMegabytes } from "./memory.node.ts";
 import type { ChildMessage, Crash, CutReason, Ending, ParentMessage } from "./supervised-messages.ts";
 import { tuning } from "./tuning.ts";
+import type { Child, WarmChild } from "./warm-child.node.ts";
 import { workerFile } from "./worker-file.ts";
 
 export interface Supervision<Event> {
@@ -22,43 +24,58 @@ export interface Supervision<Event> {
   /** Kills it at once. */
   readonly now: AbortSignal;
   readonly onEvent: (event: Event) => void;
+  /** Reuses its child, and keeps the child for the next run if the work ends by itself, within its limits. */
+  readonly warm?: WarmChild | undefined;
 }
 
 /** Runs the worker bundle `name`, which calls `serveSupervisor`, in a child process. A thread would not do: V8 aborts the
- *  whole process when one allocation exceeds a heap limit. Resolves when the child and its external solvers are gone and
- *  every event has been delivered. Throws `InternalError` for a bug of Talus. */
+ *  whole process when one allocation exceeds a heap limit. Resolves when the child is gone or idle, its external solvers are
+ *  gone, and every event has been delivered. Throws `InternalError` for a bug of Talus. */
 export async function supervise<Event, Result>(
   name: string,
   request: unknown,
   options: Supervision<Event>,
 ): Promise<Ending<Result>> {
   if (options.soon.aborted) return { kind: "cut", reason: "interrupted" };
-  const { child, pipe } = await takeChild();
-  const leftovers = new Leftovers();
+  const { warm, megabytes: given, timeoutSeconds, soon } = options;
+  const megabytes = given ?? defaultMegabytes();
+  const key = `${name} ${megabytes}`;
+  const idle = warm?.take(key);
+  const { child, pipe } = idle ?? (await takeChild());
+  const [leftovers, deadline, ended] = [new Leftovers(), deadlineIn(timeoutSeconds), new AbortController()];
   let last: Ending<Result> | Crash | undefined;
   let errors = "";
+  const isReusable = (ending: Ending<Result> | Crash): boolean =>
+    ending.kind === "done" &&
+    ending.residentMegabytes <= Math.min(tuning.supervisor.warm.megabytes, megabytes / 2) &&
+    leftovers.isEmpty &&
+    !(child.killed || soon.aborted || deadline.expired());
   const receive = (message: ChildMessage<Event, Result>): void => {
     if (message.kind === "event") return options.onEvent(message.event);
     if (message.kind === "leftover") return leftovers.note(message);
     // a result may still be in the pipe when the child is killed
     if (last === undefined || message.kind === "done") last = message;
-    child.kill("SIGKILL");
+    if (warm !== undefined && isReusable(message)) ended.abort();
+    else child.kill("SIGKILL");
   };
-  child.stdio[pipe]?.on("data", frameReader(receive));
-  child.on("message", (crash: Crash) => receive(crash));
-  child.stderr?.on("data", (chunk: Buffer) => {
+  const listen = <T>(source: EventEmitter | null | undefined, event: string, listener: (value: T) => void): void => {
+    source?.on(event, listener);
+    ended.signal.addEventListener("abort", () => source?.off(event, listener));
+  };
+  listen(child.stdio[pipe], "data", frameReader(receive));
+  listen(child, "message", (crash: Crash) => receive(crash));
+  listen(child, "close", () => ended.abort());
+  listen(child.stderr, "data", (chunk: Buffer) => {
     errors = `${errors}${chunk}`.slice(-maxErrorCharacters);
   });
-  send(child, {
-    kind: "start",
-    name,
-    extraCertificates: process.env.NODE_EXTRA_CA_CERTS,
-    megabytes: options.megabytes ?? defaultMegabytes(),
-    data: { request, pipe },
-  });
+  const extraCertificates = process.env.NODE_EXTRA_CA_CERTS;
+  const start = { kind: "start", name, extraCertificates, megabytes, data: { request, pipe } } as const;
+  send(child, idle == null ? start : { kind: "again", request });
   const release = enforceLimits(child, options, (reason) => receive({ kind: "cut", reason }));
-  await new Promise((resolve) => child.once("close", resolve));
+  await new Promise((resolve) => ended.signal.addEventListener("abort", resolve));
   release();
+  if (last !== undefined && isReusable(last)) warm?.keep({ child, pipe }, key);
+  else child.kill("SIGKILL");
   leftovers.remove();
   const ending = last ?? causeOfDeath(child, errors);
   if (ending.kind === "crash")
@@ -69,12 +86,6 @@ export async function supervise<Event, Result>(
 
 /** Enough for V8's fatal error message with its native stack trace. */
 const maxErrorCharacters = 100_000;
-
-interface Child {
-  readonly child: ChildProcess;
-  /** The file descriptor on which it streams its results. */
-  readonly pipe: number;
-}
 
 let spare: Promise<Child | null> | null = null;
 

@@ -6,7 +6,8 @@ export type CutReason = "timeout" | "interrupted" | "memory" | "incomplete";
 
 /** How supervised work ended. */
 export type Ending<Result> =
-  { readonly kind: "done"; readonly result: Result } | { readonly kind: "cut"; readonly reason: CutReason };
+  | { readonly kind: "done"; readonly result: Result; readonly residentMegabytes: number }
+  | { readonly kind: "cut"; readonly reason: CutReason };
 
 /** An exception of the child, as plain data. */
 export interface Crash {
@@ -43,4 +44,8 @@ export type ParentMessage =
       readonly megabytes: number;
       readonly data: WorkerStart<unknown>;
     }
-  | { readonly kind: "interrupt" };
+  | WorkerOrder<unknown>;
+
+/** From the parent process to the running worker; "again" only after it has sent a result. */
+export type WorkerOrder<Request> =
+  { readonly kind: "interrupt" } | { readonly kind: "again"; readonly request: Request };

@@ -104,6 +104,8 @@ export const tuning = {
     megabytesPerMillisecond: 8,
     /** At that rate, the growth between two samples stays within `memory.reserve`. */
     minSampleMilliseconds: 4,
+    /** A child is kept for the next run if it has at most this resident memory and half its budget, and for this long. */
+    warm: { megabytes: 800, idleSeconds: 900 },
   },
 
   crossCheck: {
@@ -375,6 +377,8 @@ export const tuning = {
       length: 10,
       /** A lemma that survives a few steps is usually refuted by a long walk, or not at all. */
       weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0 },
+      /** The most that one exhaustive search gets of `minWork`, by these weights and the head start. */
+      aloneWork: 0.17,
     },
   },
 
@@ -430,8 +434,16 @@ export const tuning = {
     /** The search for the unsat cores of all quantifier-free obligations of `induct`, and one query of it. */
     total: 10,
     query: 1,
-    /** The obligations that a long-lived client keeps, and the proofs of each: some tens of megabytes at most. */
-    kept: { keys: 10_000, perKey: 4 },
+  },
+
+  /** The results of `induct` that a long-lived client keeps. */
+  keptResults: {
+    /** All of them are copied to each run, which takes a few milliseconds per megabyte. */
+    characters: 16_000_000,
+    /** The proofs of one obligation, which differ in their support or size. */
+    proofs: 4,
+    /** The latest states of behaviours that have refuted a lemma. */
+    refutingStates: 500,
   },
 
   integerProofs: {

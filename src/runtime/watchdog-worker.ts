@@ -18,7 +18,7 @@ process.on("disconnect", die);
 process.on("uncaughtException", fail);
 process.on("message", (message: ParentMessage) => {
   if (!process.connected) return die();
-  if (message.kind === "interrupt") return worker?.postMessage(message);
+  if (message.kind !== "start") return worker?.postMessage(message);
   // the variable was unset for a fast start, but specs and external solvers must see the user's environment
   if (message.extraCertificates !== undefined) process.env.NODE_EXTRA_CA_CERTS = message.extraCertificates;
   watchMemory(residentLimit(message.megabytes));

@@ -1,4 +1,4 @@
-import { explainBriefly, nameSteps } from "../../analysis/explain/index.ts";
+import { nameSteps } from "../../analysis/explain/index.ts";
 import type { Checked, Induction } from "../../answer/answer.ts";
 import { headline } from "../../answer/headline.ts";
 import type { LemmaTest } from "../../answer/lemma-test.ts";
@@ -7,8 +7,8 @@ import { actionText, type ItfTrace, toItf } from "../../core/trace/index.ts";
 import { restrictionText } from "../../eval/verdict/restriction.ts";
 import { type Counterexample, isCounterexample } from "../../eval/verdict/verdict.ts";
 import { whyJson } from "./explain-json.ts";
+import { explainObligation } from "./explain-obligation.ts";
 import { lemmaSentence } from "./lemma-sentence.ts";
-import { problemOfObligation } from "./problem-of-obligation.ts";
 import type { Report } from "./report.ts";
 
 /** The fields `counterexamplesToInduction` and `lemmaTests` of a report; none if no obligation fails. */
@@ -20,7 +20,7 @@ export function counterexamplesJson(answer: Checked, induction: Induction): Part
     .filter((o) => o.kind !== "initiation")
     .flatMap((o) =>
       o.counterexamples.filter(isCounterexample).map((verdict) => {
-        const { why, variables } = explainBriefly(problemOfObligation(problem, o, verdict), verdict, model.sources);
+        const { why, variables } = explainObligation(problem, o.conjunct, verdict, model.sources);
         const action = nameSteps(problem, verdict.trace).states.at(-1)?.action ?? null;
         return {
           obligation: describe(o, candidate.name),

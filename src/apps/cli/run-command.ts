@@ -8,7 +8,7 @@ import {
 } from "../../core/diagnostic/index.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
 import type { CommandName } from "../../answer/index.ts";
-import type { ProofStore } from "../../api/proof-store.ts";
+import type { InductionSession } from "./induction-session.ts";
 import type { Settings } from "./settings.ts";
 import { EarlyCounterexample } from "./early-counterexample.ts";
 import type { Outcome } from "./outcome.ts";
@@ -30,11 +30,11 @@ export async function runCommand(
   signals: Signals,
 ): Promise<number> {
   if (!settings.watch) return runOnce(command, settings, terminal, signals);
-  const [{ ProofStore }, { watchFiles }] = await Promise.all([
-    import("../../api/proof-store.ts"),
+  const [{ newInductionSession }, { watchFiles }] = await Promise.all([
+    import("./induction-session.ts"),
     import("./watch-files.ts"),
   ]);
-  const watch = { store: new ProofStore(), written: new Set<string>() };
+  const watch = { session: newInductionSession(), written: new Set<string>() };
   const { spec, config, libraries = [] } = settings.request;
   const paths = [spec, ...(config === undefined ? [] : [config]), ...libraries];
   // the page is opened once
@@ -45,7 +45,7 @@ export async function runCommand(
 
 /** The state that persists between the runs of `--watch`. */
 interface Watch {
-  readonly store: ProofStore;
+  readonly session: InductionSession;
   /** The absolute paths of the output files. */
   readonly written: Set<string>;
 }
@@ -84,7 +84,7 @@ async function runOnce(
   };
   try {
     const onDraft = isWatched ? (draft: Outcome) => early.offer(draft) : undefined;
-    const outcome = await runSupervised(order, progress, signals, { onDraft, store: watch?.store });
+    const outcome = await runSupervised(order, progress, signals, { onDraft, session: watch?.session });
     for (const { name } of outcome.files) watch?.written.add(resolve(outcome.directory ?? ".", name));
     quiet();
     const code = present(early.rest(outcome), settings, terminal);

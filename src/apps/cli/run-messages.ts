@@ -4,7 +4,6 @@ import type { Outcome } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
 import type { DataAccess } from "../../frontend/model/data-access.ts";
 import type { StepProgress } from "../../api/options.ts";
-import type { KeptProof } from "../../api/proof-store.ts";
 import type { Scope } from "../../api/scope.ts";
 
 /** The input of the supervised worker. */
@@ -16,8 +15,8 @@ export interface RunOrder {
   readonly startedAt: number; // milliseconds since 1970
   /** Texts by path in place of those of the disk: what an editor has not saved. */
   readonly texts?: Readonly<Record<string, string>>;
-  /** Set if the client keeps the obligations that `induct` proves: those that it has. */
-  readonly proofs?: readonly KeptProof[];
+  /** Set if the client keeps the results of `induct`: those that it has. */
+  readonly kept?: ReadonlyMap<string, string>;
   /** Absent: the spec may read any data. */
   readonly access?: DataAccess;
 }
@@ -28,7 +27,7 @@ export type RunMessage =
   | { readonly kind: "note"; readonly text: string }
   /** What to show where the run is cut short from now on. */
   | { readonly kind: "draft"; readonly outcome: Outcome }
-  | { readonly kind: "proved"; readonly proofs: readonly KeptProof[] }
+  | { readonly kind: "keep"; readonly key: string; readonly text: string }
   | { readonly kind: "scope"; readonly scope: Scope | null }
   /** What `--profile` has measured so far. */
   | { readonly kind: "profile"; readonly forms: ProfileForms };

@@ -9,6 +9,7 @@ import { diskHost } from "../../frontend/model/disk-host.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
 import { writingHost } from "../../frontend/model/writing-host.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
+import { rememberParsed } from "../language/remember-parsed.ts";
 import { commands } from "./commands.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
 import { profileForms } from "./profile-forms.ts";
@@ -18,14 +19,18 @@ interface Supervisor extends Pick<Options, "signal" | "poll"> {
   readonly emit: (message: RunMessage) => void;
 }
 
+/** Keeps syntax trees between the runs of a warm child. */
+const parse = rememberParsed();
+
 /** Reads the model, runs the command, and returns the formatted answer. */
 export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervisor): Promise<Outcome> {
-  const { command, settings, texts, proofs } = order;
+  const { command, settings, texts, kept } = order;
   if (order.access !== undefined) restrictDataAccess(order.access);
   const row = commands[command];
   invariant("ask" in row, "only a command that asks something of a model is supervised");
   const disk = settings.writable.length === 0 ? diskHost() : writingHost(diskHost(), settings.writable);
-  const host = texts === undefined ? disk : memoryHost(texts, disk);
+  const files = texts === undefined ? disk : memoryHost(texts, disk);
+  const host = kept === undefined ? files : { ...files, parse };
   const { model, options: given } =
     row.read === undefined
       ? await readSpec(settings.request, host, { command, options: settings.options })
@@ -40,7 +45,7 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
     onProgress: (progress) => emit({ kind: "step", progress }),
     onNote: (text) => emit({ kind: "note", text }),
     onProfile: (profile) => emit({ kind: "profile", forms: profileForms(profile, model, order) }),
-    keptProofs: proofs && { proofs, digest: hashOf, onProved: (proved) => emit({ kind: "proved", proofs: proved }) },
+    keptResults: kept && { entries: kept, digest: hashOf, onResult: (key, text) => emit({ kind: "keep", key, text }) },
     onDraft: (draft) => emit({ kind: "draft", outcome: format(draft) }),
   });
   const answer = await row.ask(model, options(), settings);

@@ -5,31 +5,36 @@ import type { Outcome } from "./outcome.ts";
 import type { RunMessage, RunOrder } from "./run-messages.ts";
 import type { Signals } from "./signals.ts";
 import type { Reporter } from "../../api/options.ts";
-import type { ProofStore } from "../../api/proof-store.ts";
+import type { InductionSession } from "./induction-session.ts";
 
 /** Runs a command in a supervised child process. If a limit or Ctrl-C kills it, the outcome is its last partial result,
- *  else `unknown` up to the last step that it finished. Throws `InternalError` for a bug of Talus. `induct` reuses and
- *  extends the proofs in `store`. */
+ *  else `unknown` up to the last step that it finished. Throws `InternalError` for a bug of Talus. `induct` reuses the
+ *  results and the child of `session`. */
 export async function runSupervised(
   order: RunOrder,
   reporter: Reporter,
   signals: Signals,
   {
     onDraft,
-    store,
-  }: { readonly onDraft?: ((outcome: Outcome) => void) | undefined; readonly store?: ProofStore | undefined } = {},
+    session: given,
+  }: {
+    readonly onDraft?: ((outcome: Outcome) => void) | undefined;
+    readonly session?: InductionSession | undefined;
+  } = {},
 ): Promise<Outcome> {
   let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
   const { options } = order.settings;
-  const input = store === undefined || order.command !== "induct" ? order : { ...order, proofs: store.proofs };
+  const session = order.command === "induct" ? given : undefined;
+  const input = session === undefined ? order : { ...order, kept: session.results.entries };
   const ending = await supervise<RunMessage, Outcome>("run-worker", input, {
     ...signals,
+    warm: session?.child,
     megabytes: options.memoryMegabytes ?? null,
     timeoutSeconds: options.timeoutSeconds ?? null,
     graceSeconds: options.checkpointFolder === undefined ? undefined : tuning.disk.graceSeconds,
     onEvent: (message) => {
       if (message.kind === "note") return reporter.note(message.text);
-      if (message.kind === "proved") return store?.add(message.proofs);
+      if (message.kind === "keep") return session?.results.add(message.key, message.text);
       if (message.kind === "step") reporter.step(message.progress);
       if (message.kind === "draft") onDraft?.(message.outcome);
       known = withMessage(known, message);
@@ -40,7 +45,7 @@ export async function runSupervised(
   return (await import("./cut-short.ts")).outcomeOfCutShort(ending.reason, known, order);
 }
 
-function withMessage(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" | "proved" }>): KnownSoFar {
+function withMessage(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" | "keep" }>): KnownSoFar {
   if (message.kind === "profile") return { ...known, profile: message.forms };
   if (message.kind === "scope") return { ...known, scope: message.scope };
   if (message.kind === "draft") return { ...known, draft: message.outcome };

@@ -6,7 +6,7 @@ import { noSettings, type Settings } from "../cli/settings.ts";
 import { systemRefusal } from "../cli/system-refusal.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import type { Reporter } from "../../api/options.ts";
-import { ProofStore } from "../../api/proof-store.ts";
+import { newInductionSession } from "../cli/induction-session.ts";
 
 /** The commands that an editor can run. */
 export const editorCommands = ["check", "prove", "induct", "explain"] as const;
@@ -36,8 +36,7 @@ export interface ClaimResult extends RunAnswer {
 /** The default time limit. */
 const timeoutSeconds = 60;
 
-/** Caches the obligations that `induct` has proved in this process. */
-const store = new ProofStore();
+const session = newInductionSession();
 
 /** Runs a command in a child process, with `texts` replacing the files at their paths. A named claim is checked alone,
  *  without a deadlock check. If no claim is named, the candidate of `induct` is `configured`, the invariants of the
@@ -66,7 +65,7 @@ export async function runClaim(
   };
   const job = { command, settings, color: false, width: 100, startedAt: epochMilliseconds(), texts };
   try {
-    return answerOf(await runSupervised(job, reporter, { soon: signal, now: signal }, { store }));
+    return answerOf(await runSupervised(job, reporter, { soon: signal, now: signal }, { session }));
   } catch (error) {
     const headline = systemRefusal(error) ?? reportBug(error, ["lsp", command, claim.path]).message.trim();
     return resultWithoutRun("unknown", headline);

@@ -1,6 +1,6 @@
 import { basename, dirname } from "node:path";
 import { terminalText } from "../../core/diagnostic/terminal-text.ts";
-import { ProofStore } from "../../api/proof-store.ts";
+import { newInductionSession } from "../cli/induction-session.ts";
 import { hashOf } from "../../api/suite/inputs.ts";
 import { type GivenOptions, optionsOf } from "../cli/options.ts";
 import { readOptions } from "../cli/read-options.ts";
@@ -29,8 +29,7 @@ const limits = { timeoutSeconds: 30, memoryMegabytes: 2048 };
 /** The maximum length of an answer, in characters. */
 const maxAnswerLength = 4_000;
 
-/** Caches the obligations that `induct` has proved in this process. */
-const store = new ProofStore();
+const session = newInductionSession();
 
 /** Runs a tool's command as the command line does: supervised, within limits, and from the same settings. `server`
  *  holds the options of `talus mcp`, and `roots` the client's folders. Throws `UsageError` for an invalid option
@@ -73,7 +72,7 @@ export async function callTool(
   const job = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
   const folders = [...withoutDiskRoots([".", dirname(spec)]), ...server.allowRead, ...roots];
   const access = { folders, environment: server.allowEnvironment };
-  const outcome = await runSupervised({ ...job, access }, reporter, { soon: signal, now: signal }, { store });
+  const outcome = await runSupervised({ ...job, access }, reporter, { soon: signal, now: signal }, { session });
   return answerOf(outcome, folder, results);
 }
 

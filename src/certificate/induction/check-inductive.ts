@@ -9,10 +9,10 @@ import { type Disagreement, Probe, type Sample, testInvariant } from "../cross-c
 import type { NamedAction } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { FiniteSupport, withSupport } from "./finite-support.ts";
-import type { KeptProofs } from "./kept-proof.ts";
 import { ProofCache } from "./proof-cache.ts";
 import { Induction } from "./induction.ts";
 import { infiniteSet, isOpen, type Obligation, type Share, undecided } from "./obligation.ts";
+import type { ResultCache } from "./result-cache.ts";
 import type { RefuteOptions } from "./refute.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 
@@ -39,13 +39,15 @@ export interface InductOptions {
   readonly triesAll?: boolean;
   /** Also find the support of quantifier-free obligations, if `length` is 1. Absent: false. */
   readonly findsSupport?: boolean;
-  /** With `findsSupport`: proofs to reuse. */
-  readonly kept?: KeptProofs | undefined;
+  /** With `findsSupport`: results to reuse. The caller must not report a proof if they are then `isTrusted`. */
+  readonly kept?: ResultCache | undefined;
   /** Set by `checkInductive`, from `kept`. */
   readonly cache?: ProofCache | undefined;
   readonly view: NamedExpr | null;
   /** Failed obligations of a pass with a smaller `size`. Their counterexamples are kept. */
   readonly refuted?: readonly Obligation[];
+  /** The keys of obligations that this pass leaves undecided, unless the cache decides them. */
+  readonly skipped?: ReadonlySet<string> | undefined;
   /** See `RefuteOptions`. */
   readonly preferredState?: RefuteOptions["preferredState"];
   readonly solver: string;
@@ -89,7 +91,7 @@ export interface InductReport {
 
 /** Checks that a predicate is an inductive invariant: Init => P, P /\ Next => P', P => Safety, the second one for each
  *  conjunct and action; and that Next, CONSTRAINT and ACTION_CONSTRAINT can be evaluated wherever P holds, since what
- *  cannot be evaluated says nothing about successors. If all obligations hold and some are cached, all are proved again. */
+ *  cannot be evaluated says nothing about successors. */
 export async function checkInductive(
   problem: Problem,
   options: InductOptions,
@@ -100,12 +102,7 @@ export async function checkInductive(
     "k-induction assumes at least one state, and an obligation has at least one counterexample",
   );
   const { kept } = options;
-  if (kept === undefined) return checkOnce(problem, options, reporter);
-  const cache = new ProofCache(problem, options, kept);
-  const report = await checkOnce(problem, { ...options, cache }, reporter);
-  if (!report.proved || cache.hits === 0) return report;
-  reporter.note("All obligations hold. Checking them again without the cache.");
-  return checkInductive(problem, { ...options, kept: { ...kept, proofs: [] } }, reporter);
+  return checkOnce(problem, { ...options, cache: kept && new ProofCache(problem.program, options, kept) }, reporter);
 }
 
 async function checkOnce(problem: Problem, options: InductOptions, reporter: Reporter): Promise<InductReport> {
@@ -115,6 +112,7 @@ async function checkOnce(problem: Problem, options: InductOptions, reporter: Rep
     size: number | undefined,
     share = options.budget,
     refuted: readonly Obligation[] = [],
+    skipped?: ReadonlySet<string>,
   ): Promise<Parts> => {
     const refused = new AbortController();
     const budget = share.child({ signal: refused.signal });
@@ -122,7 +120,7 @@ async function checkOnce(problem: Problem, options: InductOptions, reporter: Rep
     const onDecided = (known: readonly Obligation[]): void => {
       if (size === 1 || known.some((o) => o.answer === "fails")) options.onDecided?.(known);
     };
-    const sized = { ...options, size, onDecided, budget: share, refuted };
+    const sized = { ...options, size, onDecided, budget: share, refuted, skipped };
     const parts = await checkWithin(problem, { ...sized, budget }, reporter, elapsed, Infinity, () => {
       if (options.unfolds === true) refused.abort();
     });

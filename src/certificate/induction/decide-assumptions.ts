@@ -12,6 +12,7 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Budget } from "../../runtime/index.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
+import type { ResultCache } from "./result-cache.ts";
 
 /** The first ASSUME that is false or erroneous, and those that were not decided. */
 export interface Assumptions {
@@ -23,7 +24,7 @@ const needsSolver = (d: Diagnostic): boolean => isUnlistable(d) || isInfiniteVal
 
 /** Like `checkAssumptions`, but Z3 decides the conjuncts that cannot be enumerated. An induction does not depend on the
  *  unchecked ones: assumptions about configured constants are never its hypotheses. */
-export async function decideAssumptions(problem: Problem, budget: Budget): Promise<Assumptions> {
+export async function decideAssumptions(problem: Problem, budget: Budget, cache?: ResultCache): Promise<Assumptions> {
   const { program, checkDeadlock } = problem;
   const { evaluator } = createLevelled(program, { deadlock: checkDeadlock });
   createModelValues(program);
@@ -37,7 +38,7 @@ export async function decideAssumptions(problem: Problem, budget: Budget): Promi
       const conjunct = { name, expr, span };
       let diagnostic = conjuncts.length === 1 ? whole : wrongWith(conjunct, evaluator);
       if (diagnostic !== null && needsSolver(diagnostic)) {
-        const truth = await truthOf(conjunct, problem, budget);
+        const truth = await keptTruthOf(conjunct, problem, budget, cache);
         if (truth === null) unchecked.add(assumption);
         diagnostic = truth === false ? evaluationDiagnostic("E534", { name }, span) : null;
       }
@@ -47,6 +48,24 @@ export async function decideAssumptions(problem: Problem, budget: Budget): Promi
     }
   }
   return { wrong: null, unchecked: [...unchecked] };
+}
+
+/** A false assumption is a verdict, so it is never taken from the cache. */
+async function keptTruthOf(
+  formula: NamedExpr,
+  problem: Problem,
+  budget: Budget,
+  cache: ResultCache | undefined,
+): Promise<boolean | null> {
+  const entry = cache?.entry<true | null>(["assumption"], [formula.expr]);
+  const known = entry?.get();
+  if (cache !== undefined && known !== undefined) {
+    cache.isTrusted = true;
+    return known;
+  }
+  const truth = await truthOf(formula, problem, budget);
+  if (truth !== false && budget.spent() === null) entry?.set(truth);
+  return truth;
 }
 
 /** Null if Z3 proves neither the formula nor its negation. */

@@ -25,6 +25,7 @@ import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { coveringPaths, type Disagreement, lostPath, pathsIn, type Probe, testFormulas } from "../cross-check/index.ts";
 import { type NamedAction, namedActions } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { type Broken, brokenConjuncts, grouped, isDoubt, type Split } from "./broken-conjuncts.ts";
 import { assumedBy, candidateStates, isInfinite } from "./candidate-states.ts";
@@ -41,7 +42,8 @@ import {
   noDeadlock,
   undecided,
 } from "./obligation.ts";
-import { type Refutable, refute } from "./refute.ts";
+import { passesThrough } from "./passes-through.ts";
+import { type Refutable, refute, type RefuteOptions } from "./refute.ts";
 
 /** What the parts of an induction proof work with. */
 export interface InductionContext {
@@ -363,8 +365,12 @@ export class Induction {
     const { share = { rest: 0, of: 1 } } = options;
     const own = asked.filter((_, i) => (this.#asked + i) % share.of === share.rest);
     this.#asked += asked.length;
-    const cached = new Map(own.map((one) => [one, support?.lookUp(one) ?? null]));
-    const fresh = own.filter((one) => cached.get(one) === null);
+    const known = new Map<Asked, Obligation>();
+    for (const one of own) {
+      const result = await this.#withoutSearch(one);
+      if (result !== null) known.set(one, result);
+    }
+    const fresh = own.filter((one) => !known.has(one));
     const answers = await decide(fresh, solvers, async ({ question }, terms, solver, limits) => {
       if (terms.includes(FALSE)) return excluded;
       reporter.step({
@@ -379,11 +385,7 @@ export class Induction {
     for (const one of asked) {
       const found = answers.get(one);
       if (found === undefined) {
-        const kept = cached.get(one);
-        this.obligations.push({
-          ...one.question,
-          ...(kept == null ? { ...undecided, reason: leftToOthers } : fromCache(kept)),
-        });
+        this.obligations.push(known.get(one) ?? { ...one.question, ...undecided, reason: leftToOthers });
         continue;
       }
       const { answer, seconds } = found;
@@ -404,14 +406,41 @@ export class Induction {
     this.#cx.onSettled();
   }
 
-  /** Looks for the counterexamples of an obligation whose query is satisfiable. See NOTE(witness). */
+  /** Returns the result of an obligation that an earlier pass or run has settled, or that this pass skips. */
+  async #withoutSearch(asked: Asked): Promise<Obligation | null> {
+    const { machine, options, support } = this.#cx;
+    const { question } = asked;
+    const key = keyOf(question);
+    const refuted = options.refuted?.find((o) => keyOf(o) === key);
+    if (refuted !== undefined) return refuted;
+    const proof = support?.lookUp(asked) ?? null;
+    if (proof !== null) return { ...question, ...fromCache(proof) };
+    const states = options.maxErrors === 1 ? options.cache?.counterexampleOf(question).get() : undefined;
+    const same = states === undefined ? FALSE : passesThrough(machine, this.#steps, states);
+    if (same !== FALSE) {
+      // it has been minimized, and the solver only has to propagate
+      const found = await this.#search({ ...asked, bad: [...asked.bad, same] }, { maxErrors: 1, view: null });
+      if (found.answer === "fails") return { ...found, seconds: 0, isCached: true };
+    }
+    const isSkipped = states === undefined && options.skipped?.has(key) === true;
+    return isSkipped ? { ...question, ...undecided, reason: "interrupted" } : null;
+  }
+
+  /** Looks for the counterexamples of an obligation whose query is satisfiable. */
   async #refute(asked: Asked): Promise<Omit<Obligation, "seconds">> {
-    const { machine, options, solvers } = this.#cx;
-    const known = options.refuted?.find((o) => keyOf(o) === keyOf(asked.question));
-    if (known !== undefined) return known;
-    const witness = await solvers.witness();
+    const { options } = this.#cx;
+    const found = await this.#search(asked, options);
+    invariant(found.answer === "fails" || found.reason !== null, "two solvers agree that an obligation fails");
+    const first = found.counterexamples.find(isCounterexample)?.trace.states;
+    if (first !== undefined) options.cache?.counterexampleOf(asked.question).set(first.map(({ values }) => values));
+    return found;
+  }
+
+  /** See NOTE(witness). */
+  async #search(asked: Asked, options: RefuteOptions): Promise<Omit<Obligation, "seconds">> {
+    const witness = await this.#cx.solvers.witness();
     const query = { ...asked, doubts: [...asked.doubts, ...this.#doubts] };
-    const found = await refute(machine, this.#steps, query, options, (terms, limits) =>
+    const found = await refute(this.#cx.machine, this.#steps, query, options, (terms, limits) =>
       this.#check(terms, witness, limits),
     );
     return { ...asked.question, ...found };

@@ -1,14 +1,11 @@
-import { groupBy } from "../../base/group-by.ts";
-import { remember } from "../../base/remember.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
-import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
-import { portableText } from "../../core/ir/portable-text.ts";
+import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
+import type { Value } from "../../core/value/index.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
+import { tuning } from "../../runtime/index.ts";
 import { assignmentsAndTests, assumedBy } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
-import { applies, type KeptProof, type KeptProofs } from "./kept-proof.ts";
-import { type Question, supportOf } from "./obligation.ts";
-import { readsOnlyState } from "./reads-only-state.ts";
+import { keyOf, type Question, supportOf } from "./obligation.ts";
+import type { Entry, ResultCache } from "./result-cache.ts";
 
 /** An obligation, with the formulas that it reads besides the candidate. */
 export interface Subject {
@@ -19,47 +16,38 @@ export interface Subject {
   readonly size: number | null;
 }
 
+interface KeptProof {
+  /** The digests of the conjuncts that the proof assumes, types included. */
+  readonly needs: readonly string[];
+  /** The proof holds for sets and sequences of up to this many elements; null means any size. */
+  readonly size: number | null;
+}
+
 interface Conjunct extends NamedExpr {
   readonly digest: string | null;
   readonly isType: boolean;
 }
 
-/** Looks up and records the proved obligations of one run.
+/** Looks up and records the proofs and counterexamples of obligations.
  *
- *  Precondition of a hit: the claim, the action, the constraints, the ASSUMEs and the options are the same, with all
- *  definitions that they reach, and the candidate still has the types and the support of the proof. An obligation that
- *  reads a file, the environment or a register is never kept. A hit is never part of the verdict `proved`; see
- *  `checkInductive`. */
+ *  Precondition for reusing a proof, besides that of `ResultCache`: the claim, the action and the options are the same,
+ *  and the candidate still has the types and the support of the proof. */
 export class ProofCache {
-  /** The number of successful lookups. */
-  hits = 0;
-  readonly #kept: KeptProofs;
-  readonly #byKey: ReadonlyMap<string, readonly KeptProof[]>;
-  readonly #digestOf: (e: Expr) => string | null;
-  readonly #context: string | null;
+  readonly #results: ResultCache;
+  readonly #settings: readonly unknown[];
+  readonly #constants: readonly Expr[];
   readonly #conjuncts: readonly Conjunct[];
   readonly #assumed: ReadonlySet<string>;
 
-  constructor(problem: Problem, options: InductOptions, kept: KeptProofs) {
-    const { program } = problem;
+  constructor(program: Program, options: InductOptions, results: ResultCache) {
     const { candidate, constantInit, length, complete, solver, encoding } = options;
-    this.#kept = kept;
-    this.#byKey = groupBy(kept.proofs, ({ key }) => key);
-    this.#digestOf = remember((e: Expr) =>
-      readsOnlyState(program, e) ? kept.digest(portableText(program, [e])) : null,
-    );
-    const restrictions = checksOf(problem, "restriction");
-    const common = [...program.assumptions, ...restrictions, ...(constantInit === undefined ? [] : [constantInit])];
-    const names = [program.variables.map((v) => v.name), program.modelValues, restrictions.map((c) => c.about)];
-    const settings = [program.assumptions.length, program.skipsUndefined, length, complete, solver, encoding];
-    this.#context = this.#joined(
-      [names, settings],
-      common.map(({ expr }) => expr),
-    );
+    this.#results = results;
+    this.#settings = [length, complete, solver, encoding];
+    this.#constants = constantInit === undefined ? [] : [constantInit.expr];
     const types = new Set(assignmentsAndTests(program, assumedBy(options)).assignments.map(({ written }) => written));
     this.#conjuncts = splitConjuncts(program, candidate).map((c) => ({
       ...c,
-      digest: this.#digestOf(c.expr),
+      digest: results.digestOf(c.expr),
       isType: types.has(c.expr),
     }));
     this.#assumed = new Set(this.#conjuncts.flatMap(({ digest }) => digest ?? []));
@@ -67,35 +55,46 @@ export class ProofCache {
 
   /** Returns the smallest support of the kept proofs that apply; null if there is none. */
   lookUp(subject: Subject): readonly string[] | null {
-    const found = (this.#byKey.get(this.#keyOf(subject) ?? "") ?? [])
+    const found = (this.#proofsOf(subject).get() ?? [])
       .filter((proof) => applies(proof, this.#assumed, subject.size))
       .toSorted((a, b) => a.needs.length - b.needs.length)
       .at(0);
     if (found === undefined) return null;
-    this.hits++;
+    this.#results.isTrusted = true;
     const lemmas = this.#conjuncts.filter(({ digest, isType }) => !isType && found.needs.includes(digest ?? ""));
     return supportOf(subject.question, lemmas);
   }
 
-  /** Reports proved obligations to the store. One without a `support` depends on the whole candidate. */
+  /** Keeps proved obligations. One without a `support` depends on the whole candidate. */
   record(proved: readonly (Subject & { readonly support?: readonly string[] | undefined })[]): void {
-    const proofs = proved.flatMap(({ support, ...subject }): KeptProof[] => {
-      const key = this.#keyOf(subject);
+    for (const { support, ...subject } of proved) {
       const used = this.#conjuncts.filter(
         ({ name, isType }) => isType || name === subject.question.conjunct.name || (support?.includes(name) ?? true),
       );
-      const needs = used.flatMap(({ digest }) => digest ?? []);
-      return key === null || needs.length < used.length ? [] : [{ key, needs, size: subject.size }];
-    });
-    if (proofs.length > 0) this.#kept.onProved(proofs);
+      const proof = { needs: used.flatMap(({ digest }) => digest ?? []), size: subject.size };
+      const entry = this.#proofsOf(subject);
+      const known = entry.latest() ?? [];
+      if (proof.needs.length < used.length || known.some((other) => implies(other, proof))) continue;
+      entry.set([...known.filter((other) => !implies(proof, other)), proof].slice(-tuning.keptResults.proofs));
+    }
   }
 
-  #keyOf({ method, question: { kind, action }, reads }: Subject): string | null {
-    return this.#context === null ? null : this.#joined([this.#context, method, kind, action], reads);
+  /** Returns the entry for the states of the obligation's last counterexample. They are only a hint, which the solver
+   *  and the replay check again, so the key has just the names and the types. */
+  counterexampleOf(question: Question): Entry<readonly (readonly Value[])[]> {
+    const types = this.#conjuncts.filter(({ isType }) => isType).map(({ expr }) => expr);
+    return this.#results.entry(["counterexample", this.#settings, keyOf(question)], types);
   }
 
-  #joined(data: readonly unknown[], expressions: readonly Expr[]): string | null {
-    const digests = expressions.map((e) => this.#digestOf(e));
-    return digests.includes(null) ? null : this.#kept.digest(JSON.stringify([data, digests]));
+  #proofsOf({ method, question: { kind, action }, reads }: Subject): Entry<readonly KeptProof[]> {
+    const data = ["proofs", this.#settings, this.#constants.length, method, kind, action];
+    return this.#results.entry(data, [...this.#constants, ...reads]);
   }
 }
+
+/** Whether the proof applies where these conjuncts are assumed, at this size. */
+function applies(proof: KeptProof, assumed: ReadonlySet<string>, size: number | null): boolean {
+  return (proof.size ?? Infinity) >= (size ?? Infinity) && proof.needs.every((digest) => assumed.has(digest));
+}
+
+const implies = (a: KeptProof, b: KeptProof): boolean => applies(a, new Set(b.needs), b.size);

@@ -1,5 +1,4 @@
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
-import { invariant } from "../../base/invariant.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import type { Value } from "../../core/value/index.ts";
@@ -16,7 +15,7 @@ import { minimizeModel } from "./minimize-model.ts";
 import { infiniteSet, type Obligation } from "./obligation.ts";
 import { stateCosts } from "./state-costs.ts";
 
-/** A satisfiable query for a counterexample. */
+/** A query for a counterexample. */
 export interface Refutable {
   readonly bad: readonly Term[];
   readonly claimOf: (model: Assignment) => Wrong;
@@ -35,8 +34,9 @@ export interface RefuteOptions {
 
 type Check = (terms: readonly Term[], limits?: CheckLimits) => Promise<Answer>;
 
-/** Returns up to `maxErrors` replayed counterexamples through `steps`, or the reason why there is none. A limit of an
- *  evaluator, such as a set that it cannot enumerate, never refutes an obligation. */
+/** Returns up to `maxErrors` replayed counterexamples through `steps`, or the reason why there is none: null if
+ *  the query is unsatisfiable. A limit of an evaluator, such as a set that it cannot enumerate, never refutes an
+ *  obligation. */
 export async function refute(
   machine: Machine,
   steps: readonly Step[],
@@ -71,7 +71,6 @@ export async function refute(
     const guarded = steps.map((s) => s.state);
     blocked.push(differs(machine, view, guarded, trace));
   }
-  invariant(counterexamples.length > 0 || reason !== null, "two solvers agree that an obligation fails");
   return { answer: counterexamples.length > 0 ? "fails" : "unknown", counterexamples, reason };
 }
 

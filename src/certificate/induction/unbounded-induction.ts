@@ -11,6 +11,14 @@ import { GoalProver } from "./goal-prover.ts";
 import { joinProofs, needsSteps } from "./join-proofs.ts";
 import { isOpen, keyOf, noDeadlock, type Obligation } from "./obligation.ts";
 
+/** Decides the obligations up to a size. See `InductOptions` for `refuted` and `skipped`. */
+type Pass = (
+  size: number,
+  budget: Budget,
+  refuted: readonly Obligation[],
+  skipped: ReadonlySet<string>,
+) => Promise<Parts>;
+
 /** Returns the obligations of the parts, after trying to prove in first-order logic with arithmetic those that are
  *  undecided or decided only up to a size. If no such proof is found soon, `partsWith` looks for larger
  *  counterexamples. The proof has its own list of obligations, because a truncated part omits the actions and errors
@@ -19,7 +27,7 @@ export async function decideUnbounded(
   problem: Problem,
   options: InductOptions,
   smallest: Parts,
-  partsWith: (size: number | undefined, budget: Budget, refuted: readonly Obligation[]) => Promise<Parts>,
+  partsWith: Pass,
 ): Promise<readonly Obligation[]> {
   const { program, init, next } = problem;
   const { budget, length, onDecided } = options;
@@ -44,8 +52,9 @@ export async function decideUnbounded(
       const share = isRefuted() ? (refuted ??= limited(tuning.integerProofs.furtherSearch)) : unrefuted;
       const larger = triesAll ? size + 1 : maxSize;
       const failed = listed().filter((o) => o.counterexamples.length >= options.maxErrors);
-      const found = await partsWith(larger, share, failed);
-      const isCut = share.spent() !== null && !isOver();
+      const skipped = searchedBefore(listed());
+      const found = await partsWith(larger, share, failed, skipped);
+      const isCut = (share.spent() !== null || hasSkipped(found, skipped)) && !isOver();
       if (isCut && !isRefuted() && !found.some((part) => part.obligations.some((o) => o.answer === "fails"))) return;
       parts = [best(parts[0], found[0], isCut), best(parts[1], found[1], isCut), best(parts[2], found[2], isCut)];
       size = larger;
@@ -86,6 +95,16 @@ export async function decideUnbounded(
     pool.dispose();
   }
 }
+
+/** Once an obligation fails, the search for larger counterexamples is optional. Returns the keys of the obligations for
+ *  which an earlier run has done it. */
+function searchedBefore(obligations: readonly Obligation[]): ReadonlySet<string> {
+  const isRefuted = obligations.some((o) => o.answer === "fails");
+  return new Set(obligations.filter((o) => isRefuted && o.isCached && isOpen(o)).map(keyOf));
+}
+
+const hasSkipped = (parts: Parts, skipped: ReadonlySet<string>): boolean =>
+  parts.some((part) => part.obligations.some((o) => o.reason === "interrupted" && skipped.has(keyOf(o))));
 
 function isNeeded(section: ObligationGroup["section"], parts: Parts, length: number): boolean {
   const [first, ...others] = parts.map((part) => part.obligations.filter(isOpen));

@@ -36,7 +36,7 @@ export function readModel(
   request: ModelRequest,
   from: FileHost,
   more: readonly Given[] = [],
-  parse?: ParseFile,
+  parse: ParseFile | undefined = from.parse,
 ): Model {
   const texts = new Map<string, string | null>();
   const original = recording(request.spec === "" ? memoryHost({ [noSpec.file]: noSpec.text }, from) : from, texts);

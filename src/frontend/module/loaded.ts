@@ -39,6 +39,8 @@ export interface FileHost {
   readonly shared?: SharedFiles;
   /** Limits the data that expressions read; absent: no limit. */
   readonly restriction?: DataRestriction;
+  /** Replaces `parseFile` wherever a model is read through this host. */
+  readonly parse?: ParseFile;
 }
 
 /** The reasons why expressions may not read some data; null where they may. */

@@ -123,6 +123,18 @@ test("a trace is a file, which other tools take", async () => {
   expect(readFileSync(join(directory, ".talus/.gitignore"), "utf8")).toBe("*\n");
 });
 
+test("a call of induct does not inherit the order of model values, or the text of the spec, from the one before", async () => {
+  const verdictFor = async (constants: string, first: string): Promise<unknown> => {
+    const lines = ["CONSTANTS A, B", "VARIABLE v", "Init == v = CHOOSE c \\in {A, B} : TRUE", "Next == v' = v"];
+    writeFileSync(join(directory, "Order.tla"), module("Order", ...lines, `Inv == v = ${first}`));
+    writeFileSync(join(directory, "Order.cfg"), `INIT Init NEXT Next CONSTANTS ${constants}`);
+    return (await call("induct", { spec: "Order.tla", inv: ["Inv"] })).verdict;
+  };
+  expect(await verdictFor("A = a B = b", "A")).toBe("proved");
+  expect(await verdictFor("B = b A = a", "A")).toBe("violated");
+  expect(await verdictFor("B = b A = a", "B")).toBe("proved");
+});
+
 test("induct reuses the obligations of earlier calls, but not for a proof", async () => {
   const induct = (...lemmas: string[]): Promise<Reply> =>
     call("induct", { spec: "Count.tla", inv: ["n \\in 0..9", ...lemmas], safety: ["n < 7"] });

@@ -177,6 +177,19 @@ describe("false or weak", () => {
     expect(textOf(answer)).toContain("x # 7 holds in every reachable state within CONSTRAINT Low");
   });
 
+  test("only a safety property must hold after a step outside an ACTION_CONSTRAINT", async () => {
+    const spec = [...counter, "Slow == x' # 10", "NotTen == x # 10", "NotSix == x # 6"];
+    const config = `${plain} ACTION_CONSTRAINT Slow`;
+    const answer = await run(spec, config, { candidate: ["Inv", "x \\notin {9, 10}", "NotSix"], safety: ["NotTen"] });
+    expect(statuses(answer)).toEqual({ "x \\notin {9, 10}": "true", NotSix: "false", NotTen: "false" });
+    expect(textOf(answer)).toContain("holds in every reachable state within ACTION_CONSTRAINT Slow");
+  });
+
+  test("an ASSUME that only a solver can decide does not end the test", async () => {
+    const spec = [...counter, "ASSUME \\E n \\in Nat : n > 3"];
+    expect(statuses(await run(spec, plain, { candidate: ["Inv", "x # 8"] }))).toEqual({ "x # 8": "false" });
+  });
+
   test("a configured invariant that is false is listed as violated", async () => {
     const answer = await run([...counter, "Low == x # 4", "Even == x # 5"], `${plain} INVARIANTS Low Even`);
     const invariants = answer.obligations?.filter(({ kind }) => kind === "invariant");

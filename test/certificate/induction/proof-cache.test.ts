@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { Checked } from "../../../src/answer/index.ts";
+import type { Checked, LemmaTest } from "../../../src/answer/index.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";
-import { ProofStore } from "../../../src/api/proof-store.ts";
+import { ResultStore } from "../../../src/api/result-store.ts";
 import { hashOf } from "../../../src/api/suite/inputs.ts";
 import { statusOf } from "../../../src/certificate/induction/obligation.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
@@ -34,20 +34,25 @@ const files = {
 type Edit = readonly [from: string, to: string];
 
 function check(
-  store: ProofStore | null,
+  store: ResultStore | null,
   edits: readonly Edit[],
   options: Partial<InductOptions> = {},
 ): Promise<Checked> {
   const edited = (text: string): string => edits.reduce((known, [from, to]) => known.replace(from, to), text);
   const model = modelOfLines([edited(files.spec)], edited(files.config), { "Inner.tla": edited(files.inner) });
-  const keptProofs =
-    store === null ? undefined : { proofs: store.proofs, digest: hashOf, onProved: store.add.bind(store) };
-  return induct(model, { candidate: ["Inv"], workers: 1, crossCheck: false, keptProofs, ...options });
+  const keptResults =
+    store === null ? undefined : { entries: new Map(store.entries), digest: hashOf, onResult: store.add.bind(store) };
+  return induct(model, { candidate: ["Inv"], workers: 1, crossCheck: false, keptResults, ...options });
 }
 
 function cells({ details }: Checked): Record<string, string> {
   const steps = details.induction?.obligations.filter(({ kind }) => kind === "consecution") ?? [];
-  return Object.fromEntries(steps.map((o) => [`${o.action} ${o.conjunct.name}`, o.isCached ? "cached" : statusOf(o)]));
+  return Object.fromEntries(
+    steps.map((o) => [
+      `${o.action} ${o.conjunct.name}`,
+      o.isCached ? (o.answer === "fails" ? "still fails" : "cached") : statusOf(o),
+    ]),
+  );
 }
 
 test.each<[string, Edit, string, string]>([
@@ -64,14 +69,14 @@ test.each<[string, Edit, string, string]>([
   ["an ASSUME", ["Max > 0", "Max > 1"], "proved", "proved"],
   ["a CONSTRAINT", ["NEXT Next", "NEXT Next CONSTRAINT Lower"], "proved", "proved"],
 ])("%s changes only the obligations that read it", async (_, edit, below, lower) => {
-  const store = new ProofStore();
+  const store = new ResultStore();
   expect(Object.values(cells(await check(store, [])))).not.toContain("cached");
   const found = cells(await check(store, [edit]));
   expect([found["Copy Below"], found["Count Lower"] ?? "absent"]).toEqual([below, lower]);
 });
 
 test("other options, and obligations that read the environment, do not use the cache", async () => {
-  const store = new ProofStore();
+  const store = new ResultStore();
   await check(store, []);
   expect(Object.values(cells(await check(store, [], { solver: "sat" })))).not.toContain("cached");
   const reading: Edit = ["Gap == 0", 'U == INSTANCE IOUtils\nGap == IF "GAP" \\in DOMAIN U!IOEnv THEN 1 ELSE 0'];
@@ -80,10 +85,10 @@ test("other options, and obligations that read the environment, do not use the c
 });
 
 test("a wrong entry never becomes a proof", async () => {
-  const store = new ProofStore();
+  const store = new ResultStore();
   await check(store, []);
-  const forged = new ProofStore();
-  forged.add(store.proofs.map((proof) => ({ ...proof, needs: [] })));
+  const forged = new ResultStore();
+  for (const [key, text] of store.entries) forged.add(key, text.replaceAll(/"needs":\[.*?\]/g, '"needs":[]'));
   const unsupported: Edit = ["Lower /\\ Below /\\ Weak", "Below"];
   const notes: string[] = [];
   const answer = await check(forged, [unsupported], { onNote: (note) => notes.push(note) });
@@ -98,7 +103,7 @@ test("a proof up to a size is not reused for any size, and a first-order one is"
     ["z \\in 0..2", "z \\subseteq Nat"],
     ["z # 2", "2 \\notin z"],
   ];
-  const store = new ProofStore();
+  const store = new ResultStore();
   const statusAfter = async (edits: readonly Edit[]): Promise<readonly unknown[]> => {
     const obligations = (await check(store, edits)).details.induction?.obligations ?? [];
     const cell = obligations.find((o) => o.action === "Copy" && o.conjunct.name === "Below");
@@ -113,7 +118,7 @@ test("a proof up to a size is not reused for any size, and a first-order one is"
 });
 
 test("an obligation whose error is blamed on an earlier lemma is reused only after that lemma", async () => {
-  const store = new ProofStore();
+  const store = new ResultStore();
   const after = async (lemmas: string): Promise<string> => {
     const edit: Edit = [
       "Inv == TypeOK /\\ Lower /\\ Below /\\ Weak",
@@ -124,4 +129,76 @@ test("an obligation whose error is blamed on an earlier lemma is reused only aft
   expect(await after("Weak /\\ Part")).toBe("proved");
   expect(await after("Weak /\\ Part /\\ Lower")).toBe("cached");
   expect(await after("Part /\\ Weak")).toBe("failed");
+});
+
+test.each<[string, Edit, string]>([
+  ["a lemma that admits it", ["/\\ Weak", "/\\ Weak /\\ y # 9"], "still fails"],
+  ["a lemma that admits only another one", ["/\\ Weak", "/\\ Weak /\\ x + y + 1 # z"], "failed"],
+  ["a lemma that excludes all", ["/\\ Weak", "/\\ Weak /\\ z # 1"], "proved"],
+  ["a repaired action", ["z' = 2", "z' = 0"], "proved"],
+  ["a changed action", ["z = 1 /\\", "z = 1 /\\ x = 2 /\\"], "failed"],
+])("a kept counterexample is checked again after %s", async (_, edit, expected) => {
+  const store = new ResultStore();
+  await check(store, []);
+  expect(cells(await check(store, [edit]))["Stray Weak"]).toBe(expected);
+});
+
+test("a kept counterexample has the locations of the edited spec", async () => {
+  const store = new ResultStore();
+  await check(store, []);
+  const moved: Edit = ["Gap ==", "\\* note\nGap =="];
+  const [kept, fresh] = [await check(store, [moved]), await check(null, [moved])];
+  expect(cells(kept)["Stray Weak"]).toBe("still fails");
+  expect(kept.verdict).toEqual(fresh.verdict);
+});
+
+const statuses = ({ details }: Checked): readonly string[] =>
+  details.induction?.lemmaTests?.map(({ lemma, status }) => `${lemma.name} ${status}`) ?? [];
+
+test.each<[string, Edit]>([
+  ["Init", ["z = 0", "z = 1"]],
+  ["an action", ["y' = x + Gap /\\ UNCHANGED <<x, z>>", "y' = x /\\ z' = 1 /\\ x' = x"]],
+  ["the lemma", ["z # 2", "z # 2 /\\ TRUE => x < 2"]],
+])("a lemma is tested again after a change to %s", async (_, edit) => {
+  const store = new ResultStore();
+  expect(statuses(await check(store, []))).toEqual(["Weak true"]);
+  expect(statuses(await check(store, [edit]))).toEqual(["Weak false"]);
+});
+
+test("a further lemma is tested on the kept sample and as deep as before, and a false one is still found", async () => {
+  const store = new ResultStore();
+  const after = async (lemma: string): Promise<LemmaTest | undefined> => {
+    const edits: readonly Edit[] = [
+      ["Max = 3", "Max = 1000000"],
+      ["x \\in 0..9 /\\ y \\in 0..10", "x \\in 0..Max /\\ y \\in 0..Max"],
+      ["Lower /\\ Below /\\ Weak", `Weak /\\ ${lemma}`],
+    ];
+    return (await check(store, edits)).details.induction?.lemmaTests?.at(-1);
+  };
+  const [first, second] = [await after("TRUE"), await after("y <= x + z * (1 - x)")];
+  expect(first).toMatchObject({ status: "unrefuted", walks: expect.toSatisfy((n) => n > 0) });
+  expect(second).toMatchObject({ status: "unrefuted", walks: 0, states: expect.toSatisfy((n) => n > 100) });
+  expect(second).toHaveProperty(
+    "depth",
+    expect.toSatisfy((n) => n >= 10),
+  );
+  expect(await after("x # 20")).toMatchObject({ status: "false" });
+});
+
+test("an ASSUME that the solver has decided is decided again before a proof", async () => {
+  const store = new ResultStore();
+  const assume: Edit = ["ASSUME Max > 0", "ASSUME \\E n \\in Nat : n > Max"];
+  await check(store, [assume]);
+  const assumptions = new ResultStore();
+  for (const [key, text] of store.entries) if (text.endsWith("\ntrue")) assumptions.add(key, text);
+  const notes: string[] = [];
+  const answer = await check(assumptions, [assume, ["z # 2", "z = 0"]], { onNote: (note) => notes.push(note) });
+  expect([answer.verdict.kind, notes]).toEqual(["proved", [expect.stringContaining("without the cache")]]);
+});
+
+test("the store drops the oldest results, and never takes one that would displace most others", () => {
+  const store = new ResultStore(20);
+  for (const key of ["a", "b", "c", "a", "d"]) store.add(key, "12345");
+  store.add("e", "1234567890");
+  expect([...store.entries.keys()]).toEqual(["c", "a", "d"]);
 });

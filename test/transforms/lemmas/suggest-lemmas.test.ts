@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { induct as inductWithCache } from "../../../src/api/induct.ts";
+import { ResultStore } from "../../../src/api/result-store.ts";
+import { hashOf } from "../../../src/api/suite/inputs.ts";
 import { type Checked, induct, toJson } from "../../../src/index.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 
@@ -77,6 +80,30 @@ test("a suggestion is written with the names of the root module, and takes none 
 test("a conjunct that is false in a reachable state gets no suggestion", async () => {
   const answer = await inducted([...smallPost, "Low == got < 2"], ["TypeOK", "Low"]);
   expect([answer.verdict.kind, lemmasOf(answer)]).toEqual(["violated", []]);
+});
+
+/** `Rare` holds in the sample, since only one of a million choices violates it. */
+const lottery = [
+  "VARIABLES ticket, won, paid",
+  "Init == ticket = 0 /\\ won = FALSE /\\ paid = FALSE",
+  "Draw == ticket = 0 /\\ ticket' \\in 1..1000000 /\\ UNCHANGED <<won, paid>>",
+  "Win == 3 * ticket = 2222223 /\\ won' = TRUE /\\ UNCHANGED <<ticket, paid>>",
+  "Pay == won /\\ ticket = 0 /\\ paid' = TRUE /\\ UNCHANGED <<ticket, won>>",
+  "Next == Draw \\/ Win \\/ Pay",
+  "TypeOK == ticket \\in 0..1000000 /\\ won \\in BOOLEAN /\\ paid \\in BOOLEAN",
+  "Unpaid == ~paid",
+  "Rare == ~won",
+];
+
+test("a lemma that has been refuted is not suggested, in that run or a later one", async () => {
+  const store = new ResultStore();
+  const offersRare = async (safety: readonly string[]): Promise<boolean> => {
+    const keptResults = { entries: new Map(store.entries), digest: hashOf, onResult: store.add.bind(store) };
+    const options = { candidate: ["TypeOK", "Unpaid"], safety, workers: 1, keptResults };
+    const answer = await inductWithCache(modelOfLines(lottery, "INIT Init NEXT Next"), options);
+    return lemmasOf(answer).some((lemma) => /== (Rare|~won)$/.test(lemma));
+  };
+  expect([await offersRare([]), await offersRare(["Rare"]), await offersRare([])]).toEqual([true, false, false]);
 });
 
 test("a predicate with an effect is not a candidate", async () => {

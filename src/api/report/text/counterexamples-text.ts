@@ -1,4 +1,3 @@
-import { explainBriefly } from "../../../analysis/explain/index.ts";
 import type { Checked, Induction } from "../../../answer/answer.ts";
 import { assumedSentence, headline } from "../../../answer/headline.ts";
 import { falseLemmas, type LemmaTest } from "../../../answer/lemma-test.ts";
@@ -7,8 +6,8 @@ import { paintFor, type Sources } from "../../../core/diagnostic/index.ts";
 import type { NamedExpr } from "../../../core/ir/ir.ts";
 import type { Trace } from "../../../core/trace/index.ts";
 import { type Counterexample, isCounterexample } from "../../../eval/verdict/verdict.ts";
+import { explainObligation } from "../explain-obligation.ts";
 import { lemmaSentence } from "../lemma-sentence.ts";
-import { problemOfObligation } from "../problem-of-obligation.ts";
 import { layoutOf, whyLines } from "./explain-text.ts";
 import type { Style } from "./style.ts";
 import { displayedTrace, traceText } from "./trace-text.ts";
@@ -53,7 +52,7 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
   const { why, variables } =
     problem === null || verdict.kind !== "violated"
       ? { why: null, variables: all }
-      : explainBriefly(problemOfObligation(problem, { conjunct }, verdict), verdict, model.sources);
+      : explainObligation(problem, conjunct, verdict, model.sources);
   const isWhole = hypothesis === undefined || style.full === true || problem?.alias !== null;
   const hidden = isWhole ? [] : all.filter((name) => !variables.includes(name));
   const claim =

@@ -43,12 +43,7 @@ export function sampledTypes(glossary: Glossary, states: readonly Row[]): readon
       some.every(({ [v]: f }) => isFunction(f) && equalValues(makeSet(domainList(f)), set)),
     );
   const sets = glossary.sets.filter((set) => !set.elements.some(isInteger) || isDomain(set));
-  return glossary.variables.map((_, v) =>
-    typeOf(
-      states.map((state) => state[v]),
-      sets,
-    ),
-  );
+  return glossary.variables.map((_, v) => typeOf([...new Set(states.map((state) => state[v]))], sets));
 }
 
 /** A predicate written by the spec's author costs less than any mined one; one derived from an action does not. */

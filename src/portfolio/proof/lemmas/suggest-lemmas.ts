@@ -3,7 +3,6 @@ import { Probe } from "../../../certificate/cross-check/probe.ts";
 import type { Obligation } from "../../../certificate/induction/obligation.ts";
 import type { Expr, NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
-import { StateSample } from "../../../engines/simulation/state-sample.ts";
 import { isUnsupported } from "../../../eval/symbolic/index.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { type Budget, checkpoint, metered, ticksPerSecond, tuning } from "../../../runtime/index.ts";
@@ -27,6 +26,7 @@ export async function suggestLemmas(
   problem: Problem,
   candidate: NamedExpr,
   obligations: readonly Obligation[],
+  sample: () => readonly Row[],
   budget: Budget,
 ): Promise<Suggestions | undefined> {
   const limits = tuning.lemmas.suggest;
@@ -35,7 +35,7 @@ export async function suggestLemmas(
     return state === null ? [] : [{ obligation, state }];
   });
   if (failed.length === 0 || budget.spent() !== null) return undefined;
-  const samples = sampled(problem);
+  const samples = sample();
   if (samples.length === 0) return undefined;
   const print = specPrinter(model, problem);
   let left = limits.seconds * ticksPerSecond;
@@ -90,8 +90,12 @@ export async function suggestLemmas(
 
 /** Returns type conjuncts for these variables that hold in a sample of the reachable states; none if one of them cannot
  *  be written in the spec. Unlike finite domains, they exist for counters. */
-export function suggestTypes(model: Model, problem: Problem, variables: readonly number[]): readonly string[] {
-  const samples = sampled(problem);
+export function suggestTypes(
+  model: Model,
+  problem: Problem,
+  variables: readonly number[],
+  samples: readonly Row[],
+): readonly string[] {
   if (samples.length === 0) return [];
   const { glossary } = proofModule(model, problem);
   const types = sampledTypes(glossary, samples);
@@ -111,12 +115,6 @@ function unlessUnsupported<T>(run: () => T): T | undefined {
     if (isUnsupported(error)) return undefined;
     throw error;
   }
-}
-
-function sampled(problem: Problem): readonly Row[] {
-  const sample = new StateSample(problem);
-  sample.grow(tuning.lemmas.suggest.sample, tuning.lemmas.suggest.states);
-  return sample.states;
 }
 
 function firstState({ kind, answer, counterexamples: [verdict] }: Obligation, { program }: Problem): Row | null {

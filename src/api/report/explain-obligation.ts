@@ -1,0 +1,25 @@
+import { explainBriefly } from "../../analysis/explain/index.ts";
+import type { Sources } from "../../core/diagnostic/index.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Trace } from "../../core/trace/index.ts";
+import type { Counterexample } from "../../eval/verdict/verdict.ts";
+import { problemOfObligation } from "./problem-of-obligation.ts";
+
+type Explanation = ReturnType<typeof explainBriefly>;
+
+/** Each partial result of a run has its own verdicts, but they share the states. */
+const explanations = new WeakMap<Trace["states"], Explanation>();
+
+/** Explains a counterexample to a conjunct, once for all formats and partial results. */
+export function explainObligation(
+  problem: Problem,
+  conjunct: NamedExpr,
+  verdict: Counterexample,
+  sources: Sources,
+): Explanation {
+  const { states } = verdict.trace;
+  const found =
+    explanations.get(states) ?? explainBriefly(problemOfObligation(problem, { conjunct }, verdict), verdict, sources);
+  explanations.set(states, found);
+  return found;
+}

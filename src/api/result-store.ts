@@ -1,0 +1,35 @@
+import { tuning } from "../runtime/tuning.ts";
+
+/** The results of `induct` that a long-lived client keeps; see `KeptResults`. Invariant: keys and texts together have at
+ *  most `maxCharacters`. The oldest are dropped first. */
+export class ResultStore {
+  readonly #entries = new Map<string, string>();
+  readonly #maxCharacters: number;
+  #characters = 0;
+
+  constructor(maxCharacters: number = tuning.keptResults.characters) {
+    this.#maxCharacters = maxCharacters;
+  }
+
+  get entries(): ReadonlyMap<string, string> {
+    return this.#entries;
+  }
+
+  add(key: string, text: string): void {
+    this.#delete(key);
+    // one large sample must not displace all proofs
+    if (key.length + text.length > this.#maxCharacters / 2) return;
+    this.#entries.set(key, text);
+    this.#characters += key.length + text.length;
+    for (const oldest of this.#entries.keys()) {
+      if (this.#characters <= this.#maxCharacters) break;
+      this.#delete(oldest);
+    }
+  }
+
+  #delete(key: string): void {
+    const text = this.#entries.get(key);
+    if (text !== undefined) this.#characters -= key.length + text.length;
+    this.#entries.delete(key);
+  }
+}

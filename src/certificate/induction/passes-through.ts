@@ -1,0 +1,18 @@
+import { type Machine, isUnsupported, type Step } from "../../eval/symbolic/index.ts";
+import { differs } from "../../eval/unrolling/differs.ts";
+import type { Value } from "../../core/value/index.ts";
+import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
+
+/** Returns the condition that the steps go through these states; FALSE if the encoding cannot hold them. */
+export function passesThrough(machine: Machine, steps: readonly Step[], states: readonly (readonly Value[])[]): Term {
+  if (states.length !== steps.length) return FALSE;
+  const variables = machine.program.variables.map(({ name }) => name);
+  const trace = { variables, states: states.map((values) => ({ values, action: null })) };
+  const symbolic = steps.map(({ state }) => state);
+  try {
+    return not(differs(machine, null, symbolic, trace));
+  } catch (error) {
+    if (isUnsupported(error)) return FALSE;
+    throw error;
+  }
+}

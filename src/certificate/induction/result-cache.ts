@@ -1,0 +1,90 @@
+import { remember } from "../../base/remember.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { portableText } from "../../core/ir/portable-text.ts";
+import { fromValueJson, toValueJson } from "../../core/value/value-json.ts";
+import { readsOnlyState } from "./reads-only-state.ts";
+
+/** The results that a long-lived client keeps between runs of `induct`. They are texts, so that they can be sent between
+ *  processes and their memory can be counted. */
+export interface KeptResults {
+  readonly entries: ReadonlyMap<string, string>;
+  /** A collision-resistant hash function. */
+  readonly digest: (text: string) => string;
+  readonly onResult: (key: string, text: string) => void;
+}
+
+/** The place of one result, which is plain data and may contain TLA+ values. */
+export interface Entry<T> {
+  /** Returns the result of an earlier run. */
+  readonly get: () => T | undefined;
+  /** Like `get`, but includes the changes of this run. */
+  readonly latest: () => T | undefined;
+  readonly set: (result: T) => void;
+}
+
+const unkept = { get: () => undefined, latest: () => undefined, set: () => {} };
+
+/** The access of one run to the results of earlier ones. Without `kept`, it finds and keeps nothing.
+ *
+ *  Precondition of a hit: the variables, the model values, the ASSUMEs, the constraints and the formulas that the
+ *  caller names are the same, with all definitions that they reach. Constants, overrides and INSTANCE substitutions
+ *  are among those. A result that reads a file, the environment, a register or a random choice is never kept. */
+export class ResultCache {
+  /** Whether a kept result has replaced a proof. Such a run must not answer `proved`. */
+  isTrusted = false;
+  readonly #problem: Problem;
+  readonly #kept: KeptResults | undefined;
+  readonly #added = new Map<string, string>();
+  readonly #context: string | null;
+
+  constructor(problem: Problem, kept: KeptResults | undefined) {
+    this.#problem = problem;
+    this.#kept = kept;
+    const { variables, modelValues, assumptions, skipsUndefined } = problem.program;
+    const restrictions = checksOf(problem, "restriction");
+    this.#context = this.#keyOf(
+      [variables.map(({ name }) => name), modelValues, skipsUndefined, restrictions.map(({ about }) => about)],
+      [...assumptions, ...restrictions].map(({ expr }) => expr),
+    );
+  }
+
+  /** Returns a digest of the formula with all that it reaches; null if results about it are not kept. */
+  readonly digestOf = remember((e: Expr): string | null => {
+    const { program } = this.#problem;
+    return this.#kept !== undefined && readsOnlyState(program, e)
+      ? this.#kept.digest(portableText(program, [e]))
+      : null;
+  });
+
+  /** Returns the entry of a result. `data` names its kind and the options that it depends on, and `reads` has the
+   *  formulas. */
+  entry<T>(data: readonly unknown[], reads: readonly Expr[]): Entry<T> {
+    const kept = this.#kept;
+    const key = this.#context === null ? null : this.#keyOf([this.#context, data], reads);
+    if (kept === undefined || key === null) return unkept;
+    const stored = (): string | undefined => this.#added.get(key) ?? kept.entries.get(key);
+    const read = (text: string | undefined): T | undefined => (text === undefined ? undefined : fromValueJson(text));
+    return {
+      get: () => read(kept.entries.get(key)),
+      latest: () => read(stored()),
+      set: (result) => {
+        const text = toValueJson(result, this.#problem.program.modelValues);
+        if (text === null || text === stored()) return;
+        this.#added.set(key, text);
+        kept.onResult(key, text);
+      },
+    };
+  }
+
+  /** Like `entry`, for a result about the reachable states. */
+  reachableEntry<T>(data: readonly unknown[], reads: readonly Expr[] = []): Entry<T> {
+    const { init, next } = this.#problem;
+    return init === null || next === null ? unkept : this.entry(data, [init, next, ...reads]);
+  }
+
+  #keyOf(data: readonly unknown[], reads: readonly Expr[]): string | null {
+    const digests = reads.map((e) => this.digestOf(e));
+    return digests.includes(null) ? null : (this.#kept?.digest(JSON.stringify([data, digests])) ?? null);
+  }
+}

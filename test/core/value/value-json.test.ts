@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { makeFunction, makeRecord, makeSet, makeTuple, modelValue } from "../../../src/core/value/index.ts";
+import { fromValueJson, toValueJson } from "../../../src/core/value/value-json.ts";
+
+const [a, b] = [modelValue("a"), modelValue("b")];
+const nested = (): unknown =>
+  makeRecord([
+    ["$", makeFunction([[a, makeSet([1, 2n ** 70n])]])],
+    ["text", makeTuple(["two\nlines", false, b, makeSet([])])],
+  ]);
+
+test("data with values of all kinds comes back, and equal values are shared", () => {
+  const data = { count: 2, none: null, states: [nested(), nested(), -(2n ** 60n)] };
+  const read = fromValueJson<typeof data>(toValueJson(data, ["a", "b"]) ?? "");
+  expect(read).toStrictEqual(data);
+  expect(read.states[0]).toBe(read.states[1]);
+});
+
+test("a model value that the configuration does not name is not written", () => {
+  expect(toValueJson([nested()], ["a"])).toBeNull();
+});
