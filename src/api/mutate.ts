@@ -1,3 +1,4 @@
+// Mutation testing: checks the original model, and then its mutants in rounds of growing budgets.
 import { counterexampleTest, violatedProperties } from "../analysis/mutation/killing-traces.ts";
 import { type Checked, type EngineName, exitCodeOf, type Details } from "../answer/index.ts";
 import type { Result } from "../eval/verdict/result.ts";
@@ -43,10 +44,10 @@ export async function mutateWith(
   if (options.mutant !== undefined) return checkOne(model, mutants, options);
   // with a time limit of its own, `check` would use all of it
   const signal = linkedSignal(run.budget.signal, timeoutSignal(run.budget.deadline.left()));
-  const quiet = { timeoutSeconds: undefined, onDraft: undefined, onProgress: undefined };
+  const withoutListeners = { timeoutSeconds: undefined, onDraft: undefined, onProgress: undefined };
   run.reporter.note("Checking the original.");
   // the effort of the original sets the budget of every mutant
-  const limited: Options = { ...options, ...quiet, signal, waitsForSearch: false, diskMegabytes: 0 };
+  const limited: Options = { ...options, ...withoutListeners, signal, waitsForSearch: false, diskMegabytes: 0 };
   const original = await check(model, limited);
   if (exitCodeOf(original) !== 0) {
     run.reporter.note("The original does not pass, so no mutant was checked.");
@@ -97,7 +98,7 @@ function bugOfOriginal(original: Problem, mutants: readonly Mutant[]): Checked["
 export function mutantsOf(model: Model): Mutant[] {
   const { problem } = pose(model, { ...checkAbilities, generators: false });
   const mutations = problem === null ? [] : listMutations(problem, model.algorithms.length > 0);
-  return mutations.map((one, i) => ({ ...one, id: i + 1, status: "pending", verdict: null, killedBy: [] }));
+  return mutations.map((mutation, i) => ({ ...mutation, id: i + 1, status: "pending", verdict: null, killedBy: [] }));
 }
 
 /** Returns the model that every command reads as this mutant. */
@@ -119,7 +120,7 @@ async function checkOne(model: Model, mutants: readonly Mutant[], options: Mutat
     command: "mutate",
     details,
   });
-  const onDraft: MutateOptions["onDraft"] = (draft, milliseconds) => options.onDraft?.(shown(draft), milliseconds);
+  const onDraft: MutateOptions["onDraft"] = (partial, milliseconds) => options.onDraft?.(shown(partial), milliseconds);
   return shown(await check(mutantModel(model, mutant), { ...options, onDraft }));
 }
 
@@ -134,8 +135,8 @@ interface Campaign {
   readonly onResult: () => void;
 }
 
-/** Dropped guards come second, since the trace of a weakened guard kills them too. Undecided mutants are then retried on
- *  a larger budget: once, or until the time limit. */
+/** Dropped guards come second, since the trace of a weakened guard kills them too. Undecided mutants are then retried
+ *  on a larger budget: once, or until the time limit. */
 async function checkInRounds(campaign: Campaign, original: Checked, hasTimeLimit: boolean): Promise<void> {
   const { minBudget, growth, maxRetries } = tuning.mutation;
   const winner = original.details.engines?.find(({ verdict }) => verdict && strengthOf(verdict) === "complete");
@@ -160,14 +161,14 @@ async function checkRound(
     const { problem } = pose(mutated, checkAbilities);
     invariant(problem !== null, "a listed mutation applies");
     const kills = counterexampleTest(problem);
-    const twin = killed.find(({ verdict }) => kills(verdict));
-    if (twin?.verdict != null) {
-      const killedBy = readsEnabled(problem) ? violatedProperties(problem, twin.verdict) : twin.killedBy;
-      return { ...mutant, status: "killed", verdict: twin.verdict, killedBy, traceOf: twin.id };
+    const killer = killed.find(({ verdict }) => kills(verdict));
+    if (killer?.verdict != null) {
+      const killedBy = readsEnabled(problem) ? violatedProperties(problem, killer.verdict) : killer.killedBy;
+      return { ...mutant, status: "killed", verdict: killer.verdict, killedBy, traceOf: killer.id };
     }
     const result = await checker({ request: mutated.request, lead, workSeconds }, signal);
-    const judged = withResult(mutant, problem, result, maySkip);
-    return signal.aborted && judged.status === "undecided" ? mutant : judged;
+    const decided = withResult(mutant, problem, result, maySkip);
+    return signal.aborted && decided.status === "undecided" ? mutant : decided;
   };
   const queue = mutants.filter(isDue).values();
   const drain = async (checker: MutantChecker): Promise<void> => {

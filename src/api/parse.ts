@@ -13,13 +13,13 @@ export async function parse(model: Model, options: RunOptions = {}): Promise<Par
   const run = begin(options);
   const { lowered, config, request } = model;
   // the warnings that need only the text of the next-state relation
-  const aboutNext =
+  const nextWarnings =
     lowered === null
       ? []
       : assemble(lowered, config, overridesOf(request)).diagnostics.filter(
           (d) => d.code === "W308" || d.code === "W309",
         );
-  const aboutValues =
+  const valueWarnings =
     lowered === null || hasErrors(model.diagnostics)
       ? []
       : valueWarningsOfSpec(lowered, model.sources, config, overridesOf(request));
@@ -28,7 +28,7 @@ export async function parse(model: Model, options: RunOptions = {}): Promise<Par
     command: "parse",
     model,
     summary: hasErrors(model.diagnostics) ? emptySummary : summarize(model),
-    warnings: [...model.diagnostics, ...aboutNext, ...aboutValues],
+    warnings: [...model.diagnostics, ...nextWarnings, ...valueWarnings],
     stats: run.measured({}),
   };
 }

@@ -22,7 +22,9 @@ export function problemOfTrace(
   const { program } = task.problem;
   const conjuncts = [task.candidate, ...task.safety]
     .flatMap((predicate) => splitConjuncts(program, predicate))
-    .map((one): Check => ({ ...one, expr: withGreatestWitness(program, one.expr), role: "required", about: "state" }));
+    .map(
+      (part): Check => ({ ...part, expr: withGreatestWitness(program, part.expr), role: "required", about: "state" }),
+    );
   const init = assumedBy({ candidate: task.candidate, constantInit: task.constantInit ?? undefined }).expr;
   const checking = (checks: readonly Check[]): Problem => ({
     ...task.problem,

@@ -34,8 +34,8 @@ interface Saved {
   readonly trace: Trace;
 }
 
-/** Reads a trace file; `saved` is null after an error. A counterexample to induction starts in its candidate, unless the
- *  request names another Init. */
+/** Reads a trace file; `saved` is null after an error. A counterexample to induction starts in its candidate, unless
+ *  the request names another Init. */
 export async function openTrace(
   model: Model,
   path: string,
@@ -57,7 +57,7 @@ export async function openTrace(
 /** Returns the problem in which random operators are choices, if the trace is a behaviour only of that one. */
 function withDrawsOf(problem: Problem, trace: Trace): Problem {
   const free = trace.loop === undefined ? withRandomChoices(problem, "once")?.problem : undefined;
-  const accepts = (one: Problem): boolean => replayTrace(one, trace).kind === "accepted";
+  const accepts = (candidate: Problem): boolean => replayTrace(candidate, trace).kind === "accepted";
   return free !== undefined && !accepts(problem) && accepts(free) ? free : problem;
 }
 
@@ -111,6 +111,6 @@ function readTrace(path: string, { host, lowered, sources, quint }: Model, probl
   const scope = { types, modelValues, variables: variables.map(({ name }) => name) };
   const read = fromItf(withoutTypes(unaliased ?? json, scope), modelValues, host.environment);
   if (read.kind === "malformed") return runDiagnostic("E708", { path, problem: read.problem }, noSpan);
-  const own = new Map([...(quint?.names ?? [])].map(([name, original]) => [original, name]));
-  return { ...read.trace, variables: read.trace.variables.map((name) => own.get(name) ?? name) };
+  const specNames = new Map([...(quint?.names ?? [])].map(([name, original]) => [original, name]));
+  return { ...read.trace, variables: read.trace.variables.map((name) => specNames.get(name) ?? name) };
 }

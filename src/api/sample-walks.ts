@@ -1,3 +1,4 @@
+// Independent random walks with the semantics of TLC's simulation mode, for the command lines of TLC and Apalache.
 import type { Checked } from "../answer/index.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Trace } from "../core/trace/index.ts";
@@ -40,14 +41,14 @@ export interface SampleOptions extends Options {
 
 export interface Sampled {
   readonly answer: Checked;
-  /** Whether the walks found no error until their number, the time limit or TLCSet("exit", TRUE) ended them. The verdict
-   *  is `unknown` then, since walks are not a proof. */
+  /** Whether the walks found no error until their number, the time limit or TLCSet("exit", TRUE) ended them. The
+   *  verdict is `unknown` then, since walks are not a proof. */
   readonly isClean: boolean;
   readonly actions: readonly ActionCount[];
 }
 
-/** Takes independent random walks, as TLC's simulation mode does. `simulate` only hunts for an error; here the walks are
- *  a result themselves, temporal properties are tested on them, and the POSTCONDITION is evaluated after them. */
+/** Takes independent random walks, as TLC's simulation mode does. `simulate` only hunts for an error; here the walks
+ *  are a result themselves, temporal properties are tested on them, and the POSTCONDITION is evaluated after them. */
 export async function sampleWalks(model: Model, options: SampleOptions): Promise<Sampled> {
   const run = begin(options);
   const { problem: posed, diagnostics } = pose(model, { checks: ["POSTCONDITION"] });

@@ -26,35 +26,34 @@ export function withConstants(request: ModelRequest, constants: Combination): Mo
   return all.length === 0 ? request : { ...request, constants: all };
 }
 
-/**
- * Runs `ask` on the model with each combination of constants, `atOnce` at a time. They share the time limit equally.
- */
+/** Runs `command` on the model with each combination of constants, `atOnce` at a time. They share the time limit
+ *  equally. */
 export async function sweep<O extends Options>(
   model: Model,
   combinations: readonly Combination[],
   options: O,
-  ask: (model: Model, options: O) => Promise<Checked>,
+  command: (model: Model, options: O) => Promise<Checked>,
   atOnce = 1,
 ): Promise<Checked> {
   const run = begin(options);
   const known = new Map<number, Checked>();
   const joined = (): Checked => {
-    const [some] = known.values();
-    const open = unfinished(some);
+    const [anyAnswer] = known.values();
+    const open = unfinished(anyAnswer);
     const answer = joinSweep(combinations.map((constants, i) => ({ constants, answer: known.get(i) ?? open })));
     return { ...answer, stats: run.measured(answer.stats) };
   };
-  const waiting = combinations.entries();
+  const queue = combinations.entries();
   const work = async (): Promise<void> => {
-    for (const [i, constants] of waiting) {
-      const one = readIndependentModel(withConstants(model.request, constants), model.host);
+    for (const [i, constants] of queue) {
+      const item = readIndependentModel(withConstants(model.request, constants), model.host);
       const left = run.budget.deadline.left();
       const limit = left === null ? {} : { timeoutSeconds: left / Math.ceil((combinations.length - i) / atOnce) };
       const onDraft = (answer: Checked): void => {
         known.set(i, answer);
         options.onDraft?.(joined(), run.budget.millisecondsLeft());
       };
-      onDraft(await withValueOrderOf(one, () => ask(one, { ...options, ...limit, onDraft })));
+      onDraft(await withValueOrderOf(item, () => command(item, { ...options, ...limit, onDraft })));
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));
@@ -75,11 +74,11 @@ function unfinished(other: Checked): Checked {
   };
 }
 
-const order: readonly Strength[] = ["violated", "unknown", "bounded", "complete"];
+const worstFirst: readonly Strength[] = ["violated", "unknown", "bounded", "complete"];
 
 /** Returns the worst answer of a sweep, with all verdicts in `details.sweep`. */
 export function joinSweep(answers: readonly Swept[]): Checked {
-  const rank = ({ answer }: Swept): number => order.indexOf(strengthOf(answer.verdict));
+  const rank = ({ answer }: Swept): number => worstFirst.indexOf(strengthOf(answer.verdict));
   const isClean = ({ answer }: Swept): number => Number(answer.details.beyond === undefined);
   // the depth of an `unknown` must hold for the other unknown combinations too; errors come before them all
   const reach = ({ answer: { verdict } }: Swept): number => (verdict.kind === "unknown" ? verdict.depth : -2);
@@ -90,18 +89,18 @@ export function joinSweep(answers: readonly Swept[]): Checked {
     depth,
     obligations,
   }));
-  const ofRejected = allUnchecked(
-    swept.flatMap((one) => one.obligations ?? []),
+  const uncheckedObligations = allUnchecked(
+    swept.flatMap((item) => item.obligations ?? []),
     "a model of the sweep has errors",
   );
   const obligations = mergeObligations(
-    swept.map((one) => one.obligations ?? ofRejected),
+    swept.map((item) => item.obligations ?? uncheckedObligations),
     "weakest",
   );
   const longer = answers.flatMap(({ constants, answer: { warnings } }) =>
     warnings
       .filter(({ code }) => code === "W731")
-      .map((one) => ({ ...one, message: `with ${constants.join(", ")}, ${one.message}` })),
+      .map((item) => ({ ...item, message: `with ${constants.join(", ")}, ${item.message}` })),
   );
   const warnings = [...answer.warnings.filter(({ code }) => code !== "W731"), ...longer];
   return requireObligations({ ...answer, obligations, warnings, details: { ...answer.details, sweep: swept } });

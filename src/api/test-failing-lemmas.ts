@@ -12,8 +12,8 @@ import type { Model } from "../frontend/model/index.ts";
 import type { Run } from "../portfolio/run/options.ts";
 import { tuning } from "../runtime/index.ts";
 
-/** Tells false lemmas from weak ones, in the order of the obligations. Only conjuncts with a failed obligation are tested:
- *  if any conjunct is false in a reachable state, the first one to become false fails an obligation.
+/** Tells false lemmas from weak ones, in the order of the obligations. Only conjuncts with a failed obligation are
+ *  tested: if any conjunct is false in a reachable state, the first one to become false fails an obligation.
  *  As in the induction, only the safety properties must hold after a step outside an ACTION_CONSTRAINT. */
 export async function testFailingLemmas(
   model: Model,
@@ -56,5 +56,5 @@ export async function testFailingLemmas(
 function consistingOf(program: Program, lemma: NamedExpr, predicates: readonly NamedExpr[]): readonly string[] {
   const key = expressionKey(lemma.expr);
   const isLemma = ({ expr }: NamedExpr): boolean => expressionKey(withGreatestWitness(program, expr)) === key;
-  return predicates.filter((one) => splitConjuncts(program, one).every(isLemma)).map(({ name }) => name);
+  return predicates.filter((predicate) => splitConjuncts(program, predicate).every(isLemma)).map(({ name }) => name);
 }

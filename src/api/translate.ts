@@ -28,9 +28,9 @@ export async function translate(model: Model, options: TranslateOptions = {}): P
   if (model.quint !== undefined) return answer(text, []);
   const found = findAlgorithm(text);
   if (found === null) return answer(null, [runDiagnostic("E718", { path }, noSpan)]);
-  const byHand = model.diagnostics.find(({ code, span }) => code === "W208" && span.file === path);
-  if (byHand !== undefined && options.force !== true)
-    return answer(null, [runDiagnostic("E719", { path }, byHand.span)]);
+  const editedTranslation = model.diagnostics.find(({ code, span }) => code === "W208" && span.file === path);
+  if (editedTranslation !== undefined && options.force !== true)
+    return answer(null, [runDiagnostic("E719", { path }, editedTranslation.span)]);
   const { translation, diagnostics } = translateAlgorithm(text, path, found);
   if (translation === null || hasErrors(diagnostics)) return answer(null, diagnostics);
   return answer(withTranslation(text, found, translation), diagnostics);

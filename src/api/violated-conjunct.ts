@@ -18,8 +18,9 @@ export function violatedConjunct(
   const conjuncts = problem.checks
     .filter(({ about, name }) => about === (isAction ? "step" : "state") && !skipped.includes(name))
     .flatMap((check) => split(problem.program, check.expr).map((expr) => ({ ...check, expr })));
-  const own = conjuncts.filter(({ name }) => name === property);
-  const violated = own.find((conjunct) => truthOf(evaluator, conjunct, state, next) === false) ?? own.at(0);
+  const ofProperty = conjuncts.filter(({ name }) => name === property);
+  const violated =
+    ofProperty.find((conjunct) => truthOf(evaluator, conjunct, state, next) === false) ?? ofProperty.at(0);
   return violated === undefined ? conjuncts.length : conjuncts.indexOf(violated);
 }
 

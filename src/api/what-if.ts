@@ -51,8 +51,8 @@ export function whatIf(model: Model): WhatIf | null {
     complete: async (path, goal, length, seconds) => {
       const shown = verdictOfTrace(problem, goal);
       if (shown.kind !== "error") return unknown("this trace shows no violation");
-      const asked = problemFrom(problem, path, shown.verdict);
-      const { verdict } = await checkBounded(asked, searchOptions(length, seconds), {
+      const remaining = problemFrom(problem, path, shown.verdict);
+      const { verdict } = await checkBounded(remaining, searchOptions(length, seconds), {
         step: () => {},
         note: () => {},
       });
@@ -121,9 +121,9 @@ function valuesOf(given: Model, expression: string, trace: Trace): ReturnType<Wh
   const text = `${expression} `; // a trailing space makes even a plain name count as an expression
   const { lowered, diagnostics } = readModel(...withModelValues(given, trace), [givenFor("expression", [text])]);
   const definition = lowered?.find(text) ?? null;
-  const wrong = diagnostics.find((d) => d.severity === "error");
-  if (lowered === null || definition === null || wrong !== undefined)
-    return states.map(() => ({ error: wrong?.message ?? "it is not an expression" }));
+  const firstError = diagnostics.find((d) => d.severity === "error");
+  if (lowered === null || definition === null || firstError !== undefined)
+    return states.map(() => ({ error: firstError?.message ?? "it is not an expression" }));
   const evaluator = createEvaluator(lowered.program);
   const last = states.length - 1;
   return states.map(({ values }, i) => {

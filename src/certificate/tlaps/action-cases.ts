@@ -14,16 +14,16 @@ export interface ActionCase {
 export interface ActionCases {
   readonly cases: readonly ActionCase[];
   /** The names of the definitions that were unfolded into these cases. */
-  readonly seenThrough: ReadonlySet<string>;
+  readonly unfolded: ReadonlySet<string>;
 }
 
 /** A longer disjunct is referred to by the name of its enclosing definition. */
 const maxWidth = 80;
 
-/** Returns the disjuncts of a next-state relation with their texts. One that cannot be written on a line stays a part of
- *  the definition around it; null if that fails too. */
+/** Returns the disjuncts of a next-state relation with their texts. One that cannot be written on a line stays a part
+ *  of the definition around it; null if that fails too. */
 export function actionCases(program: Program, next: Expr): ActionCases | null {
-  const seenThrough = new Set<string>();
+  const unfolded = new Set<string>();
 
   const casesOf = (e: Expr, bound: readonly string[], locals: Locals): readonly ActionCase[] | null => {
     if (e.kind === "or") {
@@ -50,18 +50,18 @@ export function actionCases(program: Program, next: Expr): ActionCases | null {
       return whole;
     const cases = casesOf(substitute(body, values), bound, locals);
     if (cases === null || (cases.length < 2 && cases[0]?.bound.length === bound.length)) return whole;
-    seenThrough.add(name);
+    unfolded.add(name);
     return cases;
   };
 
   const cases = casesOf(next, [], new Map());
-  return cases === null ? null : { cases, seenThrough };
+  return cases === null ? null : { cases, unfolded };
 }
 
 type Locals = ReadonlyMap<LocalId, string>;
 
-function freshName(wish: string, { namespace }: Program, locals: Locals): string {
-  let name = wish;
-  for (let i = 2; namespace.taken.has(name) || [...locals.values()].includes(name); i++) name = `${wish}_${i}`;
+function freshName(preferredName: string, { namespace }: Program, locals: Locals): string {
+  let name = preferredName;
+  for (let i = 2; namespace.taken.has(name) || [...locals.values()].includes(name); i++) name = `${preferredName}_${i}`;
   return name;
 }

@@ -36,15 +36,15 @@ export function constantFacts(
     if (opaque.has(id) || parameters.length > 0 || !(given.has(name) || (level === 0 && chosenFrom(body) !== null)))
       continue;
     const value = evaluator.constant(body);
-    const of = free.find((set) => areSubsets(value, set));
-    if (of !== undefined && typeof value === "object" && value.kind === "set" && value.elements.length > 0) {
+    const superset = free.find((set) => areSubsets(value, set));
+    if (superset !== undefined && typeof value === "object" && value.kind === "set" && value.elements.length > 0) {
       quorums.push({ definition: id, name, elements: value.elements });
-      facts.push(`${name} \\subseteq SUBSET ${of.name}`);
+      facts.push(`${name} \\subseteq SUBSET ${superset.name}`);
     } else if (!given.has(name)) continue;
     else if (typeof value === "object" && value.kind === "model") named.set(value, name);
     else {
-      for (const one of modelValues.map(modelValue))
-        if (mentions(value, new Set([one])) && !named.has(one)) named.set(one, one.name);
+      for (const element of modelValues.map(modelValue))
+        if (mentions(value, new Set([element])) && !named.has(element)) named.set(element, element.name);
       facts.push(`${name} = ${printValue(value)}`);
     }
     opaque.add(id);

@@ -34,24 +34,24 @@ export function proofLines(proof: Proof): readonly string[] {
   const last = labels[cases.length];
   return [
     `LEMMA ${initial} == ${init} => ${invariant}`,
-    ...using("  BY", facts, [...names.invariant, ...names.init]),
+    ...byClause("  BY", facts, [...names.invariant, ...names.init]),
     "",
     `LEMMA ${step} == ${invariant} /\\ [${next}]_${vars} => ${invariant}'`,
     `  <1> SUFFICES ASSUME ${invariant}, [${next}]_${vars}`,
     `               PROVE  ${invariant}'`,
     "    OBVIOUS",
-    ...using("  <1> USE", facts, names.invariant),
-    ...cases.flatMap((one, i) => caseLines(labels[i], one, proof)),
+    ...byClause("  <1> USE", facts, names.invariant),
+    ...cases.flatMap((action, i) => caseLines(labels[i], action, proof)),
     `  ${last}. CASE UNCHANGED ${vars}`,
-    ...using("    BY", [last], parts),
+    ...byClause("    BY", [last], parts),
     "  <1> QED",
-    ...using("    BY", labels, names.next),
+    ...byClause("    BY", labels, names.next),
     "",
     `THEOREM ${spec ?? `${init} /\\ [][${next}]_${vars}`} => []${goal}`,
     `  <1>1. ${invariant} => ${goal}`,
-    ...using("    BY", facts, [...names.invariant, ...names.implied]),
+    ...byClause("    BY", facts, [...names.invariant, ...names.implied]),
     "  <1> QED",
-    ...using("    BY", [initial, step, "<1>1", "PTL"], spec === null ? [] : [spec, ...parts]),
+    ...byClause("    BY", [initial, step, "<1>1", "PTL"], spec === null ? [] : [spec, ...parts]),
   ];
 }
 
@@ -67,17 +67,17 @@ function caseLines(
     ...listed(`  ${label}. ASSUME `, [...action.bound.map((b) => `NEW ${b}`), action.text]),
     `        PROVE  ${invariant}'`,
     ...(conjuncts.length < 2
-      ? using("    BY", [label], more)
+      ? byClause("    BY", [label], more)
       : [
-          ...using("    <2> USE", [label], more),
+          ...byClause("    <2> USE", [label], more),
           ...conjuncts.map((name, i) => `    ${steps[i]}. ${name}'  OBVIOUS`),
-          ...using("    <2> QED BY", steps, []),
+          ...byClause("    <2> QED BY", steps, []),
         ]),
   ];
 }
 
 /** Prints a clause such as `BY <1>1, Constants DEF SendVote, Shape`. */
-function using(word: string, facts: readonly string[], names: readonly string[]): readonly string[] {
+function byClause(word: string, facts: readonly string[], names: readonly string[]): readonly string[] {
   const head = facts.length === 0 ? word : `${word} ${facts.join(", ")}`;
   return names.length === 0 ? [head] : listed(`${head} DEF `, names);
 }

@@ -48,43 +48,43 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
   const used = definitionsIn(program, partsOf(program, whole));
   const supply = new NameSupply(new Set([...scope, ...program.variables.map((v) => v.name)]));
   const bound: string[] = [];
-  for (const wish of ["q", "r", "x"]) bound.push(supply.bound(wish, bound));
+  for (const preferredName of ["q", "r", "x"]) bound.push(supply.bound(preferredName, bound));
   const constants = constantFacts(program, used, declared, free, evaluator, bound);
   const needed = partsOf(program, whole, constants.opaque);
-  const isOpen = (d: Definition): boolean => !constants.opaque.has(d.id) && !d.span.file.startsWith("<");
-  const isUnsaid = (d: Definition): boolean =>
+  const isExpanded = (d: Definition): boolean => !constants.opaque.has(d.id) && !d.span.file.startsWith("<");
+  const isUnnameable = (d: Definition): boolean =>
     !program.namespace.definitions.has(d.id) || d.captured > 0 || declared.has(d.name);
-  if (definitionsIn(program, needed).some((d) => isOpen(d) && isUnsaid(d))) return null;
+  if (definitionsIn(program, needed).some((d) => isExpanded(d) && isUnnameable(d))) return null;
   const namesIn = (...exprs: readonly Expr[]): readonly string[] =>
     exprs
-      .flatMap((e) => definitionsIn(program, partsOf(program, e, constants.opaque)).filter(isOpen))
+      .flatMap((e) => definitionsIn(program, partsOf(program, e, constants.opaque)).filter(isExpanded))
       .map((d) => d.name);
-  const counts = needed.some((e) => e.kind === "builtin" && e.operator === "Cardinality");
+  const usesCardinality = needed.some((e) => e.kind === "builtin" && e.operator === "Cardinality");
 
   const module = supply.global(`${program.name.replace(/_proof$/, "")}_theorem`);
   const hasStrings = needed.some((e) => e.kind === "literal" && typeof e.value === "string");
-  const claims = [...constants.facts, ...(hasStrings ? apartFromStrings(free, bound[2]) : [])];
+  const claims = [...constants.facts, ...(hasStrings ? notStringFacts(free, bound[2]) : [])];
   const facts = claims.length === 0 ? [] : [supply.global("Constants")];
-  const atMostOne = counts ? [supply.global("AtMostOne")] : [];
-  const own = /^\w+$/.test(behaviour.subscript) ? null : supply.global("Variables"); // a name for the subscript
+  const atMostOne = usesCardinality ? [supply.global("AtMostOne")] : [];
+  const subscriptName = /^\w+$/.test(behaviour.subscript) ? null : supply.global("Variables"); // a name for the subscript
   const goals = implied.length === 0 ? [claim.invariant] : implied;
   const lines = [
     `(* Proof that ${goals.join(", ")} ${goals.length === 1 ? "holds" : "hold"} in every reachable state. Check it with TLAPS:`,
     `     tlapm ${module}.tla`,
     "   Talus has not run TLAPS. If a backend prover fails on a step, split that step.",
     "*)",
-    `EXTENDS ${[program.name, "TLAPS", ...(counts ? ["FiniteSetTheorems"] : [])].join(", ")}`,
+    `EXTENDS ${[program.name, "TLAPS", ...(usesCardinality ? ["FiniteSetTheorems"] : [])].join(", ")}`,
     "",
     ...(constants.declared.length === 0 ? [] : [`CONSTANTS ${constants.declared.join(", ")}`, ""]),
     ...facts.flatMap((name) => [`ASSUME ${name} ==`, ...claims.map((claim) => `  /\\ ${claim}`), ""]),
     ...atMostOne.flatMap((name) => countingLemma(name, bound)),
-    ...(own === null ? [] : [`${own} == ${behaviour.subscript}`, ""]),
+    ...(subscriptName === null ? [] : [`${subscriptName} == ${behaviour.subscript}`, ""]),
     ...proofLines({
       ...behaviour,
       invariant: claim.invariant,
       goals,
-      vars: own ?? behaviour.subscript,
-      parts: own === null ? behaviour.parts : [own, ...behaviour.parts],
+      vars: subscriptName ?? behaviour.subscript,
+      parts: subscriptName === null ? behaviour.parts : [subscriptName, ...behaviour.parts],
       // without quorums, the backend provers need no split
       conjuncts: constants.hasQuorums ? conjunctsOf(program, inductive) : [],
       facts: [...facts, ...atMostOne],
@@ -94,7 +94,7 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
       names: {
         invariant: [claim.invariant, ...namesIn(inductive.body)],
         init: namesIn(init),
-        next: [...actions.seenThrough],
+        next: [...actions.unfolded],
         implied: [...implied, ...namesIn(...implications)],
       },
       namesOf: ({ expr }) => namesIn(expr),
@@ -105,7 +105,7 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
 
 /** States that model values differ from strings such as `"nobody"`. This is omitted for sets that consist of
  *  strings. */
-const apartFromStrings = (free: readonly FreeSet[], x: string): readonly string[] =>
+const notStringFacts = (free: readonly FreeSet[], x: string): readonly string[] =>
   free
     .filter(({ elements }) => elements.every((v) => typeof v !== "string"))
     .map(({ name }) => `\\A ${x} \\in ${name} : ${x} \\notin STRING`);

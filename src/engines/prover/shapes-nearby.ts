@@ -21,7 +21,7 @@ const maxSteps = 300;
 /** A variable that needs more state bits than this, such as a counter, has too many values for IC3. */
 const maxBits = 1000;
 
-export interface Nearby {
+export interface SampledDomains {
   readonly shapes: readonly Shape[];
   /** Whether the domains cover all reachable states. */
   readonly isComplete: boolean;
@@ -39,7 +39,7 @@ export async function shapesNearby(
   problem: Problem,
   shapes: readonly Shape[],
   { states = maxSampledStates, seed, budget }: ProveOptions,
-): Promise<Nearby> {
+): Promise<SampledDomains> {
   const asGiven = { shapes, isComplete: false };
   if (states === 0) return { ...asGiven, found: null };
   const { explore } = await import("../bfs/explore.ts"); // loaded on demand: few proofs need it

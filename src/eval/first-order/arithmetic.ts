@@ -1,3 +1,4 @@
+// The first-order encoding of integer, sequence and set operators, as a table with one rule for each operator.
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { cardinality, sizeAfter } from "./cardinality.ts";
@@ -11,7 +12,7 @@ import {
   ground,
   type Lifted,
   listed,
-  noCode,
+  notEncodable,
   nothing,
   setOf,
   type Single,
@@ -118,7 +119,7 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
     const set = setOf(value);
     return set.isFinite === true || set.cover?.() !== undefined
       ? total(truth("true"))
-      : noCode("a set may be infinite");
+      : notEncodable("a set may be infinite");
   },
   ":>": ([key, value], v) =>
     total(
@@ -132,7 +133,7 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
 
 /** `f @@ g`. Throws NotLifted unless both are functions whose keys can be compared. */
 function merged(left: Single, right: Single, vocabulary: Vocabulary): Lifted {
-  const [f, g] = [left, right].map((v) => functionOf(v) ?? noCode("an operand of @@ is not a function"));
+  const [f, g] = [left, right].map((v) => functionOf(v) ?? notEncodable("an operand of @@ is not a function"));
   g.domain.sample((key) => f.domain.has(key));
   const at = (key: Lifted): Lifted => {
     const isLeft = f.domain.has(key);

@@ -1,33 +1,36 @@
 import { compareValues, makeSet, type Value } from "../../core/value/index.ts";
 import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, isInteger } from "./integers.ts";
-import { ground, groundWays, type LiftedSet, same, type Way } from "./lifted.ts";
+import { ground, groundCases, type LiftedSet, same, type Branch } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** Sorting integer terms takes quadratic space. */
 const maxSorted = 12;
 
-/** Returns the possible elements in the order in which TLC enumerates them, each with the condition that it is an element.
- *  Those whose conditions hold are distinct. Null unless the set has a cover of constants, or a small one of integers. */
-export function ascending(set: LiftedSet, vocabulary: Vocabulary): readonly Way[] | null {
+/** Returns the possible elements in the order in which TLC enumerates them, each with the condition that it is an
+ *  element. Those whose conditions hold are distinct. Null unless the set has a cover of constants, or a small one of
+ *  integers. */
+export function ascending(set: LiftedSet, vocabulary: Vocabulary): readonly Branch[] | null {
   const cover = set.cover?.();
   if (cover === undefined) return null;
-  const ways = cover.map(groundWays);
-  if (!ways.includes(null)) {
-    const values: readonly Value[] = makeSet(ways.flatMap((some) => some?.map(({ value }) => value) ?? [])).elements;
+  const groundValues = cover.map(groundCases);
+  if (!groundValues.includes(null)) {
+    const values: readonly Value[] = makeSet(
+      groundValues.flatMap((some) => some?.map(({ value }) => value) ?? []),
+    ).elements;
     for (const value of values) same(ground(values[0]), ground(value)); // throws NotLifted for different kinds
     const sorted = values.toSorted(compareValues).map(ground);
     return sorted.map((value) => ({ when: set.has(value), value })).filter(({ when }) => when !== no);
   }
   if (cover.length > maxSorted || cover.some((v) => isInteger(v) !== yes)) return null;
   const members = cover.map((v) => ({ term: vocabulary.shared(integerOf(v), "Int"), when: set.has(v) }));
-  const sorted: Way[] = [];
+  const sorted: Branch[] = [];
   for (const _ of cover) {
     const last = sorted.at(-1);
     const isLater = (term: Formula): Formula =>
       last === undefined ? yes : all([last.when, not(atMost(term, integerOf(last.value)))]);
     const { term, when } = least(
-      members.map((one) => ({ ...one, when: all([one.when, isLater(one.term)]) })),
+      members.map((member) => ({ ...member, when: all([member.when, isLater(member.term)]) })),
       vocabulary,
     );
     sorted.push({ when, value: integer(term) });

@@ -1,13 +1,15 @@
 import { all, any, choose, type Formula, not, yes } from "./formula.ts";
 import { atMost } from "./integers.ts";
-import { type Lifted, type LiftedSet, noCode, same } from "./lifted.ts";
+import { type Lifted, type LiftedSet, notEncodable, same } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** Returns the number of elements of a finite set that has a cover or a `size`. */
 export function cardinality(set: LiftedSet): Formula {
   const cover = set.cover?.();
   if (cover !== undefined) return countIn(set, cover);
-  return (set.isFinite === true ? set.size?.() : undefined) ?? noCode("the cardinality of an unbounded set is needed");
+  return (
+    (set.isFinite === true ? set.size?.() : undefined) ?? notEncodable("the cardinality of an unbounded set is needed")
+  );
 }
 
 /** Returns the `size` of a set that differs from `base` only in elements of `change`. */
@@ -17,8 +19,8 @@ export const sizeAfter = (base: LiftedSet, change: LiftedSet, set: LiftedSet) =>
   return `(+ ${size} (- ${countIn(set, cover)} ${countIn(base, cover)}))`;
 };
 
-/** Returns the number of the integers in `low..high` that pass, as a function of `high`. Its recurrence is stated only at
- *  this bound, which serves a loop that advances by one and gives Z3 no endless chain of instances. */
+/** Returns the number of the integers in `low..high` that pass, as a function of `high`. Its recurrence is stated only
+ *  at this bound, which serves a loop that advances by one and gives Z3 no endless chain of instances. */
 export function countInInterval(
   { low, high }: NonNullable<LiftedSet["bounds"]>,
   passes: (value: Lifted) => Formula,
@@ -39,7 +41,7 @@ export function countInInterval(
 function countIn(set: LiftedSet, values: readonly Lifted[]): Formula {
   const isFirst = (x: Lifted, i: number): Formula => not(any(values.slice(0, i).map((y) => same(x, y))));
   const ones = values.map((x, i) => choose(all([set.has(x), isFirst(x, i)]), "1", "0"));
-  const certain = ones.filter((one) => one === "1").length;
-  const others = ones.filter((one) => one !== "1" && one !== "0");
+  const certain = ones.filter((term) => term === "1").length;
+  const others = ones.filter((term) => term !== "1" && term !== "0");
   return others.length === 0 ? String(certain) : `(+ ${certain} ${others.join(" ")})`;
 }

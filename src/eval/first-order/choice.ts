@@ -1,3 +1,4 @@
+// The first-order encoding of CHOOSE, and of the extremes of a set of integers.
 import type { Expr } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { ascending, least } from "./ascending.ts";
@@ -5,7 +6,7 @@ import { freeVariables } from "./bound-variables.ts";
 import { failures } from "./failures.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, isInteger } from "./integers.ts";
-import { cases, groundWays, type Lifted, type LiftedSet, noCode, same } from "./lifted.ts";
+import { cases, groundCases, type Lifted, type LiftedSet, notEncodable, same } from "./lifted.ts";
 import type { Lifter, Scope } from "./lifter.ts";
 import type { Vocabulary } from "./sorts.ts";
 
@@ -18,20 +19,21 @@ const hasQuantifier = reaches((e) => e.kind === "forall" || e.kind === "exists")
 
 /** Returns the value of CHOOSE, which is meaningless if nothing matches. Where the set has a cover of constants or
  *  integers, it is TLC's choice, the least match. Otherwise it is a Skolem function of which only
- *  `(\E x : P(x)) => P(choice)` is known: every way to choose satisfies that, TLC's among them.
+ *  `(\E x : P(x)) => P(choice)` is known: every choice function satisfies that, including TLC's.
  *
- *  NOTE(axioms): an axiom must also be true where the expression is not evaluated and its operands are meaningless. Their
- *  `some` and `has` may then disagree, so each premise tests its witness as the conclusion tests the Skolem function. */
+ *  NOTE(axioms): an axiom must also be true where the expression is not evaluated and its operands are meaningless.
+ *  Their `some` and `has` may then disagree, so each premise tests its witness as the conclusion tests the Skolem
+ *  function. */
 export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, scope: Scope): Lifted {
   const { vocabulary, evaluator } = lifter;
-  const from = e.set ?? noCode("CHOOSE has no set");
-  if (!vocabulary.hasArithmetic) noCode("choose depends on the number of elements");
+  const from = e.set ?? notEncodable("CHOOSE has no set");
+  if (!vocabulary.hasArithmetic) notEncodable("choose depends on the number of elements");
   const set = lifter.set(from, scope);
   const at = (v: Lifted): Scope => lifter.withValues([{ variable: e.variable, set: from }], [v], scope);
   const matches: Check = (v) => lifter.truth(e.body, at(v));
   const isMatch: Check = (v) => all([set.has(v), matches(v)]);
   const cover = set.cover?.();
-  if (cover?.every((v) => groundWays(v) !== null) === true) return firstMatch(set, matches, vocabulary);
+  if (cover?.every((v) => groundCases(v) !== null) === true) return firstMatch(set, matches, vocabulary);
   if (!hasOnlyIntegers(set)) {
     const { sorts, args } = vocabulary.enclosing();
     const chosen = set.arbitrary(sorts)(args);
@@ -61,16 +63,18 @@ function someInteger(set: LiftedSet, holds: (term: Formula) => Formula, vocabula
 }
 
 function firstMatch(set: LiftedSet, matches: Check, vocabulary: Vocabulary): Lifted {
-  const ways = [];
+  const matchesInOrder = [];
   let isOpen = yes;
   for (const { when, value } of ascending(set, vocabulary) ?? []) {
     if (isOpen === no) break;
     const isMatch = vocabulary.shared(all([when, matches(value)]), "Bool");
-    if (isMatch !== no) ways.push({ when: all([isOpen, isMatch]), rest: isOpen, value });
+    if (isMatch !== no) matchesInOrder.push({ when: all([isOpen, isMatch]), rest: isOpen, value });
     isOpen = vocabulary.shared(all([isOpen, not(isMatch)]), "Bool");
   }
   // exactly one case must hold, so the last one also stands for no match
-  return cases(ways.map(({ when, rest, value }, i) => ({ when: i === ways.length - 1 ? rest : when, value })));
+  return cases(
+    matchesInOrder.map(({ when, rest, value }, i) => ({ when: i === matchesInOrder.length - 1 ? rest : when, value })),
+  );
 }
 
 /** Returns the greatest or least element of a set of integers, which is meaningless if it is empty. Precondition: the

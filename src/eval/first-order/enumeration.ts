@@ -3,9 +3,9 @@ import { choose, type Formula } from "./formula.ts";
 import { ground, type Lifted, type LiftedSet, same, setOf, termOf } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
-/** Returns the value as a set. With arithmetic, a constant set of scalars becomes an enumeration sort, so that a choice from
- *  it is one term and not a case split. `isQuantified`: `some` uses a quantifier too; for the fields of messages, that
- *  gives Z3 one trigger for a whole set. */
+/** Returns the value as a set. With arithmetic, a constant set of scalars becomes an enumeration sort, so that a choice
+ *  from it is one term and not a case split. `isQuantified`: `some` uses a quantifier too; for the fields of messages,
+ *  that gives Z3 one trigger for a whole set. */
 export function enumerated(value: Lifted, vocabulary: Vocabulary, isQuantified = false): LiftedSet {
   const set = setOf(value, vocabulary.declare);
   if (!vocabulary.hasArithmetic || value.kind !== "ground") return set;
@@ -14,17 +14,17 @@ export function enumerated(value: Lifted, vocabulary: Vocabulary, isQuantified =
   const { sort, constants } = vocabulary.enumeration(exactText(value.value), elements.length);
   const element = (term: Formula): Lifted => ({
     kind: "cases",
-    ways: elements.map((v, i) => ({ when: `(= ${term} ${constants[i]})`, value: { kind: "ground", value: v } })),
+    branches: elements.map((v, i) => ({ when: `(= ${term} ${constants[i]})`, value: { kind: "ground", value: v } })),
     code: { sort, term },
   });
   const codeOf = (v: Lifted): Formula =>
     v.kind === "cases" && v.code?.sort === sort
       ? v.code.term
-      : termOf(v, (one) =>
-          one.kind === "ground"
-            ? (constants[elements.findIndex((e) => equalValues(e, one.value))] ?? constants[0])
+      : termOf(v, (single) =>
+          single.kind === "ground"
+            ? (constants[elements.findIndex((e) => equalValues(e, single.value))] ?? constants[0])
             : elements.reduce(
-                (other: Formula, e, i) => choose(same(ground(e), one), constants[i], other),
+                (other: Formula, e, i) => choose(same(ground(e), single), constants[i], other),
                 constants[0],
               ),
         );

@@ -1,3 +1,4 @@
+// Encodes the condition under which the evaluation of an expression fails.
 import { absurd } from "../../base/invariant.ts";
 import { children } from "../../core/ir/children.ts";
 import type { Binding, Expr } from "../../core/ir/ir.ts";
@@ -8,12 +9,13 @@ import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { scopeOfBody } from "./function-value.ts";
 import { applyHigherOrder } from "./higher-order.ts";
 import { combinations, comparedCount, operand } from "./lift-builtin.ts";
-import { groundWays, type Lifted, type LiftedSet, nothing, NotLifted, same, test } from "./lifted.ts";
+import { groundCases, type Lifted, type LiftedSet, nothing, NotLifted, same, test } from "./lifted.ts";
 import { asFunction, type Lifter, type Scope } from "./lifter.ts";
 import { truthsUntil } from "./short-circuit.ts";
 
-/** When evaluating the expression may fail. More than that is possible, as parts are asked that need not be
- *  evaluated. `isAction`: it is a conjunct of Init or Next, where TLC explores the disjuncts after a true one, too. */
+/** Returns an over-approximation of the condition under which evaluating `e` fails: it includes operands that
+ *  short-circuit evaluation might skip. `isAction`: `e` is a conjunct of Init or Next, where TLC also explores the
+ *  disjuncts after a true one. */
 export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false): Formula {
   const encode = (): Formula => lifter.bounded(encodeFailures(lifter, e, scope, isAction), "Bool");
   return isAction ? encode() : lifter.knownFailures.get(e, scope, lifter.vocabulary, encode);
@@ -21,7 +23,7 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
 
 function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean): Formula {
   const branch = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner, isAction);
-  const of = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner);
+  const failsIn = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner);
   const holds = (x: Expr): Formula => lifter.truth(x, scope);
   const under = (conditions: readonly Formula[], fails: () => Formula): Formula =>
     lifter.vocabulary.hasArithmetic && conditions.includes(no) ? no : all([...conditions, fails()]);
@@ -40,7 +42,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
     case "let":
       return branch(e.body, lifter.defined(e.definitions, scope));
     case "prime":
-      return of(e.body, { ...scope, primed: true });
+      return failsIn(e.body, { ...scope, primed: true });
     case "and":
       return any(
         e.items.map((item, i) => under(truthsUntil(lifter, e.items.slice(0, i), scope, no), () => branch(item))),
@@ -48,27 +50,31 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
     case "or":
       if (isAction) return any(e.items.map((item) => branch(item)));
       return any(
-        e.items.map((item, i) => under(truthsUntil(lifter, e.items.slice(0, i), scope, yes).map(not), () => of(item))),
+        e.items.map((item, i) =>
+          under(truthsUntil(lifter, e.items.slice(0, i), scope, yes).map(not), () => failsIn(item)),
+        ),
       );
     case "map":
       requireComparable(lifter.set(e, scope));
-      return inside(lifter, e.bindings, e.body, scope);
+      return quantifierFailures(lifter, e.bindings, e.body, scope);
     case "exists":
     case "forall":
-      return inside(lifter, e.bindings, e.body, scope, isAction);
+      return quantifierFailures(lifter, e.bindings, e.body, scope, isAction);
     case "function":
       if (e.self !== null) requireTermination(lifter.value(e, scope));
-      return inside(lifter, e.bindings, e.body, scopeOfBody(lifter, e, scope));
+      return quantifierFailures(lifter, e.bindings, e.body, scopeOfBody(lifter, e, scope));
     case "set":
       requireComparable(lifter.set(e, scope));
-      return any(e.elements.map((x) => of(x)));
-    case "filter":
+      return any(e.elements.map((x) => failsIn(x)));
+    case "filter": {
       if (lifter.isOneValue(e) || countedQuorums(lifter, e, scope) !== null) return no;
       // a failure occurs only positively in a query, so a sequence or a function can be chosen
-      return inside(lifter, [e.binding], e.body, scope, false, lifter.vocabulary.hasArithmetic ? "pick" : "some");
+      const quantifier = lifter.vocabulary.hasArithmetic ? "pick" : "some";
+      return quantifierFailures(lifter, [e.binding], e.body, scope, false, quantifier);
+    }
     case "if":
       return any([
-        of(e.condition),
+        failsIn(e.condition),
         under([holds(e.condition)], () => branch(e.then)),
         under([not(holds(e.condition))], () => branch(e.else)),
       ]);
@@ -77,7 +83,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
       const before = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
       return any([
         ...e.arms.flatMap((arm, i) => [
-          all([...before(i), of(arm.guard)]),
+          all([...before(i), failsIn(arm.guard)]),
           under([...before(i), guards[i]], () => branch(arm.value)),
         ]),
         all([...before(guards.length), e.other === null ? "true" : branch(e.other)]),
@@ -88,7 +94,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
       const outside = test(lifter.value(e.function, scope), (v) =>
         v === nothing ? yes : not(asFunction(v).domain.has(key)),
       );
-      return any([of(e.function), of(e.argument), outside]);
+      return any([failsIn(e.function), failsIn(e.argument), outside]);
     }
     case "except": {
       // the old value, `@`, is that of a key of the function
@@ -98,28 +104,28 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
           i === 0 ? e.base : { ...e, updates: e.updates.slice(0, i) },
         );
         const definition = { id, name: "@", parameters: [], body: old, recursive: false, span: e.span };
-        return any([of(old), of({ kind: "let", definitions: [definition], body: value, span: e.span })]);
+        return any([failsIn(old), failsIn({ kind: "let", definitions: [definition], body: value, span: e.span })]);
       });
-      return any([of(e.base), ...at]);
+      return any([failsIn(e.base), ...at]);
     }
     case "builtin":
-      return ofBuiltin(lifter, e, scope, isAction);
+      return builtinFailures(lifter, e, scope, isAction);
     case "unchanged":
-      return any([of(e.body), of(e.body, { ...scope, primed: true })]);
+      return any([failsIn(e.body), failsIn(e.body, { ...scope, primed: true })]);
     case "box-action":
     case "angle-action":
-      return any([branch(e.action), of({ kind: "unchanged", body: e.subscript, span: e.span })]);
+      return any([branch(e.action), failsIn({ kind: "unchanged", body: e.subscript, span: e.span })]);
     case "tuple":
     case "record":
     case "product":
     case "record-set":
-      return any(children(e).map((x) => of(operand(x))));
+      return any(children(e).map((x) => failsIn(operand(x))));
     case "choose": {
       if (e.set === null) throw new NotLifted("CHOOSE has no set");
       const bindings = [{ variable: e.variable, set: e.set }];
       const hasMatch = lifter.bind(bindings, scope, (inner) => lifter.truth(e.body, inner));
       lifter.value(e, scope); // states the axioms that show a match
-      return any([inside(lifter, bindings, e.body, scope), not(hasMatch)]);
+      return any([quantifierFailures(lifter, bindings, e.body, scope), not(hasMatch)]);
     }
     case "enabled":
     case "replaced":
@@ -141,7 +147,7 @@ function requireTermination(f: Lifted): void {
   test(f, (v) => asFunction(v).domain.some((key) => same(asFunction(v).at(key), asFunction(v).at(key))));
 }
 
-function inside(
+function quantifierFailures(
   lifter: Lifter,
   bindings: readonly Binding[],
   body: Expr,
@@ -155,7 +161,12 @@ function inside(
 
 const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Cardinality");
 
-function ofBuiltin(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope: Scope, isAction: boolean): Formula {
+function builtinFailures(
+  lifter: Lifter,
+  e: Extract<Expr, { kind: "builtin" }>,
+  scope: Scope,
+  isAction: boolean,
+): Formula {
   const higher = applyHigherOrder(lifter, e, scope);
   if (higher !== null)
     return any([...e.arguments.map((x) => (x.kind === "lambda" ? no : failures(lifter, x, scope))), higher.fails()]);
@@ -173,10 +184,10 @@ function ofBuiltin(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope:
   if (applied !== null) return any([...args, applied.fails]);
   const isCounting = countsElements(lifter.evaluator.program, e);
   if (isCounting && (isFromCounts(lifter, e, scope) || comparedCount(lifter, e, scope) !== null)) return any(args);
-  if (!e.arguments.every((x) => groundWays(lifter.value(operand(x), scope)) !== null)) {
+  if (!e.arguments.every((x) => groundCases(lifter.value(operand(x), scope)) !== null)) {
     lifter.value(e, scope); // throws NotLifted unless the operator has an encoding for these operands
     return any(args);
   }
-  const without = combinations(lifter, e, scope).filter(({ values }) => lifter.applyBuiltin(e, values) === null);
-  return any([...args, ...without.map(({ when }) => when)]);
+  const undefinedCases = combinations(lifter, e, scope).filter(({ values }) => lifter.applyBuiltin(e, values) === null);
+  return any([...args, ...undefinedCases.map(({ when }) => when)]);
 }

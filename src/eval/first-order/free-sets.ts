@@ -1,3 +1,4 @@
+// Finds the parameter sets of a model: the constant sets whose size a proof may leave open.
 import { stringSets } from "../problem/string-sets.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import type { DefId, Expr, Program } from "../../core/ir/ir.ts";
@@ -13,8 +14,8 @@ import {
   type Value,
 } from "../../core/value/index.ts";
 
-/** A set of model values that the configuration gives, or of strings that the spec names nowhere else, and that may have any
- *  number of elements. */
+/** A parameter set, which may have any number of elements. It consists of model values from the configuration, or of
+ *  strings that the spec uses nowhere else. */
 export interface FreeSet {
   readonly definition: DefId;
   readonly name: string;
@@ -26,8 +27,8 @@ export interface ListedQuorums extends FreeSet {
   readonly of: FreeSet;
 }
 
-/** The sets of model values in a program that may have more elements while all else stays as it is. Some of them may have
- *  a name, and quorums may be listed; a set that another one shares elements with, or a graph of them, is left out. */
+/** Returns the sets that can grow while all other constants stay unchanged. Other constants may name single elements or
+ *  list quorums. A set is left out if another constant contains its elements in any other form, such as a graph. */
 export const freeSets = perProgram((program: Program): readonly FreeSet[] => {
   const given = givenValues(program);
   const strings = new Set(stringSets(program).map(({ definition }) => definition));
@@ -42,6 +43,7 @@ export const freeSets = perProgram((program: Program): readonly FreeSet[] => {
   });
 });
 
+/** Returns the constants that list subsets of one of the `free` sets. */
 export function listedQuorums(program: Program, free: readonly FreeSet[]): readonly ListedQuorums[] {
   return givenSets(program).flatMap((set) => {
     const of = free.find((f) => areSubsets(makeSet(set.elements), f));
@@ -49,18 +51,18 @@ export function listedQuorums(program: Program, free: readonly FreeSet[]): reado
   });
 }
 
-/** Does the expression choose among subsets, as majorities are chosen, or among listed quorums? */
+/** Whether the expression chooses among subsets, as majorities are chosen, or among listed quorums. */
 export function choosesQuorums(program: Program, e: Expr): boolean {
   const listed = listedQuorums(program, freeSets(program)).map((q) => q.definition);
   const test = reaches((x) => (x.kind === "apply" && listed.includes(x.definition)) || chosenFrom(x) !== null);
   return test(program, e);
 }
 
-/** Has each of the first sets an element in common with each of the second ones? */
+/** Whether every set in `a` intersects every set in `b`. */
 export const haveCommonMembers = (a: readonly Value[], b: readonly Value[]): boolean =>
   a.every((p) => b.every((q) => isSet(p) && isSet(q) && p.elements.some((v) => isElement(v, q))));
 
-/** Is it a set of subsets, none of them empty? */
+/** Whether `value` is a set of non-empty subsets of the free set. */
 export function areSubsets(value: Value, { elements }: FreeSet): boolean {
   const whole = makeSet(elements);
   const isPart = (q: Value): boolean =>
@@ -79,8 +81,8 @@ interface GivenValue {
   readonly value: Value;
 }
 
-/** Those with a name of their own: not another name for one of them, nor of an INSTANCE, except its sets of strings and
- *  its sets of sets, which may be quorums. */
+/** Returns the constants with literal values. It leaves out aliases, and the definitions of an INSTANCE other than its
+ *  sets of strings and its sets of sets, which may be quorums. */
 function givenValues(program: Program): readonly GivenValue[] {
   return program.definitions.flatMap(({ id, name, parameters, body }) => {
     const value = parameters.length === 0 && body.kind !== "apply" ? givenValue(program, body) : null;
@@ -92,7 +94,8 @@ function givenValues(program: Program): readonly GivenValue[] {
   });
 }
 
-/** The value of a constant, or of sets and tuples that are written with constants: `{{a1, a2}, {a1, a3}}`. */
+/** Evaluates a constant, or a set or tuple of constants such as `{{a1, a2}, {a1, a3}}`; null for any other
+ *  expression. */
 function givenValue(program: Program, e: Expr): Value | null {
   if (e.kind === "literal") return e.value;
   if (e.kind === "apply" && e.arguments.length === 0) {
@@ -109,7 +112,7 @@ const isModel = (value: Value): value is ModelValue => typeof value === "object"
 
 const isSet = (value: Value): value is SetValue => typeof value === "object" && value.kind === "set";
 
-/** Does one of the elements occur in the value? */
+/** Whether one of the elements occurs in the value. */
 export function mentions(value: Value, elements: ReadonlySet<Value>): boolean {
   if (typeof value !== "object") return elements.has(value);
   switch (value.kind) {

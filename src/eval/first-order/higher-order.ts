@@ -1,3 +1,4 @@
+// The first-order encoding of SelectSeq and of folds.
 import type { Expr } from "../../core/ir/ir.ts";
 import { ascending } from "./ascending.ts";
 import { extremum, hasOnlyIntegers } from "./choice.ts";
@@ -5,7 +6,7 @@ import { failures } from "./failures.ts";
 import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, isInteger } from "./integers.ts";
 import { operand } from "./lift-builtin.ts";
-import { cases, type Lifted, type LiftedSet, noCode, truth, truthOf, type Way } from "./lifted.ts";
+import { cases, type Lifted, type LiftedSet, notEncodable, truth, truthOf, type Branch } from "./lifted.ts";
 import type { Lifter, Scope } from "./lifter.ts";
 import { concatenation, type Sequence, sequence, sequenceOf } from "./sequences.ts";
 import type { Vocabulary } from "./sorts.ts";
@@ -36,14 +37,16 @@ export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: Scope): Resu
     case "SelectSeq":
       return selection(sequenceOf(value(0)), apply, vocabulary);
     case "FoldItems": {
-      const items = itemsOf(sequenceOf(value(2))) ?? noCode("a fold ranges over a sequence of unbounded length");
-      const ways = items.map((item) => ({ when: yes, value: item }));
-      return fold(ways, value(1), apply, vocabulary);
+      const items = itemsOf(sequenceOf(value(2))) ?? notEncodable("a fold ranges over a sequence of unbounded length");
+      const elements = items.map((item) => ({ when: yes, value: item }));
+      return fold(elements, value(1), apply, vocabulary);
     }
     case "FoldElements": {
       const set = lifter.set(operand(e.arguments[2]), scope);
-      const ways = ascending(set, vocabulary);
-      return ways === null ? extremeFold(set, value(1), apply, vocabulary) : fold(ways, value(1), apply, vocabulary);
+      const elements = ascending(set, vocabulary);
+      return elements === null
+        ? extremeFold(set, value(1), apply, vocabulary)
+        : fold(elements, value(1), apply, vocabulary);
     }
     default:
       return null;
@@ -54,10 +57,10 @@ export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: Scope): Resu
 const itemsOf = ({ length, at }: Sequence): readonly Lifted[] | null =>
   /^\d{1,2}$/.test(length) ? Array.from({ length: Number(length) }, (_, i) => at(String(i + 1))) : null;
 
-function fold(ways: readonly Way[], base: Lifted, step: Operator, vocabulary: Vocabulary): Result {
+function fold(elements: readonly Branch[], base: Lifted, step: Operator, vocabulary: Vocabulary): Result {
   const steps: (() => Formula)[] = [];
   let accumulator = compact(base, vocabulary);
-  for (const { when, value } of ways) {
+  for (const { when, value } of elements) {
     const next = step(value, accumulator);
     steps.push(() => all([when, next.fails()]));
     const merged = cases([
@@ -74,8 +77,11 @@ function compact(value: Lifted, vocabulary: Vocabulary): Lifted {
   if (value.kind === "truth") return truth(vocabulary.shared(value.holds, "Bool"));
   if (value.kind !== "ground" && isInteger(value) === yes) return integer(vocabulary.shared(integerOf(value), "Int"));
   if (value.kind !== "cases") return value;
-  if (value.ways.length > maxCases) noCode("a fold has too many possible values");
-  return { ...value, ways: value.ways.map((way) => ({ ...way, when: vocabulary.shared(way.when, "Bool") })) };
+  if (value.branches.length > maxCases) notEncodable("a fold has too many possible values");
+  return {
+    ...value,
+    branches: value.branches.map((branch) => ({ ...branch, when: vocabulary.shared(branch.when, "Bool") })),
+  };
 }
 
 /** Each element that may be absent doubles the cases of an accumulator. */
@@ -83,7 +89,7 @@ const maxCases = 64;
 
 /** A fold over a finite set of integers of any size, if its step is the maximum or the minimum of its arguments. */
 function extremeFold(set: LiftedSet, base: Lifted, step: Operator, vocabulary: Vocabulary): Result {
-  const unsupported = (): never => noCode("a fold other than Max or Min ranges over a set of unbounded size");
+  const unsupported = (): never => notEncodable("a fold other than Max or Min ranges over a set of unbounded size");
   if (set.isFinite !== true || !hasOnlyIntegers(set) || isInteger(base) !== yes) unsupported();
   const [x, y] = [0, 1].map(() => vocabulary.declare([], "Int")([]));
   const generic = step(integer(x), integer(y));

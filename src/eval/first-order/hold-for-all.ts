@@ -9,9 +9,9 @@ import { NotLifted } from "./lifted.ts";
 import { SizeQuestions } from "./size-questions.ts";
 import type { Refuted } from "./sorts.ts";
 
-/** Whether an invariant is inductive for any number of elements of these sets, and if that is not known, why. */
+/** Whether an invariant is inductive for parameter sets of any size, or why that is unknown. */
 export type ForAll =
-  /** `quorums`: those that the configuration lists may be any sets that have members in common as these do. */
+  /** `quorums` names the listed quorums. They may be any sets that intersect as the configured ones do. */
   | { readonly kind: "holds"; readonly quorums: readonly string[] }
   | { readonly kind: "unknown"; readonly reason: string };
 
@@ -37,37 +37,37 @@ export async function holdForAll(
   const { init, next, program } = problem;
   if (init === null || next === null) return unknown("the model has no behaviour spec");
   if (checksOf(problem, "restriction").length > 0) return unknown("the search is restricted");
-  const questions = new SizeQuestions(problem, open, evaluator, refuted, isOver);
-  const known = candidate.expr;
-  const show = async (what: string, answer: Promise<boolean>): Promise<void> => {
-    if (!(await answer)) throw new NotLifted(`${what} was not proved`);
+  const queries = new SizeQuestions(problem, open, evaluator, refuted, isOver);
+  const hypothesis = candidate.expr;
+  const prove = async (obligation: string, answer: Promise<boolean>): Promise<void> => {
+    if (!(await answer)) throw new NotLifted(`${obligation} was not proved`);
   };
   const safety = checksOf(problem, "required", "state").filter((c) => c.name !== candidate.name);
   const steps = checksOf(problem, "required", "step");
   try {
-    for (const c of tyingAssumptions(program, open)) await show(`ASSUME ${c.name}`, questions.holds(c));
+    for (const c of tyingAssumptions(program, open)) await prove(`ASSUME ${c.name}`, queries.holds(c));
     for (const c of [candidate, ...checksOf(problem, "required", "initial state")])
-      await show(`Init => ${c.name}`, questions.holdsAtFirst(c));
-    for (const c of safety) await show(`${candidate.name} => ${c.name}`, questions.follows(known, c));
+      await prove(`Init => ${c.name}`, queries.holdsAtFirst(c));
+    for (const c of safety) await prove(`${candidate.name} => ${c.name}`, queries.follows(hypothesis, c));
     const after = [
       ...splitConjuncts(program, candidate).map((c) => ({ ...c, primed: true })),
       ...steps.map((c) => ({ ...c, primed: false })),
     ];
     for (const { name, expr } of splitNext(program, next)) {
-      if (await questions.holdsAfter(known, expr, after)) continue;
-      // one by one is slower where both ways find an answer
-      for (const c of after) await show(`${name} => ${c.name}`, questions.holdsAfter(known, expr, [c]));
+      if (await queries.holdsAfter(hypothesis, expr, after)) continue;
+      // a query for each conjunct is slower, so it is only the fallback
+      for (const c of after) await prove(`${name} => ${c.name}`, queries.holdsAfter(hypothesis, expr, [c]));
     }
-    if (problem.checkDeadlock) await show("that there is a successor", questions.hasSuccessor(known));
-    return { kind: "holds", quorums: questions.quorums };
+    if (problem.checkDeadlock) await prove("that there is a successor", queries.hasSuccessor(hypothesis));
+    return { kind: "holds", quorums: queries.quorums };
   } catch (error) {
     if (error instanceof NotLifted) return unknown(error.message);
     throw error;
   }
 }
 
-/** Those of the sets that may have any number of elements together in some invariant's proof: what the model checks has a
- *  counterpart in logic then, from the states that `types` describes. Asks no solver. */
+/** Returns the parameter sets that may have any size together, as far as the encoding goes: with them open, everything
+ *  that the model checks has a first-order encoding in the states that `types` describes. Calls no solver. */
 export async function askableSets(
   problem: Problem,
   types: NamedExpr,
@@ -75,10 +75,11 @@ export async function askableSets(
   evaluator: Evaluator,
   isOver: () => boolean,
 ): Promise<readonly FreeSet[]> {
-  const isAskable = async (open: readonly FreeSet[]): Promise<boolean> =>
+  const isEncodable = async (open: readonly FreeSet[]): Promise<boolean> =>
     (await holdForAll(problem, types, open, evaluator, () => Promise.resolve(true), isOver)).kind === "holds";
-  if (free.length === 0 || (await isAskable(free))) return free;
-  let askable: readonly FreeSet[] = [];
-  for (const set of free.length === 1 ? [] : free) if (await isAskable([...askable, set])) askable = [...askable, set];
-  return askable;
+  if (free.length === 0 || (await isEncodable(free))) return free;
+  let encodable: readonly FreeSet[] = [];
+  for (const set of free.length === 1 ? [] : free)
+    if (await isEncodable([...encodable, set])) encodable = [...encodable, set];
+  return encodable;
 }

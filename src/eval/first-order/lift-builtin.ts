@@ -1,3 +1,4 @@
+// The first-order encoding of the built-in operators.
 import { builtins } from "../../core/ir/builtins.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Expr } from "../../core/ir/ir.ts";
@@ -13,7 +14,7 @@ import {
   cases,
   each,
   ground,
-  groundWays,
+  groundCases,
   type Lifted,
   type LiftedSet,
   nothing,
@@ -22,20 +23,21 @@ import {
   truth,
   within,
 } from "./lifted.ts";
-import { filtered, functions, joined, subsets, union } from "./sets.ts";
+import { filtered, functions, bigUnion, subsets, union } from "./sets.ts";
 import { truthsUntil } from "./short-circuit.ts";
 
 type Builtin = Extract<Expr, { kind: "builtin" }>;
 
-/** Combinations of values that a built-in operator is applied to one by one. */
-const mostCombinations = 400;
+/** The maximum number of operand combinations for which a built-in operator is evaluated one by one. */
+const maxCombinations = 400;
 
-/** Whether the result may depend on more than the operands, or may be an element of a sized set although no operand is. */
+/** Whether the result may depend on more than the operands, or may be an element of a sized set although no operand
+ *  is. */
 export const isOpaque = ({ operator, arguments: [name] }: Builtin): boolean =>
   "effect" in builtins[operator] ||
   (operator === "OutsideValue" && (name.kind !== "literal" || name.value === "TLCModelValue"));
 
-/** An operand that is not an operator. */
+/** Returns an argument as an expression. Throws NotLifted if it is an operator. */
 export function operand(e: Argument): Expr {
   if (e.kind === "lambda") throw new NotLifted("an operator is passed as an argument");
   return e;
@@ -75,7 +77,7 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
     case "SUBSET":
       return subsets(set(0), declare);
     case "UNION":
-      return joined(set(0));
+      return bigUnion(set(0));
     case "->":
       return functions(set(0), set(1));
     case "DOMAIN":
@@ -122,7 +124,8 @@ function overCombinations(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
   );
 }
 
-/** The values of the operands, and when they have them. */
+/** Returns each combination of the operands' ground values, with its condition. Throws NotLifted if an operand is not
+ *  ground, or if there are too many. */
 export function combinations(
   lifter: Lifter,
   e: Builtin,
@@ -130,20 +133,20 @@ export function combinations(
 ): readonly { readonly when: Formula; readonly values: readonly Value[] }[] {
   let found: readonly { readonly when: Formula; readonly values: readonly Value[] }[] = [{ when: "true", values: [] }];
   for (const a of e.arguments) {
-    const ways = groundWays(lifter.value(operand(a), scope));
-    if (ways === null) throw new NotLifted(`${e.operator} depends on the number of elements`);
+    const operandCases = groundCases(lifter.value(operand(a), scope));
+    if (operandCases === null) throw new NotLifted(`${e.operator} depends on the number of elements`);
     found = found.flatMap((f) =>
-      ways.map((way) => ({ when: all([f.when, way.when]), values: [...f.values, way.value] })),
+      operandCases.map((branch) => ({ when: all([f.when, branch.when]), values: [...f.values, branch.value] })),
     );
-    if (found.length > mostCombinations)
-      throw new NotLifted(`${e.operator} has operands with too many possible values`);
+    if (found.length > maxCombinations) throw new NotLifted(`${e.operator} has operands with too many possible values`);
   }
   return found;
 }
 
 const mirrored = { "<": ">", ">": "<", "\\leq": "\\geq", "\\geq": "\\leq", "=": "=", "#": "#" } as const;
 
-/** `Cardinality(S) <= 1` and the like, and comparisons with the number of all elements; null for anything else. */
+/** Encodes a comparison of a cardinality with a constant, as in `Cardinality(S) <= 1`, or with that of a parameter set.
+ *  Returns null for any other expression. */
 export function comparedCount(lifter: Lifter, e: Builtin, scope: Scope): Formula | null {
   const operator = e.operator as keyof typeof mirrored;
   if (!(operator in mirrored) || lifter.vocabulary.hasArithmetic) return null;
@@ -152,18 +155,18 @@ export function comparedCount(lifter: Lifter, e: Builtin, scope: Scope): Formula
   if (isCount(b) && !isCount(a))
     return comparedCount(lifter, { ...e, operator: mirrored[operator], arguments: [b, a] }, scope);
   if (!isCount(a) || !lifter.isFixed(b)) return isQuorum(lifter, e, scope);
-  const [size] = groundWays(lifter.value(b, scope)) ?? [];
+  const [size] = groundCases(lifter.value(b, scope)) ?? [];
   if (typeof size?.value !== "number") return null;
   const n = size.value;
   const elements = lifter.set(operand(a.arguments[0]), scope);
-  const atLeast = (least: number): Formula => {
+  const atLeast = (min: number): Formula => {
     const visit = (found: readonly Lifted[]): Formula =>
-      found.length >= least
+      found.length >= min
         ? "true"
         : elements.some((v) => all([...found.map((other) => not(same(v, other))), visit([...found, v])]));
     return visit([]);
   };
-  const ways: Readonly<Record<keyof typeof mirrored, () => Formula>> = {
+  const encodings: Readonly<Record<keyof typeof mirrored, () => Formula>> = {
     "<": () => not(atLeast(n)),
     "\\leq": () => not(atLeast(n + 1)),
     ">": () => atLeast(n + 1),
@@ -171,5 +174,5 @@ export function comparedCount(lifter: Lifter, e: Builtin, scope: Scope): Formula
     "=": () => all([atLeast(n), not(atLeast(n + 1))]),
     "#": () => any([not(atLeast(n)), atLeast(n + 1)]),
   };
-  return ways[operator]();
+  return encodings[operator]();
 }

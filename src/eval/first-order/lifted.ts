@@ -1,3 +1,5 @@
+// The values of the first-order encoding ("lifted" values), and the basic operations on them. A lifted value describes
+// a TLA+ value for all sizes of the parameter sets at once, by SMT-LIB terms and by functions that build such terms.
 import {
   compareValues,
   domainList,
@@ -12,12 +14,13 @@ import {
 } from "../../core/value/index.ts";
 import { all, any, choose, type Formula, iff, no, not, yes } from "./formula.ts";
 
-/** Nothing can be said of all sizes: the reason. Mostly something in the spec has no counterpart in first-order logic. */
+/** Thrown if the first-order encoding gives no result, usually because it does not support an expression. The message
+ *  is the reason. */
 export class NotLifted extends Error {}
 
-/** The value of an expression in all models at once, whatever the number of elements. */
+/** The value of an expression for all sizes of the parameter sets. */
 export type Lifted =
-  /** A value without any element of a sized set. */
+  /** A concrete value that contains no element of a parameter set. */
   | { readonly kind: "ground"; readonly value: Value }
   | { readonly kind: "truth"; readonly holds: Formula }
   | { readonly kind: "integer"; readonly term: Formula }
@@ -25,7 +28,7 @@ export type Lifted =
   /** The value whose condition holds; exactly one does. `code`: its term in an enumeration sort. */
   | {
       readonly kind: "cases";
-      readonly ways: readonly Way<Single>[];
+      readonly branches: readonly Branch<Single>[];
       readonly code?: { readonly sort: string; readonly term: Formula };
     }
   | LiftedSet
@@ -35,36 +38,39 @@ export type Lifted =
  *  `each`, `test` or `termOf`: otherwise "cases" would silently fall into its last branch. */
 export type Single = Exclude<Lifted, { readonly kind: "cases" }>;
 
-/** An element of a sized set, or a quorum. */
+/** An element of a parameter set, or a quorum. */
 export interface LiftedElement {
   readonly kind: "element";
   readonly sort: string;
   readonly term: Formula;
-  /** Of a quorum. */
+  /** The members of a quorum; null for any other element. */
   readonly members: LiftedSet | null;
   /** Whether the elements are strings, not model values. */
   readonly isString: boolean;
 }
 
-export interface Way<T extends Lifted = Lifted> {
+/** One case of a value: `value`, if `when` holds. */
+export interface Branch<T extends Lifted = Lifted> {
   readonly when: Formula;
   readonly value: T;
 }
 
+/** A set, given by builders of the formulas for membership and quantification. */
 export interface LiftedSet {
   readonly kind: "set";
   has(value: Lifted): Formula;
-  /** Does an element pass? */
+  /** Returns the formula that some element passes the test. */
   some(test: (value: Lifted) => Formula): Formula;
-  /** The same where the formula is only asked to be satisfiable, so that functions and sets can be chosen, too. */
+  /** Like `some`, but Skolemizes the element, so it also works for sets of functions and of sets. Valid only in a
+   *  positive position of a satisfiability query. */
   pick(test: (value: Lifted) => Formula): Formula;
-  /** The same as `pick`, with a disjunct for each element. */
+  /** Like `pick`, with a disjunct for each element. */
   split?(test: (value: Lifted) => Formula): Formula;
-  /** The same for some elements only, where there are too many to speak of: true only where `some` is. */
+  /** An under-approximation of `some` that tests only a few elements, for sets that cannot be quantified over. */
   sample(test: (value: Lifted) => Formula): Formula;
   /** An arbitrary element that depends on arguments of these sorts. With arithmetic it may also lie outside the set. */
   arbitrary(parameters: readonly string[]): (args: readonly Formula[]) => Lifted;
-  /** Terms that tell its elements apart, and are the same for equal ones. */
+  /** Returns an encoding of the elements as terms, which are equal exactly for equal elements. */
   code(): Code;
   /** Returns finitely many values that include all elements, if such are known. */
   cover?(): readonly Lifted[] | undefined;
@@ -84,6 +90,7 @@ export interface LiftedSet {
   readonly imageOf?: { readonly domain: LiftedSet; at(x: Lifted): Lifted };
 }
 
+/** An encoding of values as tuples of terms of these sorts. */
 export interface Code {
   readonly sorts: readonly string[];
   of(value: Lifted): readonly Formula[];
@@ -92,27 +99,28 @@ export interface Code {
 export interface LiftedFunction {
   readonly kind: "function";
   readonly domain: LiftedSet;
-  /** The keys of a tuple or record, in the order of values; null: they are not known one by one. */
+  /** The sorted keys of a tuple or record; null if the domain is not a list of ground values. */
   readonly keys: readonly Value[] | null;
   at(key: Lifted): Lifted;
-  /** Of a sequence in the state: asserts that each of its items has a first occurrence. */
+  /** For a sequence in the state: asserts that each of its items has a first occurrence. */
   assumeFirstOccurrences?(): void;
 }
 
 export const ground = (value: Value): Lifted => ({ kind: "ground", value });
 
-/** A value that is equal to no other: where an expression has none, and what follows does not matter. */
+/** The placeholder for an undefined value. It equals no other value, and occurs only where evaluation fails. */
 export const nothing: Lifted = ground(modelValue("no value"));
 
 export const truth = (holds: Formula): Lifted => ({ kind: "truth", holds });
 
-/** The value that has one of these cases; any value where none is possible. */
-export function cases(ways: readonly Way[]): Lifted {
-  const only = ways.find(({ when }) => when === yes)?.value;
+/** Merges guarded values, of which exactly one condition holds, into one value. Returns `nothing` if no condition can
+ *  hold. */
+export function cases(branches: readonly Branch[]): Lifted {
+  const only = branches.find(({ when }) => when === yes)?.value;
   if (only?.kind === "cases" && only.code !== undefined) return only;
-  const flat = ways.flatMap(({ when, value }): readonly Way<Single>[] =>
+  const flat = branches.flatMap(({ when, value }): readonly Branch<Single>[] =>
     value.kind === "cases"
-      ? value.ways.map((way) => ({ when: all([when, way.when]), value: way.value }))
+      ? value.branches.map((branch) => ({ when: all([when, branch.when]), value: branch.value }))
       : [{ when, value }],
   );
   const possible = flat.filter(({ when }) => when !== no);
@@ -126,10 +134,10 @@ export function cases(ways: readonly Way[]): Lifted {
   )
     return truth(any(possible.map(({ when, value }) => all([when, truthOf(value)]))));
   if (possible.length === 1) return possible[0].value;
-  const merged: Lifted = { kind: "cases", ways: possible };
+  const merged: Lifted = { kind: "cases", branches: possible };
   if (
     possible.some(({ value }) => value.kind === "integer") &&
-    possible.every((way) => integerTerm(way.value) !== null)
+    possible.every((branch) => integerTerm(branch.value) !== null)
   )
     return { kind: "integer", term: termOf(merged, (v) => integerTerm(v) ?? "0") };
   return merged;
@@ -137,26 +145,27 @@ export function cases(ways: readonly Way[]): Lifted {
 
 /** Like `cases` for disjoint conditions of which none may hold. The last case also stands for that, so that a
  *  meaningless value is still a value: it may be in a cover or an axiom, and `test` relies on one case holding. */
-export function partialCases(ways: readonly Way[]): Lifted {
-  const possible = ways.filter(({ when }) => when !== no);
+export function partialCases(branches: readonly Branch[]): Lifted {
+  const possible = branches.filter(({ when }) => when !== no);
   const rest = not(any(possible.slice(0, -1).map(({ when }) => when)));
   if (possible.some(({ when }) => when === yes)) return cases(possible);
-  return cases(possible.map((way, i) => (i === possible.length - 1 ? { ...way, when: rest } : way)));
+  return cases(possible.map((branch, i) => (i === possible.length - 1 ? { ...branch, when: rest } : branch)));
 }
 
-/** The function applied to the value, case by case. */
+/** Applies `f` to each case of the value, and merges the results. */
 export const each = (value: Lifted, f: (value: Single) => Lifted): Lifted =>
-  value.kind === "cases" ? cases(value.ways.map(({ when, value: v }) => ({ when, value: f(v) }))) : f(value);
+  value.kind === "cases" ? cases(value.branches.map(({ when, value: v }) => ({ when, value: f(v) }))) : f(value);
 
-/** The test of the value, case by case. */
+/** Returns the formula that the value passes the test `f`, which is applied to each case. */
 export function test(value: Lifted, f: (value: Single) => Formula): Formula {
   if (value.kind !== "cases") return f(value);
-  const passes = value.ways.map((way) => f(way.value));
+  const passes = value.branches.map((branch) => f(branch.value));
   const [first] = passes;
   if (passes.every((p) => p === first)) return first; // one of the cases holds
-  return any(value.ways.map(({ when }, i) => all([when, passes[i]])));
+  return any(value.branches.map(({ when }, i) => all([when, passes[i]])));
 }
 
+/** Returns the formula of a Boolean value. Throws NotLifted for any other value. */
 export function truthOf(value: Lifted): Formula {
   return test(value, (v) => {
     if (v.kind === "truth") return v.holds;
@@ -165,8 +174,8 @@ export function truthOf(value: Lifted): Formula {
   });
 }
 
-/** The ground values that it may have, and when; null: others are possible. */
-export function groundWays(value: Lifted): readonly { readonly when: Formula; readonly value: Value }[] | null {
+/** Returns the ground values that the value may have, each with its condition; null if some case is not ground. */
+export function groundCases(value: Lifted): readonly { readonly when: Formula; readonly value: Value }[] | null {
   if (value.kind === "ground") return [{ when: yes, value: value.value }];
   if (value.kind === "truth")
     return [
@@ -174,16 +183,18 @@ export function groundWays(value: Lifted): readonly { readonly when: Formula; re
       { when: not(value.holds), value: false },
     ];
   if (value.kind !== "cases") return null;
-  const ways = value.ways.map((way) => groundWays(way.value)?.map((v) => ({ ...v, when: all([way.when, v.when]) })));
-  return ways.includes(undefined) ? null : ways.flatMap((way) => way ?? []);
+  const branches = value.branches.map((branch) =>
+    groundCases(branch.value)?.map((v) => ({ ...v, when: all([branch.when, v.when]) })),
+  );
+  return branches.includes(undefined) ? null : branches.flatMap((branch) => branch ?? []);
 }
 
-/** One term for the value, by the term of each case. */
+/** Returns one if-then-else term that selects the `term` of the case that holds. */
 export function termOf(value: Lifted, term: (value: Single) => Formula): Formula {
   if (value.kind !== "cases") return term(value);
-  const terms = value.ways.map((way) => termOf(way.value, term));
+  const terms = value.branches.map((branch) => termOf(branch.value, term));
   return terms.reduceRight((other, then, i) =>
-    i === terms.length - 1 ? then : choose(value.ways[i].when, then, other),
+    i === terms.length - 1 ? then : choose(value.branches[i].when, then, other),
   );
 }
 
@@ -212,7 +223,7 @@ export function functionOf(value: Single): LiftedFunction | null {
   return withKeys(domainList(value.value), rangeList(value.value).map(ground));
 }
 
-/** A tuple, a record or any other function with these keys. */
+/** Builds a tuple, a record or any other function with these ground keys. */
 export function withKeys(given: readonly Value[], values: readonly Lifted[]): LiftedFunction {
   const sorted = given.map((key, i) => ({ key, value: values[i] })).sort((a, b) => compareValues(a.key, b.key));
   const keys = sorted.map(({ key }) => key);
@@ -221,14 +232,14 @@ export function withKeys(given: readonly Value[], values: readonly Lifted[]): Li
     keys,
     domain: listed(keys.map(ground), null),
     at(key) {
-      const ways = sorted.map((one) => ({ when: same(key, ground(one.key)), value: one.value }));
-      const isKey = groundWays(key)?.every(({ value }) => keys.some((k) => equalValues(k, value)));
-      return isKey === true ? cases(ways) : partialCases(ways);
+      const branches = sorted.map((entry) => ({ when: same(key, ground(entry.key)), value: entry.value }));
+      const isKey = groundCases(key)?.every(({ value }) => keys.some((k) => equalValues(k, value)));
+      return isKey === true ? cases(branches) : partialCases(branches);
     },
   };
 }
 
-/** The set of these elements. `declare` makes a new function. */
+/** Builds the set of these elements. Without `declare`, no arbitrary element can be chosen from it. */
 export function listed(elements: readonly Lifted[], declare: Declare | null): LiftedSet {
   const sort = elements.length > 2 ? "Int" : "Bool";
   const number = (i: number): Formula => (sort === "Int" ? String(i) : i === 0 ? yes : no);
@@ -252,8 +263,8 @@ export function listed(elements: readonly Lifted[], declare: Declare | null): Li
       const chosen = declare(parameters, sort);
       return (args) => {
         const whens = elements.slice(1).map((_, i) => iff(chosen(args), number(i)));
-        const ways = elements.map((value, i) => ({ when: whens[i] ?? not(any(whens)), value }));
-        return cases(ways);
+        const branches = elements.map((value, i) => ({ when: whens[i] ?? not(any(whens)), value }));
+        return cases(branches);
       };
     },
     code: () => ({
@@ -263,48 +274,51 @@ export function listed(elements: readonly Lifted[], declare: Declare | null): Li
   };
 }
 
-/** Makes a function of the logic, which is applied to terms of these sorts. */
+/** Declares an uninterpreted function with these parameter sorts, and returns a builder of its applications. */
 export type Declare = (parameters: readonly string[], result: string) => (args: readonly Formula[]) => Formula;
 
+/** Returns the value as a set. Throws NotLifted if it is not one. */
 export function setOf(value: Lifted, declare: Declare | null = null): LiftedSet {
   if (value.kind === "set") return value;
   if (value.kind === "element" && value.members !== null) return value.members;
   if (value.kind === "ground" && typeof value.value === "object" && value.value.kind === "set")
     return listed(value.value.elements.map(ground), declare);
   if (value.kind !== "cases") throw new NotLifted("a non-set value is used as a set");
-  const ways = value.ways.map((way) => ({ when: way.when, set: setOf(way.value, declare) }));
+  const branches = value.branches.map((branch) => ({ when: branch.when, set: setOf(branch.value, declare) }));
   return {
     kind: "set",
-    cover: () => coverOf(ways.map(({ set }) => set)),
-    isFinite: ways.every(({ set }) => set.isFinite === true),
+    cover: () => coverOf(branches.map(({ set }) => set)),
+    isFinite: branches.every(({ set }) => set.isFinite === true),
     size: () =>
-      ways.reduceRight<Formula | undefined>((other, { when, set }) => {
+      branches.reduceRight<Formula | undefined>((other, { when, set }) => {
         const size = set.size?.();
         return size === undefined || other === undefined ? undefined : choose(when, size, other);
       }, "0"),
-    has: (v) => any(ways.map(({ when, set }) => all([when, set.has(v)]))),
-    some: (check) => any(ways.map(({ when, set }) => all([when, set.some(check)]))),
-    pick: (check) => any(ways.map(({ when, set }) => all([when, set.pick(check)]))),
-    sample: (check) => any(ways.map(({ when, set }) => all([when, set.sample(check)]))),
-    arbitrary: () => noCode("a value is chosen from one of several sets"),
-    code: () => noCode("a set has elements from one of several sets"),
+    has: (v) => any(branches.map(({ when, set }) => all([when, set.has(v)]))),
+    some: (check) => any(branches.map(({ when, set }) => all([when, set.some(check)]))),
+    pick: (check) => any(branches.map(({ when, set }) => all([when, set.pick(check)]))),
+    sample: (check) => any(branches.map(({ when, set }) => all([when, set.sample(check)]))),
+    arbitrary: () => notEncodable("a value is chosen from one of several sets"),
+    code: () => notEncodable("a set has elements from one of several sets"),
   };
 }
 
-export function noCode(reason: string): never {
+/** Throws NotLifted. It can stand where an expression is needed. */
+export function notEncodable(reason: string): never {
   throw new NotLifted(reason);
 }
 
+/** Returns the formula that `a` is a subset of `b`. */
 export const within = (a: LiftedSet, b: LiftedSet): Formula => not(a.some((v) => not(b.has(v))));
 
 export const isSet = (v: Single): boolean => kindOf(v) === "set";
 
-/** Membership in a set whose elements are of another kind: false for an untyped model value. Throws NotLifted for any other
- *  value, for which TLC reports an error. */
+/** Membership in a set whose elements are of another kind: false for an untyped model value. Throws NotLifted for any
+ *  other value, for which TLC reports an error. */
 export const foreignMember = (v: Single): Formula =>
-  kindOf(v) === "model" && !isTyped(v) ? no : noCode("values of different kinds are compared");
+  kindOf(v) === "model" && !isTyped(v) ? no : notEncodable("values of different kinds are compared");
 
-/** Are the values equal? */
+/** Returns the formula that two values are equal. Throws NotLifted if TLC could not compare them. */
 export function same(a: Lifted, b: Lifted): Formula {
   if (a.kind === "cases" && b.kind === "cases" && a.code !== undefined && a.code.sort === b.code?.sort)
     return a.code.term === b.code.term ? yes : `(= ${a.code.term} ${b.code.term})`;
@@ -355,7 +369,7 @@ const isTyped = (v: Single): boolean =>
 
 type Kind = "model" | "boolean" | "number" | "string" | "set" | "function";
 
-/** Values of different kinds are not compared by TLC, apart from model values. */
+/** Returns the kind of a value. TLC compares values of different kinds only if one is a model value. */
 function kindOf(v: Single): Kind {
   switch (v.kind) {
     case "truth":

@@ -1,3 +1,4 @@
+// The first-order encoder: evaluates expressions to lifted values.
 import { spend, ticks } from "../../runtime/index.ts";
 import type { Evaluator } from "../explicit/index.ts";
 import { EvaluationError } from "../explicit/index.ts";
@@ -40,7 +41,7 @@ import { truthsUntil } from "./short-circuit.ts";
 import type { Vocabulary } from "./sorts.ts";
 import { unenumerated } from "./unenumerated.ts";
 
-/** Values of variables; undefined: none so far. */
+/** The values of the variables; undefined for one that is not assigned yet. */
 export type State = readonly (Lifted | undefined)[];
 
 export interface Scope {
@@ -64,8 +65,8 @@ type Bound =
 
 const noLocals: Scope["locals"] = new Map();
 
-/** Expressions that are encoded for one query. */
-const mostParts = 200_000;
+/** The maximum number of expressions that are encoded for one query. */
+const maxExpressions = 200_000;
 
 const maxUnfoldings = 24;
 
@@ -73,11 +74,11 @@ const maxUnfoldings = 24;
 const maxText = 4_000_000;
 const maxRepeated = 100_000;
 
-/** All subsets of a set of more elements are not looked at one by one. */
-const mostChosen = 12;
+/** The subsets of a set with more elements are not enumerated. */
+const maxFilteredElements = 12;
 
-/** Evaluates expressions for any number of elements of the sized sets, to formulas of first-order logic. Throws
- *  NotLifted where an expression depends on more than that logic can say. */
+/** Encodes expressions in first-order logic, for any size of the parameter sets. Throws NotLifted for an expression
+ *  that this logic cannot express. */
 export class Lifter {
   readonly vocabulary: Vocabulary;
   readonly evaluator: Evaluator;
@@ -86,16 +87,16 @@ export class Lifter {
   readonly #sets: readonly FreeSet[];
   readonly #open: readonly FreeSet[];
   readonly #quorums: readonly ListedQuorums[];
-  /** Does an expression mention elements, by any way? */
+  /** Whether an expression mentions an element of a parameter set, directly or through definitions. */
   readonly #depends: (e: Argument) => boolean;
   readonly #dependsOnOpen: (e: Argument) => boolean;
   readonly #isOver: () => boolean;
   /** The results of `failures`, outside actions. */
   readonly knownFailures = new ScopeCache<Formula>();
   readonly #values = new ScopeCache<Lifted>();
-  #parts = 0;
+  #expressionCount = 0;
 
-  /** `open`: those of the free sets that may have any number of elements; `isOver`: there is no time for more. */
+  /** `open` are the parameter sets whose size is left open. `isOver` says that the budget is spent. */
   constructor(
     evaluator: Evaluator,
     open: readonly FreeSet[],
@@ -150,7 +151,7 @@ export class Lifter {
 
   #encode(e: Expr, scope: Scope): Lifted {
     spend(ticks.firstOrderExpr);
-    if (++this.#parts > mostParts || (this.#parts % 256 === 0 && this.#isOver()))
+    if (++this.#expressionCount > maxExpressions || (this.#expressionCount % 256 === 0 && this.#isOver()))
       throw new NotLifted("the spec is too large");
     if (this.isFixed(e)) return ground(this.constant(e));
     switch (e.kind) {
@@ -166,7 +167,7 @@ export class Lifter {
         return this.#local(e.id, e.arguments, scope);
       case "apply":
         return (
-          this.#given(e.definition) ??
+          this.#parameterSet(e.definition) ??
           this.value(this.evaluator.program.definitions[e.definition].body, this.applied(e, scope))
         );
       case "let":
@@ -182,9 +183,9 @@ export class Lifter {
       case "forall":
         return truth(not(this.bind(e.bindings, scope, (inner) => not(this.truth(e.body, inner)))));
       case "if":
-        return this.#first([{ guard: e.condition, value: e.then }], e.else, scope);
+        return this.#firstMatchingArm([{ guard: e.condition, value: e.then }], e.else, scope);
       case "case":
-        return this.#first(e.arms, e.other, scope);
+        return this.#firstMatchingArm(e.arms, e.other, scope);
       case "unchanged":
         return truth(same(this.value(e.body, { ...scope, primed: true }), this.value(e.body, scope)));
       case "box-action":
@@ -259,7 +260,7 @@ export class Lifter {
     }
   }
 
-  /** Whether some elements of these sets, bound to the names, pass. */
+  /** Returns the formula that some elements of the bindings' sets pass `check`. `by` selects the kind of quantifier. */
   bind(
     bindings: readonly Binding[],
     scope: Scope,
@@ -274,36 +275,37 @@ export class Lifter {
     return visit([]);
   }
 
-  /** Has the expression the same value in every state, and for any number of elements? */
+  /** Whether the expression has the same value in every state, and for all sizes of the parameter sets. */
   isFixed(e: Expr): boolean {
     return !this.#depends(e) && this.#isConstant(e);
   }
 
-  /** Has the expression the same value in every state, though its elements are some that have names? */
+  /** Like `isFixed`, but the value may contain elements of the parameter sets that keep their configured size. */
   isOneValue(e: Expr): boolean {
     return !this.#dependsOnOpen(e) && this.#isConstant(e);
   }
 
   readonly #isConstant = (e: Expr): boolean =>
-    freeLocals(e).size === 0 && mentionedVariables(this.evaluator.program, e).size === 0 && !this.#isLong(e);
+    freeLocals(e).size === 0 && mentionedVariables(this.evaluator.program, e).size === 0 && !this.#hasTooManySubsets(e);
 
-  /** Are there too many subsets to look at each, as in `{s \in SUBSET (Node \X Node \X Node) : ...}`? */
-  #isLong(e: Expr): boolean {
+  /** Whether the expression filters too many subsets to enumerate, as `{s \in SUBSET (Node \X Node \X Node) : P}`
+   *  does. */
+  #hasTooManySubsets(e: Expr): boolean {
     const whole = chosenFrom(e);
     const value = whole === null ? null : this.tryConstant(whole);
-    return typeof value === "object" && value?.kind === "set" && value.elements.length > mostChosen;
+    return typeof value === "object" && value?.kind === "set" && value.elements.length > maxFilteredElements;
   }
 
-  readonly #known = new Map<string, Value | null>();
+  readonly #builtinResults = new Map<string, Value | null>();
 
-  /** The value of a built-in operator for these values; null: none. */
+  /** Applies a built-in operator to concrete values; null if that fails. */
   applyBuiltin(e: Extract<Expr, { kind: "builtin" }>, values: readonly Value[]): Value | null {
     const key = `${e.operator} ${values.map(exactText).join(", ")}`;
-    const known = this.#known.get(key);
+    const known = this.#builtinResults.get(key);
     if (known !== undefined) return known;
     const literals = values.map((value): Expr => ({ kind: "literal", value, span: e.span }));
     const value = this.tryConstant({ ...e, arguments: literals });
-    this.#known.set(key, value);
+    this.#builtinResults.set(key, value);
     return value;
   }
 
@@ -317,14 +319,14 @@ export class Lifter {
     }
   }
 
-  /** The value of an expression that is fixed. */
+  /** Evaluates an expression that `isFixed`. Throws NotLifted if that fails. */
   constant(e: Expr): Value {
     const value = this.tryConstant(e);
     if (value === null) throw new NotLifted("a constant expression cannot be evaluated");
     return value;
   }
 
-  #given(definition: DefId): LiftedSet | null {
+  #parameterSet(definition: DefId): LiftedSet | null {
     const set = this.#sets.find((s) => s.definition === definition);
     if (set !== undefined) return this.#sized(set);
     const quorums = this.#quorums.find((q) => q.definition === definition);
@@ -341,12 +343,12 @@ export class Lifter {
 
   readonly #isOpen = (set: FreeSet): boolean => this.#open.some((o) => o.definition === set.definition);
 
-  /** The set of any number of elements that this is as a whole; null for other values. */
+  /** Returns the open parameter set that this value is; null for any other value. */
   openSet(value: Lifted): FreeSet | null {
     return this.#open.find((s) => this.#sized(s) === value) ?? null;
   }
 
-  /** A value in which elements of the sets may occur by name. */
+  /** Lifts a concrete value, which may contain named elements of the parameter sets. */
   #literal(value: Value): Lifted {
     if (typeof value !== "object") return ground(value);
     if (value.kind === "model") {
@@ -394,8 +396,13 @@ export class Lifter {
     const inner = new Map(outer);
     parameters.forEach((p, i) => {
       const arg = args[i];
-      const own = arg.kind === "lambda" ? arg.parameters : [];
-      inner.set(p.id, { kind: "expression", body: arg.kind === "lambda" ? arg.body : arg, parameters: own, locals });
+      const lambdaParameters = arg.kind === "lambda" ? arg.parameters : [];
+      inner.set(p.id, {
+        kind: "expression",
+        body: arg.kind === "lambda" ? arg.body : arg,
+        parameters: lambdaParameters,
+        locals,
+      });
     });
     return inner;
   }
@@ -415,7 +422,7 @@ export class Lifter {
     return { ...scope, locals };
   }
 
-  /** The expression that a local stands for, where it is not a value. */
+  /** Returns the body of a parameter or LET definition, with its scope; null if the local is bound to a value. */
   expansion(
     id: LocalId,
     args: readonly Argument[],
@@ -450,12 +457,16 @@ export class Lifter {
     return patterns.length === 0 ? { ...scope, locals } : this.defined(patterns, { ...scope, locals });
   }
 
-  #first(arms: readonly { readonly guard: Expr; readonly value: Expr }[], other: Expr | null, scope: Scope): Lifted {
+  #firstMatchingArm(
+    arms: readonly { readonly guard: Expr; readonly value: Expr }[],
+    other: Expr | null,
+    scope: Scope,
+  ): Lifted {
     const guards = arms.map((arm) => this.truth(arm.guard, scope));
     const before = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
-    const ways = arms.map((arm, i) => ({ when: all([...before(i), guards[i]]), value: arm.value }));
+    const branches = arms.map((arm, i) => ({ when: all([...before(i), guards[i]]), value: arm.value }));
     const rest = other === null ? [] : [{ when: all(before(arms.length)), value: other }];
-    const possible = [...ways, ...rest].filter(({ when }) => when !== no);
+    const possible = [...branches, ...rest].filter(({ when }) => when !== no);
     const merge = other === null ? partialCases : cases;
     return merge(possible.map(({ when, value }) => ({ when, value: this.value(value, scope) })));
   }
@@ -467,12 +478,12 @@ export class Lifter {
     return each(base, (v) => {
       const f = asFunction(v);
       const at = (k: Lifted): Lifted => {
-        const isIt = same(k, key);
-        return isIt === no
+        const isUpdatedKey = same(k, key);
+        return isUpdatedKey === no
           ? f.at(k)
           : cases([
-              { when: isIt, value: this.#updated(f.at(k), rest, put, scope) },
-              ...(isIt === yes ? [] : [{ when: not(isIt), value: f.at(k) }]),
+              { when: isUpdatedKey, value: this.#updated(f.at(k), rest, put, scope) },
+              ...(isUpdatedKey === yes ? [] : [{ when: not(isUpdatedKey), value: f.at(k) }]),
             ]);
       };
       return f.keys === null
@@ -502,7 +513,7 @@ export function asFunction(v: Single): LiftedFunction {
   return f;
 }
 
-/** The value, which a pattern of so many names fits. */
+/** Returns the value if it matches a tuple pattern of this length. Throws NotLifted otherwise. */
 function withLength(v: Single, length: number): Lifted {
   const { keys } = asFunction(v);
   if (keys?.length !== length || keys.some((key, i) => key !== i + 1))

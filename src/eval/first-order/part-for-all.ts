@@ -7,9 +7,9 @@ import { NotLifted } from "./lifted.ts";
 import { SizeQuestions } from "./size-questions.ts";
 import type { Refuted } from "./sorts.ts";
 
-/** The claims that together are an invariant for any number of elements of these sets, and imply what the problem asks
- *  for: those that are not shown are dropped until all are (Houdini), and then those that the others do without, the last
- *  ones first. Null: there is no such part, or `isOver` was true before it was found. */
+/** Returns a subset of the claims that is inductive for any size of these sets, and implies the problem's checks.
+ *  Houdini drops the claims that are not proved until all are; then the redundant ones are dropped, the last first.
+ *  Null if there is no such subset, or if `isOver` became true first. */
 export async function partForAll(
   problem: Problem,
   claims: readonly NamedExpr[],
@@ -20,30 +20,31 @@ export async function partForAll(
 ): Promise<readonly NamedExpr[] | null> {
   const { next, program } = problem;
   if (next === null) return null;
-  const questions = new SizeQuestions(problem, open, evaluator, refuted, isOver);
+  const queries = new SizeQuestions(problem, open, evaluator, refuted, isOver);
   const actions = splitNext(program, next);
-  const holding = await shown(claims, (claim) => questions.holdsAtFirst(claim));
-  // what can be said of the initial states may still have no counterpart elsewhere
+  const holding = await provedBy(claims, (claim) => queries.holdsAtFirst(claim));
+  // a claim that can be encoded in the initial states may still have no encoding in an arbitrary state
   let part: readonly NamedExpr[] = [];
   for (const claim of holding) {
     const more = [...part, claim];
-    if (await questions.follows(together(more), claim).then(() => true, notLifted)) part = more;
+    if (await queries.follows(conjunction(more), claim).then(() => true, notLifted)) part = more;
   }
   for (let before = Infinity; part.length < before; ) {
     before = part.length;
     for (const { expr } of actions) {
       if (isOver() || part.length === 0) return null;
-      const known = together(part);
+      const known = conjunction(part);
       const after = part.map((claim) => ({ ...claim, primed: true }));
-      const isKept = await questions.holdsAfter(known, expr, after).catch(notLifted);
-      if (!isKept) part = await shown(part, (claim) => questions.holdsAfter(known, expr, [{ ...claim, primed: true }]));
+      const isKept = await queries.holdsAfter(known, expr, after).catch(notLifted);
+      if (!isKept)
+        part = await provedBy(part, (claim) => queries.holdsAfter(known, expr, [{ ...claim, primed: true }]));
     }
   }
-  const isEnough = async (some: readonly NamedExpr[]): Promise<boolean> => {
-    if (some.length === 0) return false;
-    const [{ name, span }] = some;
+  const isEnough = async (subset: readonly NamedExpr[]): Promise<boolean> => {
+    if (subset.length === 0) return false;
+    const [{ name, span }] = subset;
     return (
-      (await holdForAll(problem, { name, expr: together(some), span }, open, evaluator, refuted, isOver)).kind ===
+      (await holdForAll(problem, { name, expr: conjunction(subset), span }, open, evaluator, refuted, isOver)).kind ===
       "holds"
     );
   };
@@ -56,14 +57,14 @@ export async function partForAll(
   return part;
 }
 
-const together = (claims: readonly NamedExpr[]): Expr => ({
+const conjunction = (claims: readonly NamedExpr[]): Expr => ({
   kind: "and",
   items: claims.map(({ expr }) => expr),
   span: claims[0].span,
 });
 
-/** Those of the claims that are shown; what has no counterpart in logic is not. */
-async function shown(
+/** Returns the claims that `test` proves. One without a first-order encoding counts as unproved. */
+async function provedBy(
   claims: readonly NamedExpr[],
   test: (claim: NamedExpr) => Promise<boolean>,
 ): Promise<readonly NamedExpr[]> {

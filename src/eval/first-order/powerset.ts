@@ -1,6 +1,6 @@
 import { all, any, choose, type Formula, yes } from "./formula.ts";
-import { type Code, type Lifted, type LiftedSet, listed, noCode, NotLifted, same, setOf } from "./lifted.ts";
-import { described, filtered, image, subsets, union } from "./sets.ts";
+import { type Code, type Lifted, type LiftedSet, listed, notEncodable, NotLifted, same, setOf } from "./lifted.ts";
+import { setFromTests, filtered, image, subsets, union } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** A quantifier over the subsets of a larger set is not expanded. */
@@ -17,7 +17,7 @@ export function powerset(set: LiftedSet, vocabulary: Vocabulary): LiftedSet {
   };
   const whole = subsets(set, vocabulary.declare);
   const some: LiftedSet["some"] = (check) => {
-    const sets = cover() ?? noCode("a quantifier ranges over all subsets of a large set");
+    const sets = cover() ?? notEncodable("a quantifier ranges over all subsets of a large set");
     return any(sets.map((subset) => all([whole.has(subset), check(subset)])));
   };
   return {
@@ -29,7 +29,7 @@ export function powerset(set: LiftedSet, vocabulary: Vocabulary): LiftedSet {
     arbitrary,
     pick: (check) => check(arbitrary([])([])),
     code() {
-      const elements = set.cover?.() ?? noCode("a set has elements that are sets of unbounded size");
+      const elements = set.cover?.() ?? notEncodable("a set has elements that are sets of unbounded size");
       return { sorts: elements.map(() => "Bool"), of: (v) => elements.map((x) => setOf(v).has(x)) };
     },
   };
@@ -95,6 +95,6 @@ function family(set: LiftedSet, parameters: readonly string[], vocabulary: Vocab
         const value = element([...args, k]);
         return all([isUsed([...args, k]), set.has(value), check(value)]);
       });
-    return described({ some, has: (v) => all([set.has(v), some((x) => same(x, v))]) });
+    return setFromTests({ some, has: (v) => all([set.has(v), some((x) => same(x, v))]) });
   };
 }

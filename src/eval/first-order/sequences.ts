@@ -9,14 +9,14 @@ import {
   type Lifted,
   type LiftedFunction,
   type LiftedSet,
-  noCode,
+  notEncodable,
   nothing,
   scalarTerm,
   type Single,
   termOf,
   test,
 } from "./lifted.ts";
-import { described } from "./sets.ts";
+import { setFromTests } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** A sequence of any length. `at` is meaningless outside `1..length`. */
@@ -29,7 +29,7 @@ function lengthOf(v: Single): Formula {
   if (v === nothing) return "0";
   const f = functionOf(v);
   if (f?.keys?.every((key, i) => key === i + 1) === true) return String(f.keys.length);
-  return f?.domain.length ?? noCode("a value may not be a sequence");
+  return f?.domain.length ?? notEncodable("a value may not be a sequence");
 }
 
 /** Throws NotLifted unless the value is a sequence by construction. */
@@ -78,11 +78,14 @@ export function sequences(vocabulary: Vocabulary, set: LiftedSet): LiftedSet {
       assumeFirstOccurrences,
     });
   };
-  return withExactPick(described({ has, arbitrary, some: () => noCode("a quantifier ranges over all sequences") }));
+  return withExactPick(
+    setFromTests({ has, arbitrary, some: () => notEncodable("a quantifier ranges over all sequences") }),
+  );
 }
 
-/** Returns the axiom that each item, if it is a scalar, has a least positive index. This instance of well-ordering needs
- *  induction, which Z3 does not do. It is stated in two parts, because Z3 rejects a trigger that its own body matches. */
+/** Returns the axiom that each item, if it is a scalar, has a least positive index. This instance of well-ordering
+ *  needs induction, which Z3 does not do. It is stated in two parts, because Z3 rejects a trigger that its own body
+ *  matches. */
 function firstOccurrences(
   vocabulary: Vocabulary,
   parameters: readonly string[],
@@ -92,7 +95,8 @@ function firstOccurrences(
   // the new symbols cannot describe a different sequence for each value of a bound variable
   if (sample === undefined || freeVariables(sample.term).length > 0) return yes;
   const { sort } = sample;
-  const termAt = (args: readonly Formula[]): Formula => scalarTerm(item(args))?.term ?? noCode("an item is no scalar");
+  const termAt = (args: readonly Formula[]): Formula =>
+    scalarTerm(item(args))?.term ?? notEncodable("an item is no scalar");
   const [occurs, first] = ["Bool", "Int"].map((result) => vocabulary.declare([...parameters, sort], result));
   const forAll = (last: string, holds: (outer: readonly Formula[], x: Formula) => Formula): Formula => {
     const violated = (outer: readonly Formula[]): Formula =>

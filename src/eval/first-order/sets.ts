@@ -1,3 +1,4 @@
+// Constructors of lifted sets: union, filter, image, product, powerset and function set.
 import { equalValues, type Value } from "../../core/value/index.ts";
 import { all, any, type Formula, no, not } from "./formula.ts";
 import {
@@ -11,7 +12,7 @@ import {
   type Lifted,
   type LiftedSet,
   listed,
-  noCode,
+  notEncodable,
   nothing,
   NotLifted,
   same,
@@ -26,14 +27,14 @@ type Check = (value: Lifted) => Formula;
 /** Counting the elements of a cover takes quadratic time. */
 const maxCover = 128;
 
-/** A set that nothing is known of but these tests. */
-export function described(set: Pick<LiftedSet, "has" | "some"> & Partial<LiftedSet>): LiftedSet {
+/** Builds a set from its membership test and its quantifier. Its other operations have defaults, or throw NotLifted. */
+export function setFromTests(set: Pick<LiftedSet, "has" | "some"> & Partial<LiftedSet>): LiftedSet {
   return {
     kind: "set",
     pick: set.some,
     sample: set.some,
-    arbitrary: () => noCode("a value is chosen from a set that depends on the state"),
-    code: () => noCode("a set has elements that cannot be encoded as first-order terms"),
+    arbitrary: () => notEncodable("a value is chosen from a set that depends on the state"),
+    code: () => notEncodable("a set has elements that cannot be encoded as first-order terms"),
     ...set,
   };
 }
@@ -47,18 +48,18 @@ export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet =
   pick: (check) => any([a.pick(check), b.pick(check)]),
   sample: (check) => any([a.sample(check), b.sample(check)]),
   arbitrary(parameters) {
-    const [first, one, other] = [declare(parameters, "Bool"), a.arbitrary(parameters), b.arbitrary(parameters)];
+    const [first, left, other] = [declare(parameters, "Bool"), a.arbitrary(parameters), b.arbitrary(parameters)];
     return (args) =>
       cases([
-        { when: first(args), value: one(args) },
+        { when: first(args), value: left(args) },
         { when: not(first(args)), value: other(args) },
       ]);
   },
   code() {
-    const [one, other] = [a.code(), b.code()];
+    const [left, other] = [a.code(), b.code()];
     return {
-      sorts: ["Bool", ...one.sorts, ...other.sorts],
-      of: (v) => [a.has(v), ...one.of(v), ...other.of(v)],
+      sorts: ["Bool", ...left.sorts, ...other.sorts],
+      of: (v) => [a.has(v), ...left.of(v), ...other.of(v)],
     };
   },
 });
@@ -71,7 +72,7 @@ export function filtered(set: LiftedSet, passes: Check): LiftedSet {
       const isKept = passes(v);
       return isKept === no ? no : all([isKept, check(v)]);
     };
-  return described({
+  return setFromTests({
     cover: () => set.cover?.()?.filter((v) => passes(v) !== no),
     isFinite: set.isFinite === true,
     has: (v) => all([set.has(v), passes(v)]),
@@ -82,7 +83,7 @@ export function filtered(set: LiftedSet, passes: Check): LiftedSet {
   });
 }
 
-/** The set of `f` of elements of these sets; `f` is given one of each. */
+/** Returns `{f(x, y) : x \in S, y \in T}` for these sets. */
 export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]) => Lifted): LiftedSet {
   const through =
     (by: "some" | "pick" | "sample") =>
@@ -91,7 +92,7 @@ export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]
         values.length === sets.length ? check(f(values)) : sets[values.length][by]((v) => visit([...values, v]));
       return visit([]);
     };
-  return described({
+  return setFromTests({
     isFinite: sets.every((set) => set.isFinite === true),
     cover() {
       let rows: readonly (readonly Lifted[])[] = [[]];
@@ -108,7 +109,8 @@ export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]
   });
 }
 
-/** Returns `mapped` as a type: its elements and subsets are chosen as the images of elements and subsets of the domain. */
+/** Returns `mapped` as a type: its elements and subsets are chosen as the images of elements and subsets of the
+ *  domain. */
 export function image(sets: readonly LiftedSet[], f: (values: readonly Lifted[]) => Lifted): LiftedSet {
   const keys = sets.map((_, i) => i + 1);
   const domain = sets.length === 1 ? sets[0] : product(keys, sets);
@@ -123,9 +125,9 @@ export function image(sets: readonly LiftedSet[], f: (values: readonly Lifted[])
       test(value, (v) => {
         if (key === undefined) key = fieldOfArgument(domain, at);
         const record = functionOf(v);
-        const own = key;
-        if (own === null || record?.keys?.some((k) => equalValues(k, own)) !== true) return set.has(v);
-        const x = record.at(ground(own));
+        const argumentKey = key;
+        if (argumentKey === null || record?.keys?.some((k) => equalValues(k, argumentKey)) !== true) return set.has(v);
+        const x = record.at(ground(argumentKey));
         const isInDomain = domain.has(x);
         return isInDomain === "false" ? isInDomain : all([isInDomain, same(at(x), v)]);
       }),
@@ -150,7 +152,7 @@ function fieldOfArgument(domain: LiftedSet, at: (x: Lifted) => Lifted): Value | 
   }
 }
 
-/** All tuples or records that have an element of each set under these keys. */
+/** Returns the set of all tuples or records that have an element of each set under the corresponding key. */
 export function product(keys: readonly Value[], sets: readonly LiftedSet[]): LiftedSet {
   const made = mapped(sets, (values) => withKeys(keys, values));
   const part = (value: Lifted, i: number): Lifted => each(value, (v) => functionOf(v)?.at(ground(keys[i])) ?? nothing);
@@ -180,30 +182,30 @@ export function product(keys: readonly Value[], sets: readonly LiftedSet[]): Lif
   };
 }
 
-/** SUBSET. */
+/** Returns `SUBSET set`. */
 export function subsets(set: LiftedSet, declare: Declare): LiftedSet {
   const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
     const { sorts, of } = set.code();
     const has = declare([...parameters, ...sorts], "Bool");
     return (args) => filtered(set, (v) => has([...args, ...of(v)]));
   };
-  return described({
+  return setFromTests({
     has: (value) => test(value, (v) => within(setOf(v), set)),
-    some: () => noCode("a quantifier ranges over all subsets of a set"),
+    some: () => notEncodable("a quantifier ranges over all subsets of a set"),
     pick: (check) => check(arbitrary([])([])),
     sample: (check) => any([check(listed([], null)), check(set), set.some((v) => check(listed([v], null)))]),
     arbitrary,
   });
 }
 
-/** `[domain -> range]` */
+/** Returns `[domain -> range]`. */
 export function functions(domain: LiftedSet, range: LiftedSet): LiftedSet {
   const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
     const { sorts, of } = domain.code();
     const value = range.arbitrary([...parameters, ...sorts]);
     return (args) => ({ kind: "function", domain, keys: null, at: (key) => value([...args, ...of(key)]) });
   };
-  return described({
+  return setFromTests({
     has: (value) =>
       test(value, (v) => {
         const f = functionOf(v);
@@ -211,16 +213,16 @@ export function functions(domain: LiftedSet, range: LiftedSet): LiftedSet {
           ? foreignMember(v)
           : all([same(f.domain, domain), not(f.domain.some((key) => not(range.has(f.at(key)))))]);
       }),
-    some: () => noCode("a quantifier ranges over a set of functions"),
+    some: () => notEncodable("a quantifier ranges over a set of functions"),
     pick: (check) => check(arbitrary([])([])),
     sample: (check) => range.sample((value) => check({ kind: "function", domain, keys: null, at: () => value })),
     arbitrary,
   });
 }
 
-/** UNION. */
-export const joined = (sets: LiftedSet): LiftedSet =>
-  described({
+/** Returns `UNION sets`. */
+export const bigUnion = (sets: LiftedSet): LiftedSet =>
+  setFromTests({
     has: (v) => sets.some((set) => setOf(set).has(v)),
     some: (check) => sets.some((set) => setOf(set).some(check)),
     pick: (check) => sets[sets.cover?.() === undefined ? "pick" : "some"]((set) => setOf(set).pick(check)),

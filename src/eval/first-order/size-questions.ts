@@ -9,12 +9,13 @@ import { Lifter, type Scope } from "./lifter.ts";
 import { type Refuted, Vocabulary } from "./sorts.ts";
 import { type States, take } from "./take.ts";
 
-const nothing: Scope = { locals: new Map(), now: [], next: [], primed: false };
+const emptyScope: Scope = { locals: new Map(), now: [], next: [], primed: false };
 
-/** A predicate of a state, or of a step: `primed`: of the state after it. */
+/** A predicate to prove. If it is `primed`, it is about the state after the step. */
 export interface Claimed extends NamedExpr {
   readonly primed: boolean;
-  /** Set only if the claim holds before the step: the variables that it reads. A step that changes none preserves it. */
+  /** Set only if the claim holds before the step: the variables that it reads. A step that changes none preserves
+   *  it. */
   readonly frame?: readonly VariableId[];
 }
 
@@ -22,8 +23,9 @@ export interface Claimed extends NamedExpr {
 export type Known =
   Expr | { readonly kind: "selected"; readonly always: Expr; readonly selected: ReadonlyMap<Formula, Expr> };
 
-/** Questions about a problem with sets of any size, at least one element each, for a solver of quantified formulas. Each
- *  is whether something is shown; false also where that is not known. Throws `NotLifted` for an expression without a counterpart in logic. */
+/** Proof queries about a problem whose parameter sets have any non-zero size, for a solver of quantified formulas. Each
+ *  method returns whether its claim was proved, so false also means unknown. Throws `NotLifted` for an expression
+ *  without a first-order encoding. */
 export class SizeQuestions {
   readonly #problem: Problem;
   readonly #open: readonly FreeSet[] | "arithmetic";
@@ -31,11 +33,12 @@ export class SizeQuestions {
   readonly #refuted: Refuted;
   readonly #isOver: () => boolean;
   readonly #hasFiniteStates: boolean;
-  readonly #ofText: (text: string) => Promise<boolean>;
+  readonly #isTextRefuted: (text: string) => Promise<boolean>;
   readonly #quorums = new Set<string>();
 
-  /** `isOver`: nothing is shown from now on. Writing a question down may take a second. `open`: "arithmetic" for the
-   *  configured constants, with unbounded integers, sets and sequences in the state. */
+  /** `open` are the parameter sets, or "arithmetic" for the configured constants with unbounded integers, sets and
+   *  sequences in the state. Once `isOver` is true, nothing more is proved; it is polled because encoding a query may
+   *  take a second. */
   constructor(
     problem: Problem,
     open: readonly FreeSet[] | "arithmetic",
@@ -49,51 +52,53 @@ export class SizeQuestions {
     this.#hasFiniteStates = open === "arithmetic" && hasFiniteStates(problem);
     this.#evaluator = evaluator;
     this.#refuted = refuted;
-    this.#ofText = remember((text: string) => refuted([text]));
+    this.#isTextRefuted = remember((text: string) => refuted([text]));
   }
 
-  /** Listed quorums that were spoken of so far: they may be any sets that have members in common as these do. */
+  /** The listed quorums that the queries so far have used. They may be any sets that intersect as the configured ones
+   *  do. */
   get quorums(): readonly string[] {
     return [...this.#quorums];
   }
 
-  /** Does the constant predicate hold? */
+  /** Whether the constant predicate holds. */
   holds(constant: NamedExpr): Promise<boolean> {
-    return this.#isRefuted((l) => breaks(l, constant, nothing));
+    return this.#isRefuted((l) => violates(l, constant, emptyScope));
   }
 
-  /** Does it hold in all initial states? */
+  /** Whether the claim holds in all initial states. */
   holdsAtFirst(claim: NamedExpr): Promise<boolean> {
     const { init } = this.#problem;
-    const taking = { assigns: "now", orFails: true, isAsked: true } as const;
+    const mode = { assigns: "now", orFails: true, isPositive: true } as const;
     return this.#isRefuted((l) =>
-      init === null ? "false" : take(l, init, nothing, taking, (states) => breaks(l, claim, at(states))),
+      init === null ? "false" : take(l, init, emptyScope, mode, (states) => violates(l, claim, scopeOf(states))),
     );
   }
 
-  /** Does it hold wherever `known` does? */
+  /** Whether `known` implies the claim. */
   follows(known: Known, claim: NamedExpr): Promise<boolean> {
-    return this.#isRefuted((l) => assumed(l, known, (states) => breaks(l, claim, at(states))));
+    return this.#isRefuted((l) => assumed(l, known, (states) => violates(l, claim, scopeOf(states))));
   }
 
-  /** Do all of them hold of the steps of `action` from where `known` holds? `orFails`: it is also shown that the action
-   *  can be evaluated there. Without it, the answer counts only if another query has shown that. */
+  /** Whether all claims hold for each step of `action` from a state that satisfies `known`. With `orFails`, it also
+   *  proves that the action can be evaluated there; without it, the answer counts only if another query has proved
+   *  that. */
   holdsAfter(known: Known, action: Expr, claims: readonly Claimed[], orFails = true): Promise<boolean> {
     return this.#isRefuted((l) =>
       assumed(l, known, (before) =>
-        take(l, action, at(before), { assigns: "next", orFails, isAsked: true }, (states) =>
-          any(claims.map((c) => (isFramed(c, states) ? no : breaks(l, c, { ...at(states), primed: c.primed })))),
+        take(l, action, scopeOf(before), { assigns: "next", orFails, isPositive: true }, (states) =>
+          any(claims.map((c) => (isFramed(c, states) ? no : violates(l, c, { ...scopeOf(states), primed: c.primed })))),
         ),
       ),
     );
   }
 
-  /** Is there a successor wherever `known` holds? */
+  /** Whether every state that satisfies `known` has a successor. */
   hasSuccessor(known: Known): Promise<boolean> {
     const { next } = this.#problem;
-    const taking = { assigns: "next", orFails: false, isAsked: false } as const;
+    const mode = { assigns: "next", orFails: false, isPositive: false } as const;
     return this.#isRefuted((l) =>
-      assumed(l, known, (states) => (next === null ? "true" : not(take(l, next, at(states), taking, () => "true")))),
+      assumed(l, known, (states) => (next === null ? "true" : not(take(l, next, scopeOf(states), mode, () => "true")))),
     );
   }
 
@@ -103,15 +108,15 @@ export class SizeQuestions {
     const open = this.#open === "arithmetic" ? [] : this.#open;
     const text = formula(new Lifter(this.#evaluator, open, vocabulary, this.#isOver, this.#hasFiniteStates));
     vocabulary.listed.forEach((name) => this.#quorums.add(name));
-    const axioms = await vocabulary.axioms((lines) => this.#ofText(lines.join("\n"))); // which also says whether there are quorums
+    const axioms = await vocabulary.axioms((lines) => this.#isTextRefuted(lines.join("\n"))); // which also says whether there are quorums
     return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${text})`]);
   }
 }
 
-const breaks = (lifter: Lifter, { expr }: NamedExpr, scope: Scope): Formula =>
+const violates = (lifter: Lifter, { expr }: NamedExpr, scope: Scope): Formula =>
   any([failures(lifter, expr, scope), not(lifter.truth(expr, scope))]);
 
-const at = (states: States): Scope => ({ ...nothing, ...states });
+const scopeOf = (states: States): Scope => ({ ...emptyScope, ...states });
 
 const isFramed = ({ frame }: Claimed, { now, next }: States): boolean =>
   frame?.every((v) => now[v] !== undefined && now[v] === next[v]) ?? false;
@@ -121,11 +126,11 @@ function assumed(lifter: Lifter, known: Known, then: (states: States) => Formula
     return take(
       lifter,
       known,
-      nothing,
-      { assigns: "now", orFails: false, isAsked: true, isFinite: lifter.hasFiniteStates },
+      emptyScope,
+      { assigns: "now", orFails: false, isPositive: true, isFinite: lifter.hasFiniteStates },
       then,
     );
   return assumed(lifter, known.always, (states) =>
-    all([...[...known.selected].map(([on, e]) => any([not(on), lifter.truth(e, at(states))])), then(states)]),
+    all([...[...known.selected].map(([on, e]) => any([not(on), lifter.truth(e, scopeOf(states))])), then(states)]),
   );
 }

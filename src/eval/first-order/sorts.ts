@@ -1,3 +1,4 @@
+// The vocabulary of one first-order query: its sorts, functions and axioms, as SMT-LIB.
 import { exactText, type Value } from "../../core/value/index.ts";
 import { commonOffset, freeVariables, withCanonicalNames } from "./bound-variables.ts";
 import { haveCommonMembers } from "./free-sets.ts";
@@ -19,12 +20,12 @@ import {
   within,
 } from "./lifted.ts";
 
-/** Asks the solver whether no model satisfies all of these lines. */
+/** Returns whether the solver finds these lines of SMT-LIB unsatisfiable. */
 export type Refuted = (lines: readonly string[]) => Promise<boolean>;
 
-/** Subsets of a sized set that the spec chooses by their number of elements, or that the configuration lists. */
+/** Subsets of a parameter set that the spec chooses by their cardinality, or that the configuration lists. */
 export type Quorums =
-  /** `condition`: of the number `q` of elements of one, and the number `n` of all. */
+  /** `condition` relates the size `q` of a quorum to the size `n` of the whole set. */
   | { readonly kind: "counted"; readonly condition: Formula }
   | { readonly kind: "listed"; readonly name: string; readonly sets: readonly Value[] };
 
@@ -40,19 +41,19 @@ const maxRelated = 12;
 /** The length of a term that `shared` repeats. */
 const maxUnnamed = 200;
 
-/** The sorts and functions of one question to the solver, as they are made. */
+/** Declares the sorts and functions of one query as the encoding needs them. */
 export class Vocabulary {
   readonly #lines: string[] = [];
   readonly #sets = new Map<string, LiftedSet>();
   readonly #quorums = new Map<string, { readonly sort: string; readonly of: string; readonly quorums: Quorums }>();
-  /** Elements with a name, by sort; there are no others where it is not open. */
+  /** The named elements of each sort. A sort that is not open has no others. */
   readonly #elements = new Map<string, { readonly named: Set<string>; readonly isOpen: boolean }>();
   readonly #enumerations = new Map<string, string>();
   readonly #setNames: string[] = [];
-  #names = 0;
+  #functionCount = 0;
   /** The enclosing bound variables x1, x2, ... */
   readonly #bound: { readonly sort: string }[] = [];
-  /** Counts the terms that mention all of them. */
+  /** Counts the calls of `enclosing`, whose results mention all bound variables. */
   #enclosed = 0;
   readonly #auxiliaries = new Map<string, readonly ReturnType<Declare>[]>();
   /** The auxiliary functions that depend on no bound variable, by name. */
@@ -67,7 +68,7 @@ export class Vocabulary {
     this.hasArithmetic = hasArithmetic;
   }
 
-  /** Returns a sort of so many constants, the same for the same key. */
+  /** Returns an enumeration sort with `size` constants, the same for the same key. */
   enumeration(key: string, size: number): { readonly sort: string; readonly constants: readonly Formula[] } {
     const sort = this.#enumerations.get(key) ?? `E${this.#enumerations.size}`;
     const constants = Array.from({ length: size }, (_, i) => `${sort}_${i}`);
@@ -92,7 +93,8 @@ export class Vocabulary {
   }
 
   /** Returns `holds` of an integer term, encoded as for an unknown. The encoding for a numeral is simplified, and may
-   *  then disagree with that for an equal unknown where the expression has no value, which would make an axiom false. */
+   *  then disagree with that for an equal unknown where the expression has no value, which would make an axiom
+   *  false. */
   instance(term: Formula, holds: (term: Formula) => Formula): Formula {
     const name = `x${this.#bound.push({ sort: "Int" })}`;
     try {
@@ -158,8 +160,8 @@ export class Vocabulary {
     if (axiom !== yes && !this.#lines.includes(line)) this.#lines.push(line);
   }
 
-  /** Returns integer functions with these parameters that depend only on `name` and on the set of the integers that satisfy
-   *  `holds`. They are the same for the same formula, and satisfy `axiom`; see `assume`. */
+  /** Returns integer functions with these parameters that depend only on `name` and on the set of the integers that
+   *  satisfy `holds`. They are the same for the same formula, and satisfy `axiom`; see `assume`. */
   auxiliary(
     name: string,
     holds: (term: Formula) => Formula,
@@ -177,8 +179,8 @@ export class Vocabulary {
     const { args, sorts } = this.#parametersOf(set);
     const key = [name, ...sorts, withCanonicalNames(`${args.join(" ")} ${set}`)].join(" ");
     const known = this.#auxiliaries.get(key);
-    const symbols = known ?? signatures.map((own) => this.declare([...sorts, ...own], "Int"));
-    const functions = symbols.map((f) => (own: readonly Formula[]) => f([...args, ...own]));
+    const symbols = known ?? signatures.map((extra) => this.declare([...sorts, ...extra], "Int"));
+    const functions = symbols.map((f) => (extra: readonly Formula[]) => f([...args, ...extra]));
     if (known !== undefined) return functions;
     this.#auxiliaries.set(key, symbols);
     this.assume(axiom(functions), args);
@@ -216,7 +218,7 @@ export class Vocabulary {
     return call(name, args);
   }
 
-  /** The options for Z3, and what was declared. */
+  /** The options for Z3, followed by the declarations. */
   get lines(): readonly string[] {
     if (!this.hasArithmetic) return this.#lines;
     const hasFunctions = this.#lines.some((line) => /^\(declare-fun \w+ \(\w/.test(line));
@@ -234,24 +236,24 @@ export class Vocabulary {
     return [...this.#quorums.values()].flatMap(({ quorums }) => (quorums.kind === "listed" ? [quorums.name] : []));
   }
 
-  /** That elements with different names differ, and that quorums have a member in common, where they do whatever the
-   *  number of elements. Throws NotLifted where quorums may not exist, since a sort has an element, and where a
-   *  set that contains a quorum may not be one. */
+  /** Returns the axioms that named elements are distinct, and that quorums intersect where they do at every size.
+   *  Throws NotLifted if the set of quorums may be empty, since a sort never is, or if a superset of a quorum may not
+   *  be a quorum. */
   async axioms(refuted: Refuted): Promise<readonly string[]> {
     const found = [...this.#elements].flatMap(([sort, { named, isOpen }]) => {
       const terms = [...named].map(termOfElement);
-      const isOne = any(terms.map((t) => `(= x ${t})`));
+      const isMember = any(terms.map((t) => `(= x ${t})`));
       return [
         ...(terms.length < 2 ? [] : [`(assert (distinct ${terms.join(" ")}))`]),
-        ...(isOpen ? [] : [`(assert (forall ((x ${sort})) ${isOne}))`]),
+        ...(isOpen ? [] : [`(assert (forall ((x ${sort})) ${isMember}))`]),
       ];
     });
     const list = [...this.#quorums.values()];
     for (const [i, a] of list.entries()) {
-      if (!(await areMany(a.quorums, refuted)))
+      if (!(await isUpwardClosed(a.quorums, refuted)))
         throw new NotLifted("the quorums may not be a non-empty family closed under supersets");
       for (const b of list.slice(i)) {
-        if (a.of !== b.of || !(await meet(a.quorums, b.quorums, refuted))) continue;
+        if (a.of !== b.of || !(await alwaysIntersect(a.quorums, b.quorums, refuted))) continue;
         const both = all([call(`${a.sort}_has`, ["a", "x"]), call(`${b.sort}_has`, ["b", "x"])]);
         found.push(`(assert (forall ((a ${a.sort}) (b ${b.sort})) (exists ((x ${a.of})) ${both})))`);
       }
@@ -260,24 +262,25 @@ export class Vocabulary {
   }
 
   readonly declare: Declare = (parameters, result) => {
-    const name = `f${++this.#names}`;
+    const name = `f${++this.#functionCount}`;
     this.#lines.push(`(declare-fun ${name} (${parameters.join(" ")}) ${result})`);
     return (args) => call(name, args);
   };
 
-  /** A set of any number of values, at least one, or of those with these names. They are model values or strings. */
+  /** Returns a parameter set of model values or strings. It has any non-zero size, or exactly the elements in
+   *  `only`. */
   sized(name: string, only: readonly string[] | null = null, isString = false): LiftedSet {
     const sort = this.#sortOf(name);
     const known = this.#sets.get(sort);
     if (known !== undefined) return known;
-    const set = this.#sort(sort, () => null, null, isString);
+    const set = this.#declareSort(sort, () => null, null, isString);
     this.#sets.set(sort, set);
     this.#elements.set(sort, { named: new Set(), isOpen: only === null });
     only?.forEach((element) => this.named(name, element));
     return set;
   }
 
-  /** An element of a set that was made by `sized`, by its name. */
+  /** Returns the element with this name of a set that `sized` has declared. */
   named(name: string, element: string): Lifted {
     const sort = this.#sortOf(name);
     const named = this.#elements.get(sort)?.named;
@@ -287,7 +290,7 @@ export class Vocabulary {
     return { kind: "element", sort, term, members: null, isString: false };
   }
 
-  /** Some subsets of that set. */
+  /** Returns a sort of quorums over the parameter set `of`. */
   quorums(of: string, quorums: Quorums): LiftedSet {
     const base = this.sized(of);
     // LOCAL definitions of different modules may share a name
@@ -298,7 +301,7 @@ export class Vocabulary {
     const sort = `Q${this.#quorums.size}`;
     const membersOf = (term: Formula): LiftedSet =>
       filtered(base, (v) => call(`${sort}_has`, [term, ...base.code().of(v)]));
-    const set = this.#sort(sort, membersOf, (v) =>
+    const set = this.#declareSort(sort, membersOf, (v) =>
       quorums.kind === "listed"
         ? set.some((q) => same(q, v))
         : all([within(setOf(v), base), set.some((q) => within(setOf(q), setOf(v)))]),
@@ -309,26 +312,26 @@ export class Vocabulary {
     return set;
   }
 
-  /** `hasSet`: of quorums, whether a set is one. */
-  #sort(
+  /** Declares an uninterpreted sort, and returns it as a set. For quorums, `hasSet` tests whether a set is one. */
+  #declareSort(
     sort: string,
     membersOf: (term: Formula) => LiftedSet | null,
     hasSet: ((set: Lifted) => Formula) | null = null,
     isString = false,
   ): LiftedSet {
     this.#lines.push(`(declare-sort ${sort} 0)`);
-    const anyOne = this.declare([], sort)([]);
+    const someElement = this.declare([], sort)([]);
     const element = (term: Formula): Lifted => ({ kind: "element", sort, term, members: membersOf(term), isString });
-    const isOne = (v: Single): v is LiftedElement => v.kind === "element" && v.sort === sort;
+    const isMember = (v: Single): v is LiftedElement => v.kind === "element" && v.sort === sort;
     const hasOther = (v: Single): Formula => {
-      if (isString) return same(element(anyOne), v); // which says whether they can be compared
+      if (isString) return same(element(someElement), v); // which says whether they can be compared
       if (hasSet === null) return no; // an untyped model value differs from any other value
       return isSet(v) ? hasSet(v) : foreignMember(v);
     };
     const some: LiftedSet["some"] = (check) => this.exists(sort, (name) => check(element(name)));
     return {
       kind: "set",
-      has: (value) => test(value, (v) => (isOne(v) ? yes : hasOther(v))),
+      has: (value) => test(value, (v) => (isMember(v) ? yes : hasOther(v))),
       some,
       pick: some,
       sample: some,
@@ -340,8 +343,8 @@ export class Vocabulary {
         sorts: [sort],
         of: (value) => [
           termOf(value, (v) => {
-            if (hasSet !== null && isSet(v) && !isOne(v)) throw new NotLifted("a set may be a quorum");
-            return isOne(v) ? v.term : anyOne;
+            if (hasSet !== null && isSet(v) && !isMember(v)) throw new NotLifted("a set may be a quorum");
+            return isMember(v) ? v.term : someElement;
           }),
         ],
       }),
@@ -351,8 +354,8 @@ export class Vocabulary {
 
 const termOfElement = (name: string): Formula => `|element ${name}|`;
 
-/** Are all elements together a quorum, and each set that contains one, whatever their number? */
-const areMany = async (quorums: Quorums, refuted: Refuted): Promise<boolean> =>
+/** Whether, at every size, the whole set is a quorum and so is each superset of a quorum. */
+const isUpwardClosed = async (quorums: Quorums, refuted: Refuted): Promise<boolean> =>
   quorums.kind === "listed" ||
   refuted([
     "(declare-const n Int) (declare-const p Int) (declare-const r Int)",
@@ -361,8 +364,8 @@ const areMany = async (quorums: Quorums, refuted: Refuted): Promise<boolean> =>
     `  (and (let ((q p)) ${quorums.condition}) (let ((q r)) (not ${quorums.condition})))))`,
   ]);
 
-/** Has each of the first quorums a member in common with each of the second ones? */
-async function meet(a: Quorums, b: Quorums, refuted: Refuted): Promise<boolean> {
+/** Whether every quorum of `a` intersects every quorum of `b`. */
+async function alwaysIntersect(a: Quorums, b: Quorums, refuted: Refuted): Promise<boolean> {
   if (a.kind === "listed" && b.kind === "listed") return haveCommonMembers(a.sets, b.sets);
   if (a.kind === "listed" || b.kind === "listed") return false;
   return refuted([

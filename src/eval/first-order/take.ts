@@ -10,126 +10,137 @@ import { operand } from "./lift-builtin.ts";
 import type { Lifted } from "./lifted.ts";
 import type { Lifter, Scope, State } from "./lifter.ts";
 
-/** The variables of both states, as far as they have values. */
+/** The current and the next state, whose variables may be unassigned. */
 export interface States {
   readonly now: State;
   readonly next: State;
 }
 
-export interface Taking {
-  /** The state that the expression gives values to. */
+export interface AssignmentMode {
+  /** The state whose variables the predicate assigns. */
   readonly assigns: keyof States;
-  /** Where evaluating it may fail, the formula holds, too. */
+  /** The formula also holds where evaluating the predicate may fail. */
   readonly orFails: boolean;
-  /** The formula is asked to be satisfiable, so that values can be chosen from sets of sets and functions. Or its negation
-   *  is: then a few of these values are enough. */
-  readonly isAsked: boolean;
-  /** The sets that it gives to variables may be taken to be finite; absent: false. */
+  /** True if the formula occurs positively in a satisfiability query, so that choices can be Skolemized. False if it is
+   *  negated; a sample of the choices is then enough. */
+  readonly isPositive: boolean;
+  /** The sets that it assigns to variables may be assumed finite. Default false. */
   readonly isFinite?: boolean;
-  /** The expression is known to assign nothing; absent: false. */
+  /** The predicate is known to assign nothing. Default false. */
   readonly isTest?: boolean;
 }
 
-type Then = (states: States) => Formula;
+type Continuation = (states: States) => Formula;
 
-/** Reads a predicate as TLC does, giving values to variables from left to right: whether it has a way after which `then`
- *  holds. */
-export function take(lifter: Lifter, e: Expr, scope: Scope, taking: Taking, then: Then): Formula {
+/** Encodes Init or an action as TLC evaluates it, assigning variables from left to right. Returns the formula that some
+ *  branch of the predicate is enabled and `then` holds of the resulting states. */
+export function take(lifter: Lifter, e: Expr, scope: Scope, mode: AssignmentMode, then: Continuation): Formula {
   const { program } = lifter.evaluator;
-  const go = (x: Expr, inner: Scope, rest: Then = then): Formula => take(lifter, x, inner, taking, rest);
+  const encode = (x: Expr, inner: Scope, rest: Continuation = then): Formula => take(lifter, x, inner, mode, rest);
   const failing = (x: Expr, isAction = false): Formula =>
-    taking.orFails ? failures(lifter, x, scope, isAction) : "false";
+    mode.orFails ? failures(lifter, x, scope, isAction) : "false";
   const states: States = { now: scope.now, next: scope.next };
   const under = (condition: Formula, rest: () => Formula): Formula =>
     lifter.vocabulary.hasArithmetic && condition === "false" ? condition : all([condition, rest()]);
-  const test = asTest(lifter, e, scope, taking);
+  const test = asTest(lifter, e, scope, mode);
   if (test !== null) return any([test.fails, under(test.holds, () => then(states))]);
   switch (e.kind) {
     case "and": {
       const visit = (i: number, known: States): Formula =>
-        i === e.items.length ? then(known) : go(e.items[i], { ...scope, ...known }, (more) => visit(i + 1, more));
+        i === e.items.length ? then(known) : encode(e.items[i], { ...scope, ...known }, (more) => visit(i + 1, more));
       return visit(0, states);
     }
     case "or":
-      return any(e.items.map((item) => go(item, scope)));
+      return any(e.items.map((item) => encode(item, scope)));
     case "exists":
       return any([
         ...e.bindings.map((b) => failing(b.set)),
-        lifter.bind(e.bindings, scope, (inner) => go(e.body, inner), taking.isAsked ? picking(lifter, e) : "sample"),
+        lifter.bind(
+          e.bindings,
+          scope,
+          (inner) => encode(e.body, inner),
+          mode.isPositive ? quantifierFor(lifter, e) : "sample",
+        ),
       ]);
     case "if": {
       const condition = lifter.truth(e.condition, scope);
       return any([
         failing(e.condition),
-        under(condition, () => go(e.then, scope)),
-        under(not(condition), () => go(e.else, scope)),
+        under(condition, () => encode(e.then, scope)),
+        under(not(condition), () => encode(e.else, scope)),
       ]);
     }
     case "case": {
       const [arm, ...arms] = e.arms;
-      if (e.arms.length === 0) return e.other === null ? String(taking.orFails) : go(e.other, scope);
-      return go({ kind: "if", condition: arm.guard, then: arm.value, else: { ...e, arms }, span: e.span }, scope);
+      if (e.arms.length === 0) return e.other === null ? String(mode.orFails) : encode(e.other, scope);
+      return encode({ kind: "if", condition: arm.guard, then: arm.value, else: { ...e, arms }, span: e.span }, scope);
     }
     case "let":
-      return go(e.body, lifter.defined(e.definitions, scope));
+      return encode(e.body, lifter.defined(e.definitions, scope));
     case "apply":
-      return go(program.definitions[e.definition].body, lifter.applied(e, scope));
+      return encode(program.definitions[e.definition].body, lifter.applied(e, scope));
     case "local":
     case "apply-local": {
       const expansion = lifter.expansion(e.id, e.kind === "local" ? [] : e.arguments, scope);
-      if (expansion !== null) return go(expansion.body, expansion.scope);
+      if (expansion !== null) return encode(expansion.body, expansion.scope);
       break;
     }
     case "unchanged":
-      return unchanged(lifter, e, scope, taking, then);
+      return unchanged(lifter, e, scope, mode, then);
     case "builtin": {
       const [a, b] = e.arguments;
       const variable = ["=", "\\in", "\\subseteq"].includes(e.operator)
-        ? assigned(throughNames(program, operand(a)), taking)
+        ? assigned(throughNames(program, operand(a)), mode)
         : null;
-      if (variable === null || scope[taking.assigns][variable] !== undefined) break;
-      const put = (value: Lifted): Formula => then(withValue(states, taking, variable, value));
+      if (variable === null || scope[mode.assigns][variable] !== undefined) break;
+      const put = (value: Lifted): Formula => then(withValue(states, mode, variable, value));
       const right = e.operator === "\\subseteq" ? { ...call("SUBSET", operand(b)), span: e.span } : operand(b);
       if (e.operator === "=") return any([failing(right), put(lifter.value(right, scope))]);
-      return any([failing(right), chosen(lifter, right, scope, taking, put)]);
+      return any([failing(right), chooseFrom(lifter, right, scope, mode, put)]);
     }
     default:
   }
   return any([failing(e, true), under(lifter.truth(e, scope), () => then(states))]);
 }
 
-/** Returns the truth and the failure of a branching formula that assigns nothing, so that what follows it is encoded once
- *  and not for each branch. Null for any other formula. */
+/** Returns the truth and the failure of a branching formula that assigns nothing, so that what follows it is encoded
+ *  once and not for each branch. Null for any other formula. */
 function asTest(
   lifter: Lifter,
   e: Expr,
   scope: Scope,
-  taking: Taking,
+  mode: AssignmentMode,
 ): { readonly holds: Formula; readonly fails: Formula } | null {
   const isBranching = e.kind === "or" || e.kind === "exists" || e.kind === "if";
-  if (!isBranching || taking.isTest === true || !lifter.vocabulary.hasArithmetic) return null;
+  if (!isBranching || mode.isTest === true || !lifter.vocabulary.hasArithmetic) return null;
   let assigns = false;
-  const holds = take(lifter, e, scope, { ...taking, orFails: false, isTest: true }, ({ now, next }) => {
+  const holds = take(lifter, e, scope, { ...mode, orFails: false, isTest: true }, ({ now, next }) => {
     assigns ||= now !== scope.now || next !== scope.next;
     return yes;
   });
   if (assigns) return null;
-  return { holds, fails: taking.orFails ? take(lifter, e, scope, { ...taking, isTest: true }, () => no) : no };
+  return { holds, fails: mode.orFails ? take(lifter, e, scope, { ...mode, isTest: true }, () => no) : no };
 }
 
 const shiftsIndices = reaches((e) => e.kind === "builtin" && (e.operator === "Tail" || e.operator === "SubSeq"));
 
 /** An action that shifts one of several sequences gets a disjunct for each value of its parameters. With a symbolic
  *  parameter, a quantifier would apply one function to both `i` and `i + 1`, and Z3 misses the instances. */
-const picking = (lifter: Lifter, e: Expr): "pick" | "split" =>
+const quantifierFor = (lifter: Lifter, e: Expr): "pick" | "split" =>
   shiftsIndices(lifter.evaluator.program, e) ? "split" : "pick";
 
-/** Whether `put` holds for an element of the type. */
-function chosen(lifter: Lifter, type: Expr, scope: Scope, taking: Taking, put: (value: Lifted) => Formula): Formula {
+/** Returns the formula that `put` holds for some element of the type. */
+function chooseFrom(
+  lifter: Lifter,
+  type: Expr,
+  scope: Scope,
+  mode: AssignmentMode,
+  put: (value: Lifted) => Formula,
+): Formula {
   const { vocabulary, evaluator } = lifter;
   const set = lifter.set(type, scope);
-  if (!taking.isAsked) return set.sample(put);
-  const isFinite = taking.isFinite === true && freeLocals(type).size === 0 && !mapsSubsets(evaluator.program, type);
+  if (!mode.isPositive) return set.sample(put);
+  const isFinite = mode.isFinite === true && freeLocals(type).size === 0 && !mapsSubsets(evaluator.program, type);
   const choosing = (isOn: boolean, make: () => Formula): Formula => {
     const before = vocabulary.choosesFiniteSets;
     vocabulary.choosesFiniteSets = isOn;
@@ -140,14 +151,14 @@ function chosen(lifter: Lifter, type: Expr, scope: Scope, taking: Taking, put: (
   return choosing(isFinite, () => set.pick((value) => choosing(false, () => put(value))));
 }
 
-function withValue(states: States, { assigns }: Taking, variable: VariableId, value: Lifted): States {
+function withValue(states: States, { assigns }: AssignmentMode, variable: VariableId, value: Lifted): States {
   const changed = [...states[assigns]];
   changed[variable] = value;
   return { ...states, [assigns]: changed };
 }
 
-/** The variable that may get a value where this stands on the left. */
-function assigned(e: Expr, { assigns }: Taking): VariableId | null {
+/** Returns the variable that `e` assigns as the left side of `=` or `\in`; null if it is not such a variable. */
+function assigned(e: Expr, { assigns }: AssignmentMode): VariableId | null {
   const variable = assigns === "next" && e.kind === "prime" ? e.body : e;
   return variable.kind === "variable" && (assigns === "now" || e.kind === "prime") ? variable.variable : null;
 }
@@ -156,18 +167,18 @@ function unchanged(
   lifter: Lifter,
   e: Extract<Expr, { kind: "unchanged" }>,
   scope: Scope,
-  taking: Taking,
-  then: Then,
+  mode: AssignmentMode,
+  then: Continuation,
 ): Formula {
   const { body, span } = e;
   if (body.kind === "tuple") {
     const items = body.elements.map((x): Expr => ({ kind: "unchanged", body: x, span }));
-    return take(lifter, { kind: "and", items, span }, scope, taking, then);
+    return take(lifter, { kind: "and", items, span }, scope, mode, then);
   }
   if (body.kind === "apply" && body.arguments.length === 0) {
     const inner = lifter.evaluator.program.definitions[body.definition].body;
-    return take(lifter, { kind: "unchanged", body: inner, span }, scope, taking, then);
+    return take(lifter, { kind: "unchanged", body: inner, span }, scope, mode, then);
   }
   const equal = { kind: "builtin", operator: "=", arguments: [{ kind: "prime", body, span }, body], span } as const;
-  return take(lifter, equal, scope, taking, then);
+  return take(lifter, equal, scope, mode, then);
 }

@@ -18,10 +18,15 @@ export function addLabels(
   const used = bodies.flatMap(allStatements).flatMap(({ label }) => (label === null ? [] : [label.name]));
   const labeller = new Labeller(root, new Set(used), procedures);
   // in the order of the translator, which numbers the labels that it adds
-  const ofProcesses = processes?.map((p) => ({ ...p, body: labeller.label(p.body, null) })) ?? null;
-  const ofProcedures = procedures.map((p) => ({ ...p, body: labeller.label(p.body, p.name.text) }));
+  const labelledProcesses = processes?.map((p) => ({ ...p, body: labeller.label(p.body, null) })) ?? null;
+  const labelledProcedures = procedures.map((p) => ({ ...p, body: labeller.label(p.body, p.name.text) }));
   return {
-    algorithm: { ...algorithm, procedures: ofProcedures, processes: ofProcesses, body: labeller.label(body, null) },
+    algorithm: {
+      ...algorithm,
+      procedures: labelledProcedures,
+      processes: labelledProcesses,
+      body: labeller.label(body, null),
+    },
     missing: labeller.missing,
   };
 }
@@ -63,12 +68,12 @@ class Labeller {
     let reason = first;
     let labelled = false;
     const statements = list.map((statement) => {
-      let own = statement;
-      if (own.label !== null && inWith) throw refusal("a label", own);
-      if (reason !== null && inWith) throw refusal(`a statement that needs a label (${reason})`, own);
-      if (reason !== null) own = this.#requireLabel(own, reason);
-      if (own.label !== null) assigned = none;
-      const done = this.#statement(own, inWith, before, assigned);
+      let current = statement;
+      if (current.label !== null && inWith) throw refusal("a label", current);
+      if (reason !== null && inWith) throw refusal(`a statement that needs a label (${reason})`, current);
+      if (reason !== null) current = this.#requireLabel(current, reason);
+      if (current.label !== null) assigned = none;
+      const done = this.#statement(current, inWith, before, assigned);
       labelled ||= done.statement.label !== null;
       ({ assigned, next: reason } = done);
       return done.statement;
@@ -99,27 +104,27 @@ class Labeller {
       }
       case "while": {
         if (inWith) throw refusal("'while'", statement);
-        const own = this.#requireLabel(statement, "it is a 'while' statement");
+        const current = this.#requireLabel(statement, "it is a 'while' statement");
         return {
-          statement: mapParts(own, (part) => this.#list(part, null, false, none).statements),
+          statement: mapParts(current, (part) => this.#list(part, null, false, none).statements),
           next: null,
           assigned: none,
         };
       }
       case "with": {
         const { statements, next, assigned: inside } = this.#list(statement.body, null, true, inWith ? before : none);
-        const own = { ...statement, body: statements };
-        const twice = inWith ? undefined : [...inside].find((name) => before.has(name));
-        if (twice === undefined) return { statement: own, next, assigned: inside };
-        return { statement: this.#requireLabel(own, assignedTwice(twice)), next, assigned: none };
+        const current = { ...statement, body: statements };
+        const reassigned = inWith ? undefined : [...inside].find((name) => before.has(name));
+        if (reassigned === undefined) return { statement: current, next, assigned: inside };
+        return { statement: this.#requireLabel(current, assignedTwice(reassigned)), next, assigned: none };
       }
       default: {
         const names = this.#assignedBy(statement);
         const next = ["call", "return", "goto"].includes(statement.kind) ? `it follows '${statement.kind}'` : null;
-        const twice = names.find((name) => assigned.has(name));
-        if (twice === undefined) return { statement, next, assigned: new Set([...assigned, ...names]) };
-        if (inWith) throw refusal(`a second assignment to '${twice}'`, statement);
-        return { statement: this.#requireLabel(statement, assignedTwice(twice)), next, assigned: new Set(names) };
+        const reassigned = names.find((name) => assigned.has(name));
+        if (reassigned === undefined) return { statement, next, assigned: new Set([...assigned, ...names]) };
+        if (inWith) throw refusal(`a second assignment to '${reassigned}'`, statement);
+        return { statement: this.#requireLabel(statement, assignedTwice(reassigned)), next, assigned: new Set(names) };
       }
     }
   }
@@ -128,8 +133,8 @@ class Labeller {
     if (statement.kind === "assign") return [...new Set(statement.assignments.map(({ variable }) => variable.text))];
     if (statement.kind === "return") return ["stack", ...this.#locals];
     if (statement.kind !== "call") return [];
-    const ofThis = statement.procedure === this.#procedure || statement.after.kind === "return";
-    return ["stack", ...(ofThis ? this.#locals : [])];
+    const resetsLocals = statement.procedure === this.#procedure || statement.after.kind === "return";
+    return ["stack", ...(resetsLocals ? this.#locals : [])];
   }
 
   #requireLabel(statement: Statement, reason: string): Statement {
@@ -147,6 +152,6 @@ function assignedTwice(name: string): string {
   return `'${name}' was already assigned in this step`;
 }
 
-function refusal(what: string, statement: Statement): Refusal {
-  return new Refusal(plusCalDiagnostic("E149", { what }, (statement.calledAt ?? statement.at).span));
+function refusal(construct: string, statement: Statement): Refusal {
+  return new Refusal(plusCalDiagnostic("E149", { what: construct }, (statement.calledAt ?? statement.at).span));
 }

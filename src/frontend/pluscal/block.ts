@@ -1,3 +1,4 @@
+// Blocks of positioned tokens, from which the translation is assembled without disturbing the alignment of bullets.
 import type { Span } from "../../base/span.ts";
 
 /**

@@ -16,7 +16,7 @@ export function checkReferences(algorithm: Algorithm): readonly Diagnostic[] {
   const check = (statements: readonly Statement[], inProcedure: boolean): readonly Diagnostic[] => {
     const all = allStatements(statements);
     const labels = all.flatMap(({ label }) => (label === null ? [] : [label.name]));
-    return all.flatMap((statement) => findingsOf(statement, { labels, declared, procedures, inProcedure }));
+    return all.flatMap((statement) => checkStatement(statement, { labels, declared, procedures, inProcedure }));
   };
   return [
     ...procedures.flatMap((p) => check(p.body, true)),
@@ -32,7 +32,7 @@ interface Scope {
   readonly inProcedure: boolean;
 }
 
-function findingsOf(statement: Statement, scope: Scope): readonly Diagnostic[] {
+function checkStatement(statement: Statement, scope: Scope): readonly Diagnostic[] {
   const findings: Diagnostic[] = [];
   const near = (name: string, names: readonly string[]): string | null => nearest(name, names)[0] ?? null;
   const after = statement.kind === "call" ? statement.after : statement;
@@ -43,7 +43,7 @@ function findingsOf(statement: Statement, scope: Scope): readonly Diagnostic[] {
     if (name !== "Done" && !scope.labels.includes(name))
       findings.push(plusCalDiagnostic("E152", { name, near: near(name, scope.labels) }, span));
   }
-  if (statement.kind === "call") findings.push(...findingsOfCall(statement, scope.procedures));
+  if (statement.kind === "call") findings.push(...checkCall(statement, scope.procedures));
   if (statement.kind !== "assign") return findings;
   for (const { variable } of statement.assignments) {
     const { text: name, span } = variable;
@@ -53,15 +53,15 @@ function findingsOf(statement: Statement, scope: Scope): readonly Diagnostic[] {
   return findings;
 }
 
-function findingsOfCall(
+function checkCall(
   call: Extract<Statement, { kind: "call" }>,
   procedures: Algorithm["procedures"],
 ): readonly Diagnostic[] {
   const kind = "procedure";
   const name = call.procedure;
-  const procedure = procedures.find((one) => one.name.text === name);
+  const procedure = procedures.find((candidate) => candidate.name.text === name);
   if (procedure === undefined) {
-    const names = procedures.map((one) => one.name.text);
+    const names = procedures.map((candidate) => candidate.name.text);
     return [plusCalDiagnostic("E146", { kind, name, near: nearest(name, names)[0] ?? null }, call.span)];
   }
   const [wanted, given] = [procedure.parameters.length, call.arguments.length];

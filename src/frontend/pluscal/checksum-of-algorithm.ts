@@ -42,7 +42,7 @@ class Describer {
   algorithm(): string {
     const { name, variables, definitions, procedures, processes, body } = this.#algorithm;
     const declared = (left: number): string => sequence(variables, left, variable);
-    const called = (left: number): string => sequence(procedures, left, (one, at) => this.#procedure(one, at));
+    const called = (left: number): string => sequence(procedures, left, (item, at) => this.#procedure(item, at));
     if (processes === null)
       return record(0, [
         '[type     |-> "uniprocess", ',
@@ -58,7 +58,7 @@ class Describer {
       [" decls |-> ", declared, ","],
       [" defs  |-> ", () => expression(definitions), ","],
       [" prcds |-> ", called, ","],
-      [" procs |-> ", (left) => sequence(processes, left, (one, at) => this.#process(one, at)), "]"],
+      [" procs |-> ", (left) => sequence(processes, left, (item, at) => this.#process(item, at)), "]"],
     ]);
   }
 
@@ -101,8 +101,8 @@ class Describer {
     const reached = new Set(names);
     const { procedures } = this.#algorithm;
     for (const name of reached)
-      for (const next of procedures.find((one) => one.name.text === name)?.calls ?? []) reached.add(next);
-    return procedures.map((one) => one.name.text).filter((name) => reached.has(name));
+      for (const next of procedures.find((item) => item.name.text === name)?.calls ?? []) reached.add(next);
+    return procedures.map((item) => item.name.text).filter((name) => reached.has(name));
   }
 
   #groups(list: readonly Group[], next: string, left: number): string {
@@ -171,7 +171,7 @@ class Describer {
   }
 
   #plain(statements: readonly Statement[], left: number): string {
-    return sequence(statements, left, (one, at) => this.#statement(one, at));
+    return sequence(statements, left, (item, at) => this.#statement(item, at));
   }
 
   #statement(statement: Statement, left: number): string {

@@ -57,12 +57,12 @@ function inlined(
 }
 
 function instantiate(statement: Statement, values: ReadonlyMap<string, Block>, calledAt: Token): Statement {
-  const own = mapExpressions(
+  const substituted = mapExpressions(
     { ...statement, calledAt },
     (expression) => substitute(expression, values),
     (assignment) => assigned(assignment, values),
   );
-  return mapParts(own, (part) => part.map((inner) => instantiate(inner, values, calledAt)));
+  return mapParts(substituted, (part) => part.map((inner) => instantiate(inner, values, calledAt)));
 }
 
 /** Substitutes into the left side of an assignment: with the argument `x[i]` for `p`, `p[j]` becomes `x[i][j]`. */

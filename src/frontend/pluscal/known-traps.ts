@@ -18,8 +18,8 @@ function lostParameters(caller: Procedure, procedures: readonly Procedure[]): re
   const name = caller.name.text;
   const calls = allStatements(caller.body).filter((statement) => statement.kind === "call");
   const reached = new Set(calls.filter(({ after }) => after.kind !== "return").map(({ procedure }) => procedure));
-  for (const one of reached)
-    for (const statement of allStatements(procedures.find((p) => p.name.text === one)?.body ?? []))
+  for (const callee of reached)
+    for (const statement of allStatements(procedures.find((p) => p.name.text === callee)?.body ?? []))
       if (statement.kind === "call") reached.add(statement.procedure);
   if (caller.parameters.length === 0 || !reached.has(name)) return [];
   return calls
@@ -31,10 +31,10 @@ function lostParameters(caller: Procedure, procedures: readonly Procedure[]): re
 function sharedRanges({ relation, variables }: Process): readonly Diagnostic[] {
   if (relation === "=") return [];
   const varying = new Set(["self"]);
-  return variables.flatMap(({ name, relation: own, value }) => {
+  return variables.flatMap(({ name, relation: declaredBy, value }) => {
     const read = value?.find((token, i) => token.kind === "word" && varying.has(token.text) && !isField(value, i));
-    if (own === "\\in" || read !== undefined) varying.add(name.text);
-    if (own === "=" || read === undefined || read.text === "self") return []; // `self` is an unknown name there
+    if (declaredBy === "\\in" || read !== undefined) varying.add(name.text);
+    if (declaredBy === "=" || read === undefined || read.text === "self") return []; // `self` is an unknown name there
     return [plusCalDiagnostic("W142", { name: name.text, other: read.text }, read.span)];
   });
 }

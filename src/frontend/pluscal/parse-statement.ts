@@ -42,11 +42,11 @@ function parseStatement(syntax: Syntax): readonly Statement[] {
   reader.take("}");
   reader.semicolon();
   if (label === null) return statements;
-  if (statements[0].label !== null) throw twice("label", statements[0].label);
+  if (statements[0].label !== null) throw duplicateError("label", statements[0].label);
   return [{ ...statements[0], label }, ...statements.slice(1)];
 }
 
-function twice(kind: string, { name, span }: { readonly name: string; readonly span: Span }): Refusal {
+function duplicateError(kind: string, { name, span }: { readonly name: string; readonly span: Span }): Refusal {
   return new Refusal(plusCalDiagnostic("E150", { kind, name }, span));
 }
 

@@ -39,10 +39,11 @@ export interface Monitor {
 export class NoMonitor extends Error {}
 
 /** Returns the monitors for one property; all of them have to be proved. Their names are not `taken`. Throws NoMonitor,
- *  NotCheckable and EvaluationError.  Precondition: every fair behaviour that violates the property leads some monitor
- *  to a state that violates its invariant. So fairness and the negated property may be weakened (`isExact`), but never
- *  strengthened. The caller ensures that the certificate confines each variable to a finite set: otherwise a violation
- *  need not be a lasso. */
+ *  NotCheckable and EvaluationError.
+ *
+ *  Precondition: every fair behaviour that violates the property leads some monitor to a state that violates its
+ *  invariant. So fairness and the negated property may be weakened (`isExact`), but never strengthened. The caller
+ *  ensures that the certificate confines each variable to a finite set: otherwise a violation need not be a lasso. */
 export function monitorsOf(
   problem: Problem,
   property: NamedExpr,
