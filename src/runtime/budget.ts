@@ -14,12 +14,12 @@ export function workwatch(): () => number {
 /** Returns a function that is true once per `seconds` of counted work; by default, whenever a `checkpoint` is due. */
 export function every(seconds: number = tuning.scheduler.slice): () => boolean {
   const account = currentAccount();
-  const worked = (): number => ticksOf(account) + account.mutedTicks;
+  const totalTicks = (): number => ticksOf(account) + account.mutedTicks;
   const interval = Math.round(seconds * ticksPerSecond);
-  let due = worked() + interval;
+  let due = totalTicks() + interval;
   return () => {
-    if (worked() < due) return false;
-    due = worked() + interval;
+    if (totalTicks() < due) return false;
+    due = totalTicks() + interval;
     return true;
   };
 }
@@ -111,10 +111,10 @@ export class Budget {
 /** Returns a signal that is aborted with `signal`, or after the calling task has done `seconds` of work. */
 function signalAfterWork(signal: AbortSignal, seconds: number): AbortSignal {
   const { observers } = currentAccount();
-  const worked = workwatch();
+  const workSeconds = workwatch();
   const spent = new AbortController();
   const expire = (): void => {
-    if (worked() < seconds && !signal.aborted) return;
+    if (workSeconds() < seconds && !signal.aborted) return;
     observers.delete(expire);
     spent.abort();
   };

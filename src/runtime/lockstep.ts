@@ -15,9 +15,9 @@ const maxBlock = 2;
 export const newClocks = (threads: number): Int32Array =>
   new Int32Array(new SharedArrayBuffer(4 * threads)).fill(absent, 1);
 
-/** One thread's view of a deterministic exchange (delayed clause exchange: Nabeshima and Inoue, SAT'20). Each thread stamps
- *  its output with `now`, and takes in exactly the others' output with a stamp below `horizon`. The thread that is
- *  furthest behind never waits. */
+/** One thread's view of a deterministic exchange (delayed clause exchange: Nabeshima and Inoue, SAT'20). Each thread
+ *  stamps its output with `now`, and takes in exactly the others' output with a stamp below `horizon`. The thread that
+ *  is furthest behind never waits. */
 export class Lockstep {
   readonly thread: number;
   readonly threads: number;
@@ -25,7 +25,7 @@ export class Lockstep {
   horizon = 0;
   readonly #clocks: Int32Array;
   readonly #start: number;
-  readonly #worked = workwatch();
+  readonly #workSeconds = workwatch();
   readonly #observers = currentAccount().observers;
 
   /** Publishes the work of the calling task until `dispose`. */
@@ -38,7 +38,7 @@ export class Lockstep {
   }
 
   now(): number {
-    return this.#start + epochsOf(this.#worked());
+    return this.#start + epochsOf(this.#workSeconds());
   }
 
   /** Sets the clock of a thread before it starts or, without an epoch, after it has ended. */

@@ -19,7 +19,7 @@ export function runInline<Event>(body: Body<Event>, listener: Listener<Event>, s
   let allowed = 0;
   let done: Promise<void> | null = null;
   let isOver = false;
-  const giveWay = (): Promise<void> => {
+  const yieldThread = (): Promise<void> => {
     if (isOver || worked() < allowed) return nextTurn();
     switchTo(outer);
     listener.worked(worked());
@@ -30,11 +30,13 @@ export function runInline<Event>(body: Body<Event>, listener: Listener<Event>, s
     allowed = seconds;
     if (done === null || suspended.length > 0) switchTo(account);
     for (const resume of suspended.splice(0)) resume();
-    done ??= body((event) => listener.emit(event, worked()), linkedSignal(signal, stopped.signal, giveWay)).then(() => {
-      isOver = true;
-      switchTo(outer);
-      listener.ended();
-    });
+    done ??= body((event) => listener.emit(event, worked()), linkedSignal(signal, stopped.signal, yieldThread)).then(
+      () => {
+        isOver = true;
+        switchTo(outer);
+        listener.ended();
+      },
+    );
   };
   const stop = async (): Promise<void> => {
     if (done === null) return;

@@ -197,12 +197,12 @@ const paceOf = <Event>(task: Task<Event>): number => task.share / (task.entry.is
  * surplus.
  */
 function assignWork<Event>(tasks: readonly Task<Event>[], processors: number): void {
-  const weighed = tasks
+  const weighted = tasks
     .map((task) => ({ task, weight: task.entry.weight(), threads: threadsOf(task) }))
     .sort((a, b) => b.weight / b.threads - a.weight / a.threads);
-  let total = weighed.reduce((sum, { weight }) => sum + weight, 0);
+  let total = weighted.reduce((sum, { weight }) => sum + weight, 0);
   let left = processors;
-  for (const { task, weight, threads } of weighed) {
+  for (const { task, weight, threads } of weighted) {
     task.share = Math.min(threads, (left * weight) / total);
     task.owed += paceOf(task) * tuning.scheduler.round;
     left -= task.share;

@@ -1,8 +1,8 @@
 /** Indices into the shared memory: the current number of granted threads, and its maximum so far. */
-const word = { now: 0, most: 1 } as const;
+const word = { now: 0, max: 1 } as const;
 
-/** The threads that a scheduler lets one task use. All threads of the task can read it. It changes with the load, so it may
- *  decide the speed of the task, but never its counted work. */
+/** The threads that a scheduler lets one task use. All threads of the task can read it. It changes with the load, so it
+ *  may decide the speed of the task, but never its counted work. */
 export class ThreadGrant {
   readonly memory: Int32Array;
 
@@ -11,13 +11,13 @@ export class ThreadGrant {
   }
 
   set(threads: number): void {
-    if (threads > this.most) Atomics.store(this.memory, word.most, threads);
+    if (threads > this.most) Atomics.store(this.memory, word.max, threads);
     if (Atomics.exchange(this.memory, word.now, threads) < threads) Atomics.notify(this.memory, word.now);
   }
 
   /** The number of threads that are worth starting. */
   get most(): number {
-    return Atomics.load(this.memory, word.most);
+    return Atomics.load(this.memory, word.max);
   }
 
   /**

@@ -32,9 +32,9 @@ process.on("message", (message: ParentMessage) => {
 function watchMemory(limit: () => number): void {
   const { megabytesPerMillisecond, minSampleMilliseconds } = tuning.supervisor;
   // Reading the peak needs no file descriptor, but the peak may be inherited from the parent.
-  const room = (megabytes: number): number => limit() - megabytes;
-  const belowPeak = room(process.resourceUsage().maxRSS / 1024);
-  const left = belowPeak > 0 ? belowPeak : room(process.memoryUsage.rss() / 2 ** 20);
+  const headroom = (megabytes: number): number => limit() - megabytes;
+  const belowPeak = headroom(process.resourceUsage().maxRSS / 1024);
+  const left = belowPeak > 0 ? belowPeak : headroom(process.memoryUsage.rss() / 2 ** 20);
   if (left < 0) dieOfMemory();
   setTimeout(watchMemory, Math.max(minSampleMilliseconds, Math.min(1000, left / megabytesPerMillisecond)), limit);
 }

@@ -42,12 +42,12 @@ export function spendSeconds(seconds: number): void {
 }
 
 function settle(): void {
-  book();
+  charge();
   for (let account: Account | null = current; account !== null; account = account.parent)
     for (const observer of account.observers) observer();
 }
 
-function book(): void {
+function charge(): void {
   if (current.mutes > 0) current.mutedTicks += quantum - meter.left;
   else
     for (let account: Account | null = current; account !== null; account = account.parent)
@@ -60,24 +60,25 @@ export const currentAccount = (): Account => current;
 
 /** Charges work to `account` from now on. */
 export function switchTo(account: Account): void {
-  book();
+  charge();
   current = account;
 }
 
 /** Returns the exact ticks of the current account or of one of its ancestors. */
 export const ticksOf = (account: Account): number => account.ticks + (current.mutes > 0 ? 0 : quantum - meter.left);
 
-/** Returns a count that grows with each `spend`, muted or not. Only differences within synchronous code have a meaning. */
+/** Returns a count that grows with each `spend`, muted or not. Only differences within synchronous code have a
+ *  meaning. */
 export const ticksSpent = (): number => current.ticks + current.mutedTicks + quantum - meter.left;
 
 /** Stops charging the calling task for `spend` until the returned function is called. For work whose amount depends on
  *  timing: the caller charges an estimate with `spendSeconds` instead. */
 export function muteWork(): () => void {
   const account = current;
-  book();
+  charge();
   account.mutes++;
   return () => {
-    book();
+    charge();
     account.mutes--;
   };
 }

@@ -8,10 +8,10 @@ import type { Options } from "../options.ts";
 
 /** Returns E770 for each variable, action or parameter that the options name and the spec lacks. */
 export function checkLogOptions(program: Program, { fields = {}, actors = {} }: Options): readonly Diagnostic[] {
-  const ofFields = Object.entries(fields)
+  const fieldProblems = Object.entries(fields)
     .filter(([field, role]) => role === "variable" && !program.variables.some(({ name }) => name === field))
     .map(([field]) => ({ option: "--field", problem: `the spec has no variable '${field}'` }));
-  const ofActors = Object.entries(actors).flatMap(([action, paths]) => {
+  const actorProblems = Object.entries(actors).flatMap(([action, paths]) => {
     const definitions = program.definitions.filter((definition) => isNamed({ action }, definition));
     if (definitions.length === 0) return [`the spec has no action '${action}'`];
     const names = definitions.flatMap(argumentNames);
@@ -19,7 +19,7 @@ export function checkLogOptions(program: Program, { fields = {}, actors = {} }: 
       .filter((path) => !names.includes(path.split(".")[0]))
       .map((path) => `${action} has no parameter '${path}'`);
   });
-  const problems = [...ofFields, ...ofActors.map((problem) => ({ option: "--actor", problem }))];
+  const problems = [...fieldProblems, ...actorProblems.map((problem) => ({ option: "--actor", problem }))];
   return problems.map((problem) => runDiagnostic("E770", problem, noSpan));
 }
 

@@ -74,8 +74,8 @@ export class LogPass {
     const clock = readClock(line.clock);
     if (clock === null) throw unordered("it is not a number, an ISO 8601 time or a vector clock");
     for (const { line: at, clock: other } of previous === null ? this.#firsts : [previous]) {
-      const differs = (own: string, theirs: string): LogError =>
-        unordered(`it is ${own}, but line ${at.line} of '${at.file}' has ${theirs}`);
+      const differs = (ownFormat: string, otherFormat: string): LogError =>
+        unordered(`it is ${ownFormat}, but line ${at.line} of '${at.file}' has ${otherFormat}`);
       if (other.format !== clock.format) throw differs(clock.format, other.format);
       if (previous === null && clock.epochUnit && other.epochUnit && clock.epochUnit !== other.epochUnit)
         throw differs(`a Unix time in ${clock.epochUnit}`, other.epochUnit);

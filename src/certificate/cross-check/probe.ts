@@ -15,7 +15,7 @@ export type Probed<T> = T | EvaluationError | undefined;
 const definiteErrors: ReadonlySet<string> = new Set("E501 E503 E504 E505 E506 E507 E515 E516 E520".split(" "));
 
 /** Thrown to end a search early. */
-const enough = new Error("enough states were found");
+const stopSearch = new Error("enough states were found");
 
 /** Some successors of a state, in random order. */
 export interface Successors {
@@ -30,7 +30,7 @@ export class Probe {
   readonly levelled: Levelled;
   #ticksLeft: number;
   readonly #tooCostly = new Set<Expr>();
-  readonly #ticksAtOnce: number;
+  readonly #maxTicksPerEvaluation: number;
 
   constructor(
     { program, checkDeadlock }: Problem,
@@ -38,14 +38,14 @@ export class Probe {
     ticksInAll: number = tuning.crossCheck.ticks,
   ) {
     this.#ticksLeft = ticksInAll;
-    this.#ticksAtOnce = ticksAtOnce;
+    this.#maxTicksPerEvaluation = ticksAtOnce;
     this.levelled = createLevelled(program, { sampler: this.sampler, deadlock: checkDeadlock });
   }
 
   /** Runs an evaluation of `expr`. An expression that has exceeded its budget is not evaluated again. */
   attempt<T>(expr: Expr, run: () => T | EvaluationError): Probed<T> {
     if (this.#ticksLeft <= 0 || this.#tooCostly.has(expr)) return undefined;
-    const { result, ticks } = metered(this.#ticksAtOnce, () => {
+    const { result, ticks } = metered(this.#maxTicksPerEvaluation, () => {
       try {
         return run();
       } catch (error) {
@@ -76,7 +76,7 @@ export class Probe {
       values.forEach(spendSize);
       const { name, span } = evaluator.labels[label];
       found = { values: values.slice(), action: state === null ? null : { name, span, arguments: [] } };
-      throw enough;
+      throw stopSearch;
     });
     return typeof isComplete !== "boolean" ? isComplete : (found ?? (isComplete ? null : undefined));
   }
@@ -85,7 +85,7 @@ export class Probe {
   successors(action: Expr, state: State): Probed<Successors> {
     const states: State[] = [];
     const isComplete = this.#search(action, state, (values) => {
-      if (states.push(values.slice()) === tuning.crossCheck.successors) throw enough;
+      if (states.push(values.slice()) === tuning.crossCheck.successors) throw stopSearch;
     });
     return typeof isComplete === "boolean" ? { states, isComplete } : isComplete;
   }
@@ -100,7 +100,7 @@ export class Probe {
         else evaluator.visitSuccessors(action, state, visit);
         return this.sampler.sampledSets === sampledSets;
       } catch (error) {
-        if (error !== enough) throw error;
+        if (error !== stopSearch) throw error;
         return false;
       }
     });

@@ -32,8 +32,8 @@ export function holdCounters(problem: Problem): Held {
   return { problem: { ...problem, program: { ...program, definitions }, next: held(next) }, counters };
 }
 
-/** Whether holding these counters may hide a deadlock of `problem`: `n' = n + 1 /\ UNCHANGED n` is never enabled, but its
- *  held form is. False only if no branch of Next constrains a counter twice. */
+/** Whether holding these counters may hide a deadlock of `problem`: `n' = n + 1 /\ UNCHANGED n` is never enabled, but
+ *  its held form is. False only if no branch of Next constrains a counter twice. */
 export function mayHideDeadlock({ program, next, checkDeadlock }: Problem, counters: Held["counters"]): boolean {
   return checkDeadlock && next !== null && [...counters.keys()].some((v) => maxAssignments(program, next, v) > 1);
 }
@@ -61,11 +61,11 @@ function countersOf({ program, init, next, view, liveness, checks }: Problem): H
   const negative = new Set<VariableId>();
   const natural = new Set<VariableId>(); // a predicate states `n \in Nat`
   const visit = (root: Expr, isInit: boolean, isAction: boolean): void => {
-    const seen = { taken: new Set<Argument>(), asked: new Set<Argument>() };
+    const seen = { asAction: new Set<Argument>(), asCondition: new Set<Argument>() };
     const open: { readonly e: Argument; readonly isAction: boolean }[] = [{ e: root, isAction }];
     for (let part = open.pop(); part !== undefined; part = open.pop()) {
       const { e, isAction } = part;
-      const known = isAction ? seen.taken : seen.asked;
+      const known = isAction ? seen.asAction : seen.asCondition;
       if (known.has(e)) continue;
       known.add(e);
       const counter = e.kind === "lambda" || !isAction ? null : matchCounter(e, isInit);
@@ -77,8 +77,8 @@ function countersOf({ program, init, next, view, liveness, checks }: Problem): H
         if (typed.set === "Nat") natural.add(typed.variable);
       } else if (e.kind === "variable") read.add(e.variable);
       else if (e.kind !== "unchanged" || !isAction || !areVariables(e.body, program)) {
-        const taken = isAction ? subactions(e) : [];
-        open.push(...children(e).map((child) => ({ e: child, isAction: taken.includes(child) })));
+        const asAction = isAction ? subactions(e) : [];
+        open.push(...children(e).map((child) => ({ e: child, isAction: asAction.includes(child) })));
       }
       if (e.kind === "apply") open.push({ e: program.definitions[e.definition].body, isAction });
     }

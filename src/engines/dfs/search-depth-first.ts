@@ -38,20 +38,20 @@ export async function searchDepthFirst(
   const search = new DepthFirstSearch(tools, options.length, () => budget.look(0));
   const report = (verdict: Verdict): Result => {
     const { counts } = search.expander;
-    const seen = verdict.kind === "holds" ? vacuityOf(problem, verdict, counts) : null;
+    const vacuity = verdict.kind === "holds" ? vacuityOf(problem, verdict, counts) : null;
     return {
       verdict: restricted(verdict, restrictionsOf(problem, counts.cut)),
       others: [],
-      warnings: seen?.findings ?? [],
-      details: { untaken: seen?.untaken },
+      warnings: vacuity?.findings ?? [],
+      details: { untaken: vacuity?.untaken },
       stats: { solverSeconds: 0, terms: 0, distinct: counts.distinct },
       depth: verdict.kind === "holds" ? verdict.depth : -1,
       engine: "depth-first",
       solver: "no solver",
     };
   };
-  const wrong = checkAssumptions(problem, tools.evaluator);
-  if (wrong !== null) return report(wrong);
+  const failedAssumption = checkAssumptions(problem, tools.evaluator);
+  if (failedAssumption !== null) return report(failedAssumption);
   try {
     for (let verdict = search.start(); ; verdict = search.next()) {
       if (verdict !== null) return report(verdict);

@@ -1,3 +1,4 @@
+// The messages between the first IC3 thread and the additional ones.
 import type { Exchanges } from "../../transforms/symmetry/symmetry-of.ts";
 import type { PackedCircuit } from "./circuit.ts";
 import type { Ic3Result } from "./ic3.ts";

@@ -81,7 +81,7 @@ class OtherSearches {
 
   #start(): void {
     const { workers, preferred = () => false, note } = this.#options;
-    const order = {
+    const request = {
       circuit: packCircuit(this.#system),
       preferred: [...this.#system.bits.keys()].filter(preferred),
       exchanges: this.#exchanges,
@@ -96,7 +96,7 @@ class OtherSearches {
         this.#ends[thread] = end;
         this.#lockstep.set(thread); // only now, so that the horizon cannot pass a result that is still in transit
       };
-      this.#terminators.push(startSearch({ ...order, thread }, onEnd));
+      this.#terminators.push(startSearch({ ...request, thread }, onEnd));
     }
   }
 }

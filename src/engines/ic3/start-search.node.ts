@@ -5,14 +5,15 @@ import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import { startWorker } from "../../runtime/start-worker.node.ts";
 import type { SearchEnd, SearchRequest } from "./search-messages.ts";
 
-/** Starts a search in a thread of its own, and returns a function that terminates it. `onEnd` is called at most once. */
-export function startSearch(order: SearchRequest, onEnd: (end: SearchEnd) => void): () => Promise<unknown> {
+/** Starts a search in a thread of its own, and returns a function that terminates it. `onEnd` is called at most
+ *  once. */
+export function startSearch(request: SearchRequest, onEnd: (end: SearchEnd) => void): () => Promise<unknown> {
   let hasEnded = false;
   const end = (how: SearchEnd): void => {
     if (!hasEnded) onEnd(how);
     hasEnded = true;
   };
-  const worker = startWorker("ic3-worker", order, { megabytes: heapForHelper() })
+  const worker = startWorker("ic3-worker", request, { megabytes: heapForHelper() })
     .on("message", end)
     .on("error", (error) => end(isOutOfMemory(error) ? { kind: "memory" } : { kind: "crash", error }))
     .on("exit", (code) =>

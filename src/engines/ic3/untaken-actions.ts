@@ -23,8 +23,8 @@ export async function untakenActions(
   workSeconds: number,
   isOver: () => Promise<boolean>,
 ): Promise<readonly Untaken[]> {
-  const worked = workwatch();
-  const stop = async (): Promise<boolean> => (await isOver()) || worked() > workSeconds;
+  const workDone = workwatch();
+  const stop = async (): Promise<boolean> => (await isOver()) || workDone() > workSeconds;
   const actions = next === null ? [] : namedActions(program, next);
   const queries = actions.map((action): Query => {
     const labels = system.labels.filter(({ value }) => value !== null && keyOf(value) === keyOf(action));

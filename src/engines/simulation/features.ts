@@ -72,18 +72,19 @@ export class Features {
     }
     if (this.#coarse.length > 0) this.#visitNewContexts(entry, before, changed);
     for (let v = 0; prefix !== null && v < state.length; v++)
-      if (state[v] !== prefix.state[v]) this.#leaves(this.#child(this.#root, v), state[v], prefix.state[v], entry, 0);
+      if (state[v] !== prefix.state[v])
+        this.#visitLeaves(this.#child(this.#root, v), state[v], prefix.state[v], entry, 0);
     return entry;
   }
 
   /** Visits the cells that combine a changed component with a signature or another component. */
-  #combine(a: number, entry: Entry): void {
+  #combine(component: number, entry: Entry): void {
     const [archive, hashes] = [this.#archive, this.#hashes];
     for (const context of entry.contexts)
-      if (context !== undefined) archive.visit(families.context, context, mix(a, hashes[a]), entry);
-    for (let b = 0; b < hashes.length; b++) {
-      if (b === a || !archive.isInformative(families.component, b)) continue;
-      const [low, high] = [Math.min(a, b), Math.max(a, b)];
+      if (context !== undefined) archive.visit(families.context, context, mix(component, hashes[component]), entry);
+    for (let other = 0; other < hashes.length; other++) {
+      if (other === component || !archive.isInformative(families.component, other)) continue;
+      const [low, high] = [Math.min(component, other), Math.max(component, other)];
       archive.visit(families.pair, low * hashes.length + high, mix(hashes[low], hashes[high]), entry);
     }
   }
@@ -129,7 +130,7 @@ export class Features {
   }
 
   /** Visits the parts of `value` that `old` does not share. */
-  #leaves(at: Position, value: Value, old: Value | undefined, entry: Entry, depth: number): void {
+  #visitLeaves(at: Position, value: Value, old: Value | undefined, entry: Entry, depth: number): void {
     if (value === old || depth > tuning.guided.maxValueDepth) return;
     if (typeof value !== "object" || value.kind === "model")
       return this.#archive.visit(families.leaf, at.id, this.#abstraction.hash(value), entry);
@@ -143,10 +144,10 @@ export class Features {
     for (let i = 0, from = 0; i < parts.length; i++) {
       const j = keys === null ? i : oldKeys.indexOf(keys[i], from);
       if (j >= 0) from = j + 1;
-      else if (keys !== null) this.#leaves(this.#child(at, 0), keys[i], undefined, entry, depth + 1);
+      else if (keys !== null) this.#visitLeaves(this.#child(at, 0), keys[i], undefined, entry, depth + 1);
       const before = j < 0 ? undefined : oldParts.at(j);
       if (value.kind !== "set" && parts[i] !== before)
-        this.#leaves(this.#child(at, fields?.[i] ?? 1), parts[i], before, entry, depth + 1);
+        this.#visitLeaves(this.#child(at, fields?.[i] ?? 1), parts[i], before, entry, depth + 1);
     }
   }
 

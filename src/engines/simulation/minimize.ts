@@ -38,13 +38,13 @@ export class Minimizer {
   }
 
   async #run(pieces: Pieces, seconds: number): Promise<void> {
-    const worked = workwatch();
+    const workSeconds = workwatch();
     const withoutGain = this.best.loop === undefined ? tuning.minimize.withoutGain : tuning.minimize.lassoWithoutGain;
     let [depth, improvedAt] = [depthOf(this.best), 0];
     try {
-      while (worked() < Math.min(seconds, improvedAt + withoutGain)) {
+      while (workSeconds() < Math.min(seconds, improvedAt + withoutGain)) {
         if (this.#stepper.tools.muted(() => pieces.next()).done === true) return;
-        if (depthOf(this.best) < depth) [depth, improvedAt] = [depthOf(this.best), worked()];
+        if (depthOf(this.best) < depth) [depth, improvedAt] = [depthOf(this.best), workSeconds()];
         if (this.#budget.due) await this.#budget.pause(0);
       }
     } catch (error) {

@@ -76,16 +76,16 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
   const walkerFrom = (from: Stepped): GuidedWalker | null =>
     from?.kind === "path" ? new GuidedWalker(stepper, from, () => budget.look(0)) : null;
   let walker = walkerFrom(start); // null until an initial state has no error
-  let atError: Omit<Coverage, "walks"> | undefined;
+  let coverageAtError: Omit<Coverage, "walks"> | undefined;
   const coverage: Simulation["coverage"] = () =>
-    atError ?? {
+    coverageAtError ?? {
       generated: stepper.generated,
       longest: walker?.longest ?? 0,
       untaken: stepper.untaken(),
       ...(walker === null ? {} : { guided: { cells: walker.archive.discovered, isGrowing: walker.isGrowing } }),
     };
   const conclude = async (found: Violation): Promise<Verdict> => {
-    atError = coverage();
+    coverageAtError = coverage();
     if (walker === null) return verdictOf(found);
     if (found.path !== null) walker.close(found.path);
     const minimizer = new Minimizer(stepper, budget, found, known);
@@ -104,7 +104,7 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
     return true;
   };
   const walk: Simulation["walk"] = (length) => {
-    if (atError !== undefined) [stepper.generated, atError] = [atError.generated, undefined];
+    if (coverageAtError !== undefined) [stepper.generated, coverageAtError] = [coverageAtError.generated, undefined];
     if (walker === null && known.size > 0) walker = walkerFrom((start = sample()));
     const found = walker === null ? start : walker.walk(length);
     return found?.kind !== "violation" || (known.size > 0 && isKnown(found)) ? null : conclude(found);

@@ -80,9 +80,9 @@ export class Stepper {
 
   /** Checks as many initial states as a small budget allows, since few walks begin with a new one. */
   badInitialState(): Stepped {
-    const worked = workwatch();
+    const workSeconds = workwatch();
     const isBad = (state: State): boolean => {
-      if (worked() > tuning.simulate.initialStates) this.sampler.stop();
+      if (workSeconds() > tuning.simulate.initialStates) this.sampler.stop();
       const choices = this.sampler.recorded();
       const checked = this.checker.check({ kind: "path", state, prefix: null, depth: 0, action: 0, choices });
       this.tools.facts.level = 0;

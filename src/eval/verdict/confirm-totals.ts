@@ -20,9 +20,9 @@ const maxBehaviours = 16;
 /** The errors that do not come from treating a function as infinite. */
 const definiteErrors = /^E5(0[13-7]|1[456]|20|28)$/;
 
-/** `confirm` for states that hold total functions, of which `outline` has only the updated values. The explicit evaluator
- *  computes the states itself, from Init and Next with the `chosen` values. Returns `unknown` if it finds no behaviour that
- *  fits the outline and ends as claimed. The trace of the verdict has summaries of those functions. */
+/** `confirm` for states that hold total functions, of which `outline` has only the updated values. The explicit
+ *  evaluator computes the states itself, from Init and Next with the `chosen` values. Returns `unknown` if it finds no
+ *  behaviour that fits the outline and ends as claimed. The trace of the verdict has summaries of those functions. */
 export function confirmTotals(problem: Problem, outline: Trace, claim: Wrong, chosen: readonly Choices[]): Verdict {
   return withTotals(() => {
     const levelled = createLevelled(problem.program);
@@ -32,15 +32,17 @@ export function confirmTotals(problem: Problem, outline: Trace, claim: Wrong, ch
       if (action === null) break;
       levelled.atLevel(i);
       behaviours = behaviours
-        .flatMap((states) => fitting(levelled, action, states.at(-1), chosen[i], wanted).map((s) => [...states, s]))
+        .flatMap((states) =>
+          fittingStates(levelled, action, states.at(-1), chosen[i], wanted).map((s) => [...states, s]),
+        )
         .slice(0, maxBehaviours);
     }
     for (const states of behaviours) {
       const exact = { ...outline, states: states.map((values, i) => ({ ...outline.states[i], values })) };
-      const isConfirmed = (wrong: Wrong): ReturnType<typeof replayEnd> =>
-        replayEnd(problem, levelled, exact, outline, wrong, chosen);
+      const replayClaim = (claimed: Wrong): ReturnType<typeof replayEnd> =>
+        replayEnd(problem, levelled, exact, outline, claimed, chosen);
       const trace = { ...exact, states: exact.states.map((s) => ({ ...s, values: s.values.map(summarized) })) };
-      const verdict = verdictOf(problem, trace, claim, isConfirmed);
+      const verdict = verdictOf(problem, trace, claim, replayClaim);
       if (verdict !== null) return verdict;
     }
     const detail =
@@ -49,7 +51,7 @@ export function confirmTotals(problem: Problem, outline: Trace, claim: Wrong, ch
   });
 }
 
-function fitting(
+function fittingStates(
   { evaluator }: Levelled,
   action: Expr,
   from: State | undefined,

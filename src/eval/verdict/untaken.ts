@@ -16,8 +16,8 @@ export interface Untaken {
 export function untakenFindings(untaken: readonly Untaken[]): readonly Diagnostic[] {
   const known = untaken.filter(({ steps }) => steps !== 0);
   return [...new Set(known.map(({ steps }) => steps))].map((steps) => {
-    const alike = known.filter((action) => action.steps === steps);
-    return engineDiagnostic("W603", { names: alike.map(({ name }) => name), steps }, alike[0].span);
+    const group = known.filter((action) => action.steps === steps);
+    return engineDiagnostic("W603", { names: group.map(({ name }) => name), steps }, group[0].span);
   });
 }
 
@@ -25,10 +25,10 @@ export function untakenFindings(untaken: readonly Untaken[]): readonly Diagnosti
 export function untakenByAll(lists: readonly (readonly Untaken[])[]): readonly Untaken[] {
   const [first = [], ...others] = lists;
   return first.flatMap((action) => {
-    const alike = others.map((list) =>
+    const group = others.map((list) =>
       list.find(({ name, span }) => name === action.name && isSame(span, action.span)),
     );
-    const known = [action, ...alike.filter((one) => one !== undefined)];
+    const known = [action, ...group.filter((one) => one !== undefined)];
     if (known.length <= others.length) return [];
     const steps = known.some((one) => one.steps === null) ? null : Math.max(...known.map((one) => one.steps ?? 0));
     return [{ ...action, steps }];

@@ -61,8 +61,8 @@ export function parseLaunch(text: string, file: string): Launch | Diagnostic {
     const values = [setting, ...elementsOf(setting)]
       .map(({ attributes }) => attributes["value"] ?? "")
       .filter((value) => value.trim() !== "");
-    const wrong = Object.hasOwn(forms, key) ? values.find((value) => !forms[key].test(value)) : undefined;
-    if (wrong !== undefined) return invalid(`'${wrong}' is not a value of ${key}`, setting.start);
+    const invalidValue = Object.hasOwn(forms, key) ? values.find((value) => !forms[key].test(value)) : undefined;
+    if (invalidValue !== undefined) return invalid(`'${invalidValue}' is not a value of ${key}`, setting.start);
     settings.set(key, values);
   }
   return launchOf(settings);
@@ -73,11 +73,13 @@ const elementsOf = ({ children }: XmlElement): readonly XmlElement[] =>
 
 function launchOf(settings: Settings): Launch {
   const all = (key: string): readonly string[] => settings.get(key) ?? [];
-  const one = (key: string): string => all(key)[0] ?? "";
+  const firstOf = (key: string): string => all(key)[0] ?? "";
   const enabled = (key: string): readonly string[] =>
     all(key).flatMap((entry) => (entry.startsWith("1") ? [entry.slice(1)] : []));
   // the Toolbox defaults to Init and Next, which must not drop a formula that is the only behaviour given
-  const type = one("modelBehaviorSpecType") || (one("modelBehaviorInit") + one("modelBehaviorNext") === "" ? "1" : "2");
+  const type =
+    firstOf("modelBehaviorSpecType") ||
+    (firstOf("modelBehaviorInit") + firstOf("modelBehaviorNext") === "" ? "1" : "2");
   const sections = {
     SPECIFICATION: type === "1" ? all("modelBehaviorSpec") : [],
     INIT: type === "1" ? [] : all("modelBehaviorInit"),
@@ -93,15 +95,15 @@ function launchOf(settings: Settings): Launch {
   return {
     constants: all("modelParameterConstants").flatMap(assignmentOf),
     overrides: all("modelParameterDefinitions").flatMap(assignmentOf),
-    modelValues: one("modelParameterModelValues"),
-    definitions: one("modelParameterNewDefinitions"),
-    expression: one("modelExpressionEval"),
+    modelValues: firstOf("modelParameterModelValues"),
+    definitions: firstOf("modelParameterNewDefinitions"),
+    expression: firstOf("modelExpressionEval"),
     sections: type === "0" ? null : sections,
-    checkDeadlock: one("modelCorrectnessCheckDeadlock") !== "false",
+    checkDeadlock: firstOf("modelCorrectnessCheckDeadlock") !== "false",
     ignored: [
       ...all("TLCCmdLineParameters").map((words) => `the TLC options '${words}'`),
-      ...(one("mcMode") === "false" ? ["simulation mode (see talus simulate)"] : []),
-      ...(one("dfidMode") === "true" ? ["depth-first mode (see talus dfs)"] : []),
+      ...(firstOf("mcMode") === "false" ? ["simulation mode (see talus simulate)"] : []),
+      ...(firstOf("dfidMode") === "true" ? ["depth-first mode (see talus dfs)"] : []),
     ],
   };
 }

@@ -45,15 +45,15 @@ export interface Posed {
  *  the names and expressions that the command evaluates in addition. */
 export function pose(model: Model, can: Abilities = {}, more: readonly string[] = []): Posed {
   const { lowered, config, request, host, files } = model;
-  const nothing = { problem: null, constantInit: null, generated: false, near: null, diagnostics: model.diagnostics };
-  if (lowered === null || hasErrors(model.diagnostics)) return nothing;
-  if (model.problem !== undefined) return { ...nothing, problem: model.problem };
+  const failed = { problem: null, constantInit: null, generated: false, near: null, diagnostics: model.diagnostics };
+  if (lowered === null || hasErrors(model.diagnostics)) return failed;
+  if (model.problem !== undefined) return { ...failed, problem: model.problem };
   const assembled = assemble(lowered, config, { ...overridesOf(request), primedInit: request.primedInit, ...can });
   const unknown = resolve(lowered, "cinit", request.constantInit ?? null).diagnostics;
   const diagnostics = [...model.diagnostics, ...assembled.diagnostics, ...unknown];
   if (files.config === null && diagnostics.some((d) => missingConfigCodes.has(d.code)))
     diagnostics.push(missingConfig(files.spec, host));
-  if (assembled.problem === null || hasErrors(diagnostics)) return { ...nothing, diagnostics };
+  if (assembled.problem === null || hasErrors(diagnostics)) return { ...failed, diagnostics };
   diagnostics.push(...overrideWarnings(model, lowered, assembled.problem, more));
   const { mutation, comparesSteps } = request;
   const written = assembled.problem;
@@ -61,23 +61,22 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
     request.deterministicGuess === true ? withChoose(assembled.problem) : { problem: withGuesses(assembled.problem) };
   diagnostics.push(...chosen);
   const mutant = mutation === undefined ? original : applyMutation(original, mutation);
-  if (mutant === null)
-    return { ...nothing, diagnostics: [modelDiagnostic("E795", { mutant: mutation ?? "" }, noSpan)] };
-  const asked = comparesSteps === true ? comparingSteps(original, mutant) : mutant;
-  const { problem, constantInit } = withFreeConstants(asked, lowered, request.constantInit);
+  if (mutant === null) return { ...failed, diagnostics: [modelDiagnostic("E795", { mutant: mutation ?? "" }, noSpan)] };
+  const checked = comparesSteps === true ? comparingSteps(original, mutant) : mutant;
+  const { problem, constantInit } = withFreeConstants(checked, lowered, request.constantInit);
   const types = (): Types => model.quint?.types ?? model.types ?? annotatedTypes(lowered, model.sources).types;
   const generated = can.generators === true ? withGenerators(problem, types) : { problem, near: null, diagnostics: [] };
   const { near } = generated;
-  const starting = (p: Problem): Problem =>
+  const restrict = (p: Problem): Problem =>
     startingWith(
       can.undefinedValues === "skip" ? { ...p, program: { ...p.program, skipsUndefined: true } } : p,
       request.first ?? [],
     );
   return {
-    problem: starting(generated.problem),
+    problem: restrict(generated.problem),
     constantInit,
     generated: generated.diagnostics.length > 0,
-    near: near === null ? null : { ...near, problem: starting(near.problem) },
+    near: near === null ? null : { ...near, problem: restrict(near.problem) },
     // on demand: workers and derived models need only the problem
     get diagnostics() {
       return [...diagnostics, ...generated.diagnostics, ...valueWarnings(model, written)];

@@ -20,7 +20,7 @@ import { recordValueOrder } from "./value-order.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 
 /** The module that is used when there is no spec. It extends the modules that expressions usually need. */
-const noSpec = {
+const emptySpec = {
   file: "Expressions.tla",
   text: `---- MODULE Expressions ----
 EXTENDS Integers, Sequences, FiniteSets, Bags, TLC, FiniteSetsExt, SequencesExt, Functions
@@ -29,17 +29,20 @@ EXTENDS Integers, Sequences, FiniteSets, Bags, TLC, FiniteSetsExt, SequencesExt,
 
 /**
  * Reads a spec and its configuration through a host. Never throws for an invalid model: the diagnostics of both are
- * collected in `diagnostics`, so that one call shows all errors. `more` has the names and expressions that a command
+ * collected in `diagnostics`, so that one call shows all errors. `extra` has the names and expressions that a command
  * needs in addition to the request. For `parse`, see `ParseFile`.
  */
 export function readModel(
   request: ModelRequest,
   from: FileHost,
-  more: readonly Given[] = [],
+  extra: readonly Given[] = [],
   parse: ParseFile | undefined = from.parse,
 ): Model {
   const texts = new Map<string, string | null>();
-  const original = recording(request.spec === "" ? memoryHost({ [noSpec.file]: noSpec.text }, from) : from, texts);
+  const original = recording(
+    request.spec === "" ? memoryHost({ [emptySpec.file]: emptySpec.text }, from) : from,
+    texts,
+  );
   const translation = request.translation === undefined ? null : readTranslation(request.translation, original);
   const found = translation?.source === request.spec ? translation.files : filesOf(request, original);
   const options = { libraryPaths: request.libraries ?? [], parse: translation?.parse ?? parse };
@@ -52,7 +55,7 @@ export function readModel(
   const reading = request.unrestricted === true ? unrestricted(written) : written;
   const constants = withConstants(reading.config, request.constants ?? []);
   const { config } = constants;
-  const given = [constants.given, ...givenIn(request), ...more].filter(({ entries }) => entries.length > 0);
+  const given = [constants.given, ...givenIn(request), ...extra].filter(({ entries }) => entries.length > 0);
   const sources: Sources = new Map([
     ...loading.sources,
     ...(toolbox?.sources ?? translation?.sources ?? []),
@@ -94,7 +97,7 @@ export function readModel(
 }
 
 function filesOf({ spec, config }: ModelRequest, host: FileHost): Model["files"] {
-  return spec === "" ? { spec: noSpec.file, config: null } : findModel(spec, config ?? null, host);
+  return spec === "" ? { spec: emptySpec.file, config: null } : findModel(spec, config ?? null, host);
 }
 
 /** Reads a model as a new process would: the order of its model values, which CHOOSE follows, does not depend on the
@@ -114,12 +117,12 @@ function recording(host: FileHost, texts: Map<string, string | null>): FileHost 
   return { ...host, read };
 }
 
-/** Reads the model again with the expressions of `more`; returns it unchanged if there are no new ones. */
-export function including(model: Model, more: readonly Given[]): Model {
-  const texts = more.flatMap(({ entries }) => entries.map(({ text }) => text));
+/** Reads the model again with the expressions of `extra`; returns it unchanged if there are no new ones. */
+export function including(model: Model, extra: readonly Given[]): Model {
+  const texts = extra.flatMap(({ entries }) => entries.map(({ text }) => text));
   return texts.every((text) => isName(text) || model.expressions.includes(text))
     ? model
-    : readModel(model.request, model.host, more);
+    : readModel(model.request, model.host, extra);
 }
 
 /** Wraps the names and expressions of one option, such as `--inv`. */

@@ -53,10 +53,10 @@ function readUpTo(file: number, maxBytes: number, expected: number): Uint8Array 
   if (expected > maxBytes) return null;
   let bytes = Buffer.allocUnsafe(Math.max(expected + 1, 4096));
   for (let length = 0; ; ) {
-    const more = readSync(file, bytes, length, bytes.length - length, null);
-    length += more;
+    const bytesRead = readSync(file, bytes, length, bytes.length - length, null);
+    length += bytesRead;
     if (length > maxBytes) return null;
-    if (more === 0) return bytes.subarray(0, length);
+    if (bytesRead === 0) return bytes.subarray(0, length);
     if (length === bytes.length) bytes = Buffer.concat([bytes], bytes.length * 2);
   }
 }

@@ -4,7 +4,7 @@ import type { Program } from "../../core/ir/ir.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 
 /** Operators that write a file when TLC evaluates them, and are TRUE here. */
-const writing: ReadonlySet<string> = new Set([
+const fileWriters: ReadonlySet<string> = new Set([
   "JsonSerialize",
   "ndJsonSerialize",
   "IOSerialize",
@@ -13,7 +13,7 @@ const writing: ReadonlySet<string> = new Set([
 ]);
 
 /** Operators that start a program or write a file in TLC, and only report success here. */
-const acting: ReadonlySet<string> = new Set([
+const programRunners: ReadonlySet<string> = new Set([
   "IOExec",
   "IOEnvExec",
   "IOExecTemplate",
@@ -30,7 +30,7 @@ export function skippedEffects(program: Program): readonly Diagnostic[] {
     .map((d) => d.name.slice(d.name.lastIndexOf("!") + 1))
     .filter((name) => program.outside.write === undefined || name.startsWith("IO")); // TLC's binary format, and programs
   return (["W711", "W713"] as const).flatMap((code) => {
-    const names = mentioned.filter((name) => (code === "W711" ? writing : acting).has(name));
+    const names = mentioned.filter((name) => (code === "W711" ? fileWriters : programRunners).has(name));
     return names.length === 0 ? [] : [modelDiagnostic(code, { names: [...new Set(names)].sort() }, noSpan)];
   });
 }

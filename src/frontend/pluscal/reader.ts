@@ -96,7 +96,7 @@ export class TokenReader {
       return inner === undefined ? outer : blame(inner.first);
     };
     const found = this.peek() === "end" && /^\w/.test(this.peek(1)) ? `'end ${this.peek(1)}'` : this.#found();
-    const related = [{ message: `found ${found} here`, span: this.#place() }];
+    const related = [{ message: `found ${found} here`, span: this.#currentSpan() }];
     throw new Refusal(plusCalDiagnostic("E160", { word }, blame(first).span, related));
   }
 
@@ -107,7 +107,7 @@ export class TokenReader {
   /** Consumes the ';' after a statement. It is optional before a token that ends a list of statements. */
   semicolon(): void {
     if (closers.has(this.peek()) || this.skip(";")) return;
-    throw new Refusal(plusCalDiagnostic("E141", { found: this.#found() }, this.#place()));
+    throw new Refusal(plusCalDiagnostic("E141", { found: this.#found() }, this.#currentSpan()));
   }
 
   separator(): void {
@@ -135,7 +135,7 @@ export class TokenReader {
     }
     if (this.#at === start && !mayBeEmpty) {
       const after = this.#tokens[start - 1]?.text ?? "";
-      throw new Refusal(plusCalDiagnostic("E142", { after: `'${after}'`, found: this.#found() }, this.#place()));
+      throw new Refusal(plusCalDiagnostic("E142", { after: `'${after}'`, found: this.#found() }, this.#currentSpan()));
     }
     return normalized(this.#tokens.slice(start, this.#at));
   }
@@ -147,14 +147,14 @@ export class TokenReader {
   }
 
   refuse(expected: string): never {
-    throw new Refusal(plusCalDiagnostic("E140", { expected, found: this.#found() }, this.#place()));
+    throw new Refusal(plusCalDiagnostic("E140", { expected, found: this.#found() }, this.#currentSpan()));
   }
 
   #found(): string {
     return this.peek() === "" ? "the end of the comment" : `'${this.peek()}'`;
   }
 
-  #place(): Span {
+  #currentSpan(): Span {
     return this.#tokens[this.#at]?.span ?? this.#end;
   }
 }

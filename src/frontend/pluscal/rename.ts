@@ -88,11 +88,11 @@ class NameTable {
   }
 
   add(kind: Entry["kind"], id: string, scope: string, at: Token | null): void {
-    const local = kind === "Process variable" || kind === "Procedure variable" || kind === "Parameter";
+    const isLocal = kind === "Process variable" || kind === "Procedure variable" || kind === "Parameter";
     const clash = this.#entries.some(
       (entry) =>
         entry.id === id &&
-        (local
+        (isLocal
           ? entry.scope === scope || entry.kind === "Global variable"
           : entry.scope === scope && entry.kind === kind),
     );
@@ -137,8 +137,8 @@ class NameTable {
     return report;
   }
 
-  #nameOf(id: string, scope: string, ...of: readonly Entry["kind"][]): string {
-    return this.#changed.find((e) => e.id === id && e.scope === scope && of.includes(e.kind))?.name ?? id;
+  #nameOf(id: string, scope: string, ...ofKinds: readonly Entry["kind"][]): string {
+    return this.#changed.find((e) => e.id === id && e.scope === scope && ofKinds.includes(e.kind))?.name ?? id;
   }
 
   token(kind: Entry["kind"], token: Token, scope: string): Token {

@@ -25,13 +25,11 @@ export interface Step {
   readonly span: Span;
 }
 
-/**
- * Statements without jumps, and the `later` steps that begin inside them. `falls`: control can fall through to the end
- * without assigning `pc`.
- */
+/** Statements without jumps, and the `later` steps that begin inside them. `fallsThrough`: control can fall through to
+ *  the end without assigning `pc`. */
 interface Flow {
   readonly statements: readonly Statement[];
-  readonly falls: boolean;
+  readonly fallsThrough: boolean;
   readonly later: readonly Step[];
 }
 
@@ -84,43 +82,45 @@ export class Splitter {
     const [first, ...rest] = statements;
     const last = statements[statements.length - 1];
     const span = { ...label.span, end: Math.max(label.span.end, last.calledAt === null ? last.span.end : 0) };
-    const here = spaced(word("pc", noSpan, "own"), word("=", noSpan), quoted(label.name, noSpan));
-    const check = this.#withPc ? [generated(noSpan, { kind: "await", value: here })] : [];
+    const atLabel = spaced(word("pc", noSpan, "own"), word("=", noSpan), quoted(label.name, noSpan));
+    const pcGuard = this.#withPc ? [generated(noSpan, { kind: "await", value: atLabel })] : [];
     if (first.kind !== "while") {
       const flow = this.closed(statements, next, span);
-      return [{ label, statements: [...check, ...flow.statements], span }, ...flow.later];
+      return [{ label, statements: [...pcGuard, ...flow.statements], span }, ...flow.later];
     }
     const { head, tail } = groups(first.body);
-    const round = this.closed(head, tail[0]?.label.name ?? label.name, span);
+    const loopBody = this.closed(head, tail[0]?.label.name ?? label.name, span);
     const inside = this.steps(tail, label.name);
     if (isTrue(first.test))
-      return [{ label, statements: [...check, ...round.statements], span }, ...inside, ...round.later];
+      return [{ label, statements: [...pcGuard, ...loopBody.statements], span }, ...inside, ...loopBody.later];
     const after = this.closed(rest, next, span);
     const test = generated(first.span, {
       kind: "if",
       test: first.test,
-      then: round.statements,
+      then: loopBody.statements,
       else: after.statements,
     });
-    return [{ label, statements: [...check, test], span }, ...inside, ...round.later, ...after.later];
+    return [{ label, statements: [...pcGuard, test], span }, ...inside, ...loopBody.later, ...after.later];
   }
 
   /** Translates an unlabelled list so that every path assigns `pc`; one that falls through goes to `next`. */
   closed(statements: readonly Statement[], next: string, at: Span): Flow {
     const flow = this.flow(statements, next, at);
-    return flow.falls ? { ...flow, statements: [...flow.statements, setPc(next, at)], falls: false } : flow;
+    return flow.fallsThrough
+      ? { ...flow, statements: [...flow.statements, setPc(next, at)], fallsThrough: false }
+      : flow;
   }
 
   /** Translates an unlabelled list. Only its last statement can jump. */
   flow(list: readonly Statement[], next: string, at: Span): Flow {
     const last = list[list.length - 1];
     const flow = last === undefined ? null : this.#last(last, next, at);
-    if (flow === null) return { statements: list, falls: this.#withPc, later: [] };
+    if (flow === null) return { statements: list, fallsThrough: this.#withPc, later: [] };
     return { ...flow, statements: [...list.slice(0, -1), ...flow.statements] };
   }
 
   #last(last: Statement, next: string, at: Span): Flow | null {
-    const jump = (statements: readonly Statement[]): Flow => ({ statements, falls: false, later: [] });
+    const jump = (statements: readonly Statement[]): Flow => ({ statements, fallsThrough: false, later: [] });
     switch (last.kind) {
       case "goto":
         return jump([setPc(last.target.text, last.span)]);
@@ -140,13 +140,13 @@ export class Splitter {
   /** Translates a compound statement without labels. If all its branches fall through, `pc` is assigned after it. */
   #withoutLabels(last: Statement, next: string, at: Span): Flow {
     const flows = partsOf(last).map((part) => this.flow(part, next, at));
-    const falls = flows.every((flow) => flow.falls);
+    const fallsThrough = flows.every((flow) => flow.fallsThrough);
     let i = 0;
     const statement = mapParts(last, () => {
       const flow = flows[i++];
-      return falls || !flow.falls ? flow.statements : [...flow.statements, setPc(next, at)];
+      return fallsThrough || !flow.fallsThrough ? flow.statements : [...flow.statements, setPc(next, at)];
     });
-    return { statements: [statement], falls, later: [] };
+    return { statements: [statement], fallsThrough, later: [] };
   }
 
   #withLabels(last: Statement, next: string, at: Span): Flow {
@@ -161,7 +161,7 @@ export class Splitter {
       last.kind === "if"
         ? [...parts.flatMap((part) => part.inside), ...parts.flatMap((part) => part.later)]
         : parts.flatMap((part) => [...part.later, ...part.inside]);
-    return { statements: [statement], falls: false, later };
+    return { statements: [statement], fallsThrough: false, later };
   }
 
   #call(call: Extract<Statement, { kind: "call" }>, next: string): readonly Statement[] {
@@ -172,17 +172,17 @@ export class Splitter {
     const saved: Assignment[] = [];
     const stack = word("stack", span, "own");
     if (after.kind !== "return") {
-      const back = quoted(after.kind === "goto" ? after.target.text : next, span);
-      saved.push(assignment("stack", below(frame(target, back, span), spaced(word("\\o", span), stack)), span));
+      const returnLabel = quoted(after.kind === "goto" ? after.target.text : next, span);
+      saved.push(assignment("stack", below(frame(target, returnLabel, span), spaced(word("\\o", span), stack)), span));
     } else if (this.#caller !== null && this.#caller.name.text !== call.procedure) {
       // a tail call pops the caller's frame, and the new frame returns to where that one would have
       saved.push(...this.#caller.variables.map(({ name }) => restored(name.text, span)));
       const rest = spaced(word("\\o", span), applied("Tail", stack));
       saved.push(assignment("stack", below(frame(target, fromFrame("pc", span), span), rest), span));
     }
-    const given = target.parameters.map(({ name }, i) => assignment(name.text, call.arguments[i], span));
+    const parameterAssignments = target.parameters.map(({ name }, i) => assignment(name.text, call.arguments[i], span));
     return [
-      generated(span, { kind: "assign", assignments: [...saved, ...given] }),
+      generated(span, { kind: "assign", assignments: [...saved, ...parameterAssignments] }),
       ...target.variables.map((variable) => assign(assignment(variable.name.text, initialValue(variable), span))),
       setPc(first.name, span),
     ];
@@ -250,11 +250,11 @@ function restored(name: string, span: Span): Assignment {
 }
 
 /** Builds the stack frame of a call: the return label, and the current values of the procedure's variables. */
-function frame({ name, variables, parameters }: Procedure, back: Block, span: Span): Block {
+function frame({ name, variables, parameters }: Procedure, returnLabel: Block, span: Span): Block {
   const field = (key: string, value: Block): Block => spaced(word(key, span, "word"), word("|->", span), value);
   const fields = [
     field("procedure", quoted(name.text, span)),
-    field("pc", back),
+    field("pc", returnLabel),
     ...[...variables, ...parameters].map(({ name: { text } }) => field(text, word(text, span, "word"))),
   ];
   const rows = fields.map((one, i) => (i < fields.length - 1 ? beside(one, word(",", span)) : one));

@@ -61,9 +61,9 @@ export function translate(
   try {
     const parsed = parsedAlgorithm(text, file, found, options);
     const { algorithm, missing } = addLabels(expandMacros(parsed), options.labelRoot);
-    const mayAdd = options.addLabels || (parsed.processes === null && !hasLabels(parsed));
+    const mayAddLabels = options.addLabels || (parsed.processes === null && !hasLabels(parsed));
     const renamed = rename(algorithm);
-    const errors = [...(mayAdd ? [] : missing), ...checkReferences(algorithm), ...renamed.diagnostics];
+    const errors = [...(mayAddLabels ? [] : missing), ...checkReferences(algorithm), ...renamed.diagnostics];
     if (errors.length > 0) return failed(errors);
     const form = formOf(parsed, algorithm);
     return {

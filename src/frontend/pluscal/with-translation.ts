@@ -12,9 +12,9 @@ export function withTranslation(text: string, found: Found, translation: Transla
   const lineBreak = /\r?\n/.exec(text)?.[0] ?? "\n";
   const { translation: old, end } = found;
   const written = old?.body == null ? [] : text.slice(old.body.start, old.body.end).split(/\r?\n/).slice(0, -1);
-  const now = [...translation.report, ...linesOf(translation.definitions).map((line) => line.trimEnd()), ""];
+  const current = [...translation.report, ...linesOf(translation.definitions).map((line) => line.trimEnd()), ""];
   // keep an existing translation that differs only in layout
-  const lines = withoutBlanks(written) === withoutBlanks(now) ? written : now;
+  const lines = withoutBlanks(written) === withoutBlanks(current) ? written : current;
   const sums = { pcal: translation.checksum(), tla: checksumOf(lines.join("")) };
   const body = lines.map((line) => `${line}${lineBreak}`).join("");
   if (old === null) {

@@ -13,7 +13,7 @@ export interface Form {
   /** Without `pc`, each process is one step that repeats forever. */
   readonly withPc: boolean;
   /** Whether all processes can terminate, after which the algorithm stutters. */
-  readonly ends: boolean;
+  readonly canTerminate: boolean;
 }
 
 /** Determines the form of an algorithm. Macros count as written, whether or not they are used. */
@@ -32,7 +32,7 @@ export function formOf(written: Algorithm, labelled: Algorithm): Form {
     all.some(({ label }) => label !== null && label.fairness !== "") ||
     forever.includes(false) ||
     bodies.some((list) => allStatements(list).filter(({ label }) => label !== null).length > 1);
-  return { withPc, ends: jumps.includes("Done") || !forever.includes(true) };
+  return { withPc, canTerminate: jumps.includes("Done") || !forever.includes(true) };
 }
 
 /** Prints the translation. Precondition: macros are expanded, all labels are present, and names are unique. */
@@ -45,9 +45,9 @@ class Writer {
   readonly #algorithm: Algorithm;
   readonly #form: Form;
   readonly #options: Options;
-  readonly #at = noSpan; // the span of generated text
+  readonly #span = noSpan; // the span of generated text
   readonly #shared: readonly Token[];
-  readonly #ofProcesses: readonly Token[];
+  readonly #processVariables: readonly Token[];
   readonly #local: ReadonlySet<string>;
 
   constructor(algorithm: Algorithm, form: Form, options: Options) {
@@ -55,26 +55,28 @@ class Writer {
     this.#algorithm = algorithm;
     this.#form = form;
     this.#options = options;
-    const own = (name: string): readonly Token[] => word(name, this.#at);
+    const own = (name: string): readonly Token[] => word(name, this.#span);
     this.#shared = [
       ...(form.withPc ? own("pc") : []),
       ...variables.map(({ name }) => name),
       ...(procedures.length > 0 ? own("stack") : []),
     ];
-    const ofProcedures = procedures.flatMap((p) => [...p.parameters, ...p.variables].map(({ name }) => name));
-    const inSets = (processes ?? []).filter(({ relation }) => relation === "\\in");
-    this.#ofProcesses = [
-      ...ofProcedures,
+    const procedureVariables = procedures.flatMap((p) => [...p.parameters, ...p.variables].map(({ name }) => name));
+    const processSets = (processes ?? []).filter(({ relation }) => relation === "\\in");
+    this.#processVariables = [
+      ...procedureVariables,
       ...(processes ?? []).flatMap((process) => process.variables.map(({ name }) => name)),
     ];
     this.#local = new Set(
-      [...ofProcedures, ...inSets.flatMap((process) => process.variables.map(({ name }) => name))].map((t) => t.text),
+      [...procedureVariables, ...processSets.flatMap((process) => process.variables.map(({ name }) => name))].map(
+        (t) => t.text,
+      ),
     );
   }
 
   write(): Block {
     const { processes, procedures, body } = this.#algorithm;
-    const { withPc, ends } = this.#form;
+    const { withPc, canTerminate } = this.#form;
     const definitions = [
       this.#declarations(),
       ...(processes === null ? [] : [this.#define("ProcSet", this.#processSet(processes))]),
@@ -82,37 +84,37 @@ class Writer {
       ...procedures.flatMap((procedure) => this.#procedure(procedure)),
       ...(processes ?? []).flatMap((process) => this.#process(process)),
       ...this.#steps(body, "Done", null, this.#context(null), "Next"),
-      ...(ends && this.#options.stutterWhenDone ? [this.#terminating()] : []),
+      ...(canTerminate && this.#options.stutterWhenDone ? [this.#terminating()] : []),
       ...(withPc || processes !== null ? [this.#next()] : []),
       this.#define("Spec", writeFairness(this.#algorithm, this.#options)),
-      ...(ends && withPc ? [this.#define("Termination", this.#text(`<>(${this.#allDone()})`))] : []),
+      ...(canTerminate && withPc ? [this.#define("Termination", this.#text(`<>(${this.#allDone()})`))] : []),
     ];
     return below(...definitions.flatMap((one, i) => (i === 0 ? [one] : [this.#text(""), one])));
   }
 
   #text(text: string): Block {
-    return word(text, this.#at);
+    return word(text, this.#span);
   }
 
-  #define(name: string, body: Block, span = this.#at): Block {
+  #define(name: string, body: Block, span = this.#span): Block {
     return spaced(word(name, span), word("==", span), body);
   }
 
   #context(self: Block | null): StepContext {
-    const variables = [...this.#shared, ...this.#ofProcesses].map(({ text }) => text);
+    const variables = [...this.#shared, ...this.#processVariables].map(({ text }) => text);
     return { variables, local: this.#local, self };
   }
 
   #declarations(): Block {
     const { definitions, procedures, processes, variables } = this.#algorithm;
-    const all = [...this.#shared, ...this.#ofProcesses];
+    const all = [...this.#shared, ...this.#processVariables];
     if (all.length === 0) throw new Refusal(plusCalDiagnostic("E157", undefined, this.#algorithm.name.span));
     const spans = new Map(all.map(({ text, span }) => [text, span]));
     const names = (tokens: readonly Token[], width: number): Block =>
       wrapped(
         tokens.map(({ text }) => text),
         width,
-        (name) => spans.get(name) ?? this.#at,
+        (name) => spans.get(name) ?? this.#span,
       );
     const declare = (tokens: readonly Token[]): readonly Block[] =>
       tokens.length === 0
@@ -133,7 +135,7 @@ class Writer {
             this.#text("(* define statement *)"),
             definitions,
             this.#text(""),
-            ...declare(this.#ofProcesses),
+            ...declare(this.#processVariables),
           ]),
       this.#text(""),
       spaced(this.#text("vars == <<"), names(all, 64), this.#text(">>")),
@@ -151,10 +153,10 @@ class Writer {
     const { variables, procedures, processes, body } = this.#algorithm;
     const rows: Block[] = [];
     const add = (title: string, conjuncts: readonly Block[]): void => {
-      if (conjuncts.length > 0) rows.push(this.#text(`(* ${title} *)`), bullets("/\\", conjuncts, this.#at));
+      if (conjuncts.length > 0) rows.push(this.#text(`(* ${title} *)`), bullets("/\\", conjuncts, this.#span));
     };
     const plain = (variable: Variable): Block =>
-      spaced([first(variable)], this.#text(variable.relation), inParentheses(initialValue(variable)));
+      spaced([nameAtOrigin(variable)], this.#text(variable.relation), inParentheses(initialValue(variable)));
     add("Global variables", variables.map(plain));
     for (const { name, parameters, variables: own } of procedures)
       add(
@@ -188,7 +190,7 @@ class Writer {
     const one =
       relation === "=" ? this.#text("self") : beside(this.#text("CHOOSE self \\in "), set, this.#text(" : TRUE"));
     const value = inStep(initialValue(variable), new Set(), this.#context(one));
-    const name = [first(variable)];
+    const name = [nameAtOrigin(variable)];
     return relation === "="
       ? beside(spaced(name, this.#text("= [self \\in"), set, this.#text("|->"), value), this.#text("]"))
       : beside(
@@ -197,19 +199,20 @@ class Writer {
         );
   }
 
-  /** Prints the definitions of a body's steps. `alone` is the name of the only step if the algorithm has no `pc`. */
+  /** Prints the definitions of a body's steps. `onlyStepName` is the name of the only step if the algorithm has no
+   *  `pc`. */
   #steps(
     body: readonly Statement[],
     next: string,
     caller: Procedure | null,
     context: StepContext,
-    alone: string,
+    onlyStepName: string,
   ): readonly Block[] {
     const { withPc } = this.#form;
     const parameter =
       context.self !== null && context.self.length === 1 && context.self[0].text === "self" ? "(self)" : "";
     return this.#split(body, next, caller).map((step) =>
-      this.#define(`${withPc ? step.label.name : alone}${parameter}`, writeStep(step, context), step.span),
+      this.#define(`${withPc ? step.label.name : onlyStepName}${parameter}`, writeStep(step, context), step.span),
     );
   }
 
@@ -266,7 +269,7 @@ class Writer {
     const both =
       this.#algorithm.processes === null
         ? spaced(conjuncts[0], this.#text("/\\"), conjuncts[1])
-        : bullets("/\\", conjuncts, this.#at);
+        : bullets("/\\", conjuncts, this.#span);
     return below(note, this.#define("Terminating", both));
   }
 
@@ -274,7 +277,7 @@ class Writer {
     const { procedures, processes, body } = this.#algorithm;
     const named = (names: readonly Token[], parameter = ""): readonly Block[] =>
       names.map(({ text, span }) => beside(word(text, span), this.#text(parameter)));
-    const some = (set: Block, actions: readonly Block[]): Block =>
+    const existsSelf = (set: Block, actions: readonly Block[]): Block =>
       beside(this.#text("(\\E self \\in "), set, this.#text(": "), this.#disjunction(actions), this.#text(")"));
     const names = procedures.map(({ name }) => name);
     const steps = this.#split(body, "Done", null).map(({ label }) => word(label.name, label.span));
@@ -283,16 +286,16 @@ class Writer {
         ? [...named(names), ...steps]
         : [
             ...named(processes.filter(({ relation }) => relation === "=").map(({ name }) => name)),
-            ...(names.length === 0 ? [] : [some(this.#text("ProcSet"), named(names, "(self)"))]),
+            ...(names.length === 0 ? [] : [existsSelf(this.#text("ProcSet"), named(names, "(self)"))]),
             ...processes
               .filter(({ relation }) => relation === "\\in")
-              .map(({ name, id }) => some(id, named([name], "(self)"))),
+              .map(({ name, id }) => existsSelf(id, named([name], "(self)"))),
           ];
-    const terminating = this.#form.ends && this.#options.stutterWhenDone ? [this.#text("Terminating")] : [];
+    const terminating = this.#form.canTerminate && this.#options.stutterWhenDone ? [this.#text("Terminating")] : [];
     return this.#define("Next", this.#disjunction([...all, ...terminating]));
   }
 }
 
-function first({ name }: Variable): Token {
+function nameAtOrigin({ name }: Variable): Token {
   return { ...name, row: 0, column: 0 };
 }

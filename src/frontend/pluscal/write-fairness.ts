@@ -14,11 +14,11 @@ export function writeFairness(algorithm: Algorithm, options: Options): Block {
   const safety = text("Init /\\ [][Next]_vars");
   const fairness = fairBody ? "weak" : options.fairness;
   if (fairness === "none" && !(fair && processes === null)) return safety;
-  const whole = fair || fairness === "next" || (processes === null && fairness !== "");
-  const ofProcesses = (processes ?? []).flatMap((process) =>
+  const isNextFair = fair || fairness === "next" || (processes === null && fairness !== "");
+  const processConjuncts = (processes ?? []).flatMap((process) =>
     process.fairness === "none" ? [] : [processFairness(process, process.fairness, algorithm.procedures)],
   );
-  const conjuncts = [safety, ...(whole ? [text("WF_vars(Next)")] : []), ...ofProcesses];
+  const conjuncts = [safety, ...(isNextFair ? [text("WF_vars(Next)")] : []), ...processConjuncts];
   return conjuncts.length === 1 ? safety : bullets("/\\", conjuncts, noSpan);
 }
 
@@ -30,22 +30,22 @@ function processFairness(process: Process, strength: "weak" | "strong", procedur
   const { relation, id } = process;
   const text = (words: string): Block => word(words, noSpan);
   const inSet = relation === "\\in";
-  const named = !inSet && id.some(({ row }) => row > 0); // as the standard translator does
-  const self = inSet || named ? text("self") : id;
+  const bindsSelf = !inSet && id.some(({ row }) => row > 0); // as the standard translator does
+  const self = inSet || bindsSelf ? text("self") : id;
   const formulas = (part: Process | Procedure, parameter: Block): readonly Block[] => {
     const labels = allStatements(part.body).flatMap(({ label }) => (label === null ? [] : [label]));
-    const without = labels.filter((label) => label.fairness === "-").map((label) => `"${label.name}"`);
-    const unfair =
-      without.length === 0
+    const excluded = labels.filter((label) => label.fairness === "-").map((label) => `"${label.name}"`);
+    const exclusionGuard =
+      excluded.length === 0
         ? []
         : beside(
             text("(pc["),
             self,
-            text(without.length === 1 ? `] # ${without[0]}) /\\ ` : `] \\notin {${without.join(", ")}}) /\\ `),
+            text(excluded.length === 1 ? `] # ${excluded[0]}) /\\ ` : `] \\notin {${excluded.join(", ")}}) /\\ `),
           );
     const action = beside(
       text(strength === "weak" ? "WF_vars(" : "SF_vars("),
-      unfair,
+      exclusionGuard,
       text(part.name.text),
       parameter,
       text(")"),
@@ -61,7 +61,7 @@ function processFairness(process: Process, strength: "weak" | "strong", procedur
   const row = all.reduce((before, one) => spaced(before, text("/\\"), one));
   const width = [...(inSet ? id : []), ...row].reduce((sum, token) => sum + token.text.length, 0);
   const body = width <= 60 ? row : bullets("/\\", all, noSpan);
-  if (named) return below(spaced(text("LET self =="), id), spaced(text("IN"), body));
+  if (bindsSelf) return below(spaced(text("LET self =="), id), spaced(text("IN"), body));
   return inSet ? spaced(text("\\A self \\in"), id, text(":"), body) : body;
 }
 

@@ -94,15 +94,15 @@ function writeBranches(
   const parts = statement.kind === "if" ? [statement.then, statement.else] : statement.branches;
   const branches = parts.map((part) => writeList(part, before, context));
   const assigned = new Set(branches.flatMap((branch) => [...branch.assigned]));
-  const whole = branches.map((branch) => {
+  const completed = branches.map((branch) => {
     const conjuncts = branch.conjuncts.length === 0 ? [word("TRUE", span)] : branch.conjuncts;
     const kept = context.variables.filter((name) => assigned.has(name) && !branch.assigned.has(name));
     return bullets("/\\", [...conjuncts, ...unchanged(kept)], span);
   });
-  if (statement.kind === "either") return [bullets("\\/", whole, span), assigned];
+  if (statement.kind === "either") return [bullets("\\/", completed, span), assigned];
   const test = inStep(statement.test, before, context);
   const sign = (text: string): Block => word(text, span);
-  const arms = below(spaced(sign("THEN"), whole[0]), spaced(sign("ELSE"), whole[1]));
+  const arms = below(spaced(sign("THEN"), completed[0]), spaced(sign("ELSE"), completed[1]));
   return [below(spaced(sign("IF"), test), beside(sign("   "), arms)), assigned];
 }
 

@@ -38,8 +38,8 @@ export function printDefinitions(
   const names = new Set(wanted.keys());
   const bound = new Set<string>();
   const isFree = (name: string): boolean => !taken.has(name) && !names.has(name);
-  const fresh = (wish: string): string => {
-    const name = freshName(wish, rootScope(program, { mayBind: (n) => isFree(n) && !bound.has(n) }));
+  const fresh = (preferred: string): string => {
+    const name = freshName(preferred, rootScope(program, { mayBind: (n) => isFree(n) && !bound.has(n) }));
     names.add(name);
     return name;
   };
@@ -77,7 +77,8 @@ export function printDefinitions(
 const printedParts = (e: Argument): readonly Argument[] =>
   e.kind === "temporal" && e.arguments.length === 3 ? [e.arguments[2]] : children(e);
 
-/** Returns the `roots` and the hidden definitions that they reach, each after those that it uses, unless they recurse. */
+/** Returns the `roots` and the hidden definitions that they reach, each after those that it uses, unless they
+ *  recurse. */
 function inDependencyOrder(program: Program, roots: ReadonlySet<DefId>): readonly Definition[] {
   const seen = new Set<DefId>();
   const ordered: Definition[] = [];
@@ -106,9 +107,10 @@ function withUnits(namespace: Namespace, units: readonly Unit[]): Namespace {
   };
 }
 
-/** ENABLED does not distribute over substitution (*Specifying Systems*, 17.8). So the variables that an INSTANCE replaces
- *  under ENABLED become those of a nested module, which holds the definitions that reach them and is then instantiated. */
-function unitLines(units: readonly Unit[], scope: Scope, fresh: (wish: string) => string): readonly string[] {
+/** ENABLED does not distribute over substitution (*Specifying Systems*, 17.8). So the variables that an INSTANCE
+ *  replaces under ENABLED become those of a nested module, which holds the definitions that reach them and is then
+ *  instantiated. */
+function unitLines(units: readonly Unit[], scope: Scope, fresh: (preferred: string) => string): readonly string[] {
   const own = new Set(units.map(({ definition }) => definition.id));
   const reachesMapped = reaches(
     (e) => e.kind === "replaced",

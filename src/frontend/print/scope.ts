@@ -20,9 +20,10 @@ export function rootScope(program: Program, given: Partial<Pick<Scope, "locals" 
   return { program, locals, at: null, nameOf, mayBind, modules: new Set() };
 }
 
-/** Returns `wish`, with a number if it is taken. Symbols become identifiers, and standard operators count as taken. */
-export function freshName(wish: string, { program, locals, mayBind }: Scope): string {
-  const stem = isIdentifier(wish) ? wish : "op";
+/** Returns `preferred`, with a number if it is taken. Symbols become identifiers, and standard operators count as
+ *  taken. */
+export function freshName(preferred: string, { program, locals, mayBind }: Scope): string {
+  const stem = isIdentifier(preferred) ? preferred : "op";
   const bound = new Set(locals.values());
   const isTaken = (name: string): boolean =>
     bound.has(name) ||

@@ -46,15 +46,15 @@ function diagnose(
   const [first] = tests;
   const { text, span } = first;
   const flow = joinAll(tests.map((test) => test.flow));
-  const ofState = tests.filter(({ subject }) => readsState(interpreter, subject.expr, subject.scope));
+  const stateTests = tests.filter(({ subject }) => readsState(interpreter, subject.expr, subject.scope));
   const listed = first.siblings.map((e) => (e.kind === "literal" ? e.value : null));
   const candidates = stringsOf(flow).filter((other) => !listed.includes(other));
   const misspelled = candidates
     .filter((other) => isOneEditFrom(text, other) && !areBothInUse(uses(text), uses(other), span))
     // a constant such as Mode = "sync" has another value in another configuration
-    .filter((other) => ofState.length > 0 || uses(other).some(({ role }) => role === "value"))
+    .filter((other) => stateTests.length > 0 || uses(other).some(({ role }) => role === "value"))
     .sort();
-  const property = ofState.find(weakensProperty)?.comparison.property ?? null;
+  const property = stateTests.find(weakensProperty)?.comparison.property ?? null;
   if (misspelled.length === 0 && property === null) return [];
   const near = misspelled[0] ?? nearest(text, candidates)[0] ?? null;
   const words = {

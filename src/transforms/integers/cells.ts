@@ -24,30 +24,30 @@ const maxElements = 128;
 export function cellsOf(types: readonly StateType[], glossary: Glossary): Cells {
   const cells: Cell[] = [];
   const omitted: Expr[] = [];
-  const bit = (...conjuncts: Expr[]): unknown => cells.push({ sort: "Bool", expr: junction("and", conjuncts) });
-  const number = (e: Expr, when: readonly Expr[]): unknown =>
+  const addBoolean = (...conjuncts: Expr[]): unknown => cells.push({ sort: "Bool", expr: junction("and", conjuncts) });
+  const addInteger = (e: Expr, when: readonly Expr[]): unknown =>
     cells.push({ sort: "Int", expr: when.length === 0 ? e : conditional(junction("and", when), e, literal(0)) });
   const visit = (e: Expr, type: StateType, when: readonly Expr[]): void => {
     for (const variant of type) {
       const test = variantTest(e, variant, type);
-      if (test.length > 0) bit(...when, ...test);
+      if (test.length > 0) addBoolean(...when, ...test);
       split(e, variant, [...when, ...test]);
     }
   };
   const split = (e: Expr, variant: Variant, when: readonly Expr[]): unknown => {
     switch (variant.kind) {
       case "finite":
-        if (variant.values.elements.every((v) => typeof v === "boolean")) return bit(...when, e);
-        return variant.values.elements.forEach((v) => bit(...when, call("=", e, literal(v))));
+        if (variant.values.elements.every((v) => typeof v === "boolean")) return addBoolean(...when, e);
+        return variant.values.elements.forEach((v) => addBoolean(...when, call("=", e, literal(v))));
       case "integers":
-        return number(e, when);
+        return addInteger(e, when);
       case "set": {
         const elements = valuesOf(variant.element);
         if (elements === null) return omitted.push(e);
-        return elements.forEach((v) => bit(...when, call("\\in", literal(v), e)));
+        return elements.forEach((v) => addBoolean(...when, call("\\in", literal(v), e)));
       }
       case "sequence":
-        number(call("Len", e), when);
+        addInteger(call("Len", e), when);
         // the type invariant bounds only sequences that are always present
         if (variant.maxLength === undefined || when.length > 0) return omitted.push(e);
         for (let i = 1; i <= variant.maxLength; i++)
@@ -58,7 +58,7 @@ export function cellsOf(types: readonly StateType[], glossary: Glossary): Cells 
       case "function":
         for (const key of variant.keys.elements.map(literal)) {
           const present = variant.isPartial ? [...when, call("\\in", key, call("DOMAIN", e))] : when;
-          if (variant.isPartial) bit(...present);
+          if (variant.isPartial) addBoolean(...present);
           visit(select(e, key), variant.range, present);
         }
         return;

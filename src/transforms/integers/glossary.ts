@@ -69,13 +69,13 @@ export function glossaryOf(
     isNonlinear,
     standard(name, ...args) {
       const definition = overridden.find(({ entry }) => entry.name.text === name)?.replacement ?? null;
-      const own = call(name, ...args);
-      return definition === null ? own : { kind: "apply", definition, arguments: args, span: own.span };
+      const builtinCall = call(name, ...args);
+      return definition === null ? builtinCall : { kind: "apply", definition, arguments: args, span: builtinCall.span };
     },
     bound(after, scope) {
-      const wish = typeof after === "string" ? after : textOf(after).replace(/^(\w+!)+/, "");
+      const preferred = typeof after === "string" ? after : textOf(after).replace(/^(\w+!)+/, "");
       const name = supply.bound(
-        wish,
+        preferred,
         scope.map((outer) => outer.name),
       );
       return { id: (firstId + scope.length) as LocalId, name, tuple: null }; // the brand's constructor

@@ -45,24 +45,29 @@ export function integerSystem(machine: Machine, problem: Problem, typed: Step, h
   const { state } = typed;
   const when = terms.all([...typed.inputs, typed.taken, ...holds]);
   const step = nextStep(machine, problem.next, state);
-  const [ofState, ofStep] = [null, step.state].map((next) => restrictions(machine, problem, state, next));
+  const [stateRestrictions, stepRestrictions] = [null, step.state].map((next) =>
+    restrictions(machine, problem, state, next),
+  );
   const expansion = expansionTargets(machine, problem, step, false);
   const decidable = expansion.filter(({ claim }) => claim.kind !== "deadlock" || claim.doubtful !== true);
   const badStep = terms.or(
-    any([...ofStep.targets, ...stepTargets(machine, problem, state, step.state)]),
+    any([...stepRestrictions.targets, ...stepTargets(machine, problem, state, step.state)]),
     // a state after a step outside an ACTION_CONSTRAINT is checked, but not expanded
-    terms.and(not(terms.all(ofStep.holds)), any(stateTargets(machine, problem, step.state, false))),
+    terms.and(not(terms.all(stepRestrictions.holds)), any(stateTargets(machine, problem, step.state, false))),
   );
   const bad = terms.or(
-    any([...ofState.targets, ...stateTargets(machine, problem, state, false)]),
-    terms.all([...ofState.holds, ...step.inputs, terms.or(any(decidable), terms.and(step.taken, badStep))]),
+    any([...stateRestrictions.targets, ...stateTargets(machine, problem, state, false)]),
+    terms.all([...stateRestrictions.holds, ...step.inputs, terms.or(any(decidable), terms.and(step.taken, badStep))]),
   );
   const badFirst = terms.and(first.taken, any(stateTargets(machine, problem, first.state, true)));
   return {
     machine,
     initial: { state: first.state, when: taken(first) },
     current: { state, when },
-    next: { state: step.state, when: terms.all([when, taken(step), ...ofState.holds, ...ofStep.holds]) },
+    next: {
+      state: step.state,
+      when: terms.all([when, taken(step), ...stateRestrictions.holds, ...stepRestrictions.holds]),
+    },
     badInitially: terms.all([...first.inputs, terms.or(stepFails(machine, first), badFirst)]),
     bad: terms.and(when, bad),
     omitsDeadlock: decidable.length < expansion.length,

@@ -73,16 +73,18 @@ export function finiteTests(scope: Pick<Scope, "operands">, { sets }: Glossary):
     add(call("=", a.expr, expr), call("#", a.expr, expr), a.uses | uses, (row) => equalValues(a.at(row), at(row)));
   const domains = scope.operands.flatMap(({ type: [t] }) => (t?.kind === "function" ? [t.keys] : []));
   for (const [i, a] of scope.operands.entries()) {
-    const [type, more] = a.type;
-    if (type?.kind !== "finite" || (type.values.elements.length === 1 && more === undefined)) continue;
+    const [type, secondVariant] = a.type;
+    if (type?.kind !== "finite" || (type.values.elements.length === 1 && secondVariant === undefined)) continue;
     const { elements } = type.values;
-    if (elements.every((v) => typeof v === "boolean") && more === undefined) {
+    if (elements.every((v) => typeof v === "boolean") && secondVariant === undefined) {
       add(a.expr, call("~", a.expr), a.uses, (row) => a.at(row) === true);
       continue;
     }
     // processes are interchangeable, so none is singled out
     const isProcess = (v: Value): boolean => (typeof v === "object" ? sets : domains).some((set) => isElement(v, set));
-    for (const v of elements.length === 2 && more === undefined && !elements.some(isProcess) ? [elements[0]] : elements)
+    for (const v of elements.length === 2 && secondVariant === undefined && !elements.some(isProcess)
+      ? [elements[0]]
+      : elements)
       if (!isProcess(v)) compare(a, literal(v), 0, () => v);
     for (const [j, b] of scope.operands.entries()) {
       const [other] = b.type[0]?.kind === "set" && b.type.length === 1 ? b.type[0].element : j > i ? b.type : [];
@@ -107,12 +109,12 @@ export function comparisonChains(
   { numbers }: Glossary,
 ): readonly (readonly Literal[])[] {
   const constants = [...numbers].sort(([a], [b]) => (a < b ? -1 : 1));
-  const whole = 2 ** scope.binders.length - 1;
+  const allBinders = 2 ** scope.binders.length - 1;
   const chains: Literal[][] = [];
   type Bound = readonly [limit: bigint, expr: Expr, isUnguarded?: boolean];
   const add = (uses: number, valueAt: (i: number) => bigint, bounds: readonly Bound[]): void => {
     const values = scope.rows.map((_, i) => valueAt(i));
-    const useful = bounds.filter(([, , isUnguarded]) => isUnguarded !== true || uses === whole);
+    const useful = bounds.filter(([, , isUnguarded]) => isUnguarded !== true || uses === allBinders);
     chains.push(
       useful.map(([limit, expr, isUnguarded]) => ({
         expr,
@@ -134,7 +136,7 @@ export function comparisonChains(
     ]);
     for (const [j, b] of columns.entries()) {
       const uses = a.uses | b.uses;
-      if (a === b || (uses !== whole && scope.binders.length > 1)) continue;
+      if (a === b || (uses !== allBinders && scope.binders.length > 1)) continue;
       add(uses, (i) => a.values[i] - b.values[i], [
         [-1n, call("<", a.expr, b.expr)],
         [0n, atMost(a.expr, b.expr)],

@@ -27,7 +27,8 @@ const maxFactors = 6;
 const maxGuards = 40;
 
 /** Returns the strongest instances of the templates that hold in all the states, simplest first (compare Daikon; Ernst
- *  et al., 2001). With one more state, a refuted candidate gives way to weaker ones. `maxPremises`: literals left of `=>`. */
+ *  et al., 2001). With one more state, a refuted candidate gives way to weaker ones. `maxPremises`: literals left of
+ *  `=>`. */
 export function mineCandidates(
   types: readonly StateType[],
   states: readonly Row[],
@@ -59,6 +60,8 @@ function implies(a: Pick<Literal, "rows">, b: Pick<Literal, "rows">): boolean {
   return a.rows.every((word, i) => (word & ~b.rows[i]) === 0);
 }
 
+/** Returns the clauses over one scope that hold in all its rows. For each premise, these are the strongest literal of
+ *  each chain and the linear equalities, unless a weaker premise already has them. Each clause uses every binder. */
 function clausesIn(
   scope: Scope,
   stated: readonly Literal[],
@@ -66,7 +69,7 @@ function clausesIn(
   maxPremises: number,
 ): readonly Clause[] {
   if (scope.rows.length === 0) return [];
-  const whole = 2 ** scope.binders.length - 1;
+  const allBinders = 2 ** scope.binders.length - 1;
   const finite = finiteLiterals(scope, glossary).slice(0, maxGuards);
   const columns = columnsOf(scope);
   const chains = [...stated.map((literal) => [literal]), ...comparisonChains(scope, columns, glossary)];
@@ -79,8 +82,8 @@ function clausesIn(
     const { literals, weaker, uses } = premise;
     const isUnguarded = literals.length === 0;
     // a clause of finite literals is written once, with the last as its conclusion
-    const later = finite.slice(Math.max(-1, ...literals.map((l) => finite.indexOf(l) | 1)) + 1).map((l) => [l]);
-    const strongest = [...chains, ...later]
+    const laterLiterals = finite.slice(Math.max(-1, ...literals.map((l) => finite.indexOf(l) | 1)) + 1).map((l) => [l]);
+    const strongest = [...chains, ...laterLiterals]
       .flatMap((chain) => chain.find((l) => (isUnguarded || l.isUnguarded !== true) && implies(premise, l)) ?? [])
       .filter((l) => !weaker.some((other) => implies(other, l)));
     const products = isUnguarded && glossary.isNonlinear ? productsOf(columns) : [];
@@ -88,7 +91,7 @@ function clausesIn(
     equalities.set(premise, equal);
     const known = weaker.flatMap((other) => equalities.get(other) ?? []).map(({ expr }) => expressionKey(expr));
     return [...equal.filter(({ expr }) => !known.includes(expressionKey(expr))), ...strongest]
-      .filter((l) => (l.uses | uses) === whole)
+      .filter((l) => (l.uses | uses) === allBinders)
       .map(({ expr }) => ({ literals, conclusion: expr }));
   });
 }
@@ -123,6 +126,7 @@ function premisesOf(
   return [...found.values()];
 }
 
+/** Returns the pairwise products of the columns, including squares; none if there are too many columns. */
 function productsOf(columns: readonly Column[]): readonly Column[] {
   return (columns.length > maxFactors ? [] : columns).flatMap((a, k) =>
     columns.slice(k).map((b) => ({
@@ -133,6 +137,7 @@ function productsOf(columns: readonly Column[]): readonly Column[] {
   );
 }
 
+/** Returns the linear equalities among the columns that hold in all rows of the premise. */
 function equalitiesUnder(
   { rows }: Premise,
   scope: Scope,
@@ -171,6 +176,6 @@ export function clauseOf(
   const body = clauseOf(scope, clause, first + 1, [...inside, ...premises]);
   if (bound === null) return body;
   const isSameSet = body.kind === "forall" && expressionKey(body.bindings[0].set) === expressionKey(bound.set);
-  const whole = isSameSet ? bind("forall", [bound, ...body.bindings], body.body) : bind("forall", [bound], body);
-  return implication(outside, whole);
+  const allBinders = isSameSet ? bind("forall", [bound, ...body.bindings], body.body) : bind("forall", [bound], body);
+  return implication(outside, allBinders);
 }

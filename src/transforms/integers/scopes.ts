@@ -35,7 +35,8 @@ export interface Operand {
   readonly isSum?: true;
 }
 
-/** A quantifier prefix with premises, such as `\A m \in msgs : m.type = "ack" => ...`, and its instances in some states. */
+/** A quantifier prefix with premises, such as `\A m \in msgs : m.type = "ack" => ...`, and its instances in some
+ *  states. */
 export interface Scope {
   readonly binders: readonly Binder[];
   readonly operands: readonly Operand[];
@@ -57,7 +58,8 @@ export interface Binder {
 /** The limit on the instances of one binder in one state, and on the terms of a sum. */
 const maxInstances = 8;
 const maxScopes = 24;
-/** Instances multiply with each binder, and a function from a set to its own subsets offers one binder after another. */
+/** Instances multiply with each binder, and a function from a set to its own subsets offers one binder after
+ *  another. */
 const maxBound = 4;
 
 const natural: StateType = [{ kind: "integers", isNatural: true }];
@@ -119,6 +121,8 @@ function valueAt(f: Value, key: Value): Value {
   return value;
 }
 
+/** Returns the binders that can extend `scope` by looking inside an operand: over the elements of a set, the domain of
+ *  a function or sequence, or the variants of a union type. */
 export function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): readonly Binder[] {
   const index = scope.binders.length;
   const at = (row: Row): Value => row[glossary.variables.length + index];
@@ -173,6 +177,8 @@ export function closure(roots: readonly Operand[]): readonly Operand[] {
   return roots.flatMap((root) => expand(root, keys));
 }
 
+/** Returns the operands that derive directly from one: a length, a cardinality, its fields, or its values at `keys` and
+ *  their sum. */
 function partsOf({ expr, type, uses, at }: Operand, keys: readonly Operand[]): readonly Operand[] {
   if (type.length !== 1) return [];
   const [only] = type;

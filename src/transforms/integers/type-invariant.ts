@@ -17,6 +17,8 @@ export function typeInvariant(types: readonly StateType[], glossary: Glossary): 
   });
 }
 
+/** Returns a conjunct `Len(s) <= n` for each bounded sequence `s` that is `e`, or is nested in its fields or total
+ *  functions. */
 function lengthBounds(e: Expr, type: StateType, glossary: Glossary, scope: readonly BoundVariable[]): readonly Expr[] {
   if (type.length !== 1) return [];
   const [only] = type;

@@ -49,6 +49,8 @@ export function typeOf(values: readonly Value[], named: readonly SetValue[]): St
 const enclosing = (values: SetValue, named: readonly SetValue[]): SetValue =>
   (values.elements.length > 1 ? named.find((set) => isSubset(values, set)) : undefined) ?? values;
 
+/** Classifies function values as a sequence, as records or tuples with a type per field, or as a function with a single
+ *  range type. */
 function functionTypes(functions: readonly Mapping[], named: readonly SetValue[]): StateType {
   if (functions.length === 0) return [];
   const keys = makeSet(functions.flatMap(domainList));

@@ -99,9 +99,9 @@ class GroupInterchange implements Interchange {
     if (typeof value !== "object") return this.#group.map(() => value);
     const known = this.#images.get(value);
     if (known !== undefined) return known;
-    const made = this.#group.map((p) => permute(value, p));
-    this.#images.set(value, made);
-    return made;
+    const images = this.#group.map((p) => permute(value, p));
+    this.#images.set(value, images);
+    return images;
   }
 }
 

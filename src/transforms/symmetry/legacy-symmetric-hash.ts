@@ -31,7 +31,7 @@ export class LegacySymmetricHash {
 
   /** Writes to `into` the smallest fingerprint of the values over all permutations. */
   fingerprint(values: readonly Value[], into: Int32Array): void {
-    const lanes = this.#same(values.length, 0x71374491);
+    const lanes = this.#uniform(values.length, 0x71374491);
     for (const value of values) mix(lanes, this.#lanes(value));
     for (let i = 1; i < lanes.length; i += 2) {
       if (i > 1 && (lanes[i] > into[0] || (lanes[i] === into[0] && lanes[i + 1] >= into[1]))) continue;
@@ -46,28 +46,28 @@ export class LegacySymmetricHash {
     if (!(value instanceof Hashed)) return this.#compute(value);
     const known = Hashed.permuted(value);
     if (known !== null && known[0] === this.#id) return known;
-    const made = this.#compute(value);
-    Hashed.storePermuted(value, made);
-    return made;
+    const computed = this.#compute(value);
+    Hashed.storePermuted(value, computed);
+    return computed;
   }
 
   #ofPrimitive(value: Value): Lanes {
     const known = this.#primitives.get(value);
     if (known !== undefined) return known;
-    const made = this.#same(legacyHash(value), legacySecondLane());
-    if (this.#primitives.size < maxPrimitives) this.#primitives.set(value, made);
-    return made;
+    const computed = this.#uniform(legacyHash(value), legacySecondLane());
+    if (this.#primitives.size < maxPrimitives) this.#primitives.set(value, computed);
+    return computed;
   }
 
   #ofFields(fields: readonly string[]): Lanes {
     const known = this.#fields.get(fields);
     if (known !== undefined) return known;
-    const made = this.#ofPrimitive(fields.join("\n"));
-    this.#fields.set(fields, made);
-    return made;
+    const computed = this.#ofPrimitive(fields.join("\n"));
+    this.#fields.set(fields, computed);
+    return computed;
   }
 
-  #same(a: number, b: number): number[] {
+  #uniform(a: number, b: number): number[] {
     const lanes = new Array<number>(1 + 2 * this.#group.length);
     lanes[0] = this.#id;
     for (let i = 1; i < lanes.length; i += 2) {
@@ -84,7 +84,7 @@ export class LegacySymmetricHash {
         return [this.#id, ...images.flatMap((image) => [legacyHash(image), legacySecondLane()])];
       }
       case "set": {
-        const lanes = this.#same(0x7ed55d16, value.elements.length);
+        const lanes = this.#uniform(0x7ed55d16, value.elements.length);
         for (const element of value.elements) add(lanes, this.#lanes(element));
         return lanes;
       }
@@ -93,7 +93,7 @@ export class LegacySymmetricHash {
       case "record":
         return mix(this.#list(0x4cf5ad43, value.values), this.#ofFields(value.fields));
       case "function": {
-        const lanes = this.#same(0x27d4eb2f, value.keys.length);
+        const lanes = this.#uniform(0x27d4eb2f, value.keys.length);
         value.keys.forEach((key, i) => add(lanes, mix(this.#list(0x2c1b3c6d, [key]), this.#lanes(value.values[i]))));
         return lanes;
       }
@@ -101,7 +101,7 @@ export class LegacySymmetricHash {
   }
 
   #list(seed: number, list: readonly Value[]): number[] {
-    const lanes = this.#same(seed, list.length);
+    const lanes = this.#uniform(seed, list.length);
     for (const element of list) mix(lanes, this.#lanes(element));
     return lanes;
   }

@@ -1,4 +1,4 @@
-import { type OptionTable, ofBehaviours, ofModels } from "./option-entry.ts";
+import { type OptionTable, behaviourCommands, modelCommands } from "./option-entry.ts";
 import { combinationsOf } from "../combinations.ts";
 
 /** Options that select the model and its properties. */
@@ -7,14 +7,14 @@ export const modelOptions = {
     value: "FILE",
     text: "a .cfg or Toolbox .launch file (default: SPEC.cfg, MCSPEC.cfg or a CONFIG section of the spec)",
     default: null,
-    commands: ofModels,
+    commands: modelCommands,
     read: (value) => ({ request: { config: value.text } }),
   },
   main: {
     value: "MODULE",
     text: "the main module of a Quint spec (default: the only one, or the one named after the file)",
     default: null,
-    commands: [...ofBehaviours, "translate"],
+    commands: [...behaviourCommands, "translate"],
     read: (value) => ({ request: { main: value.text } }),
   },
   library: {
@@ -29,7 +29,7 @@ export const modelOptions = {
     text: "override CONSTANTS; each value is an expression or uses config syntax",
     default: null,
     repeatable: true,
-    commands: ofModels,
+    commands: modelCommands,
     read: (value) => ({ request: { constants: value.list() } }),
   },
   sweep: {
@@ -44,14 +44,14 @@ export const modelOptions = {
     value: "EXPR",
     text: "initial predicate; overrides INIT",
     default: null,
-    commands: [...ofBehaviours, "translate"],
+    commands: [...behaviourCommands, "translate"],
     read: (value) => ({ request: { init: value.text } }),
   },
   next: {
     value: "EXPR",
     text: "next-state relation; overrides NEXT",
     default: null,
-    commands: [...ofBehaviours, "translate"],
+    commands: [...behaviourCommands, "translate"],
     read: (value) => ({ request: { next: value.text } }),
   },
   inv: {
@@ -59,7 +59,7 @@ export const modelOptions = {
     text: 'invariants, as names or expressions such as "x <= 10"; overrides INVARIANTS',
     default: null,
     repeatable: true,
-    commands: [...ofBehaviours.filter((command) => command !== "tests"), "translate"],
+    commands: [...behaviourCommands.filter((command) => command !== "tests"), "translate"],
     byCommand: {
       check: {
         text: 'invariants, as names or expressions such as "x <= 10"; overrides INVARIANTS. A unary operator is a trace invariant',
@@ -89,7 +89,7 @@ export const modelOptions = {
     value: "EXPR",
     text: "predicate that initializes the CONSTANTS not assigned in the config",
     default: null,
-    commands: ofBehaviours,
+    commands: behaviourCommands,
     read: (value) => ({ request: { constantInit: value.text } }),
   },
   "no-deadlock": {

@@ -26,7 +26,7 @@ export interface OptionEntry {
 export type OptionTable = Readonly<Record<string, OptionEntry>>;
 
 /** The commands whose answers can have traces. */
-export const withTraces: readonly CommandName[] = [
+export const traceCommands: readonly CommandName[] = [
   "check",
   "prove",
   "induct",
@@ -40,7 +40,7 @@ export const withTraces: readonly CommandName[] = [
 ];
 
 /** The commands that examine the behaviours of a model. */
-export const ofBehaviours: readonly CommandName[] = [...withTraces, "export", "compare", "tests", "split"];
+export const behaviourCommands: readonly CommandName[] = [...traceCommands, "export", "compare", "tests", "split"];
 
 /** The commands that read one model. */
-export const ofModels: readonly CommandName[] = [...ofBehaviours, "parse", "eval", "init", "translate"];
+export const modelCommands: readonly CommandName[] = [...behaviourCommands, "parse", "eval", "init", "translate"];

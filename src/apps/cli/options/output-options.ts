@@ -1,4 +1,4 @@
-import { type OptionTable, withTraces } from "./option-entry.ts";
+import { type OptionTable, traceCommands } from "./option-entry.ts";
 
 const formats = ["aiger", "smtlib"] as const;
 
@@ -75,14 +75,14 @@ export const outputOptions = {
     value: null,
     text: "encode ITF traces according to the variables' @type annotations, as Apalache does",
     default: null,
-    commands: [...withTraces, "compare", "tests"],
+    commands: [...traceCommands, "compare", "tests"],
     read: () => ({ request: { typedItf: true } }),
   },
   html: {
     value: null,
     text: "write each trace as a self-contained interactive HTML page",
     default: null,
-    commands: [...withTraces],
+    commands: [...traceCommands],
     read: () => ({ html: true }),
   },
   graph: {
@@ -96,7 +96,7 @@ export const outputOptions = {
     value: null,
     text: "like --html, and open the first page in the browser",
     default: null,
-    commands: [...withTraces],
+    commands: [...traceCommands],
     read: () => ({ html: true, open: true }),
   },
   update: {

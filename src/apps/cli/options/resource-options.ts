@@ -1,4 +1,4 @@
-import { type OptionTable, ofBehaviours } from "./option-entry.ts";
+import { type OptionTable, behaviourCommands } from "./option-entry.ts";
 
 /** Options that limit time, memory, disk, parallelism and file access. */
 export const resourceOptions = {
@@ -46,7 +46,7 @@ export const resourceOptions = {
     value: "SECONDS",
     text: "time limit; undecided checks are reported as 'unknown'",
     default: null,
-    commands: [...ofBehaviours, "eval", "test", "mcp", "lsp"],
+    commands: [...behaviourCommands, "eval", "test", "mcp", "lsp"],
     byCommand: {
       test: { text: "time limit per model", default: "60" },
       mcp: { text: "time limit per call", default: "30" },
@@ -59,7 +59,7 @@ export const resourceOptions = {
     value: "MEGABYTES",
     text: "memory budget, excluding Z3 and up to 300 MB of Node overhead (default: 60% of the machine or container)",
     default: null,
-    commands: [...ofBehaviours, "eval", "test", "mcp", "lsp", "worker"],
+    commands: [...behaviourCommands, "eval", "test", "mcp", "lsp", "worker"],
     read: (value) => ({ options: { memoryMegabytes: value.count(64) } }),
   },
   disk: {

@@ -31,6 +31,8 @@ export const hasWideIntegers: (problem: Problem) => boolean = remember(
 /** Whether the first steps of that walk already have wide integers. */
 export const startsWide = (problem: Problem): boolean => walk(problem, tuning.integerProofs.shortWalk) === "wide";
 
+/** Takes a random walk of `length` steps, and classifies its integers. "wide": they are chosen from an infinite set, or
+ *  many of them are large. "growing": they still reach new maxima in the last quarter of the walk. */
 function walk(given: Problem, length: number): "wide" | "growing" | "narrow" {
   const { problem } = holdCounters(given);
   const { program, init, next } = problem;
@@ -41,38 +43,39 @@ function walk(given: Problem, length: number): "wide" | "growing" | "narrow" {
   for (const root of [init, next])
     spend([...reachable(root, (e) => evaluatedParts(e, program))].length * ticks.lowering);
   const probe = new Probe(problem);
-  const ofSteps = checksOf(problem, "restriction", "step");
+  const actionConstraints = checksOf(problem, "restriction", "step");
   const seen = new Set<Value>();
-  let [level, max, grownAt, large, weight, stepsLeft, isWide] = [0, 0, 0, 0, 0, length, false];
+  let [level, maxMagnitude, levelOfMax, largeCount, magnitudeSum, stepsLeft, isWide] = [0, 0, 0, 0, 0, length, false];
   const visit = (v: Value): void => {
     if (typeof v === "object") (v.kind === "set" ? v.elements : isFunction(v) ? rangeList(v) : []).forEach(visit);
     if (!isInteger(v)) return;
-    if (!seen.has(v) && Math.abs(Number(v)) > tuning.integers.maxNarrow) large++;
+    if (!seen.has(v) && Math.abs(Number(v)) > tuning.integers.maxNarrow) largeCount++;
     seen.add(v);
-    weight += Math.abs(Number(v));
-    if (Math.abs(Number(v)) > max) [max, grownAt] = [Math.abs(Number(v)), level];
+    magnitudeSum += Math.abs(Number(v));
+    if (Math.abs(Number(v)) > maxMagnitude) [maxMagnitude, levelOfMax] = [Math.abs(Number(v)), level];
   };
   const nextState: NextState = (states) => {
     const from = states.at(-1)?.values ?? null;
     for (level = states.length; stepsLeft-- > 0; ) {
-      const [{ sampledSets }, before] = [probe.sampler, weight];
+      const [{ sampledSets }, before] = [probe.sampler, magnitudeSum];
       const found = probe.successor(from === null ? init : next, level, from);
       const values = found != null && "values" in found ? found.values : null;
-      if (from && values && ofSteps.some((c) => probe.truth(c, level, from, values) === false)) continue;
-      weight = 0;
+      if (from && values && actionConstraints.some((c) => probe.truth(c, level, from, values) === false)) continue;
+      magnitudeSum = 0;
       values?.forEach(visit);
       const hasChosen = probe.sampler.sampledSets > sampledSets;
       const isUnbounded = from === null ? mentionsInfinite(program, init) : isInfinite && seen.size >= minDistinct;
-      isWide = (hasChosen && isUnbounded) || large >= minDistinct;
+      isWide = (hasChosen && isUnbounded) || largeCount >= minDistinct;
       if (isWide || (values === null && (from === null || (found === undefined && !hasChosen)))) break;
       // reject most steps that decrease the integers, so that a counter that moves both ways drifts up
-      if (from === null || values === null || weight >= before || probe.sampler.below(4) === 0) return found ?? null;
-      weight = before;
+      if (from === null || values === null || magnitudeSum >= before || probe.sampler.below(4) === 0)
+        return found ?? null;
+      magnitudeSum = before;
     }
     return undefined;
   };
   let restarts = 0;
   while (probeWalk(problem, probe, nextState).end !== "open") restarts++;
   if (isWide) return "wide";
-  return restarts === 0 && seen.size >= minDistinct && 4 * grownAt > 3 * level ? "growing" : "narrow";
+  return restarts === 0 && seen.size >= minDistinct && 4 * levelOfMax > 3 * level ? "growing" : "narrow";
 }

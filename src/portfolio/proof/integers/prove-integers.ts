@@ -15,7 +15,8 @@ import { InvariantSearch, type Mined, type Templates } from "./invariant-search.
 import { type ProofModule, proofModule } from "./proof-module.ts";
 
 /** Proves a problem over unbounded integers, or finds a counterexample: Houdini with each of the `stages` in turn, then
- *  Spacer with Houdini's lemmas. Nothing of the search is trusted: `proved` requires that `recheck` validates the text. */
+ *  Spacer with Houdini's lemmas. Nothing of the search is trusted: `proved` requires that `recheck` validates the
+ *  text. */
 export async function proveOverIntegers(
   model: Model,
   posed: Problem,
@@ -23,8 +24,8 @@ export async function proveOverIntegers(
   options: ProveOptions & LemmaOptions,
 ): Promise<ProofResult> {
   const problem = { ...posed, liveness: [] };
-  const settled = await settledAtFirst(problem, options, silentReporter);
-  if (settled !== null) return settled;
+  const earlyResult = await settledAtFirst(problem, options, silentReporter);
+  if (earlyResult !== null) return earlyResult;
   return new IntegerProof(proofModule(model, problem, options.given), options).run(stages);
 }
 
