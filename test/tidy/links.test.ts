@@ -3,6 +3,7 @@ import { posix } from "node:path";
 import Slugger from "github-slugger";
 import MarkdownIt from "markdown-it";
 import { expect, test } from "vitest";
+import { literalInlineCode } from "../../docs/.vitepress/literal-code.ts";
 import { downloads, nav, playground, sidebar } from "../../docs/.vitepress/navigation.ts";
 import { root, sourceFiles } from "./sources.ts";
 
@@ -82,4 +83,12 @@ test("every page that the source code names exists", () => {
     (text.match(/\bdocs\/[\w/-]+\.md/g) ?? []).filter((page) => !pages.has(page)).map((page) => `${path}: ${page}`),
   );
   expect(missing).toEqual([]);
+});
+
+test("no page has `{{` where Vue would read it as an interpolation and fail the site's build", () => {
+  const site = new MarkdownIt({ html: true }).use(literalInlineCode);
+  const outsideCode = (text: string): string =>
+    site.render(text).replace(/<pre>.*?<\/pre>|<code v-pre>.*?<\/code>/gs, "");
+  const broken = files.filter(({ path, text }) => path.startsWith("docs/") && outsideCode(text).includes("{{"));
+  expect(broken.map(({ path }) => path)).toEqual([]);
 });
