@@ -159,7 +159,7 @@ async function adviceFor(
   const sample = reachableSample(problem, cache, lemmaTests);
   const missing = obligations.some((o) => o.answer === "unknown") ? await missingTypes(model, task, run, sample) : [];
   const weak = obligations.filter((o) => !falseLemmas(lemmaTests).some(({ lemma }) => lemma.name === o.conjunct.name));
-  const suggestions = await suggestLemmas(model, problem, candidate, weak, sample, run.budget);
+  const suggestions = await suggestLemmas(model, problem, candidate, weak, sample, run.budget, cache);
   return { missing, lemmaTests, suggestions };
 }
 

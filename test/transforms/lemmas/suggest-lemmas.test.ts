@@ -95,12 +95,36 @@ const lottery = [
   "Rare == ~won",
 ];
 
-test("a lemma that has been refuted is not suggested, in that run or a later one", async () => {
+/** Returns a function that runs `induct` with the results of its earlier calls. */
+function session(): (
+  lines: readonly string[],
+  candidate: readonly string[],
+  safety?: readonly string[],
+) => Promise<Checked> {
   const store = new ResultStore();
-  const offersRare = async (safety: readonly string[]): Promise<boolean> => {
+  return (lines, candidate, safety) => {
     const keptResults = { entries: new Map(store.entries), digest: hashOf, onResult: store.add.bind(store) };
-    const options = { candidate: ["TypeOK", "Unpaid"], safety, workers: 1, keptResults };
-    const answer = await inductWithCache(modelOfLines(lottery, "INIT Init NEXT Next"), options);
+    return inductWithCache(modelOfLines(lines, "INIT Init NEXT Next"), { candidate, safety, workers: 1, keptResults });
+  };
+}
+
+test("a kept suggestion follows the edits of the spec", async () => {
+  const run = session();
+  const after = async (...lines: string[]): Promise<Checked> => run([...smallPost, ...lines], ["TypeOK", "Safe"]);
+  const sent = "Sent == \\A n \\in sent : n <= issued";
+  const [first, moved] = [await after(sent), await after("Before == 1", sent)];
+  expect([lemmasOf(first)[0], lemmasOf(moved)[0]]).toEqual(["Lemma1 == Sent", "Lemma1 == Sent"]);
+  expect(moved.stats.workSeconds).toBeLessThan(first.stats.workSeconds / 4);
+  const [mined] = lemmasOf(await after("Sent == TRUE"));
+  const taken = `${/^Lemma1 == \\A (\w+)/.exec(mined)?.[1]} == 1`;
+  const [renamed] = lemmasOf(await after(taken));
+  expect((await run([...smallPost, taken, renamed], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
+});
+
+test("a lemma that has been refuted is not suggested, in that run or a later one", async () => {
+  const run = session();
+  const offersRare = async (safety: readonly string[]): Promise<boolean> => {
+    const answer = await run(lottery, ["TypeOK", "Unpaid"], safety);
     return lemmasOf(answer).some((lemma) => /== (Rare|~won)$/.test(lemma));
   };
   expect([await offersRare([]), await offersRare(["Rare"]), await offersRare([])]).toEqual([true, false, false]);

@@ -1,6 +1,7 @@
 import type { Suggestions } from "../../../answer/answer.ts";
 import { Probe } from "../../../certificate/cross-check/probe.ts";
 import type { Obligation } from "../../../certificate/induction/obligation.ts";
+import type { ResultCache } from "../../../certificate/induction/result-cache.ts";
 import type { Expr, NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { isUnsupported } from "../../../eval/symbolic/index.ts";
@@ -13,6 +14,7 @@ import { badVariants } from "../../../transforms/lemmas/bad-variants.ts";
 import type { LemmaMiner } from "../../../transforms/lemmas/lemma-miner.ts";
 import { spread } from "../../../transforms/lemmas/vocabulary.ts";
 import { proofModule } from "../integers/proof-module.ts";
+import { type Conjectures, type Failed, keptConjectures } from "./kept-conjectures.ts";
 import { minerFor, namesFor, sampledTypes, specPrinter } from "./lemma-module.ts";
 
 /** The linear templates ignore sorts, so they win only where no clause of two literals does as well. */
@@ -28,8 +30,8 @@ export async function suggestLemmas(
   obligations: readonly Obligation[],
   sample: () => readonly Row[],
   budget: Budget,
+  cache: ResultCache,
 ): Promise<Suggestions | undefined> {
-  const limits = tuning.lemmas.suggest;
   const failed = obligations.flatMap((obligation) => {
     const state = firstState(obligation, problem);
     return state === null ? [] : [{ obligation, state }];
@@ -37,6 +39,36 @@ export async function suggestLemmas(
   if (failed.length === 0 || budget.spent() !== null) return undefined;
   const samples = sample();
   if (samples.length === 0) return undefined;
+  const print = specPrinter(model, problem);
+  const probe = new Probe(problem, undefined, Infinity);
+  const truth = (expr: Expr, state: Row): unknown => probe.truth({ ...candidate, expr }, 1, state);
+  const isPlausible = (e: Expr): boolean => print(e) !== null && samples.every((state) => truth(e, state) === true);
+  const found = await keptConjectures(problem.program, cache, failed, isPlausible, () =>
+    mineLemmas(model, problem, candidate, failed, samples, budget),
+  );
+  const names = namesFor(model, problem.program);
+  let number = 0;
+  const nextName = (): string => (names.mayBind(`Lemma${++number}`) ? `Lemma${number}` : nextName());
+  const lemmas = found.map((expr) => ({
+    name: nextName(),
+    text: print(expr) ?? "",
+    excludes: failed
+      .filter(({ state }) => truth(expr, state) === false)
+      .map(({ obligation: { conjunct, action } }) => ({ conjunct: conjunct.name, action })),
+  }));
+  return lemmas.length === 0 ? undefined : { sampledStates: samples.length, lemmas };
+}
+
+/** Returns null if the budget is spent. */
+async function mineLemmas(
+  model: Model,
+  problem: Problem,
+  candidate: NamedExpr,
+  failed: readonly Failed[],
+  samples: readonly Row[],
+  budget: Budget,
+): Promise<Conjectures | null> {
+  const limits = tuning.lemmas.suggest;
   const print = specPrinter(model, problem);
   let left = limits.seconds * ticksPerSecond;
   const limited = <T>(run: () => T): T | undefined => {
@@ -52,11 +84,12 @@ export async function suggestLemmas(
     const more = linear.slice(0, tuning.integerProofs.candidates).map((expr) => ({ expr, cost: linearCost }));
     return minerFor(module, types, samples, (e) => print(e) !== null, { more });
   });
-  if (miner === undefined) return undefined;
+  if (miner === undefined) return budget.spent() === null ? { found: [], stoppedAfter: 1 } : null;
   const probe = new Probe(problem);
   const found: Expr[] = [];
   let served = 0;
-  for (const { obligation, state } of failed) {
+  let stoppedAfter: number | null = null;
+  for (const [i, { obligation, state }] of failed.entries()) {
     await checkpoint(budget.signal);
     limited(() => {
       if (served === limits.obligations || found.some((lemma) => !miner.holds(lemma, state))) return;
@@ -74,18 +107,9 @@ export async function suggestLemmas(
         if (subjects.add(subject).size === limits.count || ++tried === 2 * limits.count) break;
       }
     });
+    if (served === limits.obligations || left <= 0) stoppedAfter ??= i + 1;
   }
-  const names = namesFor(model, problem.program);
-  let number = 0;
-  const nextName = (): string => (names.mayBind(`Lemma${++number}`) ? `Lemma${number}` : nextName());
-  const lemmas = found.map((expr) => ({
-    name: nextName(),
-    text: print(expr) ?? "",
-    excludes: failed
-      .filter(({ state }) => miner.fails(expr, state))
-      .map(({ obligation: { conjunct, action } }) => ({ conjunct: conjunct.name, action })),
-  }));
-  return lemmas.length === 0 ? undefined : { sampledStates: samples.length, lemmas };
+  return budget.spent() === null ? { found, stoppedAfter } : null;
 }
 
 /** Returns type conjuncts for these variables that hold in a sample of the reachable states; none if one of them cannot

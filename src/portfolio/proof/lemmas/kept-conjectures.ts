@@ -1,0 +1,80 @@
+import { keyOf, type Obligation } from "../../../certificate/induction/obligation.ts";
+import type { ResultCache } from "../../../certificate/induction/result-cache.ts";
+import type { Expr, Program } from "../../../core/ir/ir.ts";
+import { mapParts } from "../../../core/ir/map-parts.ts";
+import { reachable } from "../../../core/ir/reachable.ts";
+import { exactText } from "../../../core/value/print.ts";
+import type { Row } from "../../../transforms/integers/scopes.ts";
+
+/** A failed obligation, with the first state of its counterexample. */
+export interface Failed {
+  readonly obligation: Obligation;
+  readonly state: Row;
+}
+
+/** The result of mining. */
+export interface Conjectures {
+  readonly found: readonly Expr[];
+  /** A limit has ended the search after so many counterexamples; null if it has looked at all. */
+  readonly stoppedAfter: number | null;
+}
+
+/** An expression of another program, with the names of the definitions that it applies. */
+interface Foreign {
+  readonly expr: Expr;
+  readonly names: Readonly<Record<number, string>>;
+  readonly digest: string | null;
+}
+
+interface Kept extends Pick<Conjectures, "stoppedAfter"> {
+  readonly found: readonly Foreign[];
+  readonly counterexamples: string;
+}
+
+/** Returns the conjectures of the last run, and otherwise those of `mine`, which returns null if it was interrupted.
+ *
+ *  Precondition of a hit: Init, Next and the counterexamples that were looked at are the same, each conjecture reaches
+ *  the same definitions, and it still `isPlausible`. Mining again might prefer a predicate that the spec has gained. */
+export async function keptConjectures(
+  program: Program,
+  cache: ResultCache,
+  failed: readonly Failed[],
+  isPlausible: (conjecture: Expr) => boolean,
+  mine: () => Promise<Conjectures | null>,
+): Promise<readonly Expr[]> {
+  const textOf = ({ stoppedAfter }: Pick<Conjectures, "stoppedAfter">): string =>
+    JSON.stringify(
+      failed
+        .slice(0, stoppedAfter ?? Infinity)
+        .map(({ obligation, state }) => [keyOf(obligation), state.map(exactText)]),
+    );
+  const entry = cache.reachableEntry<Kept>(["conjectures"]);
+  const kept = entry.get();
+  if (kept !== undefined && kept.counterexamples === textOf(kept)) {
+    const found = kept.found.flatMap((foreign) => imported(program, foreign, cache) ?? []);
+    if (found.length === kept.found.length && found.every(isPlausible)) return found;
+  }
+  const mined = await mine();
+  if (mined === null) return [];
+  entry.set({ ...mined, found: mined.found.map((e) => exported(program, e, cache)), counterexamples: textOf(mined) });
+  return mined.found;
+}
+
+function exported({ definitions }: Program, expr: Expr, cache: ResultCache): Foreign {
+  const applied = [...reachable(expr)].flatMap((e) => (e.kind === "apply" ? [definitions[e.definition]] : []));
+  return { expr, names: Object.fromEntries(applied.map(({ id, name }) => [id, name])), digest: cache.digestOf(expr) };
+}
+
+/** Null unless the expression has the same meaning in this program. */
+function imported({ definitions }: Program, { expr, names, digest }: Foreign, cache: ResultCache): Expr | null {
+  let isResolved = true;
+  const resolved = (e: Expr): Expr => {
+    const mapped = mapParts(e, resolved);
+    if (mapped.kind !== "apply") return mapped;
+    const definition = definitions.find(({ name }) => name === names[mapped.definition]);
+    isResolved &&= definition !== undefined;
+    return definition === undefined ? mapped : { ...mapped, definition: definition.id };
+  };
+  const result = resolved(expr);
+  return isResolved && digest !== null && cache.digestOf(result) === digest ? result : null;
+}
