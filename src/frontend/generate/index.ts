@@ -6,6 +6,7 @@
 export { sampleConstants } from "./sample-constants.ts";
 export { isGuess } from "./guess-uses.ts";
 export { emptinessOf } from "./emptiness-of.ts";
+export { partsUnderEnabled } from "./negative-parts.ts";
 export { withChoose } from "./with-choose.ts";
 export { withGuesses } from "./with-guesses.ts";
 export { type Generated, withGenerators } from "./with-generators.ts";

@@ -34,6 +34,21 @@ export function negativeParts({ program, init, next, fairness, checks, liveness 
   return negative;
 }
 
+/** Returns the expressions that ENABLED or a fairness condition in these formulas may evaluate. It does not
+ *  follow the arguments of LET definitions, which are among the `negativeParts`. */
+export function partsUnderEnabled(program: Program, formulas: readonly Argument[]): ReadonlySet<Argument> {
+  const all = formulas.flatMap((e) => [...reachable(e, (part) => evaluatedParts(part, program))]);
+  const meanings = meaningsOfLocals(program, all);
+  const parts = new Set(
+    all.filter((e) => e.kind === "enabled" || (e.kind === "temporal" && e.operator.endsWith("fairness"))),
+  );
+  for (const e of parts) {
+    const meant = e.kind === "local" || e.kind === "apply-local" ? (meanings.get(e.id) ?? []) : [];
+    for (const part of [...evaluatedParts(e, program), ...meant]) parts.add(part);
+  }
+  return parts;
+}
+
 /** Maps each LET definition to its body, and each operator parameter to all the arguments passed for it. */
 function meaningsOfLocals(program: Program, all: Iterable<Argument>): ReadonlyMap<LocalId, readonly Argument[]> {
   const meanings = new Map<LocalId, Argument[]>();

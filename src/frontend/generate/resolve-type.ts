@@ -1,29 +1,34 @@
 import { makeSet } from "../../core/value/index.ts";
-import type { StateType } from "../types/state-type.ts";
+import { isBoolean, type StateType } from "../types/state-type.ts";
+import { withNewStrings } from "./new-strings.ts";
 import { recordVariants } from "./record-variants.ts";
 import type { Unknown } from "./shape.ts";
 
 /** Deeper types are rejected, such as that of a value that would contain itself. */
 const maxDepth = 10;
 
-/**
- * Returns the type that a type variable stands for, or the reason why there is none. Strings and function keys are
- * limited to the literals in the spec; with `isNear`, so are integers.
- */
-export function resolveType({ shape }: Unknown, isNear: boolean, depth = 0): StateType | string {
+/** The values that a type has, besides the literals in the spec. */
+export interface Extent {
+  /** Whether integers are limited to the literals. The keys of functions always are. */
+  readonly isNear: boolean;
+  readonly newStrings: number;
+}
+
+/** Returns the type that a type variable stands for, or the reason why there is none. */
+export function resolveType({ shape }: Unknown, extent: Extent, depth = 0): StateType | string {
   if (depth > maxDepth) return "its type would be recursive";
   if (shape === null) return depth === 0 ? "its type cannot be inferred" : "its element type cannot be inferred";
   const withParts = (parts: readonly Unknown[], build: (types: StateType[]) => StateType): StateType | string => {
-    const types = parts.map((part) => resolveType(part, isNear, depth + 1));
+    const types = parts.map((part) => resolveType(part, extent, depth + 1));
     return types.find((type) => typeof type === "string") ?? build(types.filter((type) => typeof type !== "string"));
   };
   switch (shape.kind) {
     case "several":
       return "its uses have conflicting types";
     case "integers":
-      return isNear && shape.seen?.size ? [{ kind: "finite", values: makeSet(shape.seen) }] : [shape];
+      return extent.isNear && shape.seen?.size ? [{ kind: "finite", values: makeSet(shape.seen) }] : [shape];
     case "finite":
-      return shape.values.elements.length === 0 ? "the spec has no string literals for it" : [shape];
+      return [isBoolean(shape.values) ? shape : { ...shape, values: withNewStrings(shape.values, extent.newStrings) }];
     case "set":
     case "sequence":
       return withParts([shape.element], ([element]) => [{ ...shape, element }]);
@@ -32,7 +37,7 @@ export function resolveType({ shape }: Unknown, isNear: boolean, depth = 0): Sta
         recordVariants({ kind: "record", keys: shape.keys, fields }, shape.layouts ?? []),
       );
     case "function": {
-      const type = resolveType(shape.keys, true, depth + 1);
+      const type = resolveType(shape.keys, { ...extent, isNear: true }, depth + 1);
       const keys = typeof type === "string" ? null : type[0];
       if (keys?.kind !== "finite") return "the domains of its functions cannot be inferred";
       return withParts([shape.range], ([range]) => [{ kind: "function", keys: keys.values, range, isPartial: true }]);

@@ -5,8 +5,8 @@ import { atom, functionOf, integer, recordOf, setOf, truth, tupleOf, Unknown } f
 const integerKeys = [-1, 0, 1, 2, 3];
 
 /**
- * Returns the shape of the values of an annotated type. Variants and type variables stay unknown. With `invents`, each
- * string type and uninterpreted type gets two values in addition to those of the spec.
+ * Returns the shape of the values of an annotated type. Variants and type variables stay unknown. With `invents`, a name
+ * in capitals is taken for an uninterpreted type, and gets a value of that type.
  */
 export function shapeOfType(type: Type, invents = false, isKey = false): Unknown {
   const inner = (part: Type): Unknown => shapeOfType(part, invents);
@@ -14,10 +14,8 @@ export function shapeOfType(type: Type, invents = false, isKey = false): Unknown
     case "name":
       if (type.name === "Int") return integer(...(isKey ? integerKeys : []));
       if (type.name === "Bool") return truth();
-      if (invents && type.name === "Str") return atom("s1", "s2");
-      return invents && /^[A-Z_][A-Z0-9_]*$/.test(type.name)
-        ? atom(`s1_OF_${type.name}`, `s2_OF_${type.name}`)
-        : new Unknown();
+      if (type.name === "Str") return atom();
+      return invents && /^[A-Z_][A-Z0-9_]*$/.test(type.name) ? atom(`s0_OF_${type.name}`) : new Unknown();
     case "Set":
       return setOf(inner(type.element));
     case "Seq":

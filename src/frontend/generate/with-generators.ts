@@ -9,6 +9,8 @@ import { type Generator, type Hoist, type Replace, isGenerator, replaceGenerator
 import { hoistGenerators } from "./hoist-generators.ts";
 import { Inference } from "./infer.ts";
 import { negativeParts } from "./negative-parts.ts";
+import { countNewStrings, omitsValues } from "./new-strings.ts";
+import type { StateType } from "../types/state-type.ts";
 import { type Described, describeType } from "./describe-type.ts";
 import { resolveType } from "./resolve-type.ts";
 import { shapeOfType } from "./shape-of-type.ts";
@@ -20,6 +22,8 @@ export interface Generated {
   /** The problem with fewer integers: those that the spec writes where the values of Gen have integers. It is the same one
    *  if `ranges` hold in all initial states of `problem`. Null where there is no such difference. */
   readonly near: { readonly problem: Problem; readonly ranges: readonly Check[] } | null;
+  /** The problem in which a Gen is an error if its set omits strings or function keys. Null if no set does. */
+  readonly strict: Problem | null;
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -28,7 +32,8 @@ export interface Generated {
  *  returns the annotations of variables, which count only where the uses alone give no shape, or less structure. */
 export function withGenerators(problem: Problem, types?: () => Types): Generated {
   const { program } = problem;
-  if (!program.definitions.some((d) => isGenerator(program, d.id))) return { problem, near: null, diagnostics: [] };
+  if (!program.definitions.some((d) => isGenerator(program, d.id)))
+    return { problem, near: null, strict: null, diagnostics: [] };
   const checked = checkedFormulas(problem);
   const inferences = [inferFrom(program, checked), inferFrom(program, [...checked, ...otherDefinitions(program)])];
   const annotations = types?.();
@@ -37,13 +42,7 @@ export function withGenerators(problem: Problem, types?: () => Types): Generated
   const fresh = freshLocals(program, checked);
   const describe = (generator: Generator, how: { readonly near: boolean; readonly any?: true }): Described | string => {
     const [size] = generator.arguments;
-    const shapes = inferences.map((inference) => inference.generated(generator));
-    const found = shapes.map((shape) => resolveType(shape, how.near));
-    const annotated = shapes.at(2);
-    const type =
-      found.find((one, i) => typeof one !== "string" && annotated !== undefined && coversShape(shapes[i], annotated)) ??
-      found.find((one) => typeof one !== "string") ??
-      found[0];
+    const type = typeOf(generator, inferences, how.near);
     const maxSize = size.kind === "lambda" || how.any === true ? undefined : size;
     return typeof type === "string" ? type : describeType(program, type, { maxSize, span: generator.span }, fresh);
   };
@@ -54,7 +53,31 @@ export function withGenerators(problem: Problem, types?: () => Types): Generated
     diagnostics.set(generator, generateDiagnostic("N341", { set: set.text }, generator.span));
     return set.expr;
   });
-  return { problem: all, near: nearProblem(problem, fresh, describe), diagnostics: [...diagnostics.values()] };
+  const isPartial = (generator: Generator): boolean => {
+    const type = typeOf(generator, inferences, false);
+    return typeof type !== "string" && omitsValues(type);
+  };
+  const strict = [...diagnostics.keys()].some(isPartial)
+    ? replaced(problem, fresh, (generator) => {
+        const set = isPartial(generator) ? "it has strings or keys" : describe(generator, { near: false });
+        return typeof set === "string" ? refusal(generator, set) : set.expr;
+      })
+    : null;
+  return { problem: all, near: nearProblem(problem, fresh, describe), strict, diagnostics: [...diagnostics.values()] };
+}
+
+/** Returns the first inferred type that has the structure of the annotation, or else the first of any. The inferences
+ *  from the third on use the annotations. */
+function typeOf(generator: Generator, inferences: readonly Inference[], isNear: boolean): StateType | string {
+  const newStrings = countNewStrings(generator.arguments[0]);
+  const shapes = inferences.map((inference) => inference.generated(generator));
+  const found = shapes.map((shape) => resolveType(shape, { isNear, newStrings }));
+  const annotated = shapes.at(2);
+  return (
+    found.find((one, i) => typeof one !== "string" && annotated !== undefined && coversShape(shapes[i], annotated)) ??
+    found.find((one) => typeof one !== "string") ??
+    found[0]
+  );
 }
 
 /** Only where Init makes variables equal to values of Gen, and nothing else generates: what holds of all initial states

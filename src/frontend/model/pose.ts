@@ -37,6 +37,8 @@ export interface Posed {
   readonly generated: boolean;
   /** The same problem with fewer integers to choose from. It is valid if `ranges` hold for all that Init generates. */
   readonly near: Generated["near"];
+  /** The same problem, in which a `Gen` that omits strings or keys is an error. */
+  readonly strict: Generated["strict"];
   /** The diagnostics of the model and of its configuration. */
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -45,7 +47,14 @@ export interface Posed {
  *  the names and expressions that the command evaluates in addition. */
 export function pose(model: Model, can: Abilities = {}, more: readonly string[] = []): Posed {
   const { lowered, config, request, host, files } = model;
-  const failed = { problem: null, constantInit: null, generated: false, near: null, diagnostics: model.diagnostics };
+  const failed = {
+    problem: null,
+    constantInit: null,
+    generated: false,
+    near: null,
+    strict: null,
+    diagnostics: model.diagnostics,
+  };
   if (lowered === null || hasErrors(model.diagnostics)) return failed;
   if (model.problem !== undefined) return { ...failed, problem: model.problem };
   const assembled = assemble(lowered, config, { ...overridesOf(request), primedInit: request.primedInit, ...can });
@@ -65,8 +74,9 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
   const checked = comparesSteps === true ? comparingSteps(original, mutant) : mutant;
   const { problem, constantInit } = withFreeConstants(checked, lowered, request.constantInit);
   const types = (): Types => model.quint?.types ?? model.types ?? annotatedTypes(lowered, model.sources).types;
-  const generated = can.generators === true ? withGenerators(problem, types) : { problem, near: null, diagnostics: [] };
-  const { near } = generated;
+  const generated =
+    can.generators === true ? withGenerators(problem, types) : { problem, near: null, strict: null, diagnostics: [] };
+  const { near, strict } = generated;
   const restrict = (p: Problem): Problem =>
     startingWith(
       can.undefinedValues === "skip" ? { ...p, program: { ...p.program, skipsUndefined: true } } : p,
@@ -77,6 +87,7 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
     constantInit,
     generated: generated.diagnostics.length > 0,
     near: near === null ? null : { ...near, problem: restrict(near.problem) },
+    strict: strict === null ? null : restrict(strict),
     // on demand: workers and derived models need only the problem
     get diagnostics() {
       return [...diagnostics, ...generated.diagnostics, ...valueWarnings(model, written)];

@@ -14,6 +14,7 @@ import { tuning } from "../../runtime/index.ts";
 import { type SideTask, sideTask } from "../../runtime/side-task.ts";
 import { unusableSolver } from "../run/catalogue.ts";
 import { checked } from "../run/checked.ts";
+import { confirmGenerated } from "./confirm-generated.ts";
 import { explainVerdict } from "./explain-verdict.ts";
 import { judge, refusalsOf } from "../run/judge.ts";
 import { begin, defaultLength, type Run } from "../run/options.ts";
@@ -104,9 +105,10 @@ export async function search(
       };
       const searched = hasHistory ? { ...problem, liveness: [] } : problem;
       const chosen = await withinRanges(searched, posed, checkOptions, run.reporter);
+      const confirmed = (found: Result): Result => mapVerdicts(found, (one) => confirmGenerated(one, posed.strict));
       const onFound = (partial: Result): void =>
         options.onDraft?.(
-          checked("check", model, problem, withoutHistory(partial), posed.diagnostics, run),
+          checked("check", model, problem, withoutHistory(confirmed(partial)), posed.diagnostics, run),
           run.budget.millisecondsLeft(),
         );
       const found = await checkBounded(
@@ -114,7 +116,7 @@ export async function search(
         { ...checkOptions, ...(checkOptions.maxErrors > 1 ? { onFound } : {}) },
         run.reporter,
       );
-      return posed.generated ? withGenCaveat(found, chosen.isAll) : found;
+      return posed.generated ? withGenCaveat(confirmed(found), chosen.isAll) : found;
     });
     return judge(
       withoutHistory(infinityAsLimit(report, report.depth)),
@@ -145,7 +147,7 @@ function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): 
 /** Qualifies a success: it covers only the values of Gen that were encoded. */
 function withGenCaveat(report: Result, hasAllIntegers: boolean): Result {
   const literals = hasAllIntegers ? "strings or keys" : "strings, keys or integers";
-  const except = `values of Gen that are larger, have a different structure, or contain ${literals} that the spec does not use there`;
+  const except = `values of Gen that are larger, have a different structure, or contain further ${literals}`;
   return mapVerdicts(report, (v) => (v.kind === "holds" ? { ...v, except } : v));
 }
 

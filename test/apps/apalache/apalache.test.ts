@@ -135,12 +135,12 @@ test("Gen takes its shape from the annotation, and a success names its limits", 
   expect((await apalache("check --length=1 G.tla")).output).toContain("length 1 (not checked: values of Gen");
 });
 
-test.each(["check", "simulate"])("%s says that Gen has only the strings of the spec", async (command) => {
-  const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = Gen(1)", "Next == x' = x", 'I == x \\in {"a", "b"}'];
+test.each(["check", "simulate"])("%s says that Gen has only some strings", async (command) => {
+  const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = Gen(1)", "Next == x' = x", 'I == x # "a" \\/ x # "b"'];
   enterFolder({ "G.tla": module("G", ...lines) });
   const { output } = await apalache(`${command} --inv=I --length=1 G.tla`);
   expect(output).toContain("hint: other strings");
-  if (command === "check") expect(output).toMatch(/length 1 \(not checked: values of Gen .* contain strings/);
+  if (command === "check") expect(output).toMatch(/length 1 \(not checked: values of Gen .* contain further strings/);
 });
 
 test("--cinit chooses constants from and inside values of Gen", async () => {

@@ -55,13 +55,13 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
     "x := Gen(2) /\\ TypeOK",
     'x # {[kind |-> "b", to |-> 4]}',
     "violated 0",
-    '{x \\in SUBSET [kind : {"a", "b"}, to : Int] : Cardinality(x) <= 2}',
+    '{x \\in SUBSET [kind : {"a", "b", "s1", "s2"}, to : Int] : Cardinality(x) <= 2}',
   ],
   [
     'x = Gen(2) /\\ x \\in SUBSET [kind : {"a", "b"}, to : Int]',
     "\\A m \\in x : m.to # 4",
     "violated 0",
-    '{x \\in SUBSET [kind : {"a", "b"}, to : Int] : Cardinality(x) <= 2}',
+    '{x \\in SUBSET [kind : {"a", "b", "s1", "s2"}, to : Int] : Cardinality(x) <= 2}',
   ],
   ["x = Gen(3)", "Len(x) < 3 \\/ x[3] < x[1]", "violated 0", "{x \\in Seq(Int) : Len(x) <= 3}"],
   ["x = Gen(2)", "Len(x) < 3 \\/ x[3] < x[1]", "holds 2", "{x \\in Seq(Int) : Len(x) <= 2}"],
@@ -70,15 +70,15 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
     "x = Gen(2)",
     'x \\in [{"p", "q"} -> 1..3] => x["p"] = 2 \\/ x["q"] # 2',
     "violated 0",
-    'UNION {[d -> Int] : d \\in {x \\in SUBSET {"p", "q"} : Cardinality(x) <= 2}}',
+    'UNION {[d -> Int] : d \\in {x \\in SUBSET {"p", "q", "s1", "s2"} : Cardinality(x) <= 2}}',
   ],
   [
     "x = Gen(1)",
     'x \\in [{"p", "q"} -> 1..3] => x["p"] = 2',
     "holds 2",
-    'UNION {[d -> Int] : d \\in {x \\in SUBSET {"p", "q"} : Cardinality(x) <= 1}}',
+    'UNION {[d -> Int] : d \\in {x \\in SUBSET {"p", "q", "s1", "s2"} : Cardinality(x) <= 1}}',
   ],
-  ["x = Gen(1)", 'x \\in {"a"} \\X Int => x[2] < 5', "violated 0", '{"a"} \\X Int'],
+  ["x = Gen(1)", 'x \\in {"a"} \\X Int => x[2] < 5', "violated 0", '{"a", "s1", "s2"} \\X Int'],
   ["LET g == Gen(2) IN x = g \\cup {0}", "x # {0, 5, 6}", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
   ["\\E g \\in {Gen(2)} : x = g \\cup {0}", "x # {0, 5, 6}", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
   // inside a value
@@ -114,7 +114,7 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
   ["x = Gen(1)", "TRUE", "unknown -1", "its type cannot be inferred"],
   ["x = Gen(1)", "Cardinality(x) < 2", "unknown -1", "its element type cannot be inferred"],
   ["x = Gen(1)", 'x = 1 \\/ x = "a"', "unknown -1", "its uses have conflicting types"],
-  ["x = Gen(1)", "x \\in STRING", "unknown -1", "the spec has no string literals for it"],
+  ["x = Gen(1)", "x \\in STRING", "holds 2", '{"s1", "s2"}'],
   ["x = Gen(1)", "x \\in [Int -> BOOLEAN]", "unknown -1", "the domains of its functions cannot be inferred"],
 ];
 
@@ -234,7 +234,7 @@ test("a definition that is not checked counts where nothing else does", async ()
     `VARIABLE x\nTypeOK == x \\in SUBSET {"a", "b"}\nInit == ${init}\nNext == UNCHANGED x\nInv == TRUE`;
   expect(await check(module("x = Gen(2)"))).toStrictEqual([
     "holds 2",
-    '{x \\in SUBSET {"a", "b"} : Cardinality(x) <= 2}',
+    '{x \\in SUBSET {"a", "b", "s1", "s2"} : Cardinality(x) <= 2}',
   ]);
   expect(await check(module("x = Gen(2) /\\ x > 0"))).toStrictEqual(["holds 2", "Int"]);
 });
