@@ -1,61 +1,87 @@
-// speed: wall time, processor time and peak memory beside a peer, one run each, in turn. Output: Markdown.
+// speed: wall time, processor time and peak memory beside a peer and other builds, in turn. Output: Markdown.
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import type { Run } from "../case.ts";
 import { runCommand } from "../run-case.ts";
+import { type Comparison, cellOf, hasVerdict, medianRun, type OtherRun, speedUpOf, summaryOf } from "./comparison.ts";
 import { type Pair, type Suite, suites } from "./suites.ts";
 
 const usage = [
-  "usage: npm run bench -- speed SUITE --checkouts DIR [--peer PROGRAM] [--peer-below SECONDS] [--only REGEX]",
+  "usage: npm run bench -- speed SUITE --checkouts DIR [--peer PROGRAM] [--peer-below SECONDS]",
+  "         [--build 'bin/talus.js OPTIONS']... [--rounds N] [--only REGEX]",
   ...Object.entries(suites).map(([name, { about }]) => `  ${name.padEnd(10)}${about}`),
   "The peer's recorded answer stands in without --peer, and where its recorded processor time exceeds --peer-below.",
+  "--build names another build of Talus, or this one with further options. Figures are medians over the rounds.",
 ].join("\n");
 
-/** A run of the peer, or what is recorded of one. */
-type PeerRun = Partial<Run> & Pick<Run, "exit" | "cpuSeconds">;
-
-interface Compared {
-  readonly theirs: PeerRun | null;
-  readonly ours: Run;
-  readonly isCounted: boolean;
-  readonly isSame: boolean;
+interface Settings {
+  readonly suite: Suite;
+  readonly checkouts: string;
+  readonly talus: string;
+  readonly peer: string | undefined;
+  readonly peerBelow: number;
+  /** Each is a path to `bin/talus.js`, and options. */
+  readonly builds: readonly (readonly string[])[];
+  readonly rounds: number;
 }
 
-/** The command line. Returns the exit code: 0, or 1 if an answer differs from the peer's; 64 for wrong usage. */
+/** The command line. Returns the exit code: 0, or 1 if an answer differs from another; 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, peer: text, "peer-below": text, only: text };
+  const build = { type: "string", multiple: true } as const;
+  const options = { checkouts: text, peer: text, "peer-below": text, only: text, rounds: text, build };
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { checkouts, peer, only = "" } = values;
-  const below = Number(values["peer-below"] ?? Infinity);
-  if (checkouts === undefined || Number.isNaN(below) || !Object.hasOwn(suites, positionals[0])) return reject(usage);
+  const [peerBelow, rounds] = [Number(values["peer-below"] ?? Infinity), Number(values.rounds ?? 1)];
+  if (checkouts === undefined || Number.isNaN(peerBelow) || !(rounds >= 1) || !Object.hasOwn(suites, positionals[0]))
+    return reject(usage);
   const suite = suites[positionals[0]];
+  const builds = (values.build ?? []).map((line) => line.split(" "));
   const pairs = suite.pairs(root).filter(({ name }) => new RegExp(only).test(name));
-  const paths = [peer, ...pairs.map(({ folder }) => join(checkouts, folder))];
+  const paths = [peer, ...builds.map(([path]) => path), ...pairs.map(({ folder }) => resolve(checkouts, folder))];
   const missing = paths.find((path) => path !== undefined && !existsSync(path));
   if (missing !== undefined) return reject(`${missing} does not exist`);
-  console.log("| model | peer | Talus | speed-up |\n|---|---|---|---:|");
-  const rows: Compared[] = [];
+
+  const settings = { suite, checkouts, talus: join(root, "bin/talus.js"), peer, peerBelow, builds, rounds };
+  const names = ["the peer", ...(values.build ?? [])];
+  const hasPeer = peer !== undefined || pairs.some(({ recorded }) => recorded !== undefined);
+  const columns = [...names.keys()].slice(hasPeer ? 0 : 1);
+  console.log(`| model | Talus |${columns.map((i) => ` ${names[i]} | speed-up |`).join("")}`);
+  console.log(`|---|---|${"---|---:|".repeat(columns.length)}`);
+  const rows: (readonly Comparison[])[] = [];
   for (const pair of pairs) {
-    const cwd = resolve(checkouts, pair.folder);
-    const { recorded = null } = pair;
-    const isRun = peer !== undefined && (recorded === null || (recorded.cpuSeconds ?? Infinity) <= below);
-    const theirs: PeerRun | null = isRun ? await run(pair.peerArgs, cwd, suite.maxSeconds, resolve(peer)) : recorded;
-    const isCounted = theirs !== null && hasVerdict(theirs) && (theirs.seconds ?? Infinity) >= suite.minSeconds;
-    if (isRun && !isCounted && recorded === null) {
-      console.log(`| ${pair.name} | ${cellOf(theirs)} | | not counted |`);
-      continue;
-    }
-    const limit = suite.ownSeconds ?? 2 * suite.maxSeconds;
-    const ours = await run((out) => [join(root, "bin/talus.js"), ...pair.args(out)], cwd, limit);
-    const row = { theirs, ours, isCounted, isSame: isCounted && agrees(ours, theirs, suite) };
+    const row = await compare(pair, settings);
     rows.push(row);
-    console.log(`| ${pair.name} | ${cellOf(theirs)} | ${cellOf(ours)} | ${comparison(row)} |`);
+    const cells = columns.map((i) => ` ${cellOf(row[i].theirs)} | ${speedUpOf(row[i])} |`);
+    console.log(`| ${pair.name} | ${cellOf(row[0].ours)} |${cells.join("")}`);
   }
-  console.log(summaryOf(rows));
-  return rows.every(({ isCounted, isSame }) => isSame || !isCounted) ? 0 : 1;
+  for (const i of columns) console.log(summaryOf(names[i], rows.map((row) => row[i])));
+  return rows.flat().every(({ isCounted, isSame }) => isSame || !isCounted) ? 0 : 1;
+}
+
+/** Runs all programs in turn, and compares Talus with the peer and then with each other build. */
+async function compare(pair: Pair, settings: Settings): Promise<readonly Comparison[]> {
+  const { suite, peer, builds } = settings;
+  const cwd = resolve(settings.checkouts, pair.folder);
+  const { recorded = null } = pair;
+  const runsPeer = peer !== undefined && (recorded === null || (recorded.cpuSeconds ?? Infinity) <= settings.peerBelow);
+  const talus = ([path, ...options]: readonly string[]): Promise<Run> =>
+    run((out) => [resolve(path), ...pair.args(out), ...options], cwd, suite.ownSeconds ?? 2 * suite.maxSeconds);
+  const commands = [[settings.talus], ...builds];
+  const ofPeer: Run[] = [];
+  const ofBuilds = commands.map((): Run[] => []);
+  for (let round = 0; round < settings.rounds; round++) {
+    if (runsPeer && ofPeer.every(hasVerdict)) ofPeer.push(await run(pair.peerArgs, cwd, suite.maxSeconds, resolve(peer)));
+    for (const [i, command] of commands.entries()) ofBuilds[i].push(await talus(command));
+  }
+  const [ours, ...others] = ofBuilds.map(medianRun);
+  const against = (theirs: OtherRun | null, minSeconds: number): Comparison => {
+    const isCounted = theirs !== null && hasVerdict(theirs) && (theirs.seconds ?? Infinity) >= minSeconds;
+    return { theirs, ours, isCounted, isSame: isCounted && agrees(ours, theirs, suite) };
+  };
+  return [against(runsPeer ? medianRun(ofPeer) : recorded, suite.minSeconds), ...others.map((one) => against(one, 0))];
 }
 
 function reject(message: string): number {
@@ -72,51 +98,5 @@ async function run(args: Pair["args"], cwd: string, seconds: number, program?: s
   }
 }
 
-/** The exit codes are those of a success, a deadlock and a violation. */
-const hasVerdict = ({ exit }: PeerRun): boolean => [0, 11, 12, 13].includes(exit ?? -1);
-
-const agrees = (ours: Run, { exit, stdout }: PeerRun, { resultOf }: Suite): boolean =>
+const agrees = (ours: Run, { exit, stdout }: OtherRun, { resultOf }: Suite): boolean =>
   ours.exit === exit && (stdout === undefined || resultOf(ours.stdout) === resultOf(stdout));
-
-function cellOf(one: PeerRun | null): string {
-  if (one === null) return "";
-  const { seconds, cpuSeconds, megabytes, exit } = one;
-  return [
-    seconds === undefined ? "recorded" : `${seconds.toFixed(1)} s`,
-    ...(cpuSeconds === null ? [] : [`${cpuSeconds.toFixed(1)} cpu s`]),
-    ...(megabytes == null ? [] : [`${megabytes} MB`]),
-    exit === null ? "no answer" : `exit ${exit}`,
-  ].join(", ");
-}
-
-/** How many times faster Talus is; null if a time is not known. */
-function ratioOf({ theirs, ours }: Compared, time: "seconds" | "cpuSeconds"): number | null {
-  const [peer, own] = [theirs?.[time], ours[time]];
-  return peer == null || own === null ? null : peer / own;
-}
-
-function comparison(row: Compared): string {
-  if (!row.isCounted) return "not counted";
-  if (!row.isSame) return hasVerdict(row.ours) ? "differs" : "no verdict";
-  return ratioOf(row, "seconds")?.toFixed(2) ?? `${ratioOf(row, "cpuSeconds")?.toFixed(2) ?? "?"} (cpu)`;
-}
-
-function summaryOf(rows: readonly Compared[]): string {
-  const same = rows.filter(({ isSame }) => isSame);
-  const speedUps = (time: "seconds" | "cpuSeconds", name: string): readonly string[] => {
-    const sorted = same.flatMap((row) => ratioOf(row, time) ?? []).sort((a, b) => a - b);
-    const n = sorted.length;
-    if (n === 0) return [];
-    const median = (sorted[(n - 1) >> 1] + sorted[n >> 1]) / 2;
-    const mean = sorted.reduce((product, ratio) => product * ratio) ** (1 / n);
-    return [
-      `${name}, ${n} models: median ${median.toFixed(2)}, geometric mean ${mean.toFixed(2)}, least ${sorted[0].toFixed(2)}`,
-    ];
-  };
-  return [
-    `\nTalus has a verdict on ${rows.filter(({ ours }) => hasVerdict(ours)).length} of ${rows.length} models,`,
-    `and the peer's verdict on ${same.length} of the ${rows.filter(({ isCounted }) => isCounted).length} that count.`,
-    ...speedUps("seconds", "Wall time"),
-    ...speedUps("cpuSeconds", "Processor time"),
-  ].join("\n");
-}
