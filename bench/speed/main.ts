@@ -57,7 +57,13 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     const cells = columns.map((i) => ` ${cellOf(row[i].theirs)} | ${speedUpOf(row[i])} |`);
     console.log(`| ${pair.name} | ${cellOf(row[0].ours)} |${cells.join("")}`);
   }
-  for (const i of columns) console.log(summaryOf(names[i], rows.map((row) => row[i])));
+  for (const i of columns)
+    console.log(
+      summaryOf(
+        names[i],
+        rows.map((row) => row[i]),
+      ),
+    );
   return rows.flat().every(({ isCounted, isSame }) => isSame || !isCounted) ? 0 : 1;
 }
 
@@ -73,7 +79,8 @@ async function compare(pair: Pair, settings: Settings): Promise<readonly Compari
   const ofPeer: Run[] = [];
   const ofBuilds = commands.map((): Run[] => []);
   for (let round = 0; round < settings.rounds; round++) {
-    if (runsPeer && ofPeer.every(hasVerdict)) ofPeer.push(await run(pair.peerArgs, cwd, suite.maxSeconds, resolve(peer)));
+    if (runsPeer && ofPeer.every(hasVerdict))
+      ofPeer.push(await run(pair.peerArgs, cwd, suite.maxSeconds, resolve(peer)));
     for (const [i, command] of commands.entries()) ofBuilds[i].push(await talus(command));
   }
   const [ours, ...others] = ofBuilds.map(medianRun);

@@ -28,7 +28,7 @@ export interface Suite {
 }
 
 const bounded = (about: string, list: readonly IndustryModel[]): Suite => ({
-  about: `${about}, cloned as OWNER+NAME; the peer is bin/talus.js of another build`,
+  about: `${about}, cloned as OWNER+NAME; compare with --build`,
   pairs: () =>
     list.map(({ repository, spec, config, length }) => {
       const args = ["check", basename(spec), `--config=${config}`, "--engine=bounded", `--length=${length}`];
@@ -39,6 +39,25 @@ const bounded = (about: string, list: readonly IndustryModel[]): Suite => ({
   maxSeconds: 120,
   resultOf: (stdout) => /(?:up to|after) \d+ steps?/.exec(stdout)?.[0],
 });
+
+const distinctStates = (stdout: string): string | undefined =>
+  [...stdout.matchAll(/([\d,]+) distinct states found/g)].at(-1)?.[1].replaceAll(",", "");
+
+/** Each line is the path of a spec, and options. */
+const explicit = (about: string, lines: () => readonly (readonly string[])[]): Suite => ({
+  about: `${about}; compare with --build`,
+  pairs: () =>
+    lines().map(([spec, ...options]) => {
+      const args = ["explore", basename(spec), ...options, "--workers=2"];
+      return { name: [spec, ...options].join(" "), folder: dirname(spec), args: () => args, peerArgs: () => args };
+    }),
+  minSeconds: 0,
+  maxSeconds: 150,
+  resultOf: distinctStates,
+});
+
+/** For each held-out model, about the depth that release dd2316c reaches in half a minute with one thread. */
+const heldOutDepths = [7, 8, 8, 22, 11, 14];
 
 const ofApalacheUsers = (about: string, name: string): Suite => ({
   about: `${about}, cloned as OWNER+NAME; the peer is apalache-mc`,
@@ -82,6 +101,17 @@ export const suites: Readonly<Record<string, Suite>> = {
       })),
     minSeconds: 10,
     maxSeconds: 120,
-    resultOf: (stdout) => [...stdout.matchAll(/([\d,]+) distinct states found/g)].at(-1)?.[1].replaceAll(",", ""),
+    resultOf: distinctStates,
   },
+  explicit: explicit("`explore` on the six held-out models, to a fixed depth", () =>
+    heldOut.map(({ repository, spec, config }, i) => [
+      join(repository.replace("/", "+"), spec),
+      `--config=${config}`,
+      `--depth=${heldOutDepths[i]}`,
+    ]),
+  ),
+  bundled: explicit("`explore` on two large specs of Talus; DIR is its checkout", () => [
+    ["specs/cluster-membership/ClusterMembership.tla"],
+    ["specs/multi-paxos/MultiPaxos.tla", "--config=MultiPaxos_1round.cfg"],
+  ]),
 };
