@@ -13,7 +13,15 @@ import { pastUndefined } from "../portfolio/commands/past-undefined.ts";
 import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
 
 export type CheckOptions = OptionsOf<
-  BoundedOptionName | "engines" | "beyondLength" | "looksBeyond" | "workers" | "memoryMegabytes" | "elsewhere" | "turn"
+  | BoundedOptionName
+  | "engines"
+  | "beyondLength"
+  | "looksBeyond"
+  | "workers"
+  | "eagerThreads"
+  | "memoryMegabytes"
+  | "elsewhere"
+  | "turn"
 >;
 
 /** Runs a portfolio of engines and returns the strongest result: a violation with a shortest trace, no error in any

@@ -2,10 +2,14 @@ import { invariant } from "../base/invariant.ts";
 import { FALSE, TRUE, nodeKind, not, type Term, type TermTable } from "./term/term-table.ts";
 import { conjuncts } from "./flatten.ts";
 
+/** What a clause is for. A definition belongs to the gate of its first literal. A lemma follows from the assertions. */
+export const role = { assertion: 0, definition: 1, lemma: 2 } as const;
+export type Role = (typeof role)[keyof typeof role];
+
 /** Where clauses go: signed variable numbers from 1 on. */
 export interface ClauseSink {
   newVariable(): number;
-  addClause(literals: number[]): void;
+  addClause(literals: number[], role: Role): void;
 }
 
 const positive = 1; // the clauses "variable implies gate"
@@ -54,7 +58,7 @@ export class CnfWriter {
   }
 
   /** Adds clauses that say that `t` is true. */
-  assert(t: Term): void {
+  assert(t: Term, as: Role = role.assertion): void {
     this.#reserve();
     this.#see(t);
     const stack = [t];
@@ -63,9 +67,13 @@ export class CnfWriter {
       const node = next >> 1;
       if (next !== FALSE && this.#kind(node) === nodeKind.and && this.#variables[node] === 0) {
         if ((next & 1) === 0) stack.push(this.#table.second(node), this.#table.first(node));
-        else this.#clause(this.#conjuncts(node).map((part) => this.#use(not(part))));
+        else
+          this.#sink.addClause(
+            this.#conjuncts(node).map((part) => this.#use(not(part))),
+            as,
+          );
       } else {
-        this.#clause(next === FALSE ? [] : [this.#use(next)]);
+        this.#sink.addClause(next === FALSE ? [] : [this.#use(next)], as);
       }
     }
     this.#writePending();
@@ -192,7 +200,7 @@ export class CnfWriter {
   }
 
   #clause(literals: number[]): void {
-    this.#sink.addClause(literals);
+    this.#sink.addClause(literals, role.definition);
   }
 
   #reserve(): void {

@@ -27,8 +27,8 @@ export class LemmaLog {
     this.#maxSize = maxSize;
   }
 
-  add(lemma: Lemma<Term>, by: object, assertions: number): void {
-    this.#entries.push({ ...lemma, by, assertions });
+  add({ glue, literals }: Lemma<Term>, by: object, assertions: number): void {
+    this.#entries.push({ glue, literals, by, assertions });
     if (this.#entries.length <= this.#maxSize) return;
     this.#entries = this.#entries.slice(this.#maxSize / 2);
     this.#forgotten += this.#maxSize / 2;
@@ -58,7 +58,8 @@ export function flatLemmas(lemmas: readonly Lemma<number>[]): Int32Array {
 export function lemmasIn(list: ArrayLike<number>): readonly Lemma<number>[] {
   const lemmas: Lemma<number>[] = [];
   for (let at = 0; at < list.length; at += 2 + list[at + 1]) {
-    const literals = Array.from({ length: list[at + 1] }, (_, i) => list[at + 2 + i]);
+    const literals: number[] = [];
+    for (let i = 0; i < list[at + 1]; i++) literals.push(list[at + 2 + i]);
     lemmas.push({ glue: list[at], literals });
   }
   return lemmas;

@@ -1,6 +1,8 @@
 import { checkpoint, every, stopwatch, workwatch } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
-import { type ProofSink, Sat, type SatAnswer } from "./sat/index.ts";
+import type { ProofSink, SatAnswer } from "./sat/index.ts";
+import type { Helpers } from "./team/helpers.ts";
+import { SatTeam } from "./team/sat-team.ts";
 import { Evaluator } from "./term/evaluate.ts";
 import { FALSE, not, TRUE, type Term, type TermTable } from "./term/term-table.ts";
 import { CnfWriter } from "./cnf.ts";
@@ -20,6 +22,8 @@ export interface SatOptions {
   readonly isProving?: boolean | undefined;
   /** See the option of `Sat`. It only affects speed, and solvers in other threads or with integers ignore it. */
   readonly stableFirst?: boolean | undefined;
+  /** Threads that work on the same queries. Proving solvers and those in other threads ignore them. */
+  readonly helpers?: Helpers | undefined;
 }
 
 /** Our own propositional core, in this thread, in slices of search. Integer comparisons are refused with an exception:
@@ -33,7 +37,7 @@ class SatSolver implements Solver {
   readonly #table: TermTable;
   readonly #exchange: LemmaExchange | undefined;
   readonly #checker: ProofChecker | undefined;
-  readonly #sat: Sat;
+  readonly #sat: SatTeam;
   readonly #cnf: CnfWriter;
   readonly #isCheckpointDue = every();
   #assertions = 0;
@@ -41,20 +45,20 @@ class SatSolver implements Solver {
   #checks = 0;
   #clauses = 0;
 
-  constructor(table: TermTable, { lemmas, isProving = false, stableFirst = false }: SatOptions) {
+  constructor(table: TermTable, { lemmas, isProving = false, stableFirst = false, helpers }: SatOptions) {
     this.#table = table;
     if (isProving) this.#checker = new ProofChecker(table);
     else this.#exchange = lemmas && new LemmaExchange(lemmas); // clauses of other solvers have no proof here
-    this.#sat = new Sat({
+    this.#sat = new SatTeam({
       stableFirst,
       lemmas: this.#exchange?.learned,
-      ...(this.#checker === undefined ? {} : { proof: this.#proofFor(this.#checker) }),
+      ...(this.#checker === undefined ? { helpers } : { proof: this.#proofFor(this.#checker) }),
     });
     this.#cnf = new CnfWriter(table, {
       newVariable: () => this.#sat.newVariable(),
-      addClause: (literals) => {
+      addClause: (literals, role) => {
         this.#clauses++;
-        this.#sat.addClause(literals);
+        this.#sat.addClause(literals, role);
       },
     });
   }
@@ -71,6 +75,12 @@ class SatSolver implements Solver {
     this.#assertions++;
     this.#checker?.assert(t);
     this.#cnf.assert(t);
+  }
+
+  expect(queries: readonly Term[]): void {
+    this.#sat.forget();
+    if (!this.#sat.hasHelp) return;
+    this.#sat.expect(queries.filter((t) => t !== TRUE && t !== FALSE).map((t) => () => [this.#cnf.assumption(t)]));
   }
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
@@ -135,5 +145,7 @@ class SatSolver implements Solver {
     };
   }
 
-  dispose(): void {}
+  dispose(): void {
+    this.#sat.dispose();
+  }
 }

@@ -34,6 +34,7 @@ export function selfChecking(solver: Solver): Solver {
       }
       return answer;
     },
+    expect: (queries) => solver.expect?.(queries),
     statistics: () => solver.statistics(),
     dispose: () => solver.dispose(),
   };

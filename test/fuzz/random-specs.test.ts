@@ -66,35 +66,44 @@ const claimed = fc
     spec.replace(/====$/, `Inv == ${invariant}\nStep == [][${property}]_vars\n====`),
   );
 
-test("check and explore say the same of random specs, and accept each other's traces", async () => {
-  const options = {
-    length: depth,
-    maxErrors: 1,
-    view: null,
-    seed: 0,
-    solver: "auto",
-    encoding: "auto",
-    budget: new Budget(),
-    states: 5000,
-    now: () => 0,
-  };
-  await fc.assert(
-    fc.asyncProperty(claimed, fc.boolean(), async (spec, deadlock) => {
-      const problem = problemOf(
-        spec,
-        `${config}INVARIANT Inv\nPROPERTY Step\nCHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`,
-      );
-      const comparison = await compareEngines(problem, options, silentReporter);
-      const all = pointsOf(comparison);
-      expect(
-        conclusion(all),
-        `${spec}\n${JSON.stringify(
-          all.filter((p) => p.agree !== true),
-          null,
-          1,
-        )}`,
-      ).toBe("agree");
-    }),
-    { numRuns: runs },
-  );
-}, 3_600_000);
+test.each([
+  ["one thread", 1, runs],
+  ["a helper thread", 2, Math.ceil(runs / 6)],
+])(
+  "check with %s and explore say the same of random specs, and accept each other's traces",
+  async (_, workers, numRuns) => {
+    const options = {
+      workers,
+      eagerThreads: true,
+      length: depth,
+      maxErrors: 1,
+      view: null,
+      seed: 0,
+      solver: "auto",
+      encoding: "auto",
+      budget: new Budget(),
+      states: 5000,
+      now: () => 0,
+    };
+    await fc.assert(
+      fc.asyncProperty(claimed, fc.boolean(), async (spec, deadlock) => {
+        const problem = problemOf(
+          spec,
+          `${config}INVARIANT Inv\nPROPERTY Step\nCHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`,
+        );
+        const comparison = await compareEngines(problem, options, silentReporter);
+        const all = pointsOf(comparison);
+        expect(
+          conclusion(all),
+          `${spec}\n${JSON.stringify(
+            all.filter((p) => p.agree !== true),
+            null,
+            1,
+          )}`,
+        ).toBe("agree");
+      }),
+      { numRuns },
+    );
+  },
+  3_600_000,
+);

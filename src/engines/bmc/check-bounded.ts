@@ -1,5 +1,6 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { createSolver, isSolverName, LemmaLog } from "../../solver/index.ts";
+import { Helpers, startHelper } from "../../solver/team/index.ts";
 import { type Exchange, OrderMatters, Unsupported, isUnsupported } from "../../eval/symbolic/index.ts";
 import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
@@ -128,7 +129,8 @@ async function searchWith(
     };
   if (isFree) machine.freeChoices = { latest: FALSE };
   invariant(isSolverName(options.solver), "the solver is one of the known ones");
-  const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
+  const helpers = helpersFor(options);
+  const sat = { stableFirst: true, helpers, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
   const solver = await createSolver(options.solver, machine.m.terms, sat);
   // a lemma is asserted to be defined, which would hide the states that exceed a limit
   const findLemmas = limits === noUnwinding ? options.findLemmas : undefined;
@@ -146,6 +148,7 @@ async function searchWith(
     });
   } finally {
     solver.dispose();
+    helpers?.stop();
   }
   // the safety checks may hold while a temporal property exceeds a limit
   const open = search.verdicts.filter((v) => v.kind !== "holds");
@@ -165,10 +168,18 @@ async function searchWith(
     stats: {
       ...counts,
       ...(search.skipped === null ? search.crossCheck?.confirm(search.verdicts[0], search.untaken) : {}),
+      ...(helpers?.overlappedSeconds ? { overlappedWorkSeconds: Number(helpers.overlappedSeconds.toFixed(3)) } : {}),
       solverSeconds: seconds,
       terms: machine.m.terms.size,
     },
   };
+}
+
+/** Returns the helpers of one search, which start only if it takes long. A profile measures one thread. */
+function helpersFor({ workers = 1, eagerThreads, budget, profiler }: CheckOptions): Helpers | undefined {
+  if (workers < 2 || startHelper === undefined || profiler !== undefined) return undefined;
+  const count = Math.min(workers - 1, tuning.team.maxHelpers);
+  return new Helpers({ count, start: startHelper, budget, isEager: eagerThreads });
 }
 
 function report(verdict: Verdict, depth: number, solver: string): Result {

@@ -63,6 +63,7 @@ export class Search {
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #solver: Solver;
+  readonly #helpers: SatOptions["helpers"];
   readonly #runs: RandomRuns | null;
   readonly #options: CheckOptions;
   readonly #reporter: Reporter;
@@ -84,6 +85,7 @@ export class Search {
     this.#problem = problem;
     this.#machine = machine;
     this.#solver = solver;
+    this.#helpers = sat.helpers;
     this.#runs = runs;
     this.#options = options;
     this.#reporter = reporter;
@@ -238,6 +240,7 @@ export class Search {
     blocked: Term[],
     following: Step | null = null,
   ): Promise<boolean> {
+    await this.#helpers?.prepare();
     const [skipped, others] = [true, undefined].map((isSkipped) => targets.filter((t) => t.isSkipped === isSkipped));
     const isFree = this.#machine.freeChoices !== null;
     if (!isFree && !(await this.#findSkipped(k, skipped, following))) return false;

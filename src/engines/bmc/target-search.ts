@@ -97,17 +97,13 @@ export class TargetSearch {
    *  one that would be costly to find again. */
   async #exclude(): Promise<Answer | null> {
     const { machine, assertions } = this.#unrolling;
+    assertions.expect(this.#targets.flatMap(queriesOf));
     for (const target of this.#targets) {
       const violation = await excludeCases(this.#unrolling, target);
       if (violation !== null) return violation;
-      const { claim, term, parts = [] } = target;
-      const queries = [
-        ...parts.map((f) => ({ bad: f.guard, subject: errorAt(f.span) })),
-        { bad: term, subject: subjectOf(claim) },
-      ];
-      for (const { bad, subject } of queries) {
-        if (assertions.refutesLocally(bad, `${subject.about} ${subject.span?.start}`)) {
-          if (bad === term) this.#settle(target);
+      for (const { bad, subject, topic } of queriesOf(target)) {
+        if (assertions.refutesLocally(bad, topic)) {
+          if (bad === target.term) this.#settle(target);
           continue;
         }
         const answer = await this.#query([bad], subject);
@@ -225,6 +221,14 @@ export class TargetSearch {
     this.#targets = this.#targets.map((t) => (t === target ? { ...t, term: terms.and(t.term, not(enabled)) } : t));
     return true;
   }
+}
+
+/** Returns the queries that exclude a target: its parts, then the whole. A topic names the same query at every depth. */
+function queriesOf({ claim, term, parts = [] }: Target): readonly { bad: Term; subject: Subject; topic: string }[] {
+  return [
+    ...parts.map((f) => ({ bad: f.guard, subject: errorAt(f.span) })),
+    { bad: term, subject: subjectOf(claim) },
+  ].map(({ bad, subject }) => ({ bad, subject, topic: `${subject.about} ${subject.span?.start}` }));
 }
 
 /** Returns the states of the asserted steps in a model. */

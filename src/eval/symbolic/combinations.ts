@@ -5,7 +5,7 @@ import { inOrder } from "./choose.ts";
 import { type Context, under } from "./context.ts";
 import { bindVariable } from "./bindings.ts";
 import { elementsOf } from "./expand.ts";
-import { possibleCells } from "./possible-cells.ts";
+import { expectPossibleCells, possibleCells } from "./possible-cells.ts";
 import type { Guarded, Sym } from "./sym.ts";
 
 /** The cells of the set of each binding. */
@@ -46,7 +46,9 @@ export function forEachCombination(
       for (const [k, b] of bindings.entries()) there = bindVariable(there, b.variable, elements[k], b.set.span);
       return visit(there, sofar);
     }
-    for (const cell of possibleCells(inside, domains[i])) {
+    const cells = possibleCells(inside, domains[i]);
+    if (i > 0) expectPossibleCells(inside, cells, domains[i - 1]);
+    for (const cell of cells) {
       const there = under(inside, cell.guard);
       if (there !== null) descend(there, i - 1, cx.m.terms.and(sofar, cell.guard), [cell.value, ...elements]);
     }

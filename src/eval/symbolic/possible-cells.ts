@@ -1,5 +1,5 @@
-import { TRUE } from "../../solver/term/term-table.ts";
-import type { Context } from "./context.ts";
+import { FALSE, TRUE } from "../../solver/term/term-table.ts";
+import { type Context, under } from "./context.ts";
 import type { Guarded, Sym } from "./sym.ts";
 
 /** Smaller sets are not filtered. */
@@ -27,4 +27,9 @@ export function possibleCells(cx: Context, cells: readonly Guarded<Sym>[]): read
     unseen = unseen.filter((c) => !holds(c.guard));
   }
   return cells;
+}
+
+/** Announces the first query of `possibleCells` for the `inner` cells, under each of the `outer` ones. */
+export function expectPossibleCells(cx: Context, outer: readonly Guarded<Sym>[], inner: readonly Guarded<Sym>[]): void {
+  if (inner.length >= few) cx.machine.expect(() => outer.map(({ guard }) => [under(cx, guard)?.path.term ?? FALSE]));
 }

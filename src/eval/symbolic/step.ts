@@ -149,12 +149,14 @@ function waysThrough(machine: Machine, e: Expr, state: StateSym | null, before: 
   const inputs = new Inputs(m);
   const unassigned = program.variables.map((): null => null);
   const cx = { ...rootContext(machine, state, unassigned), prefersWitness: positiveBinders(program, e) };
-  const found = explore({ cx, inputs, init: state === null, label: { name: "Next", span: e.span, arguments: [] } }, e, {
+  const all = explore({ cx, inputs, init: state === null, label: { name: "Next", span: e.span, arguments: [] } }, e, {
     path: emptyPath,
     values: unassigned,
     labels: [],
     chosen: before,
-  }).filter((o) => possible(cx, o.path.term));
+  });
+  machine.expect(() => all.map((o) => [o.path.term]));
+  const found = all.filter((o) => possible(cx, o.path.term));
   return {
     cx,
     inputs,

@@ -1,3 +1,5 @@
+import { role } from "../../solver/cnf.ts";
+import type { Helpers } from "../../solver/team/helpers.ts";
 import type { SatOptions } from "../../solver/sat-solver.ts";
 import type { Solver } from "../../solver/solver.ts";
 import { type Machine, type Step, pruneState, withState } from "../symbolic/index.ts";
@@ -15,14 +17,17 @@ export class Assertions {
   readonly #solver: Solver;
   readonly #feasibility: Feasibility;
   readonly #window: StepWindow;
+  readonly #helpers: Helpers | undefined;
 
   /** `options`: those that `solver` was created with. */
   constructor(machine: Machine, solver: Solver, options: SatOptions = {}) {
     this.#machine = machine;
     this.#solver = solver;
     this.#feasibility = new Feasibility(machine.m.terms, options);
-    this.#window = new StepWindow(machine.m.terms);
+    this.#window = new StepWindow(machine.m.terms, options.helpers);
+    this.#helpers = options.helpers;
     machine.feasible = (conditions, matters) => this.#feasibility.feasible(conditions, matters);
+    machine.expect = (queries) => this.#feasibility.expect(queries);
     machine.example = (conditions) => this.#feasibility.example(conditions);
   }
 
@@ -47,6 +52,15 @@ export class Assertions {
     return !this.#hasIntegers && this.#window.refutes(t, topic);
   }
 
+  /** Announces the next queries, each to the solver that is likely to decide it, so that helpers can begin them. */
+  expect(queries: readonly { readonly bad: Term; readonly topic: string }[]): void {
+    if (this.#helpers?.areReady !== true || this.#hasIntegers) return;
+    const window = this.#window;
+    const local = new Set(queries.filter(({ bad, topic }) => window.tries(bad, topic) && !window.hasFailed(topic)));
+    window.expect([...local].map(({ bad }) => bad));
+    this.#solver.expect?.(queries.filter((query) => !local.has(query)).map(({ bad }) => bad));
+  }
+
   /** Asserts that a step is taken, whose inputs are asserted and whose evaluation errors are excluded. Returns the step,
    *  with the state that pruning leaves. */
   take(step: Step, prunes = true): Step {
@@ -54,7 +68,11 @@ export class Assertions {
     this.assert(step.taken);
     const state = prunes ? pruneState(this.#machine, step.state) : step.state;
     this.#window.advance();
-    if (prunes) for (const lemma of choiceLemmas(this.#machine.m.terms, state)) this.assert(lemma);
+    for (const lemma of prunes ? choiceLemmas(this.#machine.m.terms, state) : []) {
+      this.#solver.assert(lemma);
+      this.#feasibility.assert(lemma, role.lemma);
+      this.#window.assert(lemma);
+    }
     return withState(step, state);
   }
 

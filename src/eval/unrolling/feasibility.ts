@@ -1,5 +1,5 @@
-import { Sat } from "../../solver/sat/index.ts";
-import { CnfWriter } from "../../solver/cnf.ts";
+import { SatTeam } from "../../solver/team/sat-team.ts";
+import { CnfWriter, type Role } from "../../solver/cnf.ts";
 import { LemmaExchange } from "../../solver/lemma-exchange.ts";
 import type { SatOptions } from "../../solver/sat-solver.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../../solver/term/term-table.ts";
@@ -20,7 +20,7 @@ const patience = { questions: 256, worth: 4, hard: 32 };
  *  value assumes all facts asserted here. */
 export class Feasibility {
   readonly #pool: ModelPool;
-  readonly #sat: Sat;
+  readonly #sat: SatTeam;
   readonly #exchange: LemmaExchange | undefined;
   readonly #cnf: CnfWriter;
   readonly #impossible = new Set<Term>();
@@ -29,19 +29,23 @@ export class Feasibility {
   /** `lemmas` is shared with the solver of those queries. Precondition: it is the only other user of the log, gets each fact
    *  before its next query, and its further assertions are permanent and exclude no behaviour. Then each solver may use
    *  all that the other learns. */
-  constructor(table: TermTable, { lemmas, stableFirst = false }: SatOptions = {}) {
+  constructor(table: TermTable, { lemmas, stableFirst = false, helpers }: SatOptions = {}) {
     this.#exchange = lemmas && new LemmaExchange(lemmas);
-    this.#sat = new Sat({ stableFirst, lemmas: this.#exchange?.learned });
+    this.#sat = new SatTeam({
+      stableFirst,
+      isFocused: true,
+      helpers,
+      lemmas: this.#exchange?.learned,
+      maxConflicts: conflictLimit,
+      onModel: (value) => this.#addModel(value),
+    });
     this.#pool = new ModelPool(table);
-    this.#cnf = new CnfWriter(
-      table,
-      { newVariable: () => this.#sat.newVariable(), addClause: (c) => this.#sat.addClause(c) },
-      true,
-    );
+    this.#cnf = new CnfWriter(table, this.#sat, true);
   }
 
-  assert(t: Term): void {
-    this.#cnf.assert(t);
+  assert(t: Term, as?: Role): void {
+    this.#sat.forget();
+    this.#cnf.assert(t, as);
     this.#pool.require(t);
     this.#patience = patience.questions;
   }
@@ -54,14 +58,15 @@ export class Feasibility {
 
   /** False if `conditions` surely contradict each other or the known facts. `matters`: ask even when patience is used up. */
   feasible(conditions: readonly Term[], matters = false): boolean {
+    this.#sat.advance();
     const asked = conditions.filter((t) => t !== TRUE);
-    if (asked.some((t) => t === FALSE || this.#impossible.has(t))) return false;
-    if ((this.#patience === 0 && !matters) || this.#pool.find(asked) !== null) return true;
+    const known = this.#known(asked, matters);
+    if (known !== null) return known;
     const literals = asked.map((t) => this.#cnf.assumption(t));
     this.#exchange?.importClauses(this.#sat, this.#cnf, Infinity);
     const answer = this.#sat.solve(literals, { conflicts: conflictLimit });
     this.#exchange?.exportClauses(this.#cnf, 0);
-    if (answer === "sat") this.#pool.add((node) => this.#valueOf(node));
+    if (answer === "sat") this.#addModel((variable) => this.#sat.value(variable));
     if (answer !== "unsat") {
       this.#patience = Math.max(0, this.#patience - (answer === "sat" ? 1 : patience.hard));
       return true;
@@ -72,13 +77,32 @@ export class Feasibility {
     return false;
   }
 
+  /** Announces queries, so that helpers can begin them. `queries` is called only if there are helpers. */
+  expect(queries: () => readonly (readonly Term[])[]): void {
+    if (!this.#sat.hasHelp) return;
+    this.#sat.expect(
+      queries().map((conditions) => () => {
+        const asked = conditions.filter((t) => t !== TRUE);
+        return this.#known(asked, false) === null ? asked.map((t) => this.#cnf.assumption(t)) : null;
+      }),
+    );
+  }
+
   /** A model that was found before, in which `conditions` hold; null if there is none. */
   example(conditions: readonly Term[]): ((t: Term) => boolean) | null {
     return this.#pool.find(conditions);
   }
 
-  #valueOf(node: number): boolean {
-    const variable = this.#cnf.variableOf(node);
-    return variable !== 0 && this.#sat.value(variable);
+  /** The answer to a query that does not need the solver, else null. */
+  #known(asked: readonly Term[], matters: boolean): boolean | null {
+    if (asked.some((t) => t === FALSE || this.#impossible.has(t))) return false;
+    return (this.#patience === 0 && !matters) || this.#pool.find(asked) !== null ? true : null;
+  }
+
+  #addModel(value: (variable: number) => boolean): void {
+    this.#pool.add((node) => {
+      const variable = this.#cnf.variableOf(node);
+      return variable !== 0 && value(variable);
+    });
   }
 }

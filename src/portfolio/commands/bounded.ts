@@ -19,6 +19,7 @@ import { explainVerdict } from "./explain-verdict.ts";
 import { judge, refusalsOf } from "../run/judge.ts";
 import { begin, defaultLength, type Run } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
+import { workersFor } from "../run/workers.ts";
 import { withinRanges } from "./within-ranges.ts";
 import type { Options } from "../options.ts";
 import { hasSummary, summaryReason } from "../../core/value/summary.ts";
@@ -102,6 +103,8 @@ export async function search(
         choosesUndefined: options.choosesUndefined,
         runs: options.symbolicRuns,
         stutters: options.stutters,
+        workers: workersFor(options.workers, options.memoryMegabytes),
+        eagerThreads: options.eagerThreads,
       };
       const searched = hasHistory ? { ...problem, liveness: [] } : problem;
       const chosen = await withinRanges(searched, posed, checkOptions, run.reporter);

@@ -35,6 +35,7 @@ function propagateInPlace(state: State): number {
   const words = state.arena.words;
   const heads = watches.heads;
   const data = watches.data;
+  const dormant = state.dormant;
   const level = assignment.level;
   let trailSize = assignment.trailSize;
   const before = assignment.propagated;
@@ -58,6 +59,7 @@ function propagateInPlace(state: State): number {
         state.conflictOther = falsified;
         break;
       }
+      if (dormant[q >> 1] !== 0 && level !== 0) continue;
       const at = (q >> 1) << variableShift;
       variables[at] = level;
       variables[at + reasonOffset] = level === 0 ? 0 : -falsified;
@@ -133,6 +135,7 @@ function propagateInPlace(state: State): number {
           conflict = clause;
           break;
         }
+        if (dormant[other >> 1] !== 0 && level !== 0) continue;
         const at = (other >> 1) << variableShift;
         variables[at] = level;
         variables[at + reasonOffset] = level === 0 ? 0 : clause;

@@ -2,7 +2,8 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import { addClause, addLiterals } from "./add-clause.ts";
 import { startAssumptions } from "./assume.ts";
-import { fromDimacs } from "./literal.ts";
+import { backtrack } from "./backtrack.ts";
+import { fromDimacs, toDimacs } from "./literal.ts";
 import { startModes } from "./mode.ts";
 import type { Limits, Options } from "./options.ts";
 import { search } from "./search.ts";
@@ -73,7 +74,8 @@ export class Sat {
     state.core = [];
     if (this.#answer !== "unknown" || state.counters.solves === 1) startModes(state);
     this.#answer = "unsat";
-    if (state.consistent) startAssumptions(state, assumptions);
+    if (limits.resumes === true) state.reserveLevels(state.variables + assumptions.length + 2);
+    else if (state.consistent) startAssumptions(state, assumptions);
     if (state.consistent) this.#answer = search(state, limits);
     if (this.#answer === "sat") {
       if (this.#model.length < state.assignment.values.length)
@@ -89,6 +91,36 @@ export class Sat {
     invariant(this.#answer === "sat", "a model is asked for after the answer sat");
     this.#completeModel(variable);
     return this.#model[variable * 2] > 0;
+  }
+
+  /** A copy of the whole model, as 1 or -1 at twice each variable; 0 for a dormant or eliminated one. */
+  model(): Int8Array {
+    invariant(this.#answer === "sat", "a model is asked for after the answer sat");
+    return this.#model.slice(0, 2 * this.variables + 2);
+  }
+
+  /** Makes the search try the values of a `model` first. */
+  follow(model: Int8Array): void {
+    const state = this.#state;
+    backtrack(state, Math.min(state.assumptionCount, state.assignment.level));
+    for (let v = 1; 2 * v < model.length; v++) if (model[2 * v] !== 0) state.savedPhases[v] = model[2 * v];
+  }
+
+  /** The first `count` decisions after the assumptions of an unfinished `solve`, or as many as there are. */
+  decisions(count: number): number[] {
+    const { assignment, assumptionCount } = this.#state;
+    const length = Math.max(0, Math.min(count, assignment.level - assumptionCount));
+    return Array.from({ length }, (_, i) => toDimacs(assignment.trail[assignment.levelStart[assumptionCount + 1 + i]]));
+  }
+
+  /** The conflicts of all calls so far. */
+  get conflicts(): number {
+    return this.#state.counters.conflicts;
+  }
+
+  /** The propagations of all calls so far. */
+  get propagations(): number {
+    return this.#state.counters.propagations;
   }
 
   /** Those assumptions of the last `solve`, which answered "unsat", that are enough for the contradiction; empty when
@@ -111,6 +143,16 @@ export class Sat {
   /** Keeps a variable from being eliminated. */
   freeze(variable: number): void {
     this.#state.frozen[variable] = 1;
+  }
+
+  /** A dormant variable is neither decided nor implied, unless it is fixed. "Unsat" keeps its meaning. After "sat" the
+   *  variable may have no value, and the clauses with it may be false. Precondition: no variable is eliminated. */
+  setDormant(variable: number, isDormant: boolean): void {
+    const { dormant, heap, queue, assignment } = this.#state;
+    dormant[variable] = isDormant ? 1 : 0;
+    if (isDormant || assignment.values[variable << 1] !== 0) return;
+    if (heap.places[variable] < 0) heap.insert(variable);
+    if (queue.stamps[variable] > queue.stamps[queue.search]) queue.search = variable;
   }
 
   /** The literal's value if it is the same in all models, as far as is known without search. */

@@ -61,6 +61,8 @@ export class State {
   readonly removed = new RemovedVariables();
   /** By variable: 1 when simplification must not eliminate it. */
   frozen: Int8Array<ArrayBuffer> = new Int8Array(32);
+  /** By variable: 1 while it is neither decided nor implied above level 0; see `Sat.setDormant`. */
+  dormant: Int8Array<ArrayBuffer> = new Int8Array(32);
   binaries = 0;
 
   /** By variable, 1 or -1: the value first tried, the value last had, those of the largest assignments without a
@@ -136,6 +138,7 @@ export class State {
     this.targetPhases = growInt8(this.targetPhases, count);
     this.bestPhases = growInt8(this.bestPhases, count);
     this.frozen = growInt8(this.frozen, count);
+    this.dormant = growInt8(this.dormant, count);
     this.removed.reserve(count);
     this.learned = growInt32(this.learned, count + 2);
     this.analyzed = growInt32(this.analyzed, count);

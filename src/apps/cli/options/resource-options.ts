@@ -37,9 +37,9 @@ export const resourceOptions = {
   },
   "eager-threads": {
     value: null,
-    text: "use all threads from the first level on; slower, for testing Talus",
+    text: "use all threads from the start; slower, for testing Talus",
     default: null,
-    commands: ["explore"],
+    commands: ["check", "explore"],
     read: () => ({ options: { eagerThreads: true } }),
   },
   timeout: {

@@ -1,0 +1,72 @@
+import { spend, ticks } from "../../runtime/index.ts";
+import { role, type Role } from "../cnf.ts";
+import { type Limits, type Options, Sat, type SatAnswer } from "../sat/index.ts";
+
+const permanent = 2 ** 30 - 1;
+
+/** A SAT solver for a circuit, which searches only the cone of influence of its assertions and of the current query.
+ *  The gates of other queries, and those that only lemmas use, are dormant.
+ *  A model is right for the inputs of the circuit, since the cone contains the definitions of all its gates. */
+export class ConeSat {
+  /** For everything but new variables, original clauses and `solve`. */
+  readonly sat: Sat;
+  readonly #minVariables: number;
+  /** By variable: the variables in its definition, and the number of the last query that needed it. */
+  readonly #arguments: number[][] = [[]];
+  readonly #marks: number[] = [permanent];
+  #query = 1;
+  /** The variables that may be awake without being permanent. */
+  #awake: number[] = [];
+  #isRestricted = false;
+
+  /** With fewer than `minVariables`, it searches the whole circuit. */
+  constructor(options: Options, minVariables: number) {
+    this.sat = new Sat(options);
+    this.#minVariables = minVariables;
+  }
+
+  newVariable(): number {
+    const variable = this.sat.newVariable();
+    this.#arguments.push([]);
+    this.#marks.push(0);
+    if (this.#isRestricted) this.sat.setDormant(variable, true);
+    else this.#awake.push(variable);
+    return variable;
+  }
+
+  addClause(literals: readonly number[], as: Role): void {
+    this.sat.addClause(literals);
+    if (as === role.lemma || this.#minVariables === Infinity) return;
+    const gate = as === role.definition ? Math.abs(literals[0]) : 0;
+    if (this.#marks[gate] === permanent) this.#wake(literals, permanent);
+    else for (let i = 1; i < literals.length; i++) this.#arguments[gate].push(Math.abs(literals[i]));
+  }
+
+  solve(assumptions: readonly number[], limits: Limits): SatAnswer {
+    if (limits.resumes !== true && this.sat.variables >= this.#minVariables) {
+      const before = this.#awake;
+      this.#isRestricted = true;
+      this.#awake = this.#wake(assumptions, ++this.#query);
+      for (const variable of before) if (this.#marks[variable] < this.#query) this.sat.setDormant(variable, true);
+    }
+    return this.sat.solve(assumptions, limits);
+  }
+
+  /** Wakes the cone of `literals`, down to the variables that have this mark or a later one. Returns its variables. */
+  #wake(literals: readonly number[], mark: number): number[] {
+    const marks = this.#marks;
+    const cone: number[] = [];
+    const visit = (variable: number): void => {
+      if (marks[variable] >= mark) return;
+      marks[variable] = mark;
+      cone.push(variable);
+    };
+    for (const literal of literals) visit(Math.abs(literal));
+    for (let i = 0; i < cone.length; i++) {
+      if (this.#isRestricted) this.sat.setDormant(cone[i], false);
+      for (const argument of this.#arguments[cone[i]]) visit(argument);
+    }
+    if (this.#isRestricted) spend(cone.length * ticks.termVisit);
+    return cone;
+  }
+}

@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import { check } from "../../../src/api/check.ts";
+import type { Model } from "../../../src/frontend/model/index.ts";
+import { bounded } from "../../../src/portfolio/commands/bounded.ts";
+import { optionsOf } from "../../../src/portfolio/plan-check.ts";
+import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
+
+/** Each step adds one to a counter, so only counting shows that the total is at most the number of steps. */
+const counters = (limit: number, size = 4): Model =>
+  modelOfLines(
+    [
+      "CONSTANT Node",
+      "VARIABLES count, done",
+      "Init == count = [n \\in Node |-> 0] /\\ done = {}",
+      "Tick(n) == count' = [count EXCEPT ![n] = @ + 1] /\\ UNCHANGED done",
+      "Finish(n) == count[n] > 1 /\\ done' = done \\cup {n} /\\ UNCHANGED count",
+      "Next == \\E n \\in Node : Tick(n) \\/ Finish(n)",
+      `Few == Cardinality(done) < ${limit}`,
+      "Ticked == \\A n \\in done : count[n] > 1",
+    ],
+    `INIT Init\nNEXT Next\nINVARIANTS Few Ticked\nCONSTANT ${nodes(size)}`,
+  );
+
+test.each([1, 2, 8])("%i threads find the same depths, and each run repeats itself", async (workers) => {
+  const options = { length: 7, workers, eagerThreads: true };
+  expect((await bounded(counters(2), { ...options, length: 5 })).verdict).toMatchObject({ kind: "holds", depth: 5 });
+  const [first, second] = [await bounded(counters(2), options), await bounded(counters(2), options)];
+  expect(first.verdict.kind === "violated" && first.verdict.trace.states.length).toBe(7);
+  expect(second.verdict).toEqual(first.verdict);
+  expect(second.stats.workSeconds).toBe(first.stats.workSeconds);
+  expect(second.stats.overlappedWorkSeconds).toBe(first.stats.overlappedWorkSeconds);
+  expect(first.stats.overlappedWorkSeconds > 0).toBe(workers > 1);
+});
+
+test("a short search uses no helper", async () => {
+  const { stats } = await bounded(counters(3), { length: 7, workers: 8 });
+  expect(stats.overlappedWorkSeconds).toBeUndefined();
+});
+
+test("the search has helpers when it runs alone, and none beside other engines", async () => {
+  const { stats } = await check(counters(3), { engines: ["bounded"], length: 7, workers: 2, eagerThreads: true });
+  expect(stats.overlappedWorkSeconds).toBeGreaterThan(0);
+  expect(optionsOf("bounded", { workers: 8 }, 8).workers).toBe(1);
+});
+
+test("a search with helpers can be cancelled, and ends at its time limit", async () => {
+  const options = { length: 200, workers: 2, eagerThreads: true };
+  const controller = new AbortController();
+  const onProgress = ({ depth }: { depth: number }): void => (depth > 4 ? controller.abort() : undefined);
+  const cancelled = await bounded(counters(30, 30), { ...options, signal: controller.signal, onProgress });
+  expect(cancelled.verdict).toMatchObject({ kind: "unknown", reason: "interrupted" });
+  const late = await bounded(counters(30, 30), { ...options, timeoutSeconds: 0.3 });
+  expect(late.verdict).toMatchObject({ kind: "unknown", reason: "timeout" });
+});
