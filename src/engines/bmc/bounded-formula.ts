@@ -121,7 +121,6 @@ class BoundedFormula {
   }
 
   #make(f: Formula): readonly Term[] {
-    const { terms } = this.#machine.m;
     const everywhere = (t: Term): readonly Term[] => this.#states.map(() => t);
     const negated = (list: readonly Term[]): readonly Term[] => list.map(not);
     switch (f.kind) {
@@ -132,12 +131,8 @@ class BoundedFormula {
       case "literal":
         return f.negated ? negated(this.#atom(f.atom)) : this.#atom(f.atom);
       case "and":
-      case "or": {
-        const items = f.items.map((item) => this.terms(item));
-        return this.#states.map((_, i) =>
-          f.kind === "and" ? terms.all(items.map((item) => item[i])) : terms.any(items.map((item) => item[i])),
-        );
-      }
+      case "or":
+        return this.#junction(f.kind, f.items);
       case "eventually":
         return this.#eventually(this.terms(f.body));
       case "always":
@@ -145,6 +140,26 @@ class BoundedFormula {
       case "strong":
         return this.terms(f.meaning);
     }
+  }
+
+  /** Once a predicate decides the result at every place, the temporal operands after it are skipped, as in a replay. In
+   *  `\A x \in S : [](P(x) => []Q(x))`, Q is then evaluated only for the x of which P can hold. Fairness and other tails
+   *  are always evaluated, as in TLC. */
+  #junction(kind: "and" | "or", operands: readonly Formula[]): readonly Term[] {
+    const { terms } = this.#machine.m;
+    const deciding = kind === "and" ? FALSE : TRUE;
+    const items: (readonly Term[])[] = [];
+    let isDecided = false;
+    for (const operand of operands) {
+      if (isDecided && operand.temporal && !isTail(operand)) continue;
+      const item = this.terms(operand);
+      items.push(item);
+      isDecided ||= !operand.temporal && item.every((t) => t === deciding);
+    }
+    return this.#states.map((_, i) => {
+      const here = items.map((item) => item[i]);
+      return kind === "and" ? terms.all(here) : terms.any(here);
+    });
   }
 
   #eventually(body: readonly Term[]): readonly Term[] {

@@ -2,6 +2,7 @@ import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
 import { close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator, witnessesIn } from "../explicit/index.ts";
+import { Instances } from "../temporal/instances.ts";
 import type { Binding, Expr, Program } from "../../core/ir/ir.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { printValue } from "../../core/value/print.ts";
@@ -60,6 +61,8 @@ export function lassoEvaluator(
 class LassoSemantics {
   #lasso: Lasso = { states: [], loop: 0 };
   readonly #known: Map<number, boolean>[] = [];
+  readonly #instances: Instances;
+  readonly #predicates = new Map<string, TruthAt>();
   readonly #program: Program;
   readonly #evaluator: Evaluator;
   readonly #atLevel: (level: number) => void;
@@ -68,6 +71,7 @@ class LassoSemantics {
   constructor(program: Program, evaluator: Evaluator, atLevel: (level: number) => void, witnesses: Witnesses) {
     this.#witnesses = witnesses;
     this.#program = program;
+    this.#instances = new Instances(program);
     this.#evaluator = evaluator;
     this.#atLevel = atLevel;
   }
@@ -78,17 +82,25 @@ class LassoSemantics {
   }
 
   truth(part: Part): TruthAt {
+    const closed = close(part);
+    const level = this.#instances.levelOf(closed);
+    if (level > 2) return this.#remembered(this.#meaning(part));
+    const key = this.#instances.keyOf(closed);
+    const truth =
+      this.#predicates.get(key) ?? this.#remembered(level === 2 ? this.#ofStep(closed) : this.#ofState(closed));
+    this.#predicates.set(key, truth);
+    return truth;
+  }
+
+  #remembered(truth: TruthAt): TruthAt {
     const known = new Map<number, boolean>();
     this.#known.push(known);
-    return remember(this.#meaning(part), known);
+    return remember(truth, known);
   }
 
   #meaning(part: Part): TruthAt {
     const { expr, frames } = part;
     const at = (inner: Expr): TruthAt => this.truth({ expr: inner, frames });
-    const level = levelOf(this.#program, close(part));
-    if (level <= 1) return this.#ofState(close(part));
-    if (level === 2) return this.#ofStep(close(part));
     switch (expr.kind) {
       case "and": {
         const items = expr.items.map(at);

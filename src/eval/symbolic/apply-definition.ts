@@ -9,7 +9,7 @@ import {
   serves,
   unfoldingsIn,
 } from "./context.ts";
-import { bindArguments, bindValues, lookup } from "./environment.ts";
+import { bindArguments, bindValues, hasValue, lookup } from "./environment.ts";
 import { evaluate } from "./evaluate.ts";
 import { compute, enter, used } from "./names.ts";
 import { emptyPath } from "./path.ts";
@@ -51,7 +51,7 @@ function valuesOf(cx: Context, args: readonly Argument[]): readonly Sym[] | null
 }
 
 function isRead(cx: Context, e: Expr): boolean {
-  if (e.kind === "local") return lookup(cx.env, e.id, e.name).kind === "value";
+  if (e.kind === "local") return hasValue(lookup(cx.env, e.id, e.name));
   if (e.kind === "select") return isRead(cx, e.function) && isRead(cx, e.argument);
   // a constant operator ignores a variable that is passed to it
   return e.kind === "literal" || (e.kind === "variable" && cx.state !== null);
@@ -73,11 +73,15 @@ function shared(cx: Context, definition: Definition, values: readonly Sym[], spa
   const { machine } = cx;
   const state = definition.level === 0 ? null : cx.state;
   const known = state === null ? machine.constants : machine.knownIn(state);
-  const key = [definition.id, ...values.map((v) => v.id)].join(" ");
+  let key = `${definition.id}`;
+  for (const { id } of values) key += ` ${id}`;
   const all = known.get(key) ?? [];
   const nested = definition.recursive ? 1 : 0;
   if (cx.unfoldings < nested) return null;
   const isNamed = values.length === 0;
+  const unfoldings = isNamed ? unfoldingsIn(machine, state) : Math.min(cx.unfoldings, fewUnfoldings) - nested;
+  const before = all.find((c) => serves({ machine, applied: cx.applied, unfoldings }, c));
+  if (before !== undefined) return before;
   const inside = {
     ...cx,
     env: bindValues(null, definition.parameters, values),
@@ -86,10 +90,8 @@ function shared(cx: Context, definition: Definition, values: readonly Sym[], spa
     path: emptyPath,
     depth: cx.depth + 1,
     caller: null,
-    unfoldings: isNamed ? unfoldingsIn(machine, state) : Math.min(cx.unfoldings, fewUnfoldings) - nested,
+    unfoldings,
   };
-  const before = all.find((c) => serves(inside, c));
-  if (before !== undefined) return before;
   const computed = compute(inside, definition.body, span);
   if (isNamed || computed.failures.every((f) => f.kind !== "endless")) known.set(key, [...all, computed]);
   else if (cx.unfoldings >= fewUnfoldings) {

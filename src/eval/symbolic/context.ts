@@ -63,13 +63,13 @@ export interface Computed {
 }
 
 /** May what was computed be used in `cx`? */
-export const serves = (cx: Context, computed: Computed): boolean =>
+export const serves = (cx: Pick<Context, "machine" | "applied" | "unfoldings">, computed: Computed): boolean =>
   (computed.anywhere || computed.applied === cx.applied) && cutsAlike(cx, computed);
 
 /** Whether recursion was cut where `cx` would cut it. NOTE(recursion limit): an induction assumes that its hypothesis stays
  *  within `Limits.unfoldings`, and proves that of its conclusion. That is sound only if the depth depends on the state
  *  alone, so a memo may neither hide a level nor add one. Without a limit, any value that was not cut will do. */
-export const cutsAlike = (cx: Context, { unfoldings, failures }: Computed): boolean =>
+export const cutsAlike = (cx: Pick<Context, "machine" | "unfoldings">, { unfoldings, failures }: Computed): boolean =>
   unfoldings === cx.unfoldings ||
   (cx.machine.limits.unfoldings === Infinity && failures.every((f) => f.kind !== "endless"));
 

@@ -78,6 +78,10 @@ export function lookup(env: Environment | null, id: LocalId, name: string): Bind
   throw new InternalError(`'${name}' is bound`);
 }
 
+/** Whether reading the binding evaluates nothing. The bound variables of a temporal formula are names for literals. */
+export const hasValue = (binding: Binding): boolean =>
+  binding.kind === "value" || (binding.kind === "thunk" && binding.expr.kind === "literal");
+
 /** Binds the arguments of an application: expressions by name, operators as closures. */
 export function bindArguments(
   target: Environment | null,
@@ -100,7 +104,7 @@ function bindArgument(argument: Argument, env: Environment | null, { path, unfol
   }
   // what has a value needs no memo, which would get an entry for each next state that an action builds
   const bound = argument.kind === "local" ? lookup(env, argument.id, argument.name) : null;
-  return bound?.kind === "value" ? bound : { kind: "thunk", expr: argument, env, path, unfoldings, memo: [] };
+  return bound !== null && hasValue(bound) ? bound : { kind: "thunk", expr: argument, env, path, unfoldings, memo: [] };
 }
 
 /** Binds the definitions of a LET; each may refer to all of them. */

@@ -1,3 +1,4 @@
+import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
 import { close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../explicit/index.ts";
@@ -7,6 +8,7 @@ import { levelOf } from "../../frontend/lower/levels.ts";
 import { printValue } from "../../core/value/print.ts";
 import type { Value } from "../../core/value/value.ts";
 import { type Formula, FormulaTable } from "./formula.ts";
+import { Instances } from "./instances.ts";
 import { isEveryChange } from "./is-every-change.ts";
 
 /** A predicate of a state, or of a step, that formulas are built from. */
@@ -18,6 +20,8 @@ export interface Atom {
    *  there. */
   readonly change: "some" | "every" | null;
 }
+
+type Temporal = Extract<Expr, { kind: "temporal" }>;
 
 /** A formula that cannot be checked: what it is, as the subject of "cannot be checked". */
 export class NotCheckable extends Error {
@@ -37,12 +41,15 @@ export class Translator {
   readonly #program: Program;
   readonly #evaluator: Evaluator;
   readonly #next: Expr | null;
+  readonly #instances: Instances;
+  readonly #atomIndices = new Map<string, number>();
 
   /** `next` is the next-state relation of the behaviours that the formulas are about, where it is known. */
   constructor(program: Program, evaluator: Evaluator, next: Expr | null = null) {
     this.#program = program;
     this.#evaluator = evaluator;
     this.#next = next;
+    this.#instances = new Instances(program);
   }
 
   /** The formula, or its negation. Locals that are free in it stay so in its atoms. */
@@ -52,7 +59,7 @@ export class Translator {
 
   #part(part: Part, positive: boolean): Formula {
     const closed = close(part);
-    const level = levelOf(this.#program, closed);
+    const level = this.#instances.levelOf(closed);
     if (level === 0 && freeLocals(closed).size === 0)
       return this.#constant(closed) === positive ? this.table.true : this.table.false;
     if (level <= 1) return this.#atom(closed, false, positive);
@@ -109,7 +116,7 @@ export class Translator {
     return this.table.or([this.#part(condition, !truth), this.#part(then, positive)]);
   }
 
-  #temporal(e: Extract<Expr, { kind: "temporal" }>, at: (inner: Expr) => Part, positive: boolean): Formula {
+  #temporal(e: Temporal, at: (inner: Expr) => Part, positive: boolean): Formula {
     const { table } = this;
     const [first, second, third] = e.arguments;
     switch (e.operator) {
@@ -123,10 +130,9 @@ export class Translator {
           : table.eventually(table.and([this.#part(at(first), true), table.always(this.#part(at(second), false))]));
       case "weak-fairness":
       case "strong-fairness": {
-        const step: Expr = { kind: "angle-action", action: second, subscript: first, span: e.span };
         const isEvery = this.#next !== null && isEveryChange(this.#program, this.#next, at(second), at(first));
         const enabled = this.#atomIndex(close(at(third)), false, isEvery ? "every" : null);
-        const taken = this.#atomIndex(close(at(step)), true, isEvery ? "every" : "some");
+        const taken = this.#atomIndex(close(at(stepOf(e))), true, isEvery ? "every" : "some");
         return this.#fairness(e.operator === "strong-fairness", enabled, taken, positive);
       }
       case "guarantees":
@@ -190,9 +196,18 @@ export class Translator {
   }
 
   #atomIndex(expr: Expr, ofStep: boolean, change: Atom["change"] = null): number {
-    return this.atoms.push({ expr, ofStep, change }) - 1;
+    const key = `${ofStep} ${change} ${this.#instances.keyOf(expr)}`;
+    const index = this.#atomIndices.get(key) ?? this.atoms.push({ expr, ofStep, change }) - 1;
+    this.#atomIndices.set(key, index);
+    return index;
   }
 }
+
+/** Returns `<<A>>_v` for `WF_v(A)` or `SF_v(A)`. It is one expression, and so one atom, for all properties. */
+const stepOf = remember(
+  ({ arguments: [subscript, action], span }: Temporal): Expr => ({ kind: "angle-action", action, subscript, span }),
+  new WeakMap<Temporal, Expr>(),
+);
 
 /** The scope in which a bound variable has this value. */
 function boundTo({ variable, set }: Binding, value: Value): readonly Frame[] {
