@@ -48,3 +48,12 @@ export const heldOut: readonly IndustryModel[] = [
   model("Vanlightly/vsr-tlaplus", "vsr-revisited/paper/VSR.tla", "VSR.cfg", 12),
   model("Vanlightly/raft-tlaplus", "specifications/flexible-raft/FlexibleRaft.tla", "FlexibleRaft.cfg", 14),
 ];
+
+/** Protocols with large messages or histories, each to five steps. The last two were not used for tuning.
+ *  Revision: azure-cosmos-tla 2cfd1c3. */
+export const messages: readonly IndustryModel[] = [
+  studied("epaxos/spec/MC.tla", "MC.cfg", 5),
+  model("tlaplus/azure-cosmos-tla", "simple-model/MCCosmosDBProps.tla", "MCCosmosDBProps.cfg", 5),
+  studied("n2paxos/spec/MC.tla", "MC.cfg", 5),
+  studied("swiftpaxos/spec/StrictPaxosImpl.tla", "StrictPaxosImpl.cfg", 5),
+];

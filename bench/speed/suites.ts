@@ -1,6 +1,6 @@
 import { basename, dirname, join } from "node:path";
 import type { Run } from "../case.ts";
-import { heldOut, type IndustryModel, models } from "../industry/models.ts";
+import { heldOut, type IndustryModel, messages, models } from "../industry/models.ts";
 import { apalacheLines } from "./apalache-lines.ts";
 import { apalacheBenchmarks, exampleModels } from "./models.ts";
 
@@ -71,6 +71,7 @@ const ofApalacheUsers = (about: string, name: string): Suite => ({
 export const suites: Readonly<Record<string, Suite>> = {
   bounded: bounded("industrial models", models),
   "held-out": bounded("six other models", heldOut),
+  messages: bounded("four models with large messages", messages),
   apalache: {
     about: "the checkout apalache-tests; the peer is apalache-mc",
     pairs: () =>

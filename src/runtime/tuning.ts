@@ -227,6 +227,8 @@ export const tuning = {
   bounded: {
     /** The limits of NOTE(unwinding), doubled from search to search. Nested quantifiers cost a power of the limit. */
     unwinding: { first: 4, last: 64 },
+    /** The cells that a set may gain for records of one shape before they share cells: NOTE(rich records). */
+    maxRecords: { base: 32, perStep: 8 },
     /** The most alternatives of a choice that get pairwise exclusion clauses, whose number is quadratic. */
     maxExclusive: 40,
     /** Conflicts for a query about the last steps alone; an inductive one rarely needs more. */

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { type Layer, symbolicLayers } from "../../src/eval/unrolling/symbolic-states.ts";
+import { shapeWith } from "../../src/eval/symbolic/rich-records.ts";
 import { compareEngines } from "../../src/analysis/compare/compare.ts";
 import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
 import { conclusion, pointsOf } from "../../src/analysis/compare/index.ts";
@@ -22,19 +23,23 @@ function line(k: number, states: readonly string[], fails: boolean, deadlocks: b
   return `${k}${fails ? " fails" : deadlocks ? " deadlocks" : ""}: ${[...states].sort().join("; ")}`;
 }
 
+/** All shapes of the messages of `messageSpecArbitrary`. */
+const richShapes = new Set(["n o", "n o t", "d n o"].map((names) => shapeWith(names.split(" "))));
+
 test.each([
-  ["", specArbitrary(edgeCases), undefined],
-  [" of messages", messageSpecArbitrary(), undefined],
-  [" of messages that are hardly ever listed", messageSpecArbitrary(), 1],
+  ["", specArbitrary(edgeCases), {}],
+  [" of messages", messageSpecArbitrary(), {}],
+  [" of messages that are hardly ever listed", messageSpecArbitrary(), { composites: 1 }],
+  [" of rich messages", messageSpecArbitrary(), { richShapes }],
 ])(
   "random specs%s have the same states at each depth in both engines",
-  async (_, arbitrary, composites) => {
+  async (_, arbitrary, settings) => {
     await fc.assert(
       fc.asyncProperty(arbitrary, async (spec) => {
         const problem = problemOf(spec, config);
         const lines = (layers: readonly Layer[]): string[] =>
           layers.filter((l) => l.states.length > 0).map((l, k) => line(k, l.states.map(text), l.fails, l.deadlocks));
-        expect(lines(await symbolicLayers(problem, depth, 2000, { composites })), spec).toEqual(
+        expect(lines(await symbolicLayers(problem, depth, 2000, settings)), spec).toEqual(
           lines(explicitLayers(problem, depth, 2000)),
         );
       }),
@@ -60,20 +65,39 @@ const claims = {
   ],
   properties: ["TRUE", "x' # x + 2", "s \\subseteq s'", "Len(q') <= Len(q) + 1", "f'[q2] # y", "h # N => h'.o = h.o"],
 };
-const claimed = fc
-  .tuple(specArbitrary(edgeCases), fc.constantFrom(...claims.invariants), fc.constantFrom(...claims.properties))
-  .map(([spec, invariant, property]) =>
-    spec.replace(/====$/, `Inv == ${invariant}\nStep == [][${property}]_vars\n====`),
-  );
+const claimsOfMessages = {
+  invariants: [
+    "TRUE",
+    "Cardinality(b) < 2",
+    "\\A m \\in b : m.n < 2",
+    "\\A m, k \\in b : m.o = k.o => m = k",
+    "\\A m \\in DOMAIN g : g[m] = 1 \\/ m \\in b",
+    "b # {} => (CHOOSE m \\in b : TRUE).n <= x",
+    "ENABLED \\E m \\in b \\cup DOMAIN g \\cup {[o |-> q2, n |-> 0]} : m.n <= y /\\ x' = m.n",
+    "\\A m \\in b : Len(m.t) < 2",
+  ],
+  properties: ["TRUE", "b \\subseteq b'", "g \\sqsubseteq g'", "\\A m \\in b' \\ b : m.n <= x + 1"],
+};
+const claimed = (specs: fc.Arbitrary<string>, { invariants, properties }: typeof claims) =>
+  fc
+    .tuple(specs, fc.constantFrom(...invariants), fc.constantFrom(...properties))
+    .map(([spec, invariant, property]) =>
+      spec.replace(/====$/, `Inv == ${invariant}\nStep == [][${property}]_vars\n====`),
+    );
+const [anySpec, messageSpec] = [
+  claimed(specArbitrary(edgeCases), claims),
+  claimed(messageSpecArbitrary(), claimsOfMessages),
+];
 
 test.each([
-  ["one thread", 1, runs],
-  ["a helper thread", 2, Math.ceil(runs / 6)],
+  ["one thread", anySpec, { workers: 1 }, runs],
+  ["a helper thread", anySpec, { workers: 2 }, Math.ceil(runs / 6)],
+  ["rich records", messageSpec, { maxRecords: { base: 0, perStep: 0 } }, Math.ceil(runs / 6)],
 ])(
   "check with %s and explore say the same of random specs, and accept each other's traces",
-  async (_, workers, numRuns) => {
+  async (_, specs, settings, numRuns) => {
     const options = {
-      workers,
+      ...settings,
       eagerThreads: true,
       length: depth,
       maxErrors: 1,
@@ -86,7 +110,7 @@ test.each([
       now: () => 0,
     };
     await fc.assert(
-      fc.asyncProperty(claimed, fc.boolean(), async (spec, deadlock) => {
+      fc.asyncProperty(specs, fc.boolean(), async (spec, deadlock) => {
         const problem = problemOf(
           spec,
           `${config}INVARIANT Inv\nPROPERTY Step\nCHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`,

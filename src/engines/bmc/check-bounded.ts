@@ -1,7 +1,13 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { createSolver, isSolverName, LemmaLog } from "../../solver/index.ts";
 import { Helpers, startHelper } from "../../solver/team/index.ts";
-import { type Exchange, OrderMatters, Unsupported, isUnsupported } from "../../eval/symbolic/index.ts";
+import {
+  type Exchange,
+  IncomparableRecords,
+  OrderMatters,
+  Unsupported,
+  isUnsupported,
+} from "../../eval/symbolic/index.ts";
 import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
@@ -10,6 +16,7 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { bareResult, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
 import { noUnwinding, raiseLimits, type UnwindingLimits } from "./raise-limits.ts";
+import { enumerated, mayNeedEnumeration, type RecordEncoding, TooManyRecords } from "./record-growth.ts";
 import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
@@ -84,15 +91,22 @@ async function searchAll(problem: Problem, options: CheckOptions, reporter: Repo
   // each counterexample stands for its permutations, and an undefined value may tell values apart
   let exchanges = options.maxErrors > 1 || problem.program.skipsUndefined === true ? [] : exchangesOf(problem);
   let limits = noUnwinding;
+  // a prover's search is about the encoding that the prover has
+  let records: RecordEncoding =
+    options.unwinds === false ? enumerated : { ...enumerated, maxRecords: options.maxRecords };
   for (let attempt = 0; ; ) {
     try {
-      const found = await searchWith(problem, { ...options, attempt }, reporter, scope, exchanges, limits);
+      const own = { ...options, attempt, maxRecords: records.maxRecords };
+      const found = await searchWith(problem, own, reporter, scope, exchanges, limits, records.richShapes);
       if (found === null) attempt++;
       else if ("unwinding" in found) limits = found;
+      else if (records.richShapes.size > 0 && mayNeedEnumeration(found)) records = enumerated;
       else return found;
     } catch (error) {
-      if (!(error instanceof OrderMatters)) throw error;
-      exchanges = exchanges.filter((exchange) => !error.exchanges.includes(exchange));
+      if (error instanceof TooManyRecords) records = { ...records, richShapes: error.shapes };
+      else if (error instanceof IncomparableRecords) records = enumerated;
+      else if (error instanceof OrderMatters) exchanges = exchanges.filter((e) => !error.exchanges.includes(e));
+      else throw error;
     }
   }
 }
@@ -109,11 +123,12 @@ async function searchWith(
   { isFree, runs }: Scope,
   exchanges: readonly Exchange[],
   limits: UnwindingLimits,
+  richShapes: ReadonlySet<string>,
 ): Promise<Searched | UnwindingLimits | null> {
   const machine = createMachine(
     problem.program,
     chooseEncoding(options.encoding, options.solver),
-    { ...limits, size: mostElements, composites: mostComposites },
+    { ...limits, size: mostElements, composites: mostComposites, richShapes },
     options.profiler ?? null,
   );
   // a total function is evaluated on demand, too late for the doubts about its symmetry; a numbered string may be a symmetric one
@@ -169,6 +184,7 @@ async function searchWith(
       ...counts,
       ...(search.skipped === null ? search.crossCheck?.confirm(search.verdicts[0], search.untaken) : {}),
       ...(helpers?.overlappedSeconds ? { overlappedWorkSeconds: Number(helpers.overlappedSeconds.toFixed(3)) } : {}),
+      ...(richShapes.size === 0 ? {} : { richShapes: richShapes.size }),
       solverSeconds: seconds,
       terms: machine.m.terms.size,
     },

@@ -36,6 +36,7 @@ import { emptyChecks, enabledAction, exchanges, possibility, repetition, type Su
 import { Vacuity } from "./vacuity.ts";
 import { OpenChecks } from "./open-checks.ts";
 import { raiseLimits } from "./raise-limits.ts";
+import { requireFewRecords } from "./record-growth.ts";
 import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
 import { isAboutUndefined, type UndefinedValue } from "../../eval/verdict/undefined-value.ts";
 import type { RandomRuns } from "./random-runs.ts";
@@ -185,6 +186,7 @@ export class Search {
     const taken = this.#assertions.take(step, pruned);
     this.#steps.push(taken);
     this.#machine.levels.set(taken.state, this.#steps.length);
+    if (pruned && this.verdicts.length === 0) requireFewRecords(this.#machine, this.#steps, this.#options);
     return taken;
   }
 

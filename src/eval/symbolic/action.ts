@@ -21,7 +21,7 @@ import { type ElementOrder, elementsIn } from "./element-order.ts";
 import { isOnlyData } from "./is-only-data.ts";
 import { type Inputs, type LabelSym, type Outcome, joinOutcomes, turn } from "./outcome.ts";
 import { assume } from "./path.ts";
-import { pick } from "./pick.ts";
+import { pick, pickRecords } from "./pick.ts";
 import { listedInside } from "./pointwise.ts";
 import { withinSizeGuard } from "./size-guard.ts";
 import { wantsPick } from "./wants-pick.ts";
@@ -282,10 +282,10 @@ function branch(
       const [element, after] = inputs.along(o, () => pick(at(ax, o), inputs, from, set.span));
       return choose(element, after);
     }
-    return elementsIn(ax.order, at(inside, o), known, set.span).flatMap((cell, k) => {
-      const path = assume(inside.cx.m.terms, o.path, cell.guard);
-      return path === null ? [] : bound(cell.value, turn({ ...o, path }, k));
-    });
+    const cells = elementsIn(ax.order, at(inside, o), known, set.span);
+    if (joins(inside) && ax.cx.m.richShapes.size > 0)
+      return pickRecords(at(inside, o), inside.inputs, cells, o).flatMap(([element, after]) => choose(element, after));
+    return cells.flatMap((cell, k) => choose(cell, turn(o, k)));
   };
   return descend(ax, 0, first);
 }

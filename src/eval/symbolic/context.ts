@@ -144,6 +144,8 @@ export interface Limits {
   readonly expansion: number;
   /** The same for sets, functions, records and sequences; see docs/internals/bounded-search.md. */
   readonly composites: number;
+  /** The shapes of the records that are not expanded at all; see NOTE(rich records). */
+  readonly richShapes: ReadonlySet<string>;
   /** Elements of a lazy set that is listed because a quantifier needs it. */
   readonly enumeration: number;
   /** Nested applications of operators. */
@@ -170,6 +172,7 @@ export interface Limits {
 export const defaultLimits: Limits = {
   expansion: 256,
   composites: 256,
+  richShapes: new Set(),
   enumeration: 1 << 14,
   recursion: 400,
   unfoldings: Infinity,

@@ -11,6 +11,7 @@ import { scalarsOf, select } from "./merge.ts";
 import { requireAlikeSets, sameSize } from "./mixed.ts";
 import { comparable, isFunction, isInteger, isScalar, isSet, keyValue, partsOf, sortOf, sortOfPart } from "./parts.ts";
 import { listed, listedInside } from "./pointwise.ts";
+import { IncomparableRecords, richShapeOf } from "./rich-records.ts";
 import type { FunctionCell, PlainSym, Sym } from "./sym.ts";
 import { isHuge } from "./intervals.ts";
 import { equalTotals, unstorableIn } from "./total-functions.ts";
@@ -40,9 +41,18 @@ function equalParts(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   if (a.kind === "integer") return equalInteger(cx, a, b, span);
   if (b.kind === "integer") return equalInteger(cx, b, a, span);
   if (isSet(a) && isSet(b)) return equalSets(cx, a, b, span);
-  if (isFunction(a) && isFunction(b)) return equalRecords(cx, a, b, span) ?? equalFunctions(cx, a, b, span);
+  if (isFunction(a) && isFunction(b)) return equalMappings(cx, a, b, span);
   incomparable(cx, a, b, span);
   return FALSE;
+}
+
+/** Compares two functions. Throws `IncomparableRecords` if that may fail for a rich record. */
+function equalMappings(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
+  const before = cx.failures.length;
+  const same = equalRecords(cx, a, b, span) ?? equalFunctions(cx, a, b, span);
+  if (cx.failures.length > before && (richShapeOf(cx.m, a) ?? richShapeOf(cx.m, b)) !== null)
+    throw new IncomparableRecords();
+  return same;
 }
 
 /** Fails where a scalar of `a` and one of `b` are of sorts that cannot be compared. */

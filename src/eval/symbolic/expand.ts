@@ -12,10 +12,11 @@ import { isInfinite, unlistedIn } from "./infinite.ts";
 import { lessOrEqual } from "./integers.ts";
 import { member } from "./member.ts";
 import { scalarsOf } from "./merge.ts";
-import { mayBeMixed, requireAlike } from "./mixed.ts";
+import { mayBeMixed, requireAlike, requireAlikeSymbolic } from "./mixed.ts";
 import { mostElements } from "./most-elements.ts";
 import { type ValueSort, comparable, isScalar, isSet, partsOf, sortOf, sortOfPart } from "./parts.ts";
 import { emptyPath } from "./path.ts";
+import { richShapeOf } from "./rich-records.ts";
 import type { FunctionCell, Guarded, Lazy, PlainSym, Sym } from "./sym.ts";
 
 /** A set of the given cells. A value that is not ground is listed into ground cells where it may be few values only,
@@ -28,7 +29,7 @@ export function setOfCells(cx: Context, cells: readonly Guarded<Sym>[], span: Sp
   const add = (value: Sym, guard: Term): void => {
     if (guard !== FALSE) guards.set(value, cx.m.terms.or(guards.get(value) ?? FALSE, guard));
   };
-  const { expansion, composites } = cx.machine.limits;
+  const { expansion, composites, richShapes } = cx.machine.limits;
   let mixed: boolean | null = null; // errors of a comparison are looked for among ground elements
   const most = (value: Sym): number => {
     if (partsOf(value).every((p) => isScalar(p.value) || p.value.kind === "integer")) return expansion;
@@ -36,12 +37,14 @@ export function setOfCells(cx: Context, cells: readonly Guarded<Sym>[], span: Sp
     return mixed ? expansion : composites;
   };
   for (const cell of cells) {
-    const list = cell.value.kind === "ground" ? null : valuesOf(cx, cell, most(cell.value));
+    const isKept = cell.value.kind === "ground" || (richShapes.size > 0 && richShapeOf(cx.m, cell.value) !== null);
+    const list = isKept ? null : valuesOf(cx, cell, most(cell.value));
     if (list === null) add(cell.value, cell.guard);
     else for (const a of list) add(a.value, cx.m.terms.and(cell.guard, a.guard));
   }
   const all = [...guards].map(([value, guard]) => ({ guard, value }));
   requireAlike(cx, all, span);
+  if (richShapes.size > 0) requireAlikeSymbolic(cx.m, all);
   return cx.m.set(all);
 }
 
@@ -60,7 +63,7 @@ function valuesOf(cx: Context, { guard, value }: Guarded<Sym>, limit: number): R
 export function listed(cx: Context, cells: readonly Guarded<Sym>[], most: number, span: Span): readonly Guarded<Sym>[] {
   if (cells.every((c) => c.value.kind === "ground")) return cells;
   const { machine } = cx;
-  const limits = { ...machine.limits, expansion: most, composites: most };
+  const limits = { ...machine.limits, expansion: most, composites: most, richShapes: new Set<string>() };
   const set = setOfCells({ ...cx, machine: { ...machine, limits } }, cells, span);
   return partsOf(set).flatMap((p) => cellsOfSet(cx.m, p.value));
 }

@@ -10,6 +10,7 @@ import { scalarsOf } from "./merge.ts";
 import { mergeAll } from "./merge.ts";
 import { applyPointwise, domainOfPointwise, exceptPointwise, listed } from "./pointwise.ts";
 import { isFunction, isScalar, isSequence, partsOf } from "./parts.ts";
+import { richShapeOf } from "./rich-records.ts";
 import type { FunctionCell, Guarded, PlainSym, Sym } from "./sym.ts";
 
 /** f[x]; outside the domain it is a failure of `kind`. Where there is no cell at all, any value will do. */
@@ -179,7 +180,7 @@ export function functionOf(
  *  [S -> T] and the like are listed. */
 function keysOf(cx: Context, written: Sym, guard: Term, span: Span): readonly Guarded<Sym>[] {
   const key = listedKey(cx, written, span);
-  if (key.kind === "ground") return [{ guard: TRUE, value: key }];
+  if (key.kind === "ground" || richShapeOf(cx.m, key) !== null) return [{ guard: TRUE, value: key }];
   const { expansion, enumeration } = cx.machine.limits;
   const composite = partsOf(key).every(
     (p) => p.value.kind === "set" || p.value.kind === "function" || p.value.kind === "ground",

@@ -37,5 +37,7 @@ export { withoutPlaceholders } from "./numbered-strings.ts";
 export { exceededBy } from "./unwinding.ts";
 export { listSets } from "./list-sets.ts";
 export { pruneState } from "./prune.ts";
+export { IncomparableRecords } from "./rich-records.ts";
+export { countRecords } from "./count-records.ts";
 export { decode, decodeChosen, decodeState } from "./decode.ts";
 export type { Sym } from "./sym.ts";

@@ -20,7 +20,7 @@ export function createMachine(
   // each encoding has integers of its own; here they are opaque and never mixed
   const integers = encodingNamed(encoding, terms) as unknown as IntegerEncoding<IntegerTerm>;
   return {
-    m: new SymTable(terms, integers, limits.totals),
+    m: new SymTable(terms, integers, limits.totals, limits.richShapes),
     program,
     limits: { ...defaultLimits, ...limits },
     constants: new Map(),

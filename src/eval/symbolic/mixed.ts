@@ -6,6 +6,8 @@ import { countTrue } from "./cardinality.ts";
 import { type Context, fail } from "./context.ts";
 import { equal } from "./equal.ts";
 import { sortOf } from "./parts.ts";
+import { groupByShape, IncomparableRecords, shapeOf } from "./rich-records.ts";
+import type { SymTable } from "./sym-table.ts";
 import type { Span } from "../../base/span.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
 
@@ -28,6 +30,24 @@ export function requireAlike(cx: Context, cells: readonly Guarded<Sym>[], span: 
       if (refuses(a.value.value, b.value.value)) fail(cx, cx.m.terms.and(a.guard, b.guard), "compare", span);
     }),
   );
+}
+
+/** Throws `IncomparableRecords` unless the cells that `requireAlike` skips can be compared with all others, whatever
+ *  their values are; see NOTE(rich records). Records of different shapes are unequal without an error. */
+export function requireAlikeSymbolic(m: SymTable, cells: readonly Guarded<Sym>[]): void {
+  const listed = cells.filter(({ value }) => !hasLazySet(value)); // the others are not expanded in any encoding
+  const groups = groupByShape(listed, ({ value }) => shapeOf(m, value));
+  for (const [shape, group] of groups) {
+    const compared = shape === null ? group : [...group, ...(groups.get(null) ?? [])];
+    if (compared.length > 1 && compared.some(({ value }) => value.kind !== "ground") && mayBeMixed(compared))
+      throw new IncomparableRecords();
+  }
+}
+
+function hasLazySet(s: Sym): boolean {
+  if (s.kind === "union") return s.alternatives.some(({ value }) => hasLazySet(value));
+  if (s.kind === "set" || s.kind === "function") return s.cells.some(({ value }) => hasLazySet(value));
+  return s.kind === "lazy";
 }
 
 /** Fails where TLC, which compares two sets or domains of one size in ascending order, meets elements that it cannot

@@ -13,8 +13,9 @@ import { lessOrEqual } from "./integers.ts";
 import { member } from "./member.ts";
 import { merge, mergeAll } from "./merge.ts";
 import { mostElements } from "./most-elements.ts";
-import type { Inputs } from "./outcome.ts";
+import type { Inputs, Outcome } from "./outcome.ts";
 import { isSet, partsOf } from "./parts.ts";
+import { groupByShape, richShapeOf } from "./rich-records.ts";
 import type { FunctionCell, Guarded, Sym } from "./sym.ts";
 import { unwindingLimit } from "./unwinding.ts";
 import { type FreshStrings, nextStrings } from "./fresh-strings.ts";
@@ -46,6 +47,21 @@ export function pick(cx: Context, inputs: Inputs, set: Sym, span: Span): Guarded
       picked.map((p) => ({ guard: p.outer, value: p.inner.value })),
     ),
   };
+}
+
+/** Returns the branches of a choice among `cells`, each with the outcome after it: one for all rich records of a shape,
+ *  which inputs select from, and one for each other cell. See NOTE(rich records). */
+export function pickRecords(
+  cx: Context,
+  inputs: Inputs,
+  cells: readonly Guarded<Sym>[],
+  before: Outcome,
+): readonly (readonly [Guarded<Sym>, Outcome])[] {
+  return [...groupByShape(cells, ({ value }) => richShapeOf(cx.m, value))].flatMap(([shape, group]) =>
+    shape === null
+      ? group.map((cell) => [cell, before] as const)
+      : [inputs.along(before, () => pickCell(cx, inputs, group))],
+  );
 }
 
 /** Selects one cell by the bits of its number. */

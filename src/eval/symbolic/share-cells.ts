@@ -1,21 +1,24 @@
 import type { Guarded, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { mergeAll } from "./merge.ts";
+import { richShapeOf } from "./rich-records.ts";
 
 interface Slot {
+  readonly form: string;
   readonly branches: Set<number>;
   readonly members: Guarded<Sym>[];
 }
 
-/** Returns the cells of each branch of a merge, by element or key. Those with symbolic integers become one cell if no
- *  branch has both, so a set grows by one cell per step, not by one per action and message.
+/** Returns the cells of each branch of a merge, by element or key. Two rich records of one shape, or two cells with
+ *  symbolic integers, become one cell if no branch has both. A set then grows by one cell per step, not by one per action
+ *  and message.
  *  Precondition: the guards are disjoint. Then a shared cell has its old value in each branch. */
 export function shareCells<T>(
   m: SymTable,
   branches: readonly Guarded<Sym>[],
   columns: readonly ReadonlyMap<Sym, T>[],
 ): readonly ReadonlyMap<Sym, T>[] {
-  if (m.terms.integers.variables === 0) return columns;
+  if (m.terms.integers.variables === 0 && !hasRichRecord(m, columns)) return columns;
   const owners = new Map<Sym, number[]>();
   for (const [i, column] of columns.entries())
     for (const cell of column.keys()) {
@@ -25,10 +28,11 @@ export function shareCells<T>(
     }
   const slots: Slot[] = [];
   for (const [value, own] of owners) {
-    if (value.kind === "union" || !hasInteger(value)) continue;
+    const form = formOf(m, value);
+    if (form === null) continue;
     const member = { guard: m.terms.any(own.map((i) => branches[i].guard)), value };
-    const slot = slots.find((s) => s.members[0].value.kind === value.kind && own.every((i) => !s.branches.has(i)));
-    if (slot === undefined) slots.push({ branches: new Set(own), members: [member] });
+    const slot = slots.find((s) => s.form === form && own.every((i) => !s.branches.has(i)));
+    if (slot === undefined) slots.push({ form, branches: new Set(own), members: [member] });
     slot?.members.push(member);
     for (const i of own) slot?.branches.add(i);
   }
@@ -40,6 +44,15 @@ export function shareCells<T>(
     for (const { value } of members) renamed.set(value, shared);
   }
   return columns.map((column) => new Map([...column].map(([cell, data]) => [renamed.get(cell) ?? cell, data])));
+}
+
+const hasRichRecord = (m: SymTable, columns: readonly ReadonlyMap<Sym, unknown>[]): boolean =>
+  m.richShapes.size > 0 && columns.some((column) => [...column.keys()].some((s) => richShapeOf(m, s) !== null));
+
+/** Cells can be shared if they have the same form. Null for one that is never shared. */
+function formOf(m: SymTable, s: Sym): string | null {
+  const isWide = m.terms.integers.variables > 0 && s.kind !== "union" && hasInteger(s);
+  return richShapeOf(m, s) ?? (isWide ? s.kind : null);
 }
 
 /** Whether a symbolic integer occurs in `s`. */

@@ -33,6 +33,8 @@ export class SymTable {
   unmade = 0;
   /** See NOTE(total functions). */
   readonly hasTotals: boolean;
+  /** See NOTE(rich records). */
+  readonly richShapes: ReadonlySet<string>;
   #count = 0;
   readonly #scalars = new Map<Value, Ground>();
   readonly #composites = new Map<number, Ground[]>();
@@ -40,7 +42,13 @@ export class SymTable {
   readonly #integers = new Map<IntegerTerm, Integer>();
   readonly #structures = new Map<number, Exclude<Sym, Ground>[]>();
 
-  constructor(terms: TermTable, integers: IntegerEncoding<IntegerTerm>, hasTotals = false) {
+  constructor(
+    terms: TermTable,
+    integers: IntegerEncoding<IntegerTerm>,
+    hasTotals = false,
+    richShapes: ReadonlySet<string> = new Set(),
+  ) {
+    this.richShapes = richShapes;
     this.hasTotals = hasTotals;
     this.terms = terms;
     this.integers = integers;

@@ -34,6 +34,8 @@ export interface LayerSettings {
   readonly encoding?: EncodingName;
   /** Limit of the evaluator; default as in the search. */
   readonly composites?: number;
+  /** See NOTE(rich records); default: none. */
+  readonly richShapes?: ReadonlySet<string>;
   /** Asked before each question to the solver. */
   readonly limits?: () => CheckLimits;
 }
@@ -55,6 +57,7 @@ export async function symbolicLayers(
     chooseEncoding(settings.encoding ?? "auto", settings.solver ?? "auto"),
     {
       composites: settings.composites ?? mostComposites,
+      richShapes: settings.richShapes ?? new Set(),
     },
   );
   const solver = await createSolver(settings.solver ?? "auto", machine.m.terms);

@@ -1,0 +1,45 @@
+import { countRecords, type Machine, type Step } from "../../eval/symbolic/index.ts";
+import type { CheckOptions } from "../../eval/verdict/report.ts";
+import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { tuning } from "../../runtime/index.ts";
+
+/** The records that a search does not enumerate, and the growth at which others follow; see NOTE(rich records). */
+export interface RecordEncoding extends Pick<CheckOptions, "maxRecords"> {
+  readonly richShapes: ReadonlySet<string>;
+}
+
+/** All records are enumerated, however many there are. */
+export const enumerated: RecordEncoding = { richShapes: new Set(), maxRecords: { base: Infinity, perStep: 0 } };
+
+/** Whether a search has no counterexample, and has left something undecided that it may decide for ground records. Some
+ *  operators need them, such as the enumeration of `[S -> T]` for S. */
+export function mayNeedEnumeration(result: Result): boolean {
+  const open = allVerdicts(result).filter(({ kind }) => kind !== "holds");
+  return (
+    open.every((v) => v.kind === "unknown" && v.reason === "incomplete") &&
+    open.some((v) => v.kind === "unknown" && v.cause === undefined && v.otherwise === undefined)
+  );
+}
+
+/** Thrown to restart a search with these shapes as its `Limits.richShapes`. */
+export class TooManyRecords extends Error {
+  readonly shapes: ReadonlySet<string>;
+  constructor(shapes: ReadonlySet<string>) {
+    super("a set has too many possible records to enumerate them");
+    this.shapes = shapes;
+  }
+}
+
+/** Throws `TooManyRecords` if a set or a bag has gained far more cells for one shape of record, from the initial state
+ *  to the last one, than shared cells would need. Enumeration is faster for fewer. It is also kept for the
+ *  last step, which cannot repay a restart. */
+export function requireFewRecords({ m }: Machine, unrolled: readonly Step[], options: CheckOptions): void {
+  const steps = unrolled.length - 1;
+  const { base, perStep } = options.maxRecords ?? tuning.bounded.maxRecords;
+  if (steps === 0 || steps + 2 > options.length || base === Infinity) return;
+  const initial = countRecords(m, unrolled[0].state);
+  const grown = [...countRecords(m, unrolled[steps].state)]
+    .filter(([shape, cells]) => !m.richShapes.has(shape) && cells - (initial.get(shape) ?? 0) > base + perStep * steps)
+    .map(([shape]) => shape);
+  if (grown.length > 0) throw new TooManyRecords(new Set([...m.richShapes, ...grown]));
+}

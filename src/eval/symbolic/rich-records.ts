@@ -1,0 +1,58 @@
+import { TRUE } from "../../solver/term/term-table.ts";
+import { cellsOfFunction } from "./cells.ts";
+import { isFunction } from "./parts.ts";
+import type { Sym } from "./sym.ts";
+import type { SymTable } from "./sym-table.ts";
+
+/** NOTE(rich records): a set or a bag normally has a cell for each record that it may contain. Messages with many fields
+ *  have too many possible values for that, so records of the shapes in `Limits.richShapes` are encoded in another way:
+ *  - in a set or a domain they keep their symbolic fields, instead of being expanded into their values;
+ *  - those that no branch of a merge has together share a cell, so a set grows by the messages of one action per step;
+ *  - an \E of an action selects one of them by inputs, and evaluates its body once.
+ *  Each of the three is exact for values. Precondition for errors: no comparison of such a record can fail, because
+ *  incomparable elements are detected exactly only among ground cells. `IncomparableRecords` is thrown otherwise. */
+export class IncomparableRecords extends Error {
+  constructor() {
+    super("records that are not enumerated may be incomparable");
+  }
+}
+
+const shapes = new WeakMap<Sym, string | null>();
+
+/** Returns the shape of the records with these field names, which are in ascending order. */
+export const shapeWith = (names: readonly string[]): string => JSON.stringify(names);
+
+/** Returns the shape of a record. Null if `s` is not a record, or if its field names depend on the state. */
+export function shapeOf(m: SymTable, s: Sym): string | null {
+  if (s.kind === "union" || !isFunction(s)) return null;
+  const known = shapes.get(s);
+  if (known !== undefined) return known;
+  const cells = cellsOfFunction(m, s);
+  const names = cells.flatMap(({ key, guard }) =>
+    guard === TRUE && key.kind === "ground" && typeof key.value === "string" ? [key.value] : [],
+  );
+  const shape = names.length > 0 && names.length === cells.length ? shapeWith(names) : null;
+  shapes.set(s, shape);
+  return shape;
+}
+
+/** Returns the shape of `s` if it is a rich one, else null. */
+export function richShapeOf(m: SymTable, s: Sym): string | null {
+  const shape = m.richShapes.size === 0 ? null : shapeOf(m, s);
+  return shape !== null && m.richShapes.has(shape) ? shape : null;
+}
+
+/** Groups cells by their shape, as `shapeFor` gives it, and keeps their order. */
+export function groupByShape<T>(
+  cells: readonly T[],
+  shapeFor: (cell: T) => string | null,
+): ReadonlyMap<string | null, readonly T[]> {
+  const groups = new Map<string | null, T[]>();
+  for (const cell of cells) {
+    const shape = shapeFor(cell);
+    const group = groups.get(shape);
+    if (group === undefined) groups.set(shape, [cell]);
+    else group.push(cell);
+  }
+  return groups;
+}
