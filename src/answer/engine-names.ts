@@ -1,8 +1,8 @@
 /**
- * The engines that `check` runs in parallel. All but "bounded" have a command of their own: `explore`, `simulate` and
- * `prove`.
+ * The engines that `check` runs in parallel. "explore", "walks" and "proof" have a command of their own: `explore`,
+ * `simulate` and `prove`.
  */
-export const engineNames = ["bounded", "explore", "walks", "proof"] as const;
+export const engineNames = ["bounded", "explore", "walks", "proof", "chained"] as const;
 
 export type EngineName = (typeof engineNames)[number];
 

@@ -4,11 +4,11 @@ import { tuning } from "../runtime/index.ts";
 import { afterEvent, type Attempt, isBounded, isShortest, lengthOf, newAttempt, violationsIn } from "./attempt.ts";
 import { endOfRun, findsMoreErrors, type Goal } from "./end-of-run.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
-import { delaysAfter, explicitThreads, phaseOf, processorsIn } from "./phase-of.ts";
+import { delaysAfter, explicitThreads, phaseOf, processorsIn, weightIn } from "./phase-of.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
 import type { Run } from "./run/options.ts";
 import { isLast, type StrategyEvent } from "./strategy.ts";
-import { coversBehaviours, coversStates, isProver, traits } from "./traits.ts";
+import { coversBehaviours, coversStates, isAuxiliary, isProver, traits } from "./traits.ts";
 
 export interface CheckPortfolio {
   /** The strategies with their options, in the order of the table. */
@@ -28,11 +28,10 @@ export interface CheckPortfolio {
 /** Runs the strategies of `check` until `endOfRun`, and returns what each has found. */
 export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attempt[]> {
   const { requests, goal, run, workers } = given;
-  const { weights } = tuning.check;
   const [report, shorten] = [progressReporter(run.reporter), traceShortener(given)];
   const policy: Policy<EngineName> = {
     endsAt: ({ attempts }) => endOfRun(attempts, goal),
-    weight: ({ attempts, seconds }, name) => weights[phaseOf(attempts, goal, seconds)][name],
+    weight: ({ attempts, seconds }, name) => weightIn(phaseOf(attempts, goal, seconds), attempts, name),
     elasticThreads: ({ attempts }, name) =>
       traits[name].threads === "elastic" ? explicitThreads(attempts) : undefined,
     processors: ({ attempts, seconds }) => processorsIn(phaseOf(attempts, goal, seconds), attempts),
@@ -52,8 +51,10 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
   const portfolio = new Portfolio(given.executor, policy, workers, run);
   const attempts = requests.map(({ strategy }) => firstAttempt(strategy.name, given));
   const delays = delaysAfter(attempts.find(coversStates), given.trialEvents !== undefined);
+  const main = attempts.filter((attempt) => !isAuxiliary(attempt));
   for (const [i, attempt] of attempts.entries()) {
-    const delay = Math.min(delays[attempt.engine], workers >= requests.length ? tuning.scheduler.round : Infinity);
+    const startsAtOnce = isAuxiliary(attempt) ? goal.hasListedEngines === true : workers >= main.length;
+    const delay = Math.min(delays[attempt.engine], startsAtOnce ? tuning.scheduler.round : Infinity);
     portfolio.add(requests[i], delay, attempt);
     if (coversBehaviours(attempt) && attempts.some(isBounded)) portfolio.cancel(attempt.engine);
   }
@@ -109,7 +110,7 @@ function traceShortener({ requests, goal, run }: CheckPortfolio): Policy<EngineN
     shortest = length;
     for (const [i, attempt] of attempts.entries()) {
       const { engine, isRunning, failure, depth } = attempt;
-      if (isProver(attempt) && attempt !== found) portfolio.cancel(engine);
+      if ((isProver(attempt) || isAuxiliary(attempt)) && attempt !== found) portfolio.cancel(engine);
       const wantsMore = findsMoreErrors(attempt, goal) && attempt !== found;
       const isUseful = wantsMore || (!isSettled && traits[engine].shortens && depth < length - 1);
       if (isRunning || failure !== null || !isUseful || limits.get(engine) === length) continue;

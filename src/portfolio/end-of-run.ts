@@ -13,7 +13,7 @@ import {
 } from "./attempt.ts";
 import { isRefuted } from "./failures.ts";
 import { strengthOf } from "./rank.ts";
-import { coversBehaviours, coversStates, isProver, onlyFindsViolations, traits } from "./traits.ts";
+import { coversBehaviours, coversStates, isAuxiliary, isProver, onlyFindsViolations, traits } from "./traits.ts";
 
 /** The user's options that determine how long `check` runs. */
 export interface Goal {
@@ -28,6 +28,8 @@ export interface Goal {
   readonly maxErrors: number;
   /** False: the forecast of the explicit search does not keep the run going. */
   readonly waitsForSearch?: boolean;
+  /** The user has listed the engines, so an auxiliary one is waited for like any other. */
+  readonly hasListedEngines?: boolean;
 }
 
 /**
@@ -45,7 +47,8 @@ export function endOfRun(states: readonly Attempt[], goal: Goal): number {
 /** Like `endOfRun`, but without the extension for strategies that make progress. */
 export function endOfBudget(states: readonly Attempt[], goal: Goal): number {
   const { minBeyondBound, maxBeyondBound, minExtraWork } = tuning.check;
-  if (states.every((s) => !s.isRunning) || refusalIn(states) !== undefined) return 0;
+  const isAwaited = (s: Attempt): boolean => !isAuxiliary(s) || goal.hasListedEngines === true || isMinimizing(s);
+  if (!states.some((s) => s.isRunning && isAwaited(s)) || refusalIn(states) !== undefined) return 0;
   if (violationsIn(states).length > 0) return endOfShortening(states, goal);
   // a success that was reported as a partial result must not outlive its refutation
   if (states.some(isRefuted) && states.some((s) => s.answer !== null && strengthOf(s.answer.verdict) !== "unknown"))

@@ -12,7 +12,7 @@ import { refused } from "./run/refused.ts";
 import { checkStrategies } from "./strategies.ts";
 import type { Options } from "./options.ts";
 import { optionsOf } from "./plan-check.ts";
-import { coversBehaviours, isProver } from "./traits.ts";
+import { coversBehaviours, isAuxiliary, isProver, mainEngines } from "./traits.ts";
 
 export interface MutantOptions extends Options {
   /** The engine that decided the original. It is the most likely to decide a survivor. */
@@ -53,13 +53,14 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
   const portfolio = new Portfolio(inlineExecutor({ model, problem, run }), policy, 1, run);
   const strategyOptions: Options = {
     ...options,
-    memoryMegabytes: memoryMegabytes && memoryMegabytes / checkStrategies.length,
+    memoryMegabytes: memoryMegabytes && memoryMegabytes / mainEngines.length,
     diskMegabytes: 0,
     minimize: "quick",
     findVacuous: false,
   };
   for (const strategy of checkStrategies) {
     const attempt = newAttempt(strategy.name, hidesStates(problem));
+    if (isAuxiliary(attempt)) continue;
     const isLate = coversBehaviours(attempt) && attempt.engine !== lead;
     const delay = isLate ? workSeconds / 2 : coversBehaviours(attempt) || isProver(attempt) ? hunt : 0;
     portfolio.add({ strategy, options: optionsOf(strategy.name, strategyOptions, 1) }, delay, attempt);

@@ -2,7 +2,7 @@ import type { EngineName } from "../answer/index.ts";
 import { tuning } from "../runtime/index.ts";
 import { type Attempt, isBounded, isGrowing, lengthOf, violationsIn } from "./attempt.ts";
 import { endOfBudget, type Goal, isMinimizing } from "./end-of-run.ts";
-import { coversBehaviours, coversStates } from "./traits.ts";
+import { coversBehaviours, coversStates, isAuxiliary, mainEngines } from "./traits.ts";
 
 /** A row of `tuning.check.weights`, which says what each phase is for. */
 export type Phase = keyof typeof tuning.check.weights;
@@ -38,14 +38,25 @@ export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: numbe
 }
 
 /**
+ * Returns the weight of a strategy in a phase. An auxiliary one does not inherit the share of those that have ended, and
+ * its own drops once it has had its chance.
+ */
+export function weightIn(phase: Phase, attempts: readonly Attempt[], engine: EngineName): number {
+  const { weights, auxiliary } = tuning.check;
+  const sum = (engines: readonly EngineName[]): number => engines.reduce((all, one) => all + weights[phase][one], 0);
+  const running = mainEngines.filter((name) => attempts.some((one) => one.engine === name && one.isRunning));
+  if (!isAuxiliary({ engine }) || running.length === 0) return weights[phase][engine];
+  const isLate = attempts.some((one) => one.engine === engine && one.spent > auxiliary.work);
+  return weights[phase][engine] * (sum(running) / sum(mainEngines)) * (isLate ? auxiliary.laterWeight : 1);
+}
+
+/**
  * Returns the number of processors whose work a round waits for. If one strategy is about to finish, its result must
  * not be delayed by the work of the others on the remaining processors; they run ahead on those.
  */
 export function processorsIn(phase: Phase, attempts: readonly Attempt[]): number {
   if (phase !== "converging" && phase !== "minimizing" && phase !== "shortening") return Infinity;
-  const weights = attempts
-    .filter(({ isRunning }) => isRunning)
-    .map(({ engine }) => tuning.check.weights[phase][engine]);
+  const weights = attempts.filter(({ isRunning }) => isRunning).map(({ engine }) => weightIn(phase, attempts, engine));
   const threads = phase === "converging" ? explicitThreads(attempts) : 1;
   return (threads * weights.reduce((sum, weight) => sum + weight, 0)) / Math.max(...weights);
 }

@@ -1,11 +1,12 @@
 import { type EngineName, engineNames } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { tuning } from "../runtime/index.ts";
 import { findsMoreErrors, type Goal } from "./end-of-run.ts";
 import { type Options, type PlainOptions, plainOptions } from "./options.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
 import { defaultLength } from "./run/options.ts";
-import { coversBehaviours, onlyFindsViolations, type SpecialOption, traits } from "./traits.ts";
+import { coversBehaviours, mainEngines, onlyFindsViolations, type SpecialOption, traits } from "./traits.ts";
 
 /** The flag of each special option, and its default. */
 const special: Readonly<Record<SpecialOption, { readonly flag: string; readonly standard?: unknown }>> = {
@@ -33,7 +34,7 @@ export const givenOptions = (options: Options): readonly SpecialOption[] =>
 /**
  * Returns the engines that `check` runs, in table order unless the user lists them. `--solver` and `--profile` concern
  * the bounded search, which the other engines might pre-empt, so it then runs alone, with W732. An option that none of
- * the engines honours gets W733.
+ * the engines honours gets W733. An auxiliary engine is left out beside a cluster, and if memory is short.
  */
 export function chooseEngines(options: Options): {
   readonly names: readonly EngineName[];
@@ -42,8 +43,10 @@ export function chooseEngines(options: Options): {
   const given = givenOptions(options);
   const exclusive =
     options.engines === undefined ? given.find((name) => name === "solver" || name === "profile") : undefined;
-  const names =
-    options.engines ?? engineNames.filter((engine) => exclusive === undefined || coversBehaviours({ engine }));
+  const { memoryMegabytes = Infinity, elsewhere } = options;
+  const hasRoom = elsewhere === undefined && memoryMegabytes >= tuning.check.auxiliary.minMegabytes;
+  const standard = hasRoom ? engineNames : mainEngines;
+  const names = options.engines ?? standard.filter((engine) => exclusive === undefined || coversBehaviours({ engine }));
   const ignored = given.filter((option) => !names.some((engine) => honours(engine, option, names.length > 1)));
   return {
     names,
@@ -74,7 +77,8 @@ export const boundOf = ({ length, beyondLength = false }: Options): number | und
 export function goalOf(options: Options): Goal {
   const { length = defaultLength, maxErrors = 1, timeoutSeconds, waitsForSearch } = options;
   const asksFor = boundOf(options) !== undefined ? "length" : length === defaultLength ? "all" : "beyond";
-  return { length, asksFor, hasTimeLimit: timeoutSeconds !== undefined, maxErrors, waitsForSearch };
+  const [hasTimeLimit, hasListedEngines] = [timeoutSeconds !== undefined, options.engines !== undefined];
+  return { length, asksFor, hasTimeLimit, maxErrors, waitsForSearch, hasListedEngines };
 }
 
 /** Returns how many of the `workers` threads a strategy starts with. */

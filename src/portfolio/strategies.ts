@@ -12,6 +12,7 @@ export const checkStrategies: readonly Strategy<EngineName>[] = [
   commandStrategy("explore"),
   commandStrategy("walks"),
   commandStrategy("proof"),
+  commandStrategy("chained"),
 ];
 
 /** The strategies of `prove`, which together are the strategy "proof" of `check`. */

@@ -17,7 +17,7 @@ import { type Policy, Portfolio } from "./portfolio.ts";
 import { strengthOf } from "./rank.ts";
 import type { Run } from "./run/options.ts";
 import { checkStrategies } from "./strategies.ts";
-import { coversBehaviours, coversStates, isProver } from "./traits.ts";
+import { coversBehaviours, coversStates, isAuxiliary, isProver } from "./traits.ts";
 
 /** How lemmas are tested. */
 export interface LemmaSearch {
@@ -110,7 +110,7 @@ async function search(
   };
   for (const strategy of checkStrategies) {
     const attempt = newAttempt(strategy.name, hidesStates(problem));
-    if (isProver(attempt) || (only !== undefined && only.engine !== strategy.name)) continue;
+    if (isProver(attempt) || isAuxiliary(attempt) || (only !== undefined && only.engine !== strategy.name)) continue;
     const delay = coversBehaviours(attempt) && only === undefined ? headStart : 0;
     portfolio.add({ strategy, options: optionsOf(strategy.name, options, 1) }, delay, attempt);
   }

@@ -1,4 +1,4 @@
-import type { EngineName } from "../answer/engine-names.ts";
+import { type EngineName, engineNames } from "../answer/engine-names.ts";
 import type { Strength } from "./rank.ts";
 
 /** The options that only some strategies of `check` honour. All honour the others, or have no use for them. */
@@ -23,6 +23,11 @@ export interface Traits {
   readonly threads: number | "elastic";
   /** The fraction of the memory budget that limits its heap. */
   readonly heap: number;
+  /**
+   * It decides few models that the others do not. So it starts late even if there are threads for all, and keeps a run
+   * going only if the user has listed it. Mutants, lemma tests and jobs do without it.
+   */
+  readonly isAuxiliary?: true;
 }
 
 export const traits: Readonly<Record<EngineName, Traits>> = {
@@ -58,6 +63,15 @@ export const traits: Readonly<Record<EngineName, Traits>> = {
     threads: 3 / 8,
     heap: 1 / 4,
   },
+  chained: {
+    decides: ["violated"],
+    covers: null,
+    honours: ["encoding"],
+    shortens: false,
+    threads: 0,
+    heap: 1 / 4,
+    isAuxiliary: true,
+  },
 };
 
 interface Named {
@@ -69,6 +83,11 @@ export const coversBehaviours = ({ engine }: Named): boolean => traits[engine].c
 export const coversStates = ({ engine }: Named): boolean => traits[engine].covers === "states";
 
 export const onlyFindsViolations = ({ engine }: Named): boolean => !traits[engine].decides.includes("complete");
+
+export const isAuxiliary = ({ engine }: Named): boolean => traits[engine].isAuxiliary === true;
+
+/** The engines that are not auxiliary, in table order. */
+export const mainEngines: readonly EngineName[] = engineNames.filter((engine) => !isAuxiliary({ engine }));
 
 /** Whether it can decide the model without covering it step by step. */
 export const isProver = (strategy: Named): boolean =>

@@ -268,6 +268,33 @@ export const tuning = {
     maxWaits: 600,
   },
 
+  chained: {
+    /** Instances of one action, and turns of a layer: each turn has a state of its own to merge and prune. */
+    maxInstances: 32,
+    maxTurns: 400,
+    /** Expressions to evaluate for the sets of processes, and ticks for finding where walks enable each action. */
+    domainEvaluations: 200_000,
+    orderTicks: 8_000_000,
+    /** Elements of a choice from Seq(S), and the limit of NOTE(unwinding) for a search that needs one. */
+    maxElements: 4,
+    unwinding: 16,
+    /** A query gets this share of the work so far, since the next layer subsumes it. Errors other than violations get a
+     *  fraction of that. */
+    query: { min: 1, share: 0.6, forErrors: 0.15 },
+    /** The greatest factor by which the layers grow between two queries. */
+    growth: 1.5,
+    /** The search gives up at any of these. `maxWork` does not apply to a search alone with a time limit. */
+    maxTurnWork: 4,
+    maxLayerWork: 12,
+    maxTerms: 2_000_000,
+    maxLayers: 200,
+    maxWork: 40,
+    /** The solver shortens a counterexample for this share of the work so far, in at least so many queries. */
+    shortening: { min: 0.3, share: 0.25, queries: 8 },
+    /** Enumerating Next in one state of a counterexample, in search of an evaluation error. */
+    expansion: 0.1,
+  },
+
   vacuity: {
     /** Queries for actions that are never taken only add warnings: they get this much, or this share of the search. */
     min: 2,
@@ -409,7 +436,7 @@ export const tuning = {
       headStart: 0.2,
       length: 10,
       /** A lemma that survives a few steps is usually refuted by a long walk, or not at all. */
-      weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0 },
+      weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0, chained: 0 },
       /** The most that one exhaustive search gets of `minWork`, by these weights and the head start. */
       aloneWork: 0.17,
     },
@@ -603,34 +630,37 @@ export const tuning = {
     /** When each strategy starts, unless there are threads for all. Walks wait a round for the trial's answer. */
     delays: {
       /** The explicit search is about to end, or has had no trial. */
-      near: { explore: 0, walks: 0.05, bounded: 0.8, proof: 1 },
-      open: { explore: 0, walks: 0.05, bounded: 0.7, proof: 0.15 },
-      hopeless: { explore: 0.5, walks: 0.05, bounded: 0.05, proof: 0.5 },
+      near: { explore: 0, walks: 0.05, bounded: 0.8, proof: 1, chained: 3 },
+      open: { explore: 0, walks: 0.05, bounded: 0.7, proof: 0.15, chained: 2 },
+      hopeless: { explore: 0.5, walks: 0.05, bounded: 0.05, proof: 0.5, chained: 2 },
       /** The explicit search has covered the bound and is unlikely to end, or has not got beyond the initial states. */
-      symbolic: { explore: 0.3, walks: 0.3, bounded: 0, proof: 0 },
+      symbolic: { explore: 0.3, walks: 0.3, bounded: 0, proof: 0, chained: 2 },
     },
     /** The relative shares of the processors in each phase. */
     weights: {
       /** Walks and the explicit search find most of their errors early, and most proofs are quick. */
-      opening: { bounded: 0.8, explore: 1, walks: 1, proof: 1.3 },
-      searching: { bounded: 0.8, explore: 0.5, walks: 0.5, proof: 1.2 },
+      opening: { bounded: 0.8, explore: 1, walks: 1, proof: 1.3, chained: 0.2 },
+      searching: { bounded: 0.8, explore: 0.5, walks: 0.5, proof: 1.2, chained: 0.25 },
       /** The explicit search has far too many states, or guided search still finds new ones. */
-      hopeless: { bounded: 1, explore: 0.15, walks: 0.8, proof: 1 },
+      hopeless: { bounded: 1, explore: 0.15, walks: 0.8, proof: 1, chained: 0.3 },
       /** The explicit search will reach the bound long before the bounded one. */
-      explicitAhead: { bounded: 0.05, explore: 1, walks: 0.4, proof: 0.5 },
-      beyondBound: { bounded: 0.2, explore: 0.5, walks: 0.4, proof: 1 },
+      explicitAhead: { bounded: 0.05, explore: 1, walks: 0.4, proof: 0.5, chained: 0.2 },
+      beyondBound: { bounded: 0.2, explore: 0.5, walks: 0.4, proof: 1, chained: 0.3 },
       /** The run goes on for the sake of guided search. */
-      guided: { bounded: 0.2, explore: 0.5, walks: 2, proof: 2 },
+      guided: { bounded: 0.2, explore: 0.5, walks: 2, proof: 2, chained: 0.7 },
       /** The explicit search may end soon, but its levels still grow as those of an infinite model do. */
-      promising: { bounded: 0.4, explore: 1.2, walks: 0.2, proof: 1 },
+      promising: { bounded: 0.4, explore: 1.2, walks: 0.2, proof: 1, chained: 0.2 },
       /** The explicit search will end soon, so it gets four fifths of the processors. */
-      converging: { bounded: 0.25, explore: 6, walks: 0.25, proof: 1 },
+      converging: { bounded: 0.25, explore: 6, walks: 0.25, proof: 1, chained: 0.05 },
       /** A violation is known. The proof is cancelled then. */
-      minimizing: { bounded: 0.6, explore: 0.1, walks: 1, proof: 0.01 },
-      shortening: { bounded: 1, explore: 0.4, walks: 0.2, proof: 0.01 },
+      minimizing: { bounded: 0.6, explore: 0.1, walks: 1, proof: 0.01, chained: 1 },
+      shortening: { bounded: 1, explore: 0.4, walks: 0.2, proof: 0.01, chained: 0.01 },
       /** Beyond the bound, the walks are the most likely to find a shorter trace. */
-      deepShortening: { bounded: 0.8, explore: 0.7, walks: 1, proof: 0.01 },
+      deepShortening: { bounded: 0.8, explore: 0.7, walks: 1, proof: 0.01, chained: 0.01 },
     },
+    /** An auxiliary strategy finds most of its errors within `work`, and then keeps this fraction of its weight. It needs
+     *  a worker of its own, which a smaller memory budget cannot spare. */
+    auxiliary: { work: 3, laterWeight: 0.25, minMegabytes: 1500 },
     equalFor: 1.5,
     /** By then both searches have shown how their steps grow. */
     forecastAfter: 3,
@@ -724,7 +754,7 @@ export const tuning = {
     /** Only the concrete searches run for this long: they kill most mutants before a solver has a formula. */
     hunt: 0.2,
     /** Weights beside the engine that decided the original. A mutant may have infinitely many states, or a deep bug. */
-    besideLead: { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1 },
+    besideLead: { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1, chained: 0 },
     /** Comparing a survivor's steps with the original's gets the effort of its check again, and at least this. */
     minComparison: 1,
     /** Partial reports in a run, in case it is killed. Each holds all traces so far. */

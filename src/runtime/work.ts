@@ -119,3 +119,22 @@ export function metered<T>(maxTicks: number, run: () => T): { readonly result?: 
     spend(Math.min(own.ticks, maxTicks));
   }
 }
+
+/** Like `metered`, but the work is charged as it is done, so a long computation does not delay the other tasks. Returns
+ *  undefined if it was abandoned. */
+export function abandonAfter<T>(workSeconds: number, run: () => T): T | undefined {
+  const account = current;
+  const limit = ticksOf(account) + workSeconds * ticksPerSecond;
+  const abandon = (): void => {
+    if (account.ticks > limit) throw new OutOfWork();
+  };
+  account.observers.add(abandon);
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof OutOfWork && account.ticks > limit) return undefined;
+    throw error;
+  } finally {
+    account.observers.delete(abandon);
+  }
+}

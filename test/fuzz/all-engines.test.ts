@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Checked } from "../../src/answer/index.ts";
+import { type Checked, engineNames } from "../../src/answer/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { check } from "../../src/api/check.ts";
@@ -25,7 +25,7 @@ test("all engines together say of random specs what the search through all state
       const alone = await explore(model);
       fc.pre(alone.details.search?.whole === true || "trace" in alone.verdict); // else it has reached a limit
       const together = await check(model);
-      expect(together.details.engines).toHaveLength(4);
+      expect(together.details.engines).toHaveLength(engineNames.length);
       // explore checks each new state before it looks for successors, so it may miss a deadlock one step earlier
       const isFoundLater = ["deadlock", "evaluation-error"].includes(together.verdict.kind);
       const steps = stepsToError(together);

@@ -175,6 +175,11 @@ test.each<{ readonly what: string; readonly script: Script; readonly verdict: st
   expect(await run({ ...slow, proof: [[1, "unknown"]], ...script })).toEqual({ verdict, seconds, asked: [] });
 });
 
+test("chained layers can end a run with a violation, and are not restarted for a shorter one", async () => {
+  const script: Script = { ...slow, bounded: [[1, "bounded 10"]], chained: [[3, "wrong 30"]] };
+  expect(await run(script)).toMatchObject({ verdict: "violated 30 or fewer", asked: ["bounded 29"] });
+});
+
 test("growing coverage extends only an undecided run without a length, and up to a cap", async () => {
   const growing: Script = { ...slow, bounded: [[1, "bounded 10"]], walks: [[1, "growing"]], proof: [[1, "unknown"]] };
   const outcomes = [

@@ -156,7 +156,7 @@ export async function run(
     goal: goalOf({ length: bound, timeoutSeconds: limit ?? undefined, maxErrors }),
     hidesStates: hasView,
     executor,
-    workers: 4,
+    workers: checkStrategies.length,
     run: {
       budget: new Budget({ signal: linkedSignal(abort.signal, abort.signal, afterRound), timeoutSeconds: limit }),
       reporter: silentReporter,
@@ -170,7 +170,7 @@ export async function run(
   return {
     verdict: `${verdict.kind}${reason} ${steps}${longer}`.trim(),
     seconds: Math.round(seconds),
-    asked: asked.slice(4),
+    asked: asked.filter((one) => one !== "chained").slice(4),
   };
 }
 

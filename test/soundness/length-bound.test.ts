@@ -3,6 +3,7 @@ import { engineNames, exitCodeOf } from "../../src/answer/index.ts";
 import { toJson } from "../../src/api/report/index.ts";
 import { check } from "../../src/api/check.ts";
 import { engines } from "../../src/portfolio/commands/engines.ts";
+import { onlyFindsViolations } from "../../src/portfolio/traits.ts";
 import { talus } from "../apps/cli/talus.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 
@@ -23,7 +24,7 @@ test.each(errors)("all engines agree on the bound of %s", async (_, text, config
     for (const looksBeyond of [false, true]) {
       const at = async (bound: number): Promise<number> =>
         exitCodeOf(await engines[engine](model, { length: bound, bound, looksBeyond, walks: 1, workers: 1 }));
-      expect([await at(least - 1), await at(least)], engine).toEqual([engine === "walks" ? 20 : 0, code]);
+      expect([await at(least - 1), await at(least)], engine).toEqual([onlyFindsViolations({ engine }) ? 20 : 0, code]);
     }
 });
 

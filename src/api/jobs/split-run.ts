@@ -1,8 +1,8 @@
-import { engineNames } from "../../answer/index.ts";
 import type { OutFile } from "../report/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { optionsOf } from "../../portfolio/plan-check.ts";
+import { mainEngines } from "../../portfolio/traits.ts";
 import { type Combination, withConstants } from "../sweep.ts";
 import { type Bundle, bundleOf } from "./bundle.ts";
 import { type Induction, inductionOf, type Job, newJob, optionsFor } from "./job.ts";
@@ -50,7 +50,7 @@ function inductionIn(options: Options): Induction | undefined {
 
 /** Returns the jobs for one combination of constants. */
 function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] {
-  const { engines = engineNames, parts = 8, timeoutSeconds = 600, seed = 1, encoding } = options;
+  const { engines = mainEngines, parts = 8, timeoutSeconds = 600, seed = 1, encoding } = options;
   const induction = inductionIn(options);
   const { request } = model;
   const memory = options.memoryMegabytes === undefined ? {} : { memoryMegabytes: options.memoryMegabytes };

@@ -82,6 +82,7 @@ function hintsFor({ config, spec, engine, expected, found, status }: Tested): re
   const rerun = {
     explore: commandLine("explore", [spec], options),
     bounded: commandLine("check", [spec], [...options, ["engine", "bounded"]]),
+    chained: commandLine("check", [spec], [...options, ["engine", "chained"]]),
     walks: commandLine("simulate", [spec], options),
     proof: commandLine("prove", [spec], options),
   }[engine];

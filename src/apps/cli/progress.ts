@@ -117,14 +117,15 @@ function statusLine(running: readonly StepProgress[], { now, startedAt, length }
     states === undefined
       ? `${unit} ${depth}`
       : `${compact(phase === undefined ? states.distinct : states.generated)} states`;
-  return [...running.map((one) => named(one, brief(one))), `${seconds.toFixed(0)} s`].join(" · ");
+  return [...running.slice(0, 4).map((one) => named(one, brief(one))), `${seconds.toFixed(0)} s`].join(" · ");
 }
 
 function describe(progress: StepProgress, length: number): string {
   if (progress.states !== undefined) return describeStates(progress, progress.states);
   if (progress.unit === "mutant") return `${progress.phase} · ${progress.seconds.toFixed(1)} s`;
   if (progress.unit === "line") return `line ${progress.depth} · ${progress.seconds.toFixed(1)} s`;
-  const parts = [progress.unit === "frame" ? `frame ${progress.depth}` : `step ${progress.depth} of ${length}`];
+  const { unit = "step", depth } = progress;
+  const parts = [unit === "step" ? `step ${depth} of ${length}` : `${unit} ${depth}`];
   if (progress.done === true) parts.push("no error");
   else if (progress.phase !== undefined) parts.push(progress.phase);
   parts.push(

@@ -28,7 +28,7 @@ export function unknownAdvice(answer: Checked, verdict: Unknown, options: Option
   const deciding = decidingEngines(answer);
   if (deciding.some(wasCutOff)) return moreTime;
   if (deciding.some(ranOutOfMemory)) return memoryAdvice;
-  if (engineNames.some((name) => options.engines?.includes(name) === false))
+  if (engineNames.some((name) => name !== "chained" && options.engines?.includes(name) === false))
     return "To try the other engines: omit --engine";
   if (details.engines !== undefined || !singleEngine.includes(command)) return "";
   const purpose = verdict.cause === "walks" ? "To check all short behaviours" : "To try the other engines";
@@ -53,7 +53,9 @@ function unsupportedAdvice({ verdict, others, obligations, details }: Checked): 
 /** The engines of a portfolio that could decide the open checks. Only explicit search evaluates a postcondition. */
 function decidingEngines({ details, obligations }: Checked): readonly EngineSummary[] {
   const needsSearch = unmet(obligations).some(({ kind }) => kind === "postcondition");
-  return (details.engines ?? []).filter(({ engine }) => (needsSearch ? engine === "explore" : engine !== "walks"));
+  return (details.engines ?? []).filter(({ engine }) =>
+    needsSearch ? engine === "explore" : engine !== "walks" && engine !== "chained",
+  );
 }
 
 function wasCutOff({ verdict, failure }: EngineSummary): boolean {

@@ -10,7 +10,7 @@ import { untakenBy } from "../../search/vacuity-of.ts";
 import { readsLevel } from "./is-resumable.ts";
 import { equalStates, type Goal, type Path, type Step, type Violation } from "./path.ts";
 import { Replayer } from "./replayer.ts";
-import { splitActions } from "./split-actions.ts";
+import { splitActions } from "../../core/ir/split-actions.ts";
 import { StepChecker } from "./step-checker.ts";
 
 /** A longer path, an error, or null if the action gave no new state within the constraints. */

@@ -59,7 +59,7 @@ export interface StepProgress {
    *  not known beforehand. */
   readonly depth: number;
   /** "step" where nothing is said. */
-  readonly unit?: "step" | "frame" | "line" | "mutant";
+  readonly unit?: "step" | "frame" | "line" | "mutant" | "layer";
   /** Since the check began. */
   readonly seconds: number;
   /** Nodes of the formula so far. */

@@ -33,4 +33,13 @@ export const engines: Readonly<Record<EngineName, (model: Model, options: Option
       (engineOptions) => engines.bounded(model, { ...engineOptions, length: engineOptions.bound }),
     );
   },
+  chained: async (model, options) => {
+    const { chained } = await import("./chained.ts");
+    if (options.bound === undefined) return chained(model, { ...options, onFound: options.onBound });
+    return withinBound(
+      options,
+      (own) => chained(model, { ...own, minimize: own.minimize ?? "quick" }),
+      (own) => chained(model, own, own.bound),
+    );
+  },
 };

@@ -159,7 +159,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     [
       "talus.json:3: E742 'states' must be a non-negative integer",
       "talus.json:3: E742 'steps' must be a non-negative integer or \"all\"",
-      "talus.json:3: E742 'engine' must be one of bounded, explore, walks, proof",
+      "talus.json:3: E742 'engine' must be one of bounded, explore, walks, proof, chained",
     ],
   ],
   [

@@ -12,6 +12,7 @@ const names: Readonly<Record<EngineName, string>> = {
   explore: "explicit search",
   walks: "random walks",
   proof: "proof",
+  chained: "chained layers",
 };
 
 /** Returns a line with the result of each engine. A complete answer lists only the engine that gave it, and a
@@ -26,7 +27,7 @@ export function enginesText(
     (summary) => summary.verdict?.kind === (others.find(isComplete) ?? verdict).kind && isComplete(summary.verdict),
   );
   const engines =
-    isComplete(verdict) && winner !== undefined ? [winner] : all.filter((summary) => !isSuperseded(summary, all));
+    isComplete(verdict) && winner !== undefined ? [winner] : all.filter((summary) => isShown(summary, all));
   const { faint } = paintFor(color);
   if (isShortest === true) return "";
   if (isShortest === false) {
@@ -42,6 +43,10 @@ export function enginesText(
     .map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${engineResult(e, hasLonger)}${covered(e)}`)}\n`)
     .join("");
 }
+
+/** Chained layers start late, and say nothing about the model unless they have found an error. */
+const isShown = (summary: EngineSummary, all: readonly EngineSummary[]): boolean =>
+  summary.engine === "chained" ? summary.failure !== null : !isSuperseded(summary, all);
 
 /** The bounded search does not start if the explicit one has covered its bound. */
 const isSuperseded = ({ engine, verdict, depth, failure }: EngineSummary, all: readonly EngineSummary[]): boolean =>
@@ -76,6 +81,8 @@ function engineResult({ engine, verdict, depth, states, walks, failure }: Engine
       return states === null
         ? `no walk finished${end}`
         : `${walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `}${formatCount(states.generated)} states${hasLonger ? "" : ", no error"}${end}`;
+    case "chained":
+      return `no error found${end}`;
     case "proof":
       if (verdict?.kind === "unknown" && verdict.otherwise === "no error") return `safety only${end}`;
       if (verdict?.kind === "proved") return "an inductive invariant";

@@ -1,5 +1,5 @@
-import type { DefId, Expr, Program } from "../../core/ir/ir.ts";
-import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
+import type { DefId, Expr, Program } from "./ir.ts";
+import { mentionsPrime } from "./mentions-prime.ts";
 import { tuning } from "../../runtime/index.ts";
 
 /** Returns actions whose disjunction is `next`, and the program with the definitions that they need. Unlike `splitNext`

@@ -1,0 +1,222 @@
+import { chooseEncoding } from "../../../encodings/index.ts";
+import { plural } from "../../base/format-count.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
+import { splitActions } from "../../core/ir/split-actions.ts";
+import { createLevelled } from "../../eval/explicit/index.ts";
+import { isUnsupported, type Machine } from "../../eval/symbolic/index.ts";
+import { Assertions } from "../../eval/unrolling/assertions.ts";
+import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
+import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
+import type { Reporter } from "../../eval/verdict/report.ts";
+import { bareResult, type Result } from "../../eval/verdict/result.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { abandonAfter, type Budget, every, LimitReached, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
+import { createSolver, LemmaLog, type Solver } from "../../solver/index.ts";
+import { Chain, type ChainTarget } from "./chain.ts";
+import { ChainQueries, type Hit } from "./chain-queries.ts";
+import { orderActions } from "./order-actions.ts";
+import { type Actions, splitInstances } from "./split-instances.ts";
+
+export interface ChainedOptions {
+  /** The most steps of a counterexample; Infinity for no bound. */
+  readonly maxSteps: number;
+  /** "auto" or the name of an integer encoding. */
+  readonly encoding: string;
+  /** The search gives up after this much counted work. */
+  readonly workSeconds: number;
+  /** Takes a counterexample before the solver shortens it. */
+  readonly onFound?: (result: Result) => void;
+  readonly budget: Budget;
+}
+
+/** Searches for a counterexample in chained layers: in each layer, every action gets an optional turn in a fixed order
+ *  (serial step semantics: Dubrovin, Junttila and Heljanko, 2012). A counterexample is replayed, but need not be a
+ *  shortest one. Without one the verdict is `unknown`, since queries are cut off and unsupported parts are left out.
+ *  Precondition: the spec uses no registers, statistics or random values, so a replay repeats each evaluation. */
+export async function searchChained(problem: Problem, options: ChainedOptions, reporter: Reporter): Promise<Result> {
+  const { program, init, next, checkDeadlock } = problem;
+  const wrong = checkAssumptions(problem, createLevelled(program, { deadlock: checkDeadlock }).evaluator);
+  if (wrong !== null) return chainedResult(wrong);
+  if (init === null || next === null) return chainedResult({ kind: "holds", depth: 0, complete: true });
+  const worked = workwatch();
+  const split = splitActions(program, next);
+  const turns = splitInstances({ ...split, actions: orderActions(problem, split.program, split.actions) });
+  const search = async (unwinding: number): Promise<Result> => {
+    const limits = { size: tuning.chained.maxElements, composites: mostComposites, unwinding };
+    const machine = createMachine(turns.program, chooseEncoding(options.encoding, "auto"), limits);
+    const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
+    const solver = await createSolver("auto", machine.m.terms, sat);
+    try {
+      const chain = new Chain(problem, machine, new Assertions(machine, solver, sat), options.maxSteps);
+      const parts = { problem, init, turns, machine, solver, chain, worked };
+      const result = await new LayerSearch(parts, options, reporter).run();
+      if (result.verdict.kind !== "unknown" || !needsUnwinding(machine)) return result;
+    } finally {
+      solver.dispose();
+    }
+    return search(tuning.chained.unwinding);
+  };
+  return search(0);
+}
+
+/** Returns a result of this engine that has only a verdict. */
+export function chainedResult(verdict: Verdict): Result {
+  const depth = "trace" in verdict ? verdict.trace.states.length - 1 : -1;
+  return { ...bareResult(verdict), depth, engine: "chained", solver: "none" };
+}
+
+/** Whether something was unsupported that NOTE(unwinding) can encode. */
+const needsUnwinding = ({ limits, exceeded }: Machine): boolean => limits.unwinding === 0 && exceeded.has("unwinding");
+
+interface Parts {
+  readonly problem: Problem;
+  readonly init: Expr;
+  readonly turns: Actions;
+  readonly machine: Machine;
+  readonly solver: Solver;
+  readonly chain: Chain;
+  /** Returns the work seconds of the whole search. */
+  readonly worked: () => number;
+}
+
+const tooLarge: string = "the formulas grew too large";
+const lastLayer: string = "no further layer is allowed";
+
+/** The end of a search whose formulas have outgrown their budget. */
+class Explosion extends Error {}
+
+/** Alternates between adding layers and querying them. */
+class LayerSearch {
+  readonly #parts: Parts;
+  readonly #options: ChainedOptions;
+  readonly #reporter: Reporter;
+  readonly #budget: Budget;
+  readonly #queries: ChainQueries;
+  readonly #elapsed = stopwatch();
+  readonly #isReportDue = every(tuning.progress);
+  /** The violations of the horizons whose queries were cut off, in order. */
+  #open: (readonly ChainTarget[])[] = [];
+  #layers = 0;
+
+  constructor(parts: Parts, options: ChainedOptions, reporter: Reporter) {
+    this.#parts = parts;
+    this.#options = options;
+    this.#reporter = reporter;
+    this.#budget = options.budget.child();
+    this.#queries = new ChainQueries(parts.problem, parts.chain, parts.machine.m.terms, parts.solver, this.#budget);
+  }
+
+  async run(): Promise<Result> {
+    try {
+      const end = await this.#search();
+      if (typeof end === "string") return this.#miss(end);
+      this.#options.onFound?.(this.#result(end.verdict));
+      const { min, share } = tuning.chained.shortening;
+      return this.#result((await this.#queries.shorten(end, Math.max(min, share * this.#parts.worked()))).verdict);
+    } catch (error) {
+      if (error instanceof LimitReached) return this.#result(error.verdict(-1));
+      if (error instanceof Explosion) return this.#miss(tooLarge);
+      if (isUnsupported(error)) return this.#miss(error.message);
+      throw error;
+    }
+  }
+
+  /** Returns a counterexample, or the reason for giving up. */
+  async #search(): Promise<Hit | string> {
+    const { init, chain, machine, worked } = this.#parts;
+    const { maxLayers, growth } = tuning.chained;
+    const { targets, enter } = this.#encode(() => chain.begin(init));
+    const ofInit = await this.#query(targets);
+    if (ofInit !== null) return ofInit;
+    this.#encode(enter);
+    // a behaviour needs at most a layer for each step
+    const last = Math.min(maxLayers, this.#options.maxSteps);
+    for (let end = last === 0 ? lastLayer : null; ; ) {
+      const isWhole = end !== tooLarge && this.#layers > 0;
+      const ofLayer = this.#encode(() => chain.targets(isWhole));
+      const asked = worked();
+      const found = await this.#query(ofLayer);
+      if (found !== null) return found;
+      if (end !== null) return end;
+      // refutations are of no use, so layers are added for as long as the last one took
+      const [goal, until] = [Math.min(last, growth * this.#layers), 2 * worked() - asked];
+      do end = await this.#addLayer();
+      while (end === null && this.#layers < goal && worked() < until);
+      if (needsUnwinding(machine)) return "an interval has no static bound";
+      if (this.#layers === last) end ??= lastLayer;
+    }
+  }
+
+  /** Returns the reason why no further layer should follow, or null. */
+  async #addLayer(): Promise<string | null> {
+    const { turns, chain, machine, worked } = this.#parts;
+    const { maxTerms, maxLayerWork } = tuning.chained;
+    const [start, before] = [worked(), chain.turns.length];
+    this.#layers++;
+    chain.beginLayer();
+    for (const action of turns.actions) {
+      if (this.#budget.due) await this.#budget.pause(0);
+      if (this.#isReportDue()) this.#report("unroll");
+      if (machine.m.terms.size > maxTerms || worked() - start > maxLayerWork) return tooLarge;
+      this.#encode(() => chain.turn(action));
+    }
+    if (chain.turns.length === before) return "no action can be taken";
+    return worked() < this.#options.workSeconds ? null : "the work budget was spent";
+  }
+
+  /** Queries the violations, and then the other errors: these are many, rarely reachable, and costly to refute. */
+  async #query(targets: readonly ChainTarget[]): Promise<Hit | null> {
+    this.#report("solve");
+    const isViolation = ({ claim }: ChainTarget): boolean => claim.kind === "violated";
+    const { min, share, forErrors } = tuning.chained.query;
+    const seconds = Math.max(min, share * this.#parts.worked());
+    const violations = targets.filter(isViolation);
+    const violation = await this.#queries.find(violations, seconds);
+    if (typeof violation !== "string") return violation;
+    const others = targets.filter((target) => !isViolation(target));
+    const error = await this.#queries.find(others, seconds * forErrors);
+    if (typeof error !== "string") return error;
+    if (violation === "none") this.#open = [];
+    else this.#open.push(violations);
+    return this.#open.length > 1 ? this.#resume(seconds) : null;
+  }
+
+  /** Continues the first undecided query. Further layers make a query harder if its behaviours do not need them, so
+   *  several horizons share the work (Rintanen, ECAI'04). */
+  async #resume(workSeconds: number): Promise<Hit | null> {
+    const found = await this.#queries.find(this.#open[0], workSeconds);
+    if (found === "none") this.#open.shift();
+    return typeof found === "string" ? null : found;
+  }
+
+  /** An abandoned encoding leaves the machine unusable, so it ends the search. */
+  #encode<T>(encode: () => T): T {
+    const encoded = abandonAfter(tuning.chained.maxTurnWork, () => [encode()]);
+    if (encoded === undefined) throw new Explosion();
+    return encoded[0];
+  }
+
+  #report(phase: "unroll" | "solve"): void {
+    const { machine, solver } = this.#parts;
+    const sizes = { seconds: this.#elapsed(), terms: machine.m.terms.size, solver: solver.name };
+    this.#reporter.step({ ...sizes, depth: this.#layers, unit: "layer", phase });
+  }
+
+  #miss(reason: string): Result {
+    const { omitted } = this.#parts.chain;
+    const reasons = [
+      reason,
+      ...(omitted === null || omitted === reason ? [] : [`left out: ${omitted}`]),
+      ...(this.#queries.hasUnconfirmed ? ["the explicit evaluator cannot confirm a counterexample"] : []),
+    ].join("; ");
+    const detail = `no error found in ${plural(this.#layers, "chained layer")}, which is not a proof (${reasons})`;
+    return this.#result({ kind: "unknown", depth: -1, reason: "incomplete", detail });
+  }
+
+  #result(verdict: Verdict): Result {
+    const { machine, solver, turns } = this.#parts;
+    const { seconds = 0, ...counts } = solver.statistics();
+    const sizes = { terms: machine.m.terms.size, layers: this.#layers, turns: turns.actions.length };
+    return { ...chainedResult(verdict), solver: solver.name, stats: { ...counts, solverSeconds: seconds, ...sizes } };
+  }
+}

@@ -1,0 +1,76 @@
+import type { Binding, DefId, Expr, Program } from "../../core/ir/ir.ts";
+import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
+import { makeSet } from "../../core/value/construct.ts";
+import type { Value } from "../../core/value/value.ts";
+import { constantValues } from "../../eval/problem/constant-values.ts";
+import { createMachine, rootContext } from "../../eval/symbolic/index.ts";
+import { isOnlyData } from "../../eval/symbolic/is-only-data.ts";
+import { tuning } from "../../runtime/index.ts";
+
+/** Actions, and the program with the definitions that they need. */
+export interface Actions {
+  readonly program: Program;
+  readonly actions: readonly Expr[];
+}
+
+/** Splits each action `\E p \in S : A(p)` into one instance for each process p, if S is a small constant set. The
+ *  instances keep the quantifier, over a singleton, so labels and witnesses are those of Next. Their disjunction is
+ *  equivalent to the action. Data stay symbolic: an instance for each amount would only repeat the formula. */
+export function splitInstances({ program, actions }: Actions): Actions {
+  const definitions = [...program.definitions];
+  const valueOf = constantValues(program, tuning.chained.domainEvaluations);
+  const processesOf = ({ variable, set }: Binding, body: Expr, room: number, isFirst: boolean): readonly Value[] => {
+    const value = valueOf(set);
+    if (typeof value !== "object" || value?.kind !== "set" || value.elements.length > room) return [];
+    if (isFirst && value.elements.every((element) => typeof element !== "number")) return value.elements;
+    // `isOnlyData` caches by program and variable, but the actions under one quantifier share its variable
+    const machine = createMachine({ ...program }, "bits");
+    return isOnlyData(rootContext(machine, null, null), machine.m.ground(value), variable.id, body)
+      ? []
+      : value.elements;
+  };
+  const split = (e: Expr, room: number, isFirst: boolean): readonly Expr[] => {
+    switch (e.kind) {
+      case "exists": {
+        let instances: readonly (readonly Binding[])[] = [e.bindings];
+        for (const [i, binding] of e.bindings.entries()) {
+          const processes = processesOf(binding, e.body, room / instances.length, isFirst && instances.length === 1);
+          if (processes.length > 1)
+            instances = instances.flatMap((all) => processes.map((one) => all.with(i, pinned(binding, one))));
+        }
+        const bodies = split(e.body, room / instances.length, isFirst && instances.length === 1);
+        return instances.flatMap((bindings) => bodies.map((body) => ({ ...e, bindings, body })));
+      }
+      case "let":
+        return split(e.body, room, isFirst).map((body) => ({ ...e, body }));
+      case "and": {
+        // a guard, or the counter of a wrapper, may surround the quantifier
+        for (const [i, item] of e.items.entries()) {
+          const parts = mentionsPrime(program, item) ? split(item, room, isFirst) : [];
+          if (parts.length > 1) return parts.map((part) => ({ ...e, items: e.items.with(i, part) }));
+        }
+        return [e];
+      }
+      case "apply": {
+        const definition = program.definitions[e.definition];
+        const bodies = definition.recursive ? [] : split(definition.body, room, isFirst);
+        if (bodies.length < 2) return [e];
+        return bodies.map((body) => {
+          const id = definitions.length as DefId; // ids are branded numbers
+          definitions.push({ ...definition, id, body });
+          return { ...e, definition: id };
+        });
+      }
+      default:
+        return [e];
+    }
+  };
+  const { maxInstances, maxTurns } = tuning.chained;
+  const room = Math.min(maxInstances, maxTurns / actions.length);
+  return { actions: actions.flatMap((action) => split(action, room, true)), program: { ...program, definitions } };
+}
+
+const pinned = (binding: Binding, element: Value): Binding => ({
+  ...binding,
+  set: { kind: "literal", value: makeSet([element]), span: binding.set.span },
+});

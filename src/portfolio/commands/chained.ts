@@ -1,0 +1,40 @@
+import type { Checked } from "../../answer/index.ts";
+import { chainedResult, searchChained } from "../../engines/chained/search-chained.ts";
+import { isResumable } from "../../engines/simulation/is-resumable.ts";
+import { minimizeVerdict } from "../../engines/simulation/minimize-verdict.ts";
+import type { Result } from "../../eval/verdict/result.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
+import { tuning } from "../../runtime/index.ts";
+import type { Options } from "../options.ts";
+import { checked } from "../run/checked.ts";
+import { begin } from "../run/options.ts";
+import { refused } from "../run/refused.ts";
+
+/**
+ * Searches for a violation of at most `maxSteps` steps in chained layers, and minimizes its trace. If it finds none,
+ * the verdict is `unknown`. `onFound` gets a counterexample before it is minimized.
+ */
+export async function chained(model: Model, options: Options, maxSteps = Infinity): Promise<Checked> {
+  const run = begin(options);
+  const { problem, diagnostics } = pose(model);
+  if (problem === null) return refused("check", model, diagnostics, run);
+  const answerOf = (result: Result): Checked => {
+    const { verdict } = result;
+    if (!isCounterexample(verdict)) return checked("check", model, problem, result, diagnostics, run);
+    const depth = verdict.trace.states.length - 1;
+    return checked("check", model, problem, { ...result, depth }, diagnostics, run, { isShortest: depth <= 0 });
+  };
+  if (!isResumable(problem)) {
+    const detail = "chained layers do not support registers, statistics, random values or file output";
+    return answerOf(chainedResult({ kind: "unknown", depth: -1, reason: "incomplete", detail }));
+  }
+  const { encoding = "auto", minimize = "full", seed = 1, timeoutSeconds } = options;
+  const workSeconds = timeoutSeconds === undefined ? tuning.chained.maxWork : Infinity;
+  const onFound = (result: Result): void => options.onFound?.(answerOf(result));
+  const own = { maxSteps, encoding, workSeconds, onFound, budget: run.budget };
+  const result = await searchChained(problem, own, run.reporter);
+  if (minimize === "none") return answerOf(result);
+  const verdict = await minimizeVerdict(problem, result.verdict, run.budget.child(), { mode: "bfs", seed }, minimize);
+  return answerOf({ ...result, verdict });
+}
