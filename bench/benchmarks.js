@@ -5,7 +5,7 @@ export const benchmarks = {
   targets: { about: "time and memory on the bundled specs (the default)", files: ["main.ts"] },
   industry: { about: "depth of the bounded search on industrial models" },
   speed: { about: "time beside an earlier release, Apalache and TLC" },
-  deep: { about: "guided search for deep bugs" },
+  deep: { about: "guided search and chained layers for deep bugs" },
   integers: { about: "bounded search over wide integers, beside Apalache" },
   quint: { about: "verdicts on Quint's examples and tests, and wall time beside Apalache" },
   generate: { about: "accountable safety of Ethereum's 3SF, with Gen" },

@@ -1,4 +1,4 @@
-// deep: public models with a deep violation, searched by guided walks, plain `check`, uniform walks and TLC's simulation.
+// deep: models with a deep violation, searched by guided and uniform walks, `check`, chained layers and TLC's simulation.
 // Output: Markdown. Each run is kept in bench/results/deep and is not repeated; delete that folder to measure again.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -11,9 +11,10 @@ const usage = `usage: node bench/run.js deep --checkouts DIR [--only REGEX] [--s
   uniform  the same with --uniform, on one seed
   tlc      the same with TLC's -simulate, on one seed
   check    check without options, for 60 s on the clock
+  chained  the same with --engine chained; for its models, add --only 'data|raft-no-fsync|autobahn-da23'
   memory   ten minutes of guided search on the first model, without its invariants`;
 
-const searches = ["guided", "uniform", "tlc", "check"];
+const searches = ["guided", "uniform", "tlc", "check", "chained"];
 
 interface Settings {
   readonly talus: readonly string[];
@@ -26,7 +27,7 @@ interface Outcome {
   /** The violated property, or else the verdict. */
   readonly found: string;
   readonly steps: number;
-  /** On the clock for `check`, otherwise processor time; with start-up and minimization. */
+  /** On the clock for `check` and `chained`, otherwise processor time; with start-up and minimization. */
   readonly seconds: number;
   readonly generated: number | null;
 }
@@ -50,7 +51,8 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     out: join(root, "bench/results/deep"),
     seconds: Number(values.seconds ?? 30),
   };
-  for (const model of models) prepareModel(model, resolve(values.checkouts), join(settings.out, model.name));
+  for (const model of models)
+    prepareModel(model, model.isOwn ? root : resolve(values.checkouts), join(settings.out, model.name));
   const columns = parts.filter((part) => searches.includes(part));
   if (columns.length > 0) await printTable(models, columns, Number(values.seeds ?? 5), settings);
   if (parts.includes("memory")) await printMemory(models[0], settings);
@@ -125,8 +127,11 @@ const modelArguments = ({ module, config }: DeepModel): string[] => [
 const endless = ["simulate", "--workers", "1", "--walks", "1000000000"];
 
 async function runTalus(model: DeepModel, part: string, seed: number, settings: Settings): Promise<Outcome> {
-  const isCheck = part === "check";
-  const words = isCheck ? ["check"] : [...endless, "--seed", `${seed}`, ...(part === "uniform" ? ["--uniform"] : [])];
+  const isCheck = part === "check" || part === "chained";
+  const engine = part === "chained" ? ["--engine", "chained"] : [];
+  const words = isCheck
+    ? ["check", ...engine]
+    : [...endless, "--seed", `${seed}`, ...(part === "uniform" ? ["--uniform"] : [])];
   const limits = isCheck ? { wallSeconds: 60 } : { cpuSeconds: settings.seconds };
   const run = await runTool(
     [...settings.talus, ...words, ...modelArguments(model)],

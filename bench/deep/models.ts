@@ -4,10 +4,13 @@ import { basename, join } from "node:path";
 /** A row of `models.tsv`, in which "-" stands for none and ";" separates items. */
 export interface DeepModel {
   readonly name: string;
-  /** "development"; "held-out" and "held-out-extra": never used for tuning; "unreachable": the property holds. */
+  /** "development"; "held-out" and "held-out-extra": never used for tuning; "unreachable": the property holds;
+   *  "data": our own models, whose bugs need exact data. */
   readonly set: string;
   /** Below the checkouts, each of which is named `<repository>-<first 7 digits of the revision>`. */
   readonly folder: string;
+  /** True: `folder` is below the root of this project instead. */
+  readonly isOwn: boolean;
   readonly module: string;
   readonly config: string;
   /** The text of the configuration, for a model that has no file. */
@@ -30,7 +33,8 @@ export function readModels(file: string): readonly DeepModel[] {
     return {
       name,
       set,
-      folder: join(`${basename(repository)}-${revision.slice(0, 7)}`, folder),
+      isOwn: repository === "-",
+      folder: repository === "-" ? folder : join(`${basename(repository)}-${revision.slice(0, 7)}`, folder),
       module,
       config: config.endsWith(".cfg") ? config : module.replace(/tla$/, "cfg"),
       configText: config.endsWith(".cfg") ? null : config,
