@@ -143,6 +143,18 @@ test.each<[verdict: string, culprit: string, ...Row]>([
     "an operator that is cached by its argument",
     [r`Inv == Pick(DOMAIN f) \in P /\ Ahead(Pick(DOMAIN f))`],
   ],
+  [
+    "violated",
+    first,
+    "a lazy set that Next holds while an invariant enumerates it",
+    [
+      r`Init == x = 0 /\ \E p \in P : f = [Zero EXCEPT ![p] = 1]`,
+      r`Led == {S \in SUBSET P : S = {First}}`,
+      r`Step(L) == Set(1) \/ \E S \in L : \E p \in S : Set(2 + f[p])`,
+      r`Next == x = 0 /\ LET held == Led IN IsFiniteSet(held) /\ Step(held)`,
+      r`Inv == x # 2 /\ (x = 1 => Cardinality(Led) = 1)`,
+    ],
+  ],
   ["violated", first, "a memoized formula", [r`Inv == \A q \in P : f[First] >= f[q]`]],
   ["violated", first, "a register of an assumption", ["ASSUME TLCSet(1, First)", "Inv == Ahead(TLCGet(1))"]],
   ["violated", first, "a register of Init", [r`Init == Start /\ TLCSet(1, First)`, "Inv == Ahead(TLCGet(1))"]],
