@@ -141,7 +141,7 @@ test.each<[verdict: string, culprit: string, ...Row]>([
     "violated",
     pick,
     "an operator that is cached by its argument",
-    [r`Inv == Pick(DOMAIN f) \in P /\ Ahead(Pick(DOMAIN f))`],
+    [r`Init == f = Zero /\ x = P`, "Inv == Ahead(Pick(x))"],
   ],
   [
     "violated",
@@ -155,7 +155,7 @@ test.each<[verdict: string, culprit: string, ...Row]>([
       r`Inv == x # 2 /\ (x = 1 => Cardinality(Led) = 1)`,
     ],
   ],
-  ["violated", first, "a memoized formula", [r`Inv == \A q \in P : f[First] >= f[q]`]],
+  ["violated", pick, "a memoized formula", [r`Inv == \A q \in P : f[Pick(DOMAIN f)] >= f[q]`]],
   ["violated", first, "a register of an assumption", ["ASSUME TLCSet(1, First)", "Inv == Ahead(TLCGet(1))"]],
   ["violated", first, "a register of Init", [r`Init == Start /\ TLCSet(1, First)`, "Inv == Ahead(TLCGet(1))"]],
   ["violated", "SetToSeq in 'Inv'", "SetToSeq", ["Inv == Ahead(SetToSeq(P)[1])"]],
