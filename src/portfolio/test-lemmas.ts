@@ -4,9 +4,10 @@ import type { Check, NamedExpr, Problem } from "../core/ir/ir.ts";
 import { createLevelled } from "../eval/explicit/index.ts";
 import { wrongWith } from "../eval/verdict/check-assumptions.ts";
 import { constraintsOf } from "../eval/verdict/restriction.ts";
+import { bareResult } from "../eval/verdict/result.ts";
 import { isCounterexample, type Restriction } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { tuning } from "../runtime/index.ts";
+import { tuning, withWorkLimit } from "../runtime/index.ts";
 import { depthOf, newAttempt, violationsIn } from "./attempt.ts";
 import { conclude, hidesStates } from "./conclude.ts";
 import { endOfRun } from "./end-of-run.ts";
@@ -17,6 +18,7 @@ import { type Policy, Portfolio } from "./portfolio.ts";
 import { strengthOf } from "./rank.ts";
 import type { Run } from "./run/options.ts";
 import { checkStrategies } from "./strategies.ts";
+import type { Strategy } from "./strategy.ts";
 import { coversBehaviours, coversStates, isAuxiliary, isProver } from "./traits.ts";
 
 /** How lemmas are tested. */
@@ -87,7 +89,7 @@ async function search(
   const invariants = checksOf(problem, "required").map(({ name }) => name);
   const model: Model = { ...given, request: { ...given.request, invariants, properties: [] }, problem };
   const run: Run = { ...outer, reporter: { step: () => {}, note: () => {} } };
-  const { length, headStart, weights } = tuning.counterexamplesToInduction.test;
+  const { length, headStart, weights, overrun } = tuning.counterexamplesToInduction.test;
   const goal = { length, asksFor: "all", hasTimeLimit: true, maxErrors: 1 } as const;
   const policy: Policy<EngineName> = {
     endsAt: ({ attempts }) => {
@@ -112,9 +114,17 @@ async function search(
     const attempt = newAttempt(strategy.name, hidesStates(problem));
     if (isProver(attempt) || isAuxiliary(attempt) || (only !== undefined && only.engine !== strategy.name)) continue;
     const delay = coversBehaviours(attempt) && only === undefined ? headStart : 0;
-    portfolio.add({ strategy, options: optionsOf(strategy.name, options, 1) }, delay, attempt);
+    const limited = coversBehaviours(attempt) ? strategy : abandonedAfter(strategy, overrun * workSeconds);
+    portfolio.add({ strategy: limited, options: optionsOf(strategy.name, options, 1) }, delay, attempt);
   }
   return conclude(model, pose(model), await portfolio.run(), run);
+}
+
+/** An explicit search yields only between states or walks, and a lemma over the subsets of a growing set can take
+ *  minutes in one of them. */
+function abandonedAfter(strategy: Strategy<EngineName>, seconds: number): Strategy<EngineName> {
+  const abandoned = bareResult({ kind: "unknown", depth: -1, reason: "interrupted", detail: "out of work" });
+  return { ...strategy, run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned };
 }
 
 function unrefuted(

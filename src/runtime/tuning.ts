@@ -437,6 +437,8 @@ export const tuning = {
       length: 10,
       /** A lemma that survives a few steps is usually refuted by a long walk, or not at all. */
       weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0, chained: 0 },
+      /** A search is abandoned after this multiple of the work. The schedule gives it at most so much. */
+      overrun: 1.5,
       /** The most that one exhaustive search gets of `minWork`, by these weights and the head start. */
       aloneWork: 0.17,
     },
@@ -523,6 +525,8 @@ export const tuning = {
     earlySearch: 5,
     /** The search for larger counterexamples once an obligation has failed. Most of it proves that there are none. */
     furtherSearch: 5,
+    /** The same if an earlier run has searched most obligations: enough for the encoding and a few queries. */
+    furtherSearchAgain: 1.5,
     /** The walk that tells growing integers from bounded ones: long enough for a small counter to reach its bound. */
     walk: 1200,
     /**

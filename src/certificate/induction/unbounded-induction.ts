@@ -49,7 +49,7 @@ export async function decideUnbounded(
     const unrefuted = limited(workSeconds);
     let refuted: Budget | undefined;
     while (size < maxSize && !isOver()) {
-      const share = isRefuted() ? (refuted ??= limited(tuning.integerProofs.furtherSearch)) : unrefuted;
+      const share = isRefuted() ? (refuted ??= limited(furtherWork(listed()))) : unrefuted;
       const larger = triesAll ? size + 1 : maxSize;
       const failed = listed().filter((o) => o.counterexamples.length >= options.maxErrors);
       const skipped = searchedBefore(listed());
@@ -101,6 +101,11 @@ export async function decideUnbounded(
 function searchedBefore(obligations: readonly Obligation[]): ReadonlySet<string> {
   const isRefuted = obligations.some((o) => o.answer === "fails");
   return new Set(obligations.filter((o) => isRefuted && o.isCached && isOpen(o)).map(keyOf));
+}
+
+function furtherWork(obligations: readonly Obligation[]): number {
+  const { furtherSearch, furtherSearchAgain } = tuning.integerProofs;
+  return 2 * searchedBefore(obligations).size > obligations.length ? furtherSearchAgain : furtherSearch;
 }
 
 const hasSkipped = (parts: Parts, skipped: ReadonlySet<string>): boolean =>

@@ -185,6 +185,19 @@ describe("false or weak", () => {
     expect(textOf(answer)).toContain("holds in every reachable state within ACTION_CONSTRAINT Slow");
   });
 
+  test("a lemma that takes exponential time in a long behaviour does not hold up the test", async () => {
+    const spec = [
+      "VARIABLES n, s",
+      "Init == n = 0 /\\ s = {}",
+      "Next == n' = n + 1 /\\ s' = s \\cup {2 * n, 2 * n + 1}",
+      "Inv == n \\in Nat /\\ s \\subseteq Nat",
+      "Even == Cardinality(s) # 1 => \\A t \\in SUBSET s : Cardinality(t) # 2 * n + 1",
+    ];
+    const answer = await run(spec, plain, { candidate: ["Inv", "Even"] });
+    expect(statuses(answer)).toEqual({ Even: "unrefuted" });
+    expect(answer.stats.workSeconds).toBeLessThan(10);
+  });
+
   test("an ASSUME that only a solver can decide does not end the test", async () => {
     const spec = [...counter, "ASSUME \\E n \\in Nat : n > 3"];
     expect(statuses(await run(spec, plain, { candidate: ["Inv", "x # 8"] }))).toEqual({ "x # 8": "false" });
