@@ -12,8 +12,8 @@ import { type LemmaSearch, testLemmas } from "./test-lemmas.ts";
 /** Like `testLemmas`, but a lemma that has survived a test in an earlier run is not tested again. A false one is: the
  *  labels of its behaviour point into the text of the spec.
  *
- *  The shortest test is mostly spent on generating the same states as before. If the new lemmas hold in the kept
- *  sample, it replaces the walks, and only the exhaustive search that went deepest is repeated. */
+ *  A test mostly generates the same states as before. If the new lemmas hold in the kept sample, that replaces as much
+ *  of the walks as it has cost, and of the exhaustive searches only the one that went deepest is repeated. */
 export async function testNewLemmas(
   model: Model,
   problem: Problem,
@@ -30,12 +30,14 @@ export async function testNewLemmas(
   });
   const fresh = lemmas.filter((lemma) => !kept.some((test) => test.lemma === lemma));
   if (fresh.length === 0) return kept;
-  const { minWork, aloneWork } = tuning.counterexamplesToInduction.test;
   const deepest = cache.reachableEntry<LemmaSearch["only"]>(["deepest search", search.isWithin]);
-  const only = search.workSeconds <= minWork ? deepest.get() : undefined;
+  const only = deepest.get();
   const sampled = only === undefined ? 0 : confirmingStates(problem, fresh, cache);
-  const planned = sampled === 0 ? search : { ...search, only, workSeconds: aloneWork };
-  const tests = await testLemmas(model, problem, fresh, run, planned);
+  const testWith = (some: readonly NamedExpr[], plan: Partial<LemmaSearch>): Promise<readonly LemmaTest[]> =>
+    testLemmas(model, problem, some, run, { ...search, ...plan });
+  const tests = await (sampled === 0
+    ? testWith(fresh, {})
+    : testBeyondSample(fresh, search.workSeconds, only, testWith));
   const results = tests.map((test): LemmaTest => {
     if (test.status === "false" || test.status === "untested" || run.budget.spent() !== null) return test;
     const { lemma, ...result } = { ...test, states: Math.max(test.states, sampled) };
@@ -45,6 +47,25 @@ export async function testNewLemmas(
     return { ...result, lemma };
   });
   return [...kept, ...results];
+}
+
+/** Runs one exhaustive search and then the walks, each with its usual share of the work. */
+async function testBeyondSample(
+  lemmas: readonly NamedExpr[],
+  workSeconds: number,
+  only: LemmaSearch["only"],
+  test: (lemmas: readonly NamedExpr[], plan: Partial<LemmaSearch>) => Promise<readonly LemmaTest[]>,
+): Promise<readonly LemmaTest[]> {
+  const { shares, minWork } = tuning.counterexamplesToInduction.test;
+  const searched = await test(lemmas, { only, workSeconds: shares.exhaustive * workSeconds });
+  if (workSeconds <= minWork) return searched;
+  const open = searched.filter(({ status }) => status === "unrefuted").map(({ lemma }) => lemma);
+  const walks = { engine: "walks", depth: Infinity } as const;
+  const walked = await test(open, { only: walks, workSeconds: shares.walks * (workSeconds - minWork) });
+  return searched.map((first) => {
+    const second = walked.find(({ lemma }) => lemma.name === first.lemma.name) ?? first;
+    return first.status === "unrefuted" && second.status === "unrefuted" ? { ...first, walks: second.walks } : second;
+  });
 }
 
 /** Returns the size of the kept sample if all lemmas are TRUE in all its states, and otherwise 0. */

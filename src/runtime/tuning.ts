@@ -439,8 +439,8 @@ export const tuning = {
       weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0, chained: 0 },
       /** A search is abandoned after this multiple of the work. The schedule gives it at most so much. */
       overrun: 1.5,
-      /** The most that one exhaustive search gets of `minWork`, by these weights and the head start. */
-      aloneWork: 0.17,
+      /** The shares that these weights and the head start give. The sample of `lemmas.suggest` is worth the walks of `minWork`. */
+      shares: { exhaustive: 0.28, walks: 0.5 },
     },
   },
 

@@ -4,6 +4,7 @@ import { induct, type InductOptions } from "../../../src/api/induct.ts";
 import { ResultStore } from "../../../src/api/result-store.ts";
 import { hashOf } from "../../../src/api/suite/inputs.ts";
 import { statusOf } from "../../../src/certificate/induction/obligation.ts";
+import { spendSeconds } from "../../../src/runtime/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 // Below needs Lower in Copy. Weak is not inductive, so the proof stays unfinished.
@@ -167,13 +168,16 @@ test.each<[string, Edit]>([
 
 test("a further lemma is tested on the kept sample and as deep as before, and a false one is still found", async () => {
   const store = new ResultStore();
-  const after = async (lemma: string): Promise<LemmaTest | undefined> => {
+  const after = async (lemma: string, spent = 0): Promise<LemmaTest | undefined> => {
     const edits: readonly Edit[] = [
       ["Max = 3", "Max = 1000000"],
       ["x \\in 0..9 /\\ y \\in 0..10", "x \\in 0..Max /\\ y \\in 0..Max"],
       ["Lower /\\ Below /\\ Weak", `Weak /\\ ${lemma}`],
     ];
-    return (await check(store, edits)).details.induction?.lemmaTests?.at(-1);
+    // the test gets a third of the work of the induction
+    const work = [spent];
+    const onProgress = (): void => spendSeconds(work.pop() ?? 0);
+    return (await check(store, edits, { onProgress })).details.induction?.lemmaTests?.at(-1);
   };
   const [first, second] = [await after("TRUE"), await after("y <= x + z * (1 - x)")];
   expect(first).toMatchObject({ status: "unrefuted", walks: expect.toSatisfy((n) => n > 0) });
@@ -182,6 +186,8 @@ test("a further lemma is tested on the kept sample and as deep as before, and a 
     "depth",
     expect.toSatisfy((n) => n >= 10),
   );
+  const longer = await after("y <= x + z * (2 - x)", 2.4);
+  expect(longer).toMatchObject({ status: "unrefuted", walks: expect.toSatisfy((n) => n > 0) });
   expect(await after("x # 20")).toMatchObject({ status: "false" });
 });
 

@@ -84,7 +84,7 @@ async function mineLemmas(
     const more = linear.slice(0, tuning.integerProofs.candidates).map((expr) => ({ expr, cost: linearCost }));
     return minerFor(module, types, samples, (e) => print(e) !== null, { more });
   });
-  if (miner === undefined) return budget.spent() === null ? { found: [], stoppedAfter: 1 } : null;
+  if (miner === undefined) return budget.spent() === null ? { found: [], stoppedAfter: left <= 0 ? 0 : null } : null;
   const probe = new Probe(problem);
   const found: Expr[] = [];
   let served = 0;
