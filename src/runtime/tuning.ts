@@ -241,7 +241,7 @@ export const tuning = {
 
   team: {
     /** Work seconds before the helpers start, and then before they get jobs. Until then V8 compiles on the other cores. */
-    secondsAlone: 1,
+    secondsAlone: 2,
     startSeconds: 0.2,
     /** Each helper adds the clauses of all others, so more of them gain little. */
     maxHelpers: 7,

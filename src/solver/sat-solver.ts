@@ -145,7 +145,5 @@ class SatSolver implements Solver {
     };
   }
 
-  dispose(): void {
-    this.#sat.dispose();
-  }
+  dispose(): void {}
 }

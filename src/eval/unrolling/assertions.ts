@@ -1,5 +1,4 @@
 import { role } from "../../solver/cnf.ts";
-import type { Helpers } from "../../solver/team/helpers.ts";
 import type { SatOptions } from "../../solver/sat-solver.ts";
 import type { Solver } from "../../solver/solver.ts";
 import { type Machine, type Step, pruneState, withState } from "../symbolic/index.ts";
@@ -17,15 +16,13 @@ export class Assertions {
   readonly #solver: Solver;
   readonly #feasibility: Feasibility;
   readonly #window: StepWindow;
-  readonly #helpers: Helpers | undefined;
 
   /** `options`: those that `solver` was created with. */
   constructor(machine: Machine, solver: Solver, options: SatOptions = {}) {
     this.#machine = machine;
     this.#solver = solver;
     this.#feasibility = new Feasibility(machine.m.terms, options);
-    this.#window = new StepWindow(machine.m.terms, options.helpers);
-    this.#helpers = options.helpers;
+    this.#window = new StepWindow(machine.m.terms);
     machine.feasible = (conditions, matters) => this.#feasibility.feasible(conditions, matters);
     machine.expect = (queries) => this.#feasibility.expect(queries);
     machine.example = (conditions) => this.#feasibility.example(conditions);
@@ -52,13 +49,9 @@ export class Assertions {
     return !this.#hasIntegers && this.#window.refutes(t, topic);
   }
 
-  /** Announces the next queries, each to the solver that is likely to decide it, so that helpers can begin them. */
+  /** Announces the next queries to the solver, apart from those that `refutesLocally` is likely to decide. */
   expect(queries: readonly { readonly bad: Term; readonly topic: string }[]): void {
-    if (this.#helpers?.areReady !== true || this.#hasIntegers) return;
-    const window = this.#window;
-    const local = new Set(queries.filter(({ bad, topic }) => window.tries(bad, topic) && !window.hasFailed(topic)));
-    window.expect([...local].map(({ bad }) => bad));
-    this.#solver.expect?.(queries.filter((query) => !local.has(query)).map(({ bad }) => bad));
+    this.#solver.expect?.(queries.filter(({ topic }) => this.#window.hasFailed(topic)).map(({ bad }) => bad));
   }
 
   /** Asserts that a step is taken, whose inputs are asserted and whose evaluation errors are excluded. Returns the step,

@@ -53,8 +53,8 @@ export class ModelPool {
     const table = this.#table;
     for (let node = 1; node < this.#known; node++) {
       const kind = table.kind(node);
-      const holds = isFree(kind) ? truth(node) : (this.#gate(kind, node, values) & bit) !== 0;
-      values[node] = holds ? values[node] | bit : values[node] & ~bit;
+      if (isFree(kind)) values[node] = truth(node) ? values[node] | bit : values[node] & ~bit;
+      else values[node] = this.#gate(kind, node, values);
     }
     this.#valid[word] |= bit;
   }

@@ -18,7 +18,6 @@ export class HelperSession {
 
   run(job: Job): JobResult {
     const start = ticksSpent();
-    for (const solver of job.disposed) this.#copies.delete(solver);
     const copy = this.#copies.get(job.solver) ?? newCopy(job);
     this.#copies.set(job.solver, copy);
     addClauses(copy.cone, job);

@@ -19,7 +19,6 @@ interface Running {
 
 interface Helper {
   readonly port: HelperPort;
-  readonly disposed: number[];
   running: Running | null;
 }
 
@@ -66,16 +65,12 @@ export class Helpers {
     if (worked < secondsAlone + startSeconds) return;
     const ports = (await this.#starting).filter((port) => port !== null);
     if (ports.length < this.count) this.stop();
-    else this.#helpers = ports.map((port) => ({ port, disposed: [], running: null }));
+    else this.#helpers = ports.map((port) => ({ port, running: null }));
   }
 
   /** Returns the number of a new solver. */
   register(): number {
     return ++this.#solvers;
-  }
-
-  dispose(solver: number): void {
-    for (const { disposed } of this.#helpers) disposed.push(solver);
   }
 
   /** Delivers the result of helper `index` if it is due. Returns whether the helper is free for a job. */
@@ -98,9 +93,9 @@ export class Helpers {
   }
 
   /** Gives a free helper a job, which takes `setup` ticks before its queries. `receive` is called by a later `collect`. */
-  post(index: number, job: Omit<Job, "disposed">, setup: number, receive: Running["receive"]): void {
+  post(index: number, job: Job, setup: number, receive: Running["receive"]): void {
     const helper = this.#helpers[index];
-    helper.port.post({ ...job, disposed: helper.disposed.splice(0) });
+    helper.port.post(job);
     const start = this.#now();
     helper.running = { start, due: start + (setup + job.ticks) * tuning.team.slack, receive };
     spend(ticks.job);

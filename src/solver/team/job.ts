@@ -6,8 +6,6 @@ export const learnedKind: number = (2 satisfies Role) + 1;
 /** A slice of work for a helper's copy of one solver. */
 export interface Job {
   readonly solver: number;
-  /** Solvers whose copies are no longer needed. */
-  readonly disposed: readonly number[];
   /** See `ConeSat`. */
   readonly minVariables: number;
   readonly variables: number;

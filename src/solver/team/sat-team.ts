@@ -136,11 +136,6 @@ export class SatTeam {
     return this.#core ?? this.#cone.sat.core();
   }
 
-  dispose(): void {
-    this.forget();
-    this.#helpers?.dispose(this.#id);
-  }
-
   #solveTogether(assumptions: readonly number[], limits: Limits): SatAnswer {
     const { sat } = this.#cone;
     const key = assumptions.join();
