@@ -11,8 +11,8 @@ export class ConeSat {
   /** For everything but new variables, original clauses and `solve`. */
   readonly sat: Sat;
   readonly #minVariables: number;
-  /** By variable: the variables in its definition, and the number of the last query that needed it. */
-  readonly #arguments: number[][] = [[]];
+  /** By variable: the variables that are awake with it, and the number of the last query that needed it. */
+  readonly #needed: number[][] = [[]];
   readonly #marks: number[] = [permanent];
   #query = 1;
   /** The variables that may be awake without being permanent. */
@@ -27,7 +27,7 @@ export class ConeSat {
 
   newVariable(): number {
     const variable = this.sat.newVariable();
-    this.#arguments.push([]);
+    this.#needed.push([]);
     this.#marks.push(0);
     if (this.#isRestricted) this.sat.setDormant(variable, true);
     else this.#awake.push(variable);
@@ -36,10 +36,19 @@ export class ConeSat {
 
   addClause(literals: readonly number[], as: Role): void {
     this.sat.addClause(literals);
-    if (as === role.lemma || this.#minVariables === Infinity) return;
-    const gate = as === role.definition ? Math.abs(literals[0]) : 0;
-    if (this.#marks[gate] === permanent) this.#wake(literals, permanent);
-    else for (let i = 1; i < literals.length; i++) this.#arguments[gate].push(Math.abs(literals[i]));
+    if (this.#minVariables === Infinity) return;
+    if (as !== role.lemma) this.#needs(as === role.definition ? Math.abs(literals[0]) : 0, literals);
+    // a long lemma, such as "some alternative holds", helps only if all its variables are awake: they form a cycle
+    else if (literals.length > 2)
+      for (const [i, literal] of literals.entries()) this.#needs(Math.abs(literal), [literals.at(i - 1) ?? literal]);
+  }
+
+  /** Records that the variables of `literals` are awake whenever `variable` is; 0 is always awake. */
+  #needs(variable: number, literals: readonly number[]): void {
+    if (this.#marks[variable] === permanent) this.#wake(literals, permanent);
+    else
+      for (const literal of literals)
+        if (Math.abs(literal) !== variable) this.#needed[variable].push(Math.abs(literal));
   }
 
   solve(assumptions: readonly number[], limits: Limits): SatAnswer {
@@ -64,7 +73,7 @@ export class ConeSat {
     for (const literal of literals) visit(Math.abs(literal));
     for (let i = 0; i < cone.length; i++) {
       if (this.#isRestricted) this.sat.setDormant(cone[i], false);
-      for (const argument of this.#arguments[cone[i]]) visit(argument);
+      for (const variable of this.#needed[cone[i]]) visit(variable);
     }
     if (this.#isRestricted) spend(cone.length * ticks.termVisit);
     return cone;

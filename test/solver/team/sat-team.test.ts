@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Budget, uncounted, workwatch } from "../../../src/runtime/index.ts";
-import { CnfWriter } from "../../../src/solver/cnf.ts";
+import { CnfWriter, role } from "../../../src/solver/cnf.ts";
 import { satSolver } from "../../../src/solver/sat-solver.ts";
 import { HelperSession } from "../../../src/solver/team/helper-session.ts";
 import { Helpers, SatTeam, startHelper } from "../../../src/solver/team/index.ts";
@@ -71,6 +71,7 @@ test.each([1, 3])("%i helpers and the cones of the queries change no answer on r
           const core = team.core().map((literal) => query[literals.indexOf(literal)]);
           expect((await plain.check(core)).kind, `seed ${seed}`).toBe("unsat");
         }
+        if (answer === "unsat") cnf.assert(not(table.all(query)), role.lemma);
         seen[answer === "sat" ? "sat" : "unsat"]++;
       }
     }
