@@ -65,7 +65,7 @@ Spec == Init /\\ [][Take]_<<x, seen>> /\\ WF_<<x, seen>>(Take)\nGrows == <>(Card
   expect((await verdictOf(spec, "SPECIFICATION Spec\nPROPERTY Grows\nCHECK_DEADLOCK FALSE")).kind).toBe("unknown");
 });
 
-test("a step that needs another integer key is no deadlock", async () => {
+test("a step that needs another integer key is not a deadlock", async () => {
   const spec = `Init == x = [k \\in {0} |-> TRUE] /\\ seen = 0
 Next == x' = Gen(1) /\\ DOMAIN x' = {seen + seen} /\\ seen' = seen + 1`;
   expect(await verdictOf(spec, steps)).toMatchObject({ detail: expect.stringContaining("a deadlock, unless Gen") });
