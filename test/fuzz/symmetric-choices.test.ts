@@ -51,6 +51,8 @@ const { node, number, truth } = fc.letrec<Record<"tied" | "set" | "node" | "numb
       fc.constantFrom("turn", "Best", "Best", "Best", "First", "Lazy[1]"),
       text`Pick(${from})`,
       text`SetToSeq(${from})[1]`,
+      // the condition fails for the later pairs, which no order reaches
+      text`(CHOOSE q \in (1..2) \X ${from} : \E qq \in P : <<f[qq] = f[q[2]]>>[q[1]])[2]`.map(renamed),
       text`(CHOOSE q \in Pairs(${from}) : TRUE).node`.map(renamed),
       text`FoldSet(LAMBDA q, qq : q, turn, ${from})`.map(renamed),
     ),
@@ -90,6 +92,9 @@ const part = fc.oneof<fc.Arbitrary<Partial<typeof plain>>[]>(
   fc.record({ assumption: fc.constantFrom("Cardinality(Led) = 1", r`Lazy[1] \in P`, r`Rank[First] > 0`) }),
   fc.record({ guard: truth }),
   fc.record({ action: text`x' = ${number} % 2 /\ UNCHANGED <<f, turn>>` }),
+  fc.record({
+    action: text`LET n == ${node} IN n \in P /\ \E i \in 0..1 : x' = (f[n] * i) % 2 /\ UNCHANGED <<f, turn>>`,
+  }),
   fc.record({ action: text`turn' = ${node} /\ UNCHANGED <<f, x>>` }),
   fc.record({ action: text`x' = 1 \div (IF Sum(P) < 3 \/ ${truth} THEN 1 ELSE 0) /\ UNCHANGED <<f, turn>>` }),
   fc.record({ check: text`Sum(P) < 2 \/ ${truth}`, section: fc.constantFrom("INVARIANT", "CONSTRAINT") }),

@@ -156,6 +156,18 @@ test.each<[verdict: string, culprit: string, ...Row]>([
     ],
   ],
   ["violated", pick, "a memoized formula", [r`Inv == \A q \in P : f[Pick(DOMAIN f)] >= f[q]`]],
+  [
+    "holds",
+    "the CHOOSE in 'Next'",
+    "a learned step that uses a LET evaluated before it",
+    [r`Next == LET p == CHOOSE q \in P : TRUE IN p \in P /\ (Up \/ \E i \in {0} : Set(f[p] + i))`],
+  ],
+  [
+    "holds",
+    pick,
+    "a learned step that first has one candidate",
+    [r`Next == Up \/ (f # Zero /\ Set(f[Pick({p \in P : f[p] > 0})]))`],
+  ],
   ["violated", first, "a register of an assumption", ["ASSUME TLCSet(1, First)", "Inv == Ahead(TLCGet(1))"]],
   ["violated", first, "a register of Init", [r`Init == Start /\ TLCSet(1, First)`, "Inv == Ahead(TLCGet(1))"]],
   ["violated", "SetToSeq in 'Inv'", "SetToSeq", ["Inv == Ahead(SetToSeq(P)[1])"]],
