@@ -646,12 +646,12 @@ export const tuning = {
       opening: { bounded: 0.8, explore: 1, walks: 1, proof: 1.3, chained: 0.2 },
       searching: { bounded: 0.8, explore: 0.5, walks: 0.5, proof: 1.2, chained: 0.25 },
       /** The explicit search has far too many states, or guided search still finds new ones. */
-      hopeless: { bounded: 1, explore: 0.15, walks: 0.8, proof: 1, chained: 0.3 },
+      hopeless: { bounded: 1, explore: 0.15, walks: 0.8, proof: 1, chained: 0.22 },
       /** The explicit search will reach the bound long before the bounded one. */
       explicitAhead: { bounded: 0.05, explore: 1, walks: 0.4, proof: 0.5, chained: 0.2 },
-      beyondBound: { bounded: 0.2, explore: 0.5, walks: 0.4, proof: 1, chained: 0.3 },
+      beyondBound: { bounded: 0.2, explore: 0.5, walks: 0.4, proof: 1, chained: 0.17 },
       /** The run goes on for the sake of guided search. */
-      guided: { bounded: 0.2, explore: 0.5, walks: 2, proof: 2, chained: 0.7 },
+      guided: { bounded: 0.2, explore: 0.5, walks: 2, proof: 2, chained: 0.2 },
       /** The explicit search may end soon, but its levels still grow as those of an infinite model do. */
       promising: { bounded: 0.4, explore: 1.2, walks: 0.2, proof: 1, chained: 0.2 },
       /** The explicit search will end soon, so it gets four fifths of the processors. */
