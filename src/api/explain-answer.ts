@@ -6,7 +6,7 @@ import { begin } from "../portfolio/run/options.ts";
 import { explainCounterexample } from "../analysis/explain/index.ts";
 import { inLanguageOf } from "../core/trace/quint-notation.ts";
 import type { Options } from "./options.ts";
-import { problemOfObligation } from "./report/problem-of-obligation.ts";
+import { problemOfObligation } from "../analysis/explain/problem-of-obligation.ts";
 
 /** Returns the answer of any command with an explanation of its counterexample, if it has one. Nothing is searched
  *  again. The answer goes to `onDraft` first, so that it survives whatever the explanation costs. */

@@ -3,7 +3,7 @@ import type { Sources } from "../../core/diagnostic/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import type { Counterexample } from "../../eval/verdict/verdict.ts";
-import { problemOfObligation } from "./problem-of-obligation.ts";
+import { problemOfObligation } from "../../analysis/explain/problem-of-obligation.ts";
 
 type Explanation = ReturnType<typeof explainBriefly>;
 

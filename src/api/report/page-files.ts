@@ -9,7 +9,7 @@ import { graphFiles } from "./graph-files.ts";
 import { proofFiles } from "./proof-page.ts";
 import { toText } from "./text/to-text.ts";
 import { pageOfCounterexample, pageOfTrace, type TracePage } from "./trace-page.ts";
-import { problemOfObligation } from "./problem-of-obligation.ts";
+import { problemOfObligation } from "../../analysis/explain/problem-of-obligation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 
 /** Returns a self-contained HTML page for each trace of an answer, such as `Spec_Trace1.html`, and the files of the

@@ -11,7 +11,8 @@ export interface Progress extends Reporter {
 }
 
 export interface ProgressOptions {
-  readonly length: number;
+  /** The bound on the steps; null if the command does not advance by steps. */
+  readonly length: number | null;
   readonly color: boolean;
   readonly write: (text: string) => void;
   /** Writes over the last line. */
@@ -120,12 +121,13 @@ function statusLine(running: readonly StepProgress[], { now, startedAt, length }
   return [...running.slice(0, 4).map((one) => named(one, brief(one))), `${seconds.toFixed(0)} s`].join(" · ");
 }
 
-function describe(progress: StepProgress, length: number): string {
+function describe(progress: StepProgress, length: number | null): string {
   if (progress.states !== undefined) return describeStates(progress, progress.states);
   if (progress.unit === "mutant") return `${progress.phase} · ${progress.seconds.toFixed(1)} s`;
   if (progress.unit === "line") return `line ${progress.depth} · ${progress.seconds.toFixed(1)} s`;
   const { unit = "step", depth } = progress;
-  const parts = [unit === "step" ? `step ${depth} of ${length}` : `${unit} ${depth}`];
+  const step = length === null ? [] : [`step ${depth} of ${length}`];
+  const parts = unit === "step" ? step : [`${unit} ${depth}`];
   if (progress.done === true) parts.push("no error");
   else if (progress.phase !== undefined) parts.push(progress.phase);
   parts.push(

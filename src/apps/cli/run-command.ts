@@ -69,7 +69,7 @@ async function runOnce(
     const { unanswered } = await import("./unanswered.ts");
     return present(unanswered(order, { kind: "error", diagnostics: [blocked] }), settings, terminal);
   }
-  const progress = progressFor(settings, terminal, order.startedAt);
+  const progress = progressFor(order, terminal);
   const early = new EarlyCounterexample(terminal);
   const isWatched = command === "check" && progress !== noProgress && terminal.live && terminal.columns() < Infinity;
   const stopping = (): void => {
@@ -107,10 +107,10 @@ async function openPage(path: string, terminal: Terminal): Promise<void> {
   started.once("error", cannot);
 }
 
-function progressFor(settings: Settings, terminal: Terminal, startedAt: number): Progress {
+function progressFor({ command, settings, startedAt }: RunOrder, terminal: Terminal): Progress {
   if (settings.json || settings.quiet) return noProgress;
   const display = {
-    length: settings.options.length ?? Number(options.length.default),
+    length: command === "induct" ? null : (settings.options.length ?? Number(options.length.default)),
     color: terminal.errorColor,
     write: terminal.tell,
     overwrite: terminal.overwrite,

@@ -9,7 +9,7 @@ import type { InductOptions, Part, Parts } from "./check-inductive.ts";
 import { firstOrderObligations, type ObligationGroup } from "./first-order-obligations.ts";
 import { GoalProver } from "./goal-prover.ts";
 import { joinProofs, needsSteps } from "./join-proofs.ts";
-import { isOpen, keyOf, noDeadlock, type Obligation } from "./obligation.ts";
+import { isOpen, isSpent, keyOf, noDeadlock, type Obligation } from "./obligation.ts";
 
 /** Decides the obligations up to a size. See `InductOptions` for `refuted` and `skipped`. */
 type Pass = (
@@ -44,7 +44,7 @@ export async function decideUnbounded(
   const { size: maxSize = 1, triesAll = false } = options;
   let size = isTruncated ? 1 : maxSize;
   // `induct` takes one size at a time: each costs several times the one before, and most counterexamples are small
-  const enlarge = async (workSeconds = Infinity): Promise<void> => {
+  const enlarge = async (workSeconds = Infinity, proved: ReadonlySet<string> = new Set()): Promise<void> => {
     const limited = (seconds: number): Budget => (seconds < Infinity ? budget.child({ workSeconds: seconds }) : budget);
     const unrefuted = limited(workSeconds);
     let refuted: Budget | undefined;
@@ -53,10 +53,11 @@ export async function decideUnbounded(
       const larger = triesAll ? size + 1 : maxSize;
       const failed = listed().filter((o) => o.counterexamples.length >= options.maxErrors);
       const skipped = searchedBefore(listed());
-      const found = await partsWith(larger, share, failed, skipped);
+      const found = await partsWith(larger, share, failed, new Set([...skipped, ...proved]));
       const isCut = (share.spent() !== null || hasSkipped(found, skipped)) && !isOver();
       if (isCut && !isRefuted() && !found.some((part) => part.obligations.some((o) => o.answer === "fails"))) return;
-      parts = [best(parts[0], found[0], isCut), best(parts[1], found[1], isCut), best(parts[2], found[2], isCut)];
+      const isLeft = (o: Obligation): boolean => isCut || proved.has(keyOf(o));
+      parts = [best(parts[0], found[0], isLeft), best(parts[1], found[1], isLeft), best(parts[2], found[2], isLeft)];
       size = larger;
       if (isCut) return;
     }
@@ -74,7 +75,7 @@ export async function decideUnbounded(
     if (options.triesAll === true) {
       const onProgress = (): void => onDecided?.(joined());
       await prover.round("short", onProgress);
-      if (!prover.isComplete()) await enlarge(tuning.integerProofs.earlySearch);
+      if (!prover.isComplete()) await enlarge(tuning.integerProofs.earlySearch, provedSteps(joined()));
       if (isRefuted()) return joined();
       await prover.round("usual", onProgress);
       await prover.round("long", onProgress);
@@ -84,7 +85,7 @@ export async function decideUnbounded(
     }
     const { steps = [] } = prover.results();
     if (steps.length > 0 && steps.every((o) => o.answer === "holds")) await prover.crossCheck();
-    else await enlarge();
+    else await enlarge(Infinity, provedSteps(joined()));
     return joined();
   } catch (error) {
     if (!(error instanceof NotLifted)) throw error;
@@ -108,6 +109,10 @@ function furtherWork(obligations: readonly Obligation[]): number {
   return 2 * searchedBefore(obligations).size > obligations.length ? furtherSearchAgain : furtherSearch;
 }
 
+/** Returns the keys of the consecution obligations that hold at any size, and so have no larger counterexample. */
+const provedSteps = (obligations: readonly Obligation[]): ReadonlySet<string> =>
+  new Set(obligations.filter((o) => o.kind === "consecution" && o.answer === "holds").map(keyOf));
+
 const hasSkipped = (parts: Parts, skipped: ReadonlySet<string>): boolean =>
   parts.some((part) => part.obligations.some((o) => o.reason === "interrupted" && skipped.has(keyOf(o))));
 
@@ -118,16 +123,21 @@ function isNeeded(section: ObligationGroup["section"], parts: Parts, length: num
   return others.flat().some((o) => o.conjunct.name !== noDeadlock) || (first.length > 0 && needsSteps(parts, length));
 }
 
-/** Returns the larger part, but keeps what only the smaller one has decided. */
-function best<T>(smaller: Part<T>, larger: Part<T>, isCut: boolean): Part<T> {
+/** Returns the larger part, but keeps what only the smaller one has decided. `isLeft`: the larger pass may have left
+ *  the obligation undecided, although the run goes on. */
+function best<T>(smaller: Part<T>, larger: Part<T>, isLeft: (o: Obligation) => boolean): Part<T> {
   if (larger.result === null) return smaller;
   const before = new Map(smaller.obligations.map((o) => [keyOf(o), o]));
-  const obligations = larger.obligations.map((o) => {
+  // the smaller part omits an obligation that cannot fail at its size
+  const isUntried = (o: Obligation): boolean =>
+    isLeft(o) && larger.isTruncated && smaller.result !== null && isSpent(o.reason) && !before.has(keyOf(o));
+  const tried = larger.obligations.filter((o) => !isUntried(o));
+  const obligations = tried.map((o) => {
     const known = before.get(keyOf(o));
     if (o.answer !== "unknown" || o.size !== undefined || known === undefined) return o;
     // a spent share of the budget is not a limit of the run
     const isSettled = known.answer !== "unknown" || known.size !== undefined;
-    return known.answer === "fails" || (isCut && isSettled) ? known : { ...o, size: known.size };
+    return known.answer === "fails" || (isLeft(o) && isSettled) ? known : { ...o, size: known.size };
   });
   return { ...larger, obligations };
 }

@@ -25,6 +25,9 @@ export interface MinerOptions {
   readonly canPrint: (e: Expr) => boolean;
 }
 
+/** Returns an additional cost of a formula, at least 0. */
+export type Penalty = (e: Expr) => number;
+
 /** A candidate with its cost and the number of bad states that it excludes. Its score is their ratio. */
 interface Scored {
   readonly cost: number;
@@ -92,13 +95,17 @@ export class LemmaMiner {
   }
 
   /** Yields lemmas that exclude the first of the `bad` states, and as many of the others as their cost allows; the best
-   *  first. Precondition: the states have the types. */
-  *against(bad: readonly Row[], maxLiterals: number): Generator<Conjecture, void, void> {
+   *  first. `penalty` adds to the cost of an atom or a given formula. Precondition: the states have the types. */
+  *against(bad: readonly Row[], maxLiterals: number, penalty: Penalty = () => 0): Generator<Conjecture, void, void> {
     const valuations = this.#tables.map(({ valuations, table }) => bad.map((state) => table.novel(valuations(state))));
     const given = this.#options.given
       .filter(({ expr }) => !this.#rejected.has(expressionKey(expr)) && this.fails(expr, bad[0]))
       .filter(({ expr }) => this.#tabulated.every((state) => this.holds(expr, state)))
-      .map(({ expr, cost }) => ({ cost, excluded: bad.filter((s) => !this.holds(expr, s)).length, expr: () => expr }));
+      .map(({ expr, cost }) => ({
+        cost: cost + penalty(expr),
+        excluded: bad.filter((s) => !this.holds(expr, s)).length,
+        expr: () => expr,
+      }));
     const seen = new Set<string>();
     const isNew = ({ expr }: Scored): boolean => ![seen, this.#rejected].some((set) => set.has(expressionKey(expr())));
     for (let isRefuted = true; isRefuted; ) {
@@ -107,7 +114,7 @@ export class LemmaMiner {
       for (let size = 1; size <= maxLiterals; size++) {
         const best = ranked.find(isNew);
         if (best !== undefined && (size > usualLiterals || scoreOf(best) >= bad.length / (size + binderCost))) break;
-        ranked = [...ranked, ...this.#tables.flatMap((table, i) => clausesOf(table, valuations[i], size))];
+        ranked = [...ranked, ...this.#tables.flatMap((table, i) => clausesOf(table, valuations[i], size, penalty))];
         ranked.sort((a, b) => scoreOf(b) - scoreOf(a));
       }
       for (const one of ranked.toSorted((a, b) => scoreOf(b) - scoreOf(a))) {
@@ -161,7 +168,12 @@ function tableOf(vocabulary: Vocabulary): Table {
 
 /** Returns the clauses of `size` literals that hold in the table, and fail for a valuation of the first bad state. The
  *  premise that two binders differ is not counted. */
-function clausesOf(table: Table, bad: readonly (readonly Int32Array[])[], size: number): readonly Scored[] {
+function clausesOf(
+  table: Table,
+  bad: readonly (readonly Int32Array[])[],
+  size: number,
+  penalty: Penalty,
+): readonly Scored[] {
   const { atoms, binders, identity, memberships, lastOf } = table;
   const length = size - memberships;
   const instances = bad.reduce((sum, rows) => sum + rows.length, 0);
@@ -173,7 +185,10 @@ function clausesOf(table: Table, bad: readonly (readonly Int32Array[])[], size: 
       a === identity ? identityCost : atoms[a].cost + (atoms[a].expr.kind === "exists" ? bitOf(row, a) / 100 : 0);
     let expr: Expr | undefined;
     return {
-      cost: chosen.reduce((sum, a) => sum + costOf(a), binderCost * binders.length + memberships),
+      cost: chosen.reduce(
+        (sum, a) => sum + costOf(a) + penalty(atoms[a].expr),
+        binderCost * binders.length + memberships,
+      ),
       excluded: bad.filter((rows) => rows.some(agrees)).length,
       expr: () => {
         expr ??= negation(table, chosen, row);

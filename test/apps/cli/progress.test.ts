@@ -40,6 +40,15 @@ test("lines for a pipe: one a finished step, and one every half minute", () => {
   );
 });
 
+test("an induction shows its obligation, and no step", () => {
+  const progress = lineProgress({ ...options, length: null });
+  progress.step({ depth: 1, seconds: 0.5, terms: 12, phase: "Inv => Safe", solver: "sat" });
+  now = 30_000;
+  vi.advanceTimersByTime(30_000);
+  progress.end();
+  expect(written).toBe("still at Inv => Safe · 30.0 s · 12 terms · sat\n");
+});
+
 test("a search of many short steps fills no log", () => {
   const progress = lineProgress(options);
   for (let depth = 0; depth < 100_000; depth++) {

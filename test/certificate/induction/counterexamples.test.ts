@@ -5,7 +5,7 @@ import { induct, type InductOptions } from "../../../src/api/induct.ts";
 import { replay } from "../../../src/api/replay.ts";
 import { filesOf, pageOfCounterexample, toJson, toText } from "../../../src/api/report/index.ts";
 import { lemmaSentence } from "../../../src/api/report/lemma-sentence.ts";
-import { problemOfObligation } from "../../../src/api/report/problem-of-obligation.ts";
+import { problemOfObligation } from "../../../src/analysis/explain/problem-of-obligation.ts";
 import { noSpan } from "../../../src/base/span.ts";
 import { statusOf } from "../../../src/certificate/induction/obligation.ts";
 import { literal } from "../../../src/core/ir/build.ts";

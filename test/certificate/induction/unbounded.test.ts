@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";
 import { describe, statusOf } from "../../../src/certificate/induction/obligation.ts";
+import { spend, ticksPerSecond, tuning } from "../../../src/runtime/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { isNightly } from "../../nightly.ts";
 
@@ -189,4 +190,36 @@ test("each obligation has its own status, and no partial result is a proof", asy
   const stopped = await check(lines, { onDraft, signal: stop.signal });
   expect(stopped.verdict).toMatchObject({ kind: "unknown", reason: "interrupted" });
   expect(statuses(stopped)).toMatchObject({ "Init => Inv.1": "proved", "Inv /\\ Push => Inv.2'": "bounded" });
+});
+
+test("the search for larger counterexamples skips the steps that are proved", async () => {
+  const asked: (string | undefined)[] = [];
+  const lines = [
+    "Init == x = <<>> /\\ y = 0",
+    "Push == x' = Append(x, y) /\\ y' = y + 1",
+    "Reset == Len(x) > 2 /\\ x' = x /\\ y' = 0",
+    "Next == Push \\/ Reset",
+    "Inv == x \\in Seq(Nat) /\\ y \\in Nat /\\ \\A i \\in DOMAIN x : x[i] < y",
+  ];
+  const answer = await check(lines, { onProgress: ({ phase }) => asked.push(phase) });
+  expect(statuses(answer)).toMatchObject({ "Inv /\\ Push => Inv.3'": "proved", "Inv /\\ Reset => Inv.3'": "failed" });
+  expect(asked.filter((phase) => phase === "Inv /\\ Push => Inv.3'")).toHaveLength(1);
+});
+
+test("a search for further counterexamples that runs out of work leaves no undecided obligation", async () => {
+  const lines = [
+    "Init == x = <<>> /\\ y = 0",
+    "Push == x' = Append(x, 1) /\\ y' = 1",
+    "Divide == Len(x) > 1 /\\ x' = x /\\ y' = 1 \\div x[2]",
+    "Next == Push \\/ Divide",
+    "Inv == x \\in Seq({0, 1}) /\\ y = 0",
+  ];
+  // only the search with two elements has an obligation for Divide
+  const answer = await check(lines, {
+    onProgress: ({ phase }) => {
+      if (phase?.includes("Divide") === true) spend(tuning.integerProofs.furtherSearch * ticksPerSecond);
+    },
+  });
+  expect(statuses(answer)).toMatchObject({ "Inv /\\ Push => Inv.1'": "bounded", "Inv /\\ Push => Inv.2'": "failed" });
+  expect(Object.values(statuses(answer))).not.toContain("undecided");
 });

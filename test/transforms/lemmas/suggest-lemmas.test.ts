@@ -58,6 +58,35 @@ test.each([
   expect((await inducted([...lines, lemma], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
 });
 
+const ballots = [
+  "VARIABLES last, proposed, accepted, learned",
+  "Init == last = 0 /\\ proposed = {} /\\ accepted = {} /\\ learned = {}",
+  "Propose(b) == proposed' = proposed \\cup {b} /\\ UNCHANGED <<last, accepted, learned>>",
+  "Accept(b) == last' = b /\\ accepted' = accepted \\cup {b} /\\ UNCHANGED <<proposed, learned>>",
+  "Learn(b) == learned' = learned \\cup {b} /\\ UNCHANGED <<last, proposed, accepted>>",
+  "Next == (\\E b \\in 1..3 : Propose(b)) \\/ (\\E b \\in proposed : Accept(b)) \\/ \\E b \\in accepted : Learn(b)",
+  "TypeOK == last \\in 0..3 /\\ proposed \\subseteq 1..3 /\\ accepted \\subseteq 1..3 /\\ learned \\subseteq 1..3",
+  "Safe == learned \\subseteq proposed",
+];
+
+test("a suggestion about the variables that the counterexample reads comes first", async () => {
+  // because of Late, every counterexample violates Started too
+  const lines = [
+    ...ballots,
+    "Started == accepted # {} => last # 0",
+    "Late == last # 0 => accepted \\subseteq proposed",
+  ];
+  const [first] = lemmasOf(await inducted(lines, ["TypeOK", "Safe", "Late"]));
+  expect(first).toMatch(/^Lemma1 == \\A \w \\in accepted : \w \\in proposed$/);
+});
+
+test("a special case of a suggestion is not suggested too", async () => {
+  const lines = [...ballots, "Sent == accepted \\subseteq proposed", "SentAtFirst == learned = {} => Sent"];
+  const lemmas = lemmasOf(await inducted(lines, ["TypeOK", "Safe"]));
+  expect(lemmas[0]).toBe("Lemma1 == Sent");
+  expect(lemmas.join()).not.toContain("SentAtFirst");
+});
+
 test("a suggestion is written with the names of the root module, and takes none of them", async () => {
   const inner = [
     "---- MODULE Post ----",

@@ -1,8 +1,11 @@
+import { explainBriefly } from "../../../analysis/explain/index.ts";
+import { problemOfObligation } from "../../../analysis/explain/problem-of-obligation.ts";
 import type { Suggestions } from "../../../answer/answer.ts";
+import { remember } from "../../../base/remember.ts";
 import { Probe } from "../../../certificate/cross-check/probe.ts";
 import type { Obligation } from "../../../certificate/induction/obligation.ts";
 import type { ResultCache } from "../../../certificate/induction/result-cache.ts";
-import type { Expr, NamedExpr, Problem } from "../../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Problem, VariableId } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { isUnsupported } from "../../../eval/symbolic/index.ts";
 import type { Model } from "../../../frontend/model/index.ts";
@@ -11,7 +14,7 @@ import { mineCandidates } from "../../../transforms/integers/mine-candidates.ts"
 import type { Row } from "../../../transforms/integers/scopes.ts";
 import { typeInvariant } from "../../../transforms/integers/type-invariant.ts";
 import { badVariants } from "../../../transforms/lemmas/bad-variants.ts";
-import type { LemmaMiner } from "../../../transforms/lemmas/lemma-miner.ts";
+import type { LemmaMiner, Penalty } from "../../../transforms/lemmas/lemma-miner.ts";
 import { spread } from "../../../transforms/lemmas/vocabulary.ts";
 import { proofModule } from "../integers/proof-module.ts";
 import { type Conjectures, type Failed, keptConjectures } from "./kept-conjectures.ts";
@@ -20,6 +23,8 @@ import { minerFor, namesFor, sampledTypes, specPrinter } from "./lemma-module.ts
 /** The linear templates ignore sorts, so they win only where no clause of two literals does as well. */
 const linearCost = 2.6;
 const maxLiterals = 4;
+/** An atom about a variable that the counterexample does not read costs as much as two other atoms. */
+const unreadCost = 1;
 
 /** Returns conjectures that exclude the first states of the counterexamples to induction, and hold in a sample of the
  *  reachable states; undefined if it finds none within `tuning.lemmas.suggest`. */
@@ -98,13 +103,16 @@ async function mineLemmas(
       served++;
       const isBad = badness(problem, candidate, obligation, miner, probe);
       const bad = badVariants(state, samples, isBad, (limit) => probe.sampler.below(limit));
-      // lemmas about the same variables are mostly rewordings of each other
-      const subjects = new Set<string>();
+      const subjects: (readonly VariableId[])[] = [];
       let tried = 0;
-      for (const { expr } of miner.against(bad, maxLiterals)) {
-        const subject = [...mentionedVariables(problem.program, expr)].sort().join();
-        if (!subjects.has(subject)) found.push(expr);
-        if (subjects.add(subject).size === limits.count || ++tried === 2 * limits.count) break;
+      for (const { expr } of miner.against(bad, maxLiterals, unreadPenalty(model, problem, obligation))) {
+        const subject = [...mentionedVariables(problem.program, expr)];
+        // a lemma about all variables of an earlier one is mostly a rewording or a special case of it
+        if (!subjects.some((earlier) => earlier.every((v) => subject.includes(v)))) {
+          found.push(expr);
+          subjects.push(subject);
+        }
+        if (subjects.length === limits.count || ++tried === 2 * limits.count) break;
       }
     });
     if (served === limits.obligations || left <= 0) stoppedAfter ??= i + 1;
@@ -146,6 +154,17 @@ function firstState({ kind, answer, counterexamples: [verdict] }: Obligation, { 
   const { variables, states } = verdict.trace;
   const values = program.variables.flatMap(({ name }) => states[0]?.values[variables.indexOf(name)] ?? []);
   return values.length === program.variables.length ? values : null;
+}
+
+/** Returns a penalty for formulas about variables that the obligation's counterexample does not read. Minimization gives
+ *  those their initial values, which contradict the rest of the state by accident. */
+function unreadPenalty({ sources }: Model, problem: Problem, obligation: Obligation): Penalty {
+  const [verdict] = obligation.counterexamples;
+  if (verdict.kind !== "violated") return () => 0;
+  const { program } = problem;
+  const { variables } = explainBriefly(problemOfObligation(problem, obligation, verdict), verdict, sources);
+  const isRead = (v: VariableId): boolean => variables.includes(program.variables[v].name);
+  return remember((e: Expr) => ([...mentionedVariables(program, e)].every(isRead) ? 0 : unreadCost), new WeakMap());
 }
 
 /** Returns a test whether a state is a counterexample to the obligation too, by any action. */
