@@ -7,67 +7,72 @@ AnyLog(c, s) == TRUE
 
 \* Elections
 
-TermsPositive == \A s \in Server : role[s] # "follower" => term[s] # 0
+TermZeroFollows == \A s \in Server : term[s] = 0 => role[s] = "follower"
 
-\* s can grant no further vote in term t.
-HasVoted(s, t) == term[s] > t \/ (term[s] = t /\ voted[s])
+CandidateVotesForItself == \A s \in Server : role[s] = "candidate" => s \in votes[s]
 
-VotersJoined == \A c \in Server : role[c] # "follower" => \A s \in votes[c] : HasVoted(s, term[c])
+VotersHaveTerm ==
+  \A c \in Server : role[c] # "follower" => \A s \in votes[c] : term[s] >= term[c]
+
+VotersHaveVoted ==
+  \A c \in Server : role[c] # "follower" => \A s \in votes[c] : term[s] = term[c] => voted[s]
 
 OneVotePerTerm ==
-  \A c, d \in Server :
-    c # d /\ role[c] # "follower" /\ role[d] # "follower" /\ term[c] = term[d]
-      => votes[c] \cap votes[d] = {}
+  \A s, t \in Server :
+    s # t /\ role[s] # "follower" /\ role[t] # "follower" /\ term[s] = term[t]
+      => votes[s] \cap votes[t] = {}
 
-LeaderElected == \A l \in Server : role[l] = "leader" => \E Q \in Quorum : Q \subseteq votes[l]
+LeaderHasVotes == \A s \in Server : role[s] = "leader" => \E Q \in Quorum : Q \subseteq votes[s]
 
 OneLeaderPerTerm ==
-  \A l, m \in Server : role[l] = "leader" /\ role[m] = "leader" /\ term[l] = term[m] => l = m
+  \A s, t \in Server : role[s] = "leader" /\ role[t] = "leader" /\ term[s] = term[t] => s = t
 
 \* Logs
 
-EntriesPositive == \A s \in Server : \A i \in DOMAIN log[s] : log[s][i] # 0
+EntriesArePositive == \A s \in Server : \A i \in DOMAIN log[s] : log[s][i] # 0
 
-EntriesNotAhead == \A s \in Server : \A i \in DOMAIN log[s] : log[s][i] <= term[s]
+EntriesAreSeen == \A s \in Server : \A i \in DOMAIN log[s] : term[s] >= log[s][i]
 
-LogsSorted == \A s \in Server : \A i, j \in DOMAIN log[s] : i <= j => log[s][i] <= log[s][j]
+LogsAreSorted == \A s \in Server : \A i, j \in DOMAIN log[s] : i < j => log[s][i] <= log[s][j]
 
-\* The term of an entry has had its election, so no candidate can still win it.
-EntryWasElected ==
-  \A s \in Server : \A i \in DOMAIN log[s] : \E Q \in Quorum : \A v \in Q :
-    /\ HasVoted(v, log[s][i])
-    /\ \A c \in Server : role[c] = "candidate" /\ term[c] = log[s][i] => v \notin votes[c]
+\* s can still grant a vote in term t.
+MayVote(s, t) == term[s] < t \/ (term[s] = t /\ ~voted[s])
 
-LeaderHasOwnEntries ==
+EntriesHaveQuorum ==
+  \A s \in Server : \A i \in DOMAIN log[s] : \E Q \in Quorum : \A n \in Q : ~MayVote(n, log[s][i])
+
+CanWin(c) ==
+  role[c] = "candidate" /\ \E Q \in Quorum : \A s \in Q : s \in votes[c] \/ MayVote(s, term[c])
+
+NoEntriesBeforeWin == \A c, s \in Server : \A i \in DOMAIN log[s] : CanWin(c) => log[s][i] # term[c]
+
+LeaderHasItsEntries ==
   \A l, s \in Server : \A i \in DOMAIN log[s] :
     role[l] = "leader" /\ log[s][i] = term[l] => Has(l, i, term[l])
 
-LogMatching ==
-  \A s, t \in Server : \A i \in DOMAIN log[s] :
-    Has(t, i, log[s][i]) => \A j \in 1..i : log[s][j] = log[t][j]
+\* The entries of a term start at the same index in all logs, and have no gaps.
+TermsStartTogether ==
+  \A s, t \in Server : \A i \in DOMAIN log[s], j \in DOMAIN log[t] :
+    log[s][i] = log[t][j] /\ i <= j => log[t][i] = log[s][i]
 
 \* Commitment
 
-\* A quorum stores the entry, and votes only for later candidates that have it.
-CommittedOnQuorum ==
-  \A c \in committed : \E Q \in Quorum : \A s \in Q :
-    /\ Has(s, c.index, c.term)
-    /\ \A l \in Server :
-         role[l] = "candidate" /\ s \in votes[l] /\ term[l] > c.term => Has(l, c.index, c.term)
+CommittedOnQuorum == \A c \in committed : \E Q \in Quorum : \A s \in Q : Has(s, c.index, c.term)
 
-LeaderComplete ==
-  \A c \in committed, l \in Server :
-    role[l] = "leader" /\ term[l] >= c.term => Has(l, c.index, c.term)
+Elected(s) == role[s] = "leader" \/ (role[s] = "candidate" /\ \E Q \in Quorum : Q \subseteq votes[s])
 
-LaterEntriesFollow ==
+ElectedHasCommitted ==
+  \A c \in committed, l \in Server : Elected(l) /\ term[l] >= c.term => Has(l, c.index, c.term)
+
+LaterLogsHaveCommitted ==
   \A c \in committed, s \in Server : \A i \in DOMAIN log[s] :
-    log[s][i] > c.term \/ (log[s][i] = c.term /\ i >= c.index)
-      => c.index <= i /\ Has(s, c.index, c.term)
+    log[s][i] > c.term => Has(s, c.index, c.term)
 
 Inv ==
   /\ TypeOK /\ Agreement
-  /\ TermsPositive /\ VotersJoined /\ OneVotePerTerm /\ LeaderElected /\ OneLeaderPerTerm
-  /\ EntriesPositive /\ EntriesNotAhead /\ LogsSorted
-  /\ EntryWasElected /\ LeaderHasOwnEntries /\ LogMatching
-  /\ CommittedOnQuorum /\ LeaderComplete /\ LaterEntriesFollow
+  /\ TermZeroFollows /\ CandidateVotesForItself /\ VotersHaveTerm /\ VotersHaveVoted
+  /\ OneVotePerTerm /\ LeaderHasVotes /\ OneLeaderPerTerm
+  /\ EntriesArePositive /\ EntriesAreSeen /\ LogsAreSorted
+  /\ EntriesHaveQuorum /\ NoEntriesBeforeWin /\ LeaderHasItsEntries /\ TermsStartTogether
+  /\ CommittedOnQuorum /\ ElectedHasCommitted /\ LaterLogsHaveCommitted
 =============================================================================

@@ -2,42 +2,50 @@
 (* An inductive invariant of Synod that implies Agreement.                    *)
 EXTENDS Synod
 
-DecidedIsChosen ==
-  \A v \in decided : \E p \in proposals :
-    p.value = v /\ \E Q \in Quorum : \A a \in Q : p \in votes[a]
+BallotsArePositive == \A p \in proposals : p.ballot # 0
 
-OneValuePerBallot == \A p, q \in proposals : p.ballot = q.ballot => p.value = q.value
+Chosen(p) == \E Q \in Quorum : \A a \in Q : p \in votes[a]
 
-\* No quorum can accept p any more.
-Blocked(p) == \A Q \in Quorum : \E a \in Q : p \notin votes[a] /\ promised[a] > p.ballot
+DecidedIsChosen == \A v \in decided : \E p \in proposals : p.value = v /\ Chosen(p)
 
-ProposalsSafe == \A p, q \in proposals : p.ballot < q.ballot /\ p.value # q.value => Blocked(p)
+OneValuePerBallot == \A p, q \in proposals : p.ballot = q.ballot => p = q
 
-ProposalJoined == \A p \in proposals : \E Q \in Quorum : \A a \in Q : promised[a] >= p.ballot
+ReportsAreEarlier == \A a \in Acceptor : \A m \in promises[a] : m.lastBallot < m.ballot
 
-PromiseKept ==
-  \A a \in Acceptor : \A m \in promises[a] : m.lastBallot < m.ballot /\ m.ballot <= promised[a]
+LastIsPromised == \A a \in Acceptor : promised[a] >= last[a].ballot
 
-BallotsPositive == \A p \in proposals : p.ballot > 0
+VotesAreProposed == \A a \in Acceptor : votes[a] \subseteq proposals
 
-PromiseHidesNoVote ==
+\* A quorum has accepted p, or may still accept it.
+Choosable(p) == \E Q \in Quorum : \A a \in Q : p \in votes[a] \/ promised[a] <= p.ballot
+
+ChoosableIsKept ==
+  \A p, q \in proposals : Choosable(p) /\ p.ballot < q.ballot => q.value = p.value
+
+ProposalsHaveQuorum ==
+  \A p \in proposals : \E Q \in Quorum : \A a \in Q : promised[a] >= p.ballot
+
+PromisesAreRecorded == \A a \in Acceptor : \A p \in promises[a] : promised[a] >= p.ballot
+
+ReportsAreLatest ==
   \A a \in Acceptor : \A m \in promises[a], p \in votes[a] :
     p.ballot < m.ballot => p.ballot <= m.lastBallot
 
-LastIsVote ==
-  \A a \in Acceptor : last[a].ballot <= promised[a] /\ (last[a].ballot > 0 => last[a] \in votes[a])
-
-VotesProposed == \A a \in Acceptor : votes[a] \subseteq proposals
+ReportsAreVotes ==
+  \A a \in Acceptor : \A m \in promises[a] :
+    m.lastBallot # 0 => [ballot |-> m.lastBallot, value |-> m.lastValue] \in votes[a]
 
 LastIsLatest == \A a \in Acceptor : \A p \in votes[a] : p.ballot <= last[a].ballot
 
-PromiseReportsVote ==
-  \A a \in Acceptor : \A m \in promises[a] :
-    m.lastBallot > 0 => [ballot |-> m.lastBallot, value |-> m.lastValue] \in votes[a]
+LastIsVote == \A a \in Acceptor : last[a] \notin votes[a] => last[a].ballot = 0
 
 Inv ==
-  /\ TypeOK /\ Agreement /\ DecidedIsChosen
-  /\ OneValuePerBallot /\ ProposalsSafe /\ ProposalJoined /\ BallotsPositive
-  /\ PromiseKept /\ PromiseHidesNoVote /\ PromiseReportsVote
-  /\ LastIsVote /\ LastIsLatest /\ VotesProposed
+  /\ TypeOK /\ Agreement
+  /\ LastIsVote
+  /\ ReportsAreVotes /\ LastIsLatest
+  /\ ReportsAreLatest
+  /\ ProposalsHaveQuorum /\ PromisesAreRecorded
+  /\ LastIsPromised /\ VotesAreProposed /\ ChoosableIsKept
+  /\ OneValuePerBallot /\ ReportsAreEarlier
+  /\ BallotsArePositive /\ DecidedIsChosen
 ==============================================================================

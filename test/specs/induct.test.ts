@@ -1,10 +1,12 @@
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { falseLemmas } from "../../src/answer/lemma-test.ts";
 import { induct } from "../../src/api/induct.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
+import { renewPage } from "../apps/cli/guide-page.ts";
 import { isNightly } from "../nightly.ts";
 
 /** The answer of `induct --inv Inv` for one model, and about how many seconds of processor time it takes. */
@@ -27,7 +29,35 @@ test.each(rows.filter(({ seconds }) => isNightly || seconds <= quickSeconds))("$
   expect(falseLemmas(details.induction?.lemmaTests).map(({ lemma }) => lemma.name)).toEqual(row.falseLemmas);
 });
 
-test.each(["Synod.tla", "SynodProof.tla", "SynodProof_Small.cfg"])("the guide shows %s as it is shipped", (file) => {
-  const page = readFileSync(join(folder, "../../docs/guide/find-an-invariant.md"), "utf8");
-  expect(page).toContain(readFileSync(join(folder, file), "utf8"));
+const page = readFileSync(join(folder, "../../docs/guide/find-an-invariant.md"), "utf8");
+
+/** Returns a directory with the files that a reader has after this part of the page. It runs no command. */
+async function filesAfter(text: string): Promise<string> {
+  const directory = mkdtempSync(join(tmpdir(), "talus-rounds-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  await renewPage(text, directory, () => Promise.resolve({ stdout: "", stderr: "" }));
+  return directory;
+}
+
+test("the edits of the guide lead to the files that are shipped", async () => {
+  const directory = await filesAfter(page);
+  for (const file of ["Synod.tla", "SynodProof.tla", "SynodProof.cfg", "SynodProof_Small.cfg"])
+    expect(readFileSync(join(directory, file), "utf8")).toBe(readFileSync(join(folder, file), "utf8"));
 });
+
+const rounds = [...page.matchAll(/^### (Round \d+)\n([^]*?)(?=^##)/gm)];
+
+test.runIf(isNightly).each(rounds.map(({ 1: name, 2: text, index }) => ({ name, text, index })))(
+  "$name of the guide names the failing steps, and quotes real conjectures",
+  async ({ text, index }) => {
+    const spec = join(await filesAfter(page.slice(0, index)), "SynodProof.tla");
+    const answer = await induct(readModel({ spec }, diskHost()), { candidate: ["Inv"], workers: 1 });
+    const { obligations = [], suggestions } = answer.details.induction ?? {};
+    const failed = obligations.filter((o) => o.answer === "fails").map((o) => [o.action, o.conjunct.name]);
+    const named = [...text.matchAll(/`(\w+)` breaks `(\w+)`/g)].map(([, action, lemma]) => [action, lemma]);
+    expect(failed.toSorted()).toEqual(named.toSorted());
+    expect(answer.verdict.kind).toBe(named.length === 0 ? "proved" : "violated");
+    for (const [, quoted] of text.matchAll(/conjecture `(.*?)`/g))
+      expect(suggestions?.lemmas.map((lemma) => lemma.text)).toContain(quoted);
+  },
+);
