@@ -248,6 +248,9 @@ export const tuning = {
     /** The work of one job. Shorter jobs share clauses sooner, but cost more messages and waits. */
     ticks: 400_000,
     eagerTicks: 2000,
+    /** During a long query, a job is this share of its work so far, up to `maxTicks`. */
+    jobShare: 0.2,
+    maxTicks: 2_000_000,
     /** A result is due after this multiple of the job's work, so that the caller rarely waits for the messages. */
     slack: 1.12,
     /** The work on one query before it is split: most queries end sooner than a job. */

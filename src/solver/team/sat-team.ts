@@ -22,6 +22,8 @@ export type Expected = () => readonly number[] | null;
 /** The query that the caller's thread is solving. */
 interface Current {
   readonly assumptions: readonly number[];
+  /** The work count at its start. */
+  readonly start: number;
   /** The conflicts of the helpers on it. */
   conflicts: number;
   model: Int8Array | null;
@@ -139,9 +141,9 @@ export class SatTeam {
   #solveTogether(assumptions: readonly number[], limits: Limits): SatAnswer {
     const { sat } = this.#cone;
     const key = assumptions.join();
-    const current: Current = { assumptions, conflicts: 0, model: null };
+    const current: Current = { assumptions, start: ticksSpent(), conflicts: 0, model: null };
     const isEager = this.#helpers?.isEager === true;
-    const sharedFrom = ticksSpent() + (isEager ? 0 : tuning.team.ticksAlone);
+    const sharedFrom = current.start + (isEager ? 0 : tuning.team.ticksAlone);
     const lastConflict = sat.conflicts + (limits.conflicts ?? Infinity);
     const lastPropagation = sat.propagations + (limits.propagations ?? Infinity);
     for (let resumes = false; ; resumes = true) {
@@ -174,7 +176,7 @@ export class SatTeam {
       clauses: new Int32Array(backlog.clauses),
       queries,
       conflicts: current === null ? (this.#options.maxConflicts ?? Infinity) : Infinity,
-      ticks: helpers.isEager ? tuning.team.eagerTicks : tuning.team.ticks,
+      ticks: helpers.isEager ? tuning.team.eagerTicks : jobTicks(this.#current),
     };
     const setup = helpers.isEager ? 0 : backlog.count * ticks.clause;
     backlog.clauses.length = backlog.count = 0;
@@ -244,6 +246,13 @@ export class SatTeam {
       if (backlog !== from && backlog.clauses.length < tuning.team.maxBacklog)
         append(backlog, learnedKind + glue, literals);
   }
+}
+
+/** Jobs grow with the current query, which is likely to take about as long again. */
+function jobTicks(current: Current | null): number {
+  const { ticks: minTicks, maxTicks, jobShare } = tuning.team;
+  const share = current === null ? 0 : Math.floor((ticksSpent() - current.start) * jobShare);
+  return Math.min(maxTicks, Math.max(minTicks, share));
 }
 
 function append(backlog: Backlog, kind: number, literals: readonly number[]): void {
