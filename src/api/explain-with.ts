@@ -4,6 +4,7 @@ import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { bareResult, type Result } from "../eval/verdict/result.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { checked } from "../portfolio/run/checked.ts";
+import { confirmGenerated } from "../portfolio/commands/confirm-generated.ts";
 import { explainVerdict } from "../portfolio/commands/explain-verdict.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
@@ -36,7 +37,7 @@ async function explainSaved(given: Model, path: string, options: ExplainOptions)
   if (outcome.kind === "refused") return replayed("explain", model, outcome.replay, saved, diagnostics, run);
   if (outcome.kind === "fine")
     return replayed("explain", model, { kind: "accepted", violations: [] }, saved, diagnostics, run);
-  const { verdict } = outcome;
+  const verdict = confirmGenerated(outcome.verdict, saved.strict ?? null);
   const report: Result = {
     ...bareResult(verdict),
     depth: trace.states.length - 1,

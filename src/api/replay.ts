@@ -3,10 +3,11 @@ import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { fitTrace, replayTrace, type TraceReplay } from "../eval/replay/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
-import { type Model, pose } from "../frontend/model/index.ts";
+import { type Model, type Posed, pose } from "../frontend/model/index.ts";
 import { annotatedTypes } from "../frontend/model/annotated-types.ts";
 import { withoutTypes } from "../core/trace/typed-itf.ts";
 import { fromItf, type Trace } from "../core/trace/index.ts";
+import { stringsAndKeys } from "../core/trace/strings-and-keys.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
@@ -32,6 +33,8 @@ export async function replay(given: Model, options: ReplayOptions): Promise<Repl
 interface Saved {
   readonly problem: Problem;
   readonly trace: Trace;
+  /** For `confirmGenerated`. */
+  readonly strict?: Posed["strict"];
 }
 
 /** Reads a trace file; `saved` is null after an error. A counterexample to induction starts in its candidate, unless
@@ -41,11 +44,19 @@ export async function openTrace(
   path: string,
   { undefinedValues }: OptionsOf<"undefinedValues">,
 ): Promise<{ readonly model: Model; readonly saved: Saved | null; readonly diagnostics: readonly Diagnostic[] }> {
-  const { problem, diagnostics } = pose(model, { generators: true, undefinedValues });
+  const can = { generators: true, undefinedValues };
+  const { problem, diagnostics, strict } = pose(model, can);
   if (problem === null) return { model, saved: null, diagnostics };
   const { trace, found } = readFittingTrace(path, model, problem);
   if (trace?.hypothesis === undefined || model.request.init !== undefined) {
-    const saved = trace && { problem: withDrawsOf(problem, trace), trace: { ...trace, hypothesis: undefined } };
+    // the trace may come from Apalache, whose `Gen` makes other strings and keys
+    const needsMore = trace !== null && strict !== null && !accepts(problem, trace);
+    const wider = needsMore ? pose(model, { ...can, generatedValues: stringsAndKeys(trace) }).problem : null;
+    const saved = trace && {
+      problem: withDrawsOf(wider ?? problem, trace),
+      trace: { ...trace, hypothesis: undefined },
+      strict,
+    };
     return { model, saved, diagnostics: [...diagnostics, ...found] };
   }
   const { problemOfTrace } = await import("./problem-of-trace.ts");
@@ -57,9 +68,10 @@ export async function openTrace(
 /** Returns the problem in which random operators are choices, if the trace is a behaviour only of that one. */
 function withDrawsOf(problem: Problem, trace: Trace): Problem {
   const free = trace.loop === undefined ? withRandomChoices(problem, "once")?.problem : undefined;
-  const accepts = (candidate: Problem): boolean => replayTrace(candidate, trace).kind === "accepted";
-  return free !== undefined && !accepts(problem) && accepts(free) ? free : problem;
+  return free !== undefined && !accepts(problem, trace) && accepts(free, trace) ? free : problem;
 }
+
+const accepts = (problem: Problem, trace: Trace): boolean => replayTrace(problem, trace).kind === "accepted";
 
 export function replayed(
   command: CommandName,

@@ -10,6 +10,7 @@ import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts"
 import { memoryHost } from "../frontend/model/memory-host.ts";
 import { givenFor, readModel } from "../frontend/model/read-model.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
+import { confirmGenerated } from "../portfolio/commands/confirm-generated.ts";
 import { actionText, type Trace, type TraceState, undeclaredModelValues } from "../core/trace/index.ts";
 import { StateMap } from "../core/value/state-map.ts";
 import type { Value } from "../core/value/value.ts";
@@ -34,7 +35,7 @@ export interface WhatIf {
 
 /** Returns the queries for a model; null if it has errors or no behaviour. */
 export function whatIf(model: Model): WhatIf | null {
-  const { problem } = pose(model, { generators: true });
+  const { problem, strict } = pose(model, { generators: true });
   if (problem?.init == null || problem.next === null) return null;
   const { init, next } = problem;
   const evaluator = createEvaluator(problem.program);
@@ -56,7 +57,7 @@ export function whatIf(model: Model): WhatIf | null {
         step: () => {},
         note: () => {},
       });
-      return isCounterexample(verdict) ? withPrefix(path, verdict) : verdict;
+      return isCounterexample(verdict) ? confirmGenerated(withPrefix(path, verdict), strict) : verdict;
     },
     values: (expression, trace) => valuesOf(model, expression, trace),
   };

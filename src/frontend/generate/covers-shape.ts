@@ -17,6 +17,11 @@ export function coversShape({ shape }: Unknown, { shape: other }: Unknown): bool
           (key, i) => shape.keys.includes(key) && coversShape(shape.fields[shape.keys.indexOf(key)], other.fields[i]),
         )
       );
+    case "tagged":
+      return [...other.cases].every(([tag, value]) => {
+        const own = shape?.kind === "tagged" ? shape.cases.get(tag) : undefined;
+        return own !== undefined && coversShape(own, value);
+      });
     default:
       return shape?.kind === other.kind;
   }

@@ -14,6 +14,7 @@ import type {
 import { isTuple } from "../types/state-type.ts";
 import { shapeOfBuiltin } from "./builtin-shapes.ts";
 import { shapeOfValue } from "./shape-of-value.ts";
+import { shapeOfVariantOperator } from "./shape-of-variant-operator.ts";
 import type { Value } from "../../core/value/value.ts";
 import { elementOf, functionOf, recordOf, setOf, truth, tupleOf, Unknown } from "./shape.ts";
 
@@ -204,7 +205,10 @@ export class Inference {
 
   #application(e: Extract<Expr, { kind: "apply" }>, scope: Scope): Unknown {
     if (this.#generator(e.definition)) return memo(this.#generated, e);
-    const { parameters, body, recursive } = this.#program.definitions[e.definition];
+    const definition = this.#program.definitions[e.definition];
+    const ofVariant = shapeOfVariantOperator(definition, e.arguments, (a) => this.#infer(a, scope));
+    if (ofVariant !== null) return ofVariant;
+    const { parameters, body, recursive } = definition;
     if (recursive) {
       e.arguments.forEach((a) => this.#infer(a, scope));
       return new Unknown();

@@ -1,5 +1,6 @@
 import type { Argument } from "../../core/ir/ir.ts";
-import { makeSet, type SetValue } from "../../core/value/index.ts";
+import { modelType } from "../../core/value/construct.ts";
+import { makeSet, type SetValue, type Value } from "../../core/value/index.ts";
 import { isBoolean, type StateType } from "../types/state-type.ts";
 
 const [minNewStrings, maxNewStrings] = [2, 6];
@@ -10,14 +11,32 @@ export function countNewStrings(size: Argument): number {
   return Math.min(Math.max(wanted, minNewStrings), maxNewStrings);
 }
 
-/** Adds `count` new strings to a set. They belong to the same uninterpreted type as its elements, as in "s1_OF_NODE". */
-export function withNewStrings({ elements }: SetValue, count: number): SetValue {
-  const [suffix = ""] = elements.flatMap((e) => (typeof e === "string" ? (/_OF_[A-Z_][A-Z0-9_]*$/.exec(e) ?? []) : []));
+/** The only value of the type UNIT. */
+export const unit = "U_OF_UNIT";
+
+/** Returns the uninterpreted type of a string such as "s1_OF_NODE" as its suffix, which is empty for other values. */
+const suffixOf = (value: Value): string =>
+  typeof value === "string" ? (/_OF_[A-Z_][A-Z0-9_]*$/.exec(value)?.[0] ?? "") : "";
+
+/** A typed model value cannot be compared with a string. */
+const excludesOthers = (value: Value): boolean =>
+  value === unit || (typeof value === "object" && value.kind === "model" && modelType(value) !== null);
+
+/** Adds `count` new strings to a set, and the strings among `more`. They have the type of its elements. */
+export function withNewStrings(set: SetValue, count: number, more: readonly Value[]): SetValue {
+  const { elements } = set;
+  if (elements.some(excludesOthers)) return set;
+  const suffix = elements.map(suffixOf).find((one) => one !== "") ?? "";
   const names = Array.from({ length: elements.length + count }, (_, i) => `s${i + 1}${suffix}`);
-  return makeSet([...elements, ...names.filter((name) => !elements.includes(name)).slice(0, count)]);
+  return makeSet([
+    ...elements,
+    ...names.filter((name) => !elements.includes(name)).slice(0, count),
+    ...more.filter((value) => typeof value === "string" && suffixOf(value) === suffix),
+  ]);
 }
 
-/** Whether a type has strings or function keys, of which it lists only some. */
+/** Whether a type may lack values that `Gen` could make. It lists only some strings and function keys, and only the
+ *  fields, tags and tuple lengths that the spec shows. */
 export function omitsValues(type: StateType): boolean {
   return type.some((variant) => {
     switch (variant.kind) {
@@ -29,7 +48,7 @@ export function omitsValues(type: StateType): boolean {
       case "sequence":
         return omitsValues(variant.element);
       case "record":
-        return variant.fields.some(omitsValues);
+        return true;
       default:
         return !isBoolean(variant.keys) || omitsValues(variant.range);
     }

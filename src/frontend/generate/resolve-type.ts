@@ -1,4 +1,4 @@
-import { makeSet } from "../../core/value/index.ts";
+import { makeSet, type Value } from "../../core/value/index.ts";
 import { isBoolean, type StateType } from "../types/state-type.ts";
 import { withNewStrings } from "./new-strings.ts";
 import { recordVariants } from "./record-variants.ts";
@@ -12,6 +12,8 @@ export interface Extent {
   /** Whether integers are limited to the literals. The keys of functions always are. */
   readonly isNear: boolean;
   readonly newStrings: number;
+  /** Further strings and integer keys. */
+  readonly more: readonly Value[];
 }
 
 /** Returns the type that a type variable stands for, or the reason why there is none. */
@@ -28,7 +30,16 @@ export function resolveType({ shape }: Unknown, extent: Extent, depth = 0): Stat
     case "integers":
       return extent.isNear && shape.seen?.size ? [{ kind: "finite", values: makeSet(shape.seen) }] : [shape];
     case "finite":
-      return [isBoolean(shape.values) ? shape : { ...shape, values: withNewStrings(shape.values, extent.newStrings) }];
+      return isBoolean(shape.values)
+        ? [shape]
+        : [{ ...shape, values: withNewStrings(shape.values, extent.newStrings, extent.more) }];
+    case "tagged": {
+      const tags = [...shape.cases.keys()];
+      if (tags.length === 0) return "the tags of its variants cannot be inferred";
+      return withParts([...shape.cases.values()], (values) =>
+        tags.map((tag, i) => ({ kind: "record", keys: [tag], fields: [values[i]] })),
+      );
+    }
     case "set":
     case "sequence":
       return withParts([shape.element], ([element]) => [{ ...shape, element }]);
@@ -40,7 +51,9 @@ export function resolveType({ shape }: Unknown, extent: Extent, depth = 0): Stat
       const type = resolveType(shape.keys, { ...extent, isNear: true }, depth + 1);
       const keys = typeof type === "string" ? null : type[0];
       if (keys?.kind !== "finite") return "the domains of its functions cannot be inferred";
-      return withParts([shape.range], ([range]) => [{ kind: "function", keys: keys.values, range, isPartial: true }]);
+      const integers = shape.keys.shape?.kind === "integers" ? extent.more.filter((v) => typeof v !== "string") : [];
+      const all = makeSet([...keys.values.elements, ...integers]);
+      return withParts([shape.range], ([range]) => [{ kind: "function", keys: all, range, isPartial: true }]);
     }
   }
 }

@@ -1,12 +1,13 @@
 import type { Type } from "../../core/trace/type.ts";
-import { atom, functionOf, integer, recordOf, setOf, truth, tupleOf, Unknown } from "./shape.ts";
+import { unit } from "./new-strings.ts";
+import { atom, functionOf, integer, recordOf, setOf, taggedOf, truth, tupleOf, Unknown } from "./shape.ts";
 
 /** A generated function needs a finite domain. Its integer keys are these, plus the literals in the spec. */
 const integerKeys = [-1, 0, 1, 2, 3];
 
 /**
- * Returns the shape of the values of an annotated type. Variants and type variables stay unknown. With `invents`, a name
- * in capitals is taken for an uninterpreted type, and gets a value of that type.
+ * Returns the shape of the values of an annotated type. Type variables stay unknown. With `invents`, a name in capitals
+ * is taken for an uninterpreted type, and gets a value of that type.
  */
 export function shapeOfType(type: Type, invents = false, isKey = false): Unknown {
   const inner = (part: Type): Unknown => shapeOfType(part, invents);
@@ -15,6 +16,7 @@ export function shapeOfType(type: Type, invents = false, isKey = false): Unknown
       if (type.name === "Int") return integer(...(isKey ? integerKeys : []));
       if (type.name === "Bool") return truth();
       if (type.name === "Str") return atom();
+      if (type.name === "UNIT") return atom(unit);
       return invents && /^[A-Z_][A-Z0-9_]*$/.test(type.name) ? atom(`s0_OF_${type.name}`) : new Unknown();
     case "Set":
       return setOf(inner(type.element));
@@ -27,6 +29,6 @@ export function shapeOfType(type: Type, invents = false, isKey = false): Unknown
     case "record":
       return recordOf([...type.fields].map(([name, field]) => [name, inner(field)]));
     case "variant":
-      return new Unknown();
+      return taggedOf([...type.fields].map(([tag, value]) => [tag, inner(value)]));
   }
 }

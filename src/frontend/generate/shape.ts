@@ -2,7 +2,11 @@ import { booleanSet, makeSet, printValue, type SetValue, type Value } from "../.
 import { isBoolean, isTuple, type Variant } from "../types/state-type.ts";
 
 /** The variant that all uses of a value have so far, or their conflict. */
-type Shape = (Variant<Unknown, Unknown> & { readonly layouts?: readonly Layout[] }) | { readonly kind: "several" };
+type Shape =
+  | (Variant<Unknown, Unknown> & { readonly layouts?: readonly Layout[] })
+  /** A value of Apalache's module Variants, with the shape of each tag's value. */
+  | { readonly kind: "tagged"; readonly cases: ReadonlyMap<string, Unknown> }
+  | { readonly kind: "several" };
 
 /** The fields of one record constructor or annotation, each with the strings that it is given there, if those are known.
  *  Records with different fields have one shape, as in Apalache's old type system; their layouts tell them apart. */
@@ -61,6 +65,11 @@ function join(p: Shape, q: Shape): Shape {
     ]);
   if (p.kind === "record" && q.kind === "record" && isTuple(p) === isTuple(q))
     if (!isTuple(p) || (admits(p, q) && admits(q, p))) return joinRecords(p, q);
+  if (p.kind === "tagged" && q.kind === "tagged")
+    return joined(
+      { kind: "tagged", cases: new Map([...p.cases, ...q.cases]) },
+      [...p.cases].map(([tag, value]) => [value, q.cases.get(tag) ?? value]),
+    );
   const [first, second] = [itemsOf(p), itemsOf(q)];
   if (first === null || second === null) return joinMixed(p, q) ?? joinMixed(q, p) ?? { kind: "several" };
   const element = new Unknown(); // tuples of different lengths are sequences
@@ -120,6 +129,9 @@ export const integer = (...seen: readonly number[]): Unknown => new Unknown({ ki
 export const atom = (...seen: readonly Value[]): Unknown => new Unknown({ kind: "finite", values: makeSet(seen) });
 
 export const functionOf = (keys: Unknown, range: Unknown): Unknown => new Unknown({ kind: "function", keys, range });
+
+export const taggedOf = (cases: readonly (readonly [string, Unknown])[]): Unknown =>
+  new Unknown({ kind: "tagged", cases: new Map(cases) });
 
 export function recordOf(fields: readonly (readonly [Value, Unknown])[], isOpen = false): Unknown {
   const layout = new Map(fields.map(([key, field]) => [key, stringsIn(field)]));

@@ -12,8 +12,9 @@ import { negativeParts } from "./negative-parts.ts";
 import { countNewStrings, omitsValues } from "./new-strings.ts";
 import type { StateType } from "../types/state-type.ts";
 import { type Described, describeType } from "./describe-type.ts";
-import { resolveType } from "./resolve-type.ts";
+import { type Extent, resolveType } from "./resolve-type.ts";
 import { shapeOfType } from "./shape-of-type.ts";
+import type { Value } from "../../core/value/index.ts";
 import type { Types } from "../../core/trace/type.ts";
 
 /** What `Gen` stands for. */
@@ -22,15 +23,16 @@ export interface Generated {
   /** The problem with fewer integers: those that the spec writes where the values of Gen have integers. It is the same one
    *  if `ranges` hold in all initial states of `problem`. Null where there is no such difference. */
   readonly near: { readonly problem: Problem; readonly ranges: readonly Check[] } | null;
-  /** The problem in which a Gen is an error if its set omits strings or function keys. Null if no set does. */
+  /** The problem in which a Gen is an error if its set may omit values (`omitsValues`). Null if no set does. */
   readonly strict: Problem | null;
   readonly diagnostics: readonly Diagnostic[];
 }
 
 /** The problem in which every `Gen(n)` that is chosen from a known shape is a choice from the set of its values of up
  *  to n elements, with a note for each that says so. Where no shape is found, evaluating `Gen` says why. `types`:
- *  returns the annotations of variables, which count only where the uses alone give no shape, or less structure. */
-export function withGenerators(problem: Problem, types?: () => Types): Generated {
+ *  returns the annotations of variables, which count only where the uses alone give no shape, or less structure.
+ *  `more`: further strings and integer keys to generate. */
+export function withGenerators(problem: Problem, types?: () => Types, more: readonly Value[] = []): Generated {
   const { program } = problem;
   if (!program.definitions.some((d) => isGenerator(program, d.id)))
     return { problem, near: null, strict: null, diagnostics: [] };
@@ -42,7 +44,7 @@ export function withGenerators(problem: Problem, types?: () => Types): Generated
   const fresh = freshLocals(program, checked);
   const describe = (generator: Generator, how: { readonly near: boolean; readonly any?: true }): Described | string => {
     const [size] = generator.arguments;
-    const type = typeOf(generator, inferences, how.near);
+    const type = typeOf(generator, inferences, { isNear: how.near, more });
     const maxSize = size.kind === "lambda" || how.any === true ? undefined : size;
     return typeof type === "string" ? type : describeType(program, type, { maxSize, span: generator.span }, fresh);
   };
@@ -54,12 +56,12 @@ export function withGenerators(problem: Problem, types?: () => Types): Generated
     return set.expr;
   });
   const isPartial = (generator: Generator): boolean => {
-    const type = typeOf(generator, inferences, false);
+    const type = typeOf(generator, inferences, { isNear: false, more });
     return typeof type !== "string" && omitsValues(type);
   };
   const strict = [...diagnostics.keys()].some(isPartial)
     ? replaced(problem, fresh, (generator) => {
-        const set = isPartial(generator) ? "it has strings or keys" : describe(generator, { near: false });
+        const set = isPartial(generator) ? "it has strings, keys or fields" : describe(generator, { near: false });
         return typeof set === "string" ? refusal(generator, set) : set.expr;
       })
     : null;
@@ -68,10 +70,14 @@ export function withGenerators(problem: Problem, types?: () => Types): Generated
 
 /** Returns the first inferred type that has the structure of the annotation, or else the first of any. The inferences
  *  from the third on use the annotations. */
-function typeOf(generator: Generator, inferences: readonly Inference[], isNear: boolean): StateType | string {
+function typeOf(
+  generator: Generator,
+  inferences: readonly Inference[],
+  extent: Omit<Extent, "newStrings">,
+): StateType | string {
   const newStrings = countNewStrings(generator.arguments[0]);
   const shapes = inferences.map((inference) => inference.generated(generator));
-  const found = shapes.map((shape) => resolveType(shape, { isNear, newStrings }));
+  const found = shapes.map((shape) => resolveType(shape, { ...extent, newStrings }));
   const annotated = shapes.at(2);
   return (
     found.find((one, i) => typeof one !== "string" && annotated !== undefined && coversShape(shapes[i], annotated)) ??
@@ -87,10 +93,10 @@ function nearProblem(
   fresh: () => LocalId,
   describe: (generator: Generator, how: { readonly near: boolean; readonly any?: true }) => Described | string,
 ): Generated["near"] {
-  const { program, init, next, checks, liveness } = problem;
+  const { program, init, next, fairness, checks, liveness } = problem;
   if (init === null || next === null) return null;
   const ofInit = within(program, [init]);
-  const elsewhere = within(program, [next, ...[...checks, ...liveness].map((named) => named.expr)]);
+  const elsewhere = within(program, [next, ...fairness, ...[...checks, ...liveness].map((named) => named.expr)]);
   const ranges = new Map<string, Check>();
   let isEqual = true;
   const near = replaced(problem, fresh, (generator, equal) => {

@@ -7,6 +7,7 @@ import { type Generated, withChoose, withGenerators, withGuesses } from "../gene
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Types } from "../../core/trace/type.ts";
 import type { Lowered } from "../lower/lowered.ts";
+import type { Value } from "../../core/value/index.ts";
 import { annotatedTypes } from "./annotated-types.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 import { missingConfig } from "./find-model.ts";
@@ -22,6 +23,8 @@ import { applyMutation, comparingSteps } from "../mutation/apply-mutation.ts";
 export interface Abilities {
   readonly traceInvariants?: boolean;
   readonly generators?: boolean;
+  /** Strings and integer keys that `Gen` makes besides its own. */
+  readonly generatedValues?: readonly Value[];
   readonly checks?: readonly ("POSTCONDITION" | "_POSSIBLE")[];
   /** "skip" sets `skipsUndefined` in the problem's program. */
   readonly undefinedValues?: "error" | "skip" | undefined;
@@ -37,7 +40,7 @@ export interface Posed {
   readonly generated: boolean;
   /** The same problem with fewer integers to choose from. It is valid if `ranges` hold for all that Init generates. */
   readonly near: Generated["near"];
-  /** The same problem, in which a `Gen` that omits strings or keys is an error. */
+  /** The same problem, in which a `Gen` that may omit values is an error. */
   readonly strict: Generated["strict"];
   /** The diagnostics of the model and of its configuration. */
   readonly diagnostics: readonly Diagnostic[];
@@ -75,7 +78,9 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
   const { problem, constantInit } = withFreeConstants(checked, lowered, request.constantInit);
   const types = (): Types => model.quint?.types ?? model.types ?? annotatedTypes(lowered, model.sources).types;
   const generated =
-    can.generators === true ? withGenerators(problem, types) : { problem, near: null, strict: null, diagnostics: [] };
+    can.generators === true
+      ? withGenerators(problem, types, can.generatedValues)
+      : { problem, near: null, strict: null, diagnostics: [] };
   const { near, strict } = generated;
   const restrict = (p: Problem): Problem =>
     startingWith(

@@ -6,14 +6,17 @@ import { partsUnderEnabled } from "../../frontend/generate/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
 /**
- * `Gen` offers only some strings and function keys, so an action may be disabled for lack of another one. Returns
- * `unknown` in place of a counterexample that may depend on this. `strict` is the problem in which every such `Gen` is
- * an error; it is null if there is none.
+ * `Gen` offers only some strings, function keys and record fields, so an action may be disabled for lack of another
+ * one. Returns `unknown` in place of a counterexample or an unmet _POSSIBLE that may depend on this. `strict` is the
+ * problem in which every such `Gen` is an error; it is null if there is none.
  */
 export function confirmGenerated(verdict: Verdict, strict: Problem | null): Verdict {
-  if (strict === null || !isCounterexample(verdict)) return verdict;
+  if (strict === null) return verdict;
   const unknown = (detail: string): Verdict => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
-  const doubt = "unless Gen makes strings or keys that were not tried";
+  const doubt = "unless Gen makes strings, keys or fields that were not tried";
+  if (verdict.kind === "assumption" && verdict.diagnostic.code === "E538")
+    return unknown(`nothing makes ${verdict.name} true, as _POSSIBLE requires, ${doubt}`);
+  if (!isCounterexample(verdict)) return verdict;
   if (asksIfEnabled(verdict, strict))
     return unknown(`there is a counterexample, ${doubt}: it depends on whether an action with Gen is enabled`);
   if (verdict.kind === "deadlock" && !isBlockedBeforeGen(verdict, strict))

@@ -1,0 +1,88 @@
+// Gen makes only values of the right type, and no error depends on the values that it leaves out.
+import { expect, test } from "vitest";
+import { explain } from "../../../src/api/explain.ts";
+import { replay } from "../../../src/api/replay.ts";
+import type { Model } from "../../../src/frontend/model/index.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { bounded } from "../../../src/portfolio/commands/bounded.ts";
+
+const r = String.raw;
+const steps = "INIT Init NEXT Next";
+
+/** The definitions are behind an INSTANCE. `type` annotates x unless it is empty. */
+function modelOf(type: string, definitions: readonly string[], config: string, states: readonly unknown[] = []): Model {
+  const variables = `CONSTANT N\nVARIABLES\n${type === "" ? "" : `\\* @type: ${type};\n`}x, y`;
+  const head = "EXTENDS Integers, Sequences, Option";
+  const files = {
+    "Inner.tla": ["---- MODULE Inner ----", head, variables, ...definitions, "===="].join("\n"),
+    "Outer.tla": `---- MODULE Outer ----\n${variables}\nINSTANCE Inner\n====`,
+    "Outer.cfg": `${config} CONSTANT N = {N_a, N_b}`,
+    "saved.itf.json": JSON.stringify({ vars: ["x", "y"], states: states.map((x) => ({ x, y: 0 })) }),
+  };
+  return readModel({ spec: "Outer.tla" }, memoryHost(files));
+}
+
+const verdictOf = async (...args: Parameters<typeof modelOf>) =>
+  (await bounded(modelOf(...args), { length: 2, workers: 1 })).verdict;
+
+const generated = ["Init == x = Gen(2) /\\ y = 0", "Next == UNCHANGED <<x, y>>"];
+
+test.each([
+  [
+    "holds",
+    "A(Bool) | B(Bool)",
+    r`VariantTag(x) \in {"A", "B"} /\ (x = Variant("A", TRUE) => VariantGetUnsafe("A", x))`,
+  ],
+  ["violated", "A(Bool) | B(Str)", r`x = Variant("A", VariantGetOrElse("A", x, TRUE))`],
+  ["holds", "Set(A(Bool) | B(Str))", r`x = {} \/ VariantFilter("A", x) # {} \/ VariantFilter("B", x) # {}`],
+  ["violated", "Set(A(Bool) | B(Str))", r`VariantFilter("A", x) = {} \/ VariantFilter("B", x) \subseteq {"k"}`],
+  ["holds", "Some(Bool) | None(UNIT)", r`IsSome(x) \/ x = None`],
+  ["holds", "", r`x \in {None, Some(TRUE), Some(FALSE)}`],
+  ["violated", "", r`x \in N => x = CHOOSE n \in N : TRUE`],
+  ["holds", "", r`x \in N \/ y = 0`],
+])("%s for the type '%s': %s", async (expected, type, inv) => {
+  expect((await verdictOf(type, [...generated, `Inv == ${inv}`], `${steps} INVARIANT Inv`)).kind).toBe(expected);
+});
+
+test.each([
+  ["a longer tuple", "", "<<TRUE>>", r`x' = Gen(3) /\ x'[1] /\ x' # x`],
+  ["another field", "", "0", r`LET g == Gen(1) IN g.a /\ x' = x /\ "b" \in DOMAIN g`],
+  ["another key", "Str -> Bool", "[a |-> TRUE]", r`x' = Gen(3) /\ x'["a"] /\ x' # x`],
+])("a step that needs %s is not a deadlock", async (_, type, start, next) => {
+  const verdict = await verdictOf(type, [r`Init == x = ${start} /\ y = 0`, r`Next == y' = y /\ ${next}`], steps);
+  expect(verdict).toMatchObject({ detail: expect.stringContaining("a deadlock, unless Gen") });
+});
+
+test("a behaviour is not fair for lack of the integers that Init does not need", async () => {
+  const definitions = [
+    r`Init == x = Gen(1) /\ x \in {0, 1} /\ y = 0`,
+    r`Fair == y' = Gen(1) /\ y' = 7 * 8 /\ UNCHANGED x`,
+    r`Spec == Init /\ [][y' = 7 * 8 /\ UNCHANGED x]_<<x, y>> /\ WF_y(Fair)`,
+    "Live == <>(y # 0)",
+  ];
+  expect((await verdictOf("Int", definitions, "SPECIFICATION Spec PROPERTY Live")).kind).toBe("unknown");
+});
+
+test("a state is not impossible for lack of keys", async () => {
+  const definitions = [generated[0], r`Next == y = 1 /\ UNCHANGED <<x, y>>`, r`Far == \E k \in DOMAIN x : k > 50 * 50`];
+  const verdict = await verdictOf("Int -> Bool", definitions, `${steps} CHECK_DEADLOCK FALSE _POSSIBLE Far`);
+  expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining("_POSSIBLE requires, unless Gen") });
+});
+
+test.each([
+  ["accepted", "Str", "FRESH1"],
+  ["accepted", "Set(NODE)", { "#set": ["FRESH0_OF_NODE"] }],
+  ["accepted", "Int -> Str", { "#map": [[77, "FRESH1"]] }],
+  ["accepted", "Str -> Bool", { "#map": [["FRESH1", true]] }],
+  ["rejected", "Set(Str)", { "#set": ["more", "than", "two"] }],
+])("a trace with other strings and keys is %s for the type %s", async (kind, type, value) => {
+  const answer = await replay(modelOf(type, generated, steps, [value]), { trace: "saved.itf.json" });
+  expect(answer).toMatchObject({ replay: { kind } });
+});
+
+test("a saved trace does not end in a deadlock for lack of strings", async () => {
+  const definitions = [r`Init == x = "a" /\ y = 0`, r`Next == x' = Gen(1) /\ Len(x') > 5 /\ y' = y`];
+  const answer = await explain(modelOf("Str", definitions, steps, ["a"]), { trace: "saved.itf.json" });
+  expect(answer).toMatchObject({ verdict: { detail: expect.stringContaining("a deadlock, unless Gen") } });
+});
