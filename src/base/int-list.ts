@@ -24,6 +24,11 @@ export class IntList {
     this.#words[this.length++] = word;
   }
 
+  /** The memory of the list until the next `push`; it may be longer than the list. */
+  get buffer(): Int32Array {
+    return this.#words;
+  }
+
   /** The words so far, in memory of the list. */
   words(): Int32Array {
     return this.#words.subarray(0, this.length);

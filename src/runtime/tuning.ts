@@ -14,6 +14,17 @@ export const ticks = {
   permutedPoint: 8,
   /** One lookup of a memoized expression. */
   memo: 6,
+  /** Learned steps: one step without its checks, four lookups or edges in decision trees, and a new leaf. */
+  knownStep: 10,
+  treeEdges: 4,
+  treeLeaf: 80,
+  /** One slot of a vector that is looked up or compared by value, a new value in one, and a function that is built. */
+  slot: 3,
+  slotValue: 40,
+  builtPart: 6,
+  /** The evaluation of one instance of an action or a check, apart from its formula, and one reported read. */
+  instance: 60,
+  trackedRead: 3,
   /** One level of a breadth-first search, apart from its states. */
   level: 200,
   /** One lookup in the file of spilled fingerprints, from the page cache. */
@@ -176,6 +187,40 @@ export const tuning = {
     missTicks: 200,
     /** Members that a lazy set remembers, a power of two: the values of a variable in a stretch of the queue. */
     members: 512,
+  },
+
+  learning: {
+    /** The most memory of one thread, and the share of the budget for all threads. */
+    maxBytes: 32 * 2 ** 20,
+    share: 1 / 16,
+    /** The bytes charged for an interned value, and for each of its elements. */
+    valueBytes: 160,
+    elementBytes: 12,
+    /** A variable is split into at most so many slots, through so many levels of functions. */
+    maxElements: 64,
+    maxDepth: 3,
+    /** A variable with more slots is queued through the dictionary, which is slower but takes less memory. */
+    maxWrittenSlots: 16,
+    /** The instances that quantifiers may make of one formula, and the ticks for evaluating one of their sets. */
+    maxCopies: 40,
+    constantTicks: 50_000,
+    /** A state with more steps, in words, is expanded in the ordinary way. */
+    maxStepWords: 1 << 16,
+    /** A miss adds this to the debt of a tree, and a hit pays 1. With too much debt, the tree is bypassed for a pause. */
+    missWeight: 2,
+    maxDebt: 2048,
+    firstPause: 4096,
+    /** The ticks of ordinary expansion before learning begins, since it compiles the spec again. */
+    warmUp: 3_000_000,
+    /** The ticks that learning may lose before it pauses: at first, and after it has paid off. */
+    firstCredit: 2_000_000,
+    maxCredit: 20_000_000,
+    /** It must take less than this fraction of the ordinary work. */
+    margin: 0.8,
+    /** The ticks of the first pause, for each tick of credit. */
+    pausePerCredit: 40,
+    /** One in so many states is evaluated again; more of the first ones are. */
+    checkInterval: 1024,
   },
 
   bfs: {

@@ -31,6 +31,29 @@ export interface Visitor {
   way(): readonly State[];
 }
 
+/** The steps from a state, where they are known without evaluating Next. All but `next` are about the current step. */
+export interface KnownSteps {
+  /** Moves to the following step, and returns its label; -1 after the last. */
+  next(): number;
+  /** The states between the actions of compositions so far. */
+  readonly between: number;
+  source(): State;
+  successor(): State;
+  /** Null if it is not known. */
+  isWithinConstraints(): boolean | null;
+  /** True if all action properties are known to hold. */
+  satisfiesProperties(): boolean;
+  /** True if all invariants are known to hold. */
+  satisfiesInvariants(): boolean;
+}
+
+/** Like `Visitor`, for the successor of the current known step. */
+export interface KnownVisitor {
+  enterKnown(): boolean;
+  keepKnown(): void;
+  leaveOutKnown(): void;
+}
+
 /** Thrown through the evaluator to end a search with an error. */
 class ErrorFound {
   readonly claim: Claim;
@@ -127,8 +150,49 @@ export class Expander {
     const before = this.#generated;
     const distinct = this.#distinct;
     const wrong = this.#search(level, () => evaluator.visitSuccessors(next, state, this.#dropping(this.#successor)));
-    const isDead = this.#generated === before;
-    this.#countBetween(evaluator.between - between);
+    return this.#conclude(wrong, before, distinct, evaluator.between - between);
+  }
+
+  /** Like `expand`. A step that is not known to pass a check is evaluated as there, so the errors are the same. */
+  expandKnown(steps: KnownSteps, visitor: KnownVisitor, level: number): Claim | null {
+    spend(ticks.knownStep);
+    const before = this.#generated;
+    const distinct = this.#distinct;
+    const wrong = this.#search(level, () => {
+      for (let label = steps.next(); label >= 0; label = steps.next()) this.#knownStep(steps, visitor, label);
+    });
+    return this.#conclude(wrong, before, distinct, steps.between);
+  }
+
+  #knownStep(steps: KnownSteps, visitor: KnownVisitor, label: number): void {
+    const isKept = steps.isWithinConstraints();
+    if (isKept === null || !steps.satisfiesProperties()) {
+      this.#state = steps.source();
+      return this.#successor(steps.successor(), label);
+    }
+    const { facts } = this.#tools;
+    spend(ticks.knownStep);
+    this.#countStep(label);
+    facts.level = this.#level + 1;
+    this.#cut ||= !isKept;
+    if (!isKept) visitor.leaveOutKnown();
+    let isNew: boolean;
+    try {
+      isNew = isKept && visitor.enterKnown();
+    } catch (error) {
+      throw asViewError(error);
+    }
+    if (isNew) this.#countNew(label);
+    if ((isNew || !isKept) && !steps.satisfiesInvariants()) this.#judgeInvariants(steps.successor());
+    facts.level = this.#level;
+    if (isNew) visitor.keepKnown();
+  }
+
+  /** Ends the expansion of a state, given the counts from before it. */
+  #conclude(wrong: Claim | null, generated: number, distinct: number, between: number): Claim | null {
+    const { problem } = this.#tools;
+    const isDead = this.#generated === generated;
+    this.#countBetween(between);
     if (wrong !== null) return wrong;
     const degree = this.#distinct - distinct;
     this.#degrees[degree] = (this.#degrees[degree] ?? 0) + 1;
@@ -221,15 +285,20 @@ export class Expander {
 
   #tally(about: "state" | "step", state: State, next: State | null): void {
     const counts = this.#timesTrue;
-    this.#possible.forEach((check, i) => {
+    for (let i = 0; i < counts.length; i++) {
+      const check = this.#possible[i];
       if (check.about === about)
         counts[i] = (counts[i] ?? 0) + (this.#judge.holds(check, state, next, this.#fail) ? 1 : 0);
-    });
+    }
   }
 
   #count(state: State, label: number): void {
     spend(ticks.state + state.length * ticks.variable);
     if (this.#needsBehaviour) this.#checked = state.slice();
+    this.#countStep(label);
+  }
+
+  #countStep(label: number): void {
     this.#generated++;
     if ((this.#generated & 1023) === 0) this.#poll();
     this.#taken[label] = (this.#taken[label] ?? 0) + 1;
@@ -248,9 +317,13 @@ export class Expander {
     } catch (error) {
       throw asViewError(error);
     }
+    this.#countNew(label);
+    return true;
+  }
+
+  #countNew(label: number): void {
     this.#distinct++;
     this.#found[label] = (this.#found[label] ?? 0) + 1;
-    return true;
   }
 
   #judgeInvariants(state: State): void {

@@ -11,7 +11,10 @@ export interface SearchTools {
   readonly problem: Problem;
   readonly evaluator: Evaluator;
   /** Creates another evaluator with the same facts and output, but its own registers. */
-  readonly evaluatorFor: (program: Program, options: Pick<EvaluatorOptions, "sampler" | "onTest">) => Evaluator;
+  readonly evaluatorFor: (
+    program: Program,
+    options: Pick<EvaluatorOptions, "sampler" | "onTest" | "reads">,
+  ) => Evaluator;
   readonly identity: StateIdentity;
   readonly facts: Facts;
   /** Evaluates something a second time, without repeating its Print output. */
@@ -44,6 +47,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     createEvaluator(program, {
       ...surroundings,
       ...options,
+      warn: options.reads === undefined ? settings.warn : undefined, // such an evaluation is repeated if it warns
       print: (text) => {
         if (mutes === 0) settings.print?.(text);
       },

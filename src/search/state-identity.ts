@@ -1,6 +1,6 @@
 import type { Evaluator } from "../eval/explicit/index.ts";
 import type { NamedExpr } from "../core/ir/ir.ts";
-import { fingerprint } from "../core/value/hash.ts";
+import { StateHasher } from "../core/value/hash.ts";
 import { legacyFingerprint } from "../core/value/legacy-hash.ts";
 import type { Value } from "../core/value/value.ts";
 import { LegacySymmetricHash } from "../transforms/symmetry/legacy-symmetric-hash.ts";
@@ -15,6 +15,9 @@ export class StateIdentity {
   readonly words = new Int32Array(2);
   /** Whether the fingerprints are those of a checkpoint of format 1. */
   readonly isLegacy: boolean;
+  /** Whether a fingerprint is that of the whole state, as in NOTE(hash). */
+  readonly isPlain: boolean;
+  readonly #hasher = new StateHasher();
   readonly #evaluator: Evaluator;
   readonly #view: NamedExpr | null;
   readonly #symmetry: SymmetricHash | LegacySymmetricHash | null;
@@ -24,6 +27,7 @@ export class StateIdentity {
     this.isLegacy = isLegacy;
     this.#evaluator = evaluator;
     this.#view = view;
+    this.isPlain = view === null && symmetry.length === 0 && !isLegacy;
     const Hash = isLegacy ? LegacySymmetricHash : SymmetricHash;
     this.#symmetry = symmetry.length === 0 ? null : new Hash([new Map(), ...symmetry]);
   }
@@ -44,6 +48,6 @@ export class StateIdentity {
 
   #fingerprint(values: readonly Value[], into: Int32Array): void {
     if (this.isLegacy) legacyFingerprint(values, into);
-    else fingerprint(values, into, 0);
+    else this.#hasher.fingerprint(values, into);
   }
 }

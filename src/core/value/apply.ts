@@ -30,8 +30,18 @@ export function indexOfKey(f: FunctionValue, argument: Value): number {
   if (f.keys.length <= 8 || typeof argument !== "object" || !(f instanceof FunctionNode))
     return indexOfSorted(f.keys, argument);
   let index = FunctionNode.index(f);
-  if (index === null) FunctionNode.keepIndex(f, (index = new ListIndex(f.keys)));
+  if (index === null) FunctionNode.keepIndex(f, (index = indexOfDomain(f.keys)));
   return index.find(argument);
+}
+
+/** Functions that are built over one set share its list. */
+let recentDomains: readonly { readonly keys: readonly Value[]; readonly index: ListIndex }[] = [];
+
+function indexOfDomain(keys: readonly Value[]): ListIndex {
+  for (const recent of recentDomains) if (recent.keys === keys) return recent.index;
+  const index = new ListIndex(keys);
+  recentDomains = [{ keys, index }, ...recentDomains.slice(0, 7)];
+  return index;
 }
 
 /** The position of an element, or -1. */

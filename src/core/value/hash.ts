@@ -46,6 +46,9 @@ const seeds = {
   function: [0x4cf5ad43, 0x59f111f1],
 } as const;
 
+/** The hash of a function, sequence or record without the terms of its entries. */
+export const functionSeed = seeds.function;
+
 /** Returns the first word of the hash, which serves hash tables; computed once for composite values. */
 export function hashValue(value: Value): number {
   switch (typeof value) {
@@ -77,6 +80,48 @@ export const knownHash = (value: Value): number => (value instanceof Hashed ? Ha
 export function fingerprint(values: readonly Value[], into: Int32Array | Uint32Array, at: number): void {
   into[at] = hashTuple(values);
   into[at + 1] = second;
+}
+
+/** Computes the fingerprints of a series of states, and hashes only the variables that differ from the last state. */
+export class StateHasher {
+  readonly #values: Value[] = [];
+  /** The two words of each variable's term. */
+  #terms = new Int32Array(0);
+
+  fingerprint(values: readonly Value[], into: Int32Array): void {
+    const last = this.#values;
+    if (last.length > values.length || this.#terms.length < 2 * values.length) {
+      last.length = 0;
+      this.#terms = new Int32Array(2 * values.length);
+    }
+    const terms = this.#terms;
+    let a: number = seeds.function[0];
+    let b: number = seeds.function[1];
+    for (let i = 0; i < values.length; i++) {
+      const value = values[i];
+      if (i === last.length || value !== last[i]) {
+        terms[2 * i] = hashEntry(hashNumber(i + 1), second, hashValue(value), second);
+        terms[2 * i + 1] = second;
+        last[i] = value;
+      }
+      a = (a + terms[2 * i]) | 0;
+      b = (b + terms[2 * i + 1]) | 0;
+    }
+    into[0] = a;
+    into[1] = b;
+  }
+}
+
+/** Gives `made` the hash of the function `from` with `after` in the place of `before`, under `key`. */
+export function hashReplaced(made: Value, from: Value, key: Value, before: Value, after: Value): void {
+  const keyFirst = hashValue(key);
+  const keySecond = second;
+  let a = hashValue(from);
+  let b = second;
+  a = (a - hashEntry(keyFirst, keySecond, hashValue(before), second)) | 0;
+  b = (b - second) | 0;
+  a = (a + hashEntry(keyFirst, keySecond, hashValue(after), second)) | 0;
+  if (made instanceof Hashed) Hashed.store(made, a, (b + second) | 0);
 }
 
 /** Both words of the hashes of 0, 1, 2 and so on: most integers and indexes are small. */

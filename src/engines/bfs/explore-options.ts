@@ -1,4 +1,5 @@
-import type { Budget, ThreadGrant } from "../../runtime/index.ts";
+import { type Budget, type ThreadGrant, tuning } from "../../runtime/index.ts";
+import type { LearningOptions } from "./learned/learner.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { SearchStatistics } from "../../search/counters.ts";
@@ -20,6 +21,8 @@ export interface ExploreOptions {
   readonly secondsAlone?: number;
   /** Share every level, from the first on and in small batches. It is slower, and tests the threads on small models. */
   readonly eagerThreads?: boolean;
+  /** For tests of NOTE(learning): evaluate every step, or learn from the start and whether it pays or not. */
+  readonly learning?: "off" | "eager";
   /** In a portfolio: how many of the `workers` may work. The work of all of them is then counted. */
   readonly grant?: ThreadGrant;
   /** In a portfolio: the limit of memory and disk together, unless the levels are slowing or converging. */
@@ -48,6 +51,12 @@ export interface ExploreOptions {
   readonly maxViolations?: number;
   /** Takes the violations so far, each time that their number has doubled. */
   readonly onViolations?: (report: ExploreResult) => void;
+}
+
+/** Returns how each thread learns its steps; null if it does not. A profile must see every evaluation. */
+export function learningOf({ learning, budget, workers, profiler }: ExploreOptions): LearningOptions | null {
+  const maxBytes = Math.min(tuning.learning.maxBytes, (budget.memoryBytes * tuning.learning.share) / workers);
+  return learning === "off" || profiler !== undefined ? null : { maxBytes, isEager: learning === "eager" };
 }
 
 /** Who wants to know as soon as nothing is wrong within so many steps; the search goes on. Not told with a VIEW, nor where

@@ -1,11 +1,15 @@
 import { Asymmetry } from "../../eval/explicit/index.ts";
 import type { Value } from "../../core/value/value.ts";
 import type { Counts } from "../../search/counters.ts";
-import { Expander, type State, type Visitor } from "../../search/expander.ts";
+import { Expander, type KnownVisitor, type State, type Visitor } from "../../search/expander.ts";
 import type { ExploreOptions } from "./explore-options.ts";
 import type { Claim, Finding } from "../../search/finding.ts";
 import type { FingerprintSet } from "./fingerprint-set.ts";
 import { ByteWriter } from "./byte-writer.ts";
+import { Learner, type LearningOptions } from "./learned/learner.ts";
+import { isLearnable } from "./learned/learning-plan.ts";
+import type { StepCursor } from "./learned/step-cursor.ts";
+import { invariant } from "../../base/invariant.ts";
 import { LimitReached } from "../../runtime/index.ts";
 import { writeLink } from "./predecessors.ts";
 import { IntList } from "../../base/int-list.ts";
@@ -30,13 +34,15 @@ export interface ExplorerParts {
   readonly pathTo?: (position: number) => readonly number[];
   readonly maxViolations: ExploreOptions["maxViolations"];
   readonly eagerThreads: ExploreOptions["eagerThreads"];
+  /** Null: every step is evaluated. */
+  readonly learning: LearningOptions | null;
   readonly onState?: ExploreOptions["onState"];
   readonly onLeftOut?: ExploreOptions["onLeftOut"];
 }
 
 /** The part of a breadth-first search that runs in each of its threads: expands the states of batches, and packs those
  *  that are new. */
-export class Explorer implements Visitor {
+export class Explorer implements Visitor, KnownVisitor {
   /** The violations that it has continued after; the caller removes them. */
   readonly violations: Violation[] = [];
   readonly onViolation: Visitor["onViolation"];
@@ -47,6 +53,9 @@ export class Explorer implements Visitor {
   readonly #reader = new BatchReader();
   readonly #edges = new IntList();
   readonly #current: Value[];
+  readonly #learner: Learner | null;
+  /** The steps of the state that is expanded, if they are learned. */
+  #learned: StepCursor | null = null;
   /** The position of the state that is expanded. */
   #parent = -1;
   /** Steps to the states that are found. */
@@ -62,6 +71,8 @@ export class Explorer implements Visitor {
     this.onViolation = parts.maxViolations === undefined ? undefined : this.#collector(parts.maxViolations);
     this.#expander = new Expander(tools, this, look, thread);
     this.#batches = new BatchWriter(parts.codec, parts.eagerThreads);
+    const { learning, codec } = parts;
+    this.#learner = learning !== null && isLearnable(tools.problem) ? new Learner(tools, codec, learning) : null;
     this.#current = tools.problem.program.variables.map(() => false);
   }
 
@@ -122,18 +133,18 @@ export class Explorer implements Visitor {
 
   /** Expands the next state of the batch, which is of the given level. */
   next(level: number): Finding | null {
-    const { codec, tools, thread } = this.#parts;
+    const { tools, thread } = this.#parts;
     const reader = this.#reader;
     const edges = this.#edges;
     reader.next();
-    codec.readState(reader.bytes, reader.at, this.#current);
     this.#parent++;
     this.#steps = level;
     tools.facts.shared.countExpanded(thread);
     const before = edges.length;
     edges.push(0);
     try {
-      const claim = this.#expander.expand(this.#current, level);
+      const claim = this.#expand(level);
+      this.#learner?.end();
       edges.set(before, edges.length - before - 1);
       return this.#finding(claim);
     } catch (thrown) {
@@ -141,11 +152,43 @@ export class Explorer implements Visitor {
     }
   }
 
+  #expand(level: number): Claim | null {
+    const { bytes, at } = this.#reader;
+    this.#learned = this.#learner?.stepsOf(bytes, at) ?? null;
+    if (this.#learned !== null) return this.#expander.expandKnown(this.#learned, this, level);
+    this.#parts.codec.readState(bytes, at, this.#current);
+    this.#learner?.observe(this.#current);
+    return this.#expander.expand(this.#current, level);
+  }
+
   enter(state: State): boolean {
-    const { set, thread, tools } = this.#parts;
-    const { facts, identity } = tools;
+    const { identity } = this.#parts.tools;
     identity.of(state);
-    const { words } = identity;
+    return this.#insert(identity.words);
+  }
+
+  enterKnown(): boolean {
+    const steps = this.#learned;
+    invariant(steps !== null, "known steps are learned");
+    return this.#parts.tools.identity.isPlain ? this.#insert(steps.words) : this.enter(steps.successor());
+  }
+
+  keepKnown(): void {
+    const steps = this.#learned;
+    invariant(steps !== null, "known steps are learned");
+    steps.codec.write(this.#batches.open(this.#last[0]), this.#parts.set.isNumbered); // a graph keeps all states
+    this.#batches.close();
+    writeLink(this.#links, this.#last[1], this.#last[2], this.#parent);
+    this.#parts.onState?.(steps.successor(), this.#steps);
+  }
+
+  leaveOutKnown(): void {
+    if (this.#learned !== null) this.#parts.onLeftOut?.(this.#learned.successor());
+  }
+
+  #insert(words: Int32Array): boolean {
+    const { set, thread, tools } = this.#parts;
+    const { facts } = tools;
     const fresh = set.isNumbered ? this.#found * facts.shared.threads + thread : 0;
     if (fresh > maxGraphIndex) throw new LimitReached("memory");
     const number = set.insert(words[0], words[1], fresh);

@@ -68,7 +68,7 @@ export class FingerprintSet {
     const slots = this.#shardOf(high);
     const mask = this.#mask;
     for (let i = (low << 1) & mask; ; i = (i + 2) & mask) {
-      let seen = Atomics.load(slots, i);
+      let seen = slots[i]; // a word is written once, so a plain read is either right or zero
       if (seen === 0) {
         seen = Atomics.compareExchange(slots, i, 0, low);
         if (seen === 0) {
@@ -78,7 +78,10 @@ export class FingerprintSet {
           return this.#isSpilled(low, high) ? -1 : number;
         }
       }
-      if (seen === low && secondWord(slots, i) === high) return this.isNumbered ? slots[mask + 1 + (i >> 1)] : -1;
+      if (seen !== low) continue;
+      // the number is visible only after an atomic read of the second word
+      const other = this.isNumbered || slots[i + 1] === 0 ? secondWord(slots, i) : slots[i + 1];
+      if (other === high) return this.isNumbered ? slots[mask + 1 + (i >> 1)] : -1;
     }
   }
 

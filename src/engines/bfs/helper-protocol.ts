@@ -1,3 +1,4 @@
+import type { LearningOptions } from "./learned/learner.ts";
 import type { Aspect } from "../../search/aspect.ts";
 import type { Counts } from "../../search/counters.ts";
 import type { Finding } from "../../search/finding.ts";
@@ -26,6 +27,7 @@ export interface HelperStart {
   /** See `StateStore`. */
   readonly maxOutputBytes: number;
   readonly maxDictionarySize: number;
+  readonly learning: LearningOptions | null;
   readonly recordsDataFiles: boolean;
   /** See `Checkpoint`. */
   readonly hasLegacyFingerprints: boolean;

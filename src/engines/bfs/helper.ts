@@ -65,6 +65,7 @@ class Helper {
       thread,
       maxViolations,
       eagerThreads: start.eagerThreads,
+      learning: start.learning,
       set: this.#set,
       codec: this.#codec,
       room: () => this.#waitForRoom(),

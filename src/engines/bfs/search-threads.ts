@@ -12,7 +12,7 @@ import type { QueuedBatch } from "./state-batches.ts";
 import type { Edges } from "./state-graph.ts";
 import type { StateStore } from "./state-store.ts";
 import type { Violation } from "./violations.ts";
-import type { BreadthFirstSettings } from "./explore-options.ts";
+import { type BreadthFirstSettings, learningOf } from "./explore-options.ts";
 
 /** A level with fewer states is not worth sharing with other threads. */
 const minSharedLevel = 1_000;
@@ -71,6 +71,7 @@ export class SearchThreads {
       pathTo: (position) => store.pathTo(position),
       maxViolations: settings.maxViolations,
       eagerThreads: settings.eagerThreads,
+      learning: learningOf(settings),
       onState: settings.onState,
       onLeftOut: settings.onLeftOut,
     });
@@ -253,6 +254,7 @@ export class SearchThreads {
         wantsGraph,
         maxViolations,
         eagerThreads,
+        learning: learningOf(this.#settings),
       };
       const storage = { maxOutputBytes, maxDictionarySize, recordsDataFiles: checkpoints !== undefined };
       this.helpers.start(

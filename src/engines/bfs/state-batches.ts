@@ -28,6 +28,7 @@ export class BatchWriter {
   readonly #writer = new ByteWriter();
   #batches: Batch[] = [];
   #count = 0;
+  #start = 0;
 
   /** `startsSmall`: the first batches hold 1, 2, 3, ... states, so that several threads can share a small level. */
   constructor(codec: StateCodec, startsSmall = false) {
@@ -36,20 +37,31 @@ export class BatchWriter {
   }
 
   add(state: number, values: readonly Value[]): void {
+    this.#codec.writeState(values, this.open(state));
+    this.close();
+  }
+
+  /** Begins a state; the caller writes its values, and calls `close`. */
+  open(state: number): ByteWriter {
     const writer = this.#writer;
     writer.count(state);
     writer.word(0);
-    const start = writer.at;
-    this.#codec.writeState(values, writer);
+    this.#start = writer.at;
+    return writer;
+  }
+
+  close(): void {
+    const writer = this.#writer;
+    const start = this.#start;
     writer.setWord(start - 4, writer.at - start);
     this.size++;
     const isFull = ++this.#count === statesPerBatch || (this.#startsSmall && this.#count > this.#batches.length);
-    if (isFull || writer.at >= bytesPerBatch) this.#close();
+    if (isFull || writer.at >= bytesPerBatch) this.#endBatch();
   }
 
   /** The batches since the last call, in the order of their states. */
   take(): readonly Batch[] {
-    this.#close();
+    this.#endBatch();
     const taken = this.#batches;
     this.#batches = [];
     this.size = 0;
@@ -57,7 +69,7 @@ export class BatchWriter {
     return taken;
   }
 
-  #close(): void {
+  #endBatch(): void {
     this.bytes += this.#writer.at;
     if (this.#count > 0) this.#batches.push({ bytes: this.#writer.take(), count: this.#count });
     this.#count = 0;

@@ -7,7 +7,9 @@ import {
   recordOfSorted,
   setOfSorted,
 } from "../../core/value/construct.ts";
-import type { Value } from "../../core/value/value.ts";
+import { domainList, rangeList } from "../../core/value/apply.ts";
+import { equalValues } from "../../core/value/compare.ts";
+import type { FunctionValue, RecordValue, TupleValue, Value } from "../../core/value/value.ts";
 import { ByteReader, ByteWriter } from "./byte-writer.ts";
 import { Dictionary } from "./dictionary.ts";
 import { ForeignLog, type LogPages, ValueLog } from "./value-log.ts";
@@ -28,6 +30,8 @@ const tag = {
   model: 138,
   functionWithKeys: 139,
 } as const;
+type Mapping = FunctionValue | RecordValue | TupleValue;
+
 const shortReferences = 1 << 14;
 
 /** Writes states as bytes and reads them again, in one thread of a search. A value of a thread's dictionary is written
@@ -43,6 +47,10 @@ export class StateCodec {
   /** What references stand for, by thread and entry. */
   readonly #known: (Value | undefined)[][];
   readonly #keyLists = new WeakMap<readonly Value[], number>();
+  /** For each variable, the value of the last state read if it was a reference, and that reference. Most successors
+   *  share it. */
+  readonly #recent: Value[] = [];
+  readonly #recentReferences: number[] = [];
   readonly #reader = new ByteReader(new Uint8Array(0), 0);
 
   /** `maxSize`: of the dictionary. `keepsLog`: also in a single thread, for checkpoints. Thread -1 only reads. */
@@ -78,7 +86,11 @@ export class StateCodec {
   }
 
   writeState(values: readonly Value[], writer: ByteWriter): void {
-    for (let i = 0; i < values.length; i++) this.#write(values[i], writer);
+    for (let i = 0; i < values.length; i++) {
+      const value = values[i];
+      if (value === this.#recent[i] && value !== false) this.writeReference(this.#recentReferences[i], writer);
+      else this.#write(value, writer);
+    }
   }
 
   /** Reads a state that begins at `at` into `values`; comes back with the end. */
@@ -86,8 +98,67 @@ export class StateCodec {
     const reader = this.#reader;
     reader.bytes = bytes;
     reader.at = at;
-    for (let i = 0; i < values.length; i++) values[i] = this.#read(reader);
+    for (let i = 0; i < values.length; i++) {
+      const reference = this.readReference(reader);
+      values[i] = reference < 0 ? this.#read(reader) : this.lookUp(reference);
+      this.#recent[i] = reference < 0 ? false : values[i];
+      this.#recentReferences[i] = reference;
+    }
     return reader.at;
+  }
+
+  /** Writes one value, and returns its reference; -1 if it has none. */
+  writeValue(value: Value, writer: ByteWriter): number {
+    const start = writer.at;
+    this.#write(value, writer);
+    return this.readReference(new ByteReader(writer.bytes, start));
+  }
+
+  readValue(reader: ByteReader): Value {
+    return this.#read(reader);
+  }
+
+  /** Reads a reference. Returns -1, and reads nothing, if the next value is written out. */
+  readReference(reader: ByteReader): number {
+    const first = reader.bytes[reader.at];
+    if ((first < 64 || first >= 128) && first !== tag.reference) return -1;
+    reader.at++;
+    return first === tag.reference ? reader.word() : ((first & 63) << 8) | reader.byte();
+  }
+
+  /** Writes the domain of a function, which its values must follow. */
+  writeHeader(value: Mapping, writer: ByteWriter): void {
+    if (value.kind === "tuple") {
+      writer.byte(tag.tuple);
+      return writer.count(value.elements.length);
+    }
+    if (value.kind === "record") {
+      writer.byte(tag.record);
+      return writer.count(this.#keys(value.fields) ?? this.#enter(makeTuple(value.fields)));
+    }
+    const keys = this.#keys(value.keys);
+    writer.byte(keys === null ? tag.functionWithKeys : tag.function);
+    if (keys === null) this.#writeList(value.keys, writer);
+    else writer.count(keys);
+  }
+
+  /** Reads the domain of a function that is written out, if it is that of `like`; otherwise it reads nothing. */
+  readHeader(like: Mapping, reader: ByteReader): boolean {
+    const start = reader.at;
+    if (reader.bytes[start] !== tag[like.kind]) return false;
+    reader.at++;
+    const count = reader.count();
+    const isSame = like.kind === "tuple" ? count === like.elements.length : this.#hasKeys(count, domainList(like));
+    if (!isSame) reader.at = start;
+    return isSame;
+  }
+
+  #hasKeys(reference: number, keys: readonly Value[]): boolean {
+    const list = this.#keyList(reference);
+    if (list === keys) return true;
+    if (list.length !== keys.length) return false;
+    for (let i = 0; i < keys.length; i++) if (!equalValues(list[i], keys[i])) return false;
+    return true;
   }
 
   #write(value: Value, writer: ByteWriter): void {
@@ -101,9 +172,9 @@ export class StateCodec {
         return this.#writeInteger(value, writer);
       default: {
         const known = this.#dictionary.referenceTo(value);
-        if (known >= 0) return this.#writeReference(known, writer);
+        if (known >= 0) return this.writeReference(known, writer);
         if (!this.#dictionary.admits(value)) return this.#writeWhole(value, writer);
-        return this.#writeReference(this.#enter(value), writer);
+        return this.writeReference(this.#enter(value), writer);
       }
     }
   }
@@ -117,7 +188,7 @@ export class StateCodec {
     writer.text(value.toString());
   }
 
-  #writeReference(reference: number, writer: ByteWriter): void {
+  writeReference(reference: number, writer: ByteWriter): void {
     if (reference < shortReferences) {
       writer.byte(64 | (reference >> 8));
       return writer.byte(reference & 255);
@@ -152,20 +223,11 @@ export class StateCodec {
         writer.byte(tag.model);
         return writer.text(value.name);
       case "set":
-      case "tuple":
-        writer.byte(tag[value.kind]);
+        writer.byte(tag.set);
         return this.#writeList(value.elements, writer);
-      case "record":
-        writer.byte(tag.record);
-        writer.count(this.#keys(value.fields) ?? this.#enter(makeTuple(value.fields)));
-        return this.#writeAll(value.values, writer);
-      case "function": {
-        const keys = this.#keys(value.keys);
-        writer.byte(keys === null ? tag.functionWithKeys : tag.function);
-        if (keys === null) this.#writeList(value.keys, writer);
-        else writer.count(keys);
-        return this.#writeAll(value.values, writer);
-      }
+      default:
+        this.writeHeader(value, writer);
+        return this.#writeAll(rangeList(value), writer);
     }
   }
 
@@ -196,7 +258,7 @@ export class StateCodec {
   #read(reader: ByteReader): Value {
     const first = reader.byte();
     if (first < 64) return first;
-    if (first < 128) return this.#lookUp(((first & 63) << 8) | reader.byte());
+    if (first < 128) return this.lookUp(((first & 63) << 8) | reader.byte());
     switch (first) {
       case tag.false:
         return false;
@@ -207,7 +269,7 @@ export class StateCodec {
       case tag.integer:
         return makeInteger(BigInt(reader.text()));
       case tag.reference:
-        return this.#lookUp(reader.word());
+        return this.lookUp(reader.word());
       case tag.set:
         return setOfSorted(this.#readList(reader));
       case tag.tuple:
@@ -244,12 +306,12 @@ export class StateCodec {
   }
 
   #keyList(reference: number): readonly Value[] {
-    const tuple = this.#lookUp(reference);
+    const tuple = this.lookUp(reference);
     invariant(typeof tuple === "object" && tuple.kind === "tuple", "a list of keys is kept as a tuple");
     return tuple.elements;
   }
 
-  #lookUp(reference: number): Value {
+  lookUp(reference: number): Value {
     const thread = reference % this.#threads;
     const entry = (reference - thread) / this.#threads;
     return this.#known[thread][entry] ?? this.#learnEntry(thread, entry, reference);

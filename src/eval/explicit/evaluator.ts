@@ -14,6 +14,7 @@ import { force, maxWithoutWitnesses } from "./runtime/force.ts";
 import { shown } from "./runtime/unlisted.ts";
 import { Machine, type Phase, type Registers, type Surroundings } from "./runtime/machine.ts";
 import { maxSetSize, type Outcome } from "./runtime/lazy.ts";
+import type { ReadObserver } from "./runtime/read-observer.ts";
 import type { Sampler } from "./runtime/sampler.ts";
 import { positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
@@ -27,6 +28,8 @@ export interface EvaluatorOptions extends Partial<Surroundings> {
   readonly profiler?: Profiler;
   /** Values that may be exchanged: Asymmetry is thrown where a result depends on their order. */
   readonly interchange?: Interchange | undefined;
+  /** Takes the reads of each evaluation; see NOTE(reads). Whatever depends on the order of values throws Asymmetry. */
+  readonly reads?: ReadObserver;
   /** Searches find some of the states, in random order. */
   readonly sampler?: Sampler;
   /** Work seconds for enumerating large sets after no witness has fitted. */
@@ -113,7 +116,9 @@ class CompiledEvaluator implements Evaluator {
     this.#machine.profiler = options.profiler ?? null;
     this.#machine.interchange = options.interchange ?? null;
     const orders = options.interchange?.comparedOrders ?? null;
-    if (orders !== null) {
+    this.#machine.reads = options.reads ?? null;
+    this.#base.tracksReads = options.reads !== undefined;
+    if (orders !== null && options.reads === undefined) {
       this.#base.guards = new CacheGuards(program);
       this.#machine.orders = new OrderComparison(orders, this.#base.guards, this.#machine);
     }
@@ -340,14 +345,10 @@ class CompiledEvaluator implements Evaluator {
   }
 
   #value(expr: Expr, purpose: Purpose, traced: Purpose): Value {
-    const saved = this.#searching ? this.#machine.next.slice() : null;
     try {
       return this.#code.run(expr, purpose)();
     } catch (error) {
-      throw this.#explain(error, expr, () => {
-        if (saved !== null) saved.forEach((value, i) => (this.#machine.next[i] = value));
-        this.#code.run(expr, traced)();
-      });
+      throw this.#explain(error, expr, () => this.#code.run(expr, traced)());
     }
   }
 

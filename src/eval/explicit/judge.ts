@@ -70,12 +70,14 @@ export class Judge {
 
   /** Whether a state satisfies all constraints. Reports a constraint that cannot be evaluated. */
   allowsState(state: State, onFailure: Tell): boolean {
-    return this.#constraints.every((check) => this.holds(check, state, null, onFailure));
+    for (const check of this.#constraints) if (!this.holds(check, state, null, onFailure)) return false;
+    return true;
   }
 
   /** Whether a step satisfies all action constraints. Reports a constraint that cannot be evaluated. */
   allowsStep(state: State, next: State, onFailure: Tell): boolean {
-    return this.#actionConstraints.every((check) => this.holds(check, state, next, onFailure));
+    for (const check of this.#actionConstraints) if (!this.holds(check, state, next, onFailure)) return false;
+    return true;
   }
 
   /** Whether a check is true. Reports it if it cannot be evaluated. */

@@ -1,17 +1,14 @@
-import { MessageChannel } from "node:worker_threads";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { runTlc } from "../../../src/analysis/tlc/run-tlc.ts";
-import type { Problem } from "../../../src/core/ir/ir.ts";
 import { printValue, type Value } from "../../../src/core/value/index.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
-import { runHelper } from "../../../src/engines/bfs/helper.ts";
-import type { StartHelper } from "../../../src/engines/bfs/helpers.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
+import { localHelpers } from "../../engines/bfs/local-helpers.ts";
 import { plainOptions } from "../../engines/bfs/plain-options.ts";
 import { installed } from "../../installed.ts";
 import { type Combination, combinations, filesOf, type State } from "./combination.ts";
@@ -28,15 +25,6 @@ function prepare(c: Combination): { files: ReturnType<typeof filesOf>; expected:
   return { files, expected, verdict: isPostFalse ? "Post" : expected.verdict };
 }
 
-/** Helpers with their own evaluators and registers, but in this thread: a real one costs as much as fifty searches. */
-function localHelpers(problem: Problem): StartHelper {
-  return (start) => {
-    const { port1, port2 } = new MessageChannel();
-    runHelper(problem, start, port2, () => 0);
-    return { port: port1, failure: new Promise(() => {}), end: async () => port1.close() };
-  };
-}
-
 function nameOf(verdict: Verdict): string {
   if (verdict.kind === "violated") return verdict.property;
   if (verdict.kind === "assumption") return verdict.name;
@@ -51,6 +39,7 @@ function stateOf([phase, faults, owners]: readonly Value[]): State {
 test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree with a naive search", async () => {
   const verdicts = new Set<string>();
   let shared = 0;
+  let runs = 0;
   const agrees = async (c: Combination): Promise<void> => {
     const { files, expected, verdict } = prepare(c);
     const text = `${Object.values(files).join("\n")}\n`;
@@ -58,7 +47,7 @@ test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree w
     const { problem } = pose(model, { checks: ["POSTCONDITION"] });
     if (problem === null) throw new Error(`this model has errors:\n${text}`);
     const options = { ...plainOptions, workers: c.workers, eagerThreads: true, startHelper: localHelpers(problem) };
-    const report = await explore(problem, options, silentReporter);
+    const report = await explore(problem, { ...options, learning: runs++ % 2 === 0 ? "off" : "eager" }, silentReporter);
     const found = report.verdict;
     const trace = "trace" in found ? found.trace.states.map(({ values }) => stateOf(values)) : null;
     const { generated, distinct, isShared } = report.details.search;

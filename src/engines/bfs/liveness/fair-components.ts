@@ -1,5 +1,6 @@
 import { type Budget, spend, ticks } from "../../../runtime/index.ts";
 import type { Conditions, Strong } from "../../../eval/temporal/conditions.ts";
+import { IntList } from "../../../base/int-list.ts";
 import type { Product } from "./product.ts";
 import type { Tableau } from "./tableau.ts";
 import type { Valuation } from "./valuation.ts";
@@ -15,7 +16,10 @@ export interface Acceptance {
 /** Whether the edge is one that a cycle may take: all that has to be true from some place on is true there. */
 export function isPersistent({ product, conditions, valuation }: Acceptance, vertex: number, edge: number): boolean {
   spend(ticks.edge);
-  return conditions.persistent.every((f) => valuation.holds(f, product.nodeOf(vertex), product.stepOf(edge)));
+  const { persistent } = conditions;
+  for (let i = 0; i < persistent.length; i++)
+    if (!valuation.holds(persistent[i], product.nodeOf(vertex), product.stepOf(edge))) return false;
+  return true;
 }
 
 /** A vertex whose step, or an edge which a cycle needs. */
@@ -64,6 +68,9 @@ export class FairComponents {
   #regions = 0;
   #members = 0;
   #visited = 0;
+  readonly #stack = new IntList();
+  /** The vertices before the current one in the depth-first search, each with its next edge. */
+  readonly #path = new IntList();
   readonly #alone = new Int32Array(1);
 
   constructor(acceptance: Acceptance, budget: Budget) {
@@ -79,64 +86,78 @@ export class FairComponents {
   }
 
   run(): void {
-    this.#open.push({ vertices: new Int32Array(this.#acceptance.product.size).map((_, i) => i), region: 0 });
-    for (let work = this.#open.pop(); work !== undefined; work = this.#open.pop()) {
-      for (const vertex of work.vertices)
-        if (this.#region[vertex] === work.region && this.#index[vertex] === 0) this.#components(vertex, work.region);
-    }
+    const { size } = this.#acceptance.product;
+    for (let vertex = 0; vertex < size; vertex++) this.#visit(vertex, 0);
+    for (let work = this.#open.pop(); work !== undefined; work = this.#open.pop())
+      for (const vertex of work.vertices) this.#visit(vertex, work.region);
+  }
+
+  #visit(vertex: number, region: number): void {
+    if (this.#region[vertex] === region && this.#index[vertex] === 0) this.#components(vertex, region);
   }
 
   /** Tarjan's algorithm from one vertex, within its region and along edges that a cycle may take. */
   #components(root: number, region: number): void {
-    const { product } = this.#acceptance;
+    const acceptance = this.#acceptance;
+    const { product } = acceptance;
     const index = this.#index;
     const low = this.#low;
-    const stack: number[] = [];
-    const path: number[] = [];
-    const edges: number[] = [];
-    const enter = (vertex: number): void => {
-      index[vertex] = low[vertex] = ++this.#visited;
-      stack.push(vertex);
-      path.push(vertex);
-      edges.push(product.firstEdge(vertex));
-      if (this.#visited % 65_536 === 0) this.#budget.check(0);
-    };
-    enter(root);
-    while (path.length > 0) {
-      const vertex = path[path.length - 1];
-      const edge = edges[edges.length - 1]++;
-      if (edge < product.firstEdge(vertex + 1)) {
+    const regions = this.#region;
+    const path = this.#path;
+    let vertex = root;
+    let edge = this.#enter(root);
+    for (;;) {
+      const end = product.firstEdge(vertex + 1);
+      let child = -1;
+      for (; edge < end && child < 0; edge++) {
         const target = product.targetOf(edge);
-        if (this.#region[target] !== region || low[target] === done || !isPersistent(this.#acceptance, vertex, edge))
-          continue;
-        if (index[target] === 0) enter(target);
-        else low[vertex] = Math.min(low[vertex], index[target]);
+        if (regions[target] !== region || low[target] === done || !isPersistent(acceptance, vertex, edge)) continue;
+        if (index[target] === 0) child = target;
+        else if (index[target] < low[vertex]) low[vertex] = index[target];
+      }
+      if (child >= 0) {
+        path.push(vertex);
+        path.push(edge);
+        edge = this.#enter((vertex = child));
         continue;
       }
-      path.pop();
-      edges.pop();
-      const parent = path[path.length - 1];
-      if (parent !== undefined) low[parent] = Math.min(low[parent], low[vertex]);
-      if (low[vertex] === index[vertex]) this.#close(stack, vertex);
+      const reached = low[vertex];
+      if (reached === index[vertex]) this.#close(vertex);
+      if (path.length === 0) return;
+      edge = path.at(--path.length);
+      vertex = path.at(--path.length);
+      if (reached < low[vertex]) low[vertex] = reached;
     }
   }
 
-  /** Takes the component of `root` from the stack and examines it. */
-  #close(stack: number[], root: number): void {
-    const from = stack.lastIndexOf(root);
-    const isAlone = from === stack.length - 1;
-    const vertices = isAlone ? this.#alone : Int32Array.from(stack.slice(from));
-    if (isAlone) vertices[0] = root; // most are, and no memory is made for them
-    stack.length = from;
-    for (const vertex of vertices) this.#low[vertex] = done;
-    this.#examine(vertices);
+  /** Returns the first edge of the vertex. */
+  #enter(vertex: number): number {
+    this.#index[vertex] = this.#low[vertex] = ++this.#visited;
+    this.#stack.push(vertex);
+    if (this.#visited % 65_536 === 0) this.#budget.check(0);
+    return this.#acceptance.product.firstEdge(vertex);
   }
 
-  #examine(vertices: Int32Array): void {
-    const acceptance = this.#acceptance;
+  /** Takes the component of `root` from the stack and examines it. */
+  #close(root: number): void {
+    const stack = this.#stack;
     const id = ++this.#members;
-    for (const vertex of vertices) this.#member[vertex] = id;
-    if (!this.#hasEdge(vertices, () => true) || !this.#requirements.every((r) => this.#hasEdge(vertices, r))) return;
+    let from = stack.length;
+    for (let vertex = -1; vertex !== root; ) {
+      vertex = stack.at(--from);
+      this.#low[vertex] = done;
+      this.#member[vertex] = id;
+    }
+    this.#alone[0] = root; // most components are single vertices, and no memory is made for them
+    const vertices = from === stack.length - 1 ? this.#alone : stack.words().subarray(from);
+    stack.length = from;
+    if (!this.#hasEdge(vertices, anyEdge)) return;
+    for (const requirement of this.#requirements) if (!this.#hasEdge(vertices, requirement)) return;
+    this.#examineStrongFairness(vertices);
+  }
+
+  #examineStrongFairness(vertices: Int32Array): void {
+    const acceptance = this.#acceptance;
     const starved = acceptance.conditions.strong.filter(
       (s) =>
         vertices.some((v) => isEnabled(acceptance, s, v)) &&
@@ -160,8 +181,9 @@ export class FairComponents {
   /** Whether an edge inside of the component that is under examination is as required. */
   #hasEdge(vertices: Int32Array, required: Requirement): boolean {
     const { product } = this.#acceptance;
-    for (const vertex of vertices) {
-      for (let edge = product.firstEdge(vertex); edge < product.firstEdge(vertex + 1); edge++) {
+    for (let i = 0; i < vertices.length; i++) {
+      const vertex = vertices[i];
+      for (let edge = product.firstEdge(vertex), end = product.firstEdge(vertex + 1); edge < end; edge++) {
         if (
           this.#member[product.targetOf(edge)] === this.#member[vertex] &&
           isPersistent(this.#acceptance, vertex, edge) &&
@@ -173,6 +195,8 @@ export class FairComponents {
     return false;
   }
 }
+
+const anyEdge: Requirement = () => true;
 
 /** The `low` of a vertex whose component is known: greater than every index, so it leaves others as they are. */
 const done = 0x7fffffff;

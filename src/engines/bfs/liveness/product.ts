@@ -19,7 +19,9 @@ export interface Product {
 }
 
 export function initialNodes(graph: StateGraph): readonly number[] {
-  return Array.from({ length: graph.initial }, (_, node) => node);
+  const nodes: number[] = [];
+  for (let node = 0; node < graph.initial; node++) nodes.push(node);
+  return nodes;
 }
 
 /** The product of a graph with the automaton of TRUE: the graph itself. */
@@ -44,10 +46,10 @@ export async function buildProduct(
   budget: Budget,
 ): Promise<Product> {
   const product = new ReachableProduct(graph);
-  for (const node of initialNodes(graph)) product.initial.push(product.vertex(node, tableau.initial));
-  for (let vertex = 0; vertex < product.size; vertex++) {
-    product.expand(vertex, tableau, valuation);
-    if (vertex % 256 === 0 && budget.due) await budget.pause(product.bytes + graph.bytes + valuation.bytes);
+  product.begin(tableau.initial);
+  for (let vertex = 0; vertex < product.size; ) {
+    vertex = product.expandSome(vertex, tableau, valuation);
+    if (budget.due) await budget.pause(product.bytes + graph.bytes + valuation.bytes);
   }
   return product;
 }
@@ -89,17 +91,29 @@ class ReachableProduct implements Product {
     return table[node] - 1;
   }
 
-  expand(vertex: number, tableau: Tableau, valuation: Valuation): void {
+  begin(demands: number): void {
+    for (let node = 0; node < this.#graph.initial; node++) this.initial.push(this.vertex(node, demands));
+  }
+
+  /** Expands a stretch of vertices, and returns the next one. */
+  expandSome(first: number, tableau: Tableau, valuation: Valuation): number {
+    let vertex = first;
+    while (vertex < first + 256 && vertex < this.size) this.#expand(vertex++, tableau, valuation);
+    return vertex;
+  }
+
+  #expand(vertex: number, tableau: Tableau, valuation: Valuation): void {
     const graph = this.#graph;
     const node = this.#node.at(vertex);
     const demands = this.#demands.at(vertex);
     this.#first.push(this.#target.length);
     const atSteps = tableau.looksAtSteps(demands);
-    const all = atSteps ? [] : tableau.successors(demands, valuation.at(node, null));
-    for (let edge = graph.firstEdge(node); edge < graph.firstEdge(node + 1); edge++) {
-      for (const next of atSteps ? tableau.successors(demands, valuation.at(node, edge)) : all) {
-        const target = this.vertex(graph.targetOf(edge), next);
-        this.#target.push(target);
+    const all = atSteps ? null : tableau.successors(demands, valuation.at(node, null));
+    if (all?.length === 0) return;
+    for (let edge = graph.firstEdge(node), end = graph.firstEdge(node + 1); edge < end; edge++) {
+      const nexts = all ?? tableau.successors(demands, valuation.at(node, edge));
+      for (let i = 0; i < nexts.length; i++) {
+        this.#target.push(this.vertex(graph.targetOf(edge), nexts[i]));
         this.#step.push(edge);
       }
     }

@@ -50,7 +50,10 @@ export class Tableau {
   successors(state: number, truth: Truth): readonly number[] {
     let known = this.#decisions[state];
     while (known !== null && known.successors === null) known = truth(known.atom) ? known.whenTrue : known.whenFalse;
-    if (known !== null && known.successors !== null) return known.successors;
+    return known?.successors ?? this.#decide(state, truth);
+  }
+
+  #decide(state: number, truth: Truth): readonly number[] {
     const asked = new Map<number, boolean>();
     const successors = this.#successors(state, (atom) => {
       const answer = asked.get(atom) ?? truth(atom);
@@ -153,9 +156,11 @@ export function holds(f: Formula, truth: Truth): boolean {
     case "literal":
       return truth(f.atom) !== f.negated;
     case "and":
-      return f.items.every((item) => holds(item, truth));
+      for (let i = 0; i < f.items.length; i++) if (!holds(f.items[i], truth)) return false;
+      return true;
     case "or":
-      return f.items.some((item) => holds(item, truth));
+      for (let i = 0; i < f.items.length; i++) if (holds(f.items[i], truth)) return true;
+      return false;
     default:
       throw new InternalError("a predicate has no temporal operator");
   }

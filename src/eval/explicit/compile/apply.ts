@@ -43,7 +43,7 @@ export function accessOf(entry: Extract<Entry, { kind: "parameter" | "let" }>, c
 export function compileLocal(e: Extract<Expr, { kind: "local" }>, context: CompileContext): Piece {
   const entry = context.environment.get(e.id);
   invariant(entry !== undefined, `the local ${e.name} is bound`, e.span);
-  if (entry.kind === "value") return entry.piece;
+  if (entry.kind === "value") return { code: entry.piece.code, type: entry.piece.type }; // it has many consumers
   if (entry.kind === "inlined") {
     invariant(entry.argument.kind !== "lambda", "an operator is applied", e.span);
     return compile(entry.argument, { ...context, environment: entry.environment });

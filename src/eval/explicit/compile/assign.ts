@@ -6,6 +6,7 @@ import { letContext } from "./apply.ts";
 import { inlineArguments, namedBy } from "./arguments.ts";
 import { compile } from "./expr.ts";
 import { openChoice } from "./action-choice.ts";
+import { claimCarried, readVariable } from "./track-reads.ts";
 
 /** The variable that `e` gives a value to when it stands on the left of `=` or `\in`: x' in an action, x in Init. Null
  *  for all else. */
@@ -58,14 +59,18 @@ export function assign(variable: VariableId, piece: Piece, at: Expr, context: Ac
   const site = unit.base.site(at.span);
   const slot = `N[${variable}]`;
   const assigned = isAssigned(context, variable);
+  if (assigned !== false) readVariable(variable, 1, context);
   if (assigned === true) {
     return next.generate({ ...context, block: block.braced(`if (eq(${slot}, ${piece.code}, ${site}))`) });
   }
   const value = forced(context, piece, at.span).code;
   const after = withAssigned(context, variable);
   if (assigned === false) {
+    const isCarried = context.target === "next" && claimCarried(piece, variable);
     block.line(`${slot} = ${value};`);
+    if (isCarried) block.line(`R.reads.carried[${variable}] = 1;`);
     next.generate({ ...after, block: block.child() });
+    if (isCarried) block.line(`R.reads.carried[${variable}] = 0;`);
     block.line(`${slot} = undefined;`);
     return;
   }
@@ -102,6 +107,7 @@ export function assignFrom(
   };
   const assigned = isAssigned(context, variable);
   if (assigned === false) return choose(context);
+  readVariable(variable, 1, context);
   const test = `member(${slot}, ${elements}, ${site})`;
   if (assigned === true) return next.generate({ ...context, block: block.braced(`if (${test})`) });
   const rest = unit.base.fresh("k");

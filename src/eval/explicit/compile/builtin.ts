@@ -11,6 +11,7 @@ import { compile, condition } from "./expr.ts";
 import { compileBounds, loopOver } from "./loops.ts";
 import { compileMember } from "./member.ts";
 import { typeOfBuiltin } from "./static-type.ts";
+import { readDomain } from "./track-reads.ts";
 import { skipsUndefined } from "./undefined-values.ts";
 import { compileJunction } from "./logic.ts";
 
@@ -33,7 +34,7 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   "\\": "difference",
   SUBSET: "powerSet",
   UNION: compileBigUnion,
-  DOMAIN: "domain",
+  DOMAIN: compileDomain,
   BOOLEAN: "booleanSet",
   STRING: "strings",
   "\\cdot": compileComposition,
@@ -157,6 +158,12 @@ const negated = ({ code }: Piece): Piece => ({ code: `!${code}`, type: "bool" })
 function comparison(helper: "less" | "atMost", e: Builtin, a: Expr, b: Expr, context: CompileContext): Piece {
   const codes = [a, b].map((x) => compile(x, context).code);
   return call(context, helper, [...codes, JSON.stringify(e.operator)], e.span, "bool");
+}
+
+function compileDomain(e: Builtin, context: CompileContext): Piece {
+  const f = compile(operand(e, 0), context);
+  readDomain(f, context);
+  return call(context, "domain", [f.code], e.span, typeOfBuiltin(e.operator));
 }
 
 function compileImplication(e: Builtin, context: CompileContext): Piece {

@@ -9,6 +9,7 @@ import { call, type CompileContext, currentValue, forced, keep, type Piece, slot
 import { compileCase, compileChoose, compileIf, compileJunction, compileQuantifier } from "./logic.ts";
 import { compileExcept, compileFunction, compileRecord, compileRecordSet, compileSelect } from "./functions.ts";
 import { compileFilter, compileMap } from "./sets.ts";
+import { readVariable } from "./track-reads.ts";
 import type { Unit } from "./unit.ts";
 import { compileMemoized, isMemoizable } from "./memoize.ts";
 
@@ -99,12 +100,10 @@ function compileNow(e: Expr, context: CompileContext): Piece {
     case "literal":
       return literalPiece(e.value, context.unit);
     case "variable": {
-      if (context.mode === 0) return currentValue(e.variable, context, e.span);
-      return keep(
-        context,
-        `N[${e.variable}] ?? R.unassigned(${e.variable}, ${context.unit.base.site(e.span)})`,
-        "value",
-      );
+      const origin = readVariable(e.variable, context.mode, context);
+      if (context.mode === 0) return { ...currentValue(e.variable, context, e.span), origin };
+      const code = `N[${e.variable}] ?? R.unassigned(${e.variable}, ${context.unit.base.site(e.span)})`;
+      return { ...keep(context, code, "value"), origin };
     }
     case "replaced": {
       if (context.mode === 0) return compile(e.current, context);

@@ -16,6 +16,7 @@ import {
 import { compile, compileValues } from "./expr.ts";
 import { bindVariable, compileBounds } from "./loops.ts";
 import { anchored } from "./elsewhere.ts";
+import { readElement, readReplaced, wholeOrigin } from "./track-reads.ts";
 
 type FunctionExpr = Extract<Expr, { kind: "function" }>;
 
@@ -145,13 +146,13 @@ export function compileSelect(e: Extract<Expr, { kind: "select" }>, context: Com
     const { unit } = context;
     const cache = unit.constantName(unit.base.object({ fields: null, index: 0 }));
     const name = JSON.stringify(e.argument.value);
-    return keep(
-      context,
-      `${f.code}.fields === ${cache}.fields ? ${f.code}.values[${cache}.index] : field(${f.code}, ${name}, ${cache}, ${unit.base.site(e.span)})`,
-      "value",
-    );
+    const origin = readElement(f, name, context);
+    const code = `${f.code}.fields === ${cache}.fields ? ${f.code}.values[${cache}.index] : field(${f.code}, ${name}, ${cache}, ${unit.base.site(e.span)})`;
+    return { ...keep(context, code, "value"), origin };
   }
-  return call(context, "select", [f.code, compile(e.argument, context).code], e.span, "value");
+  const key = compile(e.argument, context).code;
+  const origin = readElement(f, key, context);
+  return { ...call(context, "select", [f.code, key], e.span, "value"), origin };
 }
 
 /** The function of an application, see NOTE(demand). One that is written there and no constant is applied only once. */
@@ -209,18 +210,22 @@ export function compileExcept(e: Extract<Expr, { kind: "except" }>, context: Com
   const result = base.fresh("t");
   const start = forced(context, compile(e.base, context), e.base.span);
   context.block.line(`let ${result} = ${start.code};`);
+  let origin = wholeOrigin(start);
   for (const part of e.updates) {
-    if (part.path.length === 1) updateOne(result, part, context);
-    else updatePath(result, part, context);
+    const keys = part.path.map(
+      (key) => forced(context, compile(key, context), (part.path.length === 1 ? part : key).span).code,
+    );
+    origin = readReplaced(origin, keys, context);
+    if (keys.length === 1) updateOne(result, part, keys[0], context);
+    else updatePath(result, part, keys, context);
   }
-  return { code: result, type: "value" };
+  return { code: result, type: "value", origin };
 }
 
 type Update = Extract<Expr, { kind: "except" }>["updates"][number];
 
-function updateOne(result: string, part: Update, context: CompileContext): void {
+function updateOne(result: string, part: Update, key: string, context: CompileContext): void {
   const site = context.unit.base.site(part.span);
-  const key = forced(context, compile(part.path[0], context), part.span).code;
   const index = keep(context, `indexOf(${result}, ${key}, ${site})`, "int").code;
   const inside = context.block.braced(`if (${index} < 0) R.warnExcept(${result}, [${key}], ${site}); else`);
   const usesOld = freeLocals(part.value).has(part.at);
@@ -232,9 +237,9 @@ function updateOne(result: string, part: Update, context: CompileContext): void 
   inside.line(`${result} = replaceAt(${result}, ${index}, ${key}, ${value.code}, ${site});`);
 }
 
-function updatePath(result: string, part: Update, context: CompileContext): void {
+function updatePath(result: string, part: Update, keys: readonly string[], context: CompileContext): void {
   const site = context.unit.base.site(part.span);
-  const list = keep(context, `[${compileValues(part.path, context).join(", ")}]`, "value").code;
+  const list = keep(context, `[${keys.join(", ")}]`, "value").code;
   const old = keep(context, `at(${result}, ${list}, ${site})`, "value").code;
   const inside = context.block.braced(`if (${old} === undefined) R.warnExcept(${result}, ${list}, ${site}); else`);
   const inner = within(context, inside, bind(context.environment, [[part.at, valueEntry(old, "value")]]));

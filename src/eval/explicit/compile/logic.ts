@@ -4,6 +4,7 @@ import { call, type CompileContext, type Piece, type PieceType, within } from ".
 import { compile, condition, fail } from "./expr.ts";
 import { compileWatchedChoose } from "./choice.ts";
 import { bindVariable, compileBounds, loopOver } from "./loops.ts";
+import { eitherOrigin } from "./track-reads.ts";
 import { operandsIn, skipsUndefined } from "./undefined-values.ts";
 
 /** Conjunctions and disjunctions, from left to right, as far as needed. */
@@ -44,7 +45,7 @@ export function compileIf(e: Extract<Expr, { kind: "if" }>, context: CompileCont
   context.block.line("}");
   const b = compile(e.else, { ...context, block: no });
   no.line(`${result} = ${b.code};`);
-  return { code: result, type: joinTypes(a.type, b.type) };
+  return { code: result, type: joinTypes(a.type, b.type), origin: eitherOrigin(a, b) };
 }
 
 export function joinTypes(a: PieceType, b: PieceType): PieceType {

@@ -10,6 +10,7 @@ const costly: ReadonlySet<Expr["kind"]> = new Set(["forall", "exists", "choose",
 /** Precondition of a memo: the value depends on the mentioned variables alone, and nobody observes the evaluation. */
 export function isMemoizable(e: Expr, { unit, frame }: CompileContext): boolean {
   const { analysis, base } = unit;
+  if (base.tracksReads) return false; // a hit would hide the reads
   if (!costly.has(e.kind) || unit.traced || frame.open || base.profiled !== null || base.testObserver !== null)
     return false;
   return (

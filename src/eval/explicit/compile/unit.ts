@@ -39,6 +39,8 @@ export class CodeBase {
   /** The index among the constants of `EvaluatorOptions.onTest`, if it is given. */
   testObserver: number | null = null;
   memoTable: MemoTable | null = null;
+  /** Whether the code reports its reads; see NOTE(reads). */
+  tracksReads = false;
   /** Present if evaluations are repeated in other orders. */
   guards: CacheGuards | null = null;
   readonly #constantIndex = new Map<number, number[]>();

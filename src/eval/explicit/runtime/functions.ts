@@ -1,5 +1,5 @@
 import { spend, ticks } from "../../../runtime/index.ts";
-import { applyFunction, domainOf, indexOfKey, isFunction } from "../../../core/value/apply.ts";
+import { applyFunction, domainOf, indexOfKey, isFunction, rangeList } from "../../../core/value/apply.ts";
 import {
   functionOfSorted,
   makeFunction,
@@ -9,6 +9,7 @@ import {
 } from "../../../core/value/construct.ts";
 import type { FunctionValue, RecordValue, SetValue, TupleValue, Value } from "../../../core/value/value.ts";
 import { KindMismatch, strictCompare } from "../../../core/value/strict.ts";
+import { hashReplaced } from "../../../core/value/hash.ts";
 import { listed } from "../../../core/value/unlisted.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { attempt, demand } from "./demand.ts";
@@ -124,7 +125,9 @@ export function replaceAt(f: Concrete, index: number, key: Value, value: Value, 
   const slot = slotOf(tag, f, value);
   const known = kept(slot, tag, f, value);
   if (known !== undefined) return known as Concrete; // what this operation has kept
-  return keep(slot, tag, f, value, replaced(f, index, value));
+  const made = replaced(f, index, value);
+  if (slot >= 0 && rangeList(f).length > 2) hashReplaced(made, f, key, rangeList(f)[index], value);
+  return keep(slot, tag, f, value, made);
 }
 
 function replaced(f: Concrete, index: number, value: Value): Concrete {

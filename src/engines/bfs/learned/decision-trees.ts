@@ -1,0 +1,87 @@
+/** The result of a lookup that leaves the tree. */
+export const unknown = -1;
+
+/**
+ * Decision trees over the slots of a vector, whose leaves hold natural numbers. A node is a positive number, and a leaf
+ * is -1 minus its result. All edges are in one hash table.
+ */
+export class DecisionTrees {
+  /** Two words for each tree: its root or 0, and the slot which that tests. */
+  readonly #roots: Int32Array;
+  /** Four words an edge: the node or 0, the id in its slot, the child, and the slot which that tests. */
+  #edges = new Int32Array(4 << 8);
+  #edgeCount = 0;
+  #nodeCount = 0;
+  /** The edges that lookups have followed; the caller resets it. */
+  followed = 0;
+
+  constructor(count: number) {
+    this.#roots = new Int32Array(2 * count);
+  }
+
+  get bytes(): number {
+    return this.#edges.byteLength;
+  }
+
+  lookUp(tree: number, ids: Int32Array): number {
+    const edges = this.#edges;
+    let node = this.#roots[2 * tree];
+    let slot = this.#roots[2 * tree + 1];
+    while (node > 0) {
+      const at = placeOf(edges, node, ids[slot]);
+      node = edges[at + 2];
+      slot = edges[at + 3];
+      this.followed++;
+    }
+    return -1 - node;
+  }
+
+  /** Adds the result for a vector that has none, which depends only on the slots in `reads`. Its path may test others
+   *  too, so the reads need not come in a reproducible order. */
+  insert(tree: number, ids: Int32Array, reads: readonly number[], result: number): void {
+    const tested = new Set<number>();
+    let links: Int32Array = this.#roots;
+    let at = 2 * tree;
+    for (let next = 0; links[at] >= 0; ) {
+      if (links[at] === 0) {
+        while (next < reads.length && tested.has(reads[next])) next++;
+        links[at] = next === reads.length ? -1 - result : ++this.#nodeCount;
+        if (next === reads.length) return;
+        links[at + 1] = reads[next];
+      }
+      const [node, slot] = [links[at], links[at + 1]];
+      tested.add(slot);
+      at = this.#edge(node, ids[slot]) + 2;
+      links = this.#edges;
+    }
+  }
+
+  /** Returns the place of an edge, which is added if it is new. */
+  #edge(node: number, id: number): number {
+    if (8 * this.#edgeCount >= this.#edges.length) this.#grow();
+    const at = placeOf(this.#edges, node, id);
+    if (this.#edges[at] === 0) this.#edgeCount++;
+    this.#edges[at] = node;
+    this.#edges[at + 1] = id;
+    return at;
+  }
+
+  #grow(): void {
+    const old = this.#edges;
+    const edges = (this.#edges = new Int32Array(2 * old.length));
+    for (let i = 0; i < old.length; i += 4) {
+      if (old[i] === 0) continue;
+      const at = placeOf(edges, old[i], old[i + 1]);
+      for (let j = 0; j < 4; j++) edges[at + j] = old[i + j];
+    }
+  }
+}
+
+/** Returns the place of an edge, or the free place where it belongs. */
+function placeOf(edges: Int32Array, node: number, id: number): number {
+  const mask = edges.length - 1;
+  const mixed = Math.imul(Math.imul(node, 0x9e3779b1) ^ id, 0x85ebca6b);
+  let at = ((mixed ^ (mixed >>> 15)) << 2) & mask;
+  while (edges[at] !== 0 && (edges[at] !== node || edges[at + 1] !== id)) at = (at + 4) & mask;
+  return at;
+}

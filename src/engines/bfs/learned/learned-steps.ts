@@ -1,0 +1,224 @@
+import { IntList } from "../../../base/int-list.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { Asymmetry, EvaluationError, type Evaluator } from "../../../eval/explicit/index.ts";
+import { spend, ticks, tuning } from "../../../runtime/index.ts";
+import { DecisionTrees, unknown } from "./decision-trees.ts";
+import type { Layout, Part } from "./layout.ts";
+import type { LearningPlan, Unit } from "./learning-plan.ts";
+import { StateVector } from "./state-vector.ts";
+
+/** The label of a step that only counts states between the actions of a composition. */
+export const betweenLabel = -1;
+
+/** Ends the evaluation of an instance whose successors cannot be kept. */
+class Abandoned {}
+
+/**
+ * NOTE(learning): the result of a pure evaluation depends only on the slots that it reads. Each instance of an action or
+ * a check has a decision tree over those slots, and is evaluated only where its tree has no leaf (compare the transition
+ * cache of LTSmin: Blom, van de Pol and Weber, CAV 2010). An error is never kept: the caller evaluates Next or the check
+ * in the ordinary way instead.
+ */
+export class LearnedSteps {
+  readonly vector: StateVector;
+  /** The steps of the source state: a label, a count, and so many words of pairs of a slot and an id. */
+  readonly steps = new IntList();
+  /** A successor that does not fit the layout, once one is found. */
+  misfit: readonly Value[] | null = null;
+  readonly #plan: LearningPlan;
+  readonly #ordinary: Evaluator;
+  readonly #trees: DecisionTrees;
+  /** For each leaf of an action: the number of its words, and then its steps. The first has none. */
+  readonly #leaves = new IntList();
+  /** For each tree: its recent misses less its hits, the lookups for which it is bypassed, and the last such number. */
+  readonly #debts: Int32Array;
+  readonly #pauses: Int32Array;
+  readonly #lastPauses: Int32Array;
+  readonly #labels: number[] = [];
+
+  constructor(plan: LearningPlan, layout: Layout, ordinary: Evaluator) {
+    const { length } = plan.units;
+    this.#plan = plan;
+    this.#ordinary = ordinary;
+    this.vector = new StateVector(layout);
+    this.#trees = new DecisionTrees(length);
+    this.#debts = new Int32Array(length);
+    this.#pauses = new Int32Array(length);
+    this.#lastPauses = new Int32Array(length);
+    this.#leaves.push(0);
+  }
+
+  get bytes(): number {
+    return this.#trees.bytes + this.#leaves.bytes + this.vector.values.bytes;
+  }
+
+  /** Collects the `steps` of the vector's source state; false if it must be expanded in the ordinary way. */
+  findSteps(): boolean {
+    const { steps } = this;
+    const leaves = this.#leaves;
+    const count = this.#plan.firstConstraint;
+    steps.length = 0;
+    for (let tree = 0; tree < count; tree++) {
+      const leaf = this.#lookUp(tree);
+      if (leaf === unknown && !this.#learnAction(tree)) return false;
+      if (leaf > 0) for (let at = leaf + 1, end = at + leaves.at(leaf); at < end; at++) steps.push(leaves.at(at));
+    }
+    this.#pay(count);
+    return true;
+  }
+
+  /** Whether the step to the vector's successor satisfies the constraints; null if that is not known. */
+  isWithinConstraints(): boolean | null {
+    return this.#allHold(this.#plan.firstConstraint, this.#plan.firstProperty);
+  }
+
+  /** Whether that step surely satisfies all action properties. */
+  satisfiesProperties(): boolean {
+    return this.#allHold(this.#plan.firstProperty, this.#plan.firstInvariant) === true;
+  }
+
+  /** Whether the vector's successor surely satisfies all invariants. */
+  satisfiesInvariants(): boolean {
+    return this.#allHold(this.#plan.firstInvariant, this.#plan.units.length) === true;
+  }
+
+  #allHold(first: number, end: number): boolean | null {
+    if (first === end) return true;
+    let truth: boolean | null = true;
+    let tree = first;
+    for (; tree < end && truth === true; tree++) {
+      const known = this.#lookUp(tree);
+      truth = known === unknown ? this.#learnCheck(tree) : known === 1;
+    }
+    this.#pay(tree - first);
+    return truth;
+  }
+
+  #lookUp(tree: number): number {
+    if (this.#pauses[tree] > 0) return unknown;
+    const result = this.#trees.lookUp(tree, this.vector.ids);
+    if (result !== unknown && this.#debts[tree] > 0) this.#debts[tree]--;
+    return result;
+  }
+
+  #pay(lookups: number): void {
+    spend(((lookups + this.#trees.followed) * ticks.treeEdges) >> 2);
+    this.#trees.followed = 0;
+  }
+
+  /** Counts a miss, and returns whether its result is to be kept. */
+  #admits(tree: number): boolean {
+    if (this.#pauses[tree] > 0) {
+      this.#pauses[tree]--;
+      return false;
+    }
+    const { missWeight, maxDebt, firstPause } = tuning.learning;
+    this.#debts[tree] += missWeight;
+    if (this.#debts[tree] <= maxDebt) return true;
+    this.#debts[tree] = 0;
+    this.#pauses[tree] = this.#lastPauses[tree] = Math.min(2 * this.#lastPauses[tree] || firstPause, 2 ** 28);
+    return false;
+  }
+
+  #keep(tree: number, result: number): void {
+    const { slots } = this.#plan.reads;
+    spend(ticks.treeLeaf + slots.length * ticks.slot);
+    this.#trees.insert(tree, this.vector.ids, slots, result);
+  }
+
+  #learnCheck(tree: number): boolean | null {
+    const { units, reads, evaluator: tracking } = this.#plan;
+    const { expr, subject } = units[tree];
+    const { layout, source, successor } = this.vector;
+    const isKept = this.#admits(tree);
+    const evaluator = isKept ? tracking : this.#ordinary; // which memoizes
+    spend(ticks.instance);
+    reads.begin(layout, subject);
+    const value = attempt(() =>
+      subject === "step"
+        ? evaluator.step(expr, source.state(), successor.state())
+        : evaluator.state(expr, successor.state()),
+    );
+    if (typeof value !== "boolean" || reads.isDiscarded) return null;
+    if (isKept) this.#keep(tree, value ? 1 : 0);
+    return value;
+  }
+
+  /** Evaluates an instance of Next, and adds its steps. */
+  #learnAction(tree: number): boolean {
+    const { units, reads, evaluator } = this.#plan;
+    const { steps } = this;
+    const start = steps.length;
+    let { between } = evaluator;
+    const countBetween = (): void => {
+      for (; between < evaluator.between; between++) for (const word of [betweenLabel, 0]) steps.push(word);
+    };
+    spend(ticks.instance);
+    reads.begin(this.vector.layout, "action");
+    const isDone = attempt(() => {
+      evaluator.visitSuccessors(units[tree].expr, this.vector.source.state(), (state, label) => {
+        countBetween();
+        this.#addStep(state, this.#labelOf(units[tree], label));
+      });
+      return true;
+    });
+    if (isDone === null || reads.isDiscarded) return false;
+    countBetween();
+    if (!this.#admits(tree)) return true;
+    const leaves = this.#leaves;
+    this.#keep(tree, steps.length === start ? 0 : leaves.length);
+    if (steps.length > start) leaves.push(steps.length - start);
+    for (let at = start; at < steps.length; at++) leaves.push(steps.at(at));
+    return true;
+  }
+
+  /** A label of shared code may be reached from several instances, but then it names its own definition. */
+  #labelOf(unit: Unit, label: number): number {
+    const translated = (this.#labels[label] ??= this.#plan.labelOf(unit, label));
+    if (translated < 0) throw new Abandoned();
+    return translated;
+  }
+
+  #addStep(state: readonly Value[], label: number): void {
+    const { steps } = this;
+    const { variables } = this.vector.layout;
+    if (steps.length > tuning.learning.maxStepWords) throw new Abandoned();
+    steps.push(label);
+    steps.push(0);
+    const start = steps.length;
+    for (let i = 0; i < variables.length; i++) {
+      if (this.#addWrites(variables[i], state[i], this.#plan.reads.carried[i] === 1)) continue;
+      this.misfit = state.slice();
+      throw new Abandoned();
+    }
+    steps.set(start - 1, steps.length - start);
+    spend(ticks.state);
+  }
+
+  /** An unchanged slot is written too, unless it was carried or read: in another state it may change. */
+  #addWrites(part: Part, value: Value, isCarried: boolean): boolean {
+    const { source, values, ids } = this.vector;
+    const isSame = value === source.last(part);
+    if (isSame && isCarried) return true;
+    spend(ticks.slot);
+    if (part.like !== null) {
+      const elements = part.elementsOf(value);
+      return elements !== null && part.children.every((child, i) => this.#addWrites(child, elements[i], isCarried));
+    }
+    const id = isSame ? ids[part.first] : values.idOf(part, value);
+    if (id === ids[part.first] && (isCarried || this.#plan.reads.has(part.first))) return true;
+    this.steps.push(part.first);
+    this.steps.push(id);
+    return true;
+  }
+}
+
+/** Returns null for an evaluation that the ordinary search has to repeat. */
+function attempt<T>(evaluate: () => T): T | null {
+  try {
+    return evaluate();
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof Asymmetry || error instanceof Abandoned) return null;
+    throw error;
+  }
+}

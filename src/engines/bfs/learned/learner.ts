@@ -1,0 +1,92 @@
+import type { Value } from "../../../core/value/value.ts";
+import { spend, ticks, tuning } from "../../../runtime/index.ts";
+import type { State } from "../../../search/expander.ts";
+import type { SearchTools } from "../../../search/search-tools.ts";
+import type { StateCodec } from "../state-codec.ts";
+import { checkSteps } from "./check-steps.ts";
+import { Layout, type Part, splitVariables } from "./layout.ts";
+import { LearnedSteps } from "./learned-steps.ts";
+import { LearningPlan } from "./learning-plan.ts";
+import { Payoff } from "./payoff.ts";
+import { StepCursor } from "./step-cursor.ts";
+import { VectorCodec } from "./vector-codec.ts";
+
+export interface LearningOptions {
+  /** The memory for the trees and the interned values of one thread; they are dropped when they exceed it. */
+  readonly maxBytes: number;
+  /** For tests: learn from the second state on, whether it pays or not, and check the steps of every state. */
+  readonly isEager: boolean;
+}
+
+/** Finds the steps of a thread's states by NOTE(learning), while that pays. Precondition: `isLearnable`. */
+export class Learner {
+  readonly #tools: SearchTools;
+  readonly #codec: StateCodec;
+  readonly #options: LearningOptions;
+  readonly #payoff: Payoff;
+  #variables: readonly Part[] | null = null;
+  #plan: LearningPlan | null = null;
+  #cursor: StepCursor | null = null;
+  #states = 0;
+  #nextCheck = 1;
+
+  constructor(tools: SearchTools, codec: StateCodec, options: LearningOptions) {
+    this.#tools = tools;
+    this.#codec = codec;
+    this.#options = options;
+    this.#payoff = new Payoff(options.isEager);
+  }
+
+  /** Returns the steps of an encoded state; null if it is to be expanded in the ordinary way, and passed to `observe`. */
+  stepsOf(bytes: Uint8Array, at: number): StepCursor | null {
+    if (!this.#payoff.begin()) return null;
+    const cursor = (this.#cursor ??= this.#newCursor());
+    if (cursor === null) return null;
+    const { learned } = cursor;
+    const fits = cursor.codec.read(bytes, at);
+    const isFound = fits && learned.findSteps();
+    if (!fits || learned.misfit !== null) this.#widen(learned.misfit ?? this.#decode(bytes, at));
+    if (learned.bytes > this.#options.maxBytes) this.#cursor = null;
+    if (!isFound) return null;
+    const isChecked = this.#options.isEager || ++this.#states >= this.#nextCheck;
+    if (isChecked) {
+      this.#nextCheck += Math.min(this.#nextCheck, tuning.learning.checkInterval);
+      checkSteps(learned, this.#decode(bytes, at), this.#tools);
+    }
+    cursor.begin(isChecked);
+    return cursor;
+  }
+
+  /** Called when a state is expanded, in either way. */
+  end(): void {
+    this.#payoff.end();
+  }
+
+  /** Takes a state that is expanded in the ordinary way. The first ones determine the layout. */
+  observe(state: State): void {
+    if (this.#plan !== null) return;
+    this.#variables ??= splitVariables(state);
+    if (this.#payoff.isSampled) this.#widen(state);
+  }
+
+  #widen(state: State): void {
+    this.#variables?.forEach((part, i) => part.widen(state[i]));
+    this.#cursor = null;
+  }
+
+  #decode(bytes: Uint8Array, at: number): State {
+    const state = this.#tools.problem.program.variables.map((): Value => false);
+    this.#codec.readState(bytes, at, state);
+    return state;
+  }
+
+  #newCursor(): StepCursor | null {
+    const tools = this.#tools;
+    const { next } = tools.problem;
+    if (this.#variables === null || next === null) return null;
+    const plan = (this.#plan ??= new LearningPlan(tools, next, this.#variables));
+    const learned = new LearnedSteps(plan, new Layout(this.#variables), tools.evaluator);
+    spend(ticks.level + learned.vector.width * ticks.slotValue);
+    return new StepCursor(learned, new VectorCodec(learned.vector, this.#codec), tools);
+  }
+}

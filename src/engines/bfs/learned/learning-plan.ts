@@ -1,0 +1,70 @@
+import { builtin } from "../../../core/ir/builtins.ts";
+import { checksOf } from "../../../core/ir/checks-of.ts";
+import type { Check, Expr, Problem } from "../../../core/ir/ir.ts";
+import { reaches } from "../../../core/ir/reaches.ts";
+import type { Evaluator } from "../../../eval/explicit/index.ts";
+import type { SearchTools } from "../../../search/search-tools.ts";
+import type { Part } from "./layout.ts";
+import { SlotReads, type Subject } from "./slot-reads.ts";
+import { type Instance, InstanceSplitter } from "./split-instances.ts";
+
+/** An Assert that passes has no effect, and one that fails is an error, which is never learned. */
+const hasEffectOrHiddenInput = reaches(
+  (e) =>
+    e.kind === "builtin" &&
+    (e.operator === "OutsideValue" || (builtin(e.operator).effect !== undefined && e.operator !== "Assert")),
+);
+
+/** Precondition of learning: Next and the checks depend only on the states, and nobody notices their evaluation. */
+export function isLearnable({ program, next, checks, view }: Problem): boolean {
+  if (next === null || program.skipsUndefined === true || checks.some(({ role }) => role === "possible")) return false;
+  const evaluated = [next, ...checks.map(({ expr }) => expr), ...(view === null ? [] : [view.expr])];
+  return !evaluated.some((e) => hasEffectOrHiddenInput(program, e));
+}
+
+export interface Unit extends Instance {
+  readonly subject: Subject;
+}
+
+/** The instances that get a decision tree each, and the evaluator that finds their reads. */
+export class LearningPlan {
+  readonly reads: SlotReads;
+  readonly evaluator: Evaluator;
+  /** The instances of Next, the constraints, the action properties and the invariants, each in their order. */
+  readonly units: readonly Unit[];
+  readonly firstConstraint: number;
+  readonly firstProperty: number;
+  readonly firstInvariant: number;
+  readonly #tools: SearchTools;
+  readonly #next: Expr;
+
+  constructor(tools: SearchTools, next: Expr, variables: readonly Part[]) {
+    const { problem } = tools;
+    this.#tools = tools;
+    this.#next = next;
+    this.reads = new SlotReads(variables.length);
+    this.evaluator = tools.evaluatorFor(problem.program, { reads: this.reads });
+    const splitter = new InstanceSplitter(this.evaluator, variables);
+    // that a constraint is FALSE counts too, so its instances must follow the order of evaluation
+    const inOrder = new InstanceSplitter(this.evaluator, []);
+    const conjuncts = (role: Check["role"], subject: "state" | "step"): readonly Unit[] =>
+      checksOf(problem, role, subject)
+        .flatMap(({ expr }) => (role === "restriction" ? inOrder : splitter).split(expr, "and"))
+        .map((instance) => ({ ...instance, subject }));
+    const actions = splitter.split(next, "or").map((instance): Unit => ({ ...instance, subject: "action" }));
+    const constraints = [...conjuncts("restriction", "state"), ...conjuncts("restriction", "step")];
+    const properties = conjuncts("required", "step");
+    this.units = [...actions, ...constraints, ...properties, ...conjuncts("required", "state")];
+    this.firstConstraint = actions.length;
+    this.firstProperty = this.firstConstraint + constraints.length;
+    this.firstInvariant = this.firstProperty + properties.length;
+  }
+
+  /** Translates a label of an instance to one that the search's own evaluator has for Next; -1 if there is none. */
+  labelOf({ expr, within }: Unit, label: number): number {
+    const own = this.evaluator.labels[label];
+    const outer = { name: within?.name ?? own.name, defined: (within ?? this.#next).span };
+    const { name, defined } = own.defined === expr.span ? outer : own;
+    return this.#tools.evaluator.labels.findIndex((other) => other.name === name && other.defined === defined);
+  }
+}

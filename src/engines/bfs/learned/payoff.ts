@@ -1,0 +1,62 @@
+import { ticksSpent, tuning } from "../../../runtime/index.ts";
+
+const { warmUp, firstCredit, maxCredit, margin, pausePerCredit } = tuning.learning;
+
+/**
+ * Decides by counted work whether a thread uses learned steps. They get a credit, which grows by what they save against
+ * the ordinary expansion of the states before. When it is used up they pause, for twice as long each time.
+ */
+export class Payoff {
+  readonly #isEager: boolean;
+  #isOn = false;
+  /** The ticks at the start of the last state. */
+  #last = -1;
+  #periodTicks = 0;
+  #periodStates = 0;
+  #pause: number = warmUp;
+  #nextPause = firstCredit * pausePerCredit;
+  #credit = 0;
+  #ticksPerState = 0;
+
+  constructor(isEager: boolean) {
+    this.#isEager = isEager;
+  }
+
+  /** Whether the last state is one of a thinning sample of the ordinary ones. */
+  get isSampled(): boolean {
+    return this.#periodStates < 64 || this.#periodStates % 16 === 0;
+  }
+
+  /** Called before each state; returns whether to use learned steps for it. */
+  begin(): boolean {
+    this.#last = ticksSpent();
+    return this.#isOn;
+  }
+
+  /** Called after each state. */
+  end(): void {
+    const spent = ticksSpent() - this.#last;
+    if (this.#isEager) this.#isOn = true;
+    else if (this.#isOn) this.#settle(spent);
+    else this.#wait(spent);
+  }
+
+  #settle(spent: number): void {
+    this.#credit = Math.min(maxCredit, this.#credit + this.#ticksPerState - spent);
+    if (this.#credit === maxCredit) this.#nextPause = warmUp;
+    if (this.#credit >= 0) return;
+    this.#isOn = false;
+    this.#pause = this.#nextPause;
+    this.#nextPause = Math.max(2 * this.#nextPause, firstCredit * pausePerCredit);
+    this.#periodTicks = this.#periodStates = 0;
+  }
+
+  #wait(spent: number): void {
+    this.#periodTicks += spent;
+    this.#periodStates++;
+    if (this.#periodTicks < this.#pause) return;
+    this.#isOn = true;
+    this.#credit = firstCredit;
+    this.#ticksPerState = Math.floor((margin * this.#periodTicks) / this.#periodStates);
+  }
+}

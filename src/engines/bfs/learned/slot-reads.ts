@@ -1,0 +1,86 @@
+import { indexOfKey } from "../../../core/value/apply.ts";
+import { Hashed } from "../../../core/value/nodes.ts";
+import { anyUnlisted } from "../../../core/value/unlisted.ts";
+import type { Value } from "../../../core/value/value.ts";
+import type { ReadObserver } from "../../../eval/explicit/index.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
+import type { Layout, Mapping, Part } from "./layout.ts";
+
+/** What is evaluated: an action in the source state, a predicate of the successor, or a predicate of the step. */
+export type Subject = "action" | "state" | "step";
+
+/** Collects the slots of a `StateVector` that an evaluation reads; see NOTE(reads). */
+export class SlotReads implements ReadObserver {
+  readonly carried: Uint8Array;
+  /** In the order of their first reads. */
+  readonly slots: number[] = [];
+  isDiscarded = false;
+  #variables: readonly Part[] = [];
+  #width = 0;
+  #subject: Subject = "action";
+  #isRead = new Uint8Array(0);
+
+  constructor(variables: number) {
+    this.carried = new Uint8Array(variables);
+  }
+
+  begin({ variables, slots }: Layout, subject: Subject): void {
+    if (this.#isRead.length < 2 * slots.length) this.#isRead = new Uint8Array(2 * slots.length);
+    for (const slot of this.slots) this.#isRead[slot] = 0;
+    this.slots.length = 0;
+    this.carried.fill(0);
+    this.isDiscarded = false;
+    this.#variables = variables;
+    this.#width = slots.length;
+    this.#subject = subject;
+  }
+
+  has(slot: number): boolean {
+    return this.#isRead[slot] === 1;
+  }
+
+  discard(): void {
+    this.isDiscarded = true;
+  }
+
+  read(variable: number, isPrimed: boolean, path: readonly unknown[]): void {
+    this.#read(variable, isPrimed, path, false);
+  }
+
+  readDomain(variable: number, isPrimed: boolean, path: readonly unknown[]): void {
+    this.#read(variable, isPrimed, path, true);
+  }
+
+  #read(variable: number, isPrimed: boolean, path: readonly unknown[], isDomain: boolean): void {
+    spend(ticks.trackedRead);
+    // the next values of an action, or of an ENABLED in a state predicate, follow from its other reads
+    if (isPrimed && this.#subject !== "step" && this.carried[variable] === 0) return;
+    let part = this.#variables[variable];
+    let depth = 0;
+    for (; depth < path.length && part.like !== null; depth++) {
+      const index = indexIn(part.like, path[depth]);
+      if (index < 0) break;
+      part = part.children[index];
+    }
+    if (isDomain && depth === path.length && part.like !== null) return; // the layout fixes it
+    const offset = this.#subject === "state" || (this.#subject === "step" && isPrimed) ? this.#width : 0;
+    for (let slot = offset + part.first; slot < offset + part.end; slot++) {
+      if (this.#isRead[slot] === 0) this.slots.push(slot);
+      this.#isRead[slot] = 1;
+    }
+  }
+}
+
+/** Returns -1 for a key outside the domain, and for one that is lazy or may have a lazy part. */
+function indexIn(like: Mapping, key: unknown): number {
+  if (like.kind === "tuple") return typeof key === "number" && key >= 1 && key <= like.elements.length ? key - 1 : -1;
+  if (like.kind === "record") return typeof key === "string" ? like.fields.indexOf(key) : -1;
+  return isListed(key) ? indexOfKey(like, key) : -1;
+}
+
+function isListed(key: unknown): key is Value {
+  if (typeof key !== "object") return true;
+  if (!(key instanceof Hashed)) return false;
+  if (!anyUnlisted || Hashed.first(key) !== 0) return true;
+  return Object.values(key).every((field) => !Array.isArray(field) || field.every(isListed));
+}

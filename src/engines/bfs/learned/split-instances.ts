@@ -1,0 +1,163 @@
+import { freeLocals } from "../../../core/ir/free-locals.ts";
+import type { Argument, BoundVariable, Definition, Expr, LocalId } from "../../../core/ir/ir.ts";
+import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
+import { mentionsPrime } from "../../../core/ir/mentions-prime.ts";
+import { substitute } from "../../../core/ir/substitute.ts";
+import { throughNames } from "../../../core/ir/through-names.ts";
+import { setOfSorted } from "../../../core/value/construct.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { Asymmetry, EvaluationError, type Evaluator } from "../../../eval/explicit/index.ts";
+import { metered, tuning } from "../../../runtime/index.ts";
+import { areEqual, type Part } from "./layout.ts";
+
+/** A disjunct of Next or a conjunct of a check, without free locals, and the innermost definition around it. */
+export interface Instance {
+  readonly expr: Expr;
+  readonly within: Definition | null;
+}
+
+/** Where an expression stands: the values of its locals, and into how many instances quantifiers have multiplied it. */
+interface Scope {
+  readonly bound: readonly { readonly variable: BoundVariable; readonly value: Value }[];
+  readonly within: Definition | null;
+  readonly copies: number;
+}
+
+type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
+
+/**
+ * Splits pure formulas through definitions and through quantifiers over small constant sets. The instances of Next find
+ * the same successors in the same order. If all instances of a check are TRUE, so is the check.
+ */
+export class InstanceSplitter {
+  readonly #evaluator: Evaluator;
+  readonly #variables: readonly Part[];
+
+  constructor(evaluator: Evaluator, variables: readonly Part[]) {
+    this.#evaluator = evaluator;
+    this.#variables = variables;
+  }
+
+  split(e: Expr, junction: "or" | "and"): readonly Instance[] {
+    return this.#split(e, junction, { bound: [], within: null, copies: 1 });
+  }
+
+  #split(e: Expr, junction: "or" | "and", scope: Scope): readonly Instance[] {
+    const quantifier = junction === "or" ? "exists" : "forall";
+    const all = (parts: readonly Expr[]): readonly Instance[] => parts.flatMap((x) => this.#split(x, junction, scope));
+    if (e.kind === junction) return all(e.items);
+    const inner = e.kind === quantifier ? this.#bind(e, scope) : e.kind === "apply" ? this.#unfold(e, scope) : null;
+    if (inner !== null) return inner.scopes.flatMap((each) => this.#split(inner.body, junction, each));
+    const elements = junction === "and" ? this.#byElement(e, scope) : null;
+    if (elements !== null) return all(elements);
+    // Substituting the values would make constants of subexpressions, which are evaluated by other rules.
+    const bindings = scope.bound
+      .filter(({ variable }) => freeLocals(e).has(variable.id))
+      .map(({ variable, value }) => ({ variable, set: literal(setOfSorted([value]), e) }));
+    return [
+      { expr: bindings.length === 0 ? e : { kind: quantifier, bindings, body: e, span: e.span }, within: scope.within },
+    ];
+  }
+
+  /** Binds the last variable, which changes slowest. */
+  #bind(e: Quantifier, scope: Scope): { readonly body: Expr; readonly scopes: readonly Scope[] } | null {
+    const sets = e.bindings.map(({ variable, set }) =>
+      variable.tuple === null ? this.#constant(set, scope) : undefined,
+    );
+    const set = sets.at(-1);
+    // every set is evaluated, and may fail, even if another one is empty
+    if (!sets.every(isSet) || !isSet(set)) return null;
+    const copies = scope.copies * set.elements.length;
+    if (copies > tuning.learning.maxCopies) return null;
+    const { variable } = e.bindings[e.bindings.length - 1];
+    return {
+      body: e.bindings.length === 1 ? e.body : { ...e, bindings: e.bindings.slice(0, -1) },
+      scopes: set.elements.map((value) => ({ ...scope, copies, bound: [...scope.bound, { variable, value }] })),
+    };
+  }
+
+  /** Enters a definition with constant arguments, unless nothing in it can be split: then its code is shared. */
+  #unfold(
+    e: Extract<Expr, { kind: "apply" }>,
+    scope: Scope,
+  ): { readonly body: Expr; readonly scopes: readonly Scope[] } | null {
+    const within = this.#evaluator.program.definitions[e.definition];
+    if (within.recursive || !["or", "and", "exists", "forall", "apply", "builtin"].includes(within.body.kind))
+      return null;
+    const bound: Scope["bound"][number][] = [];
+    for (const [i, { id, name }] of within.parameters.entries()) {
+      const value = this.#constant(e.arguments[i], scope);
+      if (value === undefined) return null;
+      bound.push({ variable: { id, name, tuple: null }, value });
+    }
+    const isAction = mentionsPrime(this.#evaluator.program, e) && within.body.kind !== "or";
+    if (isAction && within.body.kind !== "exists" && within.body.kind !== "apply") return null;
+    return { body: within.body, scopes: [{ bound, within, copies: scope.copies }] };
+  }
+
+  /** Splits `f \in [S -> T]` and `r \in [a : T]`, where the layout splits the function by the same domain. */
+  #byElement(e: Expr, scope: Scope): readonly Expr[] | null {
+    if (e.kind !== "builtin" || e.operator !== "\\in") return null;
+    const [f, given] = e.arguments;
+    if (f.kind === "lambda" || given.kind === "lambda") return null;
+    const keys = this.#partOf(f, scope)?.children.map(({ key }) => key) ?? [];
+    const ranges = keys.length === 0 ? null : this.#rangesOf(throughNames(this.#evaluator.program, given), keys, scope);
+    if (ranges === null) return null;
+    const { span } = e;
+    const domain: Expr = { kind: "builtin", operator: "DOMAIN", arguments: [f], span };
+    return [
+      { kind: "builtin", operator: "=", arguments: [domain, literal(setOfSorted(keys), e)], span },
+      ...keys.map(
+        (key, i): Expr => ({
+          ...e,
+          arguments: [{ kind: "select", function: f, argument: literal(key, e), span }, ranges[i]],
+        }),
+      ),
+    ];
+  }
+
+  /** Returns the set for each key, if `set` is a set of functions with exactly these keys. */
+  #rangesOf(set: Expr, keys: readonly Value[], scope: Scope): readonly Argument[] | null {
+    if (set.kind === "record-set") {
+      const fields = set.fields.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+      const names = fields.map(({ name }) => name);
+      return areEqual(names, keys) ? fields.map(({ value }) => value) : null;
+    }
+    if (set.kind !== "builtin" || set.operator !== "->") return null;
+    const domain = this.#constant(set.arguments[0], scope);
+    return isSet(domain) && areEqual(domain.elements, keys) ? keys.map(() => set.arguments[1]) : null;
+  }
+
+  #partOf(given: Expr, scope: Scope): Part | undefined {
+    const e = throughNames(this.#evaluator.program, given);
+    if (e.kind === "variable") return this.#variables[e.variable];
+    if (e.kind !== "select") return undefined;
+    const wanted = this.#constant(e.argument, scope);
+    if (wanted === undefined) return undefined;
+    return this.#partOf(e.function, scope)?.children.find(({ key }) => areEqual([key], [wanted]));
+  }
+
+  /** Returns the value of an expression that is the same in all states, if it is cheap and has one. */
+  #constant(e: Argument, { bound }: Scope): Value | undefined {
+    if (e.kind === "lambda") return undefined;
+    const closed = substitute(
+      e,
+      new Map<LocalId, Expr>(bound.map(({ variable, value }) => [variable.id, literal(value, e)])),
+    );
+    if (closed.kind === "literal") return closed.value;
+    const { program } = this.#evaluator;
+    if (freeLocals(closed).size > 0 || mentionedVariables(program, closed).size > 0 || mentionsPrime(program, closed))
+      return undefined;
+    try {
+      return metered(tuning.learning.constantTicks, () => this.#evaluator.constant(closed)).result;
+    } catch (error) {
+      if (error instanceof EvaluationError || error instanceof Asymmetry) return undefined;
+      throw error;
+    }
+  }
+}
+
+const literal = (value: Value, { span }: Expr): Expr => ({ kind: "literal", value, span });
+
+const isSet = (value: Value | undefined): value is Extract<Value, { kind: "set" }> =>
+  typeof value === "object" && value.kind === "set";

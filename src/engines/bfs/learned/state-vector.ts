@@ -1,0 +1,113 @@
+import { functionSeed, hashEntry, hashValue, secondWord } from "../../../core/value/hash.ts";
+import type { Layout, Part } from "./layout.ts";
+import { SlotValues } from "./slot-values.ts";
+import { VectorView } from "./vector-view.ts";
+
+/**
+ * A state and one of its successors, each as one id for each slot. The fingerprints are those of NOTE(hash): a write
+ * changes one term in the sum of each function around its slot.
+ */
+export class StateVector {
+  readonly layout: Layout;
+  readonly values = new SlotValues();
+  /** The slots of the source state, then those of the successor. They are equal except between `write` and `undo`. */
+  readonly ids: Int32Array;
+  readonly width: number;
+  readonly source: VectorView;
+  readonly successor: VectorView;
+  /** The fingerprint of the successor. */
+  readonly words = new Int32Array(2);
+  /** Two words for each part, and last for the state: the hash of the key, that of the value, and the term of both. */
+  readonly #keys: Int32Array;
+  readonly #hashes: Int32Array;
+  readonly #terms: Int32Array;
+  /** Changes to `#hashes` that are not yet passed to the parent. */
+  readonly #changes: Int32Array;
+  /** The part around each slot, and the end of each part's slots. */
+  readonly #owners: Int32Array;
+  readonly #ends: Int32Array;
+
+  constructor(layout: Layout) {
+    const { parts, slots, parents } = layout;
+    const pairs = (): Int32Array => new Int32Array(2 * parts.length + 2);
+    this.layout = layout;
+    this.width = slots.length;
+    this.ids = new Int32Array(2 * slots.length).fill(-1);
+    this.source = new VectorView(layout, this.ids.subarray(0, this.width), this.values.values);
+    this.successor = new VectorView(layout, this.ids.subarray(this.width), this.values.values);
+    this.#keys = Int32Array.from(parts.flatMap(({ key }) => [hashValue(key), secondWord()]));
+    this.#hashes = pairs();
+    this.#hashes.set(functionSeed, 2 * parts.length);
+    this.#terms = pairs();
+    this.#changes = pairs();
+    this.#owners = Int32Array.from(slots, ({ index }) => parents[index]);
+    this.#ends = Int32Array.from([...parts.map(({ end }) => end), slots.length + 1]);
+    for (const part of parts) this.#hashes.set(functionSeed, 2 * part.index);
+  }
+
+  /** Sets a slot of the source state. Each function around it then needs `rehash`, from the inside out. */
+  set(part: Part, id: number): void {
+    const { terms } = this.values;
+    this.ids[part.first] = this.ids[this.width + part.first] = id;
+    this.#setTerm(part.index, terms.at(2 * id), terms.at(2 * id + 1));
+  }
+
+  rehash({ index }: Part): void {
+    const at = 2 * index;
+    const first = hashEntry(this.#keys[at], this.#keys[at + 1], this.#hashes[at], this.#hashes[at + 1]);
+    this.#setTerm(index, first, secondWord());
+  }
+
+  #setTerm(index: number, first: number, second: number): void {
+    const terms = this.#terms;
+    const parent = 2 * this.layout.parents[index];
+    this.#hashes[parent] += first - terms[2 * index];
+    this.#hashes[parent + 1] += second - terms[2 * index + 1];
+    terms[2 * index] = first;
+    terms[2 * index + 1] = second;
+  }
+
+  /** Makes the successor from pairs of a slot and an id, in ascending order of the slots, and computes `words`. */
+  write(pairs: Int32Array, from: number, to: number): void {
+    const { ids, width } = this;
+    const { terms } = this.values;
+    const { parents } = this.layout;
+    const changes = this.#changes;
+    for (let i = from; i < to; i += 2) {
+      const slot = pairs[i];
+      const id = pairs[i + 1];
+      const old = ids[slot];
+      ids[width + slot] = id;
+      let owner = this.#owners[slot];
+      changes[2 * owner] += terms.at(2 * id) - terms.at(2 * old);
+      changes[2 * owner + 1] += terms.at(2 * id + 1) - terms.at(2 * old + 1);
+      const following = i + 2 < to ? pairs[i + 2] : width;
+      for (; following >= this.#ends[owner]; owner = parents[owner]) this.#passOn(2 * owner, 2 * parents[owner]);
+    }
+    const state = 2 * parents.length;
+    this.words[0] = this.#hashes[state] + changes[state];
+    this.words[1] = this.#hashes[state + 1] + changes[state + 1];
+    changes[state] = changes[state + 1] = 0;
+  }
+
+  #passOn(at: number, parent: number): void {
+    const changes = this.#changes;
+    const first = (this.#hashes[at] + changes[at]) | 0;
+    const second = (this.#hashes[at + 1] + changes[at + 1]) | 0;
+    changes[at] = changes[at + 1] = 0;
+    changes[parent] += hashEntry(this.#keys[at], this.#keys[at + 1], first, second) - this.#terms[at];
+    changes[parent + 1] += secondWord() - this.#terms[at + 1];
+  }
+
+  undo(pairs: Int32Array, from: number, to: number): void {
+    const { ids, width } = this;
+    for (let i = from; i < to; i += 2) ids[width + pairs[i]] = ids[pairs[i]];
+  }
+
+  /** Whether the successor differs from the source state in a part. */
+  isChanged({ first, end }: Part): boolean {
+    const { ids, width } = this;
+    for (let slot = first; slot < end; slot++) if (ids[slot] !== ids[width + slot]) return true;
+    return false;
+  }
+}

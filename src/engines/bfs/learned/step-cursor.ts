@@ -1,0 +1,69 @@
+import { checksOf } from "../../../core/ir/checks-of.ts";
+import type { KnownSteps, State } from "../../../search/expander.ts";
+import type { SearchTools } from "../../../search/search-tools.ts";
+import { requireTrue } from "./check-steps.ts";
+import { betweenLabel, type LearnedSteps } from "./learned-steps.ts";
+import type { VectorCodec } from "./vector-codec.ts";
+
+/** Moves the successor of a vector through the learned steps of its source state. */
+export class StepCursor implements KnownSteps {
+  readonly learned: LearnedSteps;
+  readonly codec: VectorCodec;
+  readonly words: Int32Array;
+  between = 0;
+  readonly #tools: SearchTools;
+  /** The writes of the current step. */
+  #from = 0;
+  #to = 0;
+  /** Whether the next invariants that are learned to hold are evaluated again. */
+  #isCheckDue = false;
+
+  constructor(learned: LearnedSteps, codec: VectorCodec, tools: SearchTools) {
+    this.learned = learned;
+    this.codec = codec;
+    this.words = learned.vector.words;
+    this.#tools = tools;
+  }
+
+  begin(isChecked: boolean): void {
+    this.#from = this.#to = this.between = 0;
+    this.#isCheckDue ||= isChecked;
+  }
+
+  next(): number {
+    const { steps, vector } = this.learned;
+    const { buffer } = steps;
+    vector.undo(buffer, this.#from, this.#to);
+    let at = this.#to;
+    for (; at < steps.length && buffer[at] === betweenLabel; at += 2) this.between++;
+    if (at === steps.length) return -1;
+    this.#from = at + 2;
+    this.#to = at + 2 + buffer[at + 1];
+    vector.write(buffer, this.#from, this.#to);
+    return buffer[at];
+  }
+
+  source(): State {
+    return this.learned.vector.source.state();
+  }
+
+  successor(): State {
+    return this.learned.vector.successor.state();
+  }
+
+  isWithinConstraints(): boolean | null {
+    return this.learned.isWithinConstraints();
+  }
+
+  satisfiesProperties(): boolean {
+    return this.learned.satisfiesProperties();
+  }
+
+  satisfiesInvariants(): boolean {
+    if (!this.learned.satisfiesInvariants()) return false;
+    const tools = this.#tools;
+    if (this.#isCheckDue) requireTrue(checksOf(tools.problem, "required", "state"), [], this.successor(), tools);
+    this.#isCheckDue = false;
+    return true;
+  }
+}

@@ -1,0 +1,136 @@
+import type { Value } from "../../../core/value/value.ts";
+import { spend, ticks, tuning } from "../../../runtime/index.ts";
+import { ByteReader, ByteWriter } from "../byte-writer.ts";
+import type { StateCodec } from "../state-codec.ts";
+import type { Part } from "./layout.ts";
+import type { StateVector } from "./state-vector.ts";
+
+/** Moves states between a vector and the bytes of `StateCodec`, without building their functions. */
+export class VectorCodec {
+  readonly #vector: StateVector;
+  readonly #codec: StateCodec;
+  readonly #reader = new ByteReader(new Uint8Array(0), 0);
+  /** A copy of the source state's bytes, and where each variable begins in it and the last one ends. */
+  readonly #source = new ByteWriter();
+  readonly #starts: Int32Array;
+  /** For each part, its value in the source state if that was read as a whole. */
+  readonly #loaded: (Value | undefined)[];
+  /** For each id, its reference in the dictionary plus 1; 0 if it has none so far. */
+  #references = new Int32Array(1024);
+  /** Ids of the references that were read last, by slot and reference; three words a place. */
+  readonly #recent = new Int32Array(3 * recentCount).fill(-1);
+
+  constructor(vector: StateVector, codec: StateCodec) {
+    this.#vector = vector;
+    this.#codec = codec;
+    this.#starts = new Int32Array(vector.layout.variables.length + 1);
+    this.#loaded = vector.layout.parts.map(() => undefined);
+  }
+
+  /** Reads the source state. False if it does not fit the layout; the vector is then useless. */
+  read(bytes: Uint8Array, at: number): boolean {
+    const { variables } = this.#vector.layout;
+    const reader = this.#reader;
+    const starts = this.#starts;
+    const source = this.#source;
+    const last = source.at === 0 ? null : source.bytes;
+    reader.bytes = bytes;
+    reader.at = at;
+    for (let i = 0; i < variables.length; i++) {
+      const start = reader.at;
+      let from = starts[i];
+      // no encoding is a prefix of another, and neighbours in the queue share most variables
+      if (last !== null) while (from < starts[i + 1] && last[from] === bytes[reader.at++]) from++;
+      if (last === null || from < starts[i + 1]) {
+        reader.at = start;
+        if (!this.#read(variables[i])) return false;
+      }
+      starts[i] = start - at;
+    }
+    starts[variables.length] = reader.at - at;
+    source.reset();
+    for (let i = at; i < reader.at; i++) source.byte(bytes[i]);
+    spend(variables.length);
+    return true;
+  }
+
+  #read(part: Part): boolean {
+    const { like, children } = part;
+    if (like === null) return this.#readSlot(part);
+    if (!this.#codec.readHeader(like, this.#reader)) return this.#load(part, this.#codec.readValue(this.#reader));
+    this.#loaded[part.index] = undefined;
+    for (let i = 0; i < children.length; i++) if (!this.#read(children[i])) return false;
+    this.#vector.rehash(part);
+    spend(children.length);
+    return true;
+  }
+
+  #readSlot(part: Part): boolean {
+    const reference = this.#codec.readReference(this.#reader);
+    if (reference < 0) return this.#load(part, this.#codec.readValue(this.#reader));
+    const recent = this.#recent;
+    const at = 3 * ((Math.imul(part.first, 0x9e3779b1) + reference) & (recentCount - 1));
+    if (recent[at] !== reference || recent[at + 1] !== part.first) {
+      recent[at] = reference;
+      recent[at + 1] = part.first;
+      recent[at + 2] = this.#vector.values.idOf(part, this.#codec.lookUp(reference));
+      spend(ticks.slot);
+    }
+    this.#loaded[part.index] = undefined;
+    this.#vector.set(part, recent[at + 2]);
+    return true;
+  }
+
+  #load(part: Part, value: Value): boolean {
+    if (this.#loaded[part.index] === value) return true;
+    this.#loaded[part.index] = value;
+    spend(ticks.slot);
+    if (part.like === null) {
+      this.#vector.set(part, this.#vector.values.idOf(part, value));
+      return true;
+    }
+    const elements = part.elementsOf(value);
+    if (elements === null) return false;
+    for (let i = 0; i < elements.length; i++) if (!this.#load(part.children[i], elements[i])) return false;
+    this.#vector.rehash(part);
+    return true;
+  }
+
+  /** Writes the successor. A wide variable, or any if `isCompact`, goes through the dictionary as a whole. */
+  write(writer: ByteWriter, isCompact: boolean): void {
+    const vector = this.#vector;
+    const { variables } = vector.layout;
+    const { bytes } = this.#source;
+    for (let i = 0; i < variables.length; i++) {
+      const part = variables[i];
+      if (!vector.isChanged(part))
+        for (let at = this.#starts[i]; at < this.#starts[i + 1]; at++) writer.byte(bytes[at]);
+      else if (part.like === null || !(isCompact || part.end - part.first > tuning.learning.maxWrittenSlots))
+        this.#write(part, writer);
+      else this.#codec.writeValue(vector.successor.update(part), writer);
+    }
+    spend(variables.length);
+  }
+
+  #write({ like, children, first }: Part, writer: ByteWriter): void {
+    if (like !== null) {
+      this.#codec.writeHeader(like, writer);
+      for (let i = 0; i < children.length; i++) this.#write(children[i], writer);
+      return spend(children.length);
+    }
+    const vector = this.#vector;
+    const id = vector.ids[vector.width + first];
+    if (id >= this.#references.length) this.#grow(id);
+    const known = this.#references[id];
+    if (known > 0) this.#codec.writeReference(known - 1, writer);
+    else this.#references[id] = this.#codec.writeValue(vector.values.values[id], writer) + 1;
+  }
+
+  #grow(id: number): void {
+    const larger = new Int32Array(2 * id);
+    larger.set(this.#references);
+    this.#references = larger;
+  }
+}
+
+const recentCount = 1 << 12;

@@ -1,0 +1,53 @@
+import { makeTuple, recordOfSorted, sameDomain } from "../../../core/value/construct.ts";
+import type { Value } from "../../../core/value/value.ts";
+import { spend, ticks } from "../../../runtime/index.ts";
+import type { Layout, Part } from "./layout.ts";
+
+/** Builds the values of the state in a vector. A function whose slots are unchanged stays the same object. */
+export class VectorView {
+  readonly #layout: Layout;
+  readonly #ids: Int32Array;
+  readonly #values: readonly Value[];
+  /** The ids that the built parts have. */
+  readonly #built: Int32Array;
+  readonly #parts: Value[];
+  readonly #state: Value[];
+
+  constructor(layout: Layout, ids: Int32Array, values: readonly Value[]) {
+    this.#layout = layout;
+    this.#ids = ids;
+    this.#values = values;
+    this.#built = new Int32Array(ids.length).fill(-1);
+    this.#parts = layout.parts.map(() => false);
+    this.#state = layout.variables.map(() => false);
+  }
+
+  /** The array is reused. */
+  state(): readonly Value[] {
+    const { variables } = this.#layout;
+    for (let i = 0; i < variables.length; i++) this.#state[i] = this.update(variables[i]);
+    return this.#state;
+  }
+
+  /** Returns the value that a part had at the last update of its variable. */
+  last(part: Part): Value {
+    return this.#parts[part.index];
+  }
+
+  /** Returns the value of a variable. */
+  update(part: Part): Value {
+    const { first, end, like, children, index } = part;
+    let slot = first;
+    while (slot < end && this.#built[slot] === this.#ids[slot]) slot++;
+    spend(1 + ((slot - first) >> 2));
+    if (slot === end) return this.#parts[index];
+    if (like === null) return (this.#parts[index] = this.#values[(this.#built[slot] = this.#ids[slot])]);
+    spend(ticks.builtPart);
+    const elements: Value[] = [];
+    for (let i = 0; i < children.length; i++) elements.push(this.update(children[i]));
+    if (like.kind === "tuple") this.#parts[index] = makeTuple(elements);
+    else
+      this.#parts[index] = like.kind === "record" ? recordOfSorted(like.fields, elements) : sameDomain(like, elements);
+    return this.#parts[index];
+  }
+}

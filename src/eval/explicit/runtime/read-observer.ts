@@ -1,0 +1,17 @@
+import type { Outcome } from "./lazy.ts";
+
+/**
+ * NOTE(reads): generated code can report which parts of the states an evaluation depends on. A chain of applications
+ * such as `x[i].f` is a read of that element, and any other use of a variable is a read of all of it. The exception is
+ * an action that gives `x'` the value of `x`, or of `x` under EXCEPT: it reads only the elements that it replaces.
+ */
+export interface ReadObserver {
+  /** `path` may lead outside the variable's domains, and may hold lazy values. */
+  read(variable: number, isPrimed: boolean, path: readonly Outcome[]): void;
+  /** The same for a read of the element's domain alone. */
+  readDomain(variable: number, isPrimed: boolean, path: readonly Outcome[]): void;
+  /** Set to 1 for a variable while its next value is the current one, apart from elements that were read. */
+  readonly carried: Uint8Array;
+  /** Called if the reported reads do not determine all that the evaluation does. */
+  discard(): void;
+}

@@ -1,0 +1,43 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { Problem } from "../../src/core/ir/ir.ts";
+import { actions, checks, failingActions, modelWith } from "../engines/bfs/learned/forms.ts";
+import { expectSameSearch } from "../engines/bfs/learned/observe-search.ts";
+import { isNightly } from "../nightly.ts";
+import { problemOf } from "./problem-of.ts";
+import { models } from "./wide/spec.ts";
+
+test("combinations of actions and checks have the same state graph with and without learning", async () => {
+  const forms = [...Object.values(actions), ...Object.values(failingActions)];
+  const [chosen, config] = [
+    fc.shuffledSubarray(forms, { minLength: 2, maxLength: 4 }),
+    fc.subarray([...checks], { maxLength: 2 }),
+  ];
+  let learned = 0;
+  await fc.assert(
+    fc.asyncProperty(chosen, config, async (some, lines) => {
+      const { problem, text } = modelWith(some, lines);
+      learned += (await expectSameSearch(problem, { depth: 6 }, text)).learned;
+    }),
+    { numRuns: isNightly ? 1000 : 15 },
+  );
+  expect(learned).toBeGreaterThan(100);
+});
+
+test("models of all kinds of values and actions have the same state graph with and without learning", async () => {
+  let learned = 0;
+  await fc.assert(
+    fc.asyncProperty(models(), async ({ spec, config }) => {
+      let problem: Problem;
+      try {
+        problem = problemOf(spec, config);
+      } catch (error) {
+        expect(String(error)).toMatch(/E(334|404)/); // the generator makes some models that are rejected
+        return;
+      }
+      learned += (await expectSameSearch(problem, { depth: 4 }, `${spec}\n${config}`)).learned;
+    }),
+    { numRuns: isNightly ? 3000 : 60 },
+  );
+  expect(learned).toBeGreaterThan(10);
+});
