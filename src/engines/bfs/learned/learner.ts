@@ -34,7 +34,7 @@ export class Learner {
     this.#tools = tools;
     this.#codec = codec;
     this.#options = options;
-    this.#payoff = new Payoff(options.isEager);
+    this.#payoff = new Payoff(options.isEager, tools.problem.symmetry !== null);
   }
 
   /** Returns the steps of an encoded state; null if it is to be expanded in the ordinary way, and passed to `observe`. */

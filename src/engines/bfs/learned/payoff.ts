@@ -18,8 +18,10 @@ export class Payoff {
   #credit = 0;
   #ticksPerState = 0;
 
-  constructor(isEager: boolean) {
+  /** `startsLate`: learning is unlikely to pay, so its first trial waits as long as one after a failure. */
+  constructor(isEager: boolean, startsLate: boolean) {
     this.#isEager = isEager;
+    if (startsLate) this.#pause = this.#nextPause;
   }
 
   /** Whether the last state is one of a thinning sample of the ordinary ones. */
