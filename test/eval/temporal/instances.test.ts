@@ -11,7 +11,7 @@ import { explicitVerdict } from "../../soundness/search-verdicts.ts";
 const problemWith = (property: string) =>
   problemOf(
     `---- MODULE Spec ----
-EXTENDS Naturals
+EXTENDS Naturals, TLCExt
 CONSTANT a
 VARIABLE x
 Next == x' = (x + 1) % 3
@@ -29,6 +29,8 @@ test.each([
   ["\\A i \\in 0..2 : Often(x = i) /\\ Often(x = i + 1)", 6, "violated"],
   ["\\A <<i, j>> \\in {<<0, 1>>, <<0, 3>>} : x = i ~> x = j", 4, "violated"],
   ['\\A v \\in {a, "a"} : []<>(x = 0 /\\ v = a)', 2, "violated"],
+  ['\\A v \\in {TLCModelValue("1"), 1} : <>[](x # v)', 2, "violated"],
+  ['\\A s \\in {{TLCModelValue("1, 2")}, {1, 2}} : <>[](x \\notin s)', 2, "violated"],
 ])("instances share an atom only where it reads equal values: %s", async (property, atoms, verdict) => {
   const problem = problemWith(property);
   const translator = new Translator(problem.program, createEvaluator(problem.program));
