@@ -1,12 +1,14 @@
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import type { Trace, TraceState } from "../../core/trace/trace.ts";
 import { equalValues } from "../../core/value/compare.ts";
+import { isInfiniteValue } from "../../eval/explicit/evaluation-error.ts";
 import { createLevelled, EvaluationError, isUnlistable, type Levelled, replay } from "../../eval/explicit/index.ts";
 import { Judge } from "../../eval/explicit/judge.ts";
 import type { Choices } from "../../eval/explicit/replay.ts";
 import { confirm } from "../../eval/verdict/confirm.ts";
-import { type Counterexample, isCounterexample } from "../../eval/verdict/verdict.ts";
+import type { Counterexample } from "../../eval/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
 /** A behaviour from a solver's model, with the error that it should end in. `chosen[i]` are the choices that lead to
@@ -34,8 +36,8 @@ export function replayCandidate(problem: Problem, candidate: Candidate): Counter
   if (!steps.ok && !steps.undecided) [claim, states] = [nextFails, states.slice(0, steps.step)];
   else if (claim.kind !== "violated" && !replayed(claim).ok) return null;
   const verdict = confirm(problem, trace(), claim, moving.chosen, levelled);
-  if (!isCounterexample(verdict)) return null;
-  return verdict.kind === "evaluation-error" && isUnlistable(verdict.diagnostic) ? null : verdict;
+  if (!("trace" in verdict)) return null; // an error of Init has an empty trace
+  return verdict.kind === "evaluation-error" && !isOfSpec(verdict) ? null : verdict;
 }
 
 const nextFails: Wrong = { kind: "evaluation-error", check: null };
@@ -50,7 +52,9 @@ function withoutStuttering({ claim, states, chosen }: Candidate): Candidate {
   return { claim, states: states.filter(isKept), chosen: chosen.filter(isKept) };
 }
 
-const isOfSpec = ({ diagnostic }: EvaluationError): boolean => diagnostic.limit !== true && !isUnlistable(diagnostic);
+/** False for a limit of the explicit evaluator, which must not end the search or hide a later violation. */
+const isOfSpec = ({ diagnostic: d }: { readonly diagnostic: Diagnostic }): boolean =>
+  d.limit !== true && !isUnlistable(d) && !isInfiniteValue(d) && d.code !== "E522";
 
 /** Evaluates the checks and all of Next in each state, as the explicit search would. Once Next is too costly to
  *  enumerate, only the checks are evaluated. */

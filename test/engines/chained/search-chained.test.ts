@@ -43,6 +43,8 @@ test.each([
     "P after 3",
   ],
   ["an unsupported action", `Stairs \\/ x' = x * (TLCGet("level") \\div 99)`, "P == x # 3", safety, "P after 3"],
+  ["an infinite function on the way", "Stairs \\/ x' = [n \\in Nat |-> x]", "P == x # 3", safety, "P after 3"],
+  ["an unbounded CHOOSE on the way", "Stairs \\/ x' = CHOOSE n : n = x", "P == x # 3", safety, "P after 3"],
   ["an unsupported invariant", "Stairs", `L == TLCGet("level") < 99 P == x # 3`, `${safety} L`, "P after 3"],
   ["an unsupported constraint", "Stairs", `C == TLCGet("level") < 2 P == x # 3`, `${safety} CONSTRAINT C`, "unknown"],
   ["a register", "Stairs /\\ TLCSet(1, x)", "P == x # 3", safety, "unknown: chained layers do not support"],
@@ -50,6 +52,16 @@ test.each([
 ])("%s", async (_, next, more, config, expected) => {
   const model = modelOfLines([...stairs, `Next == ${next}`, more], config);
   expect(outcomeOf(await chained(model, { minimize: "none" }, 6))).toContain(expected);
+});
+
+test.each([
+  ["x \\in 0..1 /\\ y = 1 \\div x", "evaluation-error after -1"],
+  ["x = 0", "evaluation-error after -1"],
+  ['x \\in 0..1 /\\ y = Assert(x > 0, "zero")', "assert after -1"],
+  ["x = 0 /\\ y = [n \\in Nat |-> 0]", "unknown"],
+])("an error of Init is reported, unless it is a limit of the explicit evaluator: %s", async (init, expected) => {
+  const model = modelOfLines(["VARIABLES x, y", `Init == ${init}`, "Next == FALSE"], behaviour);
+  expect(outcomeOf(await chained(model, {}))).toContain(expected);
 });
 
 test("sampled walks order the actions", async () => {
