@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { replaceAt } from "../../../src/eval/explicit/runtime/functions.ts";
+import { newOperator, recalled, slotOf } from "../../../src/eval/explicit/runtime/operation-cache.ts";
 import { difference, intersect, makeSetOf, makeTupleOf, union } from "../../../src/eval/explicit/runtime/sets.ts";
 import { hashValue } from "../../../src/core/value/hash.ts";
 import { makeFunction, makeSet, makeTuple, modelValue } from "../../../src/core/value/construct.ts";
@@ -74,6 +75,16 @@ test("functions with another value at one place", () => {
         }
       }
     }
+  }
+});
+
+test("the result of an EXCEPT is never taken for that of an operator with the same arguments", () => {
+  const operators = Array.from({ length: 16 }, newOperator);
+  const f = makeTuple(Array.from({ length: Math.abs(operators[15]) }, () => 0));
+  hashValue(f);
+  for (let index = 0; index < f.elements.length; index++) {
+    replaceAt(f, index, index + 1, 1, 0);
+    expect(operators.filter((tag) => recalled(slotOf(tag, f, 1), tag, f, 1) !== undefined)).toEqual([]);
   }
 });
 

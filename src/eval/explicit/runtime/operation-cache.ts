@@ -2,7 +2,7 @@ import { hashValue, knownHash } from "../../../core/value/hash.ts";
 import type { Value } from "../../../core/value/value.ts";
 import type { Outcome } from "./lazy.ts";
 
-/** An operation on two values (and a place), whose results are kept; greater numbers are operators of specs. */
+/** An operation on two values (and a place), whose results are kept; negative numbers are operators of specs. */
 export type CachedOperation = 1 | 2 | 3 | 4 | 5 | 6;
 export const cachedOperation = {
   tuple: 1,
@@ -13,10 +13,10 @@ export const cachedOperation = {
   replace: 6,
 } as const satisfies Readonly<Record<string, CachedOperation>>;
 
-let operators: number = cachedOperation.replace;
+let operators = 0;
 
-/** A number for an operator of a spec. */
-export const newOperator = (): number => ++operators;
+/** A number for an operator of a spec. It is negative, because `replace` with its places takes positive ones. */
+export const newOperator = (): number => --operators;
 
 const size = 1 << 13;
 
