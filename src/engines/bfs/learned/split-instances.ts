@@ -87,7 +87,7 @@ export class InstanceSplitter {
     const bound: Scope["bound"][number][] = [];
     for (const [i, { id, name }] of within.parameters.entries()) {
       const value = this.#constant(e.arguments[i], scope);
-      if (value === undefined) return null;
+      if (value === undefined || !this.#actsAsValue(e.arguments[i], value)) return null;
       bound.push({ variable: { id, name, tuple: null }, value });
     }
     const isAction = mentionsPrime(this.#evaluator.program, e) && within.body.kind !== "or";
@@ -95,13 +95,28 @@ export class InstanceSplitter {
     return { body: within.body, scopes: [{ bound, within, copies: scope.copies }] };
   }
 
-  /** Splits `f \in [S -> T]` and `r \in [a : T]`, where the layout splits the function by the same domain. */
+  /**
+   * Whether a constant argument behaves like its value. A formula may branch in an action, and a lazy set or function
+   * has other errors than a listed one.
+   */
+  #actsAsValue(argument: Argument, value: Value): boolean {
+    if (argument.kind === "lambda") return false;
+    if (typeof value === "object" ? value.kind === "model" : typeof value !== "boolean") return true;
+    const { kind } = throughNames(this.#evaluator.program, argument);
+    return ["literal", "local", "set", "tuple", "record"].includes(kind);
+  }
+
+  /**
+   * Splits `f \in [S -> T]` and `r \in [a : T]`, where the layout splits the function by the same domain. A test of one
+   * element need not build T, so T must be constant: an error in building it has then ended the search at its start.
+   */
   #byElement(e: Expr, scope: Scope): readonly Expr[] | null {
     if (e.kind !== "builtin" || e.operator !== "\\in") return null;
     const [f, given] = e.arguments;
-    if (f.kind === "lambda" || given.kind === "lambda") return null;
+    const { program } = this.#evaluator;
+    if (f.kind === "lambda" || given.kind === "lambda" || mentionedVariables(program, given).size > 0) return null;
     const keys = this.#partOf(f, scope)?.children.map(({ key }) => key) ?? [];
-    const ranges = keys.length === 0 ? null : this.#rangesOf(throughNames(this.#evaluator.program, given), keys, scope);
+    const ranges = keys.length === 0 ? null : this.#rangesOf(throughNames(program, given), keys, scope);
     if (ranges === null) return null;
     const { span } = e;
     const domain: Expr = { kind: "builtin", operator: "DOMAIN", arguments: [f], span };
