@@ -1,6 +1,6 @@
-/** The benchmarks by name. `files` are the entry, by default NAME/main.ts, and the programs that it starts. An entry
- *  exports `main(args, root)`, which returns the exit code, or is a script that reads `process.argv`.
- *  `library`: the entry calls the library, whose workers must lie beside it. */
+/** The benchmarks by name. `files` lists the entry, by default NAME/main.ts, and the programs that it starts. An entry
+ *  either exports `main(args, root)`, which returns the exit code, or is a script that reads `process.argv`. `library`
+ *  marks an entry that calls the library, whose worker files must be in the same folder. */
 export const benchmarks = {
   targets: { about: "time and memory on the bundled specs (the default)", files: ["main.ts"] },
   industry: { about: "depth of the bounded search on industrial models" },

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 
-/** Linux reports processor time in these, whatever its own clock is. */
+/** The unit of processor time in Linux's /proc, whatever the kernel's own clock rate is. */
 const ticksPerSecond = 100;
 
-/** Returns the processor time and the peak resident memory of a process with its descendants, since the command works
- *  in a child. Null where the system does not tell (all but Linux), or the process is gone. */
+/** Returns the processor time and the peak resident memory of a process and its descendants, since the command does its
+ *  work in a child. Returns null on systems other than Linux, or if the process is gone. */
 export function processUsage(pid) {
   const read = (name) => readFileSync(`/proc/${pid}/${name}`, "utf8");
   try {

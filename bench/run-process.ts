@@ -12,7 +12,8 @@ interface Place {
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** The use of a process and its descendants so far. Only Linux gives processor time and peak resident memory. */
+/** The resources that a process and its descendants have used so far. Processor time and peak resident memory are
+ *  available only on Linux. */
 export interface Usage {
   readonly seconds: number;
   readonly cpuSeconds: number | null;

@@ -1,4 +1,4 @@
-/** Returns `isThere`. Where it is false, says what to install for the tests that are skipped. */
+/** Returns `isThere`. If it is false, prints what must be installed for the skipped tests. */
 export function installed(isThere: boolean, what: string): boolean {
   if (!isThere) process.stderr.write(`\nSKIPPED: some tests need ${what}.\n`);
   return isThere;

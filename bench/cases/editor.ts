@@ -8,7 +8,7 @@ const figure = (what: string, unit: string, target: number, name: string): Measu
   of: ({ report }) => report?.stats?.[name] ?? null,
 });
 
-/** `talus lsp` as an editor meets it. */
+/** The latency of `talus lsp`, as seen from an editor. */
 export const editorCases: readonly BenchCase[] = [
   {
     topic: "editor",

@@ -2,11 +2,12 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Case } from "./case.ts";
 
-/** The case, excluded where the checkout lacks its spec or its configuration: what Talus says of a missing file does not
- *  answer the question. */
-export function withFiles(one: Case): Case {
-  const config = one.options.indexOf("--config");
-  const needed = config < 0 ? [one.spec] : [one.spec, one.options[config + 1]];
-  const missing = one.excluded === null ? needed.find((path) => !existsSync(resolve(one.directory, path))) : undefined;
-  return missing === undefined ? one : { ...one, excluded: `there is no file ${missing}` };
+/** Returns the case, marked as excluded if the checkout lacks its spec or its configuration. Otherwise the error about
+ *  the missing file would count as Talus's verdict. */
+export function withFiles(testCase: Case): Case {
+  const config = testCase.options.indexOf("--config");
+  const needed = config < 0 ? [testCase.spec] : [testCase.spec, testCase.options[config + 1]];
+  const missing =
+    testCase.excluded === null ? needed.find((path) => !existsSync(resolve(testCase.directory, path))) : undefined;
+  return missing === undefined ? testCase : { ...testCase, excluded: `there is no file ${missing}` };
 }

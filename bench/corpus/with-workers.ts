@@ -1,7 +1,8 @@
 import type { Case } from "./case.ts";
 
-/** The same case and expected result for a number of threads, which are all used from the first level on. */
-export function withWorkers(one: Case, workers: string): Case {
-  const options = [...one.options, "--workers", workers, "--eager-threads"];
-  return { ...one, id: `${one.id} (workers: ${workers})`, options };
+/** Returns the case with `workers` threads, all of which work from the first BFS level on. The expected result is
+ *  unchanged. */
+export function withWorkers(testCase: Case, workers: string): Case {
+  const options = [...testCase.options, "--workers", workers, "--eager-threads"];
+  return { ...testCase, id: `${testCase.id} (workers: ${workers})`, options };
 }

@@ -1,3 +1,4 @@
+// The parsers take linear time, even on repetitive, malformed input.
 import { expect, test } from "vitest";
 import { parseConfig } from "../../src/frontend/config/parse-config.ts";
 import { positionOf } from "../../src/core/diagnostic/index.ts";
@@ -5,7 +6,7 @@ import { fromJson } from "../../src/core/outside/from-json.ts";
 import { Refusal } from "../../src/core/outside/outside.ts";
 import { parse } from "../../src/frontend/syntax/index.ts";
 
-/** Milliseconds of processor time. */
+/** Returns the processor time of `run`, in milliseconds. */
 function timed(run: () => unknown): number {
   const before = process.cpuUsage();
   run();
@@ -15,15 +16,15 @@ function timed(run: () => unknown): number {
 
 const quickest = (run: () => unknown): number => Math.min(timed(run), timed(run), timed(run));
 
-/** Fails if each of ten runs takes longer. Other work on the machine only adds time, so one quick run is proof. */
+/** Fails if all of ten runs exceed the limit. Load on the machine only adds time, so one fast run suffices. */
 function expectBelow(milliseconds: number, run: () => unknown): void {
-  let least = Infinity;
-  for (let i = 0; i < 10 && least >= milliseconds; i++) least = Math.min(least, timed(run));
-  expect(least).toBeLessThan(milliseconds);
+  let fastest = Infinity;
+  for (let i = 0; i < 10 && fastest >= milliseconds; i++) fastest = Math.min(fastest, timed(run));
+  expect(fastest).toBeLessThan(milliseconds);
 }
 
-/** Four times the text may cost eight times as much; what looks at a text again for each of its tokens costs sixteen
- *  times as much. */
+/** Fails if four times the input costs more than eight times as much. A quadratic parser costs sixteen times as
+ *  much. */
 function expectLinear(read: (count: number) => unknown): void {
   const count = 4000;
   const once = quickest(() => read(count));
@@ -63,12 +64,12 @@ test.each([
   "\\A x : ",
   "ASSUME ",
   "漢",
-])("%j again and again", (piece) => {
+])("%j, repeated", (piece) => {
   expectLinear((count) => parse(piece.repeat(count), "M.tla"));
   expectLinear((count) => inModule(piece.repeat(count)));
 });
 
-test("what is open stays open while other brackets close nothing", () =>
+test("many unclosed brackets, followed by mismatched closing ones", () =>
   expectLinear((count) => inModule(`a == ${"(".repeat(count)}${"] : ".repeat(count)}`)));
 
 test.each([
@@ -102,11 +103,11 @@ test.each(["1", "1.", '\\"', '"', "[", '{"a":'])("%j in a JSON text", (piece) =>
   expectLinear((count) => read(`[${piece.repeat(count)}`));
 });
 
-test("many places in one text cost little more than the first", () => {
+test("many position lookups in one text cost little more than the first", () => {
   const text = (seed: string): string => `${seed}\n`.repeat(500_000);
-  const asked = text("a");
+  const source = text("a");
   const first = quickest(() => positionOf(text(`${performance.now()}`), 1_000_000));
   expectBelow(20 * Math.max(first, 1), () => {
-    for (let i = 0; i < 200; i++) positionOf(asked, asked.length - i);
+    for (let i = 0; i < 200; i++) positionOf(source, source.length - i);
   });
 });

@@ -2,7 +2,7 @@
 export interface IndustryModel {
   readonly repository: string;
   readonly spec: string;
-  /** Beside the spec. */
+  /** In the folder of the spec. */
   readonly config: string;
   /** The deepest step that release d76f9f1 finishes within 60 processor seconds, or the length of its counterexample. */
   readonly length: number;

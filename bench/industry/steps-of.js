@@ -1,6 +1,6 @@
 // Prints a line of JSON for each step that an engine of `check` completes: its number, the size of the formula, and the
-// processor seconds so far. `node steps-of.js LIBRARY SPEC CONFIG LENGTH ENGINE`; LIBRARY is the `dist/index.js` of any state
-// of Talus. The caller sets the limit.
+// processor seconds so far. Usage: `node steps-of.js LIBRARY SPEC CONFIG LENGTH ENGINE`, where LIBRARY is the
+// `dist/index.js` of any build of Talus. The caller sets the time limit.
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 

@@ -1,4 +1,4 @@
-// jobs: what a queue costs, and how many workers a run can use. Output: Markdown.
+// jobs: the overhead of a queue, and the number of workers that a run can keep busy. Output: Markdown.
 import { parseArgs } from "node:util";
 import { measureQueue } from "./measure-queue.ts";
 import { measureWorkers } from "./measure-workers.ts";

@@ -7,16 +7,17 @@ import { startRedis } from "../../test/api/jobs/redis.ts";
 const jobs = 20;
 const targetPercent = 3;
 
-/** Answers jobs of one second, one after the other, through a queue on this machine. Returns the exit code. */
+/** Measures the overhead of a local queue by running one-second jobs through it, one at a time. Returns the exit
+ *  code. */
 export async function measureQueue(): Promise<number> {
   const server = await startRedis();
   const end = new AbortController();
   const bundle: Bundle = { hash: hashOf("{}"), text: "{}" };
-  const took: number[] = [];
+  const durations: number[] = [];
   const answer = async (): Promise<ReturnType<typeof unanswered>> => {
     const began = performance.now();
     await new Promise((resolve) => setTimeout(resolve, 1_000));
-    took.push(performance.now() - began);
+    durations.push(performance.now() - began);
     return unanswered("incomplete", "");
   };
   let working: Promise<void> | undefined;
@@ -31,7 +32,7 @@ export async function measureQueue(): Promise<number> {
     const job = newJob({ bundle: bundle.hash, request: { spec: "A.tla" }, engine: "walks", options });
     const began = performance.now();
     await queue.run(job, end.signal);
-    percents.push(((performance.now() - began) / took[seed - 1] - 1) * 100);
+    percents.push(((performance.now() - began) / durations[seed - 1] - 1) * 100);
   }
   await queue.end();
   end.abort();

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { outputOf } from "../run-process.ts";
 
-/** Runs that people would give to many machines, without an error, so that every job counts. */
+/** Typical runs for a cluster. None finds an error, so every job has to finish. */
 const runs: readonly { readonly name: string; readonly words: readonly string[] }[] = [
   {
     name: "random walks of a large raft",
@@ -36,12 +36,12 @@ const runs: readonly { readonly name: string; readonly words: readonly string[] 
 const workerCounts = [2, 4, 8, 16, 32, 64, 128, 256];
 const target = { workers: 32, efficiency: 0.7 };
 
-/** Seconds that a job waits for in a queue, see `measure-queue.ts`. */
+/** The seconds that a queue adds to each job; see `measure-queue.ts`. */
 const latency = 0.01;
 
-/** Measures a sample of the jobs of each run, one at a time, and works out how many workers all jobs would keep busy: the
- *  seconds of all jobs over the seconds that so many workers are there. Jobs that were not measured take as long as the one of
- *  the sample before them. Where the whole run is one job, also how much sooner 32 workers are done. Returns the exit code. */
+/** Times a sample of each run's jobs, one at a time, and computes the parallel efficiency for each number of workers:
+ *  total job time / (workers * makespan). A job outside the sample is assumed to take as long as the preceding sampled
+ *  one. If the run can also be a single job, prints the speed-up with 32 workers too. Returns the exit code. */
 export async function measureWorkers(root: string, parts: number, sample: number, only: RegExp): Promise<number> {
   const talus = (...words: readonly string[]): number => {
     const began = performance.now();
@@ -53,12 +53,12 @@ export async function measureWorkers(root: string, parts: number, sample: number
   console.log(`|---|${"---:|".repeat(6 + workerCounts.length)}`);
   for (const { name, words } of runs.filter((run) => only.test(run.name))) {
     const folder = mkdtempSync(join(tmpdir(), "talus-bench-"));
-    /** Seconds of all jobs, of which `most` are measured. */
-    const secondsOf = (count: number, most: number): readonly number[] => {
+    /** Splits the run into `count` parts and returns the seconds of each job, measuring at most `maxMeasured`. */
+    const secondsOf = (count: number, maxMeasured: number): readonly number[] => {
       const jobs = join(folder, `${count}`);
       talus("split", words[0], jobs, ...words.slice(1), "--parts", `${count}`);
       const { length } = readdirSync(jobs).filter((file) => file.startsWith("job-"));
-      const step = Math.max(1, length / most);
+      const step = Math.max(1, length / maxMeasured);
       const measured = new Map<number, number>();
       return Array.from({ length }, (_, i) => {
         const job = Math.floor(Math.floor(i / step) * step);
@@ -67,8 +67,8 @@ export async function measureWorkers(root: string, parts: number, sample: number
         return seconds;
       });
     };
-    const isOne = !words.includes("walks") && !words.includes("--sweep");
-    const whole = isOne ? secondsOf(1, 1)[0] : null;
+    const canBeOneJob = !words.includes("walks") && !words.includes("--sweep");
+    const whole = canBeOneJob ? secondsOf(1, 1)[0] : null;
     const seconds = secondsOf(words.includes("--sweep") ? 4 : parts, sample);
     rmSync(folder, { recursive: true, force: true });
     const all = seconds.reduce((sum, one) => sum + one, 0);
@@ -92,7 +92,7 @@ export async function measureWorkers(root: string, parts: number, sample: number
   return isMissed ? 1 : 0;
 }
 
-/** Seconds until all jobs are done, where each worker takes the next one as soon as it is free. */
+/** Returns the seconds until all jobs are done, if each worker takes the next job as soon as it is free. */
 function makespan(jobs: readonly number[], workers: number): number {
   const free = Array.from({ length: workers }, () => 0);
   for (const seconds of jobs) {

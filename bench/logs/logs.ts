@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** A log with the trace spec that follows it, as paths. */
+/** The paths of a log and of the trace spec that validates it. */
 export interface PublicLog {
   readonly log: string;
   readonly directory: string;
@@ -10,7 +10,8 @@ export interface PublicLog {
   readonly config: string;
 }
 
-/** By a part of the path of a log: where its trace spec is. The first that fits counts. */
+/** Rows of: a substring of a log's path, and the directory, module and configuration of its trace spec. The first match
+ *  wins. */
 const specs: readonly (readonly [string, string, string, string])[] = [
   ["etcd-raft/scenarios/leaseRead", "etcd-raft/scenarios/leaseRead/spec", "Traceetcdraft.tla", "Traceetcdraft.cfg"],
   ["etcd-raft/scenarios/snapshot", "etcd-raft/scenarios/snapshot/spec", "Traceetcdraft.tla", "Traceetcdraft.cfg"],
@@ -20,7 +21,7 @@ const specs: readonly (readonly [string, string, string, string])[] = [
   ["besu-qbft", "besu-qbft/spec", "Trace.tla", "Trace.cfg"],
 ];
 
-/** The logs in a checkout of specula-org/specula-case-studies that have a trace spec, each text once. */
+/** Lists the logs that have a trace spec in a checkout of specula-org/specula-case-studies, without duplicates. */
 export function publicLogs(checkout: string): readonly PublicLog[] {
   const seen = new Set<string>();
   const paths = readdirSync(checkout, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".ndjson"));

@@ -1,6 +1,7 @@
-// logs: Talus and TLC on public trace specs. Input: a folder with a checkout of specula-org/specula-case-studies, and the
-// class path of TLC. Output: a row a log as Markdown: exit codes, distinct states, processor seconds; then how many exit
-// codes agree, and the median of the ratios of processor time. With --memory: the memory of `talus trace` instead.
+// logs: Talus and TLC on public trace specs. Input: a folder with a checkout of specula-org/specula-case-studies, and
+// the class path of TLC. Output: a Markdown row per log (exit codes, distinct states, processor seconds), then the
+// number of matching exit codes and the median ratio of processor time. With --memory, measures the memory of `talus
+// trace` instead.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -9,8 +10,8 @@ import { type PublicLog, publicLogs } from "./logs.ts";
 import { measureMemory } from "./memory.ts";
 import { runProcessSync } from "../run-process.ts";
 
-interface Ran {
-  readonly code: number | null; // null: the limit came first
+interface Run {
+  readonly code: number | null; // null if the time limit was reached
   readonly states: string;
   readonly seconds: number;
 }
@@ -36,20 +37,37 @@ export function main(args: readonly string[], root: string): number {
   console.log("| log | TLC | Talus | states | | seconds | |\n|---|--:|--:|--:|--:|--:|--:|");
   const ratios: number[] = [];
   let [agreed, ended] = [0, 0];
-  for (const one of publicLogs(checkout).filter(({ log }) => new RegExp(values.only ?? "").test(log))) {
+  for (const publicLog of publicLogs(checkout).filter(({ log }) => new RegExp(values.only ?? "").test(log))) {
     const metadata = mkdtempSync(join(tmpdir(), "talus-logs-"));
-    const options = ["-workers", "1", "-noGenerateSpecTE", "-metadir", metadata, "-config", one.config, one.spec];
-    const theirs = run([...tlc, ...options], checkout, one, seconds);
+    const options = [
+      "-workers",
+      "1",
+      "-noGenerateSpecTE",
+      "-metadir",
+      metadata,
+      "-config",
+      publicLog.config,
+      publicLog.spec,
+    ];
+    const theirs = run([...tlc, ...options], checkout, publicLog, seconds);
     rmSync(metadata, { recursive: true });
-    const talus = [process.execPath, join(root, "bin/talus.js"), "explore", one.spec, "--config", one.config, "-q"];
-    const ours = run(talus, checkout, one, seconds);
+    const talus = [
+      process.execPath,
+      join(root, "bin/talus.js"),
+      "explore",
+      publicLog.spec,
+      "--config",
+      publicLog.config,
+      "-q",
+    ];
+    const ours = run(talus, checkout, publicLog, seconds);
     const both = [theirs, ours];
     const cells = [
       ...both.map((r) => r.code ?? "-"),
       ...both.map((r) => r.states),
       ...both.map((r) => r.seconds.toFixed(1)),
     ];
-    console.log(`| ${[one.log, ...cells].join(" | ")} |`);
+    console.log(`| ${[publicLog.log, ...cells].join(" | ")} |`);
     if (theirs.code === null) continue;
     ended++;
     if (theirs.code === ours.code) agreed++;
@@ -62,9 +80,9 @@ export function main(args: readonly string[], root: string): number {
   return 0;
 }
 
-/** Runs a checker on the trace spec of a log, for at most so many processor seconds. */
-function run(command: readonly string[], checkout: string, { log, directory }: PublicLog, seconds: number): Ran {
-  // the shell tells its own processor time, then that of its children
+/** Runs a checker on the trace spec of a log, for at most `seconds` of processor time. */
+function run(command: readonly string[], checkout: string, { log, directory }: PublicLog, seconds: number): Run {
+  // `times` prints the shell's own processor time, then that of its children
   const script = `ulimit -t ${seconds}; "$0" "$@"; code=$?; times; exit $code`;
   const { exit: status, stdout } = runProcessSync(["bash", "-c", script, ...command], {
     cwd: join(checkout, directory),

@@ -1,6 +1,6 @@
-// Measures `talus lsp` as an editor meets it, and prints one object: `node bench/run.js lsp`. Seconds from the start of the process
-// to the answer that ends the handshake, the median of 7; milliseconds from a key press in the model of etcd's Raft to the
-// findings for that text, the median and the 95th of 100 key presses, of which half leave the text wrong.
+// lsp: the latency of `talus lsp`, as seen from an editor. Output: one JSON object with the seconds from process start
+// to the reply to `initialize` (median of 7), and the milliseconds from a key press in etcd's Raft spec to the
+// diagnostics for the new text (median and 95th percentile of 100 key presses, half of which leave the text invalid).
 import { readFileSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
@@ -14,7 +14,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const spec = `${root}specs/etcd-raft/etcdraft.tla`;
 const starts = 7;
 const keys = 100;
-const warmUp = 20; // key presses that are not counted: V8 compiles what is used often
+const warmUp = 20; // key presses that are not measured, while V8 compiles the hot code
 
 async function start() {
   const began = performance.now();
@@ -37,15 +37,16 @@ async function start() {
   return { connection, seconds, end };
 }
 
-async function typing({ connection }) {
+async function measureTyping({ connection }) {
   const uri = pathToFileURL(spec).href;
   const text = readFileSync(spec, "utf8");
-  let told = () => {};
+  let onPublished = () => {};
   connection.onNotification("textDocument/publishDiagnostics", (params) => {
-    if (params.uri === uri) told(params.version);
+    if (params.uri === uri) onPublished(params.version);
   });
-  const findingsFor = (version) => new Promise((resolve) => (told = (shown) => shown === version && resolve()));
-  const opened = findingsFor(1);
+  const diagnosticsFor = (version) =>
+    new Promise((resolve) => (onPublished = (published) => published === version && resolve()));
+  const opened = diagnosticsFor(1);
   await connection.sendNotification("textDocument/didOpen", {
     textDocument: { uri, languageId: "tlaplus", version: 1, text },
   });
@@ -57,7 +58,7 @@ async function typing({ connection }) {
     const before = written.slice(0, i).split("\n");
     const position = { line: line - 1 + before.length, character: before.at(-1).length };
     const version = i + 2;
-    const found = findingsFor(version);
+    const found = diagnosticsFor(version);
     const pressed = performance.now();
     await connection.sendNotification("textDocument/didChange", {
       textDocument: { uri, version },
@@ -65,7 +66,7 @@ async function typing({ connection }) {
     });
     await found;
     if (i >= warmUp) times.push(performance.now() - pressed);
-    await new Promise((resolve) => setTimeout(resolve, 60)); // nobody types faster
+    await new Promise((resolve) => setTimeout(resolve, 60)); // the pace of a fast typist
   }
   return times.sort((a, b) => a - b);
 }
@@ -77,7 +78,7 @@ for (let i = 0; i < starts; i++) {
   await server.end();
 }
 const server = await start();
-const times = await typing(server);
+const times = await measureTyping(server);
 await server.end();
 const stats = {
   startSeconds: seconds.sort((a, b) => a - b)[starts >> 1],

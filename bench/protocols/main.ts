@@ -1,6 +1,6 @@
-// protocols: what `talus prove` says of the protocols that come with Endive or with Recomp-Verify, with nothing given but
-// the spec and its safety property. Input: a checkout of will62794/endive or of cmu-soda/recomp-verify. Output: a row a
-// protocol as Markdown.
+// protocols: the verdicts of `talus prove` on the protocols of Endive or Recomp-Verify, given only the spec and its
+// safety property. Input: a checkout of will62794/endive or of cmu-soda/recomp-verify. Output: a Markdown row per
+// protocol.
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -12,10 +12,10 @@ interface Protocol {
   readonly name: string;
   readonly directory: string;
   readonly spec: string;
-  readonly config: string; // its text
+  readonly config: string; // the text, not a path
 }
 
-/** The keys of Endive's file of settings that are read here. */
+/** The keys of Endive's settings file that are read here. */
 interface Settings {
   readonly safety: string;
   readonly constants: string | readonly string[];
@@ -25,7 +25,7 @@ interface Settings {
 /** The keys of the command's JSON that are read here. */
 interface Answer {
   readonly verdict: string;
-  /** "houdini": proved by what the spec says of its states, which may be an invariant of its authors. */
+  /** "houdini": proved from the spec's own state predicates, which may include an invariant by its authors. */
   readonly engine: string | null;
   readonly reason: string | null;
   readonly stats: Readonly<Record<string, number>>;
@@ -61,8 +61,8 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   );
   const benchmarks = join(resolve(values.checkout), "benchmarks");
   const protocols = existsSync(join(benchmarks, "tla"))
-    ? ofRecompVerify(join(benchmarks, "tla"))
-    : ofEndive(benchmarks);
+    ? recompVerifyProtocols(join(benchmarks, "tla"))
+    : endiveProtocols(benchmarks);
   for (const { name, config, ...one } of protocols.filter(({ name }) => new RegExp(values.only ?? "").test(name))) {
     const file = join(out, `${name.replace("/", "-")}.cfg`);
     writeFileSync(file, config);
@@ -81,7 +81,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   return 0;
 }
 
-const ofEndive = (directory: string): readonly Protocol[] =>
+const endiveProtocols = (directory: string): readonly Protocol[] =>
   readdirSync(directory)
     .filter((file) => file.endsWith(suffix))
     .sort()
@@ -91,8 +91,8 @@ const ofEndive = (directory: string): readonly Protocol[] =>
       return { name, directory, spec: `${name}.tla`, config: configOf(settings) };
     });
 
-/** A folder a protocol, with a folder a size. */
-const ofRecompVerify = (root: string): readonly Protocol[] =>
+/** Recomp-Verify has a folder for each protocol, with a subfolder for each size. */
+const recompVerifyProtocols = (root: string): readonly Protocol[] =>
   readdirSync(root, { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".cfg"))
     .sort()
@@ -102,14 +102,14 @@ const ofRecompVerify = (root: string): readonly Protocol[] =>
       return { name: dirname(file), directory: join(root, dirname(file)), spec, config };
     });
 
-/** Endive looks at invariants, and not at deadlocks. */
+/** Endive checks invariants, but not deadlocks. */
 function configOf({ safety, constants, constraint }: Settings): string {
   const lines = typeof constants === "string" ? [constants] : constants;
-  const asked = ["INIT Init", "NEXT Next", `INVARIANT ${safety}`, "CHECK_DEADLOCK FALSE"];
-  return [...asked, constraint, ...lines, ""].join("\n");
+  const sections = ["INIT Init", "NEXT Next", `INVARIANT ${safety}`, "CHECK_DEADLOCK FALSE"];
+  return [...sections, constraint, ...lines, ""].join("\n");
 }
 
-/** How many steps of the proof TLAPS has checked, of all; empty where there is no proof for it. */
+/** Runs TLAPS on the written proof, and returns "PROVED of TOTAL" obligations; "" if no proof was written. */
 function obligations(tlapm: string, { directory }: Pick<Protocol, "directory">, proof: string): string {
   const module = existsSync(proof) ? readdirSync(proof).find((file) => file.endsWith("_theorem.tla")) : undefined;
   if (module === undefined) return "";

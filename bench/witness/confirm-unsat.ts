@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { runProcessSync } from "../run-process.ts";
 
-/** What an outside tool says about the results of Talus. */
+/** The results of Talus, counted by whether an external tool confirms them. */
 export interface Tally {
   confirmed: number;
   open: number;

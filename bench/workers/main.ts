@@ -1,6 +1,7 @@
-// workers: how much sooner several threads answer than one. Input: a checkout of tlaplus/Examples, and as many free
-// processors as threads. Output: a row a command as Markdown, with medians of paired runs, and the geometric mean of each
-// command; then, for proofs, the queries that each search makes until one has the proof, which no machine changes.
+// workers: the speed-up of several threads over one. Input: a checkout of tlaplus/Examples, and as many idle processors
+// as threads. Output: a Markdown row per run, with medians of paired runs, and the geometric mean for each command. For
+// proofs it also prints the queries per IC3 search until one finds the proof, a count that is independent of the
+// machine.
 import { mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -32,7 +33,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const only = new RegExp(values.only ?? "");
   const directory = join(root, "bench/results/workers");
   mkdirSync(directory, { recursive: true });
-  const ask = async ({ command, from, spec, options: own }: TimedModel, threads: number): Promise<Sample> => {
+  const measure = async ({ command, from, spec, options: own }: TimedModel, threads: number): Promise<Sample> => {
     const ran = await runCase(
       {
         id: spec,
@@ -56,8 +57,8 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   for (const model of timedModels.filter((m) => only.test(`${m.command} ${m.spec} ${m.options.join(" ")}`))) {
     const [one, several]: [Sample[], Sample[]] = [[], []];
     for (let run = 0; run < Number(values.runs ?? "3"); run++) {
-      one.push(await ask(model, 1));
-      several.push(await ask(model, workers));
+      one.push(await measure(model, 1));
+      several.push(await measure(model, workers));
     }
     differs ||= new Set([...one, ...several].map((s) => s.verdict)).size > 1;
     const ratio = median(one, "seconds") / median(several, "seconds");
@@ -67,12 +68,13 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       `| ${model.command} | ${basename(model.spec, ".tla")} ${model.options.join(" ")} | ${median(one, "seconds").toFixed(1)} s | ${median(several, "seconds").toFixed(1)} s | ${ratio.toFixed(2)} | ${processor.toFixed(2)} |`,
     );
   }
-  for (const [command, list] of ratios) console.log(`${command}: ${mean(list).toFixed(2)} times as fast`);
+  for (const [command, list] of ratios) console.log(`${command}: ${geometricMean(list).toFixed(2)} times as fast`);
   await compareQueries(root, values.examples, workers, only);
   return differs ? 1 : 0;
 }
 
-/** Of searches with many queries: those that each of several makes. */
+/** Compares the queries of a single IC3 search with those of each of `workers` cooperating ones. Skips proofs of fewer
+ *  than 1,000 queries. */
 async function compareQueries(root: string, examples: string, workers: number, only: RegExp): Promise<void> {
   console.log(`\n| proof | queries of one search | of each of ${workers} | ratio |\n|---|---:|---:|---:|`);
   const ratios: number[] = [];
@@ -84,12 +86,12 @@ async function compareQueries(root: string, examples: string, workers: number, o
     ratios.push(alone / each);
     console.log(`| ${model.name} | ${alone} | ${each} | ${(alone / each).toFixed(2)} |`);
   }
-  if (ratios.length > 0) console.log(`all: ${mean(ratios).toFixed(2)}`);
+  if (ratios.length > 0) console.log(`all: ${geometricMean(ratios).toFixed(2)}`);
 }
 
 function median(samples: readonly Sample[], of: "seconds" | "processorSeconds"): number {
   return samples.map((s) => s[of]).sort((a, b) => a - b)[samples.length >> 1];
 }
 
-const mean = (list: readonly number[]): number =>
+const geometricMean = (list: readonly number[]): number =>
   Math.exp(list.reduce((sum, ratio) => sum + Math.log(ratio), 0) / list.length);

@@ -1,5 +1,5 @@
-/** A command whose time with one thread and with several is compared. `spec`: its path in a checkout of
- *  tlaplus/Examples, below `specifications`, or in our `specs`. */
+/** A command that is timed with one thread and with several. `spec` is relative to `specifications` in a checkout of
+ *  tlaplus/Examples, or to our `specs`. */
 export interface TimedModel {
   readonly command: "explore" | "prove" | "induct";
   readonly from: "examples" | "specs";

@@ -1,3 +1,4 @@
+// The browser bundle of the library is self-contained and runs in Chromium.
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -35,7 +36,7 @@ test.runIf(hasBrowser)("a page checks a spec in Chromium", async () => {
       .end(isCode ? readFileSync(bundled) : page);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const { port } = server.address() as AddressInfo; // of a server that listens
+  const { port } = server.address() as AddressInfo; // a TCP server that listens has an AddressInfo
   try {
     const { page: opened } = await open(`http://127.0.0.1:${port}/`);
     expect(await opened.textContent("h1")).toBe("Invariant Small is violated after 3 steps.");

@@ -1,3 +1,4 @@
+// Runs the examples of docs/library.md.
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,7 +10,7 @@ import { afterAll, expect, inject, test } from "vitest";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const page = readFileSync(`${root}docs/library.md`, "utf8");
 
-/** The examples of the page, each under its heading, with what they print: the comment behind each `console.log`. */
+/** Each example with its heading and its expected output, which is the comment after each `console.log`. */
 const examples = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code], i) => ({
   name: `${i + 1}: ${code.split("\n").find((line) => line.includes("await")) ?? ""}`,
   code,

@@ -1,3 +1,4 @@
+// Each bundle ships the licences of the packages in it.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, inject, test } from "vitest";

@@ -17,7 +17,7 @@ const spec = [
   "====",
 ].join("\n");
 
-test("the module of a trace has the constants that a predicate has chosen", async () => {
+test("the module of a trace has the constants that --cinit chose", async () => {
   const files = { "Spec.tla": spec, "Spec.cfg": "CONSTANT Home = home" };
   const model = readModel({ spec: "Spec.tla", constantInit: "Choice", invariants: ["Inv"] }, memoryHost(files));
   const found = await bounded(model);

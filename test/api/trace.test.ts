@@ -1,3 +1,4 @@
+// The exit code and the text of `trace`, for valid and invalid logs.
 import { expect, test } from "vitest";
 import { exitCodeOf } from "../../src/answer/index.ts";
 import { toText } from "../../src/api/report/index.ts";
@@ -85,7 +86,7 @@ test.each<{
   expect(await outcome(lines, unlogged, more)).toMatchSnapshot();
 });
 
-test("a log that says little is followed by some of the states that fit it", async () => {
+test("a sparse log is validated with a subset of the states that match it", async () => {
   const counters = [
     "---- MODULE Counters ----",
     "EXTENDS Integers",

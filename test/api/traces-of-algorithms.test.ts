@@ -1,3 +1,4 @@
+// Traces of PlusCal algorithms.
 import { expect, test } from "vitest";
 import { type Checked, explore, memoryHost, readModel, toJson, toText, translate } from "../../src/index.ts";
 import type { ItfTrace } from "../../src/core/trace/index.ts";
@@ -27,13 +28,13 @@ end algorithm; *)
 ====
 `;
 
-/** The shortest behaviour that violates an invariant. */
+/** Returns the result with the shortest behaviour that violates `invariant`. */
 async function violation(text: string, invariant: string): Promise<Checked> {
   const model = await readModel({ spec: "M.tla", invariants: [invariant] }, memoryHost({ "M.tla": text }));
   return explore(model);
 }
 
-test("the values of a process stand together", async () => {
+test("variables are grouped by process", async () => {
   const answer = await violation(algorithm, 'pc[0] = "Count" \\/ stock = 1');
   const parts = toText(answer, { color: false, width: 100 }).split("\n\n");
   expect(parts.filter((part) => part.startsWith("State ")).join("\n")).toBe(`State 1: <Initial predicate>
@@ -55,16 +56,16 @@ State 5: <Take(1)>  M.tla:8
   client(1)  pc: "Take" -> "Leave", old: 0 -> 1; money = 5, things = <<>>`);
 });
 
-/** The places of the second state's step. */
-async function places(text: string): Promise<unknown> {
+/** Returns the ITF metadata of the first step, which has its source locations. */
+async function locations(text: string): Promise<unknown> {
   const { trace } = toJson(await violation(text, "stock = 1"));
   return (trace as ItfTrace).states[1]["#meta"];
 }
 
-test("a step has its places in the algorithm and in the translation", async () => {
+test("a step has locations in the algorithm and in the translation", async () => {
   const step = { index: 1, action: "Pay(1)", place: "M.tla:19:3" };
-  expect(await places(algorithm)).toEqual({ ...step, translation: "<translation of M.tla>:44:14" });
+  expect(await locations(algorithm)).toEqual({ ...step, translation: "<translation of M.tla>:44:14" });
   const model = await readModel({ spec: "M.tla" }, memoryHost({ "M.tla": algorithm }));
   const { text } = await translate(model);
-  expect(await places(text ?? "")).toEqual({ ...step, translation: "M.tla:67:14" });
+  expect(await locations(text ?? "")).toEqual({ ...step, translation: "M.tla:67:14" });
 });

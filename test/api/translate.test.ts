@@ -1,9 +1,10 @@
+// `talus translate` writes the translation of a PlusCal algorithm into its file.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { memoryHost, readModel, translate } from "../../src/index.ts";
 
-/** The text of a file after `talus translate`; in its place the codes of errors. */
+/** Returns the text of a file after `talus translate`, or the error codes if it fails. */
 async function check(text: string, force = false): Promise<string> {
   const model = await readModel({ spec: "Count.tla" }, memoryHost({ "Count.tla": text }));
   const answer = await translate(model, { force });
@@ -40,14 +41,14 @@ Spec == Init /\\ [][Next]_vars
 Termination == <>(pc = "Done")
 
 \\* END TRANSLATION`;
-// the first is the one of TLA+'s own translator
+// the first checksum is the one that pcal.trans computes
 const sums = '(chksum(pcal) = "c54dd09b" /\\ chksum(tla) = "4c0ead07")';
 const translated = (head: string): string => `${before}\n\\* BEGIN TRANSLATION ${head}\n${translation}${after}`;
 
 test.each<[string, string, string]>([
-  ["without a place for it", before + after, translated(sums)],
-  ["with a place for it", `${before}\n\\* BEGIN TRANSLATION\n\\* END TRANSLATION${after}`, translated(sums)],
-  ["with the beginning of a place", `${before}\n\\* BEGIN TRANSLATION${after}`, translated(sums)],
+  ["without translation markers", before + after, translated(sums)],
+  ["with translation markers", `${before}\n\\* BEGIN TRANSLATION\n\\* END TRANSLATION${after}`, translated(sums)],
+  ["with only the BEGIN marker", `${before}\n\\* BEGIN TRANSLATION${after}`, translated(sums)],
   ["with its own translation", translated(sums), translated(sums)],
   ["with an older translation", translated(sums).replace(sums, "").replace("x' = x + 1", "x' = x"), translated(sums)],
   [
@@ -60,17 +61,17 @@ test.each<[string, string, string]>([
   ["that is not there", "---- MODULE Count ----\n====\n", "E718"],
 ])("an algorithm %s", async (_, text, expected) => expect(await check(text)).toBe(expected));
 
-test("lines end as in the rest of the file", async () => {
+test("the translation uses the file's line endings", async () => {
   expect(await check((before + after).replaceAll("\n", "\r\n"))).toBe(translated(sums).replaceAll("\n", "\r\n"));
 });
 
-test("a translation that was changed by hand is kept, unless by force", async () => {
+test("a manually edited translation is kept, unless forced", async () => {
   const changed = translated(sums).replace("x' = x + 1", "x' = x + 2");
   expect(await check(changed)).toBe("E719");
   expect(await check(changed, true)).toBe(translated(sums));
 });
 
-test("the translation of TLA+'s own translator stays as it is", async () => {
+test("a translation by pcal.trans is left unchanged", async () => {
   const sample = fileURLToPath(new URL("../frontend/pluscal/samples/Workers.tla", import.meta.url));
   const text = readFileSync(sample, "utf8").replaceAll("Workers", "Count");
   expect(await check(text)).toBe(text);

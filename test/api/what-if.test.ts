@@ -1,3 +1,4 @@
+// `whatIf`: changing a step of a counterexample, and completing the behaviour from there.
 import { expect, test } from "vitest";
 import { check, diskHost, memoryHost, readModel } from "../../src/index.ts";
 import { replayTrace } from "../../src/eval/replay/index.ts";
@@ -17,11 +18,14 @@ async function example() {
   return { what, trace: verdict.trace };
 }
 
-const upTo = ({ variables, states }: Trace, count: number): Trace => ({ variables, states: states.slice(0, count) });
+const prefixOf = ({ variables, states }: Trace, count: number): Trace => ({
+  variables,
+  states: states.slice(0, count),
+});
 
-test("another step, the rest of a behaviour to the same violation, and expressions in all states", async () => {
+test("a changed prefix is completed to the same violation, and expressions are evaluated in each state", async () => {
   const { what, trace } = await example();
-  const path = upTo(trace, 3);
+  const path = prefixOf(trace, 3);
   const options = what.next(path.states[2]);
   expect(options.some((s) => s.action !== null && actionText(s.action) === "NodeJoin(n2)")).toBe(true);
   const other = options.find((s) => s.action !== null && actionText(s.action) === "NodeLeaveComplete(n1)");
@@ -67,7 +71,7 @@ Arrives == <>(x = 4)
     const { verdict } = await check(model, { engines: ["bounded"] });
     const what = whatIf(model);
     if (what === null || !isCounterexample(verdict)) throw new Error("the model has a counterexample");
-    const found = await what.complete(upTo(verdict.trace, 2), verdict.trace, 8, 60);
+    const found = await what.complete(prefixOf(verdict.trace, 2), verdict.trace, 8, 60);
     expect(found).toMatchObject({ kind, trace: { states: expect.any(Array) } });
     if (isCounterexample(found)) expect(replayTrace(what.problem, found.trace).kind).toBe("accepted");
   }

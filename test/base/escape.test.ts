@@ -1,3 +1,4 @@
+// Escaped random text keeps its content in Markdown, XML, DOT and GitHub commands.
 import fc from "fast-check";
 import MarkdownIt from "markdown-it";
 import { SaxesParser } from "saxes";

@@ -1,3 +1,4 @@
+// Editing a file preserves its encoding, line endings, mode and links.
 import { chmodSync, lstatSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,10 +1,11 @@
+// The page on which the VS Code extension shows a result.
 import { expect, test } from "vitest";
 import { answerPage } from "../../editors/vscode/src/answer-page.ts";
 import { sourceFiles } from "../tidy/sources.ts";
 
 const answer = { verdict: "violated", headline: "Violated.", text: "Violated.\n\n<Go(1)>  Lock.tla:8", page: null };
 
-test("a text becomes a page with links to its places, and without markup of its own", () => {
+test("a text result is escaped, and its locations become links", () => {
   const html = answerPage(answer);
   expect(html).toContain('&lt;Go(1)&gt;  <a href="#" data-place="Lock.tla:8">Lock.tla:8</a>');
   expect(html.match(/Violated\./g)).toHaveLength(1);

@@ -1,3 +1,4 @@
+// Runs the VS Code extension in code-server, driven by Chromium.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -15,11 +16,11 @@ function find(...names: readonly string[]): string | null {
 const command = find("code-server");
 const browser = find("chromium", "chromium-browser", "google-chrome");
 
-/** Whether there is an editor, and a browser to show it. */
+/** Whether both code-server and a browser are installed. */
 export const isInstalled = command !== null && browser !== null;
 
-/** Settings of a user who wants to see specs and nothing else. */
-const calm = {
+/** Settings that turn off prompts, side bars and telemetry. */
+const quietSettings = {
   "chat.disableAIFeatures": true,
   "security.workspace.trust.enabled": false,
   "telemetry.telemetryLevel": "off",
@@ -32,7 +33,7 @@ export interface Shown {
   readonly end: () => Promise<void>;
 }
 
-/** Shows `file` of a folder with `files` in VS Code with the extension, as code-server brings it to a browser. */
+/** Writes `files` to a folder, and opens `file` in VS Code with the extension installed. */
 export async function showInEditor(
   files: Readonly<Record<string, string>>,
   file: string,
@@ -40,21 +41,21 @@ export async function showInEditor(
 ): Promise<Shown> {
   const cache = fileURLToPath(new URL("../../node_modules/.cache", import.meta.url));
   mkdirSync(cache, { recursive: true });
-  const extensions = mkdtempSync(join(cache, "vscode-")); // esbuild writes inside of the project only
+  const extensions = mkdtempSync(join(cache, "vscode-")); // esbuild writes only inside the project
   await stage(join(extensions, "talus"));
   const home = mkdtempSync(join(tmpdir(), "talus-vscode-"));
   const [folder, data, linked] = ["specs", "data", "extensions"].map((name) => join(home, name));
   symlinkSync(extensions, linked); // code-server finds no extension in a path with a space
   for (const path of [folder, join(data, "User")]) mkdirSync(path, { recursive: true });
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  writeFileSync(join(data, "User/settings.json"), JSON.stringify({ ...calm, ...settings }));
+  writeFileSync(join(data, "User/settings.json"), JSON.stringify({ ...quietSettings, ...settings }));
 
   const words = ["--auth=none", "--bind-addr=127.0.0.1:0", "--disable-telemetry", "--disable-update-check"];
   const server = spawn(command ?? "", [...words, `--user-data-dir=${data}`, `--extensions-dir=${linked}`, folder], {
-    // it needs the Node that it comes with
+    // code-server needs its own bundled Node
     env: { ...process.env, HOME: home, PATH: `${dirname(command ?? "")}${delimiter}${process.env.PATH}` },
     stdio: ["ignore", "pipe", "ignore"],
-    detached: true, // a group of processes, which end together
+    detached: true, // its own process group, so that all its processes can be killed together
   });
   let chrome: Browser | null = null;
   const end = async (): Promise<void> => {

@@ -1,3 +1,4 @@
+// Tokenizes text with the extension's TextMate grammars.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import oniguruma from "vscode-oniguruma";
@@ -23,9 +24,9 @@ async function load(grammar: Grammar): Promise<textmate.IGrammar> {
 await loadWASM(readFileSync(require.resolve("vscode-oniguruma/release/onig.wasm")));
 const grammars = { tla: await load(tla), config: await load(config) };
 
-/** A stretch of one line with its innermost scope, "" where it has none but that of the file. */
+/** A token and its innermost scope; "" if it has only the scope of the file. */
 export interface Coloured {
-  readonly start: number; // in the text
+  readonly start: number; // offset in the whole text
   readonly text: string;
   readonly scope: string;
 }

@@ -1,9 +1,10 @@
+// The extension's TextMate grammars agree with Talus's scanner.
 import { expect, test } from "vitest";
 import { scan } from "../../src/frontend/syntax/scan.ts";
 import { sourceFiles } from "../tidy/sources.ts";
 import { colours } from "./colours.ts";
 
-/** The text with each coloured stretch as `scope|text|`, the scope without its last part. */
+/** Returns the text with each coloured token as `scope|text|`. The last part of the scope is omitted. */
 function marked(language: "tla" | "config", text: string): string {
   return colours(language, text)
     .map(({ text, scope }) => (scope === "" ? text : `${scope.replace(/\.\w+$/, "")}|${text}|`))
@@ -42,7 +43,7 @@ test("a configuration", () => {
   );
 });
 
-/** The scopes that a token of Talus' scanner may have in an editor. */
+/** The editor scopes that are allowed for each token type of Talus's scanner. */
 const allowed: Readonly<Record<string, RegExp>> = {
   ScannedStart: /^keyword\.other\.module/,
   ScannedEnd: /^keyword\.other\.module/,
@@ -65,7 +66,7 @@ test("editors and Talus find the same tokens in every spec that comes with Talus
   );
 });
 
-/** Tokens with the colour of something else, and comments with that of code. */
+/** Lists the tokens that have a wrong scope, and the comments that are coloured as code. */
 function differences(text: string): readonly string[] {
   const coloured = colours("tla", text);
   const found: string[] = [];

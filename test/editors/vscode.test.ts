@@ -1,3 +1,4 @@
+// The extension in a real VS Code.
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { isInstalled, showInEditor, type Shown } from "./code-server.ts";
@@ -21,7 +22,7 @@ Mutex == \\A a, b \\in owner : a = b
 const files = {
   "Lock.tla": lock,
   "Lock.cfg": 'CONSTANT Clients = {"ann", "bob"}\nINIT Init\nNEXT Next\nINVARIANT Mutex\n',
-  // no engine is done with this one soon
+  // no engine finishes this one quickly
   "Slow.tla": `---- MODULE Slow ----
 EXTENDS Integers
 VARIABLES a, b, c
@@ -36,7 +37,7 @@ Never == a * b * c # 1000003
   "setup.cfg": "[section]\nname = value\n",
 };
 
-/** The texts that the extension has put after lines. */
+/** Returns the verdicts that the extension shows at the ends of lines. */
 const verdicts = (page: Page): Promise<readonly string[]> =>
   page.evaluate(
     `[...document.querySelectorAll(".view-line span")]
@@ -54,7 +55,7 @@ describe.runIf(hasEditor)("VS Code with the extension", () => {
   }, 300_000);
   afterAll(() => shown?.end());
 
-  test("underlines a mistake while it is there", async () => {
+  test("underlines an error until it is fixed", async () => {
     const { page } = shown;
     await page.locator(".view-line", { hasText: "Init ==" }).click();
     await page.keyboard.press("End");
@@ -64,7 +65,7 @@ describe.runIf(hasEditor)("VS Code with the extension", () => {
     await page.locator(".squiggly-error").waitFor({ state: "detached" });
   });
 
-  test("checks an invariant, and shows the counterexample as a page that evaluates and leads to lines", async () => {
+  test("checks an invariant, and shows the counterexample as an interactive page with links to the source", async () => {
     const { page } = shown;
     await page.locator(".codelens-decoration a", { hasText: "check" }).click();
     const panel = page.frameLocator("iframe.webview").frameLocator("#active-frame");
@@ -88,7 +89,7 @@ describe.runIf(hasEditor)("VS Code with the extension", () => {
     await expect.poll(() => verdicts(page), { timeout: 30_000 }).toEqual([ended]);
   });
 
-  test("knows a configuration of TLC, and leaves other .cfg files alone", async () => {
+  test("recognizes a TLC configuration, and leaves other .cfg files alone", async () => {
     const { page } = shown;
     const open = (file: string): Promise<void> => page.locator(".explorer-folders-view").getByText(file).dblclick();
     const language = (): Promise<string> => page.locator("#status\\.editor\\.mode").innerText();

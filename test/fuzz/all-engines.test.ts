@@ -10,7 +10,7 @@ import { isNightly } from "../nightly.ts";
 
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nINVARIANT Inv\nCONSTANTS P = {p1, p2}\n N = N\n";
 
-const claimed = fc
+const specWithInvariant = fc
   .tuple(specArbitrary(), fc.constantFrom("TRUE", "x < 2", "Len(q) < 2", "s # P", "Cardinality(s) <= x + 1"))
   .map(([spec, invariant]) => spec.replace(/====$/, `Inv == ${invariant}\n====`));
 
@@ -18,18 +18,18 @@ const claimed = fc
 const stepsToError = ({ verdict }: Checked): number | null =>
   "trace" in verdict ? verdict.trace.states.length - 1 : null;
 
-test("all engines together say of random specs what the search through all states says", async () => {
+test("the portfolio agrees with the explicit search on random specs", async () => {
   await fc.assert(
-    fc.asyncProperty(claimed, async (spec) => {
+    fc.asyncProperty(specWithInvariant, async (spec) => {
       const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config }));
-      const alone = await explore(model);
-      fc.pre(alone.details.search?.whole === true || "trace" in alone.verdict); // else it has reached a limit
-      const together = await check(model);
-      expect(together.details.engines).toHaveLength(engineNames.length);
+      const explicit = await explore(model);
+      fc.pre(explicit.details.search?.whole === true || "trace" in explicit.verdict); // otherwise it hit a limit
+      const portfolio = await check(model);
+      expect(portfolio.details.engines).toHaveLength(engineNames.length);
       // explore checks each new state before it looks for successors, so it may miss a deadlock one step earlier
-      const isFoundLater = ["deadlock", "evaluation-error"].includes(together.verdict.kind);
-      const steps = stepsToError(together);
-      expect(isFoundLater && steps !== null ? [steps, steps + 1] : [steps], spec).toContain(stepsToError(alone));
+      const isFoundLater = ["deadlock", "evaluation-error"].includes(portfolio.verdict.kind);
+      const steps = stepsToError(portfolio);
+      expect(isFoundLater && steps !== null ? [steps, steps + 1] : [steps], spec).toContain(stepsToError(explicit));
     }),
     { numRuns: isNightly ? 300 : 8 },
   );

@@ -1,14 +1,15 @@
+// Both evaluators agree on operands whose kind, or finiteness, depends on the state.
 import { expect, test } from "vitest";
 import { disagreement } from "./agreement.ts";
 
-/** Strings in some states and sequences, model values or numbers in others. */
+/** Expressions that are a string in some states, and a sequence, model value or number in others. */
 const sequences = [
   "(IF b THEN z ELSE q)",
   '(IF b THEN "" ELSE IF i = 0 THEN "abc" ELSE q)',
   "(IF b THEN z ELSE N)",
   "(IF b THEN z ELSE i)",
 ];
-const ofSequences: readonly ((s: string) => string)[] = [
+const sequenceOperations: readonly ((s: string) => string)[] = [
   (s) => `Len(${s})`,
   (s) => `Head(${s})`,
   (s) => `Tail(${s})`,
@@ -32,7 +33,7 @@ const ofSequences: readonly ((s: string) => string)[] = [
 /** Sets that are infinite in some states. */
 const sets = ["(IF b THEN Nat ELSE {1, 2})", "(IF b THEN {1, i} ELSE Int)"];
 const others = ["Int", "s", "(IF b THEN t ELSE Nat)"];
-const ofSets: readonly ((s: string) => string)[] = [
+const setOperations: readonly ((s: string) => string)[] = [
   ...others.flatMap((t) =>
     ["\\cap", "\\cup", "\\"].flatMap((operator) => [
       (s: string) => `j \\in (${s} ${operator} ${t})`,
@@ -62,8 +63,8 @@ const ofSets: readonly ((s: string) => string)[] = [
 ];
 
 test.each([
-  ...sequences.flatMap((s) => ofSequences.map((of) => of(s))),
-  ...sets.flatMap((s) => ofSets.map((of) => of(s))),
+  ...sequences.flatMap((s) => sequenceOperations.map((of) => of(s))),
+  ...sets.flatMap((s) => setOperations.map((of) => of(s))),
 ])("%s", async (text) => {
   expect(await disagreement(text)).toBe(null);
 });

@@ -1,3 +1,4 @@
+// Symmetry breaking in the bounded search changes no verdict.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
@@ -35,18 +36,17 @@ const options = {
   budget: new Budget(),
 };
 
-const shown = (verdict: Verdict | undefined): string =>
+const summarize = (verdict: Verdict | undefined): string =>
   verdict !== undefined && "trace" in verdict
     ? `${verdict.kind} after ${verdict.trace.states.length - 1}`
     : (verdict?.kind ?? "holds");
 
-/** What the bounded search says, which leaves out behaviours that differ in exchanged values; and the explicit one, which
- *  leaves out nothing. */
-async function answers(spec: string): Promise<readonly [bounded: string, explicit: string]> {
+/** Returns the verdicts of the bounded search, which breaks symmetries, and of the explicit search, which does not. */
+async function verdicts(spec: string): Promise<readonly [bounded: string, explicit: string]> {
   const problem = problemOf(spec, config);
   const bounded = await checkBounded(problem, options, silentReporter);
   const explicit = await explore(problem, { ...options, depth: length, workers: 1, now: () => 0 }, silentReporter);
-  return [shown(bounded.verdict), shown(explicit.verdict)];
+  return [summarize(bounded.verdict), summarize(explicit.verdict)];
 }
 
 const move = "at' = n /\\ seen' = seen \\union {n}";
@@ -107,10 +107,10 @@ const table: readonly (readonly [name: string, next: string, invariant: string, 
 ];
 
 test.each(table)("%s", async (_, next, invariant, answer, init) => {
-  expect(await answers(specOf(next, invariant, init))).toEqual([answer, answer]);
+  expect(await verdicts(specOf(next, invariant, init))).toEqual([answer, answer]);
 });
 
-test("values that constants name are not exchanged", () => {
+test("values that a constant names are not permuted", () => {
   const groups = (invariant: string): readonly string[] =>
     exchangesOf(problemOf(specOf("FALSE", invariant), config)).map(({ values }) => values.map((v) => v.name).join(" "));
   expect(groups("at \\in N \\union {None}")).toEqual(["a b c"]);
@@ -165,13 +165,13 @@ const invariant = fc.constantFrom(
   "at # None /\\ seen # {} => at # Least(seen) \\/ Cardinality(seen) < 2",
 );
 
-/** The first verdict of the bounded search, which exchanges values only where one counterexample is wanted. */
+/** Returns the first verdict of the bounded search. It breaks symmetries only if `maxErrors` is 1. */
 async function first(spec: string, maxErrors: number): Promise<string> {
   const { verdict } = await checkBounded(problemOf(spec, config), { ...options, maxErrors }, silentReporter);
-  return shown(verdict);
+  return summarize(verdict);
 }
 
-test("random specs over three equal nodes have the same answers with and without exchanges", async () => {
+test("random specs over three symmetric nodes have the same verdict with and without symmetry breaking", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 3 }), invariant, async (actions, inv) => {
       const spec = specOf(actions.join(" \\/ "), inv);

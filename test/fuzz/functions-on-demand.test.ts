@@ -1,3 +1,4 @@
+// Lazily evaluated functions: an error in one value counts only where TLC would evaluate it.
 import { expect, test } from "vitest";
 import { createEvaluator } from "../../src/eval/explicit/evaluator.ts";
 import { EvaluationError } from "../../src/eval/explicit/evaluation-error.ts";
@@ -5,14 +6,14 @@ import { printValue } from "../../src/core/value/print.ts";
 import { disagreementIn } from "./agreement.ts";
 import { problemOf } from "./problem-of.ts";
 
-/** Functions with a value that is an error. */
+/** Functions that cannot be evaluated for one argument. */
 const definitions = `
 Part == [i \\in {1, 2} |-> 6 \\div (i - x)]
 Fixed == [i \\in {1, 2} |-> 6 \\div (i - 1)]
 InRecord == [a |-> 5, f |-> [i \\in {1, 2} |-> 6 \\div (i - 1)]]
 InTuple == <<[i \\in {1, 2} |-> 6 \\div (i - 1)], 5>>`;
 
-/** Expressions where x = 1, and what TLC says of them: the value that is assigned to a variable, or an error. */
+/** Expressions with TLC's result for x = 1: the value that is assigned to a variable, or an error. */
 const rows: readonly (readonly [text: string, expected: string])[] = [
   ["Part[2]", "6"],
   ["Part[1]", "error"],
@@ -211,8 +212,8 @@ const rows: readonly (readonly [text: string, expected: string])[] = [
   ["LET f[i \\in 0..3] == IF i = 3 THEN f[3 - 3] \\div 0 ELSE i IN <<f>>", "error"],
 ];
 
-/** What `check` cannot say: an order among functions, or one as a key, if a value of it may be an error. */
-const refused = [/\{Part, <</, /\|-> 1\]/];
+/** Unsupported by the bounded search: ordering such functions, or using one as a key. */
+const unsupported = [/\{Part, <</, /\|-> 1\]/];
 
 test.each(rows)("%s: %s", async (text, expected) => {
   const problem = problemOf(
@@ -229,7 +230,7 @@ Shown == Out = Out
     "INIT Init\nNEXT Next\nINVARIANT Shown\n",
   );
   expect(assigned(problem)).toBe(expected);
-  expect(await disagreementIn(problem)).toBe(refused.some((r) => r.test(text)) ? "unsupported" : null);
+  expect(await disagreementIn(problem)).toBe(unsupported.some((r) => r.test(text)) ? "unsupported" : null);
 });
 
 /** The value of y in the only next state. */

@@ -1,3 +1,4 @@
+// Proofs for any size of random quorum protocols, confirmed by explicit searches at other sizes.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, prove, readModel } from "../../src/index.ts";
@@ -9,8 +10,8 @@ const runs = isNightly ? 300 : 4;
 const pick = (...texts: readonly string[]): fc.Arbitrary<string> =>
   fc.oneof(fc.constant(texts[0]), fc.constantFrom(...texts));
 
-/** Votes, files of quorums and what was read from them, with guards that are right or wrong, and odd ones: members with
- *  names, a choice, quorums that are asked for in several ways. */
+/** A protocol in which nodes mark values, a quorum's marks are filed, and filed values are read. Its guards may be
+ *  wrong or unusual: they name an element, use CHOOSE, or test for a quorum in different ways. */
 const protocol = fc
   .record({
     init: pick(
@@ -63,7 +64,7 @@ Inv == ${claim}
 `,
   );
 
-/** The configuration with so many nodes, all majorities of them as quorums, and so many values. */
+/** Returns a configuration with these numbers of nodes and values. The quorums are the minimal majorities. */
 function configOf(nodes: number, values: number, deadlock: boolean): string {
   const list = (letter: string, n: number): readonly string[] =>
     Array.from({ length: n }, (_, i) => `${letter}${i + 1}`);
@@ -80,7 +81,7 @@ const modelOf = (text: string, config: string): ReturnType<typeof readModel> => 
   return readModel({ spec: "Spec.tla" }, { read: (path) => texts[path] ?? null });
 };
 
-test("what is proved for any size is so for small ones", async () => {
+test("a proof for any size holds at small sizes", async () => {
   const confirmed = new Set<string>(); // proofs that a complete search at another size has confirmed
   await fc.assert(
     fc.asyncProperty(protocol, fc.constantFrom(false, false, true), async (text, deadlock) => {

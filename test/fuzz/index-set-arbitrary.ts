@@ -1,7 +1,6 @@
 import fc from "fast-check";
 
-/** Sets that functions of a state may range over: strings that are names of fields and strings that are not, numbers,
- *  model values. */
+/** Domains for functions in a state: strings that are or are not valid field names, numbers, and model values. */
 const indexSets = [
   '{"n1", "n2"}',
   '{"n1", "n2", "n3"}',
@@ -14,9 +13,9 @@ const indexSets = [
 ];
 
 interface Variable {
-  /** The first value; for some the same for all nodes, for some not. */
+  /** The initial value, which may differ between nodes. */
   readonly initial: readonly string[];
-  /** What an action of a node `n` does with it. */
+  /** The updates that an action of node `n` may make. */
   readonly steps: readonly string[];
 }
 
@@ -80,8 +79,8 @@ const invariants = [
   "\\A m, n \\in Node : next[m] = next[n] => m = n \\/ box[m] # {}",
 ];
 
-/** A random module `Spec` whose variables are functions over the named set Node, with `Init`, `Next` and `Inv`; and its
- *  config. */
+/** A random module `Spec` with its config. It defines `Init`, `Next` and `Inv`, and its variables are functions over
+ *  Node. */
 export function indexSetArbitrary(): fc.Arbitrary<{ readonly spec: string; readonly config: string }> {
   const names = Object.keys(variables);
   const values = (of: (v: Variable) => readonly string[]): fc.Arbitrary<readonly string[]> =>

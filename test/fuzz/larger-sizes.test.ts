@@ -1,3 +1,4 @@
+// Parameterized verification of random specs, confirmed by induction checks at small sizes.
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
@@ -13,14 +14,14 @@ import { problemOf } from "./problem-of.ts";
 import { isNightly } from "../nightly.ts";
 
 const runs = isNightly ? 2000 : 24;
-/** Sizes that are compared. */
+/** The largest number of nodes that is checked. */
 const largest = 4;
 
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(() => solver.dispose());
 
 const pick = (...texts: readonly string[]): fc.Arbitrary<string> => fc.constantFrom(...texts);
-/** The first text more than half of the time. */
+/** Picks the first text more than half of the time. */
 const mostly = (first: string, ...others: readonly string[]): fc.Arbitrary<string> =>
   fc.oneof(pick(first), pick(first, ...others));
 const filled = (template: fc.Arbitrary<string>, names: readonly string[]): fc.Arbitrary<string> =>
@@ -28,7 +29,7 @@ const filled = (template: fc.Arbitrary<string>, names: readonly string[]): fc.Ar
     .tuple(template, fc.array(fc.constantFrom(...names), { minLength: 2, maxLength: 2 }))
     .map(([text, chosen]) => text.replaceAll("$X", chosen[0]).replaceAll("$Y", chosen[1]));
 
-/** Predicates of the names, with quantifiers up to the depth. */
+/** Random predicates over `names`, nested up to `depth`. */
 function predicate(names: readonly string[], depth: number): fc.Arbitrary<string> {
   const atom = filled(
     pick(
@@ -129,7 +130,7 @@ ${clauses.map((c) => `       /\\ \\A x \\in Node : ${c}`).join("\n")}
 `,
   );
 
-/** `quote`: around the names of nodes, where they are strings. */
+/** Poses the problem at a size. `quote` surrounds each node's name: '"' makes the nodes strings. */
 function posed(
   text: string,
   nodes: number,
@@ -164,15 +165,15 @@ async function isInductive(text: string, nodes: number, values: number, quote = 
   return report.obligations.some((o) => o.answer === "unknown") ? null : report.proved;
 }
 
-/** Whether it is said to be inductive for any number of nodes, and of values. */
-async function isForAll(text: string, resized: number, quote = ""): Promise<boolean> {
+/** Whether the invariant is proved inductive for any number of nodes, and also of values if `resized` is 2. */
+async function isProvedForAllSizes(text: string, resized: number, quote = ""): Promise<boolean> {
   const { problem, candidate } = posed(text, 2, 2, quote);
   const sized = freeSets(problem.program).slice(0, resized);
   const found = await holdForAll(problem, candidate, sized, createEvaluator(problem.program), solver.refutes);
   return found.kind === "holds";
 }
 
-/** No more than two nodes join: so it is with two of them, and with more it is not. */
+/** A spec in which all nodes may join, with an invariant that allows only two. */
 const upToTwo = (count: string): string => `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets
 CONSTANTS Node, Value, None
@@ -187,23 +188,23 @@ test.each([
   "Cardinality(a) <= 2",
   "\\A x, y, z \\in a : x = y \\/ y = z \\/ x = z",
   "~(\\E x, y, z \\in a : x # y /\\ y # z /\\ x # z)",
-])("%s is inductive for two nodes only, and the number says so", async (clause) => {
+])("%s is inductive for two nodes only, and is not generalized", async (clause) => {
   const text = upToTwo(clause);
   expect([await isInductive(text, 2, 1), await isInductive(text, 3, 1)]).toEqual([true, false]);
-  expect(await isForAll(text, 1)).toBe(false);
+  expect(await isProvedForAllSizes(text, 1)).toBe(false);
 });
 
-test("an invariant that is inductive for all sizes is so for small ones", async () => {
+test("an invariant that is proved for all sizes is inductive at small sizes", async () => {
   let inductive = 0;
   await fc.assert(
     fc.asyncProperty(spec, pick("", '"'), async (text, quote) => {
       for (const resized of [1, 2]) {
-        if (!(await isForAll(text, resized, quote))) continue;
+        if (!(await isProvedForAllSizes(text, resized, quote))) continue;
         inductive++;
-        const isKept = async (nodes: number, values: number): Promise<void> =>
+        const expectInductive = async (nodes: number, values: number): Promise<void> =>
           expect(await isInductive(text, nodes, values, quote)).toBe(true);
-        for (let nodes = 1; nodes <= largest; nodes++) await isKept(nodes, 2);
-        if (resized > 1) for (const values of [1, 3]) await isKept(2, values);
+        for (let nodes = 1; nodes <= largest; nodes++) await expectInductive(nodes, 2);
+        if (resized > 1) for (const values of [1, 3]) await expectInductive(2, values);
       }
     }),
     { numRuns: runs },
@@ -211,8 +212,8 @@ test("an invariant that is inductive for all sizes is so for small ones", async 
   expect(inductive).toBeGreaterThan(runs / 5);
 }, 3_600_000);
 
-/** An election by majority, or one with parts that are wrong: fewer votes, several votes of one node, a clause that is
- *  missing. */
+/** An election by majority, possibly with faults: too small a quorum, several votes by one node, or a missing
+ *  clause. */
 const election = fc
   .record({
     quorum: mostly(
@@ -269,15 +270,15 @@ ${clauses.map((c) => `       /\\ ${c}`).join("\n")}
 `,
   );
 
-test("an election that is right for all sizes is so for small ones", async () => {
-  let right = 0;
+test("an election that is proved for all sizes is inductive at small sizes", async () => {
+  let proofs = 0;
   await fc.assert(
     fc.asyncProperty(election, async (text) => {
-      if (!(await isForAll(text, 1))) return;
-      right++;
+      if (!(await isProvedForAllSizes(text, 1))) return;
+      proofs++;
       for (let nodes = 1; nodes <= largest; nodes++) expect(await isInductive(text, nodes, 1)).toBe(true);
     }),
     { numRuns: runs },
   );
-  expect(right).toBeGreaterThan(runs / 10);
+  expect(proofs).toBeGreaterThan(runs / 10);
 }, 3_600_000);

@@ -1,4 +1,4 @@
-/** Draws numbers from a seed; the same ones everywhere, because answers about them are stored. */
+/** A seeded random generator. It must be the same on all platforms, because the expected translations are stored. */
 class Dice {
   #state: number;
 
@@ -27,7 +27,7 @@ class Dice {
   }
 }
 
-/** What statements can name. */
+/** The names that statements may use. */
 interface Scope {
   readonly variables: readonly string[];
   readonly labels: readonly string[];
@@ -36,8 +36,8 @@ interface Scope {
   readonly once: string[] | null;
 }
 
-/** A module with a PlusCal algorithm in one of both syntaxes. Names repeat in several scopes, statements nest, and some
- *  algorithms are wrong. */
+/** Returns a module with a random PlusCal algorithm in either syntax. Names repeat across scopes, statements nest, and
+ *  some algorithms are invalid. */
 export function randomAlgorithm(seed: number): string {
   return new AlgorithmWriter(new Dice(seed)).module();
 }

@@ -5,9 +5,9 @@ import { randomAlgorithm } from "./random-algorithm.ts";
 import { translationSum } from "./translation-sum.ts";
 import { isNightly } from "../nightly.ts";
 
-// What the translator of TLA+ (pcal.trans 1.12) makes of the algorithms that `randomAlgorithm` draws: a seed and the
-// `translationSum` of its translation, or "refused". Left out are those where it forgets that the label in
-// `call P(); goto L` has another name, and those whose translation is not TLA+.
+// The results of pcal.trans 1.12 on the algorithms of `randomAlgorithm`. Each line has a seed and the `translationSum`
+// of the translation, or "refused". Omitted are the seeds where pcal.trans fails to rename the label in `call P(); goto
+// L`, and those where its output is not valid TLA+.
 const answers = readFileSync(new URL("random-algorithms.txt", import.meta.url), "utf8")
   .trim()
   .split("\n")
@@ -21,6 +21,6 @@ function answerFor(seed: number): string {
   return translation === null ? "refused" : translationSum(linesOf(translation.definitions).join("\n"));
 }
 
-test("random algorithms have the translations that TLA+'s own translator makes", () => {
+test("random algorithms have the same translations as with pcal.trans", () => {
   expect(drawn.map(([seed]) => `${seed} ${answerFor(Number(seed))}`)).toEqual(drawn.map((line) => line.join(" ")));
 });

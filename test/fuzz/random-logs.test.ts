@@ -1,3 +1,4 @@
+// Trace validation of random logs of random specs, against enumeration.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Follower, followInterleaved } from "../../src/analysis/trace-validation/index.ts";
@@ -17,9 +18,9 @@ interface Logged {
   readonly values: ReadonlyMap<number, Value>;
 }
 
-/** The number of the first line that no behaviour fits, by listing all states after each line; -1 for none. `missing`:
- *  steps before each line that are not logged. */
-function firstWrong(problem: Problem, lines: readonly Logged[], missing: number): number {
+/** The oracle: enumerates all states after each line, and returns the index of the first line that no behaviour
+ *  matches, or -1. Up to `missing` unlogged steps may precede each line. */
+function firstImpossible(problem: Problem, lines: readonly Logged[], missing: number): number {
   const { init, next } = problem;
   if (init === null || next === null) return 0;
   const evaluator = createEvaluator(problem.program, { statistic: () => 1 });
@@ -44,7 +45,7 @@ function firstWrong(problem: Problem, lines: readonly Logged[], missing: number)
   return -1;
 }
 
-/** Picks in `choices` decide the walk, what is logged of it, and the value that is changed. */
+/** Logs a random walk. `choices` determines the steps, the logged fields, and whether a value is corrupted. */
 function walkOf(problem: Problem, choices: readonly number[]): readonly Logged[] {
   const evaluator = createEvaluator(problem.program, { statistic: () => 1 });
   let at = 0;
@@ -67,22 +68,22 @@ function walkOf(problem: Problem, choices: readonly number[]): readonly Logged[]
   return lines.map((l) => (l !== line ? l : { ...l, values: new Map([...l.values, [0, pick(3)]]) }));
 }
 
-/** Every other line, and those between them. */
+/** Splits the lines into those at even and at odd positions. */
 function halvesOf<T>(lines: readonly T[]): readonly [readonly T[], readonly T[]] {
   return [lines.filter((_, i) => i % 2 === 0), lines.filter((_, i) => i % 2 === 1)];
 }
 
-/** Every order that keeps that of each list. */
-function ordersOf<T>(a: readonly T[], b: readonly T[]): readonly (readonly T[])[] {
+/** Returns all interleavings of two lists. */
+function interleavings<T>(a: readonly T[], b: readonly T[]): readonly (readonly T[])[] {
   if (a.length === 0 || b.length === 0) return [[...a, ...b]];
   return [
-    ...ordersOf(a.slice(1), b).map((rest) => [a[0], ...rest]),
-    ...ordersOf(a, b.slice(1)).map((rest) => [b[0], ...rest]),
+    ...interleavings(a.slice(1), b).map((rest) => [a[0], ...rest]),
+    ...interleavings(a, b.slice(1)).map((rest) => [b[0], ...rest]),
   ];
 }
 
-test("the first line of a random log that cannot happen is found", async () => {
-  let [refused, accepted] = [0, 0];
+test("the first impossible line of a random log is found", async () => {
+  let [rejected, accepted] = [0, 0];
   await fc.assert(
     fc.asyncProperty(
       specArbitrary(),
@@ -95,26 +96,26 @@ test("the first line of a random log that cannot happen is found", async () => {
         const missing = choices[0] % 2;
         try {
           lines = walkOf(problem, choices);
-          expected = firstWrong(problem, lines, missing);
-          isPossible = ordersOf(...halvesOf(lines)).some((order) => firstWrong(problem, order, missing) < 0);
+          expected = firstImpossible(problem, lines, missing);
+          isPossible = interleavings(...halvesOf(lines)).some((order) => firstImpossible(problem, order, missing) < 0);
         } catch {
           return; // something in the spec cannot be evaluated
         }
         const names = problem.program.variables.map((v) => v.name);
         const log = lines.map(({ action, values }, i) => {
-          const said = Object.fromEntries([...values].map(([v, value]) => [names[v], jsonOf(value)]));
-          return new LineReader(names).read({ action, ...said }, { file: "", line: i + 1 }) as LogLine;
+          const fields = Object.fromEntries([...values].map(([v, value]) => [names[v], jsonOf(value)]));
+          return new LineReader(names).read({ action, ...fields }, { file: "", line: i + 1 }) as LogLine;
         });
-        const firstRefused = (follower: Follower): number =>
+        const firstRejected = (follower: Follower): number =>
           log.findIndex((line) => follower.accepts(line).kind !== "accepted");
         const text = `${spec}\n${JSON.stringify(
           lines.map((l) => [l.action, ...[...l.values].map(([v, x]) => `${names[v]}=${printValue(x)}`)]),
           null,
           1,
         )}`;
-        const found = firstRefused(new Follower(problem, { unlogged: missing }));
+        const found = firstRejected(new Follower(problem, { unlogged: missing }));
         expect(found, text).toBe(expected);
-        if (firstRefused(new Follower(problem, { unlogged: missing, width: 2 })) < 0) expect(found, text).toBe(-1);
+        if (firstRejected(new Follower(problem, { unlogged: missing, width: 2 })) < 0) expect(found, text).toBe(-1);
         const together = new Follower(problem, { unlogged: missing, kept: Infinity });
         const halves = halvesOf(log).map((half) => half.map((line) => ({ line, clock: null })).values());
         const { answer } = await followInterleaved(together, halves, async () => false, {
@@ -122,10 +123,10 @@ test("the first line of a random log that cannot happen is found", async () => {
         });
         expect(answer?.kind, text).toBe(isPossible ? "accepted" : "refused");
         if (found < 0) accepted++;
-        else refused++;
+        else rejected++;
       },
     ),
     { numRuns: runs },
   );
-  expect(Math.min(refused, accepted)).toBeGreaterThan(3);
+  expect(Math.min(rejected, accepted)).toBeGreaterThan(3);
 }, 3_600_000);

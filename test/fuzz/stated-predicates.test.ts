@@ -58,7 +58,7 @@ Inv == P0
 `,
   );
 
-test("a proof by what the spec says of its states agrees with enumeration", async () => {
+test("a Houdini proof from the spec's own predicates agrees with enumeration", async () => {
   let proofs = 0;
   await fc.assert(
     fc.asyncProperty(spec, fc.boolean(), pick("", "CONSTRAINT Small\n"), async (text, deadlock, more) => {

@@ -1,20 +1,19 @@
 import { checksumOf } from "../../src/frontend/pluscal/index.ts";
 import { parseUnits } from "../../src/frontend/syntax/index.ts";
 
-/** A short text that two translations share when they define the same, whatever their layout and parentheses are, and
- *  whether conjunctions are written as lists. */
+/** Returns a checksum of a translation that ignores layout, parentheses and whether conjunctions are bulleted. */
 export function translationSum(text: string): string {
   const { units, diagnostics } = parseUnits(text, "");
   if (diagnostics.length > 0) return "wrong";
-  return checksumOf(JSON.stringify(units.map(plain)));
+  return checksumOf(JSON.stringify(units.map(normalize)));
 }
 
-/** A tree without spans, in which a conjunction of conjunctions is one. */
-function plain(node: unknown): unknown {
-  if (Array.isArray(node)) return node.map(plain);
+/** Strips the spans from a syntax tree, and flattens nested junctions. */
+function normalize(node: unknown): unknown {
+  if (Array.isArray(node)) return node.map(normalize);
   if (typeof node !== "object" || node === null) return node;
   const entries = Object.entries(node).filter(([key]) => key !== "span" && key !== "bulleted");
-  const result = Object.fromEntries(entries.map(([key, value]) => [key, plain(value)]));
+  const result = Object.fromEntries(entries.map(([key, value]) => [key, normalize(value)]));
   if (result.kind !== "junction" || !Array.isArray(result.items)) return result;
   const items = result.items.flatMap((item) =>
     item.kind === "junction" && item.operator === result.operator ? item.items : [item],

@@ -1,3 +1,4 @@
+// The bounded and the explicit search agree on random specs whose undefined values are skipped.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";

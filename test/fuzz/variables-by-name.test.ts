@@ -1,10 +1,11 @@
+// A variable that is passed as an argument is still assigned, since TLA+ passes arguments by name.
 import { expect, test } from "vitest";
 import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
 import { type Layer, symbolicLayers } from "../../src/eval/unrolling/symbolic-states.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import { problemOf } from "./problem-of.ts";
 
-/** Actions that give a value to one variable, which is called v. */
+/** Actions that assign the variable v. */
 const actions: readonly string[] = [
   "v = 1",
   "v \\in {1, 2}",
@@ -20,8 +21,8 @@ const actions: readonly string[] = [
   "(v = 2 /\\ v \\in {1, 2} /\\ v > 1)",
 ];
 
-/** Ways in which `action` is asked of `x`, which is x or x': definitions, and the conjunct. */
-const ways: Readonly<Record<string, (action: string, x: string) => readonly [definitions: string, conjunct: string]>> =
+/** Indirect forms of applying `action` to `x`, which is x or x'. Each gives the definitions and the conjunct. */
+const forms: Readonly<Record<string, (action: string, x: string) => readonly [definitions: string, conjunct: string]>> =
   {
     "a parameter": (action, x) => [`P(v) == ${action}`, `P(${x})`],
     "a parameter that is passed on": (action, x) => [`P(v) == ${action}\nQ(u) == P(u)`, `Q(${x})`],
@@ -30,11 +31,14 @@ const ways: Readonly<Record<string, (action: string, x: string) => readonly [def
     "a definition": (action, x) => [`P(v) == ${action}\nX == ${x}`, "P(X)"],
     "an operator as argument": (action, x) => [`P(v) == ${action}\nH(F(_), e) == F(e)`, `H(P, ${x})`],
     "a LAMBDA": (action, x) => ["H(F(_), e) == F(e)", `H(LAMBDA v : ${action}, ${x})`],
-    "an action as argument": (action, x) => ["H(B) == \\A i \\in {1} : B", `H(${of(action, x)})`],
+    "an action as argument": (action, x) => ["H(B) == \\A i \\in {1} : B", `H(${substitute(action, x)})`],
     "\\A": (action, x) => [`P(v) == ${action}`, `(\\A i \\in {1} : P(${x}))`],
-    "\\A of an operator": (action, x) => ["H(F(_), S) == \\A s \\in S : F(s)", `H(LAMBDA i : ${of(action, x)}, {1})`],
+    "\\A of an operator": (action, x) => [
+      "H(F(_), S) == \\A s \\in S : F(s)",
+      `H(LAMBDA i : ${substitute(action, x)}, {1})`,
+    ],
     "a recursive operator": (action, x) => [
-      `RECURSIVE R(_)\nR(m) == IF m = 0 THEN ${of(action, x)} ELSE R(m - 1)`,
+      `RECURSIVE R(_)\nR(m) == IF m = 0 THEN ${substitute(action, x)} ELSE R(m - 1)`,
       "R(2)",
     ],
     "a parameter of a recursive operator": (action, x) => [
@@ -46,19 +50,19 @@ const ways: Readonly<Record<string, (action: string, x: string) => readonly [def
       `(LET RECURSIVE R(_, _) R(v, m) == IF m = 0 THEN ${action} ELSE R(v, m - 1) IN R(${x}, 3))`,
     ],
     "an instance": (action, x) => [
-      `---- MODULE M ----\nEXTENDS Integers\nVARIABLE v\nA == ${x === "x" ? action : of(action, "v'")}\n====\nI == INSTANCE M WITH v <- x`,
+      `---- MODULE M ----\nEXTENDS Integers\nVARIABLE v\nA == ${x === "x" ? action : substitute(action, "v'")}\n====\nI == INSTANCE M WITH v <- x`,
       "I!A",
     ],
     "an instance with a parameter": (action, x) => [
-      `---- MODULE M ----\nEXTENDS Integers\nVARIABLE v\nA == ${x === "x" ? action : of(action, "v'")}\n====\nI(v) == INSTANCE M`,
+      `---- MODULE M ----\nEXTENDS Integers\nVARIABLE v\nA == ${x === "x" ? action : substitute(action, "v'")}\n====\nI(v) == INSTANCE M`,
       "I(x)!A",
     ],
   };
 
-const of = (action: string, x: string): string => action.replace(/\bv\b/g, x);
+const substitute = (action: string, x: string): string => action.replace(/\bv\b/g, x);
 
-/** The states after 0 and 1 steps, as one of the evaluators lists them. */
-const listed = (layers: readonly Layer[]): readonly string[] =>
+/** Formats the states that an evaluator finds after 0 and 1 steps. */
+const formatLayers = (layers: readonly Layer[]): readonly string[] =>
   layers.map(
     ({ states, fails }) =>
       `${fails ? "fails: " : ""}${states
@@ -68,16 +72,16 @@ const listed = (layers: readonly Layer[]): readonly string[] =>
   );
 
 test.each(
-  Object.keys(ways).flatMap(
-    (way) =>
+  Object.keys(forms).flatMap(
+    (form) =>
       [
-        [way, "Init"],
-        [way, "Next"],
+        [form, "Init"],
+        [form, "Next"],
       ] as const,
   ),
-)("%s gives variables their values in %s, in both evaluators", async (way, place) => {
+)("assignment through %s works in %s, in both evaluators", async (form, position) => {
   for (const action of actions) {
-    const isInit = place === "Init";
+    const isInit = position === "Init";
     const x = isInit ? "x" : "x'";
     const problem = ([definitions, conjunct]: readonly [string, string]): ReturnType<typeof problemOf> =>
       problemOf(
@@ -93,10 +97,10 @@ test.each(
         ].join("\n"),
         "INIT Init\nNEXT Next",
       );
-    const expected = listed(explicitLayers(problem(["", of(action, x)]), 1, 100));
+    const expected = formatLayers(explicitLayers(problem(["", substitute(action, x)]), 1, 100));
     expect(expected[1], action).toMatch(/^[12], 5/);
-    const named = problem(ways[way](action, x));
-    expect(listed(explicitLayers(named, 1, 100)), action).toEqual(expected);
-    expect(listed(await symbolicLayers(named, 1, 100)), action).toEqual(expected);
+    const named = problem(forms[form](action, x));
+    expect(formatLayers(explicitLayers(named, 1, 100)), action).toEqual(expected);
+    expect(formatLayers(await symbolicLayers(named, 1, 100)), action).toEqual(expected);
   }
 });

@@ -1,3 +1,4 @@
+// The scheduling policy of `check`, on scripted engines; see `scripted-check.ts`.
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { tuning } from "../../src/runtime/index.ts";
 import { type Outcome, run, type Script, slow } from "./scripted-check.ts";
@@ -197,7 +198,7 @@ test("growing coverage extends only an undecided run without a length, and up to
   expect(outcomes.map(({ seconds }) => seconds)).toEqual([tuning.check.patience.maxGuided, 20, 3, 2]);
 });
 
-test("a VIEW hides states from the explicit search, whose steps then say nothing", async () => {
+test("the depth of an explicit search under a VIEW does not count", async () => {
   const script: Script = {
     ...slow,
     bounded: [[1, "bounded 10"]],

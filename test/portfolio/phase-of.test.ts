@@ -1,3 +1,4 @@
+// The phase of a run decides which search gets the larger share.
 import { expect, test } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
 import { type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
@@ -5,7 +6,7 @@ import { phaseOf } from "../../src/portfolio/phase-of.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { tuning } from "../../src/runtime/index.ts";
 
-/** A search that took so many processor seconds for each number of steps. */
+/** A search that had completed each depth after the given processor seconds. */
 const search = (engine: EngineName, finished: readonly number[], hasView = false): Attempt => ({
   ...newAttempt(engine, hasView),
   finished,

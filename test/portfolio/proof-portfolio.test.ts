@@ -1,3 +1,4 @@
+// The scheduling policy of `prove`, on scripted strategies.
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { ProofResult } from "../../src/engines/prover/prove-options.ts";
 import { pose } from "../../src/frontend/model/index.ts";
@@ -14,7 +15,8 @@ import { checkpoint, spendSeconds } from "../../src/runtime/index.ts";
 import { bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 
-/** A strategy finds a proof with so many clauses after so many work seconds; that of `smaller` is for any size. */
+/** A strategy that finds a proof of `clauses` clauses after `seconds` of work. The proof of `smaller` is for any
+ *  size. */
 type Script = readonly [name: string, seconds: number, clauses: number, text?: string];
 
 function requestOf([name, seconds, clauses, text = ""]: Script): Request {

@@ -1,3 +1,4 @@
+// Runs the scheduler of `check` on engines that follow a script.
 import { vi } from "vitest";
 import type { Details, EngineName } from "../../src/answer/index.ts";
 import { noSpan } from "../../src/base/span.ts";
@@ -13,8 +14,11 @@ import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
 
-/** What engines tell, and after how many seconds: `step 3` (no error up to 3 steps), `bounded 10`, `all 7`, `proved`,
- *  `passed 10` (no error up to 10 steps, and it goes on), `wrong 5` (an error after 5 steps), `unlisted 5` (after 5 steps a set was asked for that cannot be listed), `found 5` (such an error, which is being minimized), `frame 2`, `forecast 30 slowing` (work seconds left), `unknown`, `memory`. Where an engine is asked again, it goes on in its list. */
+/** The events of each engine, as pairs of a time in seconds and a text. A restarted engine continues in its list.
+ *  - Progress: `step 3` (no error up to 3 steps), `frame 2`, `forecast 30 slowing` (work seconds left).
+ *  - Partial results: `passed 10` (no error up to 10 steps), `found 5` (an error that is still being minimized).
+ *  - Final results: `bounded 10`, `all 7`, `proved`, `wrong 5` (an error after 5 steps), `unlisted 5` (a set cannot be
+ *    enumerated after 5 steps), `unknown`, `memory`. */
 export type Script = Readonly<Partial<Record<EngineName, readonly (readonly [number, string])[]>>>;
 
 function verdictOf(text: string): Verdict {
@@ -35,9 +39,9 @@ function verdictOf(text: string): Verdict {
       return { kind: "error", diagnostics: [] };
     case "proved":
       return { kind: "proved", invariant: "", properties: [] };
-    case "undecided": // a property of whole behaviours
+    case "undecided": // a temporal property
       return { kind: "unknown", depth, reason: "incomplete", detail: "", otherwise: "no error" };
-    case "unlisted": // Nat, say
+    case "unlisted": // such as Nat
       return {
         kind: "evaluation-error",
         in: "next",

@@ -1,3 +1,4 @@
+// How `check` divides the processors among its strategies.
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import type { EngineName } from "../../src/answer/index.ts";
@@ -8,8 +9,8 @@ import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { goalOf, threadsOf } from "../../src/portfolio/plan-check.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
 
-/** Simulates so many processors for ten seconds. Returns the mean threads of the explicit search in the last five, and the
- *  most threads that worked at once. `ending`: strategies that give up at once. */
+/** Simulates `workers` processors for ten seconds. Returns the mean number of threads of the explicit search in the
+ *  last five, and the maximum number of busy threads. The strategies in `ending` give up immediately. */
 async function simulate(workers: number, forecast: Omit<Forecast, "states">, ending: readonly EngineName[] = []) {
   const tick = 0.01;
   const tasks: { name: string; threads: number; work: (threads: number) => void }[] = [];

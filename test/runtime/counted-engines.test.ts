@@ -1,3 +1,4 @@
+// Solvers and searches stop at their budgets, and their counted work does not depend on timing.
 import { expect, test } from "vitest";
 import { explore, memoryHost, readModel } from "../../src/index.ts";
 import { spendSeconds, tuning, workwatch } from "../../src/runtime/index.ts";

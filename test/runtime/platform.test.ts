@@ -1,3 +1,4 @@
+// The differences between operating systems, tested on simulated ones.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";

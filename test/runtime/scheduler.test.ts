@@ -1,3 +1,4 @@
+// The scheduler orders events by counted work, not by wall time.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Listener, Running } from "../../src/runtime/executor.ts";

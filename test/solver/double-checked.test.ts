@@ -1,3 +1,4 @@
+// `doubleChecked` confirms the answers of an external solver with the built-in one.
 import { expect, test } from "vitest";
 import { doubleChecked } from "../../src/solver/double-checked.ts";
 import { isProgram, satSolver, type Answer, type CheckLimits, type Solver } from "../../src/solver/index.ts";
@@ -5,8 +6,8 @@ import { FALSE, type Term, TermTable } from "../../src/solver/term/term-table.ts
 import { Evaluator } from "../../src/solver/term/evaluate.ts";
 import { pigeonhole } from "./circuits.ts";
 
-/** A program that gives one answer to everything. */
-function saying(answer: (assumptions: readonly Term[]) => Answer): Solver {
+/** A fake external solver that answers every query with `answer`. */
+function fakeSolver(answer: (assumptions: readonly Term[]) => Answer): Solver {
   return {
     name: "cadical",
     assert: () => {},
@@ -18,10 +19,10 @@ function saying(answer: (assumptions: readonly Term[]) => Answer): Solver {
 
 const unsat = (assumptions: readonly Term[]): Answer => ({ kind: "unsat", core: assumptions });
 
-test("what is true is confirmed, and what is false is corrected, for good", async () => {
+test("a correct answer is confirmed, and a wrong one switches to the built-in solver for good", async () => {
   const table = new TermTable();
   const [a, b] = [table.fresh("a"), table.fresh("b")];
-  const solver = doubleChecked(saying(unsat), satSolver(table));
+  const solver = doubleChecked(fakeSolver(unsat), satSolver(table));
   solver.assert(table.or(a, b));
   expect((await solver.check([table.and(a, table.implies(a, FALSE))])).kind).toBe("unsat");
   expect([solver.name, isProgram(solver.name)]).toEqual(["cadical, confirmed by talus-sat", false]);
@@ -31,11 +32,11 @@ test("what is true is confirmed, and what is false is corrected, for good", asyn
   expect((await solver.check([a, b])).kind).toBe("sat");
 });
 
-test("a wrong model is not an answer", async () => {
+test("a wrong model is rejected", async () => {
   const table = new TermTable();
   const a = table.fresh("a");
   const solver = doubleChecked(
-    saying(() => ({ kind: "sat", model: new Evaluator(table, { boolean: () => false, integer: () => 0n }) })),
+    fakeSolver(() => ({ kind: "sat", model: new Evaluator(table, { boolean: () => false, integer: () => 0n }) })),
     satSolver(table),
   );
   solver.assert(a);
@@ -43,14 +44,14 @@ test("a wrong model is not an answer", async () => {
   expect(answer.kind === "sat" && answer.model.truth(a)).toBe(true);
 });
 
-test("after a wrong model the second solver has no time limit where none is given", async () => {
+test("after a wrong model, the built-in solver runs without a limit unless the caller sets one", async () => {
   const table = new TermTable();
   const given: CheckLimits[] = [];
   const own = satSolver(table);
   const solver = doubleChecked(
-    saying(() => ({ kind: "sat", model: new Evaluator(table, { boolean: () => false, integer: () => 0n }) })),
+    fakeSolver(() => ({ kind: "sat", model: new Evaluator(table, { boolean: () => false, integer: () => 0n }) })),
     {
-      ...saying(unsat),
+      ...fakeSolver(unsat),
       assert: (t) => own.assert(t),
       check: (assumptions, limits = {}) => {
         given.push(limits);
@@ -63,9 +64,9 @@ test("after a wrong model the second solver has no time limit where none is give
   expect(given).toEqual([{}]);
 });
 
-test("what takes too long to confirm is the program's word, also afterwards", async () => {
+test("once a confirmation takes too long, the external solver is trusted", async () => {
   const table = new TermTable();
-  const solver = doubleChecked(saying(unsat), satSolver(table));
+  const solver = doubleChecked(fakeSolver(unsat), satSolver(table));
   solver.assert(pigeonhole(table, 12));
   expect((await solver.check([])).kind).toBe("unsat");
   expect([solver.name, isProgram(solver.name)]).toEqual(["cadical", true]);

@@ -1,11 +1,16 @@
+// The solver pool gives the same answers with any number of solvers.
 import { expect, test } from "vitest";
 import { createSolver, Lanes } from "../../src/solver/index.ts";
 import { type Term, TermTable } from "../../src/solver/term/term-table.ts";
 import { pigeonhole } from "./circuits.ts";
 
-/** Questions of which every third can be satisfied, asked with so many solvers: what each answer is, and how many solvers
- *  have answered. */
-async function ask(name: "auto" | "z3", size: number, holes: number): Promise<readonly [readonly string[], number]> {
+/** Runs queries, every third of which is satisfiable, on a pool of `size` solvers. Returns the answers, and the number
+ *  of solvers that were used. */
+async function runQueries(
+  name: "auto" | "z3",
+  size: number,
+  holes: number,
+): Promise<readonly [readonly string[], number]> {
   const table = new TermTable();
   const make = (isApart: boolean): ReturnType<typeof createSolver> => createSolver(name, table, { isApart });
   const lanes = new Lanes(await make(false), { size, secondsAlone: 0, more: () => make(true) });
@@ -24,31 +29,31 @@ async function ask(name: "auto" | "z3", size: number, holes: number): Promise<re
   return [questions.map((question) => answers.get(question) ?? "none"), solvers.size];
 }
 
-test.each(["auto", "z3"] as const)("%s gives the same answers in one, two and four lanes", async (name) => {
-  const [alone, one] = await ask(name, 1, 7);
+test.each(["auto", "z3"] as const)("%s gives the same answers in pools of one, two and four solvers", async (name) => {
+  const [alone, one] = await runQueries(name, 1, 7);
   expect(alone).toEqual(Array.from({ length: 12 }, (_, i) => (i % 3 === 0 ? "sat" : "unsat")));
   expect(one).toBe(1);
   for (const size of [2, 4]) {
-    const [together, solvers] = await ask(name, size, 7);
+    const [together, solvers] = await runQueries(name, size, 7);
     expect(together).toEqual(alone);
     expect(solvers).toBeGreaterThan(1);
   }
 });
 
-test("the propositional core in a thread of its own finds the models and cores of the one in this thread", async () => {
+test("the SAT solver finds the same models and unsat cores in a worker as in this thread", async () => {
   const table = new TermTable();
   const [a, b, c] = [table.fresh(), table.fresh(), table.fresh()];
   const solver = await createSolver("sat", table, { isApart: true });
   solver.assert(table.xor(a, table.ite(b, c, table.and(a, c))));
   const answer = await solver.check([a, b]);
   expect(answer.kind === "sat" && [a, b, c].map((t) => answer.model.truth(t))).toEqual([true, true, false]);
-  solver.assert(table.implies(a, c)); // what is asserted later counts, too
+  solver.assert(table.implies(a, c)); // later assertions count too
   expect(await solver.check([b, a])).toMatchObject({ kind: "unsat" });
   expect(await solver.check([a])).toMatchObject({ kind: "unsat", core: [a] });
   solver.dispose();
 });
 
-test("an error in a question ends all lanes", async () => {
+test("an error in a query ends the whole pool", async () => {
   const table = new TermTable();
   const make = (): ReturnType<typeof createSolver> => createSolver("sat", table, { isApart: true });
   const lanes = new Lanes(await make(), { size: 3, secondsAlone: 0, more: make });

@@ -1,3 +1,4 @@
+// The checker of the SAT solver's refutations.
 import { expect, test } from "vitest";
 import { createSolver } from "../../src/solver/index.ts";
 import { ProofChecker } from "../../src/solver/proof-checker.ts";
@@ -5,7 +6,7 @@ import { evaluate } from "../../src/solver/term/evaluate.ts";
 import { not, type Term, TermTable } from "../../src/solver/term/term-table.ts";
 import { pigeonhole, randomSource, randomTerms } from "./circuits.ts";
 
-test("a clause that needs a case distinction is refused, but its steps are accepted", () => {
+test("a clause that needs a case split is rejected, but accepted after its intermediate steps", () => {
   const table = new TermTable();
   const [a, b] = [table.fresh("a"), table.fresh("b")];
   const checker = new ProofChecker(table);

@@ -1,3 +1,4 @@
+// The symbolic engines report an action as dead only if it is never taken.
 import { expect, test } from "vitest";
 import { check, induct, memoryHost, prove, readModel } from "../../src/index.ts";
 
@@ -37,7 +38,7 @@ test.each([
   expect(await deadActions(`${head}\n${text}`)).not.toContain("Act");
 });
 
-test("nor is Next in a spec without variables", async () => {
+test("Next is not called dead in a spec without variables", async () => {
   expect(await deadActions("Init == TRUE\nNext == TRUE\nInv == 1 < 2")).toBe("");
 });
 

@@ -1,3 +1,4 @@
+// An explicit search claims completeness only if its states determine their successors.
 import { expect, test } from "vitest";
 import { exitCodeOf } from "../../src/answer/index.ts";
 import { toJson, toText } from "../../src/api/report/index.ts";
@@ -42,7 +43,7 @@ test("check goes on after a sample", async () => {
   expect(exitCodeOf(await check(counterModel(late, config)))).toBe(12);
 });
 
-test("a sample calls nothing impossible", async () => {
+test("a sampled search reports no action as impossible", async () => {
   const text =
     "Draw == x = 0 /\\ x' = RandomElement(1..900)\nNine == x = 9\nWin == Nine /\\ x' = 0\nNext == Draw \\/ Win";
   const model = counterModel(text, "CHECK_DEADLOCK FALSE");

@@ -1,3 +1,4 @@
+// No part of a configuration is silently dropped or misapplied.
 import { expect, test } from "vitest";
 import { check, exitCodeOf, explore, memoryHost, type Model, readModel } from "../../src/index.ts";
 

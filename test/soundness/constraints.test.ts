@@ -1,3 +1,4 @@
+// CONSTRAINT and ACTION_CONSTRAINT have TLC's meaning, also under a VIEW.
 import { expect, test } from "vitest";
 import { type Checked, dfs, exitCodeOf, explore } from "../../src/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";

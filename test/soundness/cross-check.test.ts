@@ -1,3 +1,4 @@
+// The cross-check refutes false symbolic successes, and raises no false alarm.
 import { describe, expect, test } from "vitest";
 import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
 import {

@@ -4,7 +4,7 @@ import { boundedVerdict, explicitVerdict } from "./search-verdicts.ts";
 
 const r = String.raw;
 
-// x and y are wide integers, so the cells of {x, y} are in no order. Only the element y divides by zero.
+// x and y are wide integers, so the cells of {x, y} are unordered. Only the element y divides by zero.
 test.each(
   [
     ["UNCHANGED <<x, y>>", r`ENABLED (\E k \in {x, y} : 1 \div (k - y) < 2 /\ x' = k)`],
@@ -15,7 +15,7 @@ test.each(
     [next, invariant, "x > y", "evaluation-error"],
     [next, invariant, "x < y", "holds"],
   ]),
-)("an action meets the least element first: %s, %s, where %s", async (next, invariant, relation, verdict) => {
+)("an action evaluates the least element first: %s, %s, where %s", async (next, invariant, relation, verdict) => {
   const spec = r`---- MODULE Spec ----
 EXTENDS Integers
 VARIABLES x, y

@@ -1,3 +1,4 @@
+// Corner cases in which the explicit and the symbolic evaluator must agree.
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";

@@ -1,3 +1,4 @@
+// The axioms of the first-order encoding exclude no real state.
 import { afterAll, expect, test } from "vitest";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
@@ -36,7 +37,7 @@ test.each([
   "Cardinality(Items) = 2",
   "(CHOOSE x \\in Items \\union {k + 9} : x # 5 /\\ x # 7) = 12",
   "\\A A \\in SUBSET Items : \\A x \\in A : x = 5 \\/ x = 7",
-])("an undefined value is no element: %s", async (claim) => {
+])("an undefined value is not an element: %s", async (claim) => {
   expect(await follows(`~(${claim})`)).toBe(false);
   expect(await follows(claim)).toBe(true);
 });
@@ -77,6 +78,6 @@ test("an unchanged integer needs no solver", async () => {
   expect(await questions.holdsAfter(type.expr, problem.next ?? expect.unreachable(), [framed])).toBe(true);
 });
 
-test("the name of an element holds no variable and no parenthesis", () => {
+test("the name of an element contains no variable and no parenthesis", () => {
   expect(freeVariables('(and (exists ((x2 S)) (= x2 |element "("|)) (= x2 |element x1|))')).toEqual(["x2"]);
 });

@@ -1,3 +1,4 @@
+// A proof for any size agrees with the model that has four nodes.
 import { afterAll, expect, test } from "vitest";
 import { freeSets } from "../../src/eval/first-order/free-sets.ts";
 import { holdForAll } from "../../src/eval/first-order/hold-for-all.ts";

@@ -1,3 +1,4 @@
+// Holding a counter constant hides no deadlock.
 import { expect, test } from "vitest";
 import { holdCounters, mayHideDeadlock } from "../../src/core/ir/hold-counters.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";

@@ -1,3 +1,4 @@
+// The induction check covers every state of its candidate.
 import { expect, test } from "vitest";
 import { induct } from "../../src/api/induct.ts";
 import { modelOfLines } from "./model-of-lines.ts";

@@ -1,3 +1,4 @@
+// An operator that TLC overrides in Java is not silently evaluated by its placeholder definition.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// `--length` means the same in every engine, and in merged jobs.
 import { expect, test } from "vitest";
 import { engineNames, exitCodeOf } from "../../src/answer/index.ts";
 import { toJson } from "../../src/api/report/index.ts";
@@ -9,7 +10,7 @@ import { counterModel, splitAndMerge } from "./counter-model.ts";
 
 const cycle = "Next == x' = (x + 1) % 5\n";
 
-/** Errors, each with the least bound that has it. */
+/** Errors, each with the smallest bound at which it occurs. */
 const errors = [
   ["an invariant", `${cycle}P == x < 3`, "INVARIANT P", 3, 12],
   ["an action property", `${cycle}P == [][x' < 3]_x`, "PROPERTY P", 3, 13],

@@ -1,3 +1,4 @@
+// The liveness-to-safety reduction proves no false property.
 import { expect, test } from "vitest";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";

@@ -1,3 +1,4 @@
+// Merging the results of engines or jobs never strengthens a claim.
 import { expect, test } from "vitest";
 import { Disagreement } from "../../src/certificate/cross-check/index.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";

@@ -1,3 +1,4 @@
+// Variables that hold values of kinds that TLC cannot compare.
 import { expect, test } from "vitest";
 import { check, prove } from "../../src/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";

@@ -1,3 +1,4 @@
+// Model values are ordered as in TLC, separately for each model.
 import { expect, test } from "vitest";
 import { sweep } from "../../src/api/sweep.ts";
 import { printValue } from "../../src/core/value/index.ts";

@@ -1,3 +1,4 @@
+// Every configured check is listed with its status, and an unchecked one is never a success.
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
 import { toJson, toText } from "../../src/api/report/index.ts";
@@ -26,8 +27,8 @@ Wrong == TLCGet("distinct") = 9`;
 const model = (config: string, request: Partial<ModelRequest> = {}): Model =>
   counterModel(definitions, `SPECIFICATION Spec CONSTANT N = 3 ${config}`, request);
 
-/** The exit code and the line of obligations. */
-const told = (answer: Checked): string =>
+/** Returns the exit code and the line that lists the obligations. */
+const summarize = (answer: Checked): string =>
   `${exitCodeOf(answer)} ${/^Checks: (.*)\.$/m.exec(toText(answer, { color: false, width: 100 }))?.[1]}`;
 
 const both = "INVARIANTS Type Low";
@@ -68,12 +69,12 @@ test.each<[string, (model: Model) => Promise<Checked>, string]>([
   ],
   [`${both} PROPERTY Live`, (m) => splitAndMerge(m, { engines: ["proof"] }), "0 Type, Low, Live, no deadlock: proved"],
 ])("%s (%#)", async (config, ask, expected) => {
-  expect(told(await ask(model(config)))).toBe(expected);
+  expect(summarize(await ask(model(config)))).toBe(expected);
 });
 
 test("prove --inv lists the liveness that it skips", async () => {
   const answer = await prove(model("PROPERTY Live", { invariants: ["Low"] }));
-  expect(told(answer)).toBe("0 Low, no deadlock: proved; Live: not checked (only --inv was requested)");
+  expect(summarize(answer)).toBe("0 Low, no deadlock: proved; Live: not checked (only --inv was requested)");
 });
 
 test.each([{ candidate: ["Type"], safety: ["Up"] }, { candidate: ["Type", "Up"] }, { candidate: ["Up"] }])(
@@ -103,15 +104,15 @@ test.each<[string, (text: string) => string]>([
   const answer = await splitAndMerge(model(both), { engines: ["bounded"], length: 2 }, (files) =>
     files.set(name, damage(files.get(name) ?? "")),
   );
-  expect(told(answer)).toBe("20 Low: not checked (a job has no result); Type, no deadlock: holds to depth 2");
+  expect(summarize(answer)).toBe("20 Low: not checked (a job has no result); Type, no deadlock: holds to depth 2");
 });
 
-test("a list of jobs that lacks a check is no success", async () => {
+test("a list of jobs that lacks a check is not a success", async () => {
   const answer = await splitAndMerge(model(both), { engines: ["bounded"], length: 2 }, (files) => {
     const run = JSON.parse(files.get("run.json") ?? "");
     files.set("run.json", JSON.stringify({ ...run, jobs: run.jobs.slice(0, 1) }));
   });
-  expect(told(answer)).toBe("20 Low, no deadlock: not checked (no engine decided it); Type: holds to depth 2");
+  expect(summarize(answer)).toBe("20 Low, no deadlock: not checked (no engine decided it); Type: holds to depth 2");
 });
 
 test("a job that the cross-check refutes fails the merge", async () => {

@@ -1,3 +1,4 @@
+// cvc5 and TLC confirm Talus's refutations and certificates.
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

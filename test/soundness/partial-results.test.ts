@@ -1,3 +1,4 @@
+// The partial results that a run emits before it ends.
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
 import { toText } from "../../src/api/report/index.ts";

@@ -1,3 +1,4 @@
+// An edit to a PlusCal algorithm is never hidden by its outdated translation.
 import { describe, expect, test } from "vitest";
 import { exitCodeOf, explore, memoryHost, readModel } from "../../src/index.ts";
 import { findAlgorithm, type Options, translate, withTranslation } from "../../src/frontend/pluscal/index.ts";

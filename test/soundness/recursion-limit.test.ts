@@ -1,3 +1,4 @@
+// Cutting recursion at its depth limit gives neither a proof nor a counterexample.
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { checkInductive } from "../../src/certificate/induction/check-inductive.ts";

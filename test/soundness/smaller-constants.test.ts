@@ -1,3 +1,4 @@
+// A proof through smaller instances claims nothing that holds only for them.
 import { expect, test } from "vitest";
 import type { ProofResult } from "../../src/engines/prover/prove-options.ts";
 import { pose } from "../../src/frontend/model/index.ts";

@@ -1,3 +1,4 @@
+// Symmetry reduction turns itself off if the spec distinguishes a model value.
 import { expect, test } from "vitest";
 import { exchangesOf } from "../../src/transforms/symmetry/exchanges-of.ts";
 import type { GuardedName } from "../../src/core/ir/equivariance.ts";

@@ -1,3 +1,4 @@
+// Explicit searches that need one thread, or that lose nothing with several.
 import { expect, test } from "vitest";
 import { pose } from "../../src/frontend/model/index.ts";
 import { check, explore } from "../../src/index.ts";

@@ -1,3 +1,4 @@
+// The cross-check on random states finds planted encoding faults that no walk reaches.
 import { afterEach, expect, test, vi } from "vitest";
 import { operators } from "../../src/eval/symbolic/builtins.ts";
 import { type Context, fail } from "../../src/eval/symbolic/context.ts";

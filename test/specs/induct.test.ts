@@ -1,3 +1,4 @@
+// The shipped consensus invariants are inductive, and the guide's edits lead to them.
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -10,7 +10,7 @@ const raft = { spec: "specs/etcd-raft/Invariants.tla", config: "specs/etcd-raft/
 const paxos = { spec: "specs/multi-paxos/MultiPaxos.tla" };
 const reconciler = { spec: "specs/onos-config/Configurations.tla" };
 
-// the logs that come with our specs; "": the spec allows all lines
+// The logs that ship with our specs. An expected "" means that all lines are accepted.
 test.each<[ModelRequest, string, string]>([
   [paxos, "multi-paxos/logs/agreement.ndjson", ""],
   [paxos, "multi-paxos/logs/forgotten-promise.ndjson", "4: Accept(p = 1, r = 1, v = v1) is not enabled"],

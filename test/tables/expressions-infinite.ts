@@ -1,6 +1,6 @@
 import type { Row } from "./expressions.ts";
 
-/** Operators on infinite sets, on either side: what TLC finds out without listing one has a value. */
+/** Operators with an infinite set on either side. They have a value if TLC computes it without enumerating the set. */
 export const infinite: readonly Row[] = [
   ["1 \\in (Nat \\cap {1, 2})", "TRUE"],
   ["1 \\in ({1, 2} \\cap Nat)", "TRUE"],

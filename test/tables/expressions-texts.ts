@@ -1,6 +1,6 @@
 import type { Row } from "./expressions.ts";
 
-/** Strings where a sequence is expected: TLC takes Len, Tail, SubSeq and \o of them, and nothing else. */
+/** Strings in place of sequences. TLC supports only Len, Tail, SubSeq and \o on them. */
 export const texts: readonly Row[] = [
   ['Len("ab")', "2"],
   ['Len("")', "0"],

@@ -1,3 +1,4 @@
+// No link in the documentation is broken.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import Slugger from "github-slugger";

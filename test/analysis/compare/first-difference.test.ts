@@ -1,3 +1,4 @@
+// `compare` reports the first difference between the engines. Each test replaces one engine by a faulty one.
 import { expect, test } from "vitest";
 import { toText } from "../../../src/api/report/index.ts";
 import { conclusion, type Engines, realEngines } from "../../../src/analysis/compare/index.ts";
@@ -11,7 +12,7 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { compare } from "../../../src/api/index.ts";
 import { bareResult } from "../../../src/eval/verdict/result.ts";
 
-/** Two counters that meet in 4; `Odd` keeps a search from 5. */
+/** A counter that steps by 2 modulo 8, from 0 or from 1. */
 const spec = `---- MODULE Spec ----
 EXTENDS Naturals
 VARIABLE x
@@ -36,14 +37,15 @@ function modelOf(config: string): Model {
 const holding = "INVARIANT Low";
 const bounded = "INVARIANT Low\nCONSTRAINT NotFive";
 const holds: Verdict = { kind: "holds", depth: 5, complete: false };
-const atOnce = { ...bareResult(holds), depth: 5, engine: "", solver: "" };
+const immediateSuccess = { ...bareResult(holds), depth: 5, engine: "", solver: "" };
 
-/** Within the constraint that only the configuration `bounded` has. */
-function within(problem: Problem): Problem {
+/** Adds the constraint of the configuration `bounded` to a problem. */
+function constrained(problem: Problem): Problem {
   const constraints = pose(modelOf(bounded)).problem?.checks.filter((check) => check.role === "restriction") ?? [];
   return { ...problem, checks: [...problem.checks, ...constraints] };
 }
 
+/** Returns a faulty symbolic enumeration, which applies `change` to the states of each depth. */
 const layers =
   (
     change: (states: readonly (readonly number[])[], depth: number) => readonly (readonly number[])[],
@@ -73,7 +75,7 @@ test.each<readonly [string, string, Partial<Engines>, string]>([
   [
     "explore misses a state",
     holding,
-    { explore: (problem, ...rest) => realEngines.explore(within(problem), ...rest) },
+    { explore: (problem, ...rest) => realEngines.explore(constrained(problem), ...rest) },
     "the enumeration has the state x = 5 after 2 steps, and explore does not",
   ],
   [
@@ -85,7 +87,7 @@ test.each<readonly [string, string, Partial<Engines>, string]>([
   [
     "check says at once that all is well",
     "INVARIANTS Low Small",
-    { check: async () => atOnce },
+    { check: async () => immediateSuccess },
     "check finds nothing, the enumeration finds invariant Small",
   ],
   [
@@ -95,7 +97,7 @@ test.each<readonly [string, string, Partial<Engines>, string]>([
       check: (problem, ...rest) =>
         problem.checks.some(({ name }) => name === "Small")
           ? realEngines.check(problem, ...rest)
-          : Promise.resolve(atOnce),
+          : Promise.resolve(immediateSuccess),
     },
     "check finds nothing, the enumeration finds invariant NotSeven",
   ],
@@ -108,7 +110,7 @@ test.each<readonly [string, string, Partial<Engines>, string]>([
   [
     "check does not see that a property is violated",
     "PROPERTIES Returns Rests",
-    { check: async () => ({ ...atOnce, verdict: { ...holds, temporal: ["Returns", "Rests"] } }) },
+    { check: async () => ({ ...immediateSuccess, verdict: { ...holds, temporal: ["Returns", "Rests"] } }) },
     "explore says that Rests is violated, and check that it is not",
   ],
   [
@@ -133,8 +135,8 @@ test.each<readonly [string, string, Partial<Engines>, string]>([
   expect(toText(answer, { color: false, width: 200 })).toContain(`\nFirst difference: ${difference}.\n`);
 });
 
-test("a way leads to the state that is missing", async () => {
-  const explore: Engines["explore"] = (problem, ...rest) => realEngines.explore(within(problem), ...rest);
+test("a path leads to the missing state", async () => {
+  const explore: Engines["explore"] = (problem, ...rest) => realEngines.explore(constrained(problem), ...rest);
   const answer = await compare(modelOf(holding), { length: 3 }, { ...realEngines, explore });
   expect(toText(answer, { color: false, width: 100 })).toMatchInlineSnapshot(`
     "The checkers disagree on Spec in 1 point: one of them is wrong.
@@ -166,7 +168,7 @@ test("a way leads to the state that is missing", async () => {
 });
 
 const unknown: Verdict = { kind: "unknown", depth: -1, reason: "timeout", detail: "" };
-const noAnswer = { ...atOnce, verdict: unknown, depth: -1 };
+const noAnswer = { ...immediateSuccess, verdict: unknown, depth: -1 };
 
 test.each<readonly [string, Partial<Engines>, string]>([
   [
@@ -190,13 +192,13 @@ test.each<readonly [string, Partial<Engines>, string]>([
     { liveness: async () => [unknown] },
     "Unknown: the checkers agree on Spec wherever both have a result; some points are undecided.",
   ],
-])("%s: that is not an agreement", async (_, silent, sentence) => {
+])("%s: the result is unknown, not an agreement", async (_, silent, sentence) => {
   const answer = await compare(modelOf(`${holding}\nPROPERTY Returns`), { length: 5 }, { ...realEngines, ...silent });
   expect(answer).toMatchObject({ kind: "compared", verdict: "unknown" });
   expect(toText(answer, { color: false, width: 200 })).toContain(`${sentence}\n`);
 });
 
-test("a counterexample beyond the bound is an open question", async () => {
+test("a counterexample beyond the bound leaves the comparison undecided", async () => {
   const answer = await compare(modelOf("PROPERTY Rests"), { length: 2 });
   expect(answer).toMatchObject({ kind: "compared", verdict: "unknown" });
   expect(toText(answer, { color: false, width: 200 })).toContain(
@@ -208,7 +210,7 @@ test("nothing to compare is not an agreement", () => {
   expect(conclusion([])).toBe("unknown");
 });
 
-test("where no invariant is given, a warning says what the agreement is about", async () => {
+test("without an invariant, a warning says what was compared", async () => {
   const answer = await compare(modelOf(""), { length: 2 });
   expect(answer).toMatchObject({ verdict: "agree", warnings: [expect.objectContaining({ code: "W310" })] });
 });

@@ -1,3 +1,4 @@
+// Builds behaviours from scripts of action labels, and explains them.
 import { readdirSync, readFileSync } from "node:fs";
 import type { Checked } from "../../../src/answer/index.ts";
 import { explainCounterexample, type Explained, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
@@ -23,31 +24,32 @@ export interface Scripted {
   readonly trace: Trace;
 }
 
-/** The behaviour from the first initial state in which each step is the first whose label starts with a word of `script`,
- *  ignoring spaces. */
+/** Builds a behaviour from the first initial state. For each word of `script`, it takes the first step whose label,
+ *  without spaces, starts with that word. */
 export function scripted(files: Files, spec: string, script: string, loop?: number): Scripted {
   const model = readModel({ spec }, memoryHost(files));
-  const what = whatIf(model);
-  if (what === null) throw new Error(model.diagnostics.map(({ message }) => message).join("\n"));
-  const states: TraceState[] = what.next(null).slice(0, 1);
+  const stepper = whatIf(model);
+  if (stepper === null) throw new Error(model.diagnostics.map(({ message }) => message).join("\n"));
+  const states: TraceState[] = stepper.next(null).slice(0, 1);
   for (const word of script.match(/\S+/g) ?? []) {
-    const step = what
+    const step = stepper
       .next(states[states.length - 1])
       .find(({ action }) => action !== null && actionText(action).replaceAll(" ", "").startsWith(word));
     if (step === undefined) throw new Error(`${word} is not enabled in state ${states.length}`);
     states.push(step);
   }
-  const variables = what.problem.program.variables.map(({ name }) => name);
-  return { model, problem: what.problem, trace: { variables, states, ...(loop === undefined ? {} : { loop }) } };
+  const variables = stepper.problem.program.variables.map(({ name }) => name);
+  return { model, problem: stepper.problem, trace: { variables, states, ...(loop === undefined ? {} : { loop }) } };
 }
 
+/** Explains a scripted behaviour. Throws unless it shows an error. */
 export function explained({ model, problem, trace }: Scripted): Explained {
-  const judged = verdictOfTrace(problem, trace);
-  if (judged.kind !== "error") throw new Error(`the trace is ${judged.kind}`);
-  return explainCounterexample(problem, judged.verdict, model.sources);
+  const evaluated = verdictOfTrace(problem, trace);
+  if (evaluated.kind !== "error") throw new Error(`the trace is ${evaluated.kind}`);
+  return explainCounterexample(problem, evaluated.verdict, model.sources);
 }
 
-/** The lines of the section whose title starts with `title`, without indentation; none if there is no such section. */
+/** Returns the unindented lines of the section whose title starts with `title`; none if there is no such section. */
 export function section(behaviour: Scripted, title: string): readonly string[] {
   const layout = layoutOf(false, 120, behaviour.model.sources);
   const all = sections(explained(behaviour), { kind: "unknown", reason: "" }, layout);

@@ -1,3 +1,4 @@
+// Explanations name the innermost action of each step, with its arguments.
 import { expect, test } from "vitest";
 import { nameSteps } from "../../../src/analysis/explain/index.ts";
 import { explore } from "../../../src/api/explore.ts";

@@ -1,3 +1,4 @@
+// Explanations show stale reads and races between processes.
 import { expect, test } from "vitest";
 import { explained, scripted, section, specs } from "./explained.ts";
 

@@ -1,3 +1,4 @@
+// Explanations of a failed refinement.
 import { expect, test } from "vitest";
 import { explain } from "../../../src/api/explain.ts";
 import { toJson } from "../../../src/api/report/index.ts";
@@ -20,7 +21,7 @@ test("a failed refinement shows the abstract state and the nearest action", () =
   ]);
 });
 
-test("a refinement through two instances speaks of the innermost module", () => {
+test("a refinement through two instances names the innermost module", () => {
   const files = { ...specs, "Chain.cfg": specs["Chain.cfg"].replace("RefinesLog", "RefinesRegister") };
   expect(section(scripted(files, "Chain.tla", staleRead), "Failure")).toEqual(
     expect.arrayContaining([

@@ -1,3 +1,4 @@
+// When a trace spec cannot match a line of its log, `explore` names the line and the conjunct that fails.
 import { expect, test } from "vitest";
 import { searchEndLines } from "../../../src/api/report/text/search-end-text.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -17,8 +18,8 @@ Init == l = 1 /\\ x = 0
 `;
 const config = "INIT Init\nNEXT Next\nPROPERTY Followed\nCHECK_DEADLOCK FALSE\n";
 
-/** What is told of the line that the actions cannot follow. */
-async function told(actions: string, head = spec): Promise<string> {
+/** Returns the explanation for the first line of the log that `actions` cannot match. */
+async function explainMismatch(actions: string, head = spec): Promise<string> {
   const text = `${head}Next == /\\ ${actions}\n        /\\ l' = l + 1\n====`;
   const model = readModel({ spec: "Follow.tla" }, memoryHost({ "Follow.tla": text, "Follow.cfg": config }));
   const answer = await explore(model);
@@ -27,8 +28,8 @@ async function told(actions: string, head = spec): Promise<string> {
   return `\n${searchEndLines(end, { color: false, width: 100 }, model.sources).join("\n")}\n`;
 }
 
-test("no action is there for a line", async () => {
-  expect(await told('(Is("set") /\\ \\E n \\in 1..3 : Set(n))')).toMatchInlineSnapshot(`
+test("no action matches the line", async () => {
+  expect(await explainMismatch('(Is("set") /\\ \\E n \\in 1..3 : Set(n))')).toMatchInlineSnapshot(`
     "
       No step matches Log[2]:
         [event |-> "add", n |-> 5]
@@ -41,8 +42,10 @@ test("no action is there for a line", async () => {
   `);
 });
 
-test("of the choices of an action, the nearest is told of", async () => {
-  expect(await told('((Is("set") /\\ Set(1)) \\/ (Is("add") /\\ \\E n \\in 1..3 : Set(n)))')).toMatchInlineSnapshot(`
+test("the closest of an action's choices is shown", async () => {
+  expect(
+    await explainMismatch('((Is("set") /\\ Set(1)) \\/ (Is("add") /\\ \\E n \\in 1..3 : Set(n)))'),
+  ).toMatchInlineSnapshot(`
     "
       No step matches Log[2]:
         [event |-> "add", n |-> 5]
@@ -55,8 +58,8 @@ test("of the choices of an action, the nearest is told of", async () => {
   `);
 });
 
-test("the step differs from what the line says of the state after it", async () => {
-  expect(await told('((Is("set") /\\ Set(1)) \\/ (Is("add") /\\ Add(2) /\\ Shown))')).toMatchInlineSnapshot(`
+test("the next state differs from the logged one", async () => {
+  expect(await explainMismatch('((Is("set") /\\ Set(1)) \\/ (Is("add") /\\ Add(2) /\\ Shown))')).toMatchInlineSnapshot(`
     "
       No step matches Log[2]:
         [event |-> "add", n |-> 5]
@@ -72,5 +75,5 @@ test("the step differs from what the line says of the state after it", async () 
 
 test("the log is found in a property that compares only with <=", async () => {
   const head = spec.replace("l > Len(Log)", "~(l <= Len(Log))");
-  expect(await told('Is("set") /\\ Set(1)', head)).toContain("No step matches Log[2]");
+  expect(await explainMismatch('Is("set") /\\ Set(1)', head)).toContain("No step matches Log[2]");
 });

@@ -1,3 +1,4 @@
+// The explanation of a lasso names the process that starves.
 import { expect, test } from "vitest";
 import { scripted, section } from "./explained.ts";
 

@@ -1,3 +1,4 @@
+// The explanation of a lasso says why each fairness condition allows its loop.
 import { expect, test } from "vitest";
 import { fairnessSentences } from "../../../src/api/report/fairness.ts";
 import { explainCounterexample, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
@@ -26,7 +27,7 @@ Other == None /\\ []<>(open = 0)
 Passed == <>(count = 1)
 ====`;
 
-/** `loop` is where the last state goes back to; states are the values of `open`. */
+/** `open` lists the value of that variable in each state; `loop` is the state that the last one returns to. */
 test.each<readonly [specification: string, open: readonly number[], loop: number, sentences: readonly string[]]>([
   [
     "None",

@@ -1,3 +1,4 @@
+// Mutation testing: the list of mutants, the result of each, and the report.
 import { createRequire } from "node:module";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";

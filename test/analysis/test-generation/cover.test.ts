@@ -1,3 +1,4 @@
+// Test generation covers each action, pair of actions or branch, and says why a goal is missed.
 import { expect, test } from "vitest";
 import { actionText } from "../../../src/core/trace/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -16,7 +17,7 @@ Next == (\\E n \\in 1..2 : Take(n)) \\/ Drop \\/ Break
 ====
 `;
 
-/** The behaviours by their actions, then what is missing with the conjunct that keeps it from being taken. */
+/** Returns the actions of each generated behaviour, then each missed goal with the conjunct that disables it. */
 async function check(options: TestsOptions): Promise<readonly string[]> {
   const answer = await tests(readModel({ spec: "Lock.tla" }, memoryHost({ "Lock.tla": lock })), options);
   if (answer.kind === "checked") throw new Error("the model is right");

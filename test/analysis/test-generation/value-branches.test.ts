@@ -1,9 +1,11 @@
+// Branch coverage includes IF and CASE inside expressions that compute a value.
 import { expect, test } from "vitest";
 import { tests } from "../../../src/api/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 
-/** The lengths of the tests, then the missing branches. `n` counts from 0 to 4 beside the conjunct. */
+/** Returns the lengths of the generated tests, then the uncovered branches. `conjunct` is part of an action that counts
+ *  `n` from 0 to 4. */
 async function check(conjunct: string): Promise<string> {
   const spec = `---- MODULE M ----
 EXTENDS Integers

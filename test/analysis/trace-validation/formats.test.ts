@@ -1,3 +1,4 @@
+// Trace validation reads the log formats of common loggers.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// What a line means does not depend on how Next is written, on the current state, or on the names of variables.
+// The meaning of a log line does not depend on how Next is written, on the current state, or on the names of variables.
 import { expect, test } from "vitest";
 import { validate } from "./validate.ts";
 
@@ -29,7 +29,7 @@ test.each([
   ["q' = Push(q, p)", [2, 1]],
   ["LET old == q IN q' = [i \\in 1..Len(old) + 1 |-> p]", [1, 1]],
   ["IF q = <<>> THEN q' = <<p>> ELSE q' = <<q[1], p>>", [2, 1]],
-])("a process is no index of the sequence in %s", async (put, last) => {
+])("a process is not an index of the sequence in %s", async (put, last) => {
   const body = `VARIABLE q
 Init == q = <<>>
 Push(s, e) == Append(s, e)

@@ -1,3 +1,4 @@
+// Matching a TLA+ value against the JSON of a log. Each row has the value, the JSON and the mismatches.
 import { expect, test } from "vitest";
 import { jsonOf, misfitsOf } from "../../../src/core/log/index.ts";
 import { placeText } from "../../../src/core/trace/index.ts";
@@ -45,20 +46,21 @@ test.each<[Value, string, readonly string[]]>([
   [makeSet([1, 2]), "[2, 1]", []],
   [makeSet([1, 2]), "[1]", ["v: {1, 2}, [1]"]],
   [makeSet([1, 2]), '{"#tup": [1, 2]}', ['v: {1, 2}, {"#tup":[1,2]}']],
-  [messages, '[{}, {"from": "s1"}]', []], // what is said first fits both, and has to leave one of them
+  // the first pattern matches both messages, and must leave the right one for the second
+  [messages, '[{}, {"from": "s1"}]', []],
   [
     messages,
     '[{"from": "s1"}, {"from": "s1"}]',
     ['v: {[from |-> s2], [from |-> s1, log |-> <<1, {s1, s2}>>]}, [{"from":"s1"},{"from":"s1"}]'],
   ],
-])("%s is said to be %s", (value, said, expected) => {
-  const found = misfitsOf(value, JSON.parse(said)).map(
+])("%s is logged as %s", (value, logged, expected) => {
+  const found = misfitsOf(value, JSON.parse(logged)).map(
     (m) => `${placeText("v", m.path)}: ${m.value === null ? "nothing" : printValue(m.value)}, ${m.said}`,
   );
   expect(found).toEqual(expected);
 });
 
 test.each<Value>([5, 2n ** 60n, "a", s1, terms, message, messages, makeTuple([]), makeSet([])])(
-  "a value fits what a log would write of it: %s",
+  "a value matches its own JSON: %s",
   (value) => expect(misfitsOf(value, jsonOf(value))).toEqual([]),
 );

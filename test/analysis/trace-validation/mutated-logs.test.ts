@@ -1,3 +1,4 @@
+// Trace validation against a brute-force oracle, on valid logs with one changed field.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { validate } from "./validate.ts";
@@ -30,7 +31,7 @@ interface Line extends Partial<Step> {
 
 const initial: State = { holder: [], count: 0 };
 
-/** The spec once more, so that the oracle shares no code with Talus. */
+/** The spec's Next in TypeScript, so that the oracle shares no code with Talus. */
 function stepsFrom({ holder: [n], count }: State): readonly Step[] {
   if (n === undefined)
     return nodes.map((p) => ({ action: "Take", arguments: [p], holder: [p], count: (count + 1) % 3 }));

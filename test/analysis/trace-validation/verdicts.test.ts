@@ -1,3 +1,4 @@
+// The verdicts and messages of trace validation.
 import { describe, expect, test } from "vitest";
 import { follow } from "../../../src/api/index.ts";
 import { tuning } from "../../../src/runtime/index.ts";
@@ -15,7 +16,7 @@ async function check(
   expect(found.text).toContain(text);
 }
 
-/** "Enter a, Leave a" */
+/** Parses a list such as "Enter a, Leave a" into log lines. */
 const steps = (text: string): readonly object[] =>
   text.split(", ").map((step) => ({ action: step.split(" ")[0], process: step.split(" ")[1] }));
 
@@ -231,7 +232,7 @@ describe("the configuration", () => {
     await check(`${door}Inv == inside # {}`, [steps("Init")], "12", "", { config });
   });
 
-  test("an invariant without a value", () =>
+  test("an invariant that cannot be evaluated", () =>
     check(`${door}Inv == inside[1]`, [steps("Enter a")], "20", "invariant Inv cannot be evaluated", { config }));
 
   test("a false ASSUME", async () => {

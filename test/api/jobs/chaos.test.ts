@@ -1,3 +1,4 @@
+// Jobs on a Redis queue survive killed and suspended workers, and a restart of the server.
 import { type ChildProcess, spawn } from "node:child_process";
 import { setMaxListeners } from "node:events";
 import { join } from "node:path";
@@ -15,8 +16,8 @@ const seeds = Array.from({ length: isNightly ? 20 : 1 }, (_, i) => i + 1);
 const jobCount = isNightly ? 1_000 : 300;
 const workerCount = 6;
 
-/** Random numbers below 1 that follow from a seed. */
-function chance(seed: number): () => number {
+/** Returns a seeded generator of random numbers below 1. */
+function seededRandom(seed: number): () => number {
   let state = seed;
   return () => {
     state = (state * 48_271) % 2_147_483_647;
@@ -28,7 +29,7 @@ const never = new AbortController().signal;
 setMaxListeners(0, never);
 const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-/** The file of the worker, bundled. */
+/** Bundles `light-worker.ts`, and returns the path of the bundle. */
 async function buildWorker(): Promise<string> {
   const outfile = join(inject("dist"), "light-worker.js");
   await build({
@@ -58,8 +59,8 @@ async function startWorker(file: string, url: string): Promise<ChildProcess> {
   return child;
 }
 
-/** Stops a worker for longer than its jobs are its own. Then it comes back for a moment, and answers jobs that others have
- *  answered meanwhile. */
+/** Suspends a worker until its job locks expire. It then runs briefly, and answers jobs that others have already
+ *  answered. */
 async function hang(worker: ChildProcess): Promise<void> {
   worker.kill("SIGSTOP");
   await pause(3_000);
@@ -69,9 +70,9 @@ async function hang(worker: ChildProcess): Promise<void> {
 }
 
 test.skipIf(!hasRedis).each(seeds)(
-  "jobs have one right answer each while workers are killed and the server starts again (seed %i)",
+  "each job gets one correct answer while workers are killed and the server restarts (seed %i)",
   async (seed) => {
-    const random = chance(seed);
+    const random = seededRandom(seed);
     const model = readModel({ spec: "specs/small/Counter.tla" }, diskHost());
     const bundle = bundleOf(model);
     const jobs = Array.from(
@@ -91,11 +92,11 @@ test.skipIf(!hasRedis).each(seeds)(
     const queue = await joinQueue(server.url, bundle, () => {});
     let isOver = false;
     let killed = 0;
-    const trouble = async (): Promise<void> => {
+    const injectFaults = async (): Promise<void> => {
       for (let round = 1; !isOver; round++) {
         await pause(200 + 600 * random());
         if (round === 2) await server.restart(500 * random());
-        if (workers.length <= workerCount / 2) continue; // on a busy machine, new ones are not there yet
+        if (workers.length <= workerCount / 2) continue; // on a busy machine, the replacements start late
         const [victim] = workers.splice(Math.floor(workers.length * random()), 1);
         if (random() < 0.5) victim.kill("SIGKILL");
         else void hang(victim);
@@ -103,22 +104,22 @@ test.skipIf(!hasRedis).each(seeds)(
         killed++;
       }
     };
-    const troubled = trouble();
+    const faults = injectFaults();
     try {
       const answers: Answered[] = [];
-      // not all at once: the trouble has to find jobs in every state
-      const asked = jobs.map(async (job, i) => {
+      // staggered, so that faults hit jobs in every state
+      const submitted = jobs.map(async (job, i) => {
         await pause(10 * i);
         answers.push({ job, answer: await queue.run(job, never) });
       });
-      await Promise.all(asked);
+      await Promise.all(submitted);
       answers.sort((a, b) => (a.job.options.seed ?? 0) - (b.job.options.seed ?? 0));
       expect(answers).toEqual(expected);
       expect(joinAnswers(answers).verdict).toEqual(joinAnswers(expected).verdict);
       expect(killed).toBeGreaterThan(2);
     } finally {
       isOver = true;
-      await troubled;
+      await faults;
       await queue.end();
       started.splice(0).forEach((worker) => worker.kill("SIGKILL"));
       await server.stop();

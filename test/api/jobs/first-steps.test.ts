@@ -1,3 +1,4 @@
+// Splitting a search by its first actions loses no state, error or deadlock.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explicitLayers } from "../../../src/analysis/compare/explicit-layers.ts";
@@ -15,20 +16,20 @@ const runs = isNightly ? 500 : 30;
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nCONSTANTS P = {p1, p2}\n N = N\n";
 const depth = 3;
 
-/** Of each depth up to an error of evaluation: all states so far, and whether there was an error or, if that is asked, a
- *  deadlock. */
-function upTo(searches: readonly (readonly Layer[])[], asksForDeadlocks: boolean): readonly string[] {
-  const upToHere = Array.from({ length: depth + 1 }, (_, k) => {
+/** Summarizes the union of the searches at each depth, up to the first evaluation error: all states so far, and whether
+ *  there was an error or a deadlock. */
+function summarize(searches: readonly (readonly Layer[])[], checksDeadlock: boolean): readonly string[] {
+  const summaries = Array.from({ length: depth + 1 }, (_, k) => {
     const layers = searches.flatMap((search) => search.slice(0, k + 1));
     const states = layers.flatMap((l) => l.states.map((values) => values.map((v) => printValue(v)).join(" | ")));
     const fails = layers.some((l) => l.fails);
-    return `${[...new Set(states)].sort().join("; ")}${fails ? " fails" : asksForDeadlocks && layers.some((l) => l.deadlocks) ? " deadlocks" : ""}`;
+    return `${[...new Set(states)].sort().join("; ")}${fails ? " fails" : checksDeadlock && layers.some((l) => l.deadlocks) ? " deadlocks" : ""}`;
   });
-  const failing = upToHere.findIndex((line) => line.endsWith(" fails"));
-  return failing < 0 ? upToHere : upToHere.slice(0, failing + 1);
+  const failing = summaries.findIndex((line) => line.endsWith(" fails"));
+  return failing < 0 ? summaries : summaries.slice(0, failing + 1);
 }
 
-/** The parts of a problem, one for each sequence of so many first actions. */
+/** Splits a problem into one part for each sequence of `steps` first actions. */
 function parts(problem: Problem, steps: number): readonly Problem[] {
   const actions = problem.next === null ? [] : splitNext(problem.program, problem.next).map(({ name }) => name);
   const sequences = Array.from({ length: steps }).reduce<readonly (readonly string[])[]>(
@@ -40,28 +41,28 @@ function parts(problem: Problem, steps: number): readonly Problem[] {
 
 test.each([
   ["", specArbitrary(), true],
-  [" without a look at deadlocks", specArbitrary(), false],
+  [" without deadlock checking", specArbitrary(), false],
   [" of messages", messageSpecArbitrary(), true],
-  [" of messages, without a look at deadlocks", messageSpecArbitrary(), false],
+  [" of messages, without deadlock checking", messageSpecArbitrary(), false],
 ])(
-  "the parts of random specs%s, by their first actions, have the states of the whole",
+  "the parts of random specs%s, split by first actions, reach the same states as the whole",
   async (_, arbitrary, checkDeadlock) => {
     await fc.assert(
       fc.asyncProperty(arbitrary, async (spec) => {
         const problem = problemOf(spec, `${config}CHECK_DEADLOCK ${checkDeadlock ? "TRUE" : "FALSE"}\n`);
-        const whole = upTo([explicitLayers(problem, depth, 2000)], checkDeadlock);
+        const whole = summarize([explicitLayers(problem, depth, 2000)], checkDeadlock);
         for (const steps of [1, 2]) {
-          const some = parts(problem, steps);
+          const subproblems = parts(problem, steps);
           expect(
-            upTo(
-              some.map((part) => explicitLayers(part, depth, 2000)),
+            summarize(
+              subproblems.map((part) => explicitLayers(part, depth, 2000)),
               checkDeadlock,
             ),
             spec,
           ).toEqual(whole);
           if (steps > 1) continue;
-          const symbolic = await Promise.all(some.map((part) => symbolicLayers(part, depth, 2000)));
-          expect(upTo(symbolic, checkDeadlock), spec).toEqual(whole);
+          const symbolic = await Promise.all(subproblems.map((part) => symbolicLayers(part, depth, 2000)));
+          expect(summarize(symbolic, checkDeadlock), spec).toEqual(whole);
         }
       }),
       { numRuns: runs },

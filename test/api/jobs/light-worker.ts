@@ -1,7 +1,7 @@
 import { work } from "../../../src/api/cluster/work.ts";
 import { lightAnswer } from "./light-answer.ts";
 
-// A process like `talus worker` that takes little time and memory, for tests with many of them.
+// A lightweight stand-in for `talus worker`, for tests that start many workers.
 void work(process.argv[2], {
   slots: 2,
   lockMilliseconds: 2_000,

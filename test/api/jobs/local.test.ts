@@ -1,3 +1,4 @@
+// Jobs that run in local threads.
 import { expect, test } from "vitest";
 import { bundleOf, jobStarter, newJob, runJob } from "../../../src/api/jobs/index.ts";
 import { localRunner } from "./local-runner.ts";
@@ -9,7 +10,7 @@ import type { Result } from "../../../src/eval/verdict/result.ts";
 
 const signal = new AbortController().signal;
 
-function ask(request: ModelRequest, engine: "bounded" | "walks"): Promise<Result> {
+function runAsJobs(request: ModelRequest, engine: "bounded" | "walks"): Promise<Result> {
   const model = readModel(request, diskHost());
   const bundle = bundleOf(model);
   return new Promise((resolve, reject) => {
@@ -18,16 +19,19 @@ function ask(request: ModelRequest, engine: "bounded" | "walks"): Promise<Result
   });
 }
 
-test("jobs in threads find what one search finds", async () => {
-  const buggy = await ask({ spec: "specs/small/Counter.tla", config: "specs/small/Counter_Short.cfg" }, "bounded");
+test("jobs in threads have the verdict of a single search", async () => {
+  const buggy = await runAsJobs(
+    { spec: "specs/small/Counter.tla", config: "specs/small/Counter_Short.cfg" },
+    "bounded",
+  );
   expect(buggy.verdict).toMatchObject({ kind: "violated", property: "Short" });
-  const right = await ask({ spec: "specs/small/Counter.tla" }, "bounded");
-  expect(right.verdict).toMatchObject({ kind: "holds", depth: 5, complete: false });
-  const walks = await ask({ spec: "specs/small/Counter.tla", config: "specs/small/Counter_Short.cfg" }, "walks");
+  const correct = await runAsJobs({ spec: "specs/small/Counter.tla" }, "bounded");
+  expect(correct.verdict).toMatchObject({ kind: "holds", depth: 5, complete: false });
+  const walks = await runAsJobs({ spec: "specs/small/Counter.tla", config: "specs/small/Counter_Short.cfg" }, "walks");
   expect(walks.verdict.kind).toBe("violated");
 });
 
-test("a job reads no file and no variable of the environment that is not in its bundle", async () => {
+test("a job cannot read files or environment variables outside its bundle", async () => {
   const text = (value: string): string => `---- MODULE M ----
 EXTENDS IOUtils, Json, TLC, Sequences
 VARIABLE x

@@ -1,3 +1,4 @@
+// Splitting a job into parts, joining their answers, and serializing both.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
@@ -35,22 +36,22 @@ const rows = ["small", "classics"].flatMap((folder) =>
     ),
 );
 
-const asSent = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
+const viaJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
-async function answered(job: Job, given = readModel(job.request, diskHost())): Promise<Answered> {
+async function runAndSend(job: Job, given = readModel(job.request, diskHost())): Promise<Answered> {
   const { model, problem, shown, ...answer } = await runEngine(job, given);
   const sent = answerIn(answerToText(answer));
   expect(sent?.verdict).toEqual(answer.verdict);
   return { job, answer: sent ?? answer };
 }
 
-/** The strength of a verdict, and the steps to the error or those that were searched. */
-function told({ answer: { verdict } }: Answered): string {
+/** Returns the strength of a verdict, with the length of its counterexample, or "all" for a bounded success. */
+function summarize({ answer: { verdict } }: Answered): string {
   const steps = "trace" in verdict ? verdict.trace.states.length : strengthOf(verdict) === "bounded" ? "all" : "";
   return `${strengthOf(verdict)} ${steps}`;
 }
 
-test.each(rows)("the parts of $config say together what the whole says", async (request) => {
+test.each(rows)("the parts of $config together have the verdict of the whole", async (request) => {
   const model = readModel(request, diskHost());
   const split = splitterOf(model);
   let parts = 0;
@@ -60,13 +61,13 @@ test.each(rows)("the parts of $config say together what the whole says", async (
     const jobs = engine === "explore" ? split(whole) : spread(whole, split, 12);
     parts += jobs.length;
     if (jobs.length === 0) continue;
-    const answers = await Promise.all(jobs.map((job) => answered(job)));
-    expect(told({ job: whole, answer: joinAnswers(answers) })).toBe(told(await answered(whole)));
+    const answers = await Promise.all(jobs.map((job) => runAndSend(job)));
+    expect(summarize({ job: whole, answer: joinAnswers(answers) })).toBe(summarize(await runAndSend(whole)));
   }
   expect(parts).toBeGreaterThan(0);
 });
 
-test("an action without a value on steps of another one is not an error", async () => {
+test("an action that cannot be evaluated on another action's steps is not an error", async () => {
   const text = `---- MODULE M ----
 VARIABLE x
 Init == x = 0
@@ -83,11 +84,11 @@ Next == Some \\/ None
   expect(await verdictOf(whole)).toBe("holds");
   const parts = splitterOf(model)(whole);
   expect(await Promise.all(parts.map(verdictOf))).toContain("evaluation-error");
-  const answers = await Promise.all(parts.map((job) => answered(job, { ...model, request: job.request })));
+  const answers = await Promise.all(parts.map((job) => runAndSend(job, { ...model, request: job.request })));
   expect(joinAnswers(answers).verdict.kind).toBe("unknown");
 });
 
-test("a job is named by all that its answer depends on, and read back as it was", () => {
+test("a job's id covers all that its answer depends on, and a job survives serialization", () => {
   const { hash } = bundleOf(readModel({ spec: "specs/small/Counter.tla" }, diskHost()));
   const job = newJob({
     bundle: hash,
@@ -95,7 +96,7 @@ test("a job is named by all that its answer depends on, and read back as it was"
     engine: "bounded",
     options: { timeoutSeconds: 5, length: 3 },
   });
-  const read = jobOf(asSent(job));
+  const read = jobOf(viaJson(job));
   expect(read).toEqual(job);
   expect(read && idOf(read)).toBe(idOf(job));
   const others = [
@@ -105,17 +106,19 @@ test("a job is named by all that its answer depends on, and read back as it was"
   expect(new Set([job, ...others].map(idOf)).size).toBe(3);
 });
 
-test("only what a job can have is taken from a text", () => {
+test("a malformed job is rejected", () => {
   const options = { timeoutSeconds: 5 };
   const job = newJob({ bundle: "b", request: { spec: "A.tla" }, engine: "bounded", options });
-  expect(jobOf(asSent({ ...job, options: { ...options, solver: "z3-native" } }))).toBeNull();
-  expect(jobOf(asSent({ ...job, request: { spec: ["A.tla"] } }))).toBeNull();
-  expect(jobOf(asSent({ ...job, engine: "constructor" }))).toBeNull();
+  expect(jobOf(viaJson({ ...job, options: { ...options, solver: "z3-native" } }))).toBeNull();
+  expect(jobOf(viaJson({ ...job, request: { spec: ["A.tla"] } }))).toBeNull();
+  expect(jobOf(viaJson({ ...job, engine: "constructor" }))).toBeNull();
   expect(jobOf(null)).toBeNull();
 });
 
-test.each(["bounded", "explore"] as const)("steps of a part of %s have the names of their actions", async (engine) => {
-  const text = `---- MODULE M ----
+test.each(["bounded", "explore"] as const)(
+  "the steps in a part of %s have the names of their actions",
+  async (engine) => {
+    const text = `---- MODULE M ----
 EXTENDS Naturals
 VARIABLE x
 Init == x = 0
@@ -123,9 +126,10 @@ Add(n) == x' = x + n
 Double == x > 0 /\\ x' = 2 * x
 Next == (\\E n \\in 1..2 : Add(n)) \\/ Double
 ====`;
-  const request = { spec: "M.tla", invariants: ["x < 4"], deadlock: false, first: ["Add", "Double"] };
-  const model = readModel(request, memoryHost({ "M.tla": text }));
-  const { verdict } = await engines[engine](model, { timeoutSeconds: 60 });
-  const actions = "trace" in verdict ? verdict.trace.states.map(({ action }) => action?.name ?? null) : [];
-  expect(actions).toEqual([null, "Add", "Double"]);
-});
+    const request = { spec: "M.tla", invariants: ["x < 4"], deadlock: false, first: ["Add", "Double"] };
+    const model = readModel(request, memoryHost({ "M.tla": text }));
+    const { verdict } = await engines[engine](model, { timeoutSeconds: 60 });
+    const actions = "trace" in verdict ? verdict.trace.states.map(({ action }) => action?.name ?? null) : [];
+    expect(actions).toEqual([null, "Add", "Double"]);
+  },
+);

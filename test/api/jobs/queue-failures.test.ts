@@ -1,3 +1,4 @@
+// Cluster runs with bad credentials, TLS, lost workers and unresponsive servers.
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";

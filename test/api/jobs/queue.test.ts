@@ -1,3 +1,4 @@
+// Runs on a cluster, with a real Redis server and workers.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -21,7 +22,7 @@ Next == Up \\/ (n > 0 /\\ n' = n - 1)
 Small == n < Most
 ====`;
 const check = ["check", "Count.tla", "--inv", "Small", "--const", "Most=4", "-q"];
-const found = /^Invariant Small is violated after 4 steps\./;
+const violation = /^Invariant Small is violated after 4 steps\./;
 const never = new AbortController().signal;
 
 describe.skipIf(!hasRedis)("a queue", () => {
@@ -35,17 +36,17 @@ describe.skipIf(!hasRedis)("a queue", () => {
     return server.stop();
   });
 
-  /** Starts a worker in this process; comes back when it waits for jobs. */
-  async function worker(answer: WorkOptions["answer"], places = 4): Promise<AbortController> {
+  /** Starts a worker in this process, and returns once it is ready for jobs. */
+  async function worker(answer: WorkOptions["answer"], slotCount = 4): Promise<AbortController> {
     const end = new AbortController();
     ends.push(end);
     await new Promise<void>((resolve, reject) => {
-      work(server.url, { slots: places, answer, signal: end.signal, onReady: resolve }).catch(reject);
+      work(server.url, { slots: slotCount, answer, signal: end.signal, onReady: resolve }).catch(reject);
     });
     return end;
   }
 
-  const refusal = async (url: string): Promise<string> => {
+  const joinError = async (url: string): Promise<string> => {
     const bundle: Bundle = { hash: "", text: "" };
     return joinQueue(url, bundle, () => {}).then(
       async (queue) => {
@@ -56,33 +57,33 @@ describe.skipIf(!hasRedis)("a queue", () => {
     );
   };
 
-  test("a check goes on alone, and says why, where there is no queue", async () => {
+  test("without a usable queue, a check runs locally and says why", async () => {
     const locked = await startRedis(["--requirepass", "secret"]);
     const address = locked.url.replace("redis://", "");
     const wrong = await talus.run([...check, "--cluster", `redis://:wrong@${address}`], { "Count.tla": spec });
-    expect(wrong.stdout).toMatch(found);
+    expect(wrong.stdout).toMatch(violation);
     expect(wrong.stderr).toContain(`no other machine took part: redis://${address}: the server rejected the password`);
-    expect(await refusal(locked.url)).toMatch(/^the server requires a password/);
-    expect(await refusal(`redis://:secret@${address}`)).toMatch(/^no worker is connected/);
+    expect(await joinError(locked.url)).toMatch(/^the server requires a password/);
+    expect(await joinError(`redis://:secret@${address}`)).toMatch(/^no worker is connected/);
     await locked.stop();
-    expect(await refusal(locked.url)).toBe("connection refused");
-    expect(await refusal(`http://${address}`)).toMatch(/^the address must start with redis:/);
+    expect(await joinError(locked.url)).toBe("connection refused");
+    expect(await joinError(`http://${address}`)).toMatch(/^the address must start with redis:/);
   });
 
-  test("workers of another version are named", async () => {
+  test("workers of another version are reported", async () => {
     const { redis } = await connect(server.url);
     const [now] = await redis.time();
     await redis.zadd(keys.workers, Number(now), "host 0.0.1 4 id");
-    expect(await refusal(server.url)).toMatch(/^the workers run a different version: host has 0\.0\.1, and this is /);
+    expect(await joinError(server.url)).toMatch(/^the workers run a different version: host has 0\.0\.1, and this is /);
     await redis.del(keys.workers);
     redis.disconnect();
   });
 
-  test("a server without memory takes no jobs, and says so", async () => {
+  test("a server that is out of memory is reported", async () => {
     const end = await worker(async () => unanswered("timeout", ""));
     const { redis } = await connect(server.url);
     await redis.config("SET", "maxmemory", "1mb");
-    expect(await refusal(server.url)).toBe("the server is out of memory");
+    expect(await joinError(server.url)).toBe("the server is out of memory");
     await redis.config("SET", "maxmemory", "0");
     redis.disconnect();
     end.abort();
@@ -91,12 +92,12 @@ describe.skipIf(!hasRedis)("a queue", () => {
   test("workers on other machines answer a check, a sweep and an induction", async () => {
     const directory = (await talus.run(["parse", "Count.tla"], { "Count.tla": spec })).directory;
     const end = join(directory, "end");
-    const far = talus.run(["worker", server.url, "--workers", "1"], {}, { interruptOnFile: end });
+    const remote = talus.run(["worker", server.url, "--workers", "1"], {}, { interruptOnFile: end });
     const { redis } = await connect(server.url);
     while ((await redis.zcard(keys.workers)) === 0) await new Promise((resolve) => setTimeout(resolve, 50));
     redis.disconnect();
     const answered = await talus.run([...check, "--cluster", server.url], {}, { directory });
-    expect(answered.stdout).toMatch(found);
+    expect(answered.stdout).toMatch(violation);
     expect(answered.stderr).not.toContain("W751");
     const sweep = ["--sweep", "Most=2,Most=4", "--cluster", server.url];
     const swept = await talus.run([...check, ...sweep], {}, { directory });
@@ -118,7 +119,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     expect(sizes.stdout).toMatch(/^Most=2 +\(n .* is not an inductive invariant\.\nMost=4/);
     expect(swept.stderr + induced.stderr).not.toContain("W751");
     writeFileSync(end, "");
-    expect((await far).code).toBe(0);
+    expect((await remote).code).toBe(0);
   });
 
   test("the first error cancels all other jobs while the run is still open", async () => {
@@ -157,18 +158,18 @@ describe.skipIf(!hasRedis)("a queue", () => {
     workers.forEach((end) => end.abort());
   });
 
-  test("a worker that ends gives its jobs back", async () => {
+  test("the jobs of a worker that stops go back to the queue", async () => {
     const bundle = bundleOf(readModel({ spec: "specs/small/Counter.tla" }, diskHost()));
-    const asked: string[] = [];
+    const takenBy: string[] = [];
     const slow = await worker((_, __, signal) => {
-      asked.push("slow");
+      takenBy.push("slow");
       return new Promise((resolve) => signal.addEventListener("abort", () => resolve(unanswered("interrupted", ""))));
     });
     const queue = await joinQueue(server.url, bundle, () => {});
     const options = { timeoutSeconds: 5 };
     const job = newJob({ bundle: bundle.hash, request: { spec: "A.tla" }, engine: "bounded", options });
     const answer = queue.run(job, never);
-    while (asked.length === 0) await new Promise((resolve) => setTimeout(resolve, 20));
+    while (takenBy.length === 0) await new Promise((resolve) => setTimeout(resolve, 20));
     const quick = await worker(async () => unanswered("incomplete", "quick"));
     slow.abort();
     expect((await answer).verdict).toMatchObject({ detail: "quick" });

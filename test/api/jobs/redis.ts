@@ -1,3 +1,4 @@
+// Starts Redis servers for tests.
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
@@ -5,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { installed } from "../../installed.ts";
 
-/** Whether there is a server to test with. Says so where not: these tests are skipped then. */
+/** Whether redis-server is installed. If not, a note is printed and its tests are skipped. */
 export const hasRedis = installed(
   spawnSync("redis-server", ["--version"]).status === 0,
   "redis-server (Debian: apt-get install redis-server)",
@@ -14,20 +15,20 @@ export const hasRedis = installed(
 /** A Redis server on this machine. */
 export interface Server {
   readonly url: string;
-  /** Kills it, and starts it again after so many milliseconds: with what it had where it `keeps`, else empty. */
+  /** Kills the server and restarts it after a delay. It keeps its data only if it was started with `persists`. */
   restart(milliseconds: number): Promise<void>;
-  /** Suspends it: it accepts connections, and answers nothing. */
+  /** Suspends the server: it still accepts connections, but does not answer. */
   suspend(): void;
   stop(): Promise<void>;
 }
 
 /** Starts a server with these settings on a free port. */
-export async function startRedis(settings: readonly string[] = [], keeps = false): Promise<Server> {
+export async function startRedis(settings: readonly string[] = [], persists = false): Promise<Server> {
   const port = await freePort();
   const folder = mkdtempSync(join(tmpdir(), "talus-redis-"));
   const words = ["--port", `${port}`, "--bind", "127.0.0.1", "--dir", folder, "--save", ""];
-  const begin = async (): Promise<ChildProcess> => {
-    const child = spawn("redis-server", [...words, "--appendonly", keeps ? "yes" : "no", ...settings]);
+  const launch = async (): Promise<ChildProcess> => {
+    const child = spawn("redis-server", [...words, "--appendonly", persists ? "yes" : "no", ...settings]);
     await new Promise<void>((resolve, reject) => {
       child.stdout.on("data", (text: Buffer) => {
         if (text.includes("Ready to accept connections")) resolve();
@@ -36,7 +37,7 @@ export async function startRedis(settings: readonly string[] = [], keeps = false
     });
     return child;
   };
-  let child = await begin();
+  let child = await launch();
   return {
     url: `redis://127.0.0.1:${port}`,
     restart: async (milliseconds) => {
@@ -44,7 +45,7 @@ export async function startRedis(settings: readonly string[] = [], keeps = false
       child.kill("SIGKILL");
       await gone;
       await new Promise((resolve) => setTimeout(resolve, milliseconds));
-      child = await begin();
+      child = await launch();
     },
     suspend: () => void child.kill("SIGSTOP"),
     stop: async () => {

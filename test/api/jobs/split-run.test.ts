@@ -1,3 +1,4 @@
+// `talus split`, `run-job` and `merge`, on a job folder in memory.
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import type { OutFile } from "../../../src/api/report/index.ts";
@@ -37,29 +38,29 @@ const request: ModelRequest = {
   invariants: ["Small"],
 };
 
-/** A folder in memory with the jobs of a check. */
+/** Splits a check into a folder in memory, and returns functions that work on that folder. */
 function folderOf(options: Options, constants = request.constants, combinations?: readonly Combination[]) {
   const files = new Map<string, string>();
   const write = (list: readonly OutFile[]): void => list.forEach(({ name, text }) => files.set(name, text));
   const read = (name: string): string | null => files.get(name) ?? null;
   write(splitRun(readModel({ ...request, constants }, memoryHost({ "M.tla": spec })), options, combinations));
   const jobs = (): readonly string[] => [...files.keys()].filter((name) => name.startsWith("job-"));
-  /** Answers a job, or says that its time is over after so many steps. */
+  /** Runs a job and stores its answer. With `steps`, stores a timeout at that depth instead. */
   const answer = async (name: string, steps: number | null = null): Promise<void> => {
     const found = readJob(name, read);
     if ("code" in found) throw new Error(found.message);
-    const cut = unanswered("timeout", "");
+    const timedOut = unanswered("timeout", "");
     const given =
       steps === null
         ? await runJob(found.job, found.bundle, new AbortController().signal)
-        : { ...cut, verdict: { ...cut.verdict, depth: steps } as typeof cut.verdict };
+        : { ...timedOut, verdict: { ...timedOut.verdict, depth: steps } as typeof timedOut.verdict };
     write([fileOfAnswer(name, found.job, given)]);
   };
   const merge = () => mergeRun(modelOfRun(read), read);
   return { read, write, jobs, answer, merge };
 }
 
-test("a sweep says for each combination of constants what holds", async () => {
+test("a sweep has a verdict for each combination of constants", async () => {
   const combinations = [["N=2"], ["N=4"], ["N=4", "Most=5"]];
   const { jobs, answer, merge } = folderOf({ engines: ["explore"], parts: 1 }, request.constants, combinations);
   expect(jobs()).toEqual(["job-1.json", "job-2.json", "job-3.json"]);
@@ -78,25 +79,25 @@ test("a sweep says for each combination of constants what holds", async () => {
   expect((await merge()).details.sweep?.[2].verdict).toMatchObject({ kind: "holds", complete: true });
 });
 
-test("jobs at their limit are split further, and their parts answer for them", async () => {
+test("a job that times out is split further, and its parts replace it", async () => {
   const { read, write, jobs, answer, merge } = folderOf({ engines: ["explore"], parts: 1, timeoutSeconds: 30 });
-  const further = (): readonly string[] => {
+  const splitFurther = (): readonly string[] => {
     const files = continueRun(read);
     if ("code" in files) throw new Error(files.message);
     write(files);
     return files.map(({ name }) => name);
   };
-  expect(further()).toEqual([]); // a job without an answer is still to be done
+  expect(splitFurther()).toEqual([]); // a job without an answer is still pending
   await answer("job-1.json", 1);
   expect(await merge()).toMatchObject({ verdict: { kind: "unknown", depth: 1 }, warnings: [{ code: "W752" }] });
-  expect(further()).toEqual(["job-2.json", "job-3.json", "run.json"]); // the first step is Up, or Down
-  expect(further()).toEqual([]);
+  expect(splitFurther()).toEqual(["job-2.json", "job-3.json", "run.json"]); // the first step is Up, or Down
+  expect(splitFurther()).toEqual([]);
   const part = readJob("job-3.json", read);
   expect("job" in part && part.job.options.timeoutSeconds).toBe(60);
-  expect((await merge()).verdict).toMatchObject({ kind: "unknown", depth: 1 }); // what is known of the whole stays known
+  expect((await merge()).verdict).toMatchObject({ kind: "unknown", depth: 1 }); // the depth of the unsplit job is kept
   await answer("job-2.json", 0);
   await answer("job-3.json");
-  expect(further()).toHaveLength(3);
+  expect(splitFurther()).toHaveLength(3);
   for (const name of jobs().slice(3)) await answer(name);
   const done = await merge();
   expect(done.verdict).toMatchObject({ kind: "holds", complete: true });
@@ -105,7 +106,7 @@ test("jobs at their limit are split further, and their parts answer for them", a
 
 const upTo3 = ["Most = 3", "N = 3"];
 
-test("obligations of an induction are jobs, and all of them have to hold", async () => {
+test("the obligations of an induction are split into jobs, and all must hold", async () => {
   const induction = { candidate: ["x \\in 0..3", "Small"] };
   const { jobs, answer, merge } = folderOf({ ...induction, parts: 4 }, upTo3);
   expect(jobs()).toHaveLength(4);
@@ -120,12 +121,12 @@ test("obligations of an induction are jobs, and all of them have to hold", async
     ...induction,
     workers: 1,
   });
-  const questions = ({ details }: Checked) =>
+  const obligationsOf = ({ details }: Checked) =>
     details.induction?.obligations.map((o) => [o.kind, o.conjunct.name, o.action]);
-  expect(questions(done)).toEqual(questions(alone));
+  expect(obligationsOf(done)).toEqual(obligationsOf(alone));
 });
 
-test("an obligation that fails has its counterexample, whichever job has found it", async () => {
+test("a failed obligation has its counterexample, whichever job found it", async () => {
   const { jobs, answer, merge } = folderOf({ candidate: ["x \\in 0..3", "x # 2"], parts: 3 }, upTo3);
   for (const name of jobs()) await answer(name);
   const { verdict, details } = await merge();

@@ -1,3 +1,4 @@
+// The contents of job folders, and merging answers from other builds or earlier runs.
 import { expect, test } from "vitest";
 import { answerJob } from "../../../src/api/jobs/answer-job.ts";
 import { fileOfAnswer, mergeRun, modelOfRun, readJob, splitRun, stopFileOf } from "../../../src/api/jobs/index.ts";

@@ -7,7 +7,7 @@ import { installed } from "../../installed.ts";
 import { tuning } from "../../../src/runtime/tuning.ts";
 import { nightlyTest } from "../../nightly.ts";
 
-// The templates of the guide: each has to answer every job of a check, as the system that it is for would run it.
+// Each cluster template of the guide must answer every job of a check, when run as its scheduler would run it.
 const page = readFileSync("docs/guide/cluster.md", "utf8");
 const files = new Map(
   [...page.matchAll(/^```\w+(?: (\S+))?\n([^]*?)^```$/gm)].map(([, name = "Ticket.tla", text]) => [name, text]),

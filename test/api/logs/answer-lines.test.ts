@@ -1,3 +1,4 @@
+// Live trace validation: one reply for each line of input.
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -14,7 +15,7 @@ FromLog(e) == IF "note" \\in DOMAIN e THEN <<>> ELSE e
 ====
 `;
 
-test("each line is answered, and a refused one changes nothing", () => {
+test("each line gets a reply, and a rejected line changes nothing", () => {
   const run = startLiveRun(readModel({ spec: "Count.tla" }, memoryHost({ "Count.tla": count })), {});
   if ("error" in run) throw new Error(run.error);
   const answer = answerLines(run);
@@ -30,11 +31,11 @@ test("each line is answered, and a refused one changes nothing", () => {
     ['{"action":"Init","n":0}', "true"],
     ['{"action":"Add","n":1}', "true"],
   ];
-  const said = rows.map(([text]) => {
+  const replies = rows.map(([text]) => {
     const reply = answer(text);
     return [text, reply === null ? "-" : (reply.reason ?? String(reply.accepted))];
   });
-  expect(said).toEqual(rows);
+  expect(replies).toEqual(rows);
 });
 
 test.each([

@@ -1,3 +1,4 @@
+// The library's `follow`, which validates a run step by step.
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -15,7 +16,7 @@ const spec = [
 ].join("\n");
 const modelOf = (text: string) => readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": text }));
 
-test("a step that is refused leaves the run where it was", () => {
+test("a rejected step leaves the state unchanged", () => {
   const run = follow(modelOf(spec));
   expect(run.accepts({ action: "Copy" })).toMatchObject({ accepted: false, reason: "Copy is not enabled" });
   expect(run.accepts({ action: "Up" })).toEqual({ accepted: true });
@@ -26,7 +27,7 @@ test("a step that is refused leaves the run where it was", () => {
   expect(run.behaviour().states.at(-1)?.values).toEqual([3, 3]);
 });
 
-test("a wrong model accepts nothing, and says why", () => {
+test("an invalid model rejects every step, and says why", () => {
   const run = follow(modelOf(spec.replace("x > 2", "z > 2")));
   expect(run.accepts({ x: 1 })).toEqual({
     accepted: false,
@@ -36,7 +37,7 @@ test("a wrong model accepts nothing, and says why", () => {
   expect(run.behaviour().states).toEqual([]);
 });
 
-test("of many steps that are not logged, those that a line needs are found", () => {
+test("the unlogged steps that a line needs are found among many", () => {
   const counters = [
     "---- MODULE Spec ----",
     "EXTENDS Integers",

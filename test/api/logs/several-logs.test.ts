@@ -1,3 +1,4 @@
+// Trace validation interleaves the logs of several processes.
 import { expect, test } from "vitest";
 import { refusalSentence } from "../../../src/api/report/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -16,8 +17,8 @@ Next == Send \\/ Receive
 const send = (clock?: number): string => JSON.stringify({ action: "Send", clock });
 const receive = (clock?: number, got?: number): string => JSON.stringify({ action: "Receive", clock, got });
 
-/** What is said of a log of the sender and one of the receiver. */
-async function told(sender: readonly string[], receiver: readonly string[]): Promise<string> {
+/** Validates a sender's and a receiver's log together. Returns the number of lines and the result. */
+async function validateLogs(sender: readonly string[], receiver: readonly string[]): Promise<string> {
   const files = { "Mail.tla": spec, "receiver.ndjson": receiver.join("\n"), "sender.ndjson": sender.join("\n") };
   const model = readModel({ spec: "Mail.tla" }, memoryHost(files));
   const answer = await trace(model, { logs: ["receiver.ndjson", "sender.ndjson"] });
@@ -28,8 +29,8 @@ async function told(sender: readonly string[], receiver: readonly string[]): Pro
 
 test.each([
   ["without clocks, any order will do", [send(), send(), send()], [receive(), receive(), receive()], "6: accepted"],
-  ["clocks say which", [send(1), send(3), send(5)], [receive(2), receive(4), receive(6)], "6: accepted"],
+  ["clocks fix the order", [send(1), send(3), send(5)], [receive(2), receive(4), receive(6)], "6: accepted"],
   ["an order that clocks exclude", [send(1), send(2), send(3)], [receive(4)], "2: Send is not enabled"],
   ["no order fits", [send()], [receive(), receive()], "2: Receive is not enabled"],
   ["a value that differs", [send(), send()], [receive(undefined, 2)], "2: after Receive got is 1; the log says 2"],
-])("%s", async (_, sender, receiver, expected) => expect(await told(sender, receiver)).toBe(expected));
+])("%s", async (_, sender, receiver, expected) => expect(await validateLogs(sender, receiver)).toBe(expected));

@@ -1,3 +1,4 @@
+// How `talus test` discovers models and their expectations.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -10,7 +11,7 @@ const folder = mkdtempSync(join(tmpdir(), "talus-cases-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 let folders = 0;
 
-/** The models that are found in a fresh folder with these files, or else what is wrong. */
+/** Writes the files to a fresh folder, and returns the models found there, or else the diagnostics. */
 function check(files: Readonly<Record<string, unknown>>, paths: readonly string[] = ["."]): readonly string[] {
   const root = join(folder, String(folders++));
   mkdirSync(root);
@@ -30,12 +31,12 @@ function check(files: Readonly<Record<string, unknown>>, paths: readonly string[
   if (diagnostics.length > 0)
     return diagnostics.map(({ code, message, span }) => {
       const text = sources.get(span.file);
-      const place = text === undefined ? "" : `${short(span.file)}:${positionOf(text, span.start).line}: `;
-      return `${place}${code} ${short(message)}`;
+      const location = text === undefined ? "" : `${short(span.file)}:${positionOf(text, span.start).line}: `;
+      return `${location}${code} ${short(message)}`;
     });
   return cases.map(({ config, spec, expected }) => {
-    const said = expected === null ? "" : ` ${JSON.stringify(expected)}`;
-    return `${short(config)} of ${spec === null ? "nothing" : short(spec)}${said}`;
+    const expectation = expected === null ? "" : ` ${JSON.stringify(expected)}`;
+    return `${short(config)} of ${spec === null ? "nothing" : short(spec)}${expectation}`;
   });
 }
 
@@ -53,7 +54,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
   ],
   ["not the files of other tools", [{ ...lock, "tools/setup.cfg": "", ".git/a.cfg": "" }], ["Lock.cfg of Lock.tla"]],
   [
-    "with what is expected in any folder above",
+    "with expectations in any parent folder",
     [
       {
         "specs/a/Lock.tla": "",
@@ -133,7 +134,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
       'specifications/lock/Lock3.cfg of specifications/lock/Lock.tla {"skip":"its manifest has no expected result"}',
     ],
   ],
-])("a model: %s", (_, [files, paths], expected) => {
+])("finds models: %s", (_, [files, paths], expected) => {
   expect(check(files, paths)).toEqual(expected);
 });
 
@@ -163,7 +164,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     ],
   ],
   [
-    "a violated property where all is fine",
+    "a violated property with the verdict holds",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { verdict: "holds", property: "Safe" }]) }],
     [
       'talus.json:3: E744 no run can meet this expectation: the verdict is "holds", but the property Safe is expected to be violated',
@@ -204,6 +205,6 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     ],
     ["talus.json:3: E745 there are two expectations for Lock.cfg"],
   ],
-])("wrong: %s", (_, [files, paths], expected) => {
+])("reports an error: %s", (_, [files, paths], expected) => {
   expect(check(files, paths)).toEqual(expected);
 });

@@ -1,3 +1,4 @@
+// docs/talus.schema.json agrees with the reader of talus.json.
 import { readFileSync } from "node:fs";
 import Ajv2020 from "ajv/dist/2020.js";
 import { expect, test } from "vitest";
@@ -31,13 +32,13 @@ const values = [
   null,
 ];
 
-test.each([...Object.keys(fields), "other"])("the schema and the reader take the same values as %s", (field) => {
-  const taken = values.filter((value) => {
+test.each([...Object.keys(fields), "other"])("the schema and the reader accept the same values for %s", (field) => {
+  const accepted = values.filter((value) => {
     const text = JSON.stringify({ models: { "Lock.cfg": { [field]: value } } });
     const codes = readExpectations("talus.json", text).diagnostics.map(({ code }) => code);
-    const isRead = codes.every((code) => code === "E744"); // no schema says what contradicts what
+    const isRead = codes.every((code) => code === "E744"); // a schema cannot express contradictory fields
     expect([value, conforms(JSON.parse(text))]).toEqual([value, isRead]);
     return isRead;
   });
-  expect(taken.length > 0).toBe(field !== "other");
+  expect(accepted.length > 0).toBe(field !== "other");
 });

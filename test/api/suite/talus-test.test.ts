@@ -1,3 +1,4 @@
+// `talus test` from the command line.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -20,13 +21,13 @@ const files = {
   "specs/Count_Bug.cfg": "INIT Init\nNEXT Next\nCONSTANT Most = 5\nINVARIANT Small\n",
 };
 
-/** A run without the times. */
+/** Runs `talus test`, and masks the times in its output. */
 async function run(args: readonly string[], directory: string, environment: Record<string, string> = {}) {
   const { code, stdout, stderr } = await talus.run(["test", ...args], {}, { directory, environment });
   return { code, stdout: stdout.replaceAll(/ +[\d.]+ s$/gm, " (time)"), stderr };
 }
 
-test("a repository: the first run, what is expected, a weaker model, and what CI is told", async () => {
+test("a first run, --update, a weakened model, and the reports for CI", async () => {
   const first = await talus.run(["test"], files, { environment: { GITHUB_ACTIONS: "", GITHUB_STEP_SUMMARY: "" } });
   const { directory } = first;
   expect(first.code).toBe(21);
@@ -71,7 +72,7 @@ test.each([
   ],
   ["changed by hand", (text: string) => text.replace(/"answered":\{/, '"answered":{"run":1},"before":{')],
   ["something else", () => '{"talus": 3, "results": {"specs/Count.cfg": 7}}'],
-])("results of an earlier run that are %s are not used", async (_, change) => {
+])("cached results that are %s are ignored", async (_, change) => {
   const { directory } = await talus.run(["test", "specs/Count.cfg"], files);
   const path = join(directory, ".talus/results.json");
   const before = readFileSync(path, "utf8");
@@ -83,14 +84,14 @@ test.each([
   expect(readFileSync(path, "utf8").replace(times, "")).toBe(before.replace(times, ""));
 });
 
-test("a proof is kept, and its certificate checked again", async () => {
+test("a proof is cached, and its certificate is validated again", async () => {
   const expectations = { models: { "specs/Count.cfg": { engine: "proof" } } };
   const first = await talus.run(["test", "specs/Count.cfg"], { ...files, "talus.json": JSON.stringify(expectations) });
   expect(first.stdout).toContain("1 model: 1 passed\n");
   expect((await run(["specs/Count.cfg"], first.directory)).stdout).toContain("1 passed; 1 cached");
 });
 
-test("Ctrl-C leaves whole results of the models that were checked", async () => {
+test("Ctrl-C keeps the results of the finished models", async () => {
   const endless = files["specs/Count.tla"].replace("n < Most", "TRUE").replace("n = Most", "FALSE");
   const stopped = await talus.run(
     ["test", "--workers", "1"],
@@ -107,7 +108,7 @@ test("Ctrl-C leaves whole results of the models that were checked", async () => 
   expect(Object.keys(results)).toEqual(["specs/Count.cfg", "specs/Count_Bug.cfg"]);
 });
 
-test("a configuration that is gone, and one that fits no module, are failures of their own", async () => {
+test("a missing configuration and one without a module are separate failures", async () => {
   const { code, stdout } = await talus.run(["test"], {
     ...files,
     "specs/Other.cfg": "INIT Init\nNEXT Next\n",

@@ -1,3 +1,4 @@
+// `talus test` notices when a change makes a model check less than its recorded expectation.
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -41,7 +42,7 @@ async function run(module: string, cfg: string, length?: number): Promise<Found>
   return foundOf(length === undefined ? await explore(model) : await bounded(model, { length }));
 }
 
-/** Compares a changed model with what is recorded of the one above. */
+/** Compares the changed model with the expectation recorded for the original, and returns the differences. */
 async function check(change: (module: string, cfg: string) => readonly [string, string]): Promise<readonly string[]> {
   const expected = expectationOf(await run(spec, config));
   const found = await run(...change(spec, config));
@@ -100,7 +101,7 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
       "Lock.tla:13: fewer states were checked: 0, previously 10",
       "Lock.tla:11: the action Audit is no longer taken",
       "Lock.tla:9: the action Free is no longer taken",
-      "the action Reset is no longer taken", // whose LET hides it until it is taken
+      "the action Reset is no longer taken", // no location: its LET hides it until it is taken
       "Lock.tla:8: the action Take is no longer taken",
     ],
   ],
@@ -164,7 +165,7 @@ test("a shorter search", async () => {
   expect(messages).toEqual(["only 2 steps were checked, previously 3 steps"]);
 });
 
-test("a model whose run may end at its limit", async () => {
+test("a model that is allowed to time out", async () => {
   const cut = (found: Found): Found => ({ ...found, verdict: "unknown", headline: "Too slow.", isCut: true });
   const found = cut(await run(spec, config));
   const expected = { ...expectationOf(found), partial: true };

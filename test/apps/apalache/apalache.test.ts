@@ -1,3 +1,4 @@
+// `talus apalache`: the command line, output and files of Apalache.
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readApalacheArguments } from "../../../src/apps/apalache/arguments.ts";

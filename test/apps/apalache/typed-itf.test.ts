@@ -1,3 +1,4 @@
+// ITF traces that are written according to Apalache's type annotations.
 import { expect, test } from "vitest";
 import { explore, memoryHost, readModel, replay, toJson } from "../../../src/index.ts";
 import { module } from "../cli/talus.ts";

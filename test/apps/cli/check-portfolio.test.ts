@@ -1,3 +1,4 @@
+// The portfolio of `talus check`, with real engines.
 import { expect, test } from "vitest";
 import { type Files, module, talus } from "./talus.ts";
 import { nightlyTest } from "../../nightly.ts";
@@ -40,7 +41,7 @@ test.each([[[]], [["--engine", "bounded,explore"]]])(
   },
 );
 
-test("an engine that wins does not say what it cannot check", async () => {
+test("the limitations of the winning engine are not reported", async () => {
   const gates = model(
     "SPECIFICATION Spec INVARIANT Early PROPERTY Moves",
     "VARIABLES stage, noise",

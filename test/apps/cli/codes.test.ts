@@ -1,3 +1,4 @@
+// The help pages of diagnostic codes, their examples, and docs/guide/codes.md.
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import type { Answer } from "../../../src/answer/index.ts";
@@ -9,7 +10,7 @@ import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { sourceFiles } from "../../tidy/sources.ts";
 import { talus } from "./talus.ts";
 
-/** What an example leaves out, as most specs have it. */
+/** Completes an example to a module, with default EXTENDS, variables, Init and Next. */
 function moduleOf(text: string): string {
   if (text.includes("MODULE")) return text;
   const lacks = (start: string): boolean => !new RegExp(`^${start}`, "m").test(text);
@@ -24,7 +25,7 @@ function moduleOf(text: string): string {
   ].join("\n");
 }
 
-/** The spec of the examples that are configurations. */
+/** The spec for those examples that are configurations. */
 const configured = `---- MODULE Example ----
 EXTENDS Integers
 CONSTANT N
@@ -49,15 +50,15 @@ async function codesIn(language: "tla" | "cfg", text: string): Promise<readonly 
   const invariants = /^Inv ==/m.test(text) ? { invariants: ["Inv"] } : {};
   const answer: Answer = await explore(readModel({ spec: "Example.tla", deadlock: false, ...invariants }, host));
   const verdict = answer.kind === "checked" ? answer.verdict : null;
-  const findings = [
+  const diagnostics = [
     ...answer.warnings,
     ...(verdict !== null && "diagnostic" in verdict ? [verdict.diagnostic] : []),
     ...(verdict !== null && "diagnostics" in verdict ? verdict.diagnostics : []),
   ];
-  return [...new Set(findings.map((finding) => finding.code))].filter((code) => !code.startsWith("N"));
+  return [...new Set(diagnostics.map((diagnostic) => diagnostic.code))].filter((code) => !code.startsWith("N"));
 }
 
-test("every code has a page, and no text of a page lacks a word", () => {
+test("every code has a page, and no message has an unfilled parameter", () => {
   const defined = sourceFiles(["src"], [".ts"]).flatMap(({ text }) =>
     [...text.matchAll(/^ {2}([EWN]\d{3}): \{/gm)].map(([, code]) => code),
   );
@@ -82,7 +83,7 @@ test("no page shows a number in place of a parameter", () => {
 test("there are examples for the most common codes", () => expect(codeExamples.size).toBeGreaterThanOrEqual(50));
 
 test.each([...codeExamples])(
-  "%s: the wrong text has this finding, and the right one has none",
+  "%s: the wrong example has this diagnostic, and the right one does not",
   async (code, example) => {
     expect(await codesIn(example.language, example.wrong)).toContain(code);
     expect(await codesIn(example.language, example.right)).toEqual(

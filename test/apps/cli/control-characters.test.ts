@@ -1,10 +1,11 @@
+// Control characters from a spec, a path or a trace are escaped before they reach the terminal.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { module, talus } from "./talus.ts";
 
-/** Clears the terminal, writes a verdict and hides what follows; then the same with C1 controls, and turns the
- *  direction of writing. */
+/** Clears the terminal, writes a verdict and hides what follows. Then come a C1 control and a right-to-left
+ *  override. */
 const hostile = "\u001b[2J\u001b[1;32mNo error\u001b[8m\u009b2J\u202e";
 const files = {
   "Spec.tla": module(
@@ -23,9 +24,9 @@ const files = {
   [`${hostile}/Spec.tla`]: module("Spec", "A == B"),
   "trace.itf.json": JSON.stringify({ vars: [`x${hostile}`], states: [{ [`x${hostile}`]: hostile }] }),
 };
-/** Escape sequences of Talus's own colours, as they stand in `terminal-text.ts`. */
+/** The escape sequences of Talus's own colours; see `terminal-text.ts`. */
 const colors = /\u001b\[(?:0|1|2|33|36|1;3[123])m/g;
-const obeyed = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e]/;
+const controlCharacter = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e]/;
 
 test.each([
   ["check", "Spec.tla", "--inv", "Inv", "--explain"],
@@ -41,25 +42,25 @@ test.each([
   ["parse", `${hostile}/Spec.tla`],
   ["check", `${hostile}.tla`],
   ["check", "Spec.tla", `--${hostile}`],
-])("a spec says nothing to the terminal: talus %s %j %s %s", async (...args) => {
+])("control characters are escaped: talus %s %j %s %s", async (...args) => {
   const run = await talus.run(args, files, { environment: { FORCE_COLOR: "1" } });
   const shown = (run.stdout + run.stderr).replace(colors, "");
   expect(shown).toContain("\\u001b[2J");
-  expect(shown).not.toMatch(obeyed);
+  expect(shown).not.toMatch(controlCharacter);
 });
 
-test("nor does it in JSON, which means the same string", async () => {
+test("JSON escapes them, and decodes to the same string", async () => {
   const run = await talus.run(["check", "Spec.tla", "--inv", "Inv", "--json"], files);
-  expect(run.stdout).not.toMatch(obeyed);
+  expect(run.stdout).not.toMatch(controlCharacter);
   expect(JSON.parse(run.stdout).trace.states[1].s).toBe(hostile);
 });
 
-test.each(["Inv", "Loud"])("files of a trace are as silent, and its module means the same strings: %s", async (inv) => {
+test.each(["Inv", "Loud"])("trace files escape them, and the trace module has the same strings: %s", async (inv) => {
   const run = await talus.run(["check", "Spec.tla", "--inv", inv, "--explain", "--out", "."], files);
   const written = readdirSync(run.directory).filter((name) => /_(Trace|Record)1\./.test(name));
   expect(written).toHaveLength(8);
   for (const name of written.filter((file) => !file.endsWith(".tla")))
-    expect(readFileSync(join(run.directory, name), "utf8"), name).not.toMatch(obeyed);
+    expect(readFileSync(join(run.directory, name), "utf8"), name).not.toMatch(controlCharacter);
   const replayed = await talus.run(
     ["replay", "Spec_Trace1.itf.json", "Spec.tla", "-q"],
     {},

@@ -1,3 +1,4 @@
+// The outcome of a run that hits its time or memory limit after a partial result.
 import { expect, test } from "vitest";
 import { outcomeOfCutShort } from "../../../src/apps/cli/cut-short.ts";
 import { readOptions } from "../../../src/apps/cli/read-options.ts";

@@ -1,3 +1,4 @@
+// Each row of docs/limits.md is tested by a run that exceeds the limit.
 import { readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

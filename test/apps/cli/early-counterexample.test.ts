@@ -1,3 +1,4 @@
+// A counterexample is printed early if the run goes on to look for a shorter one.
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { EarlyCounterexample } from "../../../src/apps/cli/early-counterexample.ts";
 import type { Outcome } from "../../../src/apps/cli/outcome.ts";
@@ -8,7 +9,8 @@ afterEach(() => void vi.useRealTimers());
 
 const outcomeOf = (counterexample: string) => ({ counterexample, text: `${counterexample}Checks.\n` }) as Outcome;
 
-/** The screen after a draft with a long trace, and so many milliseconds later the final outcome. */
+/** Offers a long counterexample, and ends the run with `last` after a delay. Returns the early and the final output,
+ *  separated by "|". */
 function screen(milliseconds: number, last: string): string {
   let text = "";
   const print = (more: string): void => {

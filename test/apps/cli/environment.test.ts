@@ -1,3 +1,4 @@
+// Output and traces do not leak environment variables.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -25,7 +26,7 @@ test.each([
   ["explain", 12],
   ["check --json", 12],
   ["check --inv Odd", 76],
-])("%s shows of the environment only what the spec names", async (command, code) => {
+])("%s shows only the environment variables that the spec names", async (command, code) => {
   const [name, ...more] = command.split(" ");
   const run = await talus.run([name, "Spec.tla", "--out", "out", ...more], files, { environment });
   const written = readdirSync(join(run.directory, "out")).map((file) =>

@@ -1,15 +1,16 @@
+// Runs the examples of a guide page.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** What a command has printed. */
+/** The output of a command. */
 export interface Printed {
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** A page of the guide with what its commands print now. `run` takes the words behind `$ talus`. A block in `tla` is a
- *  file of its module's name, one with a name behind its language that file; the commands below find them in
- *  `directory`. A named `diff` block edits its file. */
+/** Returns the page with the current output of its commands. `run` gets the words after `$ talus`. A `tla` block is
+ *  written to `directory` under its module's name, and a block with a file name after its language is written under
+ *  that name. A named `diff` block edits its file. */
 export async function renewPage(
   page: string,
   directory: string,
@@ -41,22 +42,22 @@ function patch(text: string, hunk: string): string {
 
 const typicalCoverage = "up to 10 steps, in 5,468 reachable states and on 1,296 random walks";
 
-/** The commands of a block, each with its output; an empty line before all but the first. */
+/** Runs the commands of a `console` block, and returns each with its output, separated by blank lines. */
 async function renewSession(body: string, run: (words: readonly string[]) => Promise<Printed>): Promise<string> {
   const sessions: string[] = [];
   for (const line of body.split("\n").filter((text) => text.startsWith("$ talus "))) {
     const words = [...line.slice("$ talus ".length).matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)];
     const { stdout, stderr } = await run(words.map(([, double, single, plain]) => double ?? single ?? plain));
-    const timeless = stdout.replace(/^( {2}(?:holds {2}|FAILS {2}|unknown)) +[\d.]+ s/gm, "$1    0.01 s");
-    // how far a short search gets changes with the cost of any engine
-    const steady = timeless.replace(/(may only be weak: it holds) .*/g, `$1 ${typicalCoverage}.`);
-    sessions.push(`${line}\n${findingsOf(stderr)}${steady}`);
+    const withFixedTimes = stdout.replace(/^( {2}(?:holds {2}|FAILS {2}|unknown)) +[\d.]+ s/gm, "$1    0.01 s");
+    // the coverage of a short search changes with the cost of any engine, so it is masked
+    const stable = withFixedTimes.replace(/(may only be weak: it holds) .*/g, `$1 ${typicalCoverage}.`);
+    sessions.push(`${line}\n${diagnosticsOf(stderr)}${stable}`);
   }
   return sessions.join("\n");
 }
 
-/** Errors and warnings, without notes, progress and times. */
-function findingsOf(stderr: string): string {
-  const findings = stderr.split("\n\n").filter((part) => /^(error|warning) /.test(part));
-  return findings.map((finding) => `${finding}\n\n`).join("");
+/** Returns the errors and warnings, without notes, progress and times. */
+function diagnosticsOf(stderr: string): string {
+  const diagnostics = stderr.split("\n\n").filter((part) => /^(error|warning) /.test(part));
+  return diagnostics.map((diagnostic) => `${diagnostic}\n\n`).join("");
 }

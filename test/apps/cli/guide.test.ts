@@ -1,3 +1,4 @@
+// Runs the commands of each guide page, and compares their output with the page.
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -18,7 +19,7 @@ afterAll(() => made.forEach((path) => rmSync(path, { recursive: true, force: tru
 
 test("the guide has pages with commands", ({ expect }) => expect(pages.length).toBeGreaterThan(5));
 
-/** `vitest -u` writes what the commands print now. */
+/** `vitest -u` updates the pages with the current output. */
 test.concurrent.for(pages)("the commands of %s print what it says", { timeout }, async (name, { expect }) => {
   const directory = mkdtempSync(join(tmpdir(), "talus-guide-"));
   made.push(directory);

@@ -1,3 +1,4 @@
+// The help texts agree with the command and option tables.
 import { expect, test } from "vitest";
 import type { CommandName } from "../../../src/answer/index.ts";
 import { type Request, readArguments } from "../../../src/apps/cli/arguments.ts";

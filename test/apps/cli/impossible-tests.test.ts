@@ -1,3 +1,4 @@
+// The command line and the editor warn about comparisons that are never true.
 import { expect, test } from "vitest";
 import { findingsOf } from "../../../src/apps/language/findings.ts";
 import { placeOf } from "../language/place.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { check, module, talus } from "./talus.ts";
 
-/** A counter that follows the log of its implementation, as trace specs for TLC are written. */
+/** A trace spec in the style that TLC users write: a counter that must match the log of its implementation. */
 const files = (log: readonly string[]): Record<string, string> => ({
   "Trace.tla": module(
     "Trace",
@@ -21,14 +21,14 @@ const files = (log: readonly string[]): Record<string, string> => ({
   "run.ndjson": `${log.join("\n")}\n`,
 });
 
-const whole = ['{"event": "up", "n": 1}', '{"event": "up", "n": 2}', '{"event": "down"}'];
+const validLog = ['{"event": "up", "n": 1}', '{"event": "up", "n": 2}', '{"event": "down"}'];
 
-test("the first line that cannot be followed is named, with what keeps its action from happening", async () => {
-  await check("log-idiom", ["explore", "Trace.tla", "-q"], files([...whole, '{"event": "up", "n": 3}']), 12);
+test("the first line that does not match is named, with the conjunct that disables its action", async () => {
+  await check("log-idiom", ["explore", "Trace.tla", "-q"], files([...validLog, '{"event": "up", "n": 3}']), 12);
 });
 
 test.each([
-  { log: whole, code: 0 },
+  { log: validLog, code: 0 },
   { log: ['{"event": "down"}'], code: 12 },
 ])("check has the answer of the explicit search: $log", async ({ log, code }) => {
   const run = await talus.run(["check", "Trace.tla", "-q"], files(log));

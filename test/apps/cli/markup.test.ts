@@ -1,3 +1,4 @@
+// Text from a spec is escaped in Markdown, DOT, JUnit and GitHub output.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import MarkdownIt from "markdown-it";

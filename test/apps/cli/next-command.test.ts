@@ -1,3 +1,4 @@
+// The command that a run suggests as the next step works.
 import { expect, test } from "vitest";
 import { module, talus } from "./talus.ts";
 
@@ -18,13 +19,13 @@ const files = {
   "alias.cfg": "INIT Init\nNEXT Next\nINVARIANT Few\nALIAS Double\n",
 };
 
-/** The words of a line, as a shell reads them. */
+/** Splits a line into words, as a shell does. */
 const words = (line: string): readonly string[] =>
   [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
 
 const spec = "'my specs/Spec.tla'";
 
-/** A run, the command that it suggests, and the exit code of that. */
+/** Each row has a run, the suggestion that it prints, and the exit code of the suggested command. */
 test.each<{ readonly run: string; readonly next: string; readonly code: number }>([
   { run: `check ${spec} --inv Few`, next: "To see why: add --explain", code: 12 },
   {

@@ -81,7 +81,7 @@ async function baselineOf(command: CommandName, line: string): Promise<string> {
   return effect;
 }
 
-/** A number that records whether anything computes with it. Copying it is no use. */
+/** A number that records whether it is used in a computation. Copying it does not count. */
 class Watched extends Number {
   isUsed = false;
 
@@ -107,20 +107,26 @@ const suite = {
   "Uses.cfg": `${files["Uses.cfg"]} CHECK_DEADLOCK FALSE`,
   "lib/Shared.tla": files["lib/Shared.tla"],
 };
-const quietly = [{ step: () => {}, note: () => {} }, new AbortController().signal] as const;
+const silentProgress = [{ step: () => {}, note: () => {} }, new AbortController().signal] as const;
 
 /** Options that need more than two similar runs in this process. `test` keeps its results in the working directory. */
 const directChecks: Readonly<Record<string, () => Promise<void>>> = {
   "mcp --library": async () => {
     const server = settingsOf("mcp", "--library @/lib");
-    expect((await callTool("parse", { spec: join(folder, "Uses.tla") }, server, [], ...quietly)).verdict).toBe(
+    expect((await callTool("parse", { spec: join(folder, "Uses.tla") }, server, [], ...silentProgress)).verdict).toBe(
       "parsed",
     );
   },
   "lsp --library": async () => {
     const claim = { path: join(folder, "Uses.tla"), isProperty: false, configured: [] };
     const server = settingsOf("lsp", "--library @/lib");
-    const { verdict } = await runClaim({ command: "check", uri: "", name: "Few" }, claim, server, {}, ...quietly);
+    const { verdict } = await runClaim(
+      { command: "check", uri: "", name: "Few" },
+      claim,
+      server,
+      {},
+      ...silentProgress,
+    );
     expect(verdict).toBe("violated");
   },
   "split --continue": async () =>

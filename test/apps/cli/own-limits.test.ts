@@ -1,3 +1,4 @@
+// A limit of the explicit evaluator gives `unknown`, never an error of the spec, wherever it is reached.
 import { expect, test } from "vitest";
 import { type Answer, type CommandName, exitCodeOf } from "../../../src/answer/index.ts";
 import { toJson, toText } from "../../../src/api/report/index.ts";
@@ -8,7 +9,7 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { isNightly } from "../../nightly.ts";
 
-/** True conditions in which the explicit evaluator meets a limit of its own, by the code of the finding. */
+/** True conditions that exceed a limit of the explicit evaluator, by diagnostic code. */
 const limits: Readonly<Record<string, string>> = {
   E517: "{} \\in UNION {SUBSET (1..40), {{x}}}  /\\ Cardinality(UNION {SUBSET (1..40), {{x}}}) > 1",
   E518: "Deep(x + 100000) >= 0",
@@ -17,8 +18,8 @@ const limits: Readonly<Record<string, string>> = {
   E541: 'TLCGet("weather") = "fine"',
 };
 
-/** Where a condition may stand: the module's last lines, and those of the config. */
-const places: Readonly<Record<string, (condition: string) => readonly [module: string, config: string]>> = {
+/** The positions that a condition can have in a model. Each gives the lines to add to the module and to the config. */
+const positions: Readonly<Record<string, (condition: string) => readonly [module: string, config: string]>> = {
   ASSUME: (c) => [`ASSUME ${c.replaceAll("x", "0")}`, ""],
   "a constant": (c) => [`Value == ${c.replaceAll("x", "0")}\nUses == C`, "CONSTANT C <- Value\nINVARIANT Uses"],
   Init: (c) => [`Start == x = 0 /\\ ${c}`, ""],
@@ -35,13 +36,14 @@ const places: Readonly<Record<string, (condition: string) => readonly [module: s
   SYMMETRY: (c) => [`Same == IF ${c.replaceAll("x", "0")} THEN Permutations({}) ELSE {}`, "SYMMETRY Same"],
 };
 
-/** Where a command that judges all else of a model evaluates nothing, and so may find no error. */
+/** Positions that these commands do not evaluate, so a success is correct there. The other commands may succeed in any
+ *  position. */
 const notEvaluated: Partial<Record<CommandName, readonly string[]>> = {
   explore: ["ALIAS"],
   explain: ["ASSUME", "PROPERTY of behaviours", "VIEW", "ALIAS", "POSTCONDITION", "SYMMETRY"],
 };
 
-const asked = ["check", "explore", "simulate", "prove", "induct", "compare", "replay", "explain"] as const;
+const testedCommands = ["check", "explore", "simulate", "prove", "induct", "compare", "replay", "explain"] as const;
 
 /** A behaviour of the spec. */
 const trace = JSON.stringify({ vars: ["x"], states: [0, 1, 2].map((n) => ({ x: { "#bigint": String(n) } })) });
@@ -80,23 +82,24 @@ async function run(command: CommandName, module: string, config: string): Promis
 
 test("each limit of the catalogue is in the table", () => {
   const ours = Object.entries(evaluationCatalogue).flatMap(([code, entry]) => ("limit" in entry ? [code] : []));
-  expect(ours.filter((code) => limits[code] === undefined)).toEqual(["E533", "E537"]); // not reached from a whole spec
+  // a complete spec cannot reach these
+  expect(ours.filter((code) => limits[code] === undefined)).toEqual(["E533", "E537"]);
 });
 
-test.each(asked.flatMap((command) => Object.keys(limits).map((code) => [command, code] as const)))(
+test.each(testedCommands.flatMap((command) => Object.keys(limits).map((code) => [command, code] as const)))(
   "%s: %s is not an error of the spec",
   async (command, code) => {
     const wrong: string[] = [];
-    // `check` starts a thread for each engine: in the short form, each place meets one of the limits
+    // `check` starts a thread per engine, so outside the nightly run each position gets only one of the limits
     const step = command === "check" && !isNightly ? 5 : 1;
     const first = Object.keys(limits).indexOf(code) % step;
-    for (const [place, lines] of Object.entries(places).filter((_, i) => i % step === first)) {
+    for (const [position, lines] of Object.entries(positions).filter((_, i) => i % step === first)) {
       const answer = await run(command, ...lines(limits[code]));
       const exitCode = exitCodeOf(answer);
-      const isUnknown = exitCode === 20 || (exitCode === 0 && notEvaluated[command]?.includes(place) !== false);
+      const isUnknown = exitCode === 20 || (exitCode === 0 && notEvaluated[command]?.includes(position) !== false);
       if (!isUnknown || /"violations":\[\{/.test(JSON.stringify(toJson(answer)))) {
         const messages = answer.warnings.map((d) => d.message).join("; ");
-        wrong.push(`${place}: ${exitCode} ${toText(answer, { color: false, width: 100 })}${messages}`);
+        wrong.push(`${position}: ${exitCode} ${toText(answer, { color: false, width: 100 })}${messages}`);
       }
     }
     expect(wrong).toEqual([]);

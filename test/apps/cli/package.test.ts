@@ -1,3 +1,4 @@
+// The npm package installs and runs outside the checkout.
 import { spawnSync } from "node:child_process";
 import {
   cpSync,

@@ -12,9 +12,9 @@ const spec = module(
 
 const files = { "Spec.tla": spec, "Spec.cfg": "INIT Init\nNEXT Next\n" };
 
-// One evaluation that takes longer than the limit, so that the thread cannot end by itself.
+// A single evaluation outlasts the limit, so the thread has to be terminated.
 test.each(["check", "prove", "induct", "explore", "simulate"])(
-  "%s --profile says where the cost sat when the time was over",
+  "%s --profile reports the costs after a timeout",
   async (command) => {
     const run = await talus.run([command, "Spec.tla", "--inv", "Wide", "--profile", "--json", "--timeout", "5"], files);
     expect([run.code, JSON.parse(run.stdout).profile.length > 0]).toEqual([20, true]);
@@ -22,7 +22,7 @@ test.each(["check", "prove", "induct", "explore", "simulate"])(
   60_000,
 );
 
-test("a full heap leaves the tables of --profile, too", async () => {
+test("--profile also prints its tables when the heap is full", async () => {
   const run = await talus.run(["explore", "Spec.tla", "--inv", "Wide", "--profile", "-q", "--memory", "150"], files);
   expect(run).toMatchObject({
     code: 20,

@@ -1,3 +1,4 @@
+// Reading source files: encodings, size limits, special files and system errors.
 import { execFileSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
 import { devNull, tmpdir } from "node:os";
@@ -15,7 +16,7 @@ beforeAll(() => {
   writeFileSync(at("big"), Buffer.from("\uFEFFé = 1", "utf16le").swap16());
   writeFileSync(at("unmarked"), Buffer.from("a = 1", "utf16le"));
   writeFileSync(at("huge"), "");
-  truncateSync(at("huge"), 3 * 2 ** 30); // takes no room on the disk
+  truncateSync(at("huge"), 3 * 2 ** 30); // a sparse file
   writeFileSync(at("locked"), "");
   chmodSync(at("locked"), 0);
   mkdirSync(at("folder"));
@@ -47,10 +48,10 @@ test.each<{ readonly path: string; readonly text?: string; readonly reason?: str
   if (skip !== true) expect(readText(path)).toEqual({ text: text ?? null, reason: reason ?? null });
 });
 
-test("no more than the limit is read, whatever the size says", () => {
+test("no more than the limit is read, whatever size the file reports", () => {
   expect(readText(at("plain"), 8)).toEqual({ text: "漢 é\n", reason: null });
   expect(readText(at("plain"), 6).text).toBeNull();
-  if (process.platform === "linux") expect(readText("/proc/self/maps", 100).text).toBeNull(); // its size is told as 0
+  if (process.platform === "linux") expect(readText("/proc/self/maps", 100).text).toBeNull(); // it reports a size of 0
 });
 
 test.each([
@@ -64,4 +65,4 @@ test.each([
   ],
   ["every variable has a value", null],
   ["Expected: 1, found", null],
-])("%s", (message, told) => expect(systemRefusal(new Error(message))).toBe(told));
+])("%s", (message, expected) => expect(systemRefusal(new Error(message))).toBe(expected));

@@ -1,3 +1,4 @@
+// A signal ends a run cleanly: with a verdict, complete files and no leftover processes.
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -22,8 +23,7 @@ const written = [
   "Spec_Trace1.txt",
 ];
 
-// The signals fall on the search, on the thread that ends, on the files that are written, and on the end of the
-// process.
+// The delays let the signals arrive during the search, the end of the thread, the writing of files and the exit.
 test.each<[number, readonly NodeJS.Signals[]]>([
   [0, ["SIGINT"]],
   [15, ["SIGTERM"]],
@@ -34,7 +34,7 @@ test.each<[number, readonly NodeJS.Signals[]]>([
   [200, ["SIGINT"]],
   [400, ["SIGTERM"]],
 ])(
-  "after %i ms, %j leaves a verdict and whole files",
+  "after %i ms, %j leaves a verdict and complete files",
   async (delay, signals) => {
     const run = await talus.run(["check", "Spec.tla", "--out", "out"], files, {
       interruptAt: "step 4 of",
@@ -54,14 +54,14 @@ test.each<[number, readonly NodeJS.Signals[]]>([
   60_000,
 );
 
-test("a signal before anything is known says so, or ends the process before it has begun", async () => {
+test("an early signal ends the process silently, or with a valid verdict", async () => {
   const run = await talus.run(["check", "Spec.tla", "--json"], files, { interruptAfter: 0.3 });
   if (run.code === null) expect(run.stdout).toBe("");
   else expect(["unknown", "violated"]).toContain(JSON.parse(run.stdout).verdict);
 });
 
-/** A solver that never answers and starts a process of its own; the numbers of both are in a file once it exists. */
-const stuck = [
+/** A solver that never answers, and starts a child. It writes both process ids to the file $STUCK, atomically. */
+const stuckSolver = [
   "#!/bin/sh",
   "cat > /dev/null",
   "sleep 1000 &",
@@ -78,11 +78,11 @@ test.skipIf(process.platform === "win32").each<[string, readonly string[], reado
   ["a closed terminal", [], ["SIGHUP"]],
   ["the time limit", ["--timeout", "8"], []],
 ])(
-  "%s ends a solver that is another program, with all that it has started",
+  "%s ends an external solver and its children",
   async (_, args, signals) => {
     const programs = mkdtempSync(join(tmpdir(), "talus-programs-"));
-    const note = join(programs, "note");
-    writeFileSync(join(programs, "cadical"), stuck);
+    const pidFile = join(programs, "note");
+    writeFileSync(join(programs, "cadical"), stuckSolver);
     chmodSync(join(programs, "cadical"), 0o755);
     const spec = module(
       "Spec",
@@ -92,22 +92,22 @@ test.skipIf(process.platform === "win32").each<[string, readonly string[], reado
       "Next == \\E d \\in 1..3 : x' = (x + d) % 9 /\\ y' \\in 0..5",
       "Inv == x < 8 \\/ y # 3",
     );
-    const environment = { PATH: `${programs}:${process.env.PATH ?? ""}`, STUCK: note };
+    const environment = { PATH: `${programs}:${process.env.PATH ?? ""}`, STUCK: pidFile };
     const run = await talus.run(
       ["check", "Spec.tla", "--engine", "bounded", "--solver", "cadical", ...args],
       { ...files, "Spec.tla": spec },
-      { environment, interruptOnFile: note, signals },
+      { environment, interruptOnFile: pidFile, signals },
     );
     expect([run.code, run.stdout.split(":")[0]]).toEqual([20, "Unknown"]);
-    const started = readFileSync(note, "utf8").trim().split(" ").map(Number);
+    const started = readFileSync(pidFile, "utf8").trim().split(" ").map(Number);
     rmSync(programs, { recursive: true });
-    expect([started.length, started.filter(runs)]).toEqual([2, []]);
+    expect([started.length, started.filter(isRunning)]).toEqual([2, []]);
   },
   60_000,
 );
 
-/** Whether the process is there and no zombie that nobody has asked about. */
-function runs(id: number): boolean {
+/** Whether the process exists and is not a zombie. */
+function isRunning(id: number): boolean {
   try {
     process.kill(id, 0);
     return !existsSync(`/proc/${id}/stat`) || !/\) Z /.test(readFileSync(`/proc/${id}/stat`, "utf8"));

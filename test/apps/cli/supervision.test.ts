@@ -1,3 +1,4 @@
+// The supervisor turns a crash or a memory limit in the child process into `unknown`.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";

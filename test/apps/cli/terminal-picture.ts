@@ -1,4 +1,4 @@
-/** Colours of the tones that Talus uses, by the parameters of their escape sequences. */
+/** The colours that Talus uses, by the parameters of their escape sequences. */
 const colors: Readonly<Record<string, string>> = {
   "1;31": "#ff7b72",
   "1;32": "#7ee787",
@@ -11,7 +11,7 @@ const colors: Readonly<Record<string, string>> = {
 
 const [size, line, margin] = [14, 20, 20];
 
-/** What a terminal shows, as an SVG; `text` has the escape sequences of its colours. */
+/** Renders terminal output, with its colour escape sequences, as an SVG. */
 export function terminalPicture(text: string): string {
   const escaped = text.trimEnd().replaceAll("&", "&amp;").replaceAll("<", "&lt;");
   const lines = escaped.split("\n");

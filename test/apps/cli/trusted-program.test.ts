@@ -1,3 +1,4 @@
+// External solvers are double-checked. The tests replace them by scripts that always answer "unsat".
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -26,9 +27,9 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(programs, { recursive: true }));
 
-/** Whether there is an initial state is a formula of a few characters, and a wrong answer would be noticed: this program
- *  only lies about large ones. */
-const cautious = '#!/bin/sh\n[ "$(wc -c)" -lt 20 ] && echo "s UNKNOWN" || echo "s UNSATISFIABLE"\n';
+/** Lies only about large formulas. The query for an initial state is tiny, and a wrong answer to it would be
+ *  noticed. */
+const selectiveLiar = '#!/bin/sh\n[ "$(wc -c)" -lt 20 ] && echo "s UNKNOWN" || echo "s UNSATISFIABLE"\n';
 
 const counter = {
   "Spec.tla": module(
@@ -43,7 +44,7 @@ const counter = {
 };
 
 test.skipIf(process.platform === "win32").each(["cadical", "kissat", "minisat", "z3-native", "cvc5"])(
-  "%s cannot talk a violation away",
+  "a wrong answer from %s does not hide a violation",
   async (solver) => {
     const run = await talus.run(["check", "Spec.tla", "--engine", "bounded", "--solver", solver, "--json"], counter, {
       environment,
@@ -57,7 +58,7 @@ test.skipIf(process.platform === "win32").each(["cadical", "kissat", "minisat", 
   },
 );
 
-/** More pigeons than holes, which is hard to say no to. */
+/** A pigeonhole problem, which is hard to refute. */
 const hard = {
   "Spec.tla": module(
     "Spec",
@@ -75,8 +76,8 @@ const hard = {
 test.skipIf(process.platform === "win32").each([
   ["check", "--engine", "bounded", "--length", "1"],
   ["induct", "--inv", "Type", "--safety", "Inv"],
-])("%s says on whose word a verdict rests", async (...args) => {
-  writeFileSync(join(programs, "cadical"), cautious);
+])("%s names the solver that its verdict trusts", async (...args) => {
+  writeFileSync(join(programs, "cadical"), selectiveLiar);
   const [command, ...more] = args;
   const run = await talus.run([command, "Spec.tla", "--solver", "cadical", "-q", ...more], hard, { environment });
   expect(run).toMatchObject({

@@ -1,3 +1,4 @@
+// The advice that follows an `unknown` verdict.
 import { expect, test } from "vitest";
 import { type Checked, type EngineSummary, headline } from "../../../src/answer/index.ts";
 import { nextCommand } from "../../../src/apps/cli/next-command.ts";

@@ -1,7 +1,8 @@
+// Interrupting multi-threaded runs. Each spec keeps one command busy.
 import { expect, test } from "vitest";
 import { module, talus } from "./talus.ts";
 
-/** A register that shifts, with many cycles: a proof has to look at the states of one nearly one by one. */
+/** A feedback shift register with many cycles: a proof has to visit the states of one cycle almost one by one. */
 const register = module(
   "Spec",
   "EXTENDS Naturals",
@@ -12,7 +13,7 @@ const register = module(
   "Inv == \\E p \\in Place : bit[p] # (p % 3 = 0)",
 );
 
-/** More pigeons than holes, which takes a solver very long to see. */
+/** A pigeonhole problem, which takes a solver very long to refute. */
 const pigeons = module(
   "Spec",
   "EXTENDS Naturals",
@@ -44,7 +45,7 @@ test.each([
 ])("Ctrl-C and --timeout end all threads of %s", async (command, spec, more) => {
   const files = { "Spec.tla": spec, "Spec.cfg": "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n" };
   const line = [command, "Spec.tla", "--inv", "Inv", "--workers", "3", ...more];
-  // the process is over when its last thread is
+  // the process exits only after its last thread
   const interrupted = await talus.run(line, files, { interruptAfter: 6 });
   expect(interrupted.stdout).toContain("Unknown: interrupted.");
   expect(interrupted.code).toBe(20);

@@ -1,3 +1,4 @@
+// Go to definition and find references. `¦` marks the cursor.
 import { expect, test } from "vitest";
 import { declarationOf, mentionsOf, wordAt } from "../../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
@@ -12,8 +13,8 @@ const queue = module(
   "Put(e) == ~Full /\\ q' = Append(q, e)",
 );
 
-/** Where the name at the cursor is declared, and all of its places. */
-function placesAt(files: Files): readonly string[] {
+/** Returns the declaration of the name at the cursor, followed by all its occurrences. */
+function occurrencesAt(files: Files): readonly string[] {
   const { place, view, offset, viewOf } = withCursor(files);
   const found = wordAt(view, offset);
   if (found === null) return [];
@@ -94,5 +95,5 @@ test.each<[string, Files, readonly string[]]>([
     ["M.tla:4:10 n", "M.tla:4:10 n", "M.tla:6:7 n", "M.tla:6:12 n", "M.tla:8:9 n"],
   ],
 ])("%s", (_, files, expected) => {
-  expect(placesAt(files)).toEqual(expected);
+  expect(occurrencesAt(files)).toEqual(expected);
 });

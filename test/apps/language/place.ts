@@ -1,3 +1,4 @@
+// In-memory workspaces for tests of the language service.
 import {
   parseAlgorithms,
   type Environment,
@@ -10,13 +11,13 @@ import type { Span } from "../../../src/base/span.ts";
 
 export type Files = Readonly<Record<string, string>>;
 
-/** Texts that an editor has, by path. */
+/** Returns an environment in which the editor has these files. */
 export function placeOf(files: Files): Environment {
   const parse = rememberParsed();
   return { host: memoryHost(files), libraries: [], parse, parseAlgorithms: parseAlgorithms(parse) };
 }
 
-/** A file whose text has the cursor at `¦`, which is taken out. */
+/** Opens the file that contains `¦`, with the marker removed and the cursor at its offset. */
 export function withCursor(files: Files): {
   readonly place: Environment;
   readonly view: View;
@@ -30,7 +31,7 @@ export function withCursor(files: Files): {
   return { place, view, offset: marked.indexOf("¦"), viewOf: (other) => viewOf(other, place) };
 }
 
-/** `Spec.tla:3:5 text` */
+/** Formats a span as `Spec.tla:3:5 text`. */
 export function shown(span: Span, { host }: Environment): string {
   const text = host.read(span.file) ?? "";
   const lines = text.slice(0, span.start).split("\n");

@@ -1,9 +1,10 @@
+// Each quick fix repairs its diagnostic.
 import { expect, test } from "vitest";
 import { findingsOf, quickFixOf, viewOf } from "../../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
 import { placeOf } from "./place.ts";
 
-/** Lines of a module, and the same after the repair. */
+/** Lines of a module, before and after the fix. */
 const rows: readonly (readonly [wrong: string, right: string])[] = [
   ["A == 1 != 2", "A == 1 # 2"],
   ["A == IF 1 == 2 THEN 1 ELSE 2", "A == IF 1 = 2 THEN 1 ELSE 2"],
@@ -18,11 +19,11 @@ const rows: readonly (readonly [wrong: string, right: string])[] = [
 
 test.each(rows)("%j becomes %j", (wrong, right) => {
   const text = module("M", "EXTENDS Naturals", wrong);
-  const place = placeOf({ "M.tla": text });
-  const [first] = findingsOf("M.tla", place).diagnostics;
-  const fix = quickFixOf(first, viewOf("M.tla", place));
-  const [{ span, text: better }] = fix?.edits ?? [{ span: first.span, text: "no repair" }];
-  const after = text.slice(0, span.start) + better + text.slice(span.end);
+  const environment = placeOf({ "M.tla": text });
+  const [first] = findingsOf("M.tla", environment).diagnostics;
+  const fix = quickFixOf(first, viewOf("M.tla", environment));
+  const [{ span, text: replacement }] = fix?.edits ?? [{ span: first.span, text: "no repair" }];
+  const after = text.slice(0, span.start) + replacement + text.slice(span.end);
   expect(after).toContain(right);
   expect(findingsOf("M.tla", placeOf({ "M.tla": after })).diagnostics).toEqual([]);
 });
@@ -36,17 +37,17 @@ test.each([
 ])("the configuration %j becomes %j", (wrong, right) => {
   const spec = module("M", "CONSTANT Size", "VARIABLE x", "Init == x = Size", "Next == x' = x", "Small == x # 7");
   const text = `INIT Init\nNEXT Next\n${wrong}\n`;
-  const place = placeOf({ "M.tla": spec, "M.cfg": text });
-  const fixes = findingsOf("M.cfg", place).diagnostics.map((one) => quickFixOf(one, null));
-  const [{ span, text: better }] = fixes.find((fix) => fix !== null)?.edits ?? [];
-  expect(text.slice(0, span.start) + better + text.slice(span.end)).toContain(right);
+  const environment = placeOf({ "M.tla": spec, "M.cfg": text });
+  const fixes = findingsOf("M.cfg", environment).diagnostics.map((one) => quickFixOf(one, null));
+  const [{ span, text: replacement }] = fixes.find((fix) => fix !== null)?.edits ?? [];
+  expect(text.slice(0, span.start) + replacement + text.slice(span.end)).toContain(right);
 });
 
 test("a module without EXTENDS gets one", () => {
   const text = module("M", "A == Len(<<1>>)");
-  const place = placeOf({ "M.tla": text });
-  const [first] = findingsOf("M.tla", place).diagnostics;
-  expect(quickFixOf(first, viewOf("M.tla", place))).toEqual({
+  const environment = placeOf({ "M.tla": text });
+  const [first] = findingsOf("M.tla", environment).diagnostics;
+  expect(quickFixOf(first, viewOf("M.tla", environment))).toEqual({
     title: "Extend Sequences",
     edits: [{ span: { file: "M.tla", start: 18, end: 18 }, text: "\nEXTENDS Sequences" }],
   });
@@ -67,21 +68,22 @@ const algorithm = (label: string, target: string, variable: string): string =>
 test.each([algorithm("Again", "Agan", "count"), algorithm("Again", "Again", "cuont")])(
   "a mistake in an algorithm is repaired where it is",
   (text) => {
-    const place = placeOf({ "Up.tla": text });
-    const [first] = findingsOf("Up.tla", place).diagnostics;
-    const [{ span, text: better }] = quickFixOf(first, viewOf("Up.tla", place))?.edits ?? [];
-    expect(text.slice(0, span.start) + better + text.slice(span.end)).toBe(algorithm("Again", "Again", "count"));
+    const environment = placeOf({ "Up.tla": text });
+    const [first] = findingsOf("Up.tla", environment).diagnostics;
+    const [{ span, text: replacement }] = quickFixOf(first, viewOf("Up.tla", environment))?.edits ?? [];
+    expect(text.slice(0, span.start) + replacement + text.slice(span.end)).toBe(algorithm("Again", "Again", "count"));
   },
 );
 
-test("an algorithm that is newer than its translation gets a new one", () => {
+test("an outdated translation is regenerated", () => {
   const text = algorithm("Again", "Again", "count").replace(
     "====",
     "\\* BEGIN TRANSLATION\nVARIABLES pc, count\nInit == count = 7\n\\* END TRANSLATION\n====",
   );
-  const place = placeOf({ "Up.tla": text });
-  const old = findingsOf("Up.tla", place).diagnostics.find(({ code }) => code === "W207");
-  const [{ text: better }] = (old === undefined ? null : quickFixOf(old, viewOf("Up.tla", place)))?.edits ?? [];
-  expect(better).toContain("Init == (* Global variables *)");
-  expect(findingsOf("Up.tla", placeOf({ "Up.tla": better })).diagnostics).toEqual([]);
+  const environment = placeOf({ "Up.tla": text });
+  const old = findingsOf("Up.tla", environment).diagnostics.find(({ code }) => code === "W207");
+  const [{ text: replacement }] =
+    (old === undefined ? null : quickFixOf(old, viewOf("Up.tla", environment)))?.edits ?? [];
+  expect(replacement).toContain("Init == (* Global variables *)");
+  expect(findingsOf("Up.tla", placeOf({ "Up.tla": replacement })).diagnostics).toEqual([]);
 });

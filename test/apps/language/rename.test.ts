@@ -1,3 +1,4 @@
+// Renaming a symbol. `¦` marks the cursor.
 import { expect, test } from "vitest";
 import { occurrenceAt, rename } from "../../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
@@ -12,7 +13,7 @@ const count = module(
   "Small == n < 3",
 );
 
-/** The files after a rename, or why it is refused. */
+/** Returns the changed files after a rename, or the reason why it is rejected. */
 function renamed(files: Files, to: string): Files | string {
   const { place, view, offset, viewOf } = withCursor(files);
   const occurrence = occurrenceAt(view, offset);
@@ -27,7 +28,7 @@ function renamed(files: Files, to: string): Files | string {
   return texts;
 }
 
-test("a definition gets another name in modules and configurations", () => {
+test("a definition is renamed in modules and configurations", () => {
   const files = {
     "Count.tla": count.replace("Small", "Sm¦all"),
     "Count.cfg": "INVARIANT Small\n",
@@ -44,16 +45,16 @@ test.each([
   ["Next", /would cause an error: 'Next' is defined or declared twice/],
   ["IF", /^'IF' is not a valid identifier/],
   ["a b", /^'a b' is not a valid identifier/],
-])("the name %s is refused", (to, reason) => {
+])("the name %s is rejected", (to, reason) => {
   expect(renamed({ "Count.tla": count.replace("Small", "Sm¦all") }, to)).toMatch(reason);
 });
 
-test("an instance that replaces a variable by the one of the same name keeps its meaning", () => {
+test("a rename that would break the implicit substitution of an INSTANCE is rejected", () => {
   const user = module("User", "VARIABLE n¦", "C == INSTANCE Count", "Stop == C!Small");
   expect(renamed({ "Count.tla": count, "User.tla": user }, "m")).toMatch(/INSTANCE Count has no substitution for 'n'/);
 });
 
-test("the translation of an algorithm follows", () => {
+test("the translation of an algorithm is updated too", () => {
   const algorithm = module(
     "Up",
     "EXTENDS Naturals",
@@ -79,7 +80,7 @@ test("the translation of an algorithm follows", () => {
   expect(text).not.toMatch(/\bn\b/);
 });
 
-test("a translation that was changed by hand is kept", () => {
+test("a manually edited translation is not overwritten", () => {
   const algorithm = module(
     "Up",
     "EXTENDS Naturals",

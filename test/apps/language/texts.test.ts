@@ -1,3 +1,4 @@
+// Hover, completion, signature help, outline, folding and semantic tokens. `¦` marks the cursor.
 import { expect, test } from "vitest";
 import {
   callAt,
@@ -50,7 +51,7 @@ test.each([
   expect(hover({ "Lock.tla": at(word), "Lock.cfg": "CONSTANT Size = 3\nINVARIANT Free\n" })).toMatchObject(expected);
 });
 
-test("a constant expression that takes too long has no value", () => {
+test("hover omits the value of a constant expression that takes too long", () => {
   const text = module("M", "EXTENDS Naturals", "B¦ig == {x \\in 1..100000000 : x = 1}");
   expect(hover({ "M.tla": text })?.facts).toEqual(["a constant"]);
 });
@@ -60,7 +61,7 @@ function suggested(files: Files): readonly string[] {
   return suggestionsAt(view, offset, place).items.map(({ text, detail }) => `${text}|${detail}`);
 }
 
-test("suggestions fit the place", () => {
+test("completions depend on the context", () => {
   const here = (line: string): Files => ({ "Lock.tla": lock.replace("====", `${line}\n====`), "Other.tla": "" });
   expect(suggested(here("A == Fr¦"))).toEqual(expect.arrayContaining(["Free|Free == Len(queue) < Size", "CHOOSE|"]));
   expect(suggested(here("A == \\E some \\in Nat : so¦"))).toContain("some|");
@@ -118,7 +119,7 @@ test("definitions and comments can be folded", () => {
   ]);
 });
 
-test("every part of a text has its role", () => {
+test("each token has its semantic kind", () => {
   const { view } = withCursor({ "Lock.tla": at("Free") });
   const found = highlightsOf(view).map(({ span, kind }) => `${view.text.slice(span.start, span.end)}|${kind}`);
   expect(found.slice(0, 9)).toEqual([

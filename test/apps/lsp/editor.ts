@@ -25,7 +25,7 @@ import {
 const started: Editor[] = [];
 afterEachFile(() => Promise.all(started.splice(0).map((editor) => editor.end())));
 
-/** An editor that speaks to the bundled `talus lsp`, in a folder of its own. */
+/** An LSP client of the bundled `talus lsp`, with its own temporary folder. */
 export class Editor {
   readonly connection: ProtocolConnection;
   readonly child: ChildProcess;
@@ -50,7 +50,7 @@ export class Editor {
     this.connection.listen();
   }
 
-  /** An editor whose folder has `files`. */
+  /** Starts a server in a folder with `files`. */
   static async start(files: Readonly<Record<string, string>>, capabilities: ClientCapabilities = {}): Promise<Editor> {
     const directory = mkdtempSync(join(tmpdir(), "talus-lsp-"));
     for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
@@ -88,7 +88,7 @@ export class Editor {
     });
   }
 
-  /** The place of the `count`th `word` in an open text, `shift` characters to the right. */
+  /** Returns the position of the `count`th occurrence of `word` in an open file, plus `shift` characters. */
   at(name: string, word: string, count = 1, shift = 0): { textDocument: { uri: string }; position: Position } {
     const { text } = this.#texts.get(name) ?? { text: "" };
     let offset = -1;
@@ -99,7 +99,8 @@ export class Editor {
     return { textDocument: { uri: this.uri(name) }, position };
   }
 
-  /** The latest findings of a file, as `line:column-column code message`, as soon as `isRight` accepts them. */
+  /** Waits until `isRight` accepts the latest diagnostics of a file, and returns them as `line:column-column code
+   *  message`. */
   async findings(name: string, isRight: (lines: readonly string[]) => boolean): Promise<readonly string[]> {
     for (;;) {
       const last = this.#published.findLast(({ uri }) => uri === this.uri(name));

@@ -1,3 +1,4 @@
+// The language server, through the protocol.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
@@ -28,7 +29,7 @@ const count = module(
 );
 const config = "INIT Init\nNEXT Next\nCONSTANT Most = 5\nINVARIANT Fine Small\n";
 
-test("findings follow the text and stand in the file where they belong", async () => {
+test("diagnostics follow edits, and are published for the file that has the fault", async () => {
   const editor = await Editor.start({ "Count.tla": count, "Count.cfg": config });
   await editor.open("Count.tla", count);
   expect(await editor.findings("Count.tla", () => true)).toEqual([]);
@@ -44,7 +45,7 @@ test("findings follow the text and stand in the file where they belong", async (
   expect(await editor.findings("Count.cfg", (lines) => lines.length === 0)).toEqual([]);
 });
 
-test("a name leads to its definition, also in another module", async () => {
+test("go to definition works across modules", async () => {
   const user = module("User", "EXTENDS Count", "Both == Fine /\\ Small");
   const editor = await Editor.start({ "Count.tla": count });
   await editor.open("User.tla", user);
@@ -88,7 +89,7 @@ test("a code lens checks an invariant and remembers the verdict until the text c
   expect(await lenses()).toContain("8 check");
 });
 
-test("a question about all that is configured can be cancelled", async () => {
+test("a check of the whole configuration can be cancelled", async () => {
   const endless = count.replace("n < Most", "TRUE");
   const editor = await Editor.start({ "Count.tla": count, "Count.cfg": "INIT Init\nNEXT Next\nCONSTANT Most = 5\n" });
   await editor.open("Count.tla", endless); // not saved
@@ -102,7 +103,7 @@ test("a question about all that is configured can be cancelled", async () => {
   expect(await answer).toMatchObject({ verdict: expect.stringMatching(/holds|unknown/) });
 });
 
-test("other questions have answers in the protocol's form", async () => {
+test("other requests get well-formed responses", async () => {
   const editor = await Editor.start(
     { "Count.tla": count, "Count.cfg": config },
     {

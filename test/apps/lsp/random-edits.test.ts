@@ -1,3 +1,4 @@
+// Fuzzes the language server with random edits and requests.
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -16,8 +17,8 @@ import { Editor } from "./editor.ts";
 import { isNightly } from "../../nightly.ts";
 
 const edits = isNightly ? 10_000 : 150;
-/** Megabytes that the server may grow by after the first fifth of the edits. */
-const mayGrow = 200;
+/** The server's memory may grow by this many megabytes after the first fifth of the edits. */
+const maxGrowth = 200;
 
 const configurations = sourceFiles(["specs"], [".cfg"]).slice(0, 5);
 const specs = [...sourceFiles(["specs"], [".tla"]), ...configurations]
@@ -56,24 +57,24 @@ const requests = [
   "rename",
 ] as const;
 
-/** A place as a share of the text, so that it does not depend on its length. */
-const share = fc.noBias(fc.nat(999_999)).map((n) => n / 1_000_000);
+/** A position as a fraction of the text, so that it does not depend on the text's length. */
+const fraction = fc.noBias(fc.nat(999_999)).map((n) => n / 1_000_000);
 const step = fc.record({
   file: fc.nat(),
-  at: share,
+  at: fraction,
   removed: fc.oneof(fc.constant(0), fc.nat(3), fc.nat(200)),
   added: fc.oneof(
     fc.constantFrom(...pieces),
-    fc.record({ file: fc.nat(), at: share, length: fc.nat(300) }), // a part of another spec
+    fc.record({ file: fc.nat(), at: fraction, length: fc.nat(300) }), // a part of another spec
   ),
-  asked: fc.array(fc.record({ what: fc.constantFrom(...requests), at: share }), { maxLength: 3 }),
-  starts: fc.noBias(fc.nat(12)).map((n) => n === 0), // the text is again as it was
+  requested: fc.array(fc.record({ what: fc.constantFrom(...requests), at: fraction }), { maxLength: 3 }),
+  resets: fc.noBias(fc.nat(12)).map((n) => n === 0), // restores the original text
 });
 
 const megabytesOf = (pid: number | undefined): number =>
   Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;
 
-test(`the server survives ${edits} random edits, with questions in any order`, { timeout: 3_600_000 }, async () => {
+test(`the server survives ${edits} random edits, with requests in any order`, { timeout: 3_600_000 }, async () => {
   const editor = await Editor.start(Object.fromEntries(specs.map(({ name, text }) => [name, text])));
   const errors: string[] = [];
   editor.connection.onNotification(LogMessageNotification.type, ({ type, message }) => {
@@ -83,18 +84,18 @@ test(`the server survives ${edits} random edits, with questions in any order`, {
   for (const { name, text } of specs) await editor.open(name, text);
   let pending: Promise<unknown>[] = [];
   let before = 0;
-  let answers = 0; // that say something
+  let answers = 0; // counts only non-trivial ones
   const steps = fc.sample(step, edits);
-  for (const [i, { file, at, removed, added, asked, starts }] of steps.entries()) {
+  for (const [i, { file, at, removed, added, requested, resets }] of steps.entries()) {
     const index = file % documents.length;
     const document = documents[index];
     const length = document.getText().length;
-    const start = starts ? 0 : Math.floor(at * length);
-    const end = starts ? length : Math.min(length, start + removed);
+    const start = resets ? 0 : Math.floor(at * length);
+    const end = resets ? length : Math.min(length, start + removed);
     const other = typeof added === "string" ? "" : specs[added.file % specs.length].text;
     const piece = typeof added === "string" ? added : other.slice(added.at * other.length).slice(0, added.length);
     const range = { start: document.positionAt(start), end: document.positionAt(end) };
-    const change = { range, text: starts ? specs[index].text : piece };
+    const change = { range, text: resets ? specs[index].text : piece };
     const version = document.version + 1;
     documents[index] = TextDocument.update(document, [change], version);
     const textDocument = { uri: document.uri, version };
@@ -102,7 +103,7 @@ test(`the server survives ${edits} random edits, with questions in any order`, {
       textDocument,
       contentChanges: [change],
     });
-    for (const { what, at: place } of asked) {
+    for (const { what, at: place } of requested) {
       const position: Position = documents[index].positionAt(Math.floor(place * documents[index].getText().length));
       const all = { textDocument, position, range: { start: position, end: position }, newName: "Other" };
       const context = { includeDeclaration: true, diagnostics: [] };
@@ -126,8 +127,8 @@ test(`the server survives ${edits} random edits, with questions in any order`, {
   }
   await Promise.all(pending);
   expect(errors).toEqual([]);
-  expect(answers).toBeGreaterThan(edits / 5); // a text that is broken for good would test little
+  expect(answers).toBeGreaterThan(edits / 5); // a permanently broken text would test little
   expect(editor.child.exitCode).toBe(null);
-  if (isNightly) expect(megabytesOf(editor.child.pid) - before).toBeLessThan(mayGrow);
+  if (isNightly) expect(megabytesOf(editor.child.pid) - before).toBeLessThan(maxGrowth);
   expect(await editor.end()).toBe(0);
 });

@@ -1,3 +1,4 @@
+// The MCP server restricts which files its tools may read and write.
 import { readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, parse, resolve } from "node:path";

@@ -1,3 +1,4 @@
+// The MCP server, through a real client.
 import { spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -25,7 +26,7 @@ const files = {
   "Endless.tla": count.replace("Count", "Endless").replace("n < Most", "TRUE"),
 };
 
-/** A call that goes on until its limit. */
+/** A call that runs until its time limit. */
 const endless = { spec: "Endless.tla", const: ["Most = 1"], inv: ["n < 10^9"], timeout: 600 };
 
 const command = [join(inject("dist"), "start.mjs"), "mcp"];
@@ -59,7 +60,7 @@ async function call(name: string, input: Readonly<Record<string, unknown>>): Pro
   return { text, verdict: fields["verdict"], isError: isError === true };
 }
 
-test("an agent reads little before it begins", async () => {
+test("the tool descriptions are short", async () => {
   const { tools } = await client.listTools();
   expect(tools.map(({ name }) => name)).toEqual([
     "parse",
@@ -109,13 +110,13 @@ test.each<[string, Readonly<Record<string, unknown>>, string, string]>([
   expect([reply.verdict, reply.isError]).toEqual([verdict, true]);
 });
 
-test("what a tool does not take is refused", async () => {
+test("unknown arguments are rejected", async () => {
   const { text, isError } = await call("check", { spec: "Count.tla", depth: 3 });
   expect(text).toMatch(/^Input validation error/);
   expect(isError).toBe(true);
 });
 
-test("a trace is a file, which other tools take", async () => {
+test("a trace is written to a file, which other tools accept", async () => {
   const { text } = await call("check", { spec: "Count.tla", inv: ["Small"] });
   const [, name, folder] = /^Wrote .*?(\S+\.itf\.json).* to (\S+)$/m.exec(text) ?? [];
   const replay = await call("replay", { spec: "Count.tla", trace: join(folder, name), inv: ["Small"] });
@@ -148,7 +149,7 @@ test("induct reuses the obligations of earlier calls, but not for a proof", asyn
   expect((await call("induct", { spec: "Count.tla" })).text).toMatch(/^Input validation error/);
 });
 
-test("a long answer loses its middle, which a file has", async () => {
+test("a long answer is truncated in the middle, and saved in full to a file", async () => {
   const { text } = await call("evaluate", { expression: "1..9000" });
   expect(text.length).toBeLessThan(4_300);
   expect(text).toMatch(/^Verdict: evaluated\n\{1, 2, [^]*characters omitted[^]* 9000\}\n\nWrote/);
@@ -156,11 +157,11 @@ test("a long answer loses its middle, which a file has", async () => {
   expect(readFileSync(join(directory, folder, "answer.txt"), "utf8")).toMatch(/^\{1, 2,[^]* 9000\}\n$/);
 });
 
-test("a call that is cancelled ends, and the next one has an answer", async () => {
+test("a cancelled call ends, and the next one is answered", async () => {
   const stop = new AbortController();
   const cancelled = client.callTool(
     { name: "check", arguments: endless },
-    { signal: stop.signal, onprogress: () => stop.abort() }, // which says that it has begun
+    { signal: stop.signal, onprogress: () => stop.abort() }, // progress shows that the call has begun
   );
   await expect(cancelled).rejects.toThrow();
   expect((await call("evaluate", { expression: "1 + 1" })).text).toBe("Verdict: evaluated\n2");

@@ -1,3 +1,4 @@
+// `talus tlc`: the command line, output and files of TLC.
 import { existsSync, readdirSync, symlinkSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readTlcArguments } from "../../../src/apps/tlc/arguments.ts";

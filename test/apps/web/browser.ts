@@ -1,9 +1,10 @@
+// Opens pages in Chromium. The tests of a file share one browser.
 import { existsSync } from "node:fs";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterEachFile } from "../../after-each-file.ts";
 import { installed } from "../../installed.ts";
 
-/** Chromium, where it is installed; CI has it. */
+/** The path of Chromium, if it is installed. CI has it. */
 const program = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"].find(existsSync);
 export const hasBrowser = installed(
   program !== undefined || process.env.CI !== undefined,
@@ -17,14 +18,14 @@ afterEachFile(async () => {
   await (await closing)?.close();
 });
 
-/** An open page, and what went wrong in it so far. */
+/** An open page, and its problems so far. */
 export interface Opened {
   readonly page: Page;
-  /** Errors and warnings of the console, and addresses that were asked for besides that of the page. */
+  /** Console errors and warnings, and requests for URLs that are not allowed. */
   readonly complaints: readonly string[];
 }
 
-/** Opens an address; `allowed`: what a page may ask for. */
+/** Opens a page. `allowed` matches the other URLs that it may request. */
 export async function open(
   address: string,
   { width = 1280, dark = false, allowed = /^(blob|data):/ }: { width?: number; dark?: boolean; allowed?: RegExp } = {},

@@ -1,3 +1,4 @@
+// The layout of the trace page on laptop screens, measured in Chromium.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";

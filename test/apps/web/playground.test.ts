@@ -1,3 +1,4 @@
+// The playground, in Chromium.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,32 +17,35 @@ afterAll(() => {
 
 const own = { allowed: /^(blob:|data:|http:\/\/127\.0\.0\.1:)/ };
 
-test.runIf(hasBrowser)("mistakes are underlined, a check shows its trace, and a link has all of it", async () => {
-  const address = await serve(folder, false);
-  const { page, complaints } = await open(address, own);
-  await page.selectOption("select", { label: "BoundedQueue_Buggy" });
-  await page.click(".cm-line >> nth=3");
-  await page.keyboard.press("End");
-  await page.keyboard.type(", Bogs");
-  await page.waitForSelector(".cm-lintRange-error", { timeout: 30_000 });
-  expect(await page.innerText(".errors")).toContain("Bogs");
-  for (let i = 0; i < ", Bogs".length; i++) await page.keyboard.press("Backspace");
-  await page.waitForSelector(".cm-lintRange-error", { state: "detached", timeout: 30_000 });
+test.runIf(hasBrowser)(
+  "errors are underlined, a check shows its trace, and a link restores the workspace",
+  async () => {
+    const address = await serve(folder, false);
+    const { page, complaints } = await open(address, own);
+    await page.selectOption("select", { label: "BoundedQueue_Buggy" });
+    await page.click(".cm-line >> nth=3");
+    await page.keyboard.press("End");
+    await page.keyboard.type(", Bogs");
+    await page.waitForSelector(".cm-lintRange-error", { timeout: 30_000 });
+    expect(await page.innerText(".errors")).toContain("Bogs");
+    for (let i = 0; i < ", Bogs".length; i++) await page.keyboard.press("Backspace");
+    await page.waitForSelector(".cm-lintRange-error", { state: "detached", timeout: 30_000 });
 
-  await page.click("button.run >> text=check");
-  await page.waitForSelector(".trace-view", { timeout: 60_000 });
-  expect(await page.innerText(".trace-view h1")).toBe("Invariant WithinCapacity is violated after 4 steps.");
-  await page.click("text=Step through");
-  await page.waitForSelector(".options li", { timeout: 60_000 });
-  await page.click(".options >> text=Put(p1)");
-  expect(await page.textContent("[aria-current=step]")).toContain("Put(p1)");
+    await page.click("button.run >> text=check");
+    await page.waitForSelector(".trace-view", { timeout: 60_000 });
+    expect(await page.innerText(".trace-view h1")).toBe("Invariant WithinCapacity is violated after 4 steps.");
+    await page.click("text=Step through");
+    await page.waitForSelector(".options li", { timeout: 60_000 });
+    await page.click(".options >> text=Put(p1)");
+    expect(await page.textContent("[aria-current=step]")).toContain("Put(p1)");
 
-  await page.click("text=Copy link");
-  await page.waitForFunction("location.hash.length > 100");
-  const linked = await open(page.url(), own);
-  expect(await linked.page.innerText(".files")).toContain("BoundedQueue_Buggy.cfg");
-  expect([...complaints, ...linked.complaints]).toEqual([]);
-});
+    await page.click("text=Copy link");
+    await page.waitForFunction("location.hash.length > 100");
+    const linked = await open(page.url(), own);
+    expect(await linked.page.innerText(".files")).toContain("BoundedQueue_Buggy.cfg");
+    expect([...complaints, ...linked.complaints]).toEqual([]);
+  },
+);
 
 /** A spec with a counter, for the configuration of Peterson. */
 const withCounter = `---- MODULE Peterson ----

@@ -12,7 +12,8 @@ const types: Readonly<Record<string, string>> = {
   ".wasm": "application/wasm",
 };
 
-/** Serves a folder until the test ends, with headers that allow pages to share memory or without them; returns the address. */
+/** Serves a folder until the test ends, and returns its URL. `isolated` adds the COOP and COEP headers, which shared
+ *  memory needs. */
 export async function serve(folder: string, isolated: boolean): Promise<string> {
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? "/", "http://host").pathname.replace(/\/$/, "/index.html");
@@ -24,5 +25,5 @@ export async function serve(folder: string, isolated: boolean): Promise<string> 
   });
   onTestFinished(() => void server.close());
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`; // of a server that listens
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`; // a TCP server that listens has an AddressInfo
 }

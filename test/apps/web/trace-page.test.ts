@@ -1,3 +1,4 @@
+// The HTML page of a counterexample, in Chromium.
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -10,7 +11,7 @@ const folder = new URL("../../../specs/cluster-membership/", import.meta.url);
 const spec = readFileSync(new URL("ClusterMembership.tla", folder), "utf8");
 const config = readFileSync(new URL("ClusterMembership_Buggy.cfg", folder), "utf8");
 
-/** Writes the page of a counterexample; comes back with its path. */
+/** Writes the page of a counterexample, and returns its path. */
 async function pageOf(files: Files, ...more: readonly string[]): Promise<string> {
   const [name] = Object.keys(files);
   const { stdout, stderr, directory } = await talus.run(
@@ -72,7 +73,7 @@ test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds 
   expect(complaints).toEqual([]);
 });
 
-test.runIf(hasBrowser)("the page fits on a telephone, also in the dark", async () => {
+test.runIf(hasBrowser)("the page fits on a phone, also in dark mode", async () => {
   const path = await pageOf({ "ClusterMembership.tla": spec, "ClusterMembership.cfg": config });
   const { page, complaints } = await open(addressOf(path), { width: 390, dark: true });
   expectPicture(await page.screenshot(), "trace-narrow");
@@ -80,7 +81,7 @@ test.runIf(hasBrowser)("the page fits on a telephone, also in the dark", async (
   expect(complaints).toEqual([]);
 });
 
-test.runIf(hasBrowser)("text of a spec is never run", async () => {
+test.runIf(hasBrowser)("text from a spec is never executed", async () => {
   const evil = `</script><img src=x onerror="document.title='run'"><!--`;
   const text = `---- MODULE Evil ----
 \\* ${evil}
@@ -97,7 +98,7 @@ Fine == x # "<img src=x onerror=alert(1)>"
   expect(complaints).toEqual([]);
 });
 
-test.runIf(hasBrowser)("messages are arrows, and the graph of a small model marks the way to the error", async () => {
+test.runIf(hasBrowser)("messages are arrows, and the graph of a small model marks the path to the error", async () => {
   const text = `---- MODULE Ping ----
 VARIABLES sent, done
 Init == sent = {} /\\ done = FALSE

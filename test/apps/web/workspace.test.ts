@@ -1,3 +1,4 @@
+// The files of the playground: adding, renaming and pasting.
 import { expect, test } from "vitest";
 import { readFiles } from "../../../src/apps/web/playground/read-files.ts";
 import {

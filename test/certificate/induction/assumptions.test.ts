@@ -1,3 +1,4 @@
+// How `induct` treats an ASSUME that cannot be enumerated.
 import { expect, test } from "vitest";
 import { explore } from "../../../src/api/index.ts";
 import { induct } from "../../../src/api/induct.ts";

@@ -1,3 +1,4 @@
+// Counterexamples to induction: minimizing them, telling false lemmas from weak ones, and output formats.
 import { describe, expect, test } from "vitest";
 import type { Answer, Checked } from "../../../src/answer/index.ts";
 import { explain } from "../../../src/api/explain.ts";

@@ -1,10 +1,11 @@
+// `decide` splits a hard query into cases.
 import { expect, test } from "vitest";
 import { decide } from "../../../src/certificate/induction/decide.ts";
 import { createSolver, Lanes } from "../../../src/solver/index.ts";
 import { not, type Term, TermTable } from "../../../src/solver/term/term-table.ts";
 import { pigeonhole } from "../../solver/circuits.ts";
 
-test.each([1, 2])("what takes long is decided by its parts, in %i threads", async (threads) => {
+test.each([1, 2])("a hard query is decided by cases, in %i threads", async (threads) => {
   const table = new TermTable();
   const more = (isApart: boolean): ReturnType<typeof createSolver> => createSolver("sat", table, { isApart });
   const lanes = new Lanes(await more(false), { size: threads, secondsAlone: 0, more });
@@ -22,7 +23,7 @@ test.each([1, 2])("what takes long is decided by its parts, in %i threads", asyn
   const cut = new Set<Term>([not(b)]);
   const decided = await decide(Object.values(claims), lanes, async (one, terms, solver, limits) => {
     asked.push(terms);
-    // as where the time of the run is over
+    // simulates the end of the run's time
     if (one === claims.cut && terms.some((t) => cut.has(t))) return { kind: "unknown", reason: "timeout" };
     return solver.check(terms, limits);
   });
@@ -34,7 +35,7 @@ test.each([1, 2])("what takes long is decided by its parts, in %i threads", asyn
   expect([partsOf(claims.easy.bad), partsOf(claims.whole.bad), partsOf(claims.cut.bad)]).toEqual([1, 1, 3]);
 });
 
-test("one part that can be true is enough", async () => {
+test("one satisfiable case is enough", async () => {
   const table = new TermTable();
   const more = (): ReturnType<typeof createSolver> => createSolver("sat", table);
   const lanes = new Lanes(await more(), { size: 1, secondsAlone: 0, more });
@@ -48,5 +49,5 @@ test("one part that can be true is enough", async () => {
   });
   lanes.dispose();
   expect(decided.get(claim)?.answer.kind).toBe("sat");
-  expect(asked).toEqual([claim.bad[0], parts[0], parts[1]]); // and the last one is not asked
+  expect(asked).toEqual([claim.bad[0], parts[0], parts[1]]); // the last case is not queried
 });

@@ -1,3 +1,4 @@
+// The cache of `induct` reuses exactly the results that an edit leaves valid.
 import { expect, test } from "vitest";
 import type { Checked, LemmaTest } from "../../../src/answer/index.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";

@@ -1,3 +1,4 @@
+// The support of an obligation: the lemmas that its proof needs.
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";

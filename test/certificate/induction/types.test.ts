@@ -1,3 +1,4 @@
+// The type predicates and annotations from which `induct` builds an arbitrary state.
 import { expect, test } from "vitest";
 import { induct } from "../../../src/api/induct.ts";
 import { withGreatestWitness } from "../../../src/certificate/induction/greatest-witness.ts";

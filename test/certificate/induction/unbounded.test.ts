@@ -1,3 +1,4 @@
+// `induct` on specs with unbounded integers, sets and sequences.
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";

@@ -1,3 +1,4 @@
+// `joinValues` merges cubes without changing the states that they cover.
 import { expect, test } from "vitest";
 import { type Cube, bitLiteral, bitOf, isPositive, sortCube } from "../../../src/transforms/finite-domains/cube.ts";
 import { joinValues } from "../../../src/certificate/invariant/join-values.ts";
@@ -14,10 +15,10 @@ Next == UNCHANGED <<x, y>>
 
 const values = [0, 1, 2];
 
-/** `x` and `y` have these values, as numbers. */
+/** The cube in which `x` and `y` have the values with these indices. */
 const both = (x: number, y: number): Cube => sortCube([bitLiteral(x, true), bitLiteral(values.length + y, true)]);
 
-/** The states that some cube contains. */
+/** Returns the states that the cubes cover. */
 function contained(cubes: readonly Cube[]): readonly string[] {
   const has = (cube: Cube, x: number, y: number): boolean =>
     cube.every((l) => isPositive(l) === (bitOf(l) === x || bitOf(l) === values.length + y));
@@ -25,11 +26,11 @@ function contained(cubes: readonly Cube[]): readonly string[] {
 }
 
 test.each<[string, readonly Cube[], number]>([
-  ["one place, for all values of the other", [both(0, 0), both(0, 1), both(0, 2), both(1, 0), both(2, 0)], 2],
-  ["two places, one after the other", [both(0, 0), both(0, 1), both(1, 0), both(1, 1)], 1],
-  ["either place", [both(0, 0), both(0, 1), both(1, 0)], 2],
-  ["no place", [both(0, 0), both(1, 1), both(2, 2)], 3],
-])("cubes that differ in %s say the same when they are joined", async (_, cubes, count) => {
+  ["one variable, for all values of the other", [both(0, 0), both(0, 1), both(0, 2), both(1, 0), both(2, 0)], 2],
+  ["two variables, one after the other", [both(0, 0), both(0, 1), both(1, 0), both(1, 1)], 1],
+  ["either variable", [both(0, 0), both(0, 1), both(1, 0)], 2],
+  ["both variables", [both(0, 0), both(1, 1), both(2, 2)], 3],
+])("joining cubes that differ in %s keeps their states", async (_, cubes, count) => {
   const problem = problemOf(spec, "INIT Init\nNEXT Next\n");
   const built = await buildSystem(createMachine(problem.program, "bits"), problem, () => false);
   if (built.kind !== "system") return expect.unreachable("x and y have three values");
@@ -38,5 +39,5 @@ test.each<[string, readonly Cube[], number]>([
   expect(joined.length).toBe(count);
   expect(contained(joined)).toEqual(contained(cubes));
   const swapped = joined.map((c) => sortCube(c.map((l) => bitLiteral((bitOf(l) + 3) % 6, isPositive(l)))).join());
-  expect(swapped.sort(), "what is symmetric stays so").toEqual(joined.map((c) => c.join()).sort());
+  expect(swapped.sort(), "symmetry is preserved").toEqual(joined.map((c) => c.join()).sort());
 });

@@ -1,3 +1,4 @@
+// IC3 learns symmetric clauses, and the certificate states each orbit as one quantified formula.
 import { describe, expect, test } from "vitest";
 import { certificate } from "../../../src/certificate/invariant/certificate.ts";
 import { Ic3 } from "../../../src/engines/ic3/ic3.ts";
@@ -7,7 +8,7 @@ import { createMachine } from "../../../src/eval/symbolic/index.ts";
 import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
 import { provingOf } from "../../engines/prover/prove-text.ts";
 
-/** Readers ask for books; a slip brings both together. Clauses mention values of all three sets. */
+/** Readers request books, and a slip links a reader to a book. The clauses mention values of all three sets. */
 const library = `---- MODULE Library ----
 CONSTANTS Reader, Book, Slip
 VARIABLES asked, reader, book, lent
@@ -39,11 +40,11 @@ describe("IC3 with symmetry", () => {
     [10, false],
     [1, false],
   ] as const;
-  test.each(rows)("where %i images are the most that are learned", async (most, isSymmetric) => {
+  test.each(rows)("with at most %i images per clause", async (limit, isSymmetric) => {
     const { problem } = provingOf(library, config);
     const built = await buildSystem(createMachine(problem.program, "bits", {}, null), problem, () => false);
     if (built.kind !== "system") return expect.unreachable("Next bounds the sets");
-    const { images } = symmetryOf(problem.program, built.system, most);
+    const { images } = symmetryOf(problem.program, built.system, limit);
     const result = await new Ic3(built.system, { images, stop: () => Promise.resolve(false) }).run();
     if (result.kind !== "proved") return expect.unreachable(`the invariant holds, and not: ${result.kind}`);
     const needed = new Minimizer(built.system, () => true).minimize(result.cubes.map((c) => [c]));
@@ -52,7 +53,7 @@ describe("IC3 with symmetry", () => {
   });
 });
 
-test.each([0, 3, 300])("a certificate that is written in a hurry, after %i questions, is right", async (most) => {
+test.each([0, 3, 300])("a certificate is valid if time runs out after %i queries", async (limit) => {
   const { problem, recheck } = provingOf(library, config);
   const { program } = problem;
   const built = await buildSystem(createMachine(program, "bits", {}, null), problem, () => false);
@@ -61,7 +62,7 @@ test.each([0, 3, 300])("a certificate that is written in a hurry, after %i quest
   const symmetry = symmetryOf(program, system);
   const result = await new Ic3(system, { images: symmetry.images, stop: () => Promise.resolve(false) }).run();
   if (result.kind !== "proved") return expect.unreachable(`the invariant holds, and not: ${result.kind}`);
-  let asked = 0;
+  let queries = 0;
   const text = certificate({
     program,
     variables: program.variables,
@@ -71,7 +72,7 @@ test.each([0, 3, 300])("a certificate that is written in a hurry, after %i quest
     symmetry,
     lemmas: [],
     isReadable: true,
-    hasTime: () => asked++ < most,
+    hasTime: () => queries++ < limit,
     definitions: [],
     named: [],
     taken: new Set([...program.definitions, ...program.variables].map((d) => d.name)),
@@ -82,7 +83,7 @@ test.each([0, 3, 300])("a certificate that is written in a hurry, after %i quest
   expect((await recheck(text)).proved).toBe(true);
 });
 
-/** The conjuncts of the certificate after the shape of the variables, each on one line. */
+/** Returns the conjuncts of the certificate that follow `Shape`, each on one line. */
 async function clausesOf(spec: string, constants: string): Promise<readonly string[]> {
   const {
     details: { certificate },

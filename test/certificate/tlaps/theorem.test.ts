@@ -1,3 +1,4 @@
+// The TLAPS proofs that Talus writes. They are parsed here, but not checked by TLAPS.
 import { expect, test } from "vitest";
 import type { Answer } from "../../../src/answer/index.ts";
 import { filesOf } from "../../../src/api/report/index.ts";
@@ -37,7 +38,7 @@ CONSTANTS Node = {n1, n2, n3}
 None = None`;
 const texts = { "Election.tla": spec, "Election.cfg": config };
 
-/** The module with the proof, after its text was read as a spec without an error. */
+/** Returns the text of the proof module, after checking that it parses without errors. */
 function theoremIn(answer: Answer): string | undefined {
   const files = filesOf(answer, new Date(0), new Date(0));
   const found = files.find(({ name }) => name.endsWith("_theorem.tla"));
@@ -48,19 +49,19 @@ function theoremIn(answer: Answer): string | undefined {
   return found.text;
 }
 
-test("an inductive invariant for any number of nodes has a proof for TLAPS", async () => {
+test("a given inductive invariant for any number of nodes gets a TLAPS proof", async () => {
   const answer = await induct(readModel({ spec: "Election.tla" }, memoryHost(texts)), { candidate: ["Inv"] });
   await expect(theoremIn(answer)).toMatchFileSnapshot("golden/Election_theorem.tla");
 });
 
-test("so has one that was found", async () => {
+test("an inferred invariant gets a TLAPS proof", async () => {
   const answer = await prove(readModel({ spec: "Election.tla" }, memoryHost(texts)));
   const text = theoremIn(answer);
   expect(text).toContain("EXTENDS Election_proof, TLAPS");
   expect(text).toContain("THEOREM Spec => []OneLeader");
 });
 
-test("so has an algorithm in PlusCal", async () => {
+test("a PlusCal algorithm gets a TLAPS proof", async () => {
   const algorithm = `---- MODULE Mutex ----
 CONSTANT Proc
 (* --algorithm Mutex
@@ -79,7 +80,7 @@ Types == lock \\in BOOLEAN /\\ pc \\in [Proc -> {"enter", "leave"}]
   expect(answer.details.theorem?.text).toContain("ASSUME NEW self \\in Proc, enter(self)\n");
 });
 
-test("its bound variables have names that the spec does not use", async () => {
+test("the proof's bound variables do not clash with the spec's names", async () => {
   const lock = `---- MODULE Lock ----
 EXTENDS FiniteSets, Naturals
 CONSTANT q
@@ -99,7 +100,7 @@ Mutex == Cardinality(x) <= 1
   expect(diagnostics.filter((d) => d.severity === "error")).toEqual([]);
 });
 
-test("behind an instance it has the names of the root module", async () => {
+test("behind an instance, the proof uses the names of the root module", async () => {
   const root = `---- MODULE Root ----
 CONSTANTS Member, None
 VARIABLES n, chosen

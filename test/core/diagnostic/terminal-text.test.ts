@@ -14,14 +14,14 @@ test.each([
   expect(JSON.parse(visible(JSON.stringify(text)))).toBe(text);
 });
 
-test("colours are Talus's own, also inside each other", () => {
+test("Talus's own colours are kept, also when nested", () => {
   const paint = paintFor(true);
   const text = paint.strong(`a ${paint.error("b\u001b[32m")} c`);
   expect(terminalText(text, true)).toBe("\u001b[1ma \u001b[1;31mb\\u001b[32m\u001b[0m\u001b[1m c\u001b[0m");
   expect(terminalText(text, false)).toBe("a b\\u001b[32m c");
 });
 
-test("no string of a spec looks like a colour", () => {
+test("a string from a spec cannot forge a colour", () => {
   const forged = paintFor(true).good("No error");
   expect(terminalText(printString(forged), true)).toMatch(/^"\\ud80\dNo error\\ud80\d"$/);
 });

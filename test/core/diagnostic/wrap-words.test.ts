@@ -12,7 +12,7 @@ test.each<readonly [what: string, text: string, width: number, wrapped: string]>
   ["a line of signs", "==========", 4, "=========="],
 ])("%s", (_, text, width, wrapped) => expect(wrapWords(text, width)).toBe(wrapped));
 
-test("tones take no column", () => {
+test("colours have no width", () => {
   const text = `${paintFor(true).error("No error")} here`;
   expect(terminalText(wrapWords(text, 13), false)).toBe("No error here");
   expect(terminalText(wrapWords(text, 12), false)).toBe("No error\nhere");

@@ -4,7 +4,7 @@ import { reachable } from "../../../src/core/ir/reachable.ts";
 import { printExpr } from "../../frontend/lower/print-expr.ts";
 import { bodyOfE } from "./lowered-program.ts";
 
-/** An expression, and its direct parts. */
+/** An expression, and its direct subexpressions. */
 const rows: readonly (readonly [string, readonly string[]])[] = [
   ["1", []],
   ["x", []],
@@ -41,12 +41,12 @@ const rows: readonly (readonly [string, readonly string[]])[] = [
 
 const head = "EXTENDS Naturals\nVARIABLES x, y, z\nTwo(a, o(_)) == o(a)\n";
 
-test.each(rows)("the parts of %s", (text, expected) => {
+test.each(rows)("the children of %s", (text, expected) => {
   const { program, body } = bodyOfE(`${head}E == ${text}`);
   expect(children(body).map((part) => printExpr(program, part))).toEqual(expected);
 });
 
-test("all parts come once each, the outer ones first", () => {
+test("`reachable` visits each subexpression once, in preorder", () => {
   const { program, body } = bodyOfE(`${head}E == x = 1 /\\ \\A a \\in y : Two(a, LAMBDA b : b)`);
   expect([...reachable(body)].slice(1).map((part) => printExpr(program, part))).toEqual([
     "(x = 1)",

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { freeLocals } from "../../../src/core/ir/free-locals.ts";
 import { bodyOfE } from "./lowered-program.ts";
 
-/** The body of an operator with the parameters p, q and o(_), and its free locals in their order. */
+/** The body of an operator with the parameters p, q and o(_), and its free locals in order of occurrence. */
 const rows: readonly (readonly [string, readonly string[]])[] = [
   ["1", []],
   ["x", []],
@@ -27,7 +27,7 @@ test.each(rows)("%s", (text, expected) => {
   expect([...freeLocals(body).values()].map((reference) => reference.name)).toEqual(expected);
 });
 
-test("what is bound outside of a part is free in it", () => {
+test("a name that is bound outside a subexpression is free in it", () => {
   const { body } = bodyOfE("E == {a \\in {1} : \\A b \\in {2} : a = b}");
   const inner = body.kind === "filter" ? body.body : body;
   expect([freeLocals(inner), freeLocals(body)].map((free) => free.size)).toEqual([1, 0]);

@@ -2,7 +2,7 @@ import { invariant } from "../../../src/base/invariant.ts";
 import type { Definition, Expr, Program } from "../../../src/core/ir/ir.ts";
 import { lowerTexts } from "../../frontend/lower/lower-text.ts";
 
-/** The program of one module's text, which must be without errors. */
+/** Lowers the text of one module, which must have no errors. */
 export function programOf(text: string): Program {
   const { lowered, diagnostics } = lowerTexts({ Root: text });
   const errors = diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message);
@@ -16,7 +16,7 @@ export function definitionOf(program: Program, name: string): Definition {
   return found;
 }
 
-/** The body of the last definition of the text, called E, and the program. */
+/** Lowers a module, and returns the program with the body of its definition E. */
 export function bodyOfE(text: string): { readonly program: Program; readonly body: Expr } {
   const program = programOf(text);
   return { program, body: definitionOf(program, "E").body };

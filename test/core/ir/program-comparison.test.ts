@@ -1,8 +1,10 @@
+// Comparing expressions of two programs, up to the names of definitions and bound variables.
 import { expect, test } from "vitest";
 import { ProgramComparison } from "../../../src/core/ir/program-comparison.ts";
 import { bodyOfE } from "./lowered-program.ts";
 
-/** "same", or the definition of the first text in which the two differ. */
+/** Compares the definitions E of two texts. Returns "same", or the definition of the first text in which they
+ *  differ. */
 function check(first: string, second: string): string {
   const [a, b] = [
     ["x, y", first],

@@ -1,3 +1,4 @@
+// Memoized reachability in the IR, also through recursive operators.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Argument, Program } from "../../../src/core/ir/ir.ts";
@@ -9,7 +10,7 @@ import { bodyOfE, definitionOf, programOf } from "./lowered-program.ts";
 
 const head = "EXTENDS Naturals\nVARIABLES x, y\n";
 
-/** Definitions, the last of them E; does E depend on the next state, and which variables does it mention? */
+/** Each row has definitions that end with E, whether E mentions a prime, and the variables that it mentions. */
 const rows: readonly (readonly [string, boolean, readonly string[]])[] = [
   ["E == x = 1", false, ["x"]],
   ["E == x' = y", true, ["x", "y"]],
@@ -29,8 +30,8 @@ test.each(rows)("%s", (text, primed, variables) => {
   expect([...mentionedVariables(program, body)].map((id) => program.variables[id].name)).toEqual(variables);
 });
 
-/** Two operators that call each other. Only A primes x, after its call of B; so the search comes from A to B and back
- *  before it knows, and B's call of A must not be remembered as reaching nothing. */
+/** Two mutually recursive operators. Only A primes x, after its call of B. The search therefore returns to A before it
+ *  finds the prime, and must not cache B's call of A as reaching nothing. */
 const twoOperators = `${head}RECURSIVE A(_), B(_)
 A(n) == IF n = 0 THEN TRUE ELSE B(n - 1) /\\ x' = n
 B(n) == n = 0 \\/ (A(n - 1) /\\ y = n)
@@ -41,7 +42,7 @@ test.each([
   ["A", "B", "C", "D"],
   ["D", "C", "B", "A"],
   ["B", "A", "D", "C"],
-])("recursion through two operators, asked in the order %s, %s, %s, %s", (...order) => {
+])("mutual recursion, queried in the order %s, %s, %s, %s", (...order) => {
   const program = programOf(twoOperators);
   const answers = new Map(order.map((name) => [name, mentionsPrime(program, definitionOf(program, name).body)]));
   expect(["A", "B", "C", "D"].map((name) => answers.get(name))).toEqual([true, true, true, false]);
@@ -49,7 +50,7 @@ test.each([
   expect(call !== undefined && mentionsPrime(program, call)).toBe(true);
 });
 
-test("an expression is looked at once, whatever is asked", () => {
+test("each expression is visited once across all queries", () => {
   const program = programOf(twoOperators);
   const seen: Argument[] = [];
   const isAbsent = reaches((e) => {
@@ -61,7 +62,7 @@ test("an expression is looked at once, whatever is asked", () => {
   expect(seen.length).toBe(new Set(seen).size);
 });
 
-test("the way on can be told: through the branches of an IF only", () => {
+test("the caller chooses the edges: only the branches of an IF", () => {
   const { program, body } = bodyOfE("VARIABLE x\nE == IF x = 1 THEN 2 ELSE IF TRUE THEN 3 ELSE 4");
   const next = (e: Argument): readonly Argument[] => (e.kind === "if" ? [e.then, e.else] : []);
   const mayBe = (value: number): boolean =>
@@ -69,7 +70,7 @@ test("the way on can be told: through the branches of an IF only", () => {
   expect([1, 2, 3, 4].map(mayBe)).toEqual([false, true, true, true]);
 });
 
-/** Operators that call one another at random; some prime x. Compared with a search that remembers nothing. */
+/** Operators call one another at random, and some prime x. The oracle is a search without memoization. */
 test("random calls", () => {
   const operator = fc.record({ calls: fc.array(fc.nat(7), { maxLength: 3 }), primes: fc.nat(5), last: fc.boolean() });
   const plain = (program: Program, e: Argument): boolean =>

@@ -16,7 +16,7 @@ test.each([
   ["n = 1 /\\ m = 1", "m = 1 /\\ n = 1", false],
   ["[a |-> n, b |-> m] = n", "[a |-> n, c |-> m] = n", false],
   ["One = n", "Two = n", false],
-])("%s and %s: the same is %s", (one, other, expected) => {
+])("%s and %s are the same: %s", (one, other, expected) => {
   const program = programOf(
     `---- MODULE Root ----\nEXTENDS Naturals\nVARIABLES n, m\nOne == 1\nTwo == 1\nA == ${one}\nB == ${other}\n====`,
   );

@@ -1,3 +1,4 @@
+// Written traces can be read and replayed.
 import { expect, test } from "vitest";
 import { exitCodeOf, explore, filesOf, memoryHost, readModel, replay, toJson } from "../../../src/index.ts";
 import { type Files, module } from "../../apps/cli/talus.ts";

@@ -1,3 +1,4 @@
+// The compact form of traces.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { packTrace, printTrace, type Trace, unpackTrace } from "../../../src/core/trace/index.ts";
@@ -5,8 +6,8 @@ import { equalValues } from "../../../src/core/value/index.ts";
 import type { Value } from "../../../src/core/value/value.ts";
 import { action, map, model, record, set, traceOf, tuple } from "./values.ts";
 
-/** The trace after its way through a file. */
-const again = (trace: Trace): Trace => unpackTrace(JSON.parse(JSON.stringify(packTrace(trace))));
+/** Packs a trace, passes it through JSON, and unpacks it. */
+const roundTrip = (trace: Trace): Trace => unpackTrace(JSON.parse(JSON.stringify(packTrace(trace))));
 
 const scalar = fc.oneof(fc.integer(), fc.bigInt(), fc.string(), fc.boolean(), fc.constantFrom("a", "b").map(model));
 const { value } = fc.letrec<{ value: Value }>((tie) => ({
@@ -19,11 +20,11 @@ const { value } = fc.letrec<{ value: Value }>((tie) => ({
   ),
 }));
 
-test("a packed trace is the same trace", () => {
+test("packing and unpacking preserves a trace", () => {
   fc.assert(
     fc.property(fc.array(value, { minLength: 1, maxLength: 6 }), (values) => {
       const trace = traceOf(...values);
-      const read = again(trace);
+      const read = roundTrip(trace);
       expect(read.states.every((s, i) => equalValues(s.values[0], trace.states[i].values[0]))).toBe(true);
       const options = { color: false, sources: new Map() };
       expect(printTrace(read, options)).toBe(printTrace(trace, options));
@@ -42,10 +43,10 @@ test("actions and loops are kept", () => {
     loop: 0,
     back: action("Reset", span),
   };
-  expect(again(trace)).toEqual(trace);
+  expect(roundTrip(trace)).toEqual(trace);
 });
 
-test("300 steps that each change one of 2,000 messages take little more room than one state", () => {
+test("300 steps that each change one of 2,000 messages take little more space than one state", () => {
   const message = (i: number, round: number): Value => record({ type: "vote", from: `s${i}`, round });
   const states = Array.from({ length: 300 }, (_, step) =>
     tuple(...Array.from({ length: 2000 }, (_, i) => message(i, i === step ? 1 : 0))),

@@ -1,3 +1,4 @@
+// A printed trace shows what each step changes.
 import { expect, test } from "vitest";
 import { printChanges, type Trace } from "../../../src/core/trace/index.ts";
 import type { Value } from "../../../src/core/value/value.ts";
@@ -16,7 +17,7 @@ const other = message("Request", 1, entries[0]);
 interface Case {
   readonly title: string;
   readonly states: readonly [Value, Value];
-  /** What stands under the second state. */
+  /** The lines printed under the second state. */
   readonly lines: readonly string[];
   readonly width?: number;
 }
@@ -94,7 +95,7 @@ test.each<Case>([
   expect(second).toBe(lines.map((line) => `  ${line}\n`).join(""));
 });
 
-test("a message that moves is whole once", () => {
+test("a message that moves is printed in full only once", () => {
   const trace: Trace = {
     variables: ["network", "outbox", "a", "b", "c"],
     states: [

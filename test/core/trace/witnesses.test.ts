@@ -1,3 +1,4 @@
+// Traces record the choices that their states do not show, so that they can be replayed.
 import { expect, test } from "vitest";
 import { reviveTrace, toItf } from "../../../src/core/trace/index.ts";
 import { check, memoryHost, type Model, readModel, replay, simulate } from "../../../src/index.ts";

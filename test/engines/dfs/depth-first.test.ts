@@ -1,3 +1,4 @@
+// The verdicts of depth-first search, compared with the bounded search.
 import { expect, test } from "vitest";
 import { headline } from "../../../src/answer/headline.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -9,10 +10,10 @@ const spec = (...lines: readonly string[]): string =>
   ["---- MODULE Spec ----", "EXTENDS Integers, Sequences, TLC", "VARIABLE x", ...lines, "===="].join("\n");
 const counter = ["Init == x = 0", "Next == x < 9 /\\ x' = x + 1"];
 
-test.each<readonly [what: string, text: string, config: string, length: number, said: string]>([
+test.each<readonly [what: string, text: string, config: string, length: number, expected: string]>([
   ["an invariant", spec(...counter, "Inv == x < 7"), "INVARIANT Inv", 100, "Invariant Inv is violated after 7 steps."],
   [
-    "a property of steps",
+    "an action property",
     spec(...counter, "Up == [][x < 5]_x"),
     "PROPERTY Up",
     100,
@@ -50,7 +51,7 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     "Property Early is violated by step 3.",
   ],
   [
-    "the same in a constraint on steps",
+    "the same in an action constraint",
     spec(...counter, 'Early == TLCGet("level") < 3', "Inv == x < 4"),
     "INVARIANT Inv\nACTION_CONSTRAINT Early",
     100,
@@ -63,9 +64,9 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     100,
     "No error in any reachable state: each is reached within 2 steps. States were deduplicated by VIEW Third.",
   ],
-  // the longer way to 3 comes first, and its bound hides nothing that the shorter one leads to
+  // the longer path to 3 is found first; the bound that cuts it must not hide what the shorter one reaches
   [
-    "a shorter way",
+    "a shorter path",
     spec(
       "Init == x = 0",
       "Next == (x < 6 /\\ x' = x + 1) \\/ (x = 0 /\\ x' = 10) \\/ (x = 10 /\\ x' = 3)",
@@ -75,10 +76,10 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     4,
     "Invariant Inv is violated after 4 steps.",
   ],
-])("%s", async (_, text, config, length, said) => {
+])("%s", async (_, text, config, length, expected) => {
   const host = memoryHost({ "Spec.tla": text, "Spec.cfg": `INIT Init\nNEXT Next\n${config}\n` });
   const model = readModel({ spec: "Spec.tla" }, host);
-  expect(headline((await dfs(model, { length })).verdict)).toBe(said);
+  expect(headline((await dfs(model, { length })).verdict)).toBe(expected);
   const other = await bounded(model, { length: Math.min(length, 10) });
   expect(other.verdict.kind).toBe((await dfs(model, { length })).verdict.kind);
 });

@@ -1,3 +1,4 @@
+// Parallel IC3: searches that share clauses through a log.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Circuit } from "../../../src/engines/ic3/circuit.ts";
@@ -26,10 +27,10 @@ const never = (): Promise<boolean> => Promise.resolve(false);
 
 let epoch = 0;
 
-/** A clock by which every entry is visible at once. */
+/** A clock that makes every log entry visible immediately. */
 const clockOf = (thread: number, threads: number) => ({ thread, threads, now: () => epoch++, horizon: Infinity });
 
-/** Several searches that take turns in this thread, so that each learns from the others at many points. */
+/** Interleaves several searches in this thread, so that they exchange clauses often. Returns their results. */
 async function takeTurns(system: Circuit, { images }: Symmetry, searches: number): Promise<readonly string[]> {
   const { memory } = new ClauseLog(clockOf(0, searches));
   return Promise.all(
@@ -44,11 +45,11 @@ async function takeTurns(system: Circuit, { images }: Symmetry, searches: number
 
 const runs = isNightly ? 2000 : 60;
 
-test("searches that share their clauses come to the same end on random specs", async () => {
-  const ends: Record<string, number> = {};
+test("searches that share clauses have the result of a single search on random specs", async () => {
+  const resultCounts: Record<string, number> = {};
   await fc.assert(
-    fc.asyncProperty(specArbitrary(), fc.integer({ min: 1, max: 5 }), async (text, most) => {
-      const spec = text.replace(/====$/, `Within == x + y <= ${most}\n====\n`);
+    fc.asyncProperty(specArbitrary(), fc.integer({ min: 1, max: 5 }), async (text, bound) => {
+      const spec = text.replace(/====$/, `Within == x + y <= ${bound}\n====\n`);
       const config =
         "INIT Init\nNEXT Next\nINVARIANT Within\nCONSTANTS P = {p1, p2}\n N = N\nCHECK_DEADLOCK FALSE\nCONSTRAINT Bound\n";
       const problem = problemOf(spec, config);
@@ -58,12 +59,12 @@ test("searches that share their clauses come to the same end on random specs", a
       const alone = await new Ic3(system, { images: symmetry.images, stop: never }).run();
       const together = await takeTurns(system, symmetry, 3);
       expect(together, spec).toEqual(together.map(() => alone.kind));
-      ends[alone.kind] = (ends[alone.kind] ?? 0) + 1;
+      resultCounts[alone.kind] = (resultCounts[alone.kind] ?? 0) + 1;
     }),
     { numRuns: runs },
   );
-  expect(ends.proved).toBeGreaterThan(runs / 2);
-  expect(ends.reachable).toBeGreaterThan(0);
+  expect(resultCounts.proved).toBeGreaterThan(runs / 2);
+  expect(resultCounts.reachable).toBeGreaterThan(0);
 }, 600_000);
 
 const ring = (size: number, goal: string): Problem =>
@@ -98,10 +99,10 @@ test.each([
   }
 });
 
-test("the result of another thread ends the search of this one", async () => {
+test("a result from another thread ends this thread's search", async () => {
   const system = await systemOf(ring(5, "Alone"));
   if (system === null) return expect.unreachable("Next bounds the variables");
-  // this thread pays dearly for each step
+  // each step of this thread is charged much work
   let last: unknown;
   const stop = async (progress: unknown): Promise<boolean> => {
     if (progress !== last) spendSeconds(0.1);
@@ -147,7 +148,7 @@ test("a thread that crashes fails the search", async () => {
   await expect(searchTogether(system, broken, { workers: 2, secondsAlone: 0, stop })).rejects.toThrow(/null/);
 });
 
-test("the log has whole entries of others, in their order, until it is full", () => {
+test("the log delivers the other threads' entries complete and in order, until it is full", () => {
   const first = new ClauseLog(clockOf(0, 2), new SharedArrayBuffer(4 * 80));
   const second = new ClauseLog(clockOf(1, 2), first.memory);
   const cubes = [[bitLiteral(3, true)], [bitLiteral(4, false), bitLiteral(7, true)]];

@@ -1,7 +1,8 @@
+// `prove` on specs whose finite domains contain unreachable states that cannot be evaluated.
 import { expect, test } from "vitest";
 import { provingOf } from "./prove-text.ts";
 
-/** The verdict of `prove`, with the reason of one that is unknown, and the conjuncts of the invariant about `p`. */
+/** Returns the verdict of `prove`, with the reason if it is unknown, and the certificate's conjuncts about `p`. */
 async function check(
   definitions: readonly string[],
   next: string,
@@ -26,7 +27,7 @@ async function check(
   };
 }
 
-// each place names the next one, and two states together would have a cycle
+// p is a linked list; mixing the values of two reachable states gives a cycle
 const list = [
   "Init == p = <<2, 3, 0>>",
   "RECURSIVE End(_)",

@@ -1,3 +1,4 @@
+// Coverage-guided random search.
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { dfs } from "../../../src/api/dfs.ts";
@@ -194,7 +195,7 @@ test.each([1, 2, 3])("variables with too many values guide the search by their s
   expect((await search(queues, { seed, walks: 5000, minimize: "none" })).verdict.kind).toBe("violated");
 });
 
-test("a full archive gives up its largest groups", () => {
+test("a full archive evicts its largest groups", () => {
   const archive = new Archive(100);
   archive.visit(0, 0, 0, { depth: 1 });
   for (let key = 0; key < 5000; key++) archive.visit(0, 1 + (key % 5), key, { depth: 2 });

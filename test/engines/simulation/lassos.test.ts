@@ -1,3 +1,4 @@
+// Counterexamples and lassos are minimized.
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";

@@ -1,3 +1,4 @@
+// Simulation that goes on after its first error.
 import { describe, expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { toJson } from "../../../src/api/report/index.ts";

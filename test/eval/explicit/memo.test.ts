@@ -1,3 +1,4 @@
+// Memoization in the explicit evaluator saves work, and changes no value, error or effect.
 import { expect, test } from "vitest";
 import { makeSet, makeTuple } from "../../../src/core/value/construct.ts";
 import { hashValue } from "../../../src/core/value/hash.ts";

@@ -1,3 +1,4 @@
+// The first-order encoding with arithmetic proves true claims, and not similar false ones.
 import { afterAll, expect, test } from "vitest";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
 import { SizeQuestions } from "../../../src/eval/first-order/size-questions.ts";

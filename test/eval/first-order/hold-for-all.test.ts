@@ -1,3 +1,4 @@
+// Parameterized verification: invariants that are inductive for sets of any size.
 import { afterAll, expect, test } from "vitest";
 import { freeSets } from "../../../src/eval/first-order/free-sets.ts";
 import { holdForAll } from "../../../src/eval/first-order/hold-for-all.ts";
@@ -19,8 +20,9 @@ CONSTANTS Node = {n1, n2, n3}
   First = n1
 `;
 
-/** What is said of a model over the sets Node and Value, with a relation, a map and messages. */
-async function answer(next: string, clause: string, lines: string): Promise<string> {
+/** Tries to prove `clause` inductive for any size of Node and Value, in a model with a set, a map and messages. Returns
+ *  "holds" with the generalized quorums, or the reason for the failure. */
+async function proveForAnySize(next: string, clause: string, lines: string): Promise<string> {
   const text = `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets, TLC
 CONSTANTS Node, Value, Quorum, None, First
@@ -42,25 +44,35 @@ Inv == /\\ in \\in SUBSET Node /\\ map \\in [Node -> Value \\union {None}] /\\ s
   return found.kind === "holds" ? ["holds", ...found.quorums].join(" ") : found.reason;
 }
 
-const mayStop = "CHECK_DEADLOCK FALSE";
+const noDeadlockCheck = "CHECK_DEADLOCK FALSE";
 test.each([
-  ["Set", "\\A m \\in sent : map[m.by] # None", mayStop, "holds"],
-  ["Set", "\\A n \\in Node : map[n] = None \\/ [is |-> map[n], by |-> n] \\in sent", mayStop, "holds"],
-  ["Set", "\\A m \\in sent : map[m.by] = m.is", mayStop, "Set => Inv.4 was not proved"],
-  ["Join", "Cardinality(in) <= 3", mayStop, "Join => Inv.4 was not proved"],
-  ["Join", "First \\in Node", mayStop, "holds"],
-  ["Join", "\\A n \\in in : n # First", mayStop, "Join => Inv.4 was not proved"],
-  // quorums that are listed, counted, too small, and not always there
-  ["Join", "\\A P, Q \\in Quorum : P \\intersect Q # {}", mayStop, "holds Quorum"],
-  ["Join", "\\A P, Q \\in Majority : \\E n \\in P : n \\in Q", mayStop, "holds"],
-  ["Join", "\\A P, Q \\in Half : P \\intersect Q # {}", mayStop, "Init => Inv was not proved"],
-  ["Join", "\\E Q \\in Three : TRUE", mayStop, "the quorums may not be a non-empty family closed under supersets"],
+  ["Set", "\\A m \\in sent : map[m.by] # None", noDeadlockCheck, "holds"],
+  ["Set", "\\A n \\in Node : map[n] = None \\/ [is |-> map[n], by |-> n] \\in sent", noDeadlockCheck, "holds"],
+  ["Set", "\\A m \\in sent : map[m.by] = m.is", noDeadlockCheck, "Set => Inv.4 was not proved"],
+  ["Join", "Cardinality(in) <= 3", noDeadlockCheck, "Join => Inv.4 was not proved"],
+  ["Join", "First \\in Node", noDeadlockCheck, "holds"],
+  ["Join", "\\A n \\in in : n # First", noDeadlockCheck, "Join => Inv.4 was not proved"],
+  // quorums that are listed, defined by size, too small, or missing for some sizes
+  ["Join", "\\A P, Q \\in Quorum : P \\intersect Q # {}", noDeadlockCheck, "holds Quorum"],
+  ["Join", "\\A P, Q \\in Majority : \\E n \\in P : n \\in Q", noDeadlockCheck, "holds"],
+  ["Join", "\\A P, Q \\in Half : P \\intersect Q # {}", noDeadlockCheck, "Init => Inv was not proved"],
+  [
+    "Join",
+    "\\E Q \\in Three : TRUE",
+    noDeadlockCheck,
+    "the quorums may not be a non-empty family closed under supersets",
+  ],
   // a set as a quorum
-  ["Join", "Cardinality(in) * 2 > Cardinality(Node) => \\A Q \\in Majority : Q \\intersect in # {}", mayStop, "holds"],
-  ["Join", "Cardinality(Node) >= 2 * Cardinality(in) \\/ in # {}", mayStop, "holds"],
-  ["Join", "Cardinality(in) * 2 <= Cardinality(Node)", mayStop, "Join => Inv.4 was not proved"],
-  // no step: a function outside of its domain, a state without a successor
-  ["Join /\\ map[None] = None", "TRUE", mayStop, "Next => Inv.1 was not proved"],
+  [
+    "Join",
+    "Cardinality(in) * 2 > Cardinality(Node) => \\A Q \\in Majority : Q \\intersect in # {}",
+    noDeadlockCheck,
+    "holds",
+  ],
+  ["Join", "Cardinality(Node) >= 2 * Cardinality(in) \\/ in # {}", noDeadlockCheck, "holds"],
+  ["Join", "Cardinality(in) * 2 <= Cardinality(Node)", noDeadlockCheck, "Join => Inv.4 was not proved"],
+  // an application outside the domain, and deadlocks
+  ["Join /\\ map[None] = None", "TRUE", noDeadlockCheck, "Next => Inv.1 was not proved"],
   [
     "\\E n \\in Node : n \\notin in /\\ in' = in \\union {n} /\\ UNCHANGED <<map, sent>>",
     "TRUE",
@@ -68,17 +80,17 @@ test.each([
     "that there is a successor was not proved",
   ],
   ["\\E S \\in SUBSET Node : S # in /\\ in' = S /\\ UNCHANGED <<map, sent>>", "TRUE", "", "holds"],
-  // no counterpart in the logic
-  ["Join", "(CHOOSE n \\in Node : TRUE) \\notin in", mayStop, "choose depends on the number of elements"],
+  // not expressible in first-order logic
+  ["Join", "(CHOOSE n \\in Node : TRUE) \\notin in", noDeadlockCheck, "choose depends on the number of elements"],
   [
     "Join",
     "Cardinality(in) + Cardinality(sent) < Cardinality(Node)",
-    mayStop,
+    noDeadlockCheck,
     "Cardinality depends on the number of elements",
   ],
-  ["Join", "TRUE", `${mayStop}\nCONSTRAINT Inv`, "the search is restricted"],
+  ["Join", "TRUE", `${noDeadlockCheck}\nCONSTRAINT Inv`, "the search is restricted"],
 ])("%s preserves %s (%s): %s", async (next, clause, lines, expected) => {
-  expect(await answer(next, clause, lines)).toBe(expected);
+  expect(await proveForAnySize(next, clause, lines)).toBe(expected);
 });
 
 test("the solver's input does not depend on the name of a set", async () => {

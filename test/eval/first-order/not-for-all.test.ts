@@ -1,3 +1,4 @@
+// Parameterized verification does not generalize claims that depend on the size or the elements of a set.
 import { afterAll, expect, test } from "vitest";
 import { freeSets } from "../../../src/eval/first-order/free-sets.ts";
 import { holdForAll } from "../../../src/eval/first-order/hold-for-all.ts";
@@ -9,9 +10,9 @@ import { problemOf } from "../../fuzz/problem-of.ts";
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(() => solver.dispose());
 
-/** What is said of a model in which nodes join, and may do something else once there are four. Node has three elements
- *  in the configuration, so all of its invariants hold there. */
-async function answer(definitions: string, config: string): Promise<string> {
+/** Returns the sets that can be resized, and the result of the proof. Nodes join, and may take further steps once there
+ *  are four. The configuration has three nodes, so all invariants hold there. */
+async function proveForAnySize(definitions: string, config: string): Promise<string> {
   const text = `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets
 CONSTANTS Node, Other
@@ -93,7 +94,7 @@ test.each([
     "Node: values of different kinds are compared",
   ],
 ])("%s", async (_, definitions, config, expected) => {
-  expect(await answer(definitions, config)).toBe(expected);
+  expect(await proveForAnySize(definitions, config)).toBe(expected);
 });
 
 // steps that only four nodes can take
@@ -130,5 +131,5 @@ test.each([
   ],
 ])("%s", async (_, step, reason) => {
   const definitions = `Next == Join \\/ (AreFour /\\ ${step})\nInv == Types`;
-  expect(await answer(definitions, `${nodes}CONSTANT Other = 0`)).toBe(`Node: ${reason}`);
+  expect(await proveForAnySize(definitions, `${nodes}CONSTANT Other = 0`)).toBe(`Node: ${reason}`);
 });

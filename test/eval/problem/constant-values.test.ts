@@ -1,3 +1,4 @@
+// Constant expressions that are too large to encode are evaluated explicitly.
 import { expect, test } from "vitest";
 import { constantValues } from "../../../src/eval/problem/constant-values.ts";
 import { printValue } from "../../../src/core/value/print.ts";
@@ -27,8 +28,8 @@ test.each([
     moduleOf([`E == ${text}`, "Init == x = 1", "Next == x' = 1"]),
     "INIT Init\nNEXT Next\n",
   );
-  const asked = program.definitions.find((d) => d.name === "E") ?? expect.unreachable("E is defined");
-  const value = constantValues(program)(asked.body);
+  const definition = program.definitions.find((d) => d.name === "E") ?? expect.unreachable("E is defined");
+  const value = constantValues(program)(definition.body);
   expect(value === null ? null : printValue(value)).toBe(expected);
 });
 
@@ -39,7 +40,7 @@ test.each([
   [["RECURSIVE Sum(_)", "Sum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)", "Inv == x + Sum(600) < 180302"], "violated"],
   [[`Inv == x < 3 /\\ \\E f \\in ${many} : f[8] = 4`], "holds"],
   [[`Inv == \\E f \\in ${many} : f[8] = x + 1`], "unknown"], // depends on the state
-])("check takes what is constant and too large: %j", async (definitions, expected) => {
+])("the bounded search evaluates large constant expressions: %j", async (definitions, expected) => {
   const text = moduleOf([...definitions, "Init == x = 1", "Next == x' = 3 - x"]);
   const model = readModel({ spec: "Spec.tla", invariants: ["Inv"] }, memoryHost({ "Spec.tla": text }));
   expect((await bounded(model, { length: 2 })).verdict.kind).toBe(expected);

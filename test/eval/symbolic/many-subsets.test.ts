@@ -1,3 +1,4 @@
+// Symbolic choices from sets with too many subsets to enumerate.
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
@@ -6,8 +7,8 @@ import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { createMachine, initialStep, nextStep } from "../../../src/eval/symbolic/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
-/** Invariants about the subsets of `s`, which has one more element of 1..9 after each step, and the number of steps after
- *  which they are violated or fail; null: never. */
+/** Invariants about the subsets of `s`, which gains an element of 1..9 in each step. Each has the number of steps to
+ *  its violation or evaluation error; null if there is none. */
 const invariants: readonly (readonly [invariant: string, steps: number | null])[] = [
   ["~\\E T \\in {T \\in SUBSET s : 2 \\in T} : Cardinality(T) = 2", 2],
   ["\\A T \\in {T \\in SUBSET s : Cardinality(T) = 3} : 1 \\in T", 3],
@@ -16,7 +17,7 @@ const invariants: readonly (readonly [invariant: string, steps: number | null])[
   ["\\E T \\in {T \\in SUBSET s : TRUE} : T = s /\\ (T # {} => 1 \\in T)", 1],
   ["~ENABLED (s' \\in SUBSET s /\\ Cardinality(s') = 2)", 2],
   ["~ENABLED (\\E T \\in SUBSET s : 4 \\notin T /\\ Cardinality(T) > 1 /\\ s' = T)", 2],
-  // an error in a set is met for every choice
+  // an error in the set occurs whichever element is chosen
   ["~\\E T \\in {T \\in SUBSET s : (CHOOSE e \\in {1} \\ s : TRUE) = 2} : TRUE", 1],
   ["~\\E T \\in {T \\in SUBSET s : Cardinality(T) > 7}, e \\in {CHOOSE e \\in {1} \\ s : TRUE} : e \\in T", 1],
   [
@@ -58,7 +59,7 @@ test.each(invariants)("%s", async (invariant, steps) => {
   expect(found).toEqual([steps, steps]);
 });
 
-test("the choices of different ways through a step are one value where these meet", () => {
+test("the choices on different branches of a step are merged into one value", () => {
   const lines = [
     "EXTENDS Integers",
     "VARIABLES a, b",

@@ -1,8 +1,9 @@
+// Actions with many branches do not blow up the symbolic encoding.
 import { expect, test } from "vitest";
 import { createMachine, initialStep, nextStep, type Step } from "../../../src/eval/symbolic/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
-/** The first step of a spec with variables a, b and c, and the number of terms that it takes. */
+/** Encodes the first step of a spec with the variables a, b and c. Returns it with the number of terms. */
 function firstStep(init: string, next: string): { readonly step: Step; readonly terms: number } {
   const lines = ["EXTENDS Integers, FiniteSets", "VARIABLES a, b, c", `Init == ${init}`, `Next == ${next}`];
   const text = `---- MODULE Spec ----\n${lines.join("\n")}\n====\n`;
@@ -13,13 +14,13 @@ function firstStep(init: string, next: string): { readonly step: Step; readonly 
   return { step, terms: machine.m.terms.size };
 }
 
-test("ways that are joined again and again keep one label for each action", () => {
+test("repeatedly merged branches keep one label per action", () => {
   const choices = ["a", "b", "c"].map((v) => `(\\E i \\in 1..40 : ${v}' = i)`).join(" /\\ ");
   const { step } = firstStep("a = 0 /\\ b = 0 /\\ c = 0", `(${choices}) \\/ UNCHANGED <<a, b, c>>`);
   expect(step.labels.length).toBeLessThan(100);
 });
 
-test("tests in Init after all variables have values part no ways", () => {
+test("conditions in Init do not branch once all variables have values", () => {
   const test = (i: number): string => `(${i + 1} \\notin a \\/ ${i + 2} \\in b \\/ Cardinality(a) > ${i})`;
   const disjunctions = Array.from({ length: 12 }, (_, i) => test(i));
   const init = ["a \\in SUBSET (1..13)", "b \\in SUBSET (1..13)", "c = 0", ...disjunctions].join(" /\\ ");

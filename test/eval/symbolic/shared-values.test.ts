@@ -1,5 +1,5 @@
-// Operators are evaluated once for the same arguments, see NOTE(shared). Some need more than that: the condition of the
-// use, or a parameter under ENABLED.
+// An operator is evaluated once for the same arguments; see NOTE(shared). Some results also depend on the path
+// condition of the call, or on a parameter under ENABLED.
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";

@@ -1,3 +1,4 @@
+// Recognizes a fairness condition whose action covers every step that changes the state.
 import { expect, test } from "vitest";
 import { Translator } from "../../../src/eval/temporal/translate.ts";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
@@ -29,7 +30,7 @@ test.each([
   ["Both", "WF_vars(Up)", "some"],
   ["Stay", "WF_vars(Stay)", "every"],
   ["Up", "WF_vars(Step(2))", "some"],
-  ["Up", "WF_vars(Up)", "some"], // not seen: parameters are in between
+  ["Up", "WF_vars(Up)", "some"], // not recognized, because the definition goes through a parameter
   ["Both", "WF_vars(Both /\\ x = 1)", "some"],
 ])("[][%s]_vars with %s: %s change is a step of the action", (next, fairness, expected) => {
   const { program, next: relation, fairness: conditions } = problemOf(spec(next, fairness), "SPECIFICATION Spec\n");

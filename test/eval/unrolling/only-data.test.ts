@@ -1,10 +1,11 @@
+// A bound variable that is used only as data is chosen symbolically, without a branch per element.
 import { expect, test } from "vitest";
 import { createMachine } from "../../../src/eval/unrolling/create-machine.ts";
 import { initialStep, nextStep } from "../../../src/eval/symbolic/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
-/** Actions, and in how many ways they are walked: once for each element, or once for all of them. */
-const actions: readonly (readonly [action: string, ways: number])[] = [
+/** Actions and their number of branches: one per element, or one in all. */
+const actions: readonly (readonly [action: string, branches: number])[] = [
   ["\\E v \\in 1..4 : x' = v /\\ f' = f", 1],
   ["\\E v \\in 1..4 : v > x /\\ x' = x + v /\\ f' = f", 1],
   ["\\E v \\in 1..4 : f[v] = 0 /\\ x' = v /\\ f' = f", 1],
@@ -20,7 +21,7 @@ const actions: readonly (readonly [action: string, ways: number])[] = [
   ["\\E r \\in {[n |-> 1], [n |-> 2]} : x' = r.n /\\ f' = f", 2],
 ];
 
-test.each(actions)("%s: %i", (action, ways) => {
+test.each(actions)("%s: %i", (action, branches) => {
   const spec = `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets
 VARIABLES x, f
@@ -33,5 +34,5 @@ Next == ${action}
   const { program, init, next } = problemOf(spec, "INIT Init\nNEXT Next\n");
   if (init === null || next === null) throw new Error("the spec has both");
   const machine = createMachine(program, "bits");
-  expect(nextStep(machine, next, initialStep(machine, init).state).labels).toHaveLength(ways);
+  expect(nextStep(machine, next, initialStep(machine, init).state).labels).toHaveLength(branches);
 });

@@ -1,7 +1,8 @@
+// `talus init` drafts a configuration from the way in which a spec uses its names.
 import { expect, test } from "vitest";
 import { configure, memoryHost, readModel } from "../../../src/index.ts";
 
-/** The lines of a new configuration that are not comments, after those of a module. */
+/** Returns the drafted configuration for a module with these lines, without comments. */
 async function check(lines: readonly string[]): Promise<readonly string[]> {
   const text = ["---- MODULE Spec ----", "EXTENDS Integers, Sequences, FiniteSets", ...lines, "===="].join("\n");
   const model = await readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": text }));
@@ -70,7 +71,7 @@ test.each<{ readonly title: string; readonly lines: readonly string[]; readonly 
   expect(await check(lines)).toEqual(config);
 });
 
-test("an ASSUME that the samples do not satisfy is pointed out", async () => {
+test("an ASSUME that the drafted values violate gets a warning", async () => {
   const text = "---- MODULE Spec ----\nEXTENDS Integers\nCONSTANT N\nASSUME N * N = 2\n====";
   const { warnings } = await configure(await readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": text })));
   expect(warnings.map(({ code, span }) => [code, text.slice(span.start, span.end)])).toEqual([["W720", "N * N = 2"]]);

@@ -1,3 +1,4 @@
+// Constants whose values a predicate chooses (`--cinit`).
 import { expect, test } from "vitest";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -8,7 +9,7 @@ import { induct } from "../../../src/api/induct.ts";
 import { prove } from "../../../src/portfolio/commands/prove.ts";
 import { simulate } from "../../../src/portfolio/commands/simulate.ts";
 
-/** What `check --cinit CInit` says of a spec without a config, or the codes of its errors. */
+/** Returns the result of `check --cinit CInit` on a spec without a config, or the error codes. */
 async function verdict(lines: readonly string[]): Promise<string> {
   const text = `---- MODULE Spec ----\nEXTENDS Integers\n${lines.join("\n")}\n====\n`;
   const model = readModel({ spec: "Spec.tla", constantInit: "CInit" }, memoryHost({ "Spec.tla": text }));
@@ -115,7 +116,7 @@ test.each<readonly [command: keyof typeof commands, invariant: string, expected:
   ["explore", "Bad", "violated 0 1 2 3"],
   ["simulate", "Bad", "violated 0 1 2 3"],
   ["dfs", "Bad", "violated 0 1 2 3"],
-  ["check", "Short", "violated 0 1 2"], // of the states so far
+  ["check", "Short", "violated 0 1 2"], // a trace invariant
 ])("%s lets CInit choose: %s", async (command, invariant, expected) => {
   const request = { spec: "Counter.tla", constantInit: "CInit", invariants: [invariant] };
   const { verdict: v } = await commands[command](readModel(request, memoryHost({ "Counter.tla": counter })));
@@ -127,8 +128,8 @@ test.each<readonly [command: keyof typeof commands, invariant: string, expected:
 
 test.each([
   ["Between", "proved"],
-  ["Small", "violated"], // 3, where the limit is 3
-])("induct knows what CInit says of the constants: %s", async (candidate, expected) => {
+  ["Small", "violated"], // n reaches 3 if Limit is 3
+])("induct assumes CInit: %s", async (candidate, expected) => {
   const request = { spec: "Counter.tla", constantInit: "CInit" };
   const model = readModel(request, memoryHost({ "Counter.tla": counter }));
   const answer = await induct(model, { candidate: [candidate], safety: ["Safe"] });

@@ -1,4 +1,4 @@
-// Gen with the integers that a spec writes: fewer to choose from, and the same answer.
+// Restricting the integers of `Gen` to those that occur in the spec does not change the verdict.
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -10,8 +10,8 @@ VARIABLE x
 Next == UNCHANGED x
 `;
 
-/** The kind of verdict, the solver that gave it, and what was not looked at. */
-async function ask(init: string, invariant: string): Promise<readonly string[]> {
+/** Returns the kind of verdict, the solver, and "integers" if the verdict excludes some integers. */
+async function check(init: string, invariant: string): Promise<readonly string[]> {
   const text = `${header}Init == ${init}\nInv == ${invariant}\n====\n`;
   const model = readModel({ spec: "Spec.tla", invariants: ["Inv"] }, memoryHost({ "Spec.tla": text }));
   const { verdict, solver } = await bounded(model, { length: 0 });
@@ -26,9 +26,9 @@ test.each([
   [pairs, "Cardinality(x) <= 3", "holds", "talus-sat"],
   [pairs, "<<3, -1>> \\notin x \\/ <<0, 1>> \\notin x", "violated", "talus-sat"],
   [pairs, "~ \\E p, q, r \\in x : Cardinality({p, q, r}) = 3", "violated", "talus-sat"],
-  // it does, and only others violate the invariant
+  // Init allows other integers, and only those violate the invariant
   ["x = Gen(2)", "\\A i \\in x : i \\in 0..3 \\/ i < 9", "violated", "z3-wasm"],
   ["x = Gen(2) /\\ \\A i \\in x : i > 1", "\\A i \\in x : i \\in 0..3 \\/ i < 9", "violated", "z3-wasm"],
 ])("%s: %s", async (init, invariant, verdict, solver) => {
-  expect(await ask(init, invariant)).toEqual([verdict, solver, ""]);
+  expect(await check(init, invariant)).toEqual([verdict, solver, ""]);
 });

@@ -1,3 +1,4 @@
+// Specs that read CSV and JSON files.
 import { expect, test } from "vitest";
 import { run } from "./project.ts";
 

@@ -1,3 +1,4 @@
+// The hints for common mistakes in a model.
 import { expect, test } from "vitest";
 import { readExpectations } from "../../../src/api/suite/read-expectations.ts";
 import { check } from "../../../src/index.ts";

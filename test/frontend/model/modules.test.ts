@@ -1,3 +1,4 @@
+// Finding and loading the modules of a model.
 import { expect, test } from "vitest";
 import { bundleHost, bundleOf } from "../../../src/api/jobs/bundle.ts";
 import { readModel } from "../../../src/index.ts";

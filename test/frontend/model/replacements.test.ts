@@ -1,3 +1,4 @@
+// Overrides in a configuration, also behind an INSTANCE.
 import { expect, test } from "vitest";
 import { behaviour, run } from "./project.ts";
 

@@ -1,3 +1,4 @@
+// Whether a module is loaded from its PlusCal algorithm or from the translation in its file.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
@@ -7,12 +8,13 @@ const lines = (...text: readonly string[]): string => text.join("\n");
 const module = (name: string, ...body: readonly string[]): string =>
   lines(`---- MODULE ${name} ----`, "EXTENDS Integers, Sequences, TLC", ...body, "====", "");
 
-/** The findings about a module Root, and the text of the file that its definition `name` has for its place. */
+/** Loads the module Root. Returns its diagnostic codes, and the source text at the location of the definition
+ *  `name`. */
 function check(text: string, name = "Go"): readonly string[] {
   const { loaded, diagnostics } = load("Root.tla", { read: (path) => (path === "Root.tla" ? text : null) });
   const unit = loaded?.root.units.find((one) => one.kind === "operator" && one.name.text === name);
-  const place = unit === undefined ? [] : [text.slice(unit.span.start, unit.span.end).replace(/\s+/g, " ")];
-  return [...diagnostics.map(({ code }) => code), ...place];
+  const source = unit === undefined ? [] : [text.slice(unit.span.start, unit.span.end).replace(/\s+/g, " ")];
+  return [...diagnostics.map(({ code }) => code), ...source];
 }
 
 const algorithm = lines(
@@ -57,7 +59,7 @@ test.each<[string, readonly string[], readonly string[]]>([
     [ofTranslation],
   ],
   [
-    "that is newer, as its user knows",
+    "that is newer, with the checksums turned off",
     [
       algorithm.replace("x + 1", "x + 2"),
       between(translation, " (chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)"),
@@ -65,16 +67,16 @@ test.each<[string, readonly string[], readonly string[]]>([
     [ofTranslation],
   ],
   ["beside variables of the module", [algorithm, "VARIABLE y", "Go == y = 1"], ["W206", "Go == y = 1"]],
-  ["beside variables, with a place for it", [algorithm, between(""), "VARIABLE y"], [ofAlgorithm]],
+  ["beside variables, with translation markers", [algorithm, between(""), "VARIABLE y"], [ofAlgorithm]],
   ["with a mistake", [algorithm.replace(":=", "=")], ["E158"]],
   ["with a mistake in an expression", [algorithm.replace("x + 1", "x + ")], ["E104"]],
-  ["that a text only speaks of", ["(* Put --algorithm before its name. *)", "Go == 1"], ["Go == 1"]],
+  ["that a comment only mentions", ["(* Put --algorithm before its name. *)", "Go == 1"], ["Go == 1"]],
 ])("an algorithm %s", (_, body, expected) => expect(check(module("Root", ...body))).toEqual(expected));
 
 test("an algorithm outside of the module", () =>
   expect(check(`${module("Root", "Go == 1")}\n${algorithm}`)).toEqual(["W209", "Go == 1"]));
 
-test("a translation with checksums: what was changed counts", () => {
+test("checksums tell whether the algorithm or the translation was edited", () => {
   const sample = new URL("../pluscal/samples/Transfers.tla", import.meta.url);
   const text = readFileSync(fileURLToPath(sample), "utf8").replaceAll("Transfers", "Root");
   const found = (changed: string): readonly string[] => check(changed, "Look").map((part) => part.slice(0, 12));

@@ -5,11 +5,11 @@ import { findAlgorithm, linesOf, translate } from "../../../src/frontend/pluscal
 
 const folder = fileURLToPath(new URL("samples/", import.meta.url));
 
-/** Definitions without layout and without comments. */
+/** Strips comments and white space. */
 const tokens = (text: string): string => text.replace(/\(\*.*?\*\)/g, "").replace(/\s+/g, "");
 
 // The translations and checksums in these files were written by the translator of TLA+ (pcal.trans 1.12).
-test.each(readdirSync(folder))("%s has the translation and the checksum that TLA+'s own translator wrote", (name) => {
+test.each(readdirSync(folder))("%s has the same translation and checksum as with pcal.trans", (name) => {
   const text = readFileSync(`${folder}${name}`, "utf8").replace(/\r\n/g, "\n");
   const found = findAlgorithm(text);
   if (found?.translation?.body == null) throw new Error("each sample has a translation");

@@ -1,3 +1,4 @@
+// Printing IR expressions as TLA+.
 import { expect, test } from "vitest";
 import { call, literal } from "../../../src/core/ir/build.ts";
 import type { Expr } from "../../../src/core/ir/ir.ts";

@@ -1,3 +1,4 @@
+// Random expressions survive printing and parsing.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Expr, Program } from "../../../src/core/ir/ir.ts";

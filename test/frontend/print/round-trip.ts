@@ -1,3 +1,4 @@
+// Prints IR as TLA+, parses it again, and compares the two.
 import { expect } from "vitest";
 import { noSpan as span } from "../../../src/base/span.ts";
 import { literal } from "../../../src/core/ir/build.ts";

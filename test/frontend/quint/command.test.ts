@@ -1,3 +1,4 @@
+// Quint specs on the command line.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -10,7 +10,7 @@ test.runIf(hasQuint).each([
   ["merged", ["error E291 Quint's compiler replaces 'h'"]],
   // both modules define `twice` alike, so merging it is harmless
   ["dropped", ["warning W290 the assumption '_'", "warning W290 the assumption 'isPositive'"]],
-])("what flattening loses of the module %s is reported", async (main, messages) => {
+])("definitions that flattening loses in the module %s are reported", async (main, messages) => {
   const { diagnostics } = await readModel({ spec, main }, diskHost());
   expect(diagnostics.map((one) => `${one.severity} ${one.code} ${one.message}`)).toEqual(
     messages.map((one) => expect.stringContaining(one)),

@@ -1,3 +1,4 @@
+// Warnings about comparisons that are never true, such as with a misspelled string.
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../src/api/diagnose.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -106,7 +107,7 @@ describe("a property that tests a missing string", () => {
   });
 });
 
-describe("silence", () => {
+describe("no warning", () => {
   test.each([
     ["a guard that this configuration never passes", '"idle"', 'x = "crashed"'],
     ["numbered names", '"phase1a"', 'x = "phase1b" \\/ x = "phase2a"'],
@@ -151,7 +152,7 @@ describe("silence", () => {
     ["INVARIANT", `ENABLED (x' = <<"idel">>)`],
     ["INVARIANT", `ENABLED (x' = <<"idle", 1>>)`],
     ["PROPERTY", `WF_x(x' = <<"idel">>)`],
-  ])("the assignment in %s %s is no test", (section, formula) => {
+  ])("the assignment in %s %s is not a comparison", (section, formula) => {
     expect(check(`Init == x = <<"idle">>\nNext == UNCHANGED x\nP == ${formula}`, `${section} P`)).toEqual([]);
   });
 

@@ -2,7 +2,7 @@ import fc from "fast-check";
 
 /** The choices that do not change a model's meaning. Lists have an entry for each definition, or for each check. */
 export interface Layout {
-  /** So many definitions move from the module Root to the module Base. */
+  /** The number of definitions that move from the module Root to the module Base. */
   readonly split: number;
   readonly link: "extends" | "instance" | "named instance";
   readonly isLinkLocal: boolean;

@@ -1,3 +1,4 @@
+// The verdict of a model does not depend on its layout: instances, LOCAL names, overrides and options.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -36,7 +37,8 @@ function errorOf({ verdict }: Checked): string {
   }
 }
 
-/** What an answer lacks to be the strongest one: a verdict, a certificate for a temporal property, or any size of Node. */
+/** Lists what keeps an answer from being the strongest one: a missing verdict, no certificate for a temporal property,
+ *  or no proof for any size of Node. */
 function gapsOf({ verdict }: Checked, hasNodes: boolean): readonly string[] {
   if (verdict.kind !== "proved") return verdict.kind === "unknown" ? ["verdict", "certificate", "any size"] : [];
   return [

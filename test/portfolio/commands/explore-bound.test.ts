@@ -1,3 +1,4 @@
+// The explicit search reports a partial result when it passes the length bound.
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -15,7 +16,7 @@ Low == n < 8
 Liveness == <>(n = 9)
 ====`;
 
-async function told(config: string, length: number): Promise<readonly Checked[]> {
+async function resultsAtBound(config: string, length: number): Promise<readonly Checked[]> {
   const files = { "Spec.tla": text, "Spec.cfg": `INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE\n${config}` };
   const answers: Checked[] = [];
   const model = readModel({ spec: "Spec.tla" }, memoryHost(files));
@@ -23,17 +24,17 @@ async function told(config: string, length: number): Promise<readonly Checked[]>
   return answers;
 }
 
-test("the explicit search says what it knows at the bound, and goes on", async () => {
-  const [answer, ...others] = await told("INVARIANT Low", 5);
+test("the explicit search reports its result at the bound, and continues", async () => {
+  const [answer, ...others] = await resultsAtBound("INVARIANT Low", 5);
   expect(answer.verdict).toEqual({ kind: "holds", depth: 5, complete: false });
   expect(answer.details.untaken?.map(({ name, steps }) => [name, steps])).toEqual([["Reset", 5]]);
   expect(others).toEqual([]);
 });
 
 test.each([
-  ["a wrong state before the bound", "INVARIANT Low", 8],
-  ["a property of whole behaviours", "PROPERTY Liveness", 5],
+  ["a violation before the bound", "INVARIANT Low", 8],
+  ["a temporal property", "PROPERTY Liveness", 5],
   ["a VIEW", "VIEW n", 5],
-])("%s: nothing is said", async (_what, config, length) => {
-  expect(await told(config, length)).toEqual([]);
+])("%s: no result is reported at the bound", async (_what, config, length) => {
+  expect(await resultsAtBound(config, length)).toEqual([]);
 });

@@ -1,3 +1,4 @@
+// A model that is copied to another thread keeps its meaning.
 import { expect, test } from "vitest";
 import { toJson } from "../../../src/api/report/index.ts";
 import { invariant } from "../../../src/base/invariant.ts";
@@ -9,8 +10,8 @@ import { bounded } from "../../../src/portfolio/commands/bounded.ts";
 import { explore, prove } from "../../../src/api/index.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 
-/** Model values on their own, in sets, in functions, in the text of the configuration and of an operator; an instance
- *  with a name; a file and a variable of the environment. */
+/** Uses everything that a copy must preserve: model values (alone, in sets and as arguments of an overridden operator),
+ *  a named instance, a data file and an environment variable. */
 const files = {
   "Spec.tla": [
     "---- MODULE Spec ----",
@@ -35,7 +36,7 @@ const files = {
   "most.json": "[6]",
 };
 
-test.each(Object.entries({ bounded, explore, prove }))("%s gives the same answer about a copy", async (_, ask) => {
+test.each(Object.entries({ bounded, explore, prove }))("%s gives the same answer for a copy", async (_, run) => {
   const environment = new Map([["PLACE", "memory"]]);
   const model = readModel(
     { spec: "Spec.tla", invariants: ["Typed", "step < 7"] },
@@ -43,7 +44,7 @@ test.each(Object.entries({ bounded, explore, prove }))("%s gives the same answer
   );
   const copy = copyOf(model);
   invariant(copy !== null, "other threads can read files in memory");
-  const answers = [await ask(model), await ask(reviveModel(structuredClone(copy), diskHost()))].map((answer) => {
+  const answers = [await run(model), await run(reviveModel(structuredClone(copy), diskHost()))].map((answer) => {
     const { stats, ...rest } = JSON.parse(JSON.stringify(toJson(answer)));
     return rest;
   });

@@ -1,3 +1,4 @@
+// Warnings about vacuous successes: dead actions, no initial state, or nothing to check.
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { type Untaken, untakenByAll, untakenFindings } from "../../../src/eval/verdict/untaken.ts";
@@ -36,8 +37,8 @@ const engines: Readonly<Record<string, (model: Model) => Promise<Checked>>> = {
   simulate: (model) => simulate(model, { walks: 3, length: 5 }),
 };
 const whole = "the action Enter cannot be taken in any reachable state";
-const everywhere = (finding: string): Readonly<Record<string, string>> =>
-  Object.fromEntries(Object.keys(engines).map((engine) => [engine, finding]));
+const everywhere = (warning: string): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.keys(engines).map((engine) => [engine, warning]));
 
 test.each<readonly [string, string, Readonly<Record<string, string>>]>([
   [
@@ -56,11 +57,11 @@ test.each<readonly [string, string, Readonly<Record<string, string>>]>([
   ],
 ])("%s, in every engine", async (_, config, expected) => {
   const model = modelOf(config);
-  for (const [name, ask] of Object.entries(engines)) {
-    const { warnings, verdict } = await ask(model);
-    const told = warnings.filter((d) => d.severity === "warning").map((d) => `${d.code} ${d.message}`);
-    expect([name, told]).toEqual([name, [expected[name]]]);
-    if (told[0].startsWith("W601")) expect(verdict).toMatchObject({ kind: "holds", depth: -1 });
+  for (const [name, run] of Object.entries(engines)) {
+    const { warnings, verdict } = await run(model);
+    const reported = warnings.filter((d) => d.severity === "warning").map((d) => `${d.code} ${d.message}`);
+    expect([name, reported]).toEqual([name, [expected[name]]]);
+    if (reported[0].startsWith("W601")) expect(verdict).toMatchObject({ kind: "holds", depth: -1 });
   }
 });
 
@@ -84,8 +85,8 @@ test.each<readonly [string, readonly string[], readonly string[]]>([
   ["", ["ASSUME 1 < 2", "EXTENDS Naturals"].toReversed(), []],
 ])("nothing to check: %j", async (config, lines, expected) => {
   const { warnings } = await explore(modelOf(config, lines));
-  const told = warnings.filter(({ code }) => /^W31/.test(code) || code.startsWith("E"));
-  expect(told.map((d) => `${d.code} ${d.message}`)).toEqual(expected);
+  const reported = warnings.filter(({ code }) => /^W31/.test(code) || code.startsWith("E"));
+  expect(reported.map((d) => `${d.code} ${d.message}`)).toEqual(expected);
 });
 
 test("a missing invariant is not mentioned beside an error", async () => {
@@ -118,13 +119,13 @@ test.each<readonly [string, readonly (readonly Untaken[])[], readonly string[]]>
     [[action("A", 1), action("B", null)]],
     ["A cannot be taken within 1 step", "B cannot be taken in any reachable state"],
   ],
-])("what several engines know of actions: %s", (_, lists, expected) => {
-  const told = untakenFindings(untakenByAll(lists)).map((d) => d.message.replace("the action ", ""));
-  expect(told).toEqual(expected);
+])("dead actions from several engines are merged: %s", (_, lists, expected) => {
+  const reported = untakenFindings(untakenByAll(lists)).map((d) => d.message.replace("the action ", ""));
+  expect(reported).toEqual(expected);
 });
 
-/** What `check` says when the bounded and the explicit search have ended. */
-async function together(config: string, lines: readonly string[]): Promise<readonly string[]> {
+/** Returns the warnings of `check` after the bounded and the explicit search have finished. */
+async function mergedWarnings(config: string, lines: readonly string[]): Promise<readonly string[]> {
   const model = modelOf(config, lines);
   const ended = (["bounded", "explore"] as const).map(async (engine): Promise<Attempt> => {
     return afterEvent(newAttempt(engine), { kind: "answer", answer: await engines[engine](model) }, 1);
@@ -145,17 +146,17 @@ test.each<readonly [string, readonly string[], readonly string[]]>([
   ],
 ])("%s", async (_, lines, expected) => {
   const next = lines.some((line) => line.startsWith("Both")) ? "Both" : "Next";
-  expect(await together(`INIT Init\nNEXT ${next}\nINVARIANT Inv`, lines)).toEqual(expected);
+  expect(await mergedWarnings(`INIT Init\nNEXT ${next}\nINVARIANT Inv`, lines)).toEqual(expected);
 });
 
 test.each([
   ["Init", ["W603 the action Enter cannot be taken in any reachable state"]],
   ["None", ["W601 no state satisfies the initial predicate, so there is no behaviour to check"]],
-])("a proof by induction that is about nothing, from %s", async (init, findings) => {
+])("a vacuous proof by induction, from %s", async (init, expectedWarnings) => {
   const candidate = ["inside \\in BOOLEAN", "key \\in {0, 1}"];
   const answer = await induct(modelOf(`INIT ${init}\nNEXT Next\n`), { candidate });
   expect(answer.verdict.kind).toBe("proved");
   expect(answer.warnings.filter((d) => d.severity === "warning").map((d) => `${d.code} ${d.message}`)).toEqual(
-    findings,
+    expectedWarnings,
   );
 });

@@ -1,3 +1,4 @@
+// `prove` first tests whether the given invariants are already inductive.
 import { expect, test } from "vitest";
 import { type Checked, prove } from "../../../src/index.ts";
 import { residentLimit } from "../../../src/runtime/memory.node.ts";

@@ -1,3 +1,4 @@
+// `prove` falls back on the state graph for temporal properties.
 import { expect, test } from "vitest";
 import { type Checked, prove, toJson, toText } from "../../../src/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";

@@ -1,3 +1,4 @@
+// `prove` with mined and given lemmas.
 import { expect, test } from "vitest";
 import { type Checked, induct, type ProveOptions, prove, toJson, toText } from "../../../src/index.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
@@ -68,7 +69,7 @@ test("it finds no proof if the quorums are disjoint", async () => {
   expect(answer.verdict.kind).toBe("unknown");
 });
 
-/** `x` stays even, which no candidate says. */
+/** `x` stays even, which no candidate expresses. */
 const even = (...more: readonly string[]): readonly string[] => [
   "VARIABLES x, y",
   "Init == x = 0 /\\ y = 0",

@@ -1,7 +1,8 @@
+// Liveness proofs that use a monotonic variable as a ranking function.
 import { expect, test } from "vitest";
 import { type Checked, prove, readModel } from "../../../src/index.ts";
 
-/** A number that steps change, with thousands of values. */
+/** A spec with one integer variable, whose range is too large for a plain liveness-to-safety proof. */
 const specOf = (type: string, init: string, next: string): string => `---- MODULE Spec ----
 EXTENDS Integers
 VARIABLE x
@@ -27,7 +28,7 @@ async function proofOf(text: string, spec: string, properties: string, timeoutSe
 
 const down = "x > 0 /\\ x' = x - 1";
 
-test("a number that only falls gets to its end", async () => {
+test("a decreasing number reaches its lower bound", async () => {
   const { verdict, details } = await proofOf(specOf("0..2000", "2000", down), "Fair", "Less Ends", 60);
   expect(verdict).toMatchObject({ kind: "proved", temporal: ["Ends"] });
   expect(details.liveness?.[0].text).toContain("x < mark.x");

@@ -1,7 +1,8 @@
+// `prove` abstracts from unbounded counters.
 import { expect, test } from "vitest";
 import { type Checked, prove, readModel as readFiles } from "../../../src/index.ts";
 
-/** What `prove` says where a light is switched, and `n` counts something. */
+/** Runs `prove` on a spec in which switching a light also updates the counter `n` by `step`. */
 async function proofOf(step: string, invariant: string, init = "n = 0"): Promise<Checked> {
   const texts: Readonly<Record<string, string>> = {
     "Spec.tla": `---- MODULE Spec ----
@@ -23,13 +24,13 @@ test.each([
   ["n' = n + 1", 'light # "green"', "Nat"],
   ["n' = n - 1", 'light # "green"', "Int"],
   ["n' = n + 1", 'light # "green" /\\ n \\in Nat', "Nat"],
-])("with the step %s and the invariant %s a proof says that n is in %s", async (step, invariant, set) => {
+])("with the step %s and the invariant %s, the certificate has n in %s", async (step, invariant, set) => {
   const { verdict, details } = await proofOf(`${step}`, invariant);
   expect(verdict.kind).toBe("proved");
   expect(details.certificate?.text).toContain(`n \\in ${set}`);
 });
 
-test("a counterexample has the numbers of the spec", async () => {
+test("a counterexample has the counter's real values", async () => {
   const { verdict } = await proofOf("n' = n + 3", 'light # "broken"');
   expect("trace" in verdict ? verdict.trace.states.at(-1)?.values : verdict.kind).toEqual(["broken", 3]);
 });
@@ -39,7 +40,7 @@ test("a step that gives a counter two values is never taken", async () => {
   expect(["proved", "unknown"]).toContain(verdict.kind);
 });
 
-test("a step that asks how a counter changes can be taken", async () => {
+test("a step with a guard on the counter's next value can be taken", async () => {
   const { verdict, warnings } = await proofOf("n' = n + 1 /\\ ~(n' = n + 2)", 'light = "off" => light # "on"');
   expect([verdict.kind, warnings.map(({ code }) => code)]).toEqual(["proved", []]);
 });

@@ -1,3 +1,4 @@
+// `prove` generalizes a proof for a small instance to any size.
 import { expect, test } from "vitest";
 import { type Checked, memoryHost, prove, readModel as readFiles, toJson, toText } from "../../../src/index.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
@@ -6,7 +7,7 @@ import { begin } from "../../../src/portfolio/run/options.ts";
 import { proveSmaller } from "../../../src/portfolio/proof/prove-smaller.ts";
 import { nightlyTest } from "../../nightly.ts";
 
-/** What `prove` says of a spec over the set Node, with so many elements; 0: the spec defines it. */
+/** Runs `prove` on a spec with `size` elements in Node. With 0, the spec defines Node itself. */
 async function proofOf(body: readonly string[], size: number, more = ""): Promise<Checked> {
   const nodes = Array.from({ length: size }, (_, i) => `n${i + 1}`).join(", ");
   const texts: Readonly<Record<string, string>> = {
@@ -48,7 +49,7 @@ nightlyTest("strings that the spec names nowhere else are like model values", as
   });
 });
 
-/** Whoever has the votes of a majority may lead. */
+/** A node with the votes of a majority may lead. */
 const election = [
   "CONSTANT Node",
   "VARIABLES votes, voted, leads",
@@ -65,7 +66,7 @@ const election = [
   "Inv == Cardinality(leads) <= 1",
 ];
 
-test("an invariant speaks of majorities, and not of their members", async () => {
+test("the invariant mentions majorities, not their members", async () => {
   const answer = await proofOf(election, 6);
   expect(sizesOf(answer)).toEqual({ sets: ["Node"], quorums: [] });
   const text = answer.details.certificate?.text ?? "";
@@ -73,7 +74,7 @@ test("an invariant speaks of majorities, and not of their members", async () => 
   expect(text).toMatch(/n \\in leads => CanLead\[n\]/);
 });
 
-/** Who has seen a quorum of marks files it, and somebody reads the file. */
+/** Nodes mark values, a quorum's marks are filed, and filed values are read. */
 const files = (guard: string): readonly string[] => [
   "CONSTANTS Node, Value, Quorum",
   "VARIABLES marks, filed, read",
@@ -86,7 +87,7 @@ const files = (guard: string): readonly string[] => [
   "Inv == \\A v, w \\in read : v = w",
 ];
 
-test("an invariant names quorums where single bits name their members", async () => {
+test("the invariant quantifies over quorums instead of listing their members", async () => {
   const constants = "CONSTANT Value = {v1, v2}\nCONSTANT Quorum = {{n1, n2}, {n1, n3}, {n2, n3}}";
   const right = await proofOf(files("(\\A w \\in Value : <<n, w>> \\notin marks)"), 3, constants);
   expect(sizesOf(right)).toEqual({ sets: ["Node", "Value"], quorums: ["Quorum"] });
@@ -95,7 +96,7 @@ test("an invariant names quorums where single bits name their members", async ()
   expect(sizesOf(wrong)).toBe("violated");
 });
 
-test("what holds for three nodes only is violated by more", async () => {
+test("an invariant that holds only for three nodes is violated with more", async () => {
   const join = ["CONSTANT Node", "VARIABLE in", "Init == in = {}", "Next == \\E n \\in Node : in' = in \\union {n}"];
   for (const claim of [
     "Cardinality(in) <= 3",
@@ -107,7 +108,7 @@ test("what holds for three nodes only is violated by more", async () => {
   }
 });
 
-test("a proof without the node that is named says nothing of the model", async () => {
+test("a smaller instance without the named node gives no proof", async () => {
   const spec = ["---- MODULE Spec ----", "CONSTANTS Node, Last", "VARIABLE in", "Init == in = {}"];
   const next = ["Next == \\E n \\in Node : in' = in \\union {n}", "Inv == Last \\notin in", "===="];
   const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANT Node = {n1, n2, n3, n4, n5, n6}\nCONSTANT Last = ";
@@ -126,11 +127,11 @@ test("a proof without the node that is named says nothing of the model", async (
 });
 
 test.each([
-  // the first one opens the door
+  // the others can join only after First
   ["n = First \\/ First \\in in", "First \\in in \\/ in = {}", ["Node"]],
   // proved as { n2, n3, ... }
   ["n # First", "First \\notin in", []],
-])("with the guard %s a proof that %s is for any number of %j", async (guard, claim, sets) => {
+])("with the guard %s, the proof of %s is for any size of %j", async (guard, claim, sets) => {
   const next = `Next == \\E n \\in Node : (${guard}) /\\ in' = in \\union {n}`;
   const body = ["CONSTANTS Node, First", "VARIABLE in", "Init == in = {}", next, `Inv == ${claim}`];
   expect(sizesOf(await proofOf(body, 5, "CONSTANT First = n1\n"))).toEqual({ sets, quorums: [] });

@@ -1,3 +1,4 @@
+// Houdini on the spec's own state predicates.
 import { Budget } from "../../../src/runtime/index.ts";
 import { certificatePrinter } from "../../../src/certificate/invariant/certificate-printer.ts";
 import { expect, test } from "vitest";
@@ -18,8 +19,8 @@ const host = (body: readonly string[], more: string): { readonly read: (path: st
 
 const modelOf = (body: readonly string[], more = ""): Model => readModel({ spec: "Spec.tla" }, host(body, more));
 
-/** The verdict and the conjuncts that a spec's own predicates give. */
-async function statedOf(body: readonly string[], more = ""): Promise<readonly unknown[]> {
+/** Returns the verdict, or null if there is none, followed by the inductive conjuncts. */
+async function houdiniResult(body: readonly string[], more = ""): Promise<readonly unknown[]> {
   const model = modelOf(body, more);
   const { problem } = pose(model);
   if (problem === null) throw new Error(JSON.stringify(model.diagnostics));
@@ -93,13 +94,13 @@ test.each<readonly [string, readonly string[], string, readonly unknown[]]>([
   ],
   ["LOCAL definitions", [...counter, "LOCAL Type == x \\in Int", "Inv == x >= 0"], "", ["proved", "x \\in Int", "Inv"]],
   [
-    "a conjunct in the words of another module",
+    "a conjunct from an instantiated module",
     ["VARIABLE x", "INSTANCE Other WITH y <- x", "Init == x = 0", "Next == x' = x + 1", "Inv == x \\in Nat"],
     "",
     ["proved", "Inv", "x >= 0"],
   ],
   [
-    "a conjunct whose words mean something else in the root module",
+    "a conjunct whose names mean something else in the root module",
     [
       "VARIABLES x, y",
       "INSTANCE Other WITH y <- x",
@@ -112,11 +113,11 @@ test.each<readonly [string, readonly string[], string, readonly unknown[]]>([
     ["proved", "Type", "Inv", "x >= 0", "y = -1"],
   ],
   [
-    "what holds within a constraint",
+    "an invariant that holds within a constraint",
     [...counter, "Type == x \\in Nat", "Inv == x <= 4", "Small == x < 4"],
     "CONSTRAINT Small",
     ["proved", "Type", "Inv"],
   ],
 ])("%s", async (_, body, more, expected) => {
-  expect(await statedOf(body, more)).toEqual(expected);
+  expect(await houdiniResult(body, more)).toEqual(expected);
 });

@@ -1,3 +1,4 @@
+// The sets for whose every size an invariant is inductive.
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
@@ -15,7 +16,7 @@ const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANTS Node = {n1, n2}\n
 
 test.each([
   [[], ["Node", "Value"]],
-  [["n2"], ["Value"]], // an invariant that speaks of n2 says nothing of a set without it
+  [["n2"], ["Value"]], // an invariant that names n2 does not apply to a set without it
 ])("with the names %j an invariant holds for any number of %j", async (named, sets) => {
   const problem = problemOf(text, config);
   const run = { budget: new Budget() };

@@ -1,3 +1,4 @@
+// The lemmas that `induct` suggests after a counterexample to induction.
 import { expect, test } from "vitest";
 import { induct as inductWithCache } from "../../../src/api/induct.ts";
 import { ResultStore } from "../../../src/api/result-store.ts";

@@ -1,10 +1,11 @@
+// Proofs of temporal properties by the liveness-to-safety reduction.
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { prove } from "../../../src/portfolio/commands/prove.ts";
 
-/** Two lamps, each of which somebody may switch, and a counter that goes around. */
+/** Two lamps that can be switched on and off, and a counter modulo 3. */
 const spec = `---- MODULE Lamps ----
 EXTENDS Naturals
 CONSTANT Lamp
@@ -19,21 +20,21 @@ Only(l, x) == on[l] = x
 ====`;
 
 test.each([
-  // a step that is always possible, and one that others take away again and again
+  // a step that is always enabled, and one that is repeatedly disabled
   ["WF_vars(Count)", "[]<>(n = 0)", "proved"],
   ["TRUE", "[]<>(n = 0)", "violated"],
   ["\\A l \\in Lamp : WF_vars(Light(l))", "\\A l \\in Lamp : []<>on[l]", "proved"],
   ["\\A l \\in Lamp : WF_vars(Light(l) /\\ n = 0)", "\\A l \\in Lamp : <>on[l]", "violated"],
   ["WF_vars(Count) /\\ \\A l \\in Lamp : SF_vars(Light(l) /\\ n = 0)", "\\A l \\in Lamp : <>on[l]", "proved"],
   ["WF_vars(Count) /\\ \\A l \\in Lamp : WF_vars(Light(l) /\\ n = 0)", "\\A l \\in Lamp : <>on[l]", "violated"],
-  // what holds in the end
+  // eventually always
   ["<>[][Count]_vars", "\\A l \\in Lamp : <>[]on[l] \\/ <>[]~on[l]", "proved"],
   ["WF_vars(Count)", "\\A l \\in Lamp : <>[]on[l] \\/ <>[]~on[l]", "violated"],
-  // two moments, one after the other
+  // nested []
   ["WF_vars(Count)", "[](n = 1 => [](n \\in 0..2))", "proved"],
   ["WF_vars(Count)", "\\A l \\in Lamp : [](on[l] => []on[l])", "violated"],
   ["TRUE", "[](n = 1 => [](n # 0))", "violated"],
-  // fairness of a part as a property, through a definition with an argument
+  // fairness as a property, and a definition with arguments
   ["WF_vars(Count)", "WF_n(Count)", "proved"],
   ["WF_vars(Next)", "WF_n(Count)", "violated"],
   ["\\A l \\in Lamp : WF_vars(Quench(l))", "\\A l \\in Lamp : Only(l, TRUE) ~> Only(l, FALSE)", "proved"],
@@ -48,26 +49,26 @@ test.each([
     expect(verdict.temporal).toEqual(["Live"]);
     const [proof] = details.liveness ?? expect.unreachable("there is a proof");
     expect(proof.proves).toBe("Live");
-    // the other evaluator finds the invariant, and what it implies, in all states that the monitor has
+    // the explicit search confirms the certificate in all states of the monitor
     const files = { "Lamps.tla": text, [`${proof.module}.tla`]: proof.text, [`${proof.module}.cfg`]: proof.config };
     const enumerated = await explore(readModel({ spec: `${proof.module}.tla` }, memoryHost(files)));
     expect(enumerated.verdict).toMatchObject({ kind: "holds", complete: true });
   } else expect(verdict).toMatchObject({ of: "liveness", property: "Live" });
 });
 
-test("what is proved before a property of whole behaviours is told, for a run that ends there", async () => {
+test("partial results report the safety proof before the temporal properties are decided", async () => {
   const live = "Spec == Init /\\ [][Next]_vars /\\ WF_vars(Count)\nOne == []<>(n = 1)\nTwo == []<>(n = 2)\n====";
   const config = "SPECIFICATION Spec\nPROPERTIES One Two\nCONSTANT Lamp = {a, b}\n";
   const files = { "Lamps.tla": spec.replace(/====$/, live), "Lamps.cfg": config };
-  const told: unknown[] = [];
+  const partialResults: unknown[] = [];
   await prove(readModel({ spec: "Lamps.tla" }, memoryHost(files)), {
     onDraft: ({ verdict, others, details }) =>
-      told.push(
+      partialResults.push(
         [verdict, ...others].map((v) => (v.kind === "unknown" ? v.detail : v.kind)),
         details.liveness?.length,
       ),
   });
-  expect(told).toEqual([
+  expect(partialResults).toEqual([
     ["One, Two were not decided: the run was cut short", "proved"],
     undefined,
     ["proved"], // the state graph has decided both

@@ -1,3 +1,4 @@
+// Permutation groups, and fingerprints that are invariant under them.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { makeFunction, makeRecord, makeSet, makeTuple, modelValue, printValue } from "../../../src/core/value/index.ts";

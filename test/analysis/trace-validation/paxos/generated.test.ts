@@ -1,3 +1,4 @@
+// Model-based testing: behaviours generated from the Multi-Paxos spec drive the implementation.
 import { expect, test } from "vitest";
 import { jsonOf } from "../../../../src/core/log/index.ts";
 import { diskHost } from "../../../../src/frontend/model/disk-host.ts";
@@ -17,36 +18,39 @@ async function behaviours(): Promise<readonly Trace[]> {
   return answer.report.behaviours.map(({ trace }) => trace);
 }
 
-/** Takes the steps of a behaviour one by one: the first after which the acceptors do not hold what the spec says; "" for none. */
-function differs({ variables, states }: Trace, bugs: Bugs): string {
+/** Replays a behaviour on the implementation. Returns the first action after which the acceptors' state differs from
+ *  the spec's, or "" if there is none. */
+function firstDivergence({ variables, states }: Trace, bugs: Bugs): string {
   const choices: number[] = [];
   const cluster = new Cluster(acceptors, 1, bugs, () => choices.shift() ?? 1);
   for (const { action, values } of states.slice(1)) {
     if (action === null) continue;
-    const given = Object.fromEntries(action.arguments.map((a) => [a.name, jsonOf(a.value)]));
-    // whoever refuses a proposer has promised something to the other one
-    const refusing = acceptors.findIndex((a) => (cluster.holds(a, 1).promise?.proposer ?? given.p) !== given.p);
-    choices.push(
-      given.a === undefined ? refusing : acceptors.indexOf(String(given.a)),
-      action.name === "Learn" ? 0 : 1,
-    );
-    cluster.turn(Number(given.p ?? 1), 1, String(given.v));
-    const said = (name: string): unknown => jsonOf(values[variables.indexOf(name)]);
-    const held = (of: (acceptor: string) => unknown): unknown =>
+    const args = Object.fromEntries(action.arguments.map((a) => [a.name, jsonOf(a.value)]));
+    // an acceptor rejects a proposer only if it has made a promise to the other one
+    const rejecting = acceptors.findIndex((a) => (cluster.holds(a, 1).promise?.proposer ?? args.p) !== args.p);
+    choices.push(args.a === undefined ? rejecting : acceptors.indexOf(String(args.a)), action.name === "Learn" ? 0 : 1);
+    cluster.turn(Number(args.p ?? 1), 1, String(args.v));
+    const specified = (name: string): unknown => jsonOf(values[variables.indexOf(name)]);
+    const actual = (of: (acceptor: string) => unknown): unknown =>
       Object.fromEntries(acceptors.map((a) => [a, [of(a) ?? "NONE"]]));
-    const promised = held((a) => cluster.holds(a, 1).promise);
-    const accepted = held((a) => {
+    const promised = actual((a) => cluster.holds(a, 1).promise);
+    const accepted = actual((a) => {
       const { vote } = cluster.holds(a, 1);
       return vote === null ? null : { key: vote.ballot, value: vote.value };
     });
-    if (JSON.stringify([promised, accepted]) !== JSON.stringify([said("promised"), said("accepted")]))
+    if (JSON.stringify([promised, accepted]) !== JSON.stringify([specified("promised"), specified("accepted")]))
       return actionText(action);
   }
   return "";
 }
 
-test("tests made from the spec pass, and catch an acceptor that forgets what its vote promises", async () => {
+test("generated tests pass, and catch an acceptor that forgets the promise implied by its vote", async () => {
   const all = await behaviours();
-  expect(all.map((one) => differs(one, {}))).toEqual(["", "", "", ""]);
-  expect(all.map((one) => differs(one, { forgetsPromise: true }))).toEqual(["", "", "Accept(a3, 1, 1, v1)", ""]);
+  expect(all.map((one) => firstDivergence(one, {}))).toEqual(["", "", "", ""]);
+  expect(all.map((one) => firstDivergence(one, { forgetsPromise: true }))).toEqual([
+    "",
+    "",
+    "Accept(a3, 1, 1, v1)",
+    "",
+  ]);
 });

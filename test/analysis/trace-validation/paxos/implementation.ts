@@ -1,5 +1,5 @@
-// A small Multi-Paxos whose proposers and acceptors share memory, and log what they do. Values are strings, and so are the
-// names of acceptors.
+// A small Multi-Paxos whose proposers and acceptors share memory and log their steps. Values and the names of acceptors
+// are strings.
 
 interface Ballot {
   readonly attempt: number;
@@ -12,9 +12,9 @@ interface Vote {
 }
 
 export interface Bugs {
-  /** A proposer takes over the first value that its quorum reports, not the latest. */
+  /** A proposer adopts the first value that its quorum reports, instead of the latest. */
   readonly takesFirst?: boolean;
-  /** An acceptor that votes forgets that this is a promise, too. */
+  /** An acceptor forgets that a vote is also a promise. */
   readonly forgetsPromise?: boolean;
 }
 
@@ -44,16 +44,16 @@ export class Cluster {
     this.#random = random;
   }
 
-  /** One turn of a proposer in a round: with an acceptor that it picks, or to see what was chosen. */
-  turn(proposer: number, round: number, wish: string): void {
+  /** Runs one step of a proposer in a round: it contacts a random acceptor, or learns a chosen value. */
+  turn(proposer: number, round: number, preferred: string): void {
     const names = [...this.#slots.keys()];
     const acceptor = names[this.#random(names.length)];
     const slot = this.#slot(acceptor, round);
     const ballot = { attempt: this.#attempts.get(`${proposer} ${round}`) ?? 1, proposer };
-    const mine = names.filter((a) => this.#isSame(this.#slot(a, round).promise, ballot));
+    const promisers = names.filter((a) => this.#isSame(this.#slot(a, round).promise, ballot));
     if (this.#random(4) === 0) return this.#learn(round);
     if (slot.refuses(ballot)) return this.#tryLater(ballot, round);
-    if (mine.length * 2 <= names.length) {
+    if (promisers.length * 2 <= names.length) {
       if (this.#isSame(slot.promise, ballot)) return;
       slot.promise = ballot;
       return this.#write(
@@ -64,14 +64,14 @@ export class Cluster {
         ballot,
       );
     }
-    const value = this.#valueFor(ballot, round, mine) ?? wish;
+    const value = this.#valueFor(ballot, round, promisers) ?? preferred;
     if (this.#isSame(slot.vote?.ballot ?? null, ballot)) return;
     slot.vote = { ballot, value };
     if (this.#bugs.forgetsPromise !== true) slot.promise = ballot;
     this.#write({ action: "Accept", process: acceptor }, "accepted", null, round, { key: ballot, value });
   }
 
-  /** What an acceptor has promised and accepted in a round. */
+  /** Returns an acceptor's promise and vote in a round. */
   holds(acceptor: string, round: number): { readonly promise: Ballot | null; readonly vote: Vote | null } {
     const { promise, vote } = this.#slot(acceptor, round);
     return { promise, vote };
@@ -85,7 +85,8 @@ export class Cluster {
     return a?.attempt === b.attempt && a.proposer === b.proposer;
   }
 
-  /** What the proposer has to propose: its own value of this ballot, else one that its quorum has voted for. */
+  /** Returns the value that the proposer must propose: the one it has already proposed in this ballot, or else the
+   *  latest vote of its quorum. Null if it is free to choose. */
   #valueFor(ballot: Ballot, round: number, quorum: readonly string[]): string | null {
     const all = [...this.#slots.keys()].flatMap((a) => this.#slot(a, round).vote ?? []);
     const own = all.find((vote) => this.#isSame(vote.ballot, ballot));
@@ -112,7 +113,7 @@ export class Cluster {
     }
   }
 
-  /** A line about one round of an acceptor: of the process of the line where no other is named. */
+  /** Logs a step with the new value of `variable` in one round. A null `acceptor` means the process of the step. */
   #write(step: object, variable: string, acceptor: string | null, round: number, value: unknown): void {
     const ofRound = { [round]: value };
     this.log.push(JSON.stringify({ ...step, [variable]: acceptor === null ? ofRound : { [acceptor]: ofRound } }));

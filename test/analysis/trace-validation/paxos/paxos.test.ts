@@ -1,3 +1,4 @@
+// Trace validation of logs from a Multi-Paxos implementation, with and without bugs.
 import { expect, test } from "vitest";
 import { headline } from "../../../../src/answer/index.ts";
 import { refusalSentence } from "../../../../src/api/report/index.ts";
@@ -7,8 +8,8 @@ import { readModel } from "../../../../src/frontend/model/read-model.ts";
 import { trace } from "../../../../src/api/index.ts";
 import { type Bugs, Cluster } from "./implementation.ts";
 
-/** A run with three acceptors and three proposers, as the spec sees it: "" where it allows the log. */
-async function judged(seed: number, bugs: Bugs): Promise<string> {
+/** Validates the log of a random run with three acceptors and three proposers. Returns why it is rejected, or "". */
+async function validateRun(seed: number, bugs: Bugs): Promise<string> {
   let state = seed;
   const random = (below: number): number => {
     state = (Math.imul(state, 1103515245) + 12345) & 0x7fffffff;
@@ -29,12 +30,12 @@ async function judged(seed: number, bugs: Bugs): Promise<string> {
 
 const seeds = Array.from({ length: 8 }, (_, i) => i + 1);
 
-test("the spec allows what the implementation does", async () => {
-  expect(await Promise.all(seeds.map((seed) => judged(seed, {})))).toEqual(seeds.map(() => ""));
+test("the spec accepts the logs of the correct implementation", async () => {
+  expect(await Promise.all(seeds.map((seed) => validateRun(seed, {})))).toEqual(seeds.map(() => ""));
 });
 
 test.each<Bugs>([{ takesFirst: true }, { forgetsPromise: true }])("its log gives a bug away: %o", async (bugs) => {
   let found = "";
-  for (let seed = 1; seed <= 60 && found === ""; seed++) found = await judged(seed, bugs);
+  for (let seed = 1; seed <= 60 && found === ""; seed++) found = await validateRun(seed, bugs);
   expect(found).toMatchSnapshot();
 });

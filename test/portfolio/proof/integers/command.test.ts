@@ -1,3 +1,4 @@
+// Proofs about unbounded integers, through the library's commands.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";

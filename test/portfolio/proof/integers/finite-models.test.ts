@@ -1,3 +1,4 @@
+// Z3 is loaded only for models that need it.
 import { expect, test } from "vitest";
 import { pose } from "../../../../src/frontend/model/index.ts";
 import { check, induct, type Model, prove } from "../../../../src/index.ts";
