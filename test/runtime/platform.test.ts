@@ -62,7 +62,7 @@ describe("process trees", () => {
 
   test("no child opens a console window", () => {
     const starting = sourceFiles(["src", "editors/vscode/src"], [".ts"]).filter(({ text }) =>
-      /child_process/.test(text),
+      /^(?!import type ).*child_process/m.test(text),
     );
     expect(starting).not.toEqual([]);
     expect(starting.filter(({ text }) => !/windowsHide|treeOptions\(/.test(text)).map(({ path }) => path)).toEqual([]);
