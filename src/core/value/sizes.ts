@@ -4,9 +4,10 @@ export const mostBits = 2 ** 20;
 export const mostCharacters = 2 ** 20;
 
 const largest = 2n ** BigInt(mostBits);
+const smallest = -largest;
 
 /** Does `n` have more than `mostBits` bits? */
-export const isTooLarge = (n: bigint): boolean => n >= largest || n <= -largest;
+export const isTooLarge = (n: bigint): boolean => n >= largest || n <= smallest;
 
 /** Has `base ^ exponent` more than `mostBits` bits, for natural exponents? It may have one more than is found here.
  *  Cost: the length of the base. */
