@@ -1,5 +1,6 @@
+import { growInt32 } from "../../base/grow.ts";
 import { spend, ticks } from "../../runtime/index.ts";
-import { type Term, type TermTable, nodeKind } from "../../solver/term/term-table.ts";
+import { FALSE, TRUE, type Term, type TermTable, nodeKind, not } from "../../solver/term/term-table.ts";
 import type { Guarded } from "../symbolic/sym.ts";
 
 const words = 16; // of 32 models each
@@ -14,6 +15,10 @@ export class ModelPool {
   #known = 1; // nodes below this one are computed
   readonly #valid = new Int32Array(words);
   #next = 0;
+  /** Each node as the three terms of an if-then-else, so that computing it takes no branch. A free node yields itself. */
+  #choices = new Int32Array(3);
+  #described = 1; // nodes below this one are in `#choices`
+  readonly #free: number[] = [];
 
   constructor(table: TermTable) {
     this.#table = table;
@@ -50,12 +55,8 @@ export class ModelPool {
     this.#next = (this.#next + 1) % (32 * words);
     this.#values[word] ??= this.#values[0].slice();
     const values = this.#values[word];
-    const table = this.#table;
-    for (let node = 1; node < this.#known; node++) {
-      const kind = table.kind(node);
-      if (isFree(kind)) values[node] = truth(node) ? values[node] | bit : values[node] & ~bit;
-      else values[node] = this.#gate(kind, node, values);
-    }
+    for (const node of this.#free) values[node] = truth(node) ? values[node] | bit : values[node] & ~bit;
+    compute(this.#choices, values, 1, this.#known);
     this.#valid[word] |= bit;
   }
 
@@ -93,6 +94,8 @@ export class ModelPool {
   #extend(): void {
     const { size } = this.#table;
     if (size === this.#known) return;
+    this.#choices = growInt32(this.#choices, 3 * size);
+    while (this.#described < size) this.#describe(this.#described++);
     for (const [w, values] of this.#values.entries()) {
       spend(size - this.#known);
       let wide = values;
@@ -101,24 +104,29 @@ export class ModelPool {
         wide.set(values);
         this.#values[w] = wide;
       }
-      for (let node = this.#known; node < size; node++) {
-        const kind = this.#table.kind(node);
-        if (!isFree(kind)) wide[node] = this.#gate(kind, node, wide);
-      }
+      compute(this.#choices, wide, this.#known, size);
     }
     this.#known = size;
   }
 
-  #gate(kind: number, node: number, values: Int32Array): number {
+  #describe(node: number): void {
     const table = this.#table;
-    const a = wordOf(values, table.first(node));
-    const b = wordOf(values, table.second(node));
-    if (kind === nodeKind.and) return a & b;
-    if (kind === nodeKind.xor) return a ^ b;
-    return (a & b) | (~a & wordOf(values, table.third(node)));
+    const kind = table.kind(node);
+    const isFree = kind === nodeKind.variable || kind === nodeKind.atom;
+    if (isFree) this.#free.push(node);
+    const second = table.second(node);
+    this.#choices[3 * node] = isFree ? TRUE : table.first(node);
+    this.#choices[3 * node + 1] = isFree ? 2 * node : kind === nodeKind.xor ? not(second) : second;
+    this.#choices[3 * node + 2] = kind === nodeKind.ite ? table.third(node) : kind === nodeKind.xor ? second : FALSE;
   }
 }
 
-const isFree = (kind: number): boolean => kind === nodeKind.variable || kind === nodeKind.atom;
+/** Computes the nodes from `start` up to `end` in 32 models. */
+function compute(choices: Int32Array, values: Int32Array, start: number, end: number): void {
+  for (let node = start, at = 3 * start; node < end; node++, at += 3) {
+    const condition = wordOf(values, choices[at]);
+    values[node] = (condition & wordOf(values, choices[at + 1])) | (~condition & wordOf(values, choices[at + 2]));
+  }
+}
 
-const wordOf = (values: Int32Array, t: Term): number => ((t & 1) === 0 ? values[t >> 1] : ~values[t >> 1]);
+const wordOf = (values: Int32Array, t: number): number => values[t >> 1] ^ (0 - (t & 1));

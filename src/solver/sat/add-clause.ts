@@ -2,7 +2,6 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { attachBinary, attachLong } from "./attach.ts";
 import { addLearned } from "./learn.ts";
 import { backtrack } from "./backtrack.ts";
-import { growInt32 } from "../../base/grow.ts";
 import { fromDimacs, toDimacs } from "./literal.ts";
 import { propagate } from "./propagate.ts";
 import { proveFixed } from "./prove-fixed.ts";
@@ -42,15 +41,15 @@ function normalize(state: State, literals: readonly number[]): number {
   const assignment = state.assignment;
   const stamp = state.nextStamp();
   let size = 0;
-  for (const literal of literals) {
+  for (let i = 0; i < literals.length; i++) {
+    const literal = literals[i];
     if (state.stamps[literal ^ 1] === stamp) return -1;
     if (state.stamps[literal] === stamp) continue;
     state.stamps[literal] = stamp;
     const fixed = assignment.fixed(literal);
     if (fixed > 0) return -1;
     if (fixed < 0) continue;
-    state.learned = growInt32(state.learned, size + 1);
-    state.learned[size++] = literal;
+    state.learned[size++] = literal; // it has room for every variable
   }
   if (state.proof !== undefined && size > 0 && size < literals.length) {
     state.prove(state.learned, 0, size);
@@ -66,14 +65,17 @@ function addUnit(state: State, literal: number): void {
   else if (state.proof !== undefined) proveFixed(state);
 }
 
+/** Above every level. */
+const notFalse = 0x3fffffff;
+
 /** Brings two literals to the front that are not false, after undoing the levels that stand against it. */
 function makeWatchable(state: State, clause: Int32Array, size: number): void {
   const assignment = state.assignment;
   for (let place = 0; place < 2; place++) {
     let best = place;
     let bestRank = -1;
-    for (let i = place; i < size && bestRank < Infinity; i++) {
-      const rank = assignment.values[clause[i]] >= 0 ? Infinity : assignment.levelOf(clause[i] >> 1);
+    for (let i = place; i < size && bestRank < notFalse; i++) {
+      const rank = assignment.values[clause[i]] >= 0 ? notFalse : assignment.levelOf(clause[i] >> 1);
       if (rank > bestRank) {
         best = i;
         bestRank = rank;
@@ -82,6 +84,6 @@ function makeWatchable(state: State, clause: Int32Array, size: number): void {
     const literal = clause[best];
     clause[best] = clause[place];
     clause[place] = literal;
-    if (bestRank < Infinity) backtrack(state, bestRank - 1);
+    if (bestRank < notFalse) backtrack(state, bestRank - 1);
   }
 }

@@ -16,11 +16,11 @@ export function decide(state: State): boolean {
 }
 
 function fromQueue(state: State): number {
-  const { queue, assignment } = state;
+  const { queue, assignment, dormant } = state;
   const values = assignment.values;
   const links = queue.links;
   let variable = queue.search;
-  while (values[variable << 1] !== 0 || state.dormant[variable] !== 0) {
+  while (values[variable << 1] !== 0 || dormant[variable] !== 0) {
     const before = links[variable << 1];
     // What is fixed is never asked for again: it would be passed over each time that a new variable comes after it.
     if (assignment.fixed(variable << 1) !== 0) queue.remove(variable);

@@ -121,14 +121,20 @@ export class State {
   /** Root literals that the proof has as units. */
   provedFixed = 0;
 
+  /** There is room for the variables below this one. */
+  #capacity = 0;
+
   constructor(readonly options: Options) {
     this.proof = options.proof;
     this.intervals = options.intervals ?? 1;
     this.schedule = newSchedule(this.intervals);
   }
 
-  /** Makes room for variables below `count`. */
-  reserve(count: number): void {
+  /** Makes room for variables below `needed`. */
+  reserve(needed: number): void {
+    if (needed <= this.#capacity) return;
+    const count = needed + 64;
+    this.#capacity = count;
     this.assignment.reserve(count);
     this.watches.reserve(count * 2);
     this.heap.reserve(count);
