@@ -12,6 +12,8 @@ import { licenseComment, licensesOf } from "./licenses.js";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 const z3 = "node_modules/z3-solver/build";
+const definesRequire =
+  "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);";
 
 /** Writes main.js, index.js (the library), browser.js, a file for each worker thread, and what they share into `outdir`,
  *  which has to be somewhere in the project. `compact`: without layout, but with all names, which reports of bugs show. */
@@ -37,12 +39,10 @@ export async function bundle(outdir, compact = false) {
     external: ["z3-solver", "@modelcontextprotocol/server", "bullmq", "ioredis"],
     loader: { ".tla": "text" },
     plugins: [withoutYargsShim],
-    banner: {
-      js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",
-    },
+    banner: { js: definesRequire },
     logLevel: "warning",
   });
-  for (const file of Object.keys(metafile.outputs)) if (file.endsWith(".js")) dropBareImports(resolve(root, file));
+  for (const file of Object.keys(metafile.outputs)) if (file.endsWith(".js")) dropIdleImports(resolve(root, file));
   const engine = await build({
     absWorkingDir: root,
     entryPoints: { browser: "src/apps/web/engine.ts" },
@@ -73,9 +73,11 @@ export async function bundle(outdir, compact = false) {
 }
 
 /** esbuild imports every reachable chunk into each entry, and resolving thousands of imports slows the start. No module is
- *  imported for its side effects (`sideEffects` in package.json). Blanks keep the source map valid. */
-function dropBareImports(file) {
-  const text = readFileSync(file, "utf8");
+ *  imported for its side effects (`sideEffects` in package.json). Only the file with esbuild's `__require` needs the
+ *  banner. Blanks keep the source map valid. */
+function dropIdleImports(file) {
+  const whole = readFileSync(file, "utf8");
+  const text = /\btypeof require\b/.test(whole) ? whole : whole.replace(definesRequire, "");
   writeFileSync(
     file,
     text.replace(/import ?"\.\/chunk-\w+\.js";/g, (statement) => " ".repeat(statement.length)),

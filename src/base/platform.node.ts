@@ -1,6 +1,5 @@
 // The differences between Linux, macOS and Windows. Each function takes the system as its last parameter, so that tests
 // can simulate the other ones.
-import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import { availableParallelism, userInfo } from "node:os";
 import { posix, win32 } from "node:path";
@@ -31,6 +30,7 @@ export const thisSystem: System = {
   read: (path) => fs.readFileSync(path, "utf8"),
   run: (program, args) => {
     const env = { ...process.env, LC_ALL: "C", TZ: "UTC" };
+    const { execFileSync } = process.getBuiltinModule("node:child_process"); // most runs start no program
     return execFileSync(program, args, { env, encoding: "utf8", stdio: "pipe", windowsHide: true, timeout: 10_000 });
   },
   kill: (pid, signal) => process.kill(pid, signal),

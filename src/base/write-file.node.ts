@@ -1,4 +1,3 @@
-import { randomUUID } from "node:crypto";
 import {
   closeSync,
   existsSync,
@@ -24,7 +23,7 @@ export function writeAtomically(path: string, content: string | Uint8Array | Ite
   const old = lstatSync(path, { throwIfNoEntry: false });
   const replaced = old?.isSymbolicLink() ? undefined : old;
   if (replaced !== undefined) requireRegular(replaced);
-  const temporary = join(dirname(path), `.talus-${randomUUID()}.tmp`);
+  const temporary = join(dirname(path), `.talus-${crypto.randomUUID()}.tmp`);
   const file = openSync(temporary, "wx", replaced === undefined ? 0o666 : 0o600);
   try {
     try {

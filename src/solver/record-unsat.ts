@@ -1,4 +1,3 @@
-import { createHash, randomUUID } from "node:crypto";
 import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { uncounted } from "../runtime/index.ts";
@@ -22,13 +21,13 @@ function pathOf(name: () => string): string | null {
 /** Records that these lines, without Z3's options, have no model. Equal queries share a file. */
 export function recordRefuted(lines: readonly string[]): void {
   const text = (): string => `${header}${lines.join("\n").replaceAll(/^\(set-option .*\n/gm, "")}\n(check-sat)\n`;
-  const path = pathOf(() => `quantified-${createHash("sha256").update(text()).digest("hex").slice(0, 24)}`);
+  const path = pathOf(() => `quantified-${sha256(text()).slice(0, 24)}`);
   if (path !== null) writeFileSync(path, text());
 }
 
 /** Returns the same solver, whose unsat cores are recorded in one incremental script. */
 export function recordingUnsat(solver: Solver, table: TermTable): Solver {
-  const path = pathOf(() => `incremental-${randomUUID()}`);
+  const path = pathOf(() => `incremental-${crypto.randomUUID()}`);
   if (path === null) return solver;
   const text = new SmtLibText(table);
   const unwritten: Term[] = [];
@@ -57,4 +56,9 @@ export function recordingUnsat(solver: Solver, table: TermTable): Solver {
     statistics: () => solver.statistics(),
     dispose: () => solver.dispose(),
   };
+}
+
+/** Loads node:crypto on first use: most runs record nothing. */
+function sha256(text: string): string {
+  return process.getBuiltinModule("node:crypto").createHash("sha256").update(text).digest("hex");
 }

@@ -1,5 +1,4 @@
 import { checkpoint, deadlineIn, repeatEvery, spendSeconds, tuning } from "../runtime/index.ts";
-import { spawn } from "node:child_process";
 import { findProgram, killTree, treeOptions } from "../base/platform.node.ts";
 import { type Leftover, noteLeftover } from "../base/leftover.ts";
 import { budgetSpent, type CheckLimits } from "./solver.ts";
@@ -40,6 +39,7 @@ function spawnCommand(
   limits: CheckLimits,
 ): Promise<CommandResult> {
   return new Promise((resolve) => {
+    const { spawn } = process.getBuiltinModule("node:child_process"); // most runs start no program
     const child = spawn(findProgram(command) ?? command, args, { stdio: ["pipe", "pipe", "pipe"], ...treeOptions() });
     const leftover: Leftover | null = child.pid === undefined ? null : { kind: "processes", group: child.pid };
     if (leftover !== null) noteLeftover(leftover, true);

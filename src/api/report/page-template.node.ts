@@ -1,6 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { deflateRawSync } from "node:zlib";
 import { invariant } from "../../base/invariant.ts";
 
 /** The parts of an HTML page that are installed next to the bundled command. */
@@ -23,6 +22,7 @@ function readTemplate(): PageTemplate | null {
     fileURLToPath(new URL(`./${name}`, import.meta.url)),
   );
   if (!existsSync(page)) return null;
+  const { deflateRawSync } = process.getBuiltinModule("node:zlib"); // most runs write no page
   return { html: readFileSync(page, "utf8"), engine: deflateRawSync(asScript(engine)).toString("base64") };
 }
 

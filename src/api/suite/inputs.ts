@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import type { FileHost } from "../../frontend/module/loaded.ts";
 
 /** The content hash of each file that a run looked up, by path; null for a file that did not exist. */
@@ -19,6 +18,7 @@ export function areUnchanged(inputs: Inputs, host: FileHost): boolean {
 }
 
 export function hashOf(text: string): string {
+  const { createHash } = process.getBuiltinModule("node:crypto"); // most runs hash nothing
   return createHash("sha256").update(text).digest("hex").slice(0, 32);
 }
 

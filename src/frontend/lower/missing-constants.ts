@@ -23,12 +23,21 @@ export function reachableDefinitions(
   opaque: number | null = null,
 ): ReadonlySet<number> {
   const reached = new Set<number>();
-  const work = roots.flatMap((root) => referredDefinitions(root));
+  const work = roots.flatMap(referredBy);
   for (let next = work.pop(); next !== undefined; next = work.pop()) {
     if (reached.has(next)) continue;
     reached.add(next);
     const body = definitions[next]?.body;
-    if (body !== undefined && next !== opaque) work.push(...referredDefinitions(body));
+    if (body !== undefined && next !== opaque) work.push(...referredBy(body));
   }
   return reached;
+}
+
+const referred = new WeakMap<Argument, readonly number[]>();
+
+/** `referredDefinitions`, cached: each override of a configuration starts a search of its own. */
+function referredBy(e: Argument): readonly number[] {
+  const ids = referred.get(e) ?? referredDefinitions(e);
+  referred.set(e, ids);
+  return ids;
 }
