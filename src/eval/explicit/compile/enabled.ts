@@ -18,9 +18,11 @@ export function compileEnabled(e: Enabled, context: CompileContext): Piece {
 
 function ofThisState(e: Enabled, context: CompileContext): Piece {
   const search = context.unit.base.fresh("e");
-  const body = searchBlock({ ...context, block: context.block.braced(`const ${search} = () =>`, "};") });
+  const block = context.block.braced(`const ${search} = () =>`, "};");
+  block.returnsFound = true;
+  const body = searchBlock({ ...context, block });
   const inner: ActionContext = { ...context, block: body, target: "enabled", known: new Map(), label: null };
-  const found: Continuation = { tail: true, generate: (at) => at.block.line("throw found;") };
+  const found: Continuation = { tail: true, generate: (at) => at.block.line(at.block.found) };
   if (e.body.kind === "angle-action") changingStep(e.body, inner, found);
   else compileAction(e.body, inner, found);
   return keep(context, `R.enabled(${search})`, "bool");

@@ -8,15 +8,17 @@ export function joined(context: ActionContext, next: Continuation, paths: (each:
   const name = context.unit.base.fresh("k");
   const home = context.block.child();
   const ends: ActionContext[] = [];
+  const isEnabled = context.target === "enabled";
   paths({
     tail: true,
     generate: (at) => {
       ends.push(at);
-      at.block.line(`${name}();`);
+      at.block.line(isEnabled ? `if (${name}()) ${at.block.found}` : `${name}();`);
     },
   });
   if (ends.length === 0) return;
   const body = home.braced(`const ${name} = () =>`, "};");
+  body.returnsFound = isEnabled;
   next.generate({
     ...context,
     block: body,

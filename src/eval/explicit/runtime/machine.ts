@@ -46,7 +46,7 @@ export interface Surroundings {
   readonly statistic: (name: string, registers: Registers) => Value | undefined;
 }
 
-/** Thrown by generated code when ENABLED has found a successor. */
+/** Thrown by generated code when ENABLED has found a successor, where it cannot return. */
 export const found = { found: true };
 
 /** The state that generated code works on, and the operators that need more than their operands. */
@@ -178,13 +178,14 @@ export class Machine {
   }
 
   /** Whether the search finds a state; the one under construction is set aside meanwhile. */
-  enabled(search: () => void): boolean {
+  enabled(search: () => true | undefined): boolean {
     const saved = this.next.slice();
     const { applied } = demand;
-    this.next.fill(undefined);
+    for (let i = 0; i < saved.length; i++) this.next[i] = undefined;
     try {
-      search();
-      return false;
+      if (search() === undefined) return false;
+      demand.applied = applied;
+      return true;
     } catch (thrown) {
       demand.applied = applied;
       if (thrown === found) return true;
