@@ -65,6 +65,7 @@ export class FairComponents {
   readonly #low: Int32Array;
   readonly #member: Int32Array; // the component under examination that the vertex is in
   readonly #open: { readonly vertices: Int32Array; readonly region: number }[] = [];
+  #maxCount = 0x3fffffff;
   #regions = 0;
   #members = 0;
   #visited = 0;
@@ -85,6 +86,13 @@ export class FairComponents {
     this.#member = new Int32Array(size);
   }
 
+  /** Whether there is an accepted component. Unlike `run`, it stops at the first. */
+  hasAny(): boolean {
+    this.#maxCount = 1;
+    this.run();
+    return this.count > 0;
+  }
+
   run(): void {
     const { size } = this.#acceptance.product;
     for (let vertex = 0; vertex < size; vertex++) this.#visit(vertex, 0);
@@ -93,6 +101,7 @@ export class FairComponents {
   }
 
   #visit(vertex: number, region: number): void {
+    if (this.count >= this.#maxCount) return;
     if (this.#region[vertex] === region && this.#index[vertex] === 0) this.#components(vertex, region);
   }
 
@@ -123,7 +132,7 @@ export class FairComponents {
       }
       const reached = low[vertex];
       if (reached === index[vertex]) this.#close(vertex);
-      if (path.length === 0) return;
+      if (path.length === 0 || this.count >= this.#maxCount) return;
       edge = path.at(--path.length);
       vertex = path.at(--path.length);
       if (reached < low[vertex]) low[vertex] = reached;

@@ -13,6 +13,7 @@ import { type Budget, LimitReached } from "../../../runtime/index.ts";
 import { nothingFair } from "../../../eval/verdict/no-states.ts";
 import type { Verdict } from "../../../eval/verdict/verdict.ts";
 import { alternativesOf, type Conditions } from "../../../eval/temporal/conditions.ts";
+import { type Acceptance, FairComponents } from "./fair-components.ts";
 import { findLasso, type NodeLasso } from "./find-lasso.ts";
 import type { Formula } from "../../../eval/temporal/formula.ts";
 import { buildProduct, initialNodes, plainProduct, type Product } from "./product.ts";
@@ -77,6 +78,7 @@ export class LivenessSearch {
     // how many states wait is known when all states are
     if (size < this.#next || asksForQueue(this.#problem)) return null;
     if (this.found !== null) return this.found;
+    if (this.#graph.expanded === size) return null; // `conclude` follows, and searches the same graph
     this.found = (await this.#judge()).find((verdict) => verdict.kind !== "unknown") ?? null;
     this.#next = size * (this.found === null ? growth : patience);
     return null;
@@ -166,7 +168,10 @@ export class LivenessSearch {
   async #hasFairBehaviour(): Promise<boolean> {
     const alternatives = alternativesOf(this.#fair(), this.#translator.table);
     try {
-      return alternatives === null || (await this.#lasso(alternatives)) !== null;
+      if (alternatives === null) return true;
+      for (const conditions of alternatives)
+        if (new FairComponents(await this.#acceptance(conditions), this.#budget).hasAny()) return true;
+      return false;
     } catch (error) {
       if (error instanceof LimitReached || error instanceof AtomFails) return true;
       throw error;
@@ -182,12 +187,16 @@ export class LivenessSearch {
   /** A behaviour that satisfies one of the alternatives, or null. */
   async #lasso(alternatives: readonly Conditions[]): Promise<NodeLasso | null> {
     for (const conditions of alternatives) {
-      const { tableau, product } = await this.#productWith(conditions);
-      this.#budget.check(this.#graph.bytes + product.bytes + this.#valuation.bytes);
-      const lasso = findLasso({ product, conditions, tableau, valuation: this.#valuation }, this.#budget);
+      const lasso = findLasso(await this.#acceptance(conditions), this.#budget);
       if (lasso !== null) return lasso;
     }
     return null;
+  }
+
+  async #acceptance(conditions: Conditions): Promise<Acceptance> {
+    const { tableau, product } = await this.#productWith(conditions);
+    this.#budget.check(this.#graph.bytes + product.bytes + this.#valuation.bytes);
+    return { product, conditions, tableau, valuation: this.#valuation };
   }
 
   async #productWith({ rest }: Conditions): Promise<Searched> {
