@@ -91,6 +91,11 @@ export class Explorer implements Visitor, KnownVisitor {
     return this.#batches.size;
   }
 
+  /** Whether the states so far cost more than later ones are likely to, which use learned steps. */
+  get isWarmingUp(): boolean {
+    return this.#learner?.isWarmingUp ?? false;
+  }
+
   get counts(): Counts {
     return this.#expander.counts;
   }

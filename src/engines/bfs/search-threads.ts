@@ -8,14 +8,15 @@ import { DiskFailure } from "./disk/disk.ts";
 import { Explorer } from "./explorer.ts";
 import { FlatRate } from "./flat-rate.ts";
 import { Helpers } from "./helpers.ts";
-import type { QueuedBatch } from "./state-batches.ts";
+import { type QueuedBatch, smallBatch } from "./state-batches.ts";
 import type { Edges } from "./state-graph.ts";
 import type { StateStore } from "./state-store.ts";
 import type { Violation } from "./violations.ts";
 import { type BreadthFirstSettings, learningOf } from "./explore-options.ts";
 
-/** A level with fewer states is not worth sharing with other threads. */
+/** A level is worth sharing with other threads if it has so many states, or takes so many work seconds. */
 const minSharedLevel = 1_000;
+const minSharedSeconds = 0.04;
 
 /** Callbacks from the threads to their search. */
 export interface SearchHooks {
@@ -48,6 +49,9 @@ export class SearchThreads {
   #initialWork = 0;
   /** The number of helpers in this round; null if its level is too small to share. */
   #sharers: number | null = null;
+  /** The work seconds and the expanded states when learning had warmed up; null until then. */
+  #warm: { readonly work: number; readonly expanded: number } | null = null;
+  #rateAlone: number | null = null;
   #overdueChecks = 0;
   #attemptsAtRoom = 0;
   #unmute = (): void => {};
@@ -90,7 +94,12 @@ export class SearchThreads {
       this.#collectOwn();
       this.#initialStates = this.#store.queued;
       this.#initialWork = this.#worked();
+      this.#noteWarmth();
     }
+  }
+
+  #noteWarmth(): void {
+    if (!this.explorer.isWarmingUp) this.#warm = { work: this.#worked(), expanded: this.#shared.expanded };
   }
 
   /** The counted work of expanding one state, on average. */
@@ -100,7 +109,18 @@ export class SearchThreads {
 
   /** Returns the threads that a level of this size can keep busy. */
   threadsFor(size: number): number {
-    return size >= minSharedLevel && this.#settings.startHelper !== undefined ? this.#settings.workers : 1;
+    return this.#isWorthSharing(size) && this.#settings.startHelper !== undefined ? this.#settings.workers : 1;
+  }
+
+  /** Under a grant only the size counts, since the threads would be taken from other strategies. */
+  #isWorthSharing(size: number): boolean {
+    if (size >= minSharedLevel) return true;
+    return this.#settings.grant === undefined && size > smallBatch && size * this.#ownRate >= minSharedSeconds;
+  }
+
+  /** The work of one thread for a state. Unlike the flat rate, it does not change when sharing begins. */
+  get #ownRate(): number {
+    return this.#rateAlone ?? this.secondsPerState;
   }
 
   /** Expands states from the front of the queue, which are `steps` from an initial state; returns the errors that end
@@ -108,7 +128,7 @@ export class SearchThreads {
   async expandRound(steps: number, edges: Edges[]): Promise<readonly Finding[]> {
     const [shared, store, helpers] = [this.#shared, this.#store, this.helpers];
     const { eagerThreads = false } = this.#settings;
-    const isLarge = eagerThreads || store.current.size >= minSharedLevel;
+    const isLarge = eagerThreads || this.#isWorthSharing(store.current.size);
     helpers.learn(0, store.codec.news());
     if (isLarge) this.#beginSharing();
     if (eagerThreads) await helpers.whenReady();
@@ -168,10 +188,13 @@ export class SearchThreads {
         if (shared.isRoundOver || isExitRequested(this.#tools.evaluator)) return [];
         const finding = explorer.next(steps + 1);
         if (finding !== null) return [finding];
+        if (this.#warm === null) this.#noteWarmth();
         if (explorer.violations.length > 0) this.#hooks.violations(explorer.violations.splice(0));
         if (this.#settings.budget.due) await this.#pause();
       }
       if (this.#store.set.isNumbered) edges[firstEdges + i] = explorer.edges;
+      // the edges of a graph need whole batches, so only a round without helpers can end early
+      if (this.#settings.wantsGraph && this.#sharers === 0 && this.helpers.ready > 0) break;
     }
     return [];
   }
@@ -192,7 +215,11 @@ export class SearchThreads {
 
   /** Checks the budget while the successors of one state, or the initial states, are enumerated. */
   #checkBudget(): void {
-    const { budget, checkpoints } = this.#settings;
+    const { budget, checkpoints, grant } = this.#settings;
+    // the helpers read the spec while many initial states are enumerated
+    const isFirstLevelLarge = this.#shared.expanded === 0 && this.#shared.distinct >= minSharedLevel;
+    if (isFirstLevelLarge && grant === undefined && this.#settings.depth !== 0 && this.#isSharingDue)
+      this.#startHelpers();
     if (this.explorer.outputBytes >= this.#store.maxOutputBytes) {
       this.#store.add(this.explorer.takeStates());
       this.#store.trim();
@@ -209,18 +236,17 @@ export class SearchThreads {
 
   /** Whether a new round would have more threads than this one. The edges of a graph need whole batches. */
   get #mayGainThreads(): boolean {
-    const { grant, wantsGraph } = this.#settings;
-    if (grant === undefined || wantsGraph || this.#sharers === null) return false;
+    if (this.#settings.wantsGraph || this.#sharers === null) return false;
     return this.rate === null ? this.#isSharingDue : this.helpers.ready > this.#sharers;
   }
 
   /**
    * Whether to start helpers now. Under a grant, the flat rate determines the search's share of a portfolio, so it must
-   * be measured on expanded states alone.
+   * be measured on expanded states alone, and after learning has warmed up.
    */
   get #isSharingDue(): boolean {
     const { workers, startHelper, secondsAlone = 0, grant, eagerThreads } = this.#settings;
-    const sample = this.#worked() - (grant === undefined ? 0 : this.#initialWork);
+    const sample = this.#worked() - (grant === undefined ? 0 : (this.#warm?.work ?? Infinity));
     return startHelper !== undefined && workers > 1 && (eagerThreads === true || sample >= secondsAlone);
   }
 
@@ -231,7 +257,10 @@ export class SearchThreads {
       const { workers, grant } = this.#settings;
       const { expanded } = this.#shared;
       const ofOneThread = this.#worked() / Math.max(1, expanded, this.#initialStates) / workers;
-      this.rate = new FlatRate(grant === undefined ? ofOneThread : this.secondsPerState, expanded);
+      this.#rateAlone = this.secondsPerState;
+      const warm = this.#warm ?? { work: this.#initialWork, expanded: 0 };
+      const sampled = (this.#worked() - warm.work) / Math.max(1, expanded - warm.expanded);
+      this.rate = new FlatRate(grant === undefined ? ofOneThread : sampled, expanded);
       this.#unmute = muteWork();
     }
     this.#startHelpers();

@@ -17,6 +17,9 @@ export interface QueuedBatch extends Batch {
 /** A thread takes one batch at a time. */
 const statesPerBatch = 256;
 const bytesPerBatch = 1 << 14;
+/** The first batches of a round are small, so that the threads finish a narrow level at about the same time. */
+export const smallBatch = 32;
+const smallBatches = 64;
 
 /** Collects the states that a thread has found and not expanded. */
 export class BatchWriter {
@@ -55,7 +58,9 @@ export class BatchWriter {
     const start = this.#start;
     writer.setWord(start - 4, writer.at - start);
     this.size++;
-    const isFull = ++this.#count === statesPerBatch || (this.#startsSmall && this.#count > this.#batches.length);
+    const { length } = this.#batches;
+    const capacity = length < smallBatches ? smallBatch : statesPerBatch;
+    const isFull = ++this.#count === capacity || (this.#startsSmall && this.#count > length);
     if (isFull || writer.at >= bytesPerBatch) this.#endBatch();
   }
 

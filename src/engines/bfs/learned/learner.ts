@@ -57,6 +57,11 @@ export class Learner {
     return cursor;
   }
 
+  /** See `Payoff`. */
+  get isWarmingUp(): boolean {
+    return this.#payoff.isWarmingUp;
+  }
+
   /** Called when a state is expanded, in either way. */
   end(): void {
     this.#payoff.end();

@@ -17,11 +17,20 @@ export class Payoff {
   #nextPause = firstCredit * pausePerCredit;
   #credit = 0;
   #ticksPerState = 0;
+  /** The ticks that are left of the first ordinary period and of the misses that follow it. */
+  #warmUpLeft: number = warmUp + firstCredit;
 
   /** `startsLate`: learning is unlikely to pay, so its first trial waits as long as one after a failure. */
   constructor(isEager: boolean, startsLate: boolean) {
     this.#isEager = isEager;
-    if (startsLate) this.#pause = this.#nextPause;
+    if (!startsLate) return;
+    this.#pause = this.#nextPause;
+    this.#warmUpLeft = 0;
+  }
+
+  /** Whether the cost of a state is still likely to fall, because learning is about to start or has just started. */
+  get isWarmingUp(): boolean {
+    return this.#warmUpLeft > 0;
   }
 
   /** Whether the last state is one of a thinning sample of the ordinary ones. */
@@ -38,6 +47,7 @@ export class Payoff {
   /** Called after each state. */
   end(): void {
     const spent = ticksSpent() - this.#last;
+    if (this.#warmUpLeft > 0) this.#warmUpLeft -= spent;
     if (this.#isEager) this.#isOn = true;
     else if (this.#isOn) this.#settle(spent);
     else this.#wait(spent);
