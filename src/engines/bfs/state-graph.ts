@@ -99,6 +99,11 @@ export class StateGraph {
     return this.firstEdge(node + 1) - this.firstEdge(node) > 1;
   }
 
+  /** The target of each edge, until the graph grows. */
+  get targets(): Int32Array {
+    return this.#target.buffer;
+  }
+
   targetOf(edge: number): number {
     return this.#target.at(edge);
   }

@@ -73,9 +73,17 @@ export class FairComponents {
   /** The vertices before the current one in the depth-first search, each with its next edge. */
   readonly #path = new IntList();
   readonly #alone = new Int32Array(1);
+  readonly #firstEdges: Int32Array;
+  readonly #targets: Int32Array;
+  /** Whether a cycle may take every edge. */
+  readonly #isUnrestricted: boolean;
 
   constructor(acceptance: Acceptance, budget: Budget) {
-    const { size } = acceptance.product;
+    const { product, conditions, tableau } = acceptance;
+    const { size } = product;
+    this.#firstEdges = product.firstEdges;
+    this.#targets = product.targets;
+    this.#isUnrestricted = conditions.persistent.length === 0;
     this.#acceptance = acceptance;
     this.#requirements = requirementsOf(acceptance);
     this.#budget = budget;
@@ -84,6 +92,10 @@ export class FairComponents {
     this.#index = new Int32Array(size);
     this.#low = new Int32Array(size);
     this.#member = new Int32Array(size);
+    // with persistent conditions the search must visit them, since it reports the atoms that have no value
+    const isTransient = tableau.transientStates();
+    if (this.#isUnrestricted && isTransient.includes(1))
+      for (let vertex = 0; vertex < size; vertex++) this.#region[vertex] = -isTransient[product.demandsOf(vertex)];
   }
 
   /** Whether there is an accepted component. Unlike `run`, it stops at the first. */
@@ -108,7 +120,9 @@ export class FairComponents {
   /** Tarjan's algorithm from one vertex, within its region and along edges that a cycle may take. */
   #components(root: number, region: number): void {
     const acceptance = this.#acceptance;
-    const { product } = acceptance;
+    const firstEdges = this.#firstEdges;
+    const targets = this.#targets;
+    const isUnrestricted = this.#isUnrestricted;
     const index = this.#index;
     const low = this.#low;
     const regions = this.#region;
@@ -116,11 +130,12 @@ export class FairComponents {
     let vertex = root;
     let edge = this.#enter(root);
     for (;;) {
-      const end = product.firstEdge(vertex + 1);
+      const end = firstEdges[vertex + 1];
       let child = -1;
       for (; edge < end && child < 0; edge++) {
-        const target = product.targetOf(edge);
-        if (regions[target] !== region || low[target] === done || !isPersistent(acceptance, vertex, edge)) continue;
+        const target = targets[edge];
+        if (low[target] === done || regions[target] !== region) continue;
+        if (!isUnrestricted && !isPersistent(acceptance, vertex, edge)) continue;
         if (index[target] === 0) child = target;
         else if (index[target] < low[vertex]) low[vertex] = index[target];
       }
@@ -144,7 +159,9 @@ export class FairComponents {
     this.#index[vertex] = this.#low[vertex] = ++this.#visited;
     this.#stack.push(vertex);
     if (this.#visited % 65_536 === 0) this.#budget.check(0);
-    return this.#acceptance.product.firstEdge(vertex);
+    const first = this.#firstEdges[vertex];
+    spend(ticks.edge + (this.#firstEdges[vertex + 1] - first) * ticks.element);
+    return first;
   }
 
   /** Takes the component of `root` from the stack and examines it. */
@@ -161,7 +178,8 @@ export class FairComponents {
     const vertices = from === stack.length - 1 ? this.#alone : stack.words().subarray(from);
     stack.length = from;
     if (!this.#hasEdge(vertices, anyEdge)) return;
-    for (const requirement of this.#requirements) if (!this.#hasEdge(vertices, requirement)) return;
+    const requirements = this.#requirements;
+    for (let i = 0; i < requirements.length; i++) if (!this.#hasEdge(vertices, requirements[i])) return;
     this.#examineStrongFairness(vertices);
   }
 
@@ -189,16 +207,14 @@ export class FairComponents {
 
   /** Whether an edge inside of the component that is under examination is as required. */
   #hasEdge(vertices: Int32Array, required: Requirement): boolean {
-    const { product } = this.#acceptance;
+    const targets = this.#targets;
+    const member = this.#member;
+    const isAlone = vertices.length === 1;
     for (let i = 0; i < vertices.length; i++) {
       const vertex = vertices[i];
-      for (let edge = product.firstEdge(vertex), end = product.firstEdge(vertex + 1); edge < end; edge++) {
-        if (
-          this.#member[product.targetOf(edge)] === this.#member[vertex] &&
-          isPersistent(this.#acceptance, vertex, edge) &&
-          required(vertex, edge)
-        )
-          return true;
+      for (let edge = this.#firstEdges[vertex], end = this.#firstEdges[vertex + 1]; edge < end; edge++) {
+        if (isAlone ? targets[edge] !== vertex : member[targets[edge]] !== member[vertex]) continue;
+        if (isPersistent(this.#acceptance, vertex, edge) && required(vertex, edge)) return true;
       }
     }
     return false;

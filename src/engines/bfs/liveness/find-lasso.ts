@@ -63,8 +63,8 @@ class LassoSearch {
       }
       const next: number[] = [];
       for (const vertex of level) {
-        for (let edge = product.firstEdge(vertex); edge < product.firstEdge(vertex + 1); edge++) {
-          const target = product.targetOf(edge);
+        for (let edge = product.firstEdges[vertex]; edge < product.firstEdges[vertex + 1]; edge++) {
+          const target = product.targets[edge];
           if (parents[target] !== -2) continue;
           parents[target] = vertex;
           next.push(target);
@@ -90,8 +90,8 @@ class LassoSearch {
   #mayStay(vertex: number): boolean {
     if (this.#componentOf[vertex] === 0) return false;
     const { product, conditions } = this.#acceptance;
-    for (let edge = product.firstEdge(vertex); edge < product.firstEdge(vertex + 1); edge++) {
-      if (product.targetOf(edge) !== vertex || !isPersistent(this.#acceptance, vertex, edge)) continue;
+    for (let edge = product.firstEdges[vertex]; edge < product.firstEdges[vertex + 1]; edge++) {
+      if (product.targets[edge] !== vertex || !isPersistent(this.#acceptance, vertex, edge)) continue;
       const fair = conditions.strong.every(
         (s) => !isEnabled(this.#acceptance, s, vertex) || isTaken(this.#acceptance, s, vertex, edge),
       );
@@ -143,7 +143,7 @@ class LassoSearch {
       follow(walk, end);
     }
     if (at !== entry || edges.length === 0) {
-      const { walk, end } = this.#nearest(at, (_, edge) => this.#acceptance.product.targetOf(edge) === entry);
+      const { walk, end } = this.#nearest(at, (_, edge) => this.#acceptance.product.targets[edge] === entry);
       follow(walk, end);
     }
     return { vertices, edges };
@@ -156,8 +156,8 @@ class LassoSearch {
     const component = this.#componentOf[from];
     const arrived = new Map<number, { readonly before: number; readonly edge: number } | null>([[from, null]]);
     for (const vertex of arrived.keys()) {
-      for (let edge = product.firstEdge(vertex); edge < product.firstEdge(vertex + 1); edge++) {
-        const target = product.targetOf(edge);
+      for (let edge = product.firstEdges[vertex]; edge < product.firstEdges[vertex + 1]; edge++) {
+        const target = product.targets[edge];
         if (this.#componentOf[target] !== component || !isPersistent(this.#acceptance, vertex, edge)) continue;
         if (wanted(vertex, edge)) return { walk: backwards(arrived, vertex, edge), end: target };
         if (!arrived.has(target)) arrived.set(target, { before: vertex, edge });

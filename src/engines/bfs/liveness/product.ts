@@ -9,8 +9,9 @@ export interface Product {
   readonly size: number;
   readonly initial: readonly number[];
   readonly bytes: number;
-  firstEdge(vertex: number): number; // of vertex `size`: the number of edges
-  targetOf(edge: number): number;
+  /** The first edge of each vertex, and then the number of edges. */
+  readonly firstEdges: Int32Array;
+  readonly targets: Int32Array;
   /** The node of the state graph, and the edge there. */
   nodeOf(vertex: number): number;
   stepOf(edge: number): number;
@@ -26,12 +27,14 @@ export function initialNodes(graph: StateGraph): readonly number[] {
 
 /** The product of a graph with the automaton of TRUE: the graph itself. */
 export function plainProduct(graph: StateGraph): Product {
+  const firstEdges = new Int32Array(graph.size + 1);
+  for (let node = 0; node <= graph.size; node++) firstEdges[node] = graph.firstEdge(node);
   return {
     size: graph.size,
     initial: initialNodes(graph),
-    bytes: 0,
-    firstEdge: (vertex) => graph.firstEdge(vertex),
-    targetOf: (edge) => graph.targetOf(edge),
+    bytes: firstEdges.byteLength,
+    firstEdges,
+    targets: graph.targets,
     nodeOf: (vertex) => vertex,
     stepOf: (edge) => edge,
     demandsOf: () => 0,
@@ -66,6 +69,7 @@ class ReachableProduct implements Product {
 
   constructor(graph: StateGraph) {
     this.#graph = graph;
+    this.#first.push(0);
   }
 
   get size(): number {
@@ -80,8 +84,15 @@ class ReachableProduct implements Product {
     );
   }
 
+  get firstEdges(): Int32Array {
+    return this.#first.buffer;
+  }
+
+  get targets(): Int32Array {
+    return this.#target.buffer;
+  }
+
   vertex(node: number, demands: number): number {
-    spend(ticks.edge);
     const table = (this.#vertices[demands] ??= new Int32Array(this.#graph.size));
     if (table[node] === 0) {
       this.#node.push(node);
@@ -92,13 +103,19 @@ class ReachableProduct implements Product {
   }
 
   begin(demands: number): void {
+    spend(this.#graph.initial * ticks.edge);
     for (let node = 0; node < this.#graph.initial; node++) this.initial.push(this.vertex(node, demands));
   }
 
   /** Expands a stretch of vertices, and returns the next one. */
   expandSome(first: number, tableau: Tableau, valuation: Valuation): number {
     let vertex = first;
-    while (vertex < first + 256 && vertex < this.size) this.#expand(vertex++, tableau, valuation);
+    const edges = this.#target.length;
+    while (vertex < first + 256 && vertex < this.size) {
+      this.#expand(vertex++, tableau, valuation);
+      this.#first.push(this.#target.length);
+    }
+    spend((this.#target.length - edges) * ticks.edge);
     return vertex;
   }
 
@@ -106,7 +123,6 @@ class ReachableProduct implements Product {
     const graph = this.#graph;
     const node = this.#node.at(vertex);
     const demands = this.#demands.at(vertex);
-    this.#first.push(this.#target.length);
     const atSteps = tableau.looksAtSteps(demands);
     const all = atSteps ? null : tableau.successors(demands, valuation.at(node, null));
     if (all?.length === 0) return;
@@ -117,14 +133,6 @@ class ReachableProduct implements Product {
         this.#step.push(edge);
       }
     }
-  }
-
-  firstEdge(vertex: number): number {
-    return vertex < this.#first.length ? this.#first.at(vertex) : this.#target.length;
-  }
-
-  targetOf(edge: number): number {
-    return this.#target.at(edge);
   }
 
   nodeOf(vertex: number): number {

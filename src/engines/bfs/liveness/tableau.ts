@@ -25,6 +25,8 @@ export class Tableau {
   readonly #numbers = new Map<string, number>();
   readonly #ofStep: boolean[] = [];
   readonly #decisions: (Decision | null)[] = [];
+  /** For each state, its successors at any place so far. */
+  readonly #follows: Set<number>[] = [];
   readonly #isStepAtom: (atom: number) => boolean;
 
   constructor(formula: Formula, isStepAtom: (atom: number) => boolean) {
@@ -46,6 +48,22 @@ export class Tableau {
     return this.#states[state].includes(promise);
   }
 
+  /** Returns 1 for each state that no accepting cycle of the transitions so far contains. It may miss some: it finds
+   *  those that owe a promise, and to which no path from another state returns. */
+  transientStates(): Uint8Array {
+    const entries = new Int32Array(this.size);
+    this.#follows.forEach((targets, state) => {
+      for (const target of targets) if (target !== state) entries[target]++;
+    });
+    const isTransient = new Uint8Array(this.size);
+    const sources = entries[this.initial] === 0 ? [this.initial] : [];
+    for (const state of sources) {
+      if (this.promises.some((promise) => this.owes(state, promise))) isTransient[state] = 1;
+      for (const target of this.#follows[state]) if (target !== state && --entries[target] === 0) sources.push(target);
+    }
+    return isTransient;
+  }
+
   /** The states that may follow, at a place with these truths. None: what is owed cannot be had. */
   successors(state: number, truth: Truth): readonly number[] {
     let known = this.#decisions[state];
@@ -60,6 +78,7 @@ export class Tableau {
       asked.set(atom, answer);
       return answer;
     });
+    for (const target of successors) this.#follows[state].add(target);
     const leaf: Decision = { atom: -1, whenTrue: null, whenFalse: null, successors };
     this.#decisions[state] = withAnswers(this.#decisions[state], [...asked], leaf);
     return successors;
@@ -125,6 +144,7 @@ export class Tableau {
     const number = this.#states.push(formulas) - 1;
     this.#numbers.set(key, number);
     this.#decisions.push(null);
+    this.#follows.push(new Set());
     this.#ofStep.push(formulas.some((f) => atomsOf(f).some(this.#isStepAtom)));
     return number;
   }
