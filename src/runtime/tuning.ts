@@ -15,16 +15,16 @@ export const ticks = {
   /** One lookup of a memoized expression. */
   memo: 6,
   /** Learned steps: one step without its checks, four lookups or edges in decision trees, and a new leaf. */
-  knownStep: 10,
+  knownStep: 20,
   treeEdges: 4,
-  treeLeaf: 80,
+  treeLeaf: 160,
   /** One slot of a vector that is looked up or compared by value, a new value in one, and a function that is built. */
-  slot: 3,
-  slotValue: 40,
-  builtPart: 6,
+  slot: 6,
+  slotValue: 80,
+  builtPart: 12,
   /** The evaluation of one instance of an action or a check, apart from its formula, and one reported read. */
   instance: 60,
-  trackedRead: 3,
+  trackedRead: 6,
   /** One level of a breadth-first search, apart from its states. */
   level: 200,
   /** One lookup in the file of spilled fingerprints, from the page cache. */
@@ -213,12 +213,12 @@ export const tuning = {
     /** The ticks of ordinary expansion before learning begins, since it compiles the spec again. */
     warmUp: 3_000_000,
     /** The ticks that learning may lose before it pauses: at first, and after it has paid off. */
-    firstCredit: 2_000_000,
+    firstCredit: 2_500_000,
     maxCredit: 20_000_000,
     /** It must take less than this fraction of the ordinary work. */
-    margin: 0.8,
+    margin: 0.9,
     /** The ticks of the first pause, for each tick of credit. */
-    pausePerCredit: 40,
+    pausePerCredit: 32,
     /** One in so many states is evaluated again; more of the first ones are. */
     checkInterval: 1024,
   },
