@@ -97,8 +97,8 @@ function tabulated({ domain, compute, lazy }: Arms, e: Expr, context: CompileCon
   block.line(`if (${isRule}) ${result} = functionOnDemand(${domain}, ${anchored(compute, e, context)}, ${site});`);
   const all = block.braced("else");
   all.line(`const ${keys} = (${domain}.kind === "set" ? ${domain} : ${domain}.expand(${site})).elements;`);
-  all.line(`const ${values} = [];`);
-  all.line(`for (let ${i} = 0; ${i} < ${keys}.length; ${i}++) ${values}.push(${compute}(${keys}[${i}]));`);
+  all.line(`const ${values} = ${keys}.slice();`); // a first push would reserve 17 elements
+  all.line(`for (let ${i} = 0; ${i} < ${keys}.length; ${i}++) ${values}[${i}] = ${compute}(${keys}[${i}]);`);
   all.line(`${result} = makeFunctionOf(${keys}, ${values});`);
   return { code: result, type: "any" };
 }

@@ -103,10 +103,7 @@ function insert(list: readonly Value[], value: Value, site: Site): readonly Valu
       if (order < 0) low = middle + 1;
       else high = middle;
     }
-    const longer = list.slice(0, low);
-    longer.push(value);
-    for (let i = low; i < list.length; i++) longer.push(list[i]);
-    return longer;
+    return list.toSpliced(low, 0, value);
   } catch (error) {
     if (error instanceof KindMismatch) failKind(site, error.left, error.right);
     throw error;
@@ -147,11 +144,7 @@ function remove(list: readonly Value[], value: Value, site: Site): readonly Valu
     while (low <= high) {
       const middle = (low + high) >> 1;
       const order = strictCompare(list[middle], value);
-      if (order === 0) {
-        const shorter = list.slice(0, middle);
-        for (let i = middle + 1; i < list.length; i++) shorter.push(list[i]);
-        return shorter;
-      }
+      if (order === 0) return list.toSpliced(middle, 1);
       if (order < 0) low = middle + 1;
       else high = middle - 1;
     }

@@ -26,8 +26,18 @@ function big(value: Outcome, operator: string, site: Site): bigint {
 
 /** `=` as TLC decides it. */
 export function eq(a: Outcome, b: Outcome, site: Site): boolean {
+  if (typeof a === "number" && typeof b === "number") return a === b;
+  return equalOutcomes(a, b, site);
+}
+
+/** Apart from `eq`, which is then small enough for V8 to inline. */
+function equalOutcomes(a: Outcome, b: Outcome, site: Site): boolean {
   if (a === b && (typeof a !== "object" || isItself(a))) return true;
-  if (typeof a !== "object" && typeof a === typeof b) return false;
+  if (typeof a === "object" && typeof b === "object") {
+    const { kind } = a;
+    if (kind !== "model" && kind !== "lazy-set" && kind !== "lazy-function" && kind === b.kind)
+      return equalObjects(force(a, site), force(b, site), site);
+  } else if (typeof a === typeof b) return false;
   const [type, other] = [typeOfModel(a), typeOfModel(b)];
   if (type === null || other === null || (type !== undefined && type === other)) return false;
   if (a instanceof Interval && b instanceof Interval) return a.low === b.low && a.high === b.high;
