@@ -1,7 +1,7 @@
 import { sharedBuffer } from "./shared-buffer.ts";
 
 /** Words of the shared control memory. */
-const word = { claimed: 0, stop: 1, wanted: 2, roundOver: 3, parked: 4, epoch: 5, active: 6 } as const;
+const word = { claimed: 0, stop: 1, wanted: 2, roundOver: 3, parked: 4, epoch: 5, active: 6, learningPays: 7 } as const;
 
 /** The counts of one thread. They are far enough from those of the next not to share a cache line. */
 const tally = { generated: 0, distinct: 1, expanded: 2 } as const;
@@ -97,6 +97,15 @@ export class SharedSearch {
 
   get stopped(): boolean {
     return Atomics.load(this.#control, word.stop) !== 0;
+  }
+
+  /** Whether learned steps save work in the coordinator. */
+  get learningPays(): boolean {
+    return Atomics.load(this.#control, word.learningPays) !== 0;
+  }
+
+  set learningPays(pays: boolean) {
+    Atomics.store(this.#control, word.learningPays, Number(pays));
   }
 
   /** Whether the set of fingerprints is full, so that helpers have to wait. */

@@ -19,7 +19,7 @@ test("combinations of actions and checks have the same state graph with and with
       const { problem, text } = modelWith(some, lines);
       learned += (await expectSameSearch(problem, { depth: 6 }, text)).learned;
     }),
-    { numRuns: isNightly ? 1000 : 15 },
+    { numRuns: isNightly ? 1000 : 8 },
   );
   expect(learned).toBeGreaterThan(100);
 });
@@ -37,7 +37,7 @@ test("models of all kinds of values and actions have the same state graph with a
       }
       learned += (await expectSameSearch(problem, { depth: 4 }, `${spec}\n${config}`)).learned;
     }),
-    { numRuns: isNightly ? 3000 : 60 },
+    { numRuns: isNightly ? 3000 : 30 },
   );
   expect(learned).toBeGreaterThan(10);
 });

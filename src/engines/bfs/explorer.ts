@@ -72,7 +72,8 @@ export class Explorer implements Visitor, KnownVisitor {
     this.#expander = new Expander(tools, this, look, thread);
     this.#batches = new BatchWriter(parts.codec, parts.eagerThreads);
     const { learning, codec } = parts;
-    this.#learner = learning !== null && isLearnable(tools.problem) ? new Learner(tools, codec, learning) : null;
+    this.#learner =
+      learning !== null && isLearnable(tools.problem) ? new Learner(tools, codec, learning, thread) : null;
     this.#current = tools.problem.program.variables.map(() => false);
   }
 

@@ -256,11 +256,14 @@ export class SearchThreads {
       if (!this.#isSharingDue) return;
       const { workers, grant } = this.#settings;
       const { expanded } = this.#shared;
-      const ofOneThread = this.#worked() / Math.max(1, expanded, this.#initialStates) / workers;
+      const isAmidFirstLevel = expanded > 0 && expanded < this.#initialStates;
+      const mean = isAmidFirstLevel
+        ? this.secondsPerState
+        : this.#worked() / Math.max(1, expanded, this.#initialStates);
       this.#rateAlone = this.secondsPerState;
       const warm = this.#warm ?? { work: this.#initialWork, expanded: 0 };
       const sampled = (this.#worked() - warm.work) / Math.max(1, expanded - warm.expanded);
-      this.rate = new FlatRate(grant === undefined ? ofOneThread : sampled, expanded);
+      this.rate = new FlatRate(grant === undefined ? mean / workers : sampled, expanded);
       this.#unmute = muteWork();
     }
     this.#startHelpers();

@@ -36,6 +36,22 @@ export class DecisionTrees {
     return -1 - node;
   }
 
+  /** Like `lookUp`, and writes the slots on the path to two words of `masks`, each as a bit modulo 64. */
+  trace(tree: number, ids: Int32Array, masks: Int32Array, place: number): number {
+    const edges = this.#edges;
+    let node = this.#roots[2 * tree];
+    let slot = this.#roots[2 * tree + 1];
+    masks[place] = masks[place + 1] = 0;
+    while (node > 0) {
+      masks[place + ((slot >> 5) & 1)] |= 1 << slot;
+      const at = placeOf(edges, node, ids[slot]);
+      node = edges[at + 2];
+      slot = edges[at + 3];
+      this.followed++;
+    }
+    return -1 - node;
+  }
+
   /** Adds the result for a vector that has none, which depends only on the slots in `reads`. Its path may test others
    *  too, so the reads need not come in a reproducible order. */
   insert(tree: number, ids: Int32Array, reads: readonly number[], result: number): void {

@@ -5,6 +5,7 @@ import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import { DecisionTrees, unknown } from "./decision-trees.ts";
 import type { Layout, Part } from "./layout.ts";
 import type { LearningPlan, Unit } from "./learning-plan.ts";
+import { RecentResults } from "./recent-results.ts";
 import { StateVector } from "./state-vector.ts";
 
 /** The label of a step that only counts states between the actions of a composition. */
@@ -28,6 +29,8 @@ export class LearnedSteps {
   readonly #plan: LearningPlan;
   readonly #ordinary: Evaluator;
   readonly #trees: DecisionTrees;
+  readonly #recentActions: RecentResults;
+  readonly #recentInvariants: RecentResults;
   /** For each leaf of an action: the number of its words, and then its steps. The first has none. */
   readonly #leaves = new IntList();
   /** For each tree: its recent misses less its hits, the lookups for which it is bypassed, and the last such number. */
@@ -42,6 +45,9 @@ export class LearnedSteps {
     this.#ordinary = ordinary;
     this.vector = new StateVector(layout);
     this.#trees = new DecisionTrees(length);
+    const { ids, width } = this.vector;
+    this.#recentActions = new RecentResults(this.#trees, [0, plan.firstConstraint], ids, [0, width]);
+    this.#recentInvariants = new RecentResults(this.#trees, [plan.firstInvariant, length], ids, [width, 2 * width]);
     this.#debts = new Int32Array(length);
     this.#pauses = new Int32Array(length);
     this.#lastPauses = new Int32Array(length);
@@ -58,8 +64,9 @@ export class LearnedSteps {
     const leaves = this.#leaves;
     const count = this.#plan.firstConstraint;
     steps.length = 0;
+    this.#recentActions.refresh();
     for (let tree = 0; tree < count; tree++) {
-      const leaf = this.#lookUp(tree);
+      const leaf = this.#lookUp(tree, this.#recentActions);
       if (leaf === unknown && !this.#learnAction(tree)) return false;
       if (leaf > 0) for (let at = leaf + 1, end = at + leaves.at(leaf); at < end; at++) steps.push(leaves.at(at));
     }
@@ -79,24 +86,25 @@ export class LearnedSteps {
 
   /** Whether the vector's successor surely satisfies all invariants. */
   satisfiesInvariants(): boolean {
-    return this.#allHold(this.#plan.firstInvariant, this.#plan.units.length) === true;
+    this.#recentInvariants.refresh();
+    return this.#allHold(this.#plan.firstInvariant, this.#plan.units.length, this.#recentInvariants) === true;
   }
 
-  #allHold(first: number, end: number): boolean | null {
+  #allHold(first: number, end: number, recent: RecentResults | null = null): boolean | null {
     if (first === end) return true;
     let truth: boolean | null = true;
     let tree = first;
     for (; tree < end && truth === true; tree++) {
-      const known = this.#lookUp(tree);
+      const known = this.#lookUp(tree, recent);
       truth = known === unknown ? this.#learnCheck(tree) : known === 1;
     }
     this.#pay(tree - first);
     return truth;
   }
 
-  #lookUp(tree: number): number {
+  #lookUp(tree: number, recent: RecentResults | null): number {
     if (this.#pauses[tree] > 0) return unknown;
-    const result = this.#trees.lookUp(tree, this.vector.ids);
+    const result = recent === null ? this.#trees.lookUp(tree, this.vector.ids) : recent.lookUp(tree);
     if (result !== unknown && this.#debts[tree] > 0) this.#debts[tree]--;
     return result;
   }

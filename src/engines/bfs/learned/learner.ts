@@ -30,11 +30,11 @@ export class Learner {
   #states = 0;
   #nextCheck = 1;
 
-  constructor(tools: SearchTools, codec: StateCodec, options: LearningOptions) {
+  constructor(tools: SearchTools, codec: StateCodec, options: LearningOptions, thread: number) {
     this.#tools = tools;
     this.#codec = codec;
     this.#options = options;
-    this.#payoff = new Payoff(options.isEager, tools.problem.symmetry !== null);
+    this.#payoff = new Payoff(options.isEager, tools.problem.symmetry !== null, tools.facts.shared, thread === 0);
   }
 
   /** Returns the steps of an encoded state; null if it is to be expanded in the ordinary way, and passed to `observe`. */

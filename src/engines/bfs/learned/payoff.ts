@@ -2,13 +2,21 @@ import { ticksSpent, tuning } from "../../../runtime/index.ts";
 
 const { warmUp, firstCredit, maxCredit, margin, pausePerCredit } = tuning.learning;
 
+interface Team {
+  learningPays: boolean;
+}
+
 /**
  * Decides by counted work whether a thread uses learned steps. They get a credit, which grows by what they save against
  * the ordinary expansion of the states before. When it is used up they pause, for twice as long each time.
+ * A trial compiles the spec again, so only one thread leads with it, and the others follow once it has paid there.
  */
 export class Payoff {
   readonly #isEager: boolean;
+  readonly #team: Team;
+  readonly #leads: boolean;
   #isOn = false;
+  #hasPaid = false;
   /** The ticks at the start of the last state. */
   #last = -1;
   #periodTicks = 0;
@@ -21,7 +29,9 @@ export class Payoff {
   #warmUpLeft: number = warmUp + firstCredit;
 
   /** `startsLate`: learning is unlikely to pay, so its first trial waits as long as one after a failure. */
-  constructor(isEager: boolean, startsLate: boolean) {
+  constructor(isEager: boolean, startsLate: boolean, team: Team, leads: boolean) {
+    this.#team = team;
+    this.#leads = leads;
     this.#isEager = isEager;
     if (!startsLate) return;
     this.#pause = this.#nextPause;
@@ -56,17 +66,24 @@ export class Payoff {
   #settle(spent: number): void {
     this.#credit = Math.min(maxCredit, this.#credit + this.#ticksPerState - spent);
     if (this.#credit === maxCredit) this.#nextPause = warmUp;
+    if (!this.#hasPaid && this.#credit > firstCredit) this.#announce(true);
     if (this.#credit >= 0) return;
+    this.#announce(false);
     this.#isOn = false;
     this.#pause = this.#nextPause;
     this.#nextPause = Math.max(2 * this.#nextPause, firstCredit * pausePerCredit);
     this.#periodTicks = this.#periodStates = 0;
   }
 
+  #announce(hasPaid: boolean): void {
+    this.#hasPaid = hasPaid;
+    if (this.#leads) this.#team.learningPays = hasPaid;
+  }
+
   #wait(spent: number): void {
     this.#periodTicks += spent;
     this.#periodStates++;
-    if (this.#periodTicks < this.#pause) return;
+    if (this.#periodTicks < this.#pause || !(this.#leads || this.#team.learningPays)) return;
     this.#isOn = true;
     this.#credit = firstCredit;
     this.#ticksPerState = Math.floor((margin * this.#periodTicks) / this.#periodStates);

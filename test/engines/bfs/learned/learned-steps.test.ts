@@ -6,6 +6,7 @@ import { SlotReads } from "../../../../src/engines/bfs/learned/slot-reads.ts";
 import { explore } from "../../../../src/portfolio/commands/explore.ts";
 import { Budget } from "../../../../src/runtime/index.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
+import { nightlyTest } from "../../../nightly.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";
 import { localHelpers } from "../local-helpers.ts";
 import { resultOf, scratchFolder } from "../stored-search.ts";
@@ -88,7 +89,7 @@ function countCalls<Name extends string>(owner: Record<Name, (...args: never[]) 
   return () => count;
 }
 
-test("an action is evaluated once for each combination of the elements that it reads", async () => {
+nightlyTest("an action is evaluated once for each combination of the elements that it reads", async () => {
   const [leaves, states] = [
     countCalls(DecisionTrees.prototype, "insert"),
     countCalls(LearnedSteps.prototype, "findSteps"),
@@ -99,7 +100,7 @@ test("an action is evaluated once for each combination of the elements that it r
   expect(leaves()).toBeLessThan(200);
 });
 
-test("learning pauses where every state is different in what is read", async () => {
+nightlyTest("learning pauses where every state is different in what is read", async () => {
   const lines = ["VARIABLE x", "Init == x = 0", "Next == \\E bit \\in {0, 1} : x' = (2 * x + bit) % 150000"];
   const states = countCalls(LearnedSteps.prototype, "findSteps");
   expect((await explore(modelOfLines(lines, "INIT Init NEXT Next"), { workers: 1 })).stats.distinct).toBe(150_000);
@@ -129,7 +130,7 @@ test("the trees are dropped when they exceed their memory", async () => {
   expect(leaves()).toBeGreaterThan(4 * unlimited);
 });
 
-test("learned states are spilled, saved and resumed", async () => {
+nightlyTest("learned states are spilled, saved and resumed", async () => {
   const model = modelOfLines(ring, ringConfig(4));
   const states = countCalls(LearnedSteps.prototype, "findSteps");
   const options = { workers: 1, memoryMegabytes: 1, checkpointFolder: scratchFolder() };
