@@ -1,0 +1,67 @@
+import { expect, onTestFinished, test, vi } from "vitest";
+import { explore } from "../../../src/engines/bfs/explore.ts";
+import { Explorer } from "../../../src/engines/bfs/explorer.ts";
+import { FlatRate } from "../../../src/engines/bfs/flat-rate.ts";
+import { Payoff } from "../../../src/engines/bfs/learned/payoff.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { Budget, spend, ThreadGrant, tuning } from "../../../src/runtime/index.ts";
+import { problemOf } from "../../fuzz/problem-of.ts";
+import { localHelpers } from "./local-helpers.ts";
+import { plainOptions } from "./plain-options.ts";
+
+async function search(lines: readonly string[], config: string, options = {}) {
+  const problem = problemOf(["---- MODULE Spec ----", "EXTENDS Integers", ...lines, "===="].join("\n"), config);
+  const threads = { workers: 2, startHelper: localHelpers(problem), budget: new Budget() };
+  const { verdict, details } = await explore(problem, { ...plainOptions, ...threads, ...options }, silentReporter);
+  return { verdict: verdict.kind, distinct: details.search.distinct, isShared: details.search.isShared };
+}
+
+const cycle = [
+  "VARIABLE x",
+  "Init == x \\in 0..2499",
+  "Next == (\\A i \\in 1..500 : i + x > 0) /\\ x' = (x + 1) % 2500",
+  "Spec == Init /\\ [][Next]_x /\\ WF_x(Next)",
+  "Returns == []<>(x = 0)",
+];
+
+test.each(["", "PROPERTY Returns"])("a helper joins a level that holds all states: %s", async (property) => {
+  const expected = { verdict: "holds", distinct: 2500, isShared: true };
+  expect(await search(cycle, `SPECIFICATION Spec ${property}`)).toEqual(expected);
+});
+
+test.each([
+  [1, false],
+  [3000, true],
+])("a narrow level is shared only if its states are costly: %i", async (cost, isShared) => {
+  const next = `Next == (\\A i \\in 1..${cost} : i + x > 0) /\\ x' = (x + 200) % 800`;
+  const found = await search(["VARIABLE x", "Init == x \\in 0..199", next], "INIT Init NEXT Next");
+  expect(found).toEqual({ verdict: "holds", distinct: 800, isShared });
+});
+
+test("under a grant, the flat rate is not fixed before learning has warmed up", async () => {
+  const warming = vi.spyOn(Explorer.prototype, "isWarmingUp", "get");
+  const charged = vi.spyOn(FlatRate.prototype, "chargeUpTo");
+  onTestFinished(() => [warming, charged].forEach((spy) => spy.mockRestore()));
+  const options = { grant: new ThreadGrant(), secondsAlone: 0.01 };
+  await search(cycle, "SPECIFICATION Spec", options);
+  expect(warming.mock.results.at(-1)?.value).toBe(false);
+  expect(charged.mock.invocationCallOrder[0]).toBeGreaterThan(warming.mock.invocationCallOrder.at(-1) ?? Infinity);
+});
+
+test("a helper starts to learn only once that has paid in the coordinator", () => {
+  const team = { learningPays: false };
+  const [coordinator, helper] = [true, false].map((leads) => new Payoff(false, false, team, leads));
+  const expand = (payoff: Payoff, work: number): boolean => {
+    const isLearned = payoff.begin();
+    spend(work);
+    payoff.end();
+    return isLearned;
+  };
+  for (const payoff of [coordinator, helper]) expand(payoff, tuning.learning.warmUp);
+  expect([expand(helper, 1), expand(coordinator, 1), expand(helper, 1), expand(helper, 1)]).toEqual([
+    false,
+    true,
+    false,
+    true,
+  ]);
+});
