@@ -199,6 +199,10 @@ export const tuning = {
     /** A variable is split into at most so many slots, through so many levels of functions. */
     maxElements: 64,
     maxDepth: 3,
+    /** Where learning does not pay, a set that has had so many values gets a slot for each element. */
+    minSetValues: 128,
+    /** With more elements in all, it is one slot again. */
+    maxUniverse: 128,
     /** A variable with more slots is queued through the dictionary, which is slower but takes less memory. */
     maxWrittenSlots: 16,
     /** The instances that quantifiers may make of one formula, and the ticks for evaluating one of their sets. */

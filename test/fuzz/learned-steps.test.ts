@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
-import { actions, checks, failingActions, modelWith } from "../engines/bfs/learned/forms.ts";
+import { actions, checks, failingActions, modelWith, setActions } from "../engines/bfs/learned/forms.ts";
 import { expectSameSearch } from "../engines/bfs/learned/observe-search.ts";
 import { isNightly } from "../nightly.ts";
 import { problemOf } from "./problem-of.ts";
 import { models } from "./wide/spec.ts";
 
 test("combinations of actions and checks have the same state graph with and without learning", async () => {
-  const forms = [...Object.values(actions), ...Object.values(failingActions)];
+  const forms = [...Object.values(actions), ...Object.values(setActions), ...Object.values(failingActions)];
   const [chosen, config] = [
     fc.shuffledSubarray(forms, { minLength: 2, maxLength: 4 }),
     fc.subarray([...checks], { maxLength: 2 }),

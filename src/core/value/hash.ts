@@ -48,6 +48,8 @@ const seeds = {
 
 /** The hash of a function, sequence or record without the terms of its entries. */
 export const functionSeed = seeds.function;
+/** The same for a set. */
+export const setSeed = seeds.set;
 
 /** Returns the first word of the hash, which serves hash tables; computed once for composite values. */
 export function hashValue(value: Value): number {

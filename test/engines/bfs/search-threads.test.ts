@@ -54,7 +54,7 @@ test("a helper starts to learn only once that has paid in the coordinator", () =
   const expand = (payoff: Payoff, work: number): boolean => {
     const isLearned = payoff.begin();
     spend(work);
-    payoff.end();
+    payoff.end(() => false);
     return isLearned;
   };
   for (const payoff of [coordinator, helper]) expand(payoff, tuning.learning.warmUp);

@@ -2,13 +2,21 @@ import { domainList, isFunction, rangeList } from "../../../core/value/apply.ts"
 import { equalValues } from "../../../core/value/compare.ts";
 import type { FunctionValue, RecordValue, TupleValue, Value } from "../../../core/value/value.ts";
 import { tuning } from "../../../runtime/index.ts";
+import { Universe } from "./universe.ts";
 
 export type Mapping = FunctionValue | RecordValue | TupleValue;
 
-/** A variable or an element of one. It is a slot, unless it is a function whose domain has never changed. */
+/** A variable or an element of one. It is a slot, unless it is a function whose domain has never changed, or a set
+ *  that is split. */
 export class Part {
   /** For a function that is split into its elements: one of its values. */
   like: Mapping | null = null;
+  /** For a variable that is split into the elements of its sets. */
+  universe: Universe | null = null;
+  /** False once that has been tried. */
+  maySplitSet = true;
+  /** Whether it says if its key is in a set. */
+  isBit = false;
   children: readonly Part[] = [];
   /** Its number in preorder, and its slots from `first` to before `end`. */
   index = 0;
@@ -26,9 +34,22 @@ export class Part {
     this.children = rangeList(value).map((element, i) => new Part(keys[i], element, depth - 1));
   }
 
-  /** Returns the elements of a value with the domain of this split function; null for any other. */
+  get isSlot(): boolean {
+    return this.children.length === 0;
+  }
+
+  /** Gives a slot to each element of `sets` too, or joins the part if there is no such universe. */
+  splitSet(sets: readonly Value[]): void {
+    this.maySplitSet = false;
+    this.universe = (this.universe ?? new Universe([])).extend(sets);
+    this.children = (this.universe?.elements ?? []).map((element) => new Part(element, false, 0));
+    for (const child of this.children) child.isBit = true;
+  }
+
+  /** Returns the values of the children in `value`; null if it has another domain, or is outside the universe. */
   elementsOf(value: Value): readonly Value[] | null {
-    const { like } = this;
+    const { like, universe } = this;
+    if (universe !== null) return universe.bitsOf(value);
     if (like === null || typeof value !== "object") return null;
     switch (like.kind) {
       case "tuple":
@@ -40,15 +61,16 @@ export class Part {
     }
   }
 
-  /** Joins each function within this part into one slot if its domain is different in `value`. */
+  /** Joins each function within this part into one slot if its domain is different in `value`. A universe grows. */
   widen(value: Value): void {
     const elements = this.elementsOf(value);
-    if (elements === null) this.join();
-    else for (const [i, child] of this.children.entries()) child.widen(elements[i]);
+    if (elements !== null) for (const [i, child] of this.children.entries()) child.widen(elements[i]);
+    else if (this.universe !== null) this.splitSet([value]);
+    else this.join();
   }
 
   join(): void {
-    this.like = null;
+    this.like = this.universe = null;
     this.children = [];
   }
 }
@@ -70,7 +92,7 @@ export class Layout {
       part.index = this.parts.push(part) - 1;
       parents.push(parent);
       part.first = this.slots.length;
-      if (part.like === null) this.slots.push(part);
+      if (part.isSlot) this.slots.push(part);
       for (const child of part.children) place(child, part.index);
       part.end = this.slots.length;
     };

@@ -209,7 +209,7 @@ export class LearnedSteps {
     const isSame = value === source.last(part);
     if (isSame && isCarried) return true;
     spend(ticks.slot);
-    if (part.like !== null) {
+    if (!part.isSlot) {
       const elements = part.elementsOf(value);
       return elements !== null && part.children.every((child, i) => this.#addWrites(child, elements[i], isCarried));
     }

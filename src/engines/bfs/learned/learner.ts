@@ -14,7 +14,7 @@ import { VectorCodec } from "./vector-codec.ts";
 export interface LearningOptions {
   /** The memory for the trees and the interned values of one thread; they are dropped when they exceed it. */
   readonly maxBytes: number;
-  /** For tests: learn from the second state on, whether it pays or not, and check the steps of every state. */
+  /** For tests: learn from the second state on, whether it pays or not, split sets at once, and check the steps of every state. */
   readonly isEager: boolean;
 }
 
@@ -64,7 +64,8 @@ export class Learner {
 
   /** Called when a state is expanded, in either way. */
   end(): void {
-    this.#payoff.end();
+    this.#payoff.end(this.#retry);
+    if (this.#options.isEager) this.#splitSets(2);
   }
 
   /** Takes a state that is expanded in the ordinary way. The first ones determine the layout. */
@@ -77,6 +78,29 @@ export class Learner {
   #widen(state: State): void {
     this.#variables?.forEach((part, i) => part.widen(state[i]));
     this.#cursor = null;
+  }
+
+  /** Called when learning has not paid. Sets get one trial by element, and are joined again if that fails too. */
+  readonly #retry = (hasPaid: boolean): boolean => {
+    if (this.#splitSets(tuning.learning.minSetValues)) return true;
+    const failed = hasPaid ? [] : (this.#variables ?? []).filter(({ universe }) => universe !== null);
+    for (const part of failed) part.join();
+    if (failed.length > 0) this.#cursor = null;
+    return false;
+  };
+
+  /** Splits the sets that change by element and have had `minValues` values. Returns whether there was one. */
+  #splitSets(minValues: number): boolean {
+    if (this.#cursor === null) return false;
+    const { layout, values } = this.#cursor.learned.vector;
+    const crowded = layout.variables
+      .filter((part, i) => part.isSlot && part.maySplitSet && this.#plan?.reads.changedByElement[i] === 1)
+      .map((part) => ({ part, sets: values.valuesOf(part) }))
+      .filter(({ sets }) => sets.length >= minValues);
+    for (const { part, sets } of crowded) part.splitSet(sets);
+    if (crowded.every(({ part }) => part.isSlot)) return false;
+    this.#cursor = null;
+    return true;
   }
 
   #decode(bytes: Uint8Array, at: number): State {

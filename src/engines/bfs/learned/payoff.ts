@@ -54,21 +54,27 @@ export class Payoff {
     return this.#isOn;
   }
 
-  /** Called after each state. */
-  end(): void {
+  /** Called after each state. When the credit is used up, `retry` may change the method and so earn a new one. It is
+   *  told whether the present method has paid since the last pause. */
+  end(retry: (hasPaid: boolean) => boolean): void {
     const spent = ticksSpent() - this.#last;
     if (this.#warmUpLeft > 0) this.#warmUpLeft -= spent;
     if (this.#isEager) this.#isOn = true;
-    else if (this.#isOn) this.#settle(spent);
+    else if (this.#isOn) this.#settle(spent, retry);
     else this.#wait(spent);
   }
 
-  #settle(spent: number): void {
+  #settle(spent: number, retry: (hasPaid: boolean) => boolean): void {
     this.#credit = Math.min(maxCredit, this.#credit + this.#ticksPerState - spent);
     if (this.#credit === maxCredit) this.#nextPause = warmUp;
     if (!this.#hasPaid && this.#credit > firstCredit) this.#announce(true);
     if (this.#credit >= 0) return;
+    const isRetried = retry(this.#hasPaid);
     this.#announce(false);
+    if (isRetried) {
+      this.#credit = firstCredit;
+      return;
+    }
     this.#isOn = false;
     this.#pause = this.#nextPause;
     this.#nextPause = Math.max(2 * this.#nextPause, firstCredit * pausePerCredit);

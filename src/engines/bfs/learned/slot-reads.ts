@@ -2,7 +2,7 @@ import { indexOfKey } from "../../../core/value/apply.ts";
 import { Hashed } from "../../../core/value/nodes.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
-import type { ReadObserver } from "../../../eval/explicit/index.ts";
+import { EvaluationError, type ReadObserver } from "../../../eval/explicit/index.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { Layout, Mapping, Part } from "./layout.ts";
 
@@ -12,6 +12,8 @@ export type Subject = "action" | "state" | "step";
 /** Collects the slots of a `StateVector` that an evaluation reads; see NOTE(reads). */
 export class SlotReads implements ReadObserver {
   readonly carried: Uint8Array;
+  /** Set to 1 for a variable to which elements have been added, or from which some have been removed. */
+  readonly changedByElement: Uint8Array;
   /** In the order of their first reads. */
   readonly slots: number[] = [];
   isDiscarded = false;
@@ -22,6 +24,7 @@ export class SlotReads implements ReadObserver {
 
   constructor(variables: number) {
     this.carried = new Uint8Array(variables);
+    this.changedByElement = new Uint8Array(variables);
   }
 
   begin({ variables, slots }: Layout, subject: Subject): void {
@@ -51,10 +54,45 @@ export class SlotReads implements ReadObserver {
     this.#read(variable, isPrimed, path, true);
   }
 
+  readMember(variable: number, isPrimed: boolean, element: unknown): void {
+    const { universe, children } = this.#variables[variable];
+    if (universe === null || !isListed(element) || this.#isDerived(variable, isPrimed))
+      return this.#read(variable, isPrimed, [], false);
+    const index = universe.indexOf(element);
+    spend(ticks.trackedRead);
+    if (index >= 0) this.#add(children[index], isPrimed);
+    else if (!universe.isComparable(element)) this.#read(variable, isPrimed, [], false);
+  }
+
+  readWhere(variable: number, isPrimed: boolean, test: (element: Value) => boolean): void {
+    const { universe, children } = this.#variables[variable];
+    if (universe === null || this.#isDerived(variable, isPrimed)) return this.#read(variable, isPrimed, [], false);
+    spend(children.length);
+    for (const bit of children)
+      if (!this.has(this.#offset(isPrimed) + bit.first) && mayPass(test, bit.key)) this.#add(bit, isPrimed);
+  }
+
+  readChanged(variable: number, change: Parameters<ReadObserver["readChanged"]>[1]): void {
+    const { universe, children } = this.#variables[variable];
+    this.changedByElement[variable] = 1;
+    if (universe === null || !isListed(change) || typeof change !== "object" || change.kind !== "set")
+      return this.#read(variable, false, [], false);
+    for (const element of change.elements) {
+      const index = universe.indexOf(element);
+      spend(ticks.trackedRead);
+      if (index < 0) return this.#read(variable, false, [], false);
+      this.#add(children[index], false);
+    }
+  }
+
+  /** The next values of an action, or of an ENABLED in a state predicate, follow from its other reads. */
+  #isDerived(variable: number, isPrimed: boolean): boolean {
+    return isPrimed && this.#subject !== "step" && this.carried[variable] === 0;
+  }
+
   #read(variable: number, isPrimed: boolean, path: readonly unknown[], isDomain: boolean): void {
     spend(ticks.trackedRead);
-    // the next values of an action, or of an ENABLED in a state predicate, follow from its other reads
-    if (isPrimed && this.#subject !== "step" && this.carried[variable] === 0) return;
+    if (this.#isDerived(variable, isPrimed)) return;
     let part = this.#variables[variable];
     let depth = 0;
     for (; depth < path.length && part.like !== null; depth++) {
@@ -63,11 +101,29 @@ export class SlotReads implements ReadObserver {
       part = part.children[index];
     }
     if (isDomain && depth === path.length && part.like !== null) return; // the layout fixes it
-    const offset = this.#subject === "state" || (this.#subject === "step" && isPrimed) ? this.#width : 0;
+    this.#add(part, isPrimed);
+  }
+
+  #offset(isPrimed: boolean): number {
+    return this.#subject === "state" || (this.#subject === "step" && isPrimed) ? this.#width : 0;
+  }
+
+  #add(part: Part, isPrimed: boolean): void {
+    const offset = this.#offset(isPrimed);
     for (let slot = offset + part.first; slot < offset + part.end; slot++) {
       if (this.#isRead[slot] === 0) this.slots.push(slot);
       this.#isRead[slot] = 1;
     }
+  }
+}
+
+/** An element for which the test fails matters too: the evaluation fails if it is in the set. */
+function mayPass(test: (element: Value) => boolean, element: Value): boolean {
+  try {
+    return test(element);
+  } catch (error) {
+    if (error instanceof EvaluationError) return true;
+    throw error;
   }
 }
 

@@ -17,7 +17,7 @@ export class SlotValues {
   /** Open addressing, two words a place: a hash, and the id plus 1. */
   #table = new Int32Array(1 << 10);
 
-  idOf({ first: slot, key }: Part, value: Value): number {
+  idOf({ first: slot, key, isBit }: Part, value: Value): number {
     const hash = hashValue(value) + Math.imul(slot, 0x9e3779b1);
     const table = this.#table;
     const mask = table.length - 1;
@@ -30,12 +30,19 @@ export class SlotValues {
     table[at] = hash;
     table[at + 1] = this.values.push(value);
     this.#slots.push(slot);
-    this.terms.push(hashEntry(hashValue(key), secondWord(), hashValue(value), secondWord()));
-    this.terms.push(secondWord());
+    const isAbsent = isBit && value === false;
+    this.terms.push(isAbsent ? 0 : hashEntry(hashValue(key), secondWord(), hashValue(value), secondWord()));
+    this.terms.push(isAbsent ? 0 : secondWord());
     this.bytes += bytesOf(value);
     spend(ticks.slotValue);
     if (4 * this.values.length > table.length) this.#grow();
     return this.values.length - 1;
+  }
+
+  /** Returns the values that a slot has had. */
+  valuesOf({ first }: Part): readonly Value[] {
+    spend(this.values.length);
+    return this.values.filter((_, id) => this.#slots.at(id) === first);
   }
 
   #grow(): void {

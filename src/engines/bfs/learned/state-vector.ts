@@ -1,4 +1,4 @@
-import { functionSeed, hashEntry, hashValue, secondWord } from "../../../core/value/hash.ts";
+import { functionSeed, hashEntry, hashValue, secondWord, setSeed } from "../../../core/value/hash.ts";
 import type { Layout, Part } from "./layout.ts";
 import { SlotValues } from "./slot-values.ts";
 import { VectorView } from "./vector-view.ts";
@@ -42,7 +42,7 @@ export class StateVector {
     this.#changes = pairs();
     this.#owners = Int32Array.from(slots, ({ index }) => parents[index]);
     this.#ends = Int32Array.from([...parts.map(({ end }) => end), slots.length + 1]);
-    for (const part of parts) this.#hashes.set(functionSeed, 2 * part.index);
+    for (const part of parts) this.#hashes.set(part.universe === null ? functionSeed : setSeed, 2 * part.index);
   }
 
   /** Sets a slot of the source state. Each function around it then needs `rehash`, from the inside out. */

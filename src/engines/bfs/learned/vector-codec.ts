@@ -56,6 +56,7 @@ export class VectorCodec {
 
   #read(part: Part): boolean {
     const { like, children } = part;
+    if (part.universe !== null) return this.#load(part, this.#codec.readValue(this.#reader));
     if (like === null) return this.#readSlot(part);
     if (!this.#codec.readHeader(like, this.#reader)) return this.#load(part, this.#codec.readValue(this.#reader));
     this.#loaded[part.index] = undefined;
@@ -85,7 +86,7 @@ export class VectorCodec {
     if (this.#loaded[part.index] === value) return true;
     this.#loaded[part.index] = value;
     spend(ticks.slot);
-    if (part.like === null) {
+    if (part.isSlot) {
       this.#vector.set(part, this.#vector.values.idOf(part, value));
       return true;
     }
@@ -96,7 +97,7 @@ export class VectorCodec {
     return true;
   }
 
-  /** Writes the successor. A wide variable, or any if `isCompact`, goes through the dictionary as a whole. */
+  /** Writes the successor. A set, a wide variable, or any if `isCompact`, goes through the dictionary as a whole. */
   write(writer: ByteWriter, isCompact: boolean): void {
     const vector = this.#vector;
     const { variables } = vector.layout;
@@ -105,8 +106,7 @@ export class VectorCodec {
       const part = variables[i];
       if (!vector.isChanged(part))
         for (let at = this.#starts[i]; at < this.#starts[i + 1]; at++) writer.byte(bytes[at]);
-      else if (part.like === null || !(isCompact || part.end - part.first > tuning.learning.maxWrittenSlots))
-        this.#write(part, writer);
+      else if (part.isSlot || (part.like !== null && !isCompact && !isWide(part))) this.#write(part, writer);
       else this.#codec.writeValue(vector.successor.update(part), writer);
     }
     spend(variables.length);
@@ -132,5 +132,7 @@ export class VectorCodec {
     this.#references = larger;
   }
 }
+
+const isWide = ({ first, end }: Part): boolean => end - first > tuning.learning.maxWrittenSlots;
 
 const recentCount = 1 << 12;

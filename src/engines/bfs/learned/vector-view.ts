@@ -1,4 +1,4 @@
-import { makeTuple, recordOfSorted, sameDomain } from "../../../core/value/construct.ts";
+import { makeTuple, recordOfSorted, sameDomain, setOfSorted } from "../../../core/value/construct.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { Layout, Part } from "./layout.ts";
@@ -41,6 +41,7 @@ export class VectorView {
     while (slot < end && this.#built[slot] === this.#ids[slot]) slot++;
     spend(1 + ((slot - first) >> 2));
     if (slot === end) return this.#parts[index];
+    if (part.universe !== null) return (this.#parts[index] = this.#updateSet(part));
     if (like === null) return (this.#parts[index] = this.#values[(this.#built[slot] = this.#ids[slot])]);
     spend(ticks.builtPart);
     const elements: Value[] = [];
@@ -49,5 +50,15 @@ export class VectorView {
     else
       this.#parts[index] = like.kind === "record" ? recordOfSorted(like.fields, elements) : sameDomain(like, elements);
     return this.#parts[index];
+  }
+
+  #updateSet({ children }: Part): Value {
+    const elements: Value[] = [];
+    for (const { first, index, key } of children) {
+      this.#parts[index] = this.#values[(this.#built[first] = this.#ids[first])];
+      if (this.#parts[index] === true) elements.push(key);
+    }
+    spend(ticks.builtPart + (children.length >> 1));
+    return setOfSorted(elements);
   }
 }

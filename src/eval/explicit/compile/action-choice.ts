@@ -1,10 +1,13 @@
 import type { Span } from "../../../base/span.ts";
-import type { Binding, VariableId } from "../../../core/ir/ir.ts";
+import type { Expr, VariableId } from "../../../core/ir/ir.ts";
 import type { ActionContext } from "./action-context.ts";
 import type { Block } from "./block.ts";
 import { within } from "./context.ts";
 import { bindVariable, compileBounds, loopOver, openLoop } from "./loops.ts";
+import { readSelected } from "./track-sets.ts";
 import { assignmentTo } from "../../../core/ir/positive-binders.ts";
+
+type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
 
 /** Whether choices are sampled. ENABLED must see every choice, or its FALSE would be wrong. */
 const isSampled = ({ unit, target }: ActionContext): boolean => unit.base.sampled && target !== "enabled";
@@ -33,8 +36,9 @@ export function openChoice(
 }
 
 /** Opens the loops of an action's \E, and returns the context of their body. */
-export function openChoices(bindings: readonly Binding[], context: ActionContext): ActionContext {
+export function openChoices({ bindings, body }: Quantifier, context: ActionContext): ActionContext {
   const bounds = compileBounds(bindings, context, "\\E", !isSampled(context));
+  if (bounds.length === 1) readSelected(bounds[0], body, context);
   // TLC's order: the first variable changes fastest
   return bounds.reduceRight<ActionContext>(
     (outer, bound) => {

@@ -102,7 +102,7 @@ function continueWith(items: readonly Expr[], context: ActionContext, next: Cont
 }
 
 function someAction(e: Extract<Expr, { kind: "forall" | "exists" }>, context: ActionContext, next: Continuation): void {
-  let inner = openChoices(e.bindings, context);
+  let inner = openChoices(e, context);
   const { label } = context;
   if (label !== null && label.open && !label.fixed) {
     const bound = e.bindings.flatMap((b) => {

@@ -59,14 +59,14 @@ export function assign(variable: VariableId, piece: Piece, at: Expr, context: Ac
   const site = unit.base.site(at.span);
   const slot = `N[${variable}]`;
   const assigned = isAssigned(context, variable);
-  if (assigned !== false) readVariable(variable, 1, context);
   if (assigned === true) {
+    readVariable(variable, 1, context);
     return next.generate({ ...context, block: block.braced(`if (eq(${slot}, ${piece.code}, ${site}))`) });
   }
   const value = forced(context, piece, at.span).code;
   const after = withAssigned(context, variable);
+  const isCarried = context.target === "next" && claimCarried(piece, variable);
   if (assigned === false) {
-    const isCarried = context.target === "next" && claimCarried(piece, variable);
     block.line(`${slot} = ${value};`);
     if (isCarried) block.line(`R.reads.carried[${variable}] = 1;`);
     next.generate({ ...after, block: block.child() });
@@ -77,7 +77,14 @@ export function assign(variable: VariableId, piece: Piece, at: Expr, context: Ac
   const own = unit.base.fresh("o");
   block.line(`const ${own} = ${slot} === undefined;`);
   block.line(`if (${own}) ${slot} = ${value};`);
+  if (isCarried) block.line(`if (${own}) R.reads.carried[${variable}] = 1;`);
+  if (unit.base.tracksReads) {
+    const compared = { ...context, block: block.braced(`if (!${own})`) };
+    readVariable(variable, 1, compared);
+    if (isCarried) readVariable(variable, 0, compared);
+  }
   next.generate({ ...after, block: block.braced(`if (${own} || eq(${slot}, ${value}, ${site}))`) });
+  if (isCarried) block.line(`if (${own}) R.reads.carried[${variable}] = 0;`);
   block.line(`if (${own}) ${slot} = undefined;`);
 }
 

@@ -12,6 +12,7 @@ import { compileBounds, loopOver } from "./loops.ts";
 import { compileMember } from "./member.ts";
 import { typeOfBuiltin } from "./static-type.ts";
 import { readDomain } from "./track-reads.ts";
+import { readChanged, readExcess } from "./track-sets.ts";
 import { skipsUndefined } from "./undefined-values.ts";
 import { compileJunction } from "./logic.ts";
 
@@ -28,10 +29,10 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   "<=>": compileEquivalence,
   "\\in": (e, context) => compileMember(operand(e, 0), operand(e, 1), e, context),
   "\\notin": (e, context) => negated(compileMember(operand(e, 0), operand(e, 1), e, context)),
-  "\\subseteq": "subset",
-  "\\union": "union",
+  "\\subseteq": compileSubset,
+  "\\union": compileChange,
   "\\intersect": "intersect",
-  "\\": "difference",
+  "\\": compileChange,
   SUBSET: "powerSet",
   UNION: compileBigUnion,
   DOMAIN: compileDomain,
@@ -164,6 +165,21 @@ function compileDomain(e: Builtin, context: CompileContext): Piece {
   const f = compile(operand(e, 0), context);
   readDomain(f, context);
   return call(context, "domain", [f.code], e.span, typeOfBuiltin(e.operator));
+}
+
+function compileSubset(e: Builtin, context: CompileContext): Piece {
+  const [left, right] = [0, 1].map((i) => compile(operand(e, i), context));
+  readExcess(left, (other) => `subset(${other}, ${right.code}, ${context.unit.base.site(e.span)})`, context);
+  return call(context, "subset", [left.code, right.code], e.span, typeOfBuiltin(e.operator));
+}
+
+/** A union or a difference. */
+function compileChange(e: Builtin, context: CompileContext): Piece {
+  const [left, right] = [0, 1].map((i) => compile(operand(e, i), context));
+  const isUnion = e.operator === "\\union";
+  const origin = readChanged(left, right, context) ?? (isUnion ? readChanged(right, left, context) : undefined);
+  const helper = isUnion ? "union" : "difference";
+  return { ...call(context, helper, [left.code, right.code], e.span, typeOfBuiltin(e.operator)), origin };
 }
 
 function compileImplication(e: Builtin, context: CompileContext): Piece {

@@ -5,6 +5,7 @@ import { compile, condition, fail } from "./expr.ts";
 import { compileWatchedChoose } from "./choice.ts";
 import { bindVariable, compileBounds, loopOver } from "./loops.ts";
 import { eitherOrigin } from "./track-reads.ts";
+import { readSelected } from "./track-sets.ts";
 import { operandsIn, skipsUndefined } from "./undefined-values.ts";
 
 /** Conjunctions and disjunctions, from left to right, as far as needed. */
@@ -82,6 +83,8 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   const result = context.unit.base.fresh("t");
   const label = context.unit.base.fresh("L");
   const bounds = compileBounds(e.bindings, context, operator);
+  const selects = isForall ? premiseOf(e.body) : e.body;
+  if (bounds.length === 1 && selects !== null) readSelected(bounds[0], selects, context);
   context.block.line(`let ${result} = ${isForall};`);
   const outer = context.block.braced(`${label}:`);
   let inner: CompileContext = { ...context, block: outer };
@@ -101,12 +104,17 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   return { code: result, type: "bool" };
 }
 
+function premiseOf(e: Expr): Expr | null {
+  return e.kind === "builtin" && e.operator === "=>" && e.arguments[0].kind !== "lambda" ? e.arguments[0] : null;
+}
+
 export function compileChoose(e: Extract<Expr, { kind: "choose" }>, context: CompileContext): Piece {
   if (e.set === null) return fail(context, "failConstruct", ['"E522"', '"CHOOSE without a set"'], e);
   if (context.unit.base.watched) return compileWatchedChoose({ ...e, set: e.set }, context);
   const result = context.unit.base.fresh("t");
   const label = context.unit.base.fresh("L");
   const [bound] = compileBounds([{ variable: e.variable, set: e.set }], context, "CHOOSE", false);
+  readSelected(bound, e.body, context);
   context.block.line(`let ${result};`);
   const outer = context.block.braced(`${label}:`);
   const inner = loopOver(bound, { ...context, block: outer }, false);

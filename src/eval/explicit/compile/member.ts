@@ -1,6 +1,7 @@
 import type { Expr } from "../../../core/ir/ir.ts";
 import { call, type CompileContext, forced, keep, type Piece } from "./context.ts";
 import { compile } from "./expr.ts";
+import { readExcess, readMember } from "./track-sets.ts";
 
 /** `element \in set`. Unions, intersections, differences, set literals and intervals are not built for it. */
 export function compileMember(element: Expr, set: Expr, at: Expr, context: CompileContext): Piece {
@@ -50,7 +51,11 @@ function memberOf(value: Piece, set: Expr, at: Expr, context: CompileContext): P
 }
 
 function ask(value: Piece, set: Expr, at: Expr, context: CompileContext): Piece {
-  return call(context, "member", [value.code, compile(set, context).code], at.span, "bool");
+  const container = compile(set, context);
+  if (set.kind === "builtin" && set.operator === "SUBSET")
+    readExcess(value, (other) => `member(${other}, ${container.code}, ${context.unit.base.site(at.span)})`, context);
+  else readMember(value, container, context);
+  return call(context, "member", [value.code, container.code], at.span, "bool");
 }
 
 /** All elements are evaluated, then compared from left to right. */

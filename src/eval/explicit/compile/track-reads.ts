@@ -25,7 +25,8 @@ function report({ variable, mode, path }: Place, context: CompileContext, method
   return { variable, mode, path, reports: [block], isUpdated: false };
 }
 
-function withdraw({ reports }: Origin): void {
+/** Removes the reports of an origin, which its consumer replaces. */
+export function withdraw({ reports }: Origin): void {
   for (const block of reports) block.clear();
 }
 

@@ -47,6 +47,37 @@ export const actions: Readonly<Record<string, string>> = {
   "an assertion that holds": only("n", 'Assert(f[p] < 3, "range") /\\ n\' = 0'),
 };
 
+/** Takes `s` through the subsets of 1..3, so that it is split by element. */
+const stir = (action: string): string =>
+  `(${action}) \\/ (${only("s", "(\\E m \\in {p, 3} : s' = s \\union {m} \\/ s' = s \\ {m})")})`;
+const stirAll = (forms: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(forms).map(([name, action]) => [name, stir(action)]));
+
+/** The same for a set that has one slot for each element. */
+export const setActions = stirAll({
+  "a member": only("n", "p \\in s /\\ 7 \\notin s /\\ n' = 0"),
+  "a member that the state selects": only("n", "f[p] + n \\in s /\\ n' = 1"),
+  "a primed member": `s' = s \\union {p} /\\ n' = (IF 3 \\in s' THEN 1 ELSE 0) /\\ ${others("s", "n")}`,
+  "a quantifier over the next set": `s' = s \\ {p} /\\ (\\E m \\in s' : m > 1 /\\ n' = m - 1) /\\ ${others("s", "n")}`,
+  "a selected element": only("n", "\\E m \\in s : m # p /\\ m > f[p] /\\ n' = m % 3"),
+  "a disjunction of tests": only("n", "\\E m \\in s : (m = p \\/ m \\in {3}) /\\ n' = m % 3"),
+  "a test that is not the first conjunct": only("n", "\\E m \\in s : n' = m % 3 /\\ m = p"),
+  "a filter": only("n", "n' = (IF {m \\in s : m >= p /\\ m # f[p]} = {3} THEN 1 ELSE 2)"),
+  "a universal quantifier": only("n", "(\\A m \\in s : m > p => m = f[p] + 1) /\\ n' = 2"),
+  "a universal quantifier without a premise": only("n", "(\\A m \\in s : m > p) /\\ n' = 2"),
+  "a CHOOSE": only("n", "(\\E m \\in s : m > p) /\\ n' = (CHOOSE m \\in s : m > p) % 3"),
+  "a subset": only("n", "n' = (IF s \\subseteq {p, n} THEN 1 ELSE IF s \\in SUBSET {p, 3} THEN 2 ELSE 0)"),
+  "a replaced element": only("s", "\\E m \\in s : m = p /\\ s' = {3 - p} \\union (s \\ {m})"),
+  "a conditional change": only("s", "s' = (IF n = 0 THEN s \\ {1, 2} ELSE s \\union {f[p] + 1})"),
+  "a difference from another set": only("s", "s' = {1, 2, 3} \\ s"),
+  "a lazy difference": only("s", "s' = s \\ {k \\in Nat : k > f[p] + 1}"),
+  "a replaced set": only("s", "s' = {p}"),
+  "a change that is only read": only("n", "n' = (IF s \\union {p} = {1, 2} THEN 1 ELSE 0)"),
+  "a late element": only("s", "f = <<2, 2>> /\\ s' = s \\union {4}"),
+  "a change after a universal action": only("s", "(\\A k \\in P : f[k] < 2 \\/ s' = {k}) /\\ s' = s \\union {p}"),
+  "a composition of changes": `(${only("s", "s' = s \\union {p + 3}")}) \\cdot (${only("s", "3 \\in s /\\ s' = s \\ {4, 5, p}")})`,
+});
+
 /** Actions that fail in some states. */
 export const failingActions: Readonly<Record<string, string>> = {
   "an application outside the domain": only("n", "n' = f[p + ((f[1] * f[2]) \\div 4)]"),
@@ -56,6 +87,11 @@ export const failingActions: Readonly<Record<string, string>> = {
     "r",
     'r\' = [r EXCEPT ![p][IF f[p] = 2 THEN "a" ELSE "z"][1] = 0] /\\ FALSE',
   ),
+  ...stirAll({
+    "a member of another kind": only("n", 'f = <<2, 2>> /\\ "a" \\notin s /\\ n\' = 0'),
+    "an added element of another kind": only("s", 'f = <<2, 2>> /\\ s\' = s \\union {"a"} /\\ FALSE'),
+    "a test that fails for an element": only("n", "f = <<2, 2>> /\\ \\E m \\in s : m = 3 /\\ m.a = 1 /\\ n' = 0"),
+  }),
 };
 
 /** Lines of the configuration. */
@@ -70,6 +106,9 @@ export const checks: readonly string[] = [
   "PROPERTY Careful",
   "PROPERTY Returns",
   "VIEW View",
+  "INVARIANT Spread",
+  "CONSTRAINT Few",
+  "PROPERTY Keeps",
 ];
 
 const inner = `---- MODULE Inner ----
@@ -109,6 +148,9 @@ Slow == \\A p \\in P : f'[p] <= f[p] + 1
 Steady == [][\\A p \\in P : f'[p] # f[p] => f'[3 - p] = f[3 - p]]_f
 Careful == [][f[1] = 2 /\\ f[2] = 1 => (ENABLED (f[2] < 2 /\\ n' = 0))' \\/ n = 0]_vars
 Returns == []<>(Total = 0 \\/ n = 1)
+Spread == n = 2 /\\ f = <<2, 2>> => \\A m \\in s : m > 1 => m - 1 \\in s
+Few == s \\subseteq {1, 3} \\/ n = 0
+Keeps == [][2 \\in s /\\ f = <<2, 2>> => \\E m \\in s' : m > 1]_s
 View == <<f, r, n>>
 ====`;
   const lines = ["SPECIFICATION Spec", "CONSTANT Overridden <- Replacement", ...config].join("\n");
