@@ -110,6 +110,22 @@ test("what operators return is kept with their arguments, and an error only wher
   expect(details.search?.distinct).toBe(levels(0b0111, 5).flat().length);
 });
 
+test.each([
+  ["a parameter", "Near(p) == LET d == {1, 2} IN {p + i : i \\in d}", "Near(k) = {k + 1, k + 2}"],
+  ["two parameters", "Near(p, q) == {p + i : i \\in {q}}", "Near(k, n) = {k + n}"],
+  ["a LET of the state", "Near(p) == LET d == {n} IN {p + i : i \\in d}", "Near(k) = {k + n}"],
+  ["a LET of a local", "Near(p) == LET d == {p} IN {n : j \\in {i + 1 : i \\in d} \\ {p + 1}}", "Near(k) = {}"],
+  ["a lazy argument", "Near(p, q) == IF q THEN {p + i : i \\in {1}} ELSE {}", "Near(k + n, TRUE) = {k + n + 1}"],
+  ["an operator", "Near(p, F(_)) == {F(i) : i \\in {p}}", "Near(k, LAMBDA i : i + n) = {k + n}"],
+  ["a prime", "Near(p) == {p + i : i \\in {1}}", "Near(n)' = {n + 2} /\\ Near(n) = {n + 1}"],
+])("a set is cached by all that it depends on: %s", async (_, definition, claim) => {
+  const lines = ["EXTENDS Integers", "VARIABLE n", definition, "Init == n = 0"];
+  const next = `Next == n' = n + 1 /\\ \\A k \\in 1..3 : ${claim}`;
+  const spec = ["---- MODULE Spec ----", ...lines, next, "===="].join("\n");
+  const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": "INIT Init NEXT Next" }));
+  expect((await explore(model, { depth: 4, workers: 1 })).stats.distinct).toBe(5);
+});
+
 const size = (set: number): number => set.toString(2).replaceAll("0", "").length;
 const majorities = (set: number): readonly number[] =>
   Array.from({ length: 16 }, (_, part) => part).filter((part) => (part & ~set) === 0 && size(part) * 2 > size(set));

@@ -135,7 +135,7 @@ export function letContext(
   for (const definition of e.definitions) {
     if (!volatile && isEager(definition, e, analysis)) {
       const piece = compile(definition.body, inner());
-      environment = bind(environment, [[definition.id, { kind: "value", piece }]]);
+      environment = bind(environment, [[definition.id, { kind: "value", piece, body: definition.body }]]);
       continue;
     }
     environment = bind(environment, [

@@ -28,8 +28,8 @@ export interface Access {
 /** What a local stands for where code is being generated. */
 export type Entry =
   /** A bound variable: the same in both states. `action` is a function that tries the values of a recursive function as
-   *  actions. */
-  | { readonly kind: "value"; readonly piece: Piece; readonly action?: string }
+   *  actions. A LET definition that was evaluated at once has its `body`. */
+  | { readonly kind: "value"; readonly piece: Piece; readonly action?: string; readonly body?: Expr }
   /** A parameter of a function that was generated for `mode`; `next` where it is used under a prime. `fixed`: it is the
    *  same in all states. */
   | {

@@ -3,6 +3,7 @@ import type { Expr } from "../../../core/ir/ir.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { compileApply, compileApplyLocal, compileLet, compileLocal } from "./apply.ts";
 import { compileBuiltin } from "./builtin.ts";
+import { cacheByLocals } from "./cache-by-locals.ts";
 import { compileLetOfChoice, compileSelectOfChoice } from "./choice.ts";
 import { compileEnabled } from "./enabled.ts";
 import { call, type CompileContext, currentValue, forced, keep, type Piece, slotOf } from "./context.ts";
@@ -142,7 +143,7 @@ function compileNow(e: Expr, context: CompileContext): Piece {
     case "filter":
       return compileFilter(e, context);
     case "map":
-      return compileMap(e, context);
+      return cacheByLocals(e, context, (inner) => compileMap(e, inner));
     case "function":
       return compileFunction(e, context);
     case "record":

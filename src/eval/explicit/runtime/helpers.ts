@@ -17,7 +17,7 @@ import type { LazySet, Outcome } from "./lazy.ts";
 import { InfiniteSet, Interval } from "./lazy-sets.ts";
 import { demand } from "./demand.ts";
 import { found } from "./machine.ts";
-import { recalled, remembered, slotOf } from "./operation-cache.ts";
+import { keepListed, recalled, remembered, slotOf } from "./operation-cache.ts";
 import * as bags from "./bags.ts";
 import * as scalars from "./scalars.ts";
 import * as sequences from "./sequences.ts";
@@ -105,6 +105,7 @@ export const helpers = {
   ...scalars,
   ...sequences,
   ...sets,
+  keepListed,
   recalled,
   remembered,
   slotOf,

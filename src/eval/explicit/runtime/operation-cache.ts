@@ -1,4 +1,5 @@
 import { hashValue, knownHash } from "../../../core/value/hash.ts";
+import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
 import type { Outcome } from "./lazy.ts";
 
@@ -76,6 +77,11 @@ export function recalled(slot: number, operator: number, left: Value, right: Val
 export function keep<T extends Value>(slot: number, tag: number, left: Value, right: Value, result: T): T {
   if (slot >= 0) hashValue(result);
   return remembered(slot, tag, left, right, result);
+}
+
+/** Like `keep`, unless the result may have a lazy part, whose hashing could fail. */
+export function keepListed<T extends Value>(slot: number, tag: number, left: Value, right: Value, result: T): T {
+  return anyUnlisted ? result : keep(slot, tag, left, right, result);
 }
 
 /** Keeps what an operator of a spec has returned. A set that is not listed is listed when it is gone through again. */

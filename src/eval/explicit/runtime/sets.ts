@@ -27,9 +27,10 @@ import { integer } from "./scalars.ts";
  *  TLC does. */
 export function makeSetOf(list: Value[], site: Site): SetValue {
   if (list.length > maxSetSize) failSize("built here", list.length, site);
-  if (list.length < 2) return list.length === 0 ? emptySet : setOfSorted(list);
+  if (list.length === 0) return emptySet;
   if (list.length > 2) return sortedSet(list, site);
-  const [left, right] = list;
+  const left = list[0];
+  const right = list[list.length - 1]; // {x} is {x, x}
   const slot = slotOf(cachedOperation.set, left, right);
   const known = kept(slot, cachedOperation.set, left, right);
   if (known !== undefined) return known as SetValue; // what this operation has kept

@@ -1,0 +1,49 @@
+import { freeLocals } from "../../../core/ir/free-locals.ts";
+import type { Expr } from "../../../core/ir/ir.ts";
+import { newOperator } from "../runtime/operation-cache.ts";
+import { type CompileContext, keep, type Piece } from "./context.ts";
+
+/**
+ * Generates a set that depends only on one or two locals, such as the neighbours of a node, through the operation
+ * cache. A cached set has its hash, so the operations on it are cached too. Any other set is just generated.
+ */
+export function cacheByLocals(e: Expr, context: CompileContext, generate: (inner: CompileContext) => Piece): Piece {
+  const keys = keysOf(e, context);
+  if (keys === null || keys.length < 1 || keys.length > 2) return generate(context);
+  const { unit, block } = context;
+  const operands = [newOperator(), keys[0], keys.at(1) ?? 0].join(", ");
+  const isUsable = [unit.cacheCondition(e) ?? [], "R.pins === null", "R.witnesses === null"].flat().join(" && ");
+  const slot = keep(context, `${isUsable} ? slotOf(${operands}) : -1`, "int").code;
+  const result = unit.base.fresh("m");
+  block.line(`let ${result} = recalled(${slot}, ${operands});`);
+  const miss = { ...context, block: block.braced(`if (${result} === undefined)`) };
+  const unmade = keep(miss, "demand.unmade", "int").code;
+  const { code, type } = generate(miss);
+  miss.block.line(`${result} = keepListed(demand.unmade === ${unmade} ? ${slot} : -1, ${operands}, ${code});`);
+  return { code: result, type };
+}
+
+/** Returns the code of the locals that determine the value; null if anything else may, or if the evaluation is observed. */
+function keysOf(e: Expr, { unit, environment, mode }: CompileContext): readonly string[] | null {
+  const { analysis, base } = unit;
+  if (unit.traced || base.profiled !== null || base.testObserver !== null) return null;
+  if (analysis.mentionsVariable(e) || analysis.mentionsPrime(e) || analysis.isImpure(e)) return null;
+  const isFixed = (body: Expr | undefined): boolean =>
+    body !== undefined && analysis.isConstant(body) && !analysis.isImpure(body) && unit.cacheCondition(body) === null;
+  const keys: string[] = [];
+  for (const [id, reference] of freeLocals(e)) {
+    const entry = environment.get(id);
+    if (entry === undefined || reference.kind !== "local" || entry.kind === "inlined") return null;
+    if (entry.kind === "value") {
+      if (!isFixed(entry.body)) keys.push(entry.piece.code);
+    } else if (entry.kind === "let") {
+      if (entry.definition.parameters.length > 0 || !isFixed(entry.definition.body)) return null;
+    } else {
+      const access = entry.mode === mode ? entry.current : entry.next;
+      // a thunk, like a lazy value, has no hash, and so bypasses the cache
+      if (access?.form !== "value" && access?.form !== "value-or-thunk") return null;
+      keys.push(access.name);
+    }
+  }
+  return keys;
+}
