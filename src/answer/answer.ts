@@ -213,7 +213,7 @@ export interface Induction {
   readonly empty: readonly Diagnostic[];
   /** The type conjuncts that the candidate lacks, as TLA+ text. */
   readonly missing: readonly string[];
-  /** Of a proof: conjuncts of the candidate that can be removed together. */
+  /** For a proof, the conjuncts of the candidate that can be removed together. */
   readonly unneeded?: readonly string[];
   /** The names of the assumptions that could not be decided. The induction does not use them. */
   readonly uncheckedAssumptions?: readonly string[];
@@ -255,7 +255,7 @@ export interface Suggestions {
 export interface Replayed extends Common {
   readonly kind: "replayed";
   readonly replay: TraceReplay;
-  /** Of a counterexample to induction: the problem that it was replayed against, whose Init is the candidate. */
+  /** For a counterexample to induction, the problem that it was replayed against, whose Init is the candidate. */
   readonly problem?: Problem;
   readonly trace: Trace;
 }
@@ -310,7 +310,7 @@ export interface Compared extends Common {
   readonly lost: { readonly state: LostState; readonly way: Trace } | null;
   /** The constraints that restricted all checkers. */
   readonly within: readonly Restriction[];
-  /** What was not compared, and why. */
+  /** Notes on the checks that were not compared, with the reasons. */
   readonly notes: readonly string[];
 }
 

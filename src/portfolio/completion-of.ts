@@ -17,7 +17,7 @@ export function completionOf(
   if (verdict.kind === "error" || !["bounded", "unknown"].includes(strengthOf(verdict))) return undefined;
   const forecast = attempts.find((a) => coversStates(a) && a.answer?.details.search?.whole !== true)?.forecast;
   const spent = attempts.find(coversStates)?.spent ?? 0;
-  if (forecast != null && forecast.trend !== "growing" && forecast.seconds <= tuning.check.worthAdvising) {
+  if (forecast != null && forecast.trend !== "growing" && forecast.seconds <= tuning.check.maxAdvisedSeconds) {
     const seconds = (forecast.seconds + spent) / Math.min(workers, forecast.threads);
     return { command: "explore", forecast: { states: forecast.states, seconds } };
   }

@@ -102,7 +102,7 @@ export const findsMoreErrors = (state: Pick<Attempt, "engine">, { maxErrors }: P
  * Returns the second up to which a strategy's progress extends an undecided run. `end` is the end of the plain budget.
  */
 function extensionFor(state: Attempt, end: number): number {
-  const { maxGuided, proof, uncertain } = tuning.check.patience;
+  const { maxGuided, proof, uncertain } = tuning.check.extensions;
   if (!state.isRunning) return 0;
   if (isGrowing(state)) return maxGuided;
   if (isProver(state)) {
@@ -113,8 +113,8 @@ function extensionFor(state: Attempt, end: number): number {
   }
   if (state.forecast === null) return 0;
   const { trend, seconds } = state.forecast;
-  const { fits, until } = tuning.check.patience[trend];
-  if (seconds > fits) return 0;
+  const { maxLeft, until } = tuning.check.extensions[trend];
+  if (seconds > maxLeft) return 0;
   // growth over so many levels comes from counters, which are usually unbounded
   return trend === "growing" && state.depth > tuning.forecast.steadyLevels ? uncertain * end : until;
 }

@@ -37,7 +37,7 @@ export async function checkMutant(model: Model, options: MutantOptions): Promise
 
 async function decide(model: Model, options: MutantOptions): Promise<Checked> {
   const { lead, workSeconds, memoryMegabytes } = options;
-  const { hunt, besideLead } = tuning.mutation;
+  const { concreteHeadStart, otherWeights } = tuning.mutation;
   const run = begin(options);
   const posed = pose(model, checkAbilities);
   const { problem } = posed;
@@ -47,7 +47,7 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
     violationsIn(attempts).length > 0 || endOfRun(attempts, goal) === 0;
   const policy: Policy<EngineName> = {
     endsAt: ({ attempts }) => (isOver(attempts) ? 0 : workSeconds),
-    weight: ({ seconds }, name) => (name === lead || seconds < hunt ? 1 : besideLead[name]),
+    weight: ({ seconds }, name) => (name === lead || seconds < concreteHeadStart ? 1 : otherWeights[name]),
     react: () => {},
   };
   const portfolio = new Portfolio(inlineExecutor({ model, problem, run }), policy, 1, run);
@@ -62,7 +62,7 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
     const attempt = newAttempt(strategy.name, hidesStates(problem));
     if (isAuxiliary(attempt)) continue;
     const isLate = coversBehaviours(attempt) && attempt.engine !== lead;
-    const delay = isLate ? workSeconds / 2 : coversBehaviours(attempt) || isProver(attempt) ? hunt : 0;
+    const delay = isLate ? workSeconds / 2 : coversBehaviours(attempt) || isProver(attempt) ? concreteHeadStart : 0;
     portfolio.add({ strategy, options: optionsOf(strategy.name, strategyOptions, 1) }, delay, attempt);
   }
   return conclude(model, posed, await portfolio.run(), run);

@@ -12,7 +12,7 @@ export type Phase = keyof typeof tuning.check.weights;
  * progress.
  */
 export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: number): Phase {
-  const { equalFor, forecastAfter, farBehind, lead, guidedAfter, patience } = tuning.check;
+  const { openingSeconds, forecastAfter, farBehind, lead, guidedAfter, extensions } = tuning.check;
   const violations = violationsIn(attempts);
   if (violations.some(isMinimizing)) return "minimizing";
   if (violations.length > 0) return lengthOf(violations[0]) > goal.length ? "deepShortening" : "shortening";
@@ -22,9 +22,9 @@ export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: numbe
   const isNear = forecast !== null && forecast.seconds / forecast.threads <= lead * Math.max(1, seconds);
   if (isNear && forecast.trend !== "growing") return "converging";
   const isHopeless = explicit !== undefined && hasNoEnd(explicit);
-  if (seconds < equalFor && !isHopeless) return "opening";
-  const isGuided = goal.asksFor === "all" && attempts.some(isGrowing) && seconds < patience.maxGuided;
-  const fits = forecast !== null && forecast.seconds <= patience.growing.fits;
+  if (seconds < openingSeconds && !isHopeless) return "opening";
+  const isGuided = goal.asksFor === "all" && attempts.some(isGrowing) && seconds < extensions.maxGuided;
+  const fits = forecast !== null && forecast.seconds <= extensions.growing.maxLeft;
   if (isNear || (fits && (isPastBound || forecast.trend !== "growing"))) return "promising";
   if (isGuided && seconds >= endOfBudget(attempts, { ...goal, hasTimeLimit: false })) return "guided";
   if (isPastBound && !isHopeless) return "beyondBound";

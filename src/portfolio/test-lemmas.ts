@@ -23,11 +23,11 @@ import { coversBehaviours, coversStates, isAuxiliary, isProver } from "./traits.
 
 /** How lemmas are tested. */
 export interface LemmaSearch {
-  /** The counted work of the searches. The other lemmas get as much again after each false one. */
+  /** The counted work for the searches. After each false lemma, the remaining ones get this much again. */
   readonly workSeconds: number;
-  /** No step outside an ACTION_CONSTRAINT is taken. */
+  /** Whether to skip the steps that violate an ACTION_CONSTRAINT. */
   readonly isWithin: boolean;
-  /** Only this search runs, until it has covered so many steps. */
+  /** If present, only this engine runs, until it has covered this depth. */
   readonly only?: { readonly engine: EngineName; readonly depth: number } | undefined;
 }
 
@@ -46,7 +46,7 @@ export async function testLemmas(
   const tests: LemmaTest[] = [];
   let open = lemmas.map((lemma): Check => ({ ...lemma, role: "required", about: "state" }));
   while (open.length > 0 && run.budget.spent() === null) {
-    const answer = await search(model, checking(searched, open), run, plan);
+    const answer = await search(model, withLemmasAsInvariants(searched, open), run, plan);
     const { verdict } = answer;
     const lemma = "property" in verdict ? open.find(({ name }) => name === verdict.property) : undefined;
     if (lemma === undefined || !isCounterexample(verdict))
@@ -63,7 +63,8 @@ function withinActionConstraints(problem: Problem): Problem {
   return { ...problem, next: next && { kind: "and", items: [next, ...constraints], span: next.span } };
 }
 
-/** The searches would stop at an ASSUME that only a solver can decide. The others stay, since they may set registers. */
+/** Drops the ASSUMEs that only a solver can decide, at which the searches would stop. The others stay, since they may
+ *  set registers. */
 function withEvaluableAssumptions(problem: Problem): Problem {
   const { program, checkDeadlock } = problem;
   const { evaluator } = createLevelled(program, { deadlock: checkDeadlock });
@@ -73,8 +74,9 @@ function withEvaluableAssumptions(problem: Problem): Problem {
     : { ...problem, program: { ...program, assumptions } };
 }
 
-/** A lemma need not be symmetric or determined by the VIEW, so both are dropped. */
-function checking(problem: Problem, lemmas: readonly Check[]): Problem {
+/** Returns the problem with the lemmas as its only invariants. A lemma need not be symmetric or determined by the VIEW,
+ *  so SYMMETRY and VIEW are dropped. */
+function withLemmasAsInvariants(problem: Problem, lemmas: readonly Check[]): Problem {
   const checks = [...checksOf(problem, "restriction"), ...lemmas];
   const dropped = { view: null, symmetry: null, postcondition: null, periodic: null };
   return { ...problem, ...dropped, checks, liveness: [], fairness: [], checkDeadlock: false };
@@ -120,8 +122,8 @@ async function search(
   return conclude(model, pose(model), await portfolio.run(), run);
 }
 
-/** An explicit search yields only between states or walks, and a lemma over the subsets of a growing set can take
- *  minutes in one of them. */
+/** Imposes a hard work limit on a strategy. An explicit search yields only between states or walks, and a lemma over
+ *  the subsets of a growing set can take minutes in one of them. */
 function abandonedAfter(strategy: Strategy<EngineName>, seconds: number): Strategy<EngineName> {
   const abandoned = bareResult({ kind: "unknown", depth: -1, reason: "interrupted", detail: "out of work" });
   return { ...strategy, run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned };

@@ -61,7 +61,7 @@ export const ticks = {
   assumption: 10,
   /** A message to a solver's thread, with its reply. */
   request: 15_000,
-  /** The same for a helper of a SAT solver, whose caller does not wait for the event loop. */
+  /** A job for a helper of a SAT solver, with its result. The caller does not wait for the event loop. */
   job: 3000,
   /** Z3: its start, one unit of `rlimit` without and with quantifiers, and a fresh context for a quantified query. */
   z3Start: 16_000_000,
@@ -190,13 +190,13 @@ export const tuning = {
   },
 
   learning: {
-    /** The most memory of one thread, and the share of the budget for all threads. */
+    /** The maximum memory of one thread, and the share of the budget for all threads. */
     maxBytes: 32 * 2 ** 20,
     share: 1 / 16,
     /** The bytes charged for an interned value, and for each of its elements. */
     valueBytes: 160,
     elementBytes: 12,
-    /** A variable is split into at most so many slots, through so many levels of functions. */
+    /** The maximum number of slots for one variable, and of levels of functions that are split. */
     maxElements: 64,
     maxDepth: 3,
     /** Where learning does not pay, a set that has had so many values gets a slot for each element. */
@@ -205,7 +205,7 @@ export const tuning = {
     maxUniverse: 128,
     /** A variable with more slots is queued through the dictionary, which is slower but takes less memory. */
     maxWrittenSlots: 16,
-    /** The instances that quantifiers may make of one formula, and the ticks for evaluating one of their sets. */
+    /** The maximum number of instances of one quantified formula, and the ticks for evaluating one of its sets. */
     maxCopies: 40,
     constantTicks: 50_000,
     /** A state with more steps, in words, is expanded in the ordinary way. */
@@ -219,11 +219,11 @@ export const tuning = {
     /** The ticks that learning may lose before it pauses: at first, and after it has paid off. */
     firstCredit: 2_500_000,
     maxCredit: 20_000_000,
-    /** It must take less than this fraction of the ordinary work. */
+    /** Learning must take less than this fraction of the ordinary work. */
     margin: 0.9,
     /** The ticks of the first pause, for each tick of credit. */
     pausePerCredit: 32,
-    /** One in so many states is evaluated again; more of the first ones are. */
+    /** The interval, in states, at which learned steps are verified by evaluation. It is shorter at first. */
     checkInterval: 1024,
   },
 
@@ -341,7 +341,7 @@ export const tuning = {
     maxTerms: 2_000_000,
     maxLayers: 200,
     maxWork: 40,
-    /** The solver shortens a counterexample for this share of the work so far, in at least so many queries. */
+    /** The solver shortens a counterexample for this share of the work so far, in at least this many queries. */
     shortening: { min: 0.3, share: 0.25, queries: 8 },
     /** Enumerating Next in one state of a counterexample, in search of an evaluation error. */
     expansion: 0.1,
@@ -423,18 +423,19 @@ export const tuning = {
      */
     reduce: 2,
     search: 5,
-    /** Each ends sooner after this long without a shorter trace. */
-    withoutGain: 1,
+    /** Each ends early after this long without finding a shorter trace. */
+    maxStall: 1,
     /** Most lassos come from a breadth-first search, and are nearly shortest already. */
-    lassoWithoutGain: 0.2,
+    maxLassoStall: 0.2,
     /** The search ends after this many consecutive failures per step of the trace: a short trace has little to gain. */
     attemptsPerStep: 30,
   },
 
   ic3: {
-    /** Each search begins in one thread, also late in a proof: many are over by then. */
+    /** Each search runs in one thread for at least this long, even late in a proof: many end by then. */
     minAlone: 0.3,
-    /** A thread sees the others' clauses this much later. Less makes threads wait, more makes them learn the same. */
+    /** A thread sees the others' clauses with this delay. A shorter one makes threads wait, and a longer one makes them
+     *  learn the same clauses. */
     lag: 0.03,
     /** The clock of a new thread is this far ahead, so that no other waits for its start. */
     warmUp: 0.3,
@@ -468,7 +469,7 @@ export const tuning = {
     stepChoice: 0.05,
     /** Whether Houdini's invariant implies the properties. Without an answer it still serves IC3 as a lemma. */
     houdiniSafety: 30,
-    /** That factor of two, for budgets that a caller states as time. */
+    /** The factor of two mentioned above, for budgets that a caller states as time. */
     margin: 2,
   },
 
@@ -577,7 +578,7 @@ export const tuning = {
     earlySearch: 5,
     /** The search for larger counterexamples once an obligation has failed. Most of it proves that there are none. */
     furtherSearch: 5,
-    /** The same if an earlier run has searched most obligations: enough for the encoding and a few queries. */
+    /** The same search if an earlier run has covered most obligations: enough for the encoding and a few queries. */
     furtherSearchAgain: 1.5,
     /** The walk that tells growing integers from bounded ones: long enough for a small counter to reach its bound. */
     walk: 1200,
@@ -611,13 +612,14 @@ export const tuning = {
   lemmas: {
     /** Steps of a sampled behaviour: several rounds of an election and its writes. */
     length: 60,
-    /** The sample is complete after so many walks in a row without a new state. */
+    /** The sample is complete after this many consecutive walks without a new state. */
     idleWalks: 200,
     /** Sampled states that fill the truth tables at first; others join when they refute a lemma. */
     seeds: 60,
     /** Mutations of a counterexample to induction: enough to change each irrelevant part of a small state. */
     mutations: 40,
-    /** The sample of a proof: at first, for each later portion, as a share of all work, and its size. */
+    /** The sample of a proof: the work for its first portion and for each later one, its share of all work, and its
+     *  maximum size. */
     sample: { first: 0.5, portion: 0.2, share: 0.3, states: 40_000 },
     /** The walks from a state that no lemma excludes. Each of their states can refute several false lemmas at once. */
     walks: { count: 4, length: 15 },
@@ -629,11 +631,13 @@ export const tuning = {
     /** Encoding Init and one step, and one query. */
     encoding: 10,
     query: 10,
-    /** A new solver after so many lemmas, since the old one would go on assigning those that were dropped. */
+    /** The solver is replaced after this many lemmas, since the old one would go on assigning those that were
+     *  dropped. */
     lemmasPerSolver: 40,
     /** The search ends after this much work. Without quorums it rarely finds more than the other strategies. */
     seconds: { withQuorums: 400, without: 15 },
-    /** Its delay for quorums over unbounded integers, for which neither IC3 nor the linear templates have lemmas. */
+    /** The delay of that search for quorums over unbounded integers, where neither IC3 nor the linear templates find
+     *  lemmas. */
     quorumDelay: 6,
     /** The first report of the lemmas that are inductive so far; later ones follow when the work has tripled.
      *  Validating one may take as long, or half of the work so far. */
@@ -643,7 +647,8 @@ export const tuning = {
     blockingQuery: 0.5,
     /** Mined candidates are reported before Spacer only if they are this few: pruning them takes a query for each. */
     maxReported: 40,
-    /** The suggestions of `induct`: the sample, all work, the obligations that get some, and the lemmas for each. */
+    /** The suggestions of `induct`: the work and size of the sample, the total work, the obligations that get
+     *  suggestions, and the lemmas for each. */
     suggest: { sample: 0.25, states: 4000, seconds: 1.5, obligations: 3, count: 2 },
   },
 
@@ -717,7 +722,8 @@ export const tuning = {
     /** An auxiliary strategy finds most of its errors within `work`, and then keeps this fraction of its weight. It needs
      *  a worker of its own, which a smaller memory budget cannot spare. */
     auxiliary: { work: 3, laterWeight: 0.25, minMegabytes: 1500 },
-    equalFor: 1.5,
+    /** The length of the opening phase. */
+    openingSeconds: 1.5,
     /** By then both searches have shown how their steps grow. */
     forecastAfter: 3,
     /** The forecast is rough, so the bounded search yields only if it needs this many times as long. */
@@ -726,8 +732,8 @@ export const tuning = {
     lead: 3,
     /** A forecast beyond this is hopeless. */
     hopeless: 3600,
-    /** An incomplete answer advises the explicit search if its forecast is within a day. */
-    worthAdvising: 86_400,
+    /** An incomplete answer recommends the explicit search if it is forecast to end within this time, a day. */
+    maxAdvisedSeconds: 86_400,
     /** By then most complete answers are known. */
     guidedAfter: 10,
     /**
@@ -743,16 +749,16 @@ export const tuning = {
     minExtraWork: 1,
     /** The budget for finding a shorter trace. The error is known by then, so the wait must be short. */
     maxShortening: 10,
-    /** Until which second an undecided run waits for a strategy that makes progress. */
-    patience: {
+    /** The extensions of an undecided run: the second up to which it waits for a strategy that makes progress. */
+    extensions: {
       /** Guided search, while its coverage grows. */
       maxGuided: 55,
       /**
-       * The explicit search, by the trend of its levels: the run lasts `until` if the forecast remaining work `fits`.
+       * The explicit search, by the trend of its levels. It gets `until` if it is forecast to need at most `maxLeft`.
        */
-      converging: { fits: 600, until: 1200 },
-      slowing: { fits: 300, until: 200 },
-      growing: { fits: 300, until: 90 },
+      converging: { maxLeft: 600, until: 1200 },
+      slowing: { maxLeft: 300, until: 200 },
+      growing: { maxLeft: 300, until: 90 },
       /** IC3 decides a finite system in the end, so it gets this much work. Houdini ends too: each round that refutes
        *  candidates lets the run last `afterHoudini` times as long, for the next round or the validation. */
       proof: { work: 55, until: 90, afterHoudini: 2.5 },
@@ -808,9 +814,10 @@ export const tuning = {
     /** With a time limit. The last budget is about an hour. */
     maxRetries: 5,
     /** Only the concrete searches run for this long: they kill most mutants before a solver has a formula. */
-    hunt: 0.2,
-    /** Weights beside the engine that decided the original. A mutant may have infinitely many states, or a deep bug. */
-    besideLead: { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1, chained: 0 },
+    concreteHeadStart: 0.2,
+    /** The weights of the engines other than the one that decided the original. A mutant may have infinitely many
+     *  states, or a deep bug. */
+    otherWeights: { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1, chained: 0 },
     /** Comparing a survivor's steps with the original's gets the effort of its check again, and at least this. */
     minComparison: 1,
     /** Partial reports in a run, in case it is killed. Each holds all traces so far. */
@@ -837,7 +844,8 @@ export const tuning = {
     minWait: 1.5,
     shorterWait: 3,
     generalWait: 10,
-    /** For Houdini to find any lemma after all others have given up: Z3 may never end on nonlinear arithmetic. */
+    /** The time for Houdini to find a lemma after all other strategies have given up: Z3 may never end on nonlinear
+     *  arithmetic. */
     houdiniAlone: 60,
     /** Each attempt at a proof for any size. With less, a few queries that Z3 cannot decide use it up. */
     generalizing: 10,
@@ -845,7 +853,7 @@ export const tuning = {
     generalizingSmaller: 60,
     /** The state graph for temporal properties. This work is lost on a large model. */
     stateGraph: { seconds: 2, bytes: 2 ** 28 },
-    /** For the certificate or a shortest lasso of each property that the graph has decided. */
+    /** The work to find a certificate or a shortest lasso for each property that the graph has decided. */
     afterStateGraph: 3,
   },
 } as const;

@@ -31,15 +31,16 @@ export interface Visitor {
   way(): readonly State[];
 }
 
-/** The steps from a state, where they are known without evaluating Next. All but `next` are about the current step. */
+/** A cursor over the steps from a state that are known without evaluating Next. All methods but `next` refer to the
+ *  current step. */
 export interface KnownSteps {
   /** Moves to the following step, and returns its label; -1 after the last. */
   next(): number;
-  /** The states between the actions of compositions so far. */
+  /** The number of intermediate states of action compositions so far. */
   readonly between: number;
   source(): State;
   successor(): State;
-  /** Null if it is not known. */
+  /** Whether the step satisfies the constraints; null if that is not known. */
   isWithinConstraints(): boolean | null;
   /** True if all action properties are known to hold. */
   satisfiesProperties(): boolean;
@@ -150,10 +151,11 @@ export class Expander {
     const before = this.#generated;
     const distinct = this.#distinct;
     const wrong = this.#search(level, () => evaluator.visitSuccessors(next, state, this.#dropping(this.#successor)));
-    return this.#conclude(wrong, before, distinct, evaluator.between - between);
+    return this.#finishExpansion(wrong, before, distinct, evaluator.between - between);
   }
 
-  /** Like `expand`. A step that is not known to pass a check is evaluated as there, so the errors are the same. */
+  /** Like `expand`, for known steps. A step that is not known to pass a check is evaluated as in `expand`, so the
+   *  errors are the same. */
   expandKnown(steps: KnownSteps, visitor: KnownVisitor, level: number): Claim | null {
     spend(ticks.knownStep);
     const before = this.#generated;
@@ -161,7 +163,7 @@ export class Expander {
     const wrong = this.#search(level, () => {
       for (let label = steps.next(); label >= 0; label = steps.next()) this.#knownStep(steps, visitor, label);
     });
-    return this.#conclude(wrong, before, distinct, steps.between);
+    return this.#finishExpansion(wrong, before, distinct, steps.between);
   }
 
   #knownStep(steps: KnownSteps, visitor: KnownVisitor, label: number): void {
@@ -183,13 +185,14 @@ export class Expander {
       throw asViewError(error);
     }
     if (isNew) this.#countNew(label);
-    if ((isNew || !isKept) && !steps.satisfiesInvariants()) this.#judgeInvariants(steps.successor());
+    if ((isNew || !isKept) && !steps.satisfiesInvariants()) this.#checkInvariants(steps.successor());
     facts.level = this.#level;
     if (isNew) visitor.keepKnown();
   }
 
-  /** Ends the expansion of a state, given the counts from before it. */
-  #conclude(wrong: Claim | null, generated: number, distinct: number, between: number): Claim | null {
+  /** Finishes the expansion of a state: updates the statistics and detects a deadlock. The counts are from before the
+   *  expansion. */
+  #finishExpansion(wrong: Claim | null, generated: number, distinct: number, between: number): Claim | null {
     const { problem } = this.#tools;
     const isDead = this.#generated === generated;
     this.#countBetween(between);
@@ -235,7 +238,7 @@ export class Expander {
     this.#count(state, label);
     facts.level = 1;
     const isKept = this.#judge.allowsState(state, this.#fail);
-    if (isKept) this.#tally("state", state, null);
+    if (isKept) this.#countPossible("state", state, null);
     else this.#leaveOut(state);
     const isNew = isKept && this.#enter(state, label);
     if (isNew || !isKept) {
@@ -253,7 +256,7 @@ export class Expander {
     const isKept = this.#isUnconstrained || this.#isKept(state);
     if (!isKept) this.#leaveOut(state);
     const isNew = isKept && this.#enter(state, label);
-    if (isNew || !isKept) this.#judgeInvariants(state);
+    if (isNew || !isKept) this.#checkInvariants(state);
     facts.level = this.#level; // a step has the level of its source state
     try {
       this.#judge.step(this.#state, state, this.#fail);
@@ -275,15 +278,15 @@ export class Expander {
   #isKept(state: State): boolean {
     const { facts } = this.#tools;
     if (!this.#judge.allowsState(state, this.#fail)) return false;
-    this.#tally("state", state, null);
+    this.#countPossible("state", state, null);
     facts.level = this.#level;
     const isKept = this.#judge.allowsStep(this.#state, state, this.#fail);
-    if (isKept) this.#tally("step", this.#state, state);
+    if (isKept) this.#countPossible("step", this.#state, state);
     facts.level = this.#level + 1;
     return isKept;
   }
 
-  #tally(about: "state" | "step", state: State, next: State | null): void {
+  #countPossible(about: "state" | "step", state: State, next: State | null): void {
     const counts = this.#timesTrue;
     for (let i = 0; i < counts.length; i++) {
       const check = this.#possible[i];
@@ -326,7 +329,7 @@ export class Expander {
     this.#found[label] = (this.#found[label] ?? 0) + 1;
   }
 
-  #judgeInvariants(state: State): void {
+  #checkInvariants(state: State): void {
     if (this.#invariants.length === 0) return;
     // the fast path evaluates a violating state twice, which repeats effects such as TLCSet
     if (this.#visitor.onViolation !== undefined) return this.#checkState(state);

@@ -13,8 +13,8 @@ import { searchedExpressions } from "./aspect.ts";
  *  counts unless it is allowed here. `isTree`: no state was reached twice, so each has one level and one history. */
 export function hiddenInput(problem: Problem, isTree = false): string | null {
   const { program, checks, fairness, liveness } = problem;
-  const ofStates = searchedExpressions({ ...problem, checks: checks.filter((check) => !limitsLevel(program, check)) });
-  const all = [...ofStates, ...fairness, ...liveness.map(({ expr }) => expr)];
+  const perState = searchedExpressions({ ...problem, checks: checks.filter((check) => !limitsLevel(program, check)) });
+  const all = [...perState, ...fairness, ...liveness.map(({ expr }) => expr)];
   const uses = (test: typeof isRandom, list: readonly Expr[] = all): boolean => list.some((e) => test(program, e));
   if (uses(isRandom)) return "random values";
   if (!isTree && uses(readsPath)) return 'TLCGet("level") or Trace';
@@ -22,7 +22,7 @@ export function hiddenInput(problem: Problem, isTree = false): string | null {
   const assumptions = program.assumptions.map(({ expr }) => expr);
   if (uses(readsRegister) && (uses(writesRegister) || uses(drawsAnywhere, assumptions))) return "TLCGet registers";
   // a temporal property that reads the queue is about the search itself
-  return uses(readsOther) || uses(readsQueue, ofStates) ? "the clock or the statistics of the search" : null;
+  return uses(readsOther) || uses(readsQueue, perState) ? "the clock or the statistics of the search" : null;
 }
 
 /**

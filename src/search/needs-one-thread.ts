@@ -10,11 +10,11 @@ import { searchedExpressions } from "./aspect.ts";
  *  first thread writes files. An operator with an effect counts unless it is allowed here. */
 export function needsOneThread(problem: Problem): boolean {
   const { program, view, fairness, liveness, postcondition } = problem;
-  const ofStates = [...searchedExpressions(problem), ...fairness, ...liveness.map(({ expr }) => expr)];
+  const perState = [...searchedExpressions(problem), ...fairness, ...liveness.map(({ expr }) => expr)];
   const evaluatedOnce = [...program.assumptions, ...(postcondition === null ? [] : [postcondition])];
   return (
     view !== null ||
-    ofStates.some((e) => writesRegister(program, e) || observesSearch(program, e) || mayCreateModelValue(program, e)) ||
+    perState.some((e) => writesRegister(program, e) || observesSearch(program, e) || mayCreateModelValue(program, e)) ||
     // every thread evaluates the assumptions, so a register that only they write is a constant
     evaluatedOnce.some(({ expr }) => observesSearch(program, expr))
   );
@@ -28,7 +28,8 @@ const observesSearch = reaches((e) => {
   return !["Print", "PrintT", "Assert", "TLCSet"].includes(e.operator);
 });
 
-/** Holds for the key of a register, and for the level: all threads finish one level before they start the next. */
+/** Whether TLCGet of this key is the same in all threads. That holds for a register, and for the level: all threads
+ *  finish one level before they start the next. */
 function isSameInAllThreads(key: Argument): boolean {
   if (key.kind !== "literal") return false;
   const { value } = key;

@@ -11,9 +11,9 @@ export interface ArithmeticOptions extends Pick<SatOptions, "isProving"> {
   readonly megabytes?: number;
 }
 
-/** Decides terms with integers by solvers that take turns, the last winner first. Up to `maxBlastedBits` these are
- *  bit-blasting and Z3, so easy problems never load Z3. For wider variables they are Z3 and two propositional
- *  approximations; exact bit-blasting is the last resort there. */
+/** Decides terms with integers by several solvers that take turns, starting with the last winner. Up to
+ *  `maxBlastedBits` these are bit-blasting and Z3, so easy problems never load Z3. For wider variables they are Z3 and
+ *  two propositional approximations, with exact bit-blasting as the last resort. */
 export class ArithmeticSolver implements Solver {
   readonly #table: TermTable;
   readonly #bits: Solver;

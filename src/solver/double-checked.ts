@@ -7,58 +7,58 @@ import type { Answer, CheckLimits, Solver } from "./solver.ts";
  * without a proof, by also querying our own solver. On the shipped specs that takes no longer than CaDiCaL did.
  *
  * `name` reports the outcome: both solvers while everything is confirmed, only the external one once a confirmation has
- * run out of budget, and only `own` after a wrong answer.
+ * run out of budget, and only `builtIn` after a wrong answer.
  */
-export function doubleChecked(program: Solver, own: Solver): Solver {
-  return new DoubleChecked(program, own);
+export function doubleChecked(external: Solver, builtIn: Solver): Solver {
+  return new DoubleChecked(external, builtIn);
 }
 
 class DoubleChecked implements Solver {
-  readonly #program: Solver;
-  readonly #own: Solver;
+  readonly #external: Solver;
+  readonly #builtIn: Solver;
   readonly #asserted: Term[] = [];
-  #worked = 0; // work seconds of `own`
-  #trusted: "both" | "program" | "own" = "both";
+  #worked = 0; // work seconds of the built-in solver
+  #trusted: "both" | "external" | "built-in" = "both";
 
-  constructor(program: Solver, own: Solver) {
-    this.#program = program;
-    this.#own = own;
+  constructor(external: Solver, builtIn: Solver) {
+    this.#external = external;
+    this.#builtIn = builtIn;
   }
 
   get name(): string {
     switch (this.#trusted) {
       case "both":
-        return `${this.#program.name}, confirmed by ${this.#own.name}`;
-      case "program":
-        return this.#program.name;
-      case "own":
-        return `${this.#own.name}, after a wrong answer from ${this.#program.name}`;
+        return `${this.#external.name}, confirmed by ${this.#builtIn.name}`;
+      case "external":
+        return this.#external.name;
+      case "built-in":
+        return `${this.#builtIn.name}, after a wrong answer from ${this.#external.name}`;
     }
   }
 
   assert(t: Term): void {
     this.#asserted.push(t);
-    if (this.#trusted !== "own") this.#program.assert(t);
-    if (this.#trusted !== "program") this.#own.assert(t);
+    if (this.#trusted !== "built-in") this.#external.assert(t);
+    if (this.#trusted !== "external") this.#builtIn.assert(t);
   }
 
   async check(assumptions: readonly Term[], { conflicts: _, ...limits }: CheckLimits = {}): Promise<Answer> {
-    if (this.#trusted === "own") return this.#own.check(assumptions, limits);
-    const answer = await this.#program.check(assumptions, limits);
+    if (this.#trusted === "built-in") return this.#builtIn.check(assumptions, limits);
+    const answer = await this.#external.check(assumptions, limits);
     const wrongModel =
       answer.kind === "sat" && ![...this.#asserted, ...assumptions].every((t) => answer.model.truth(t));
     if (answer.kind === "unknown" || (answer.kind === "sat" && !wrongModel)) return answer;
-    if (this.#trusted === "program")
+    if (this.#trusted === "external")
       return wrongModel
-        ? { kind: "unknown", reason: "incomplete", detail: `${this.#program.name} gave a wrong model` }
+        ? { kind: "unknown", reason: "incomplete", detail: `${this.#external.name} gave a wrong model` }
         : answer;
     const budget = wrongModel ? {} : { workSeconds: this.#budget() };
     const worked = workwatch();
-    const second = await this.#own.check(assumptions, { ...limits, ...budget });
+    const second = await this.#builtIn.check(assumptions, { ...limits, ...budget });
     this.#worked += worked();
-    if (wrongModel || second.kind === "sat") this.#trusted = "own";
-    else if (second.kind === "unknown") this.#trusted = "program";
-    return this.#trusted === "program" ? answer : second;
+    if (wrongModel || second.kind === "sat") this.#trusted = "built-in";
+    else if (second.kind === "unknown") this.#trusted = "external";
+    return this.#trusted === "external" ? answer : second;
   }
 
   /** Returns the work seconds that are left for confirmations; always enough for an easy one. */
@@ -66,18 +66,18 @@ class DoubleChecked implements Solver {
     const { min, max } = tuning.solvers.confirm;
     return Math.max(
       tuning.scheduler.slice,
-      tuning.budgets.margin * (min + Math.min(secondsOf(this.#program), max)) - this.#worked,
+      tuning.budgets.margin * (min + Math.min(secondsOf(this.#external), max)) - this.#worked,
     );
   }
 
   statistics(): Readonly<Record<string, number>> {
-    const { seconds = 0, ...counts } = this.#program.statistics();
-    return { ...counts, seconds: seconds + secondsOf(this.#own) };
+    const { seconds = 0, ...counts } = this.#external.statistics();
+    return { ...counts, seconds: seconds + secondsOf(this.#builtIn) };
   }
 
   dispose(): void {
-    this.#program.dispose();
-    this.#own.dispose();
+    this.#external.dispose();
+    this.#builtIn.dispose();
   }
 }
 

@@ -12,8 +12,8 @@ export interface LanesOptions {
   readonly secondsAlone: number;
 }
 
-/** Answers a query with this solver; each check must include `limits`. */
-type Answerer<Q> = (query: Q, solver: Solver, limits: CheckLimits) => Promise<void>;
+/** Answers a query with this solver. It must pass `limits` to each check. */
+type QueryRunner<Q> = (query: Q, solver: Solver, limits: CheckLimits) => Promise<void>;
 
 /** An additional solver, and the number of assertions that it has received. */
 interface PooledSolver {
@@ -61,7 +61,7 @@ export class Lanes {
   }
 
   /** Calls `answer` with each query and a solver for it. */
-  async each<Q>(queries: readonly Q[], answer: Answerer<Q>): Promise<void> {
+  async each<Q>(queries: readonly Q[], answer: QueryRunner<Q>): Promise<void> {
     const { size, secondsAlone } = this.#options;
     const from = this.#others.length > 0 ? 0 : Math.max(secondsAlone, this.#worked() + tuning.solvers.poolStart);
     for (const [i, query] of queries.entries()) {
@@ -73,7 +73,7 @@ export class Lanes {
 
   /** The solvers work in parallel, but this thread serves them in a fixed rotation, one reply at a time. So timing
    *  affects neither their queries, nor the lemmas that they see, nor the work that is charged. */
-  async #distribute<Q>(open: Q[], answer: Answerer<Q>): Promise<void> {
+  async #distribute<Q>(open: Q[], answer: QueryRunner<Q>): Promise<void> {
     const turn = new Slots(1);
     const passTurn = (): Promise<void> => {
       turn.release();
@@ -88,7 +88,7 @@ export class Lanes {
         for (let query = open.shift(); query !== undefined; query = open.shift())
           await answer(query, solver, { passTurn });
       } finally {
-        open.length = 0; // after an error, the other lanes take no new work
+        open.length = 0; // after an error, the other solvers take no new work
         turn.release();
       }
     });

@@ -5,7 +5,7 @@ import type { Sat } from "./sat/index.ts";
 /** One SAT solver's access to a log of learned clauses. A gate may be encoded in one polarity only, but a learned clause
  *  also holds for the true values of its gates, so it is valid in every solver that has the assertions it relies on. */
 export class LemmaExchange {
-  /** Where the solver writes what it learns; see `Options.lemmas`. */
+  /** The buffer to which the solver writes its learned clauses; see `Options.lemmas`. */
   readonly learned: number[] = [];
   readonly #log: LemmaLog;
   #position = 0;

@@ -19,10 +19,10 @@ interface Entry extends Lemma<Term> {
  *  `Feasibility` does. */
 export class LemmaLog {
   #entries: Entry[] = [];
-  #forgotten = 0;
+  #dropped = 0;
   readonly #maxSize: number;
 
-  /** When the log exceeds `maxSize` lemmas, it drops the older half. `maxSize` must be even. */
+  /** When the log exceeds `maxSize` lemmas, it drops the older half. Precondition: `maxSize` is even. */
   constructor(maxSize = 100_000) {
     this.#maxSize = maxSize;
   }
@@ -31,7 +31,7 @@ export class LemmaLog {
     this.#entries.push({ glue, literals, by, assertions });
     if (this.#entries.length <= this.#maxSize) return;
     this.#entries = this.#entries.slice(this.#maxSize / 2);
-    this.#forgotten += this.#maxSize / 2;
+    this.#dropped += this.#maxSize / 2;
   }
 
   /**
@@ -43,9 +43,9 @@ export class LemmaLog {
     by: object,
     assertions: number,
   ): { readonly lemmas: readonly Lemma<Term>[]; readonly place: number } {
-    const entries = this.#entries.slice(Math.max(0, place - this.#forgotten));
+    const entries = this.#entries.slice(Math.max(0, place - this.#dropped));
     const lemmas = entries.filter((entry) => entry.by !== by && entry.assertions <= assertions);
-    return { lemmas, place: this.#forgotten + this.#entries.length };
+    return { lemmas, place: this.#dropped + this.#entries.length };
   }
 }
 

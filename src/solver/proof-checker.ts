@@ -8,17 +8,18 @@ import { nodeKind, not, TRUE, type Term, type TermTable } from "./term/term-tabl
  *  neither the solver nor the translation into clauses has to be trusted. Cost: about the time of the solver's search. */
 export class ProofChecker {
   readonly #table: TermTable;
-  /** The value of each term: 1 true, -1 false, 0 open. */
+  /** The value of each term: 1 true, -1 false, 0 unassigned. */
   #values = new Int8Array(2048);
   #isDefined = new Int8Array(1024); // for each node
   /** For each term, the clauses to visit when it becomes false. */
   readonly #watches: number[][] = [];
-  /** A clause is the number of its terms, or 0 after it was deleted, and then the terms. The first two are watched. */
+  /** The clause arena. A clause is its number of terms (0 once it is deleted) followed by the terms. The first two are
+   *  watched. */
   #words = new Int32Array(4096);
   #size = 1;
   readonly #derived = new Map<number, number[]>(); // by the sum of the terms
   readonly #trail: Term[] = [];
-  #done = 0; // length of the part of the trail that has been propagated
+  #propagated = 0; // length of the part of the trail that has been propagated
   #isRefuted = false;
 
   constructor(table: TermTable) {
@@ -94,7 +95,7 @@ export class ProofChecker {
       this.#values[t] = 0;
       this.#values[not(t)] = 0;
     }
-    this.#done = fixed;
+    this.#propagated = fixed;
     return isImplied;
   }
 
@@ -112,14 +113,14 @@ export class ProofChecker {
     this.#size += clause.length + 1;
     this.#words = growInt32(this.#words, this.#size);
     this.#words[at] = clause.length;
-    // values at this point are final, so the watched terms have to be open
+    // assignments at this point are permanent, so the watched terms must be unassigned
     this.#words.set([...open, ...clause.filter((t) => values[t] !== 0)], at + 1);
     this.#watches[open[0]].push(at);
     this.#watches[open[1]].push(at);
     return at;
   }
 
-  /** Makes the term true. False if it is false already. */
+  /** Makes the term true. Returns false if it is already false. */
   #assign(t: Term): boolean {
     if (this.#values[t] !== 0) return this.#values[t] > 0;
     this.#values[t] = 1;
@@ -128,12 +129,12 @@ export class ProofChecker {
     return true;
   }
 
-  /** Returns false if all terms of some clause are false. */
+  /** Runs unit propagation. Returns false on a conflict. */
   #propagate(): boolean {
     const values = this.#values;
     const words = this.#words;
-    while (this.#done < this.#trail.length) {
-      const falsified = not(this.#trail[this.#done++]);
+    while (this.#propagated < this.#trail.length) {
+      const falsified = not(this.#trail[this.#propagated++]);
       const watches = this.#watches[falsified];
       spend((2 + watches.length) * ticks.propagation);
       let kept = 0;

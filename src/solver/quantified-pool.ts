@@ -18,12 +18,12 @@ export class QuantifiedPool {
     this.#secondsAlone = Math.max(secondsAlone, tuning.solvers.poolStart);
   }
 
-  /** Calls `run` with each task and a solver that nothing else uses meanwhile. One call at a time. */
+  /** Calls `run` with each task and a solver that is reserved for it meanwhile. Calls of `each` must not overlap. */
   async each<T>(tasks: readonly T[], run: (task: T, solver: QuantifiedSolver) => Promise<void>): Promise<void> {
     const open = [...tasks];
-    const serve = async (index: number, goesOn: () => boolean = () => true): Promise<void> => {
+    const serve = async (index: number, shouldContinue: () => boolean = () => true): Promise<void> => {
       try {
-        while (open.length > 0 && goesOn()) {
+        while (open.length > 0 && shouldContinue()) {
           const [task] = open.splice(0, 1);
           await run(task, (this.#solvers[index] ??= await quantifiedSolver(this.#signal)));
         }
@@ -33,9 +33,9 @@ export class QuantifiedPool {
       }
     };
     await serve(0, () => this.#worked() < this.#secondsAlone);
-    const lanes = Array.from({ length: Math.min(this.#size, open.length) }, (_, index) => serve(index));
-    await Promise.allSettled(lanes);
-    await Promise.all(lanes);
+    const workers = Array.from({ length: Math.min(this.#size, open.length) }, (_, index) => serve(index));
+    await Promise.allSettled(workers);
+    await Promise.all(workers);
   }
 
   dispose(): void {

@@ -1,6 +1,6 @@
 import type { QuantifiedSolver } from "./quantified.ts";
 
-/** Pages have no thread for it: nothing is refuted. */
+/** A stub for browsers, which have no thread for this solver. It decides nothing, so every query stays unproved. */
 export const quantifiedSolver = (): Promise<QuantifiedSolver> =>
   Promise.resolve({
     refutes: () => Promise.resolve(false),

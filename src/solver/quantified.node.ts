@@ -9,8 +9,8 @@ import { SolverThread } from "./solver-thread.ts";
 
 const secondsPerStep = ticks.z3QuantifiedStep / ticksPerSecond;
 
-/** Z3 for formulas with quantifiers, in a thread of its own until `signal` is aborted or it is disposed of. A query throws
- *  if the thread has crashed. */
+/** Starts Z3 for quantified formulas in its own thread, which runs until `signal` is aborted or the solver is disposed
+ *  of. A query throws if the thread has crashed. */
 export async function quantifiedSolver(signal: AbortSignal, options: Z3Options = {}): Promise<QuantifiedSolver> {
   spend(ticks.z3Start);
   await checkpoint(signal);
@@ -30,7 +30,7 @@ export async function quantifiedSolver(signal: AbortSignal, options: Z3Options =
     thread = new SolverThread("Z3", start());
     return "";
   };
-  /** Returns Z3's answer and what it prints with it. Each slice starts from scratch. */
+  /** Returns Z3's answer with the output that follows it. Each slice starts from scratch. */
   const solve = async (lines: readonly string[], slices: Slices, maxSeconds: number): Promise<string> => {
     for (let index = 0; !signal.aborted; index++) {
       spend(ticks.z3Context);
@@ -66,6 +66,6 @@ export async function quantifiedSolver(signal: AbortSignal, options: Z3Options =
   };
 }
 
-/** 101 is the exit code with which Z3's script interpreter reports a full memory. */
+/** Whether a crash message means that Z3 ran out of memory. Its script interpreter reports that by exit code 101. */
 const isMemoryLimit = (detail: string): boolean =>
   /memory|memout|\bOOM\b|call stack|status: 101\b/i.test(detail) && !/out of bounds/.test(detail);

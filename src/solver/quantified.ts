@@ -1,11 +1,13 @@
-/** A solver for first-order logic over any number of elements. */
+/** A solver for quantified first-order formulas, given as lines of SMT-LIB. It takes one query at a time. */
 export interface QuantifiedSolver {
-  /** Whether no model satisfies these lines of SMT-LIB; false also where that is not found out. One question at a
-   *  time, for `maxSeconds` of work or else `tuning.z3.quantifiedQuery`. */
+  /** Whether the lines are unsatisfiable; also false if that is not decided within `maxSeconds` of work, by default
+   *  `tuning.z3.quantifiedQuery`. */
   refutes(lines: readonly string[], maxSeconds?: number): Promise<boolean>;
-  /** The same with these Boolean constants assumed, which occur only as premises. Returns those that the refutation needs, or null without one. */
+  /** Like `refutes`, under the assumption of these Boolean constants, which must occur only as premises. Returns those
+   *  that the refutation needs, or null if there is no refutation. */
   unsatCore(lines: readonly string[], assumed: readonly string[], maxSeconds: number): Promise<string[] | null>;
-  /** Returns the model of Horn clauses as text; null if they have none, or Spacer finds none in so many work seconds. */
+  /** Solves Horn clauses with Spacer, and returns the model as text; null if there is none, or none is found within
+   *  `maxSeconds` of work. */
   solveHorn(lines: readonly string[], maxSeconds: number): Promise<string | null>;
   dispose(): void;
 }

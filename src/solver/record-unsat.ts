@@ -18,14 +18,14 @@ function pathOf(name: () => string): string | null {
   return join(folder, `${name()}.smt2`);
 }
 
-/** Records that these lines, without Z3's options, have no model. Equal queries share a file. */
+/** Records that these lines are unsatisfiable, omitting Z3's options. Equal queries share a file. */
 export function recordRefuted(lines: readonly string[]): void {
   const text = (): string => `${header}${lines.join("\n").replaceAll(/^\(set-option .*\n/gm, "")}\n(check-sat)\n`;
   const path = pathOf(() => `quantified-${sha256(text()).slice(0, 24)}`);
   if (path !== null) writeFileSync(path, text());
 }
 
-/** Returns the same solver, whose unsat cores are recorded in one incremental script. */
+/** Wraps a solver so that its unsat cores are recorded in one incremental script. */
 export function recordingUnsat(solver: Solver, table: TermTable): Solver {
   const path = pathOf(() => `incremental-${crypto.randomUUID()}`);
   if (path === null) return solver;

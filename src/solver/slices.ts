@@ -1,7 +1,8 @@
 import { checkpoint, every, spendSeconds, tuning } from "../runtime/index.ts";
 
-/** Charges the calling task for a solver that cannot count while it works, such as Z3. A query runs in growing slices. A long
- *  slice is paid in advance, so that other tasks need not wait for it; its unused part pays for later slices. */
+/** Charges the calling task for a solver that cannot count its work as it goes, such as Z3. A query runs in growing
+ *  slices. A long slice is charged in advance, so that other tasks need not wait for it; its unused part is credited to
+ *  later slices. */
 export class Slices {
   readonly #isCheckpointDue = every();
   readonly #growth: number;

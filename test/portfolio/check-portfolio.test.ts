@@ -195,7 +195,7 @@ test("growing coverage extends only an undecided run without a length, and up to
     await run({ ...growing, proof: [[3, "proved"]] }),
     await run(growing, null, Infinity, false, 10),
   ];
-  expect(outcomes.map(({ seconds }) => seconds)).toEqual([tuning.check.patience.maxGuided, 20, 3, 2]);
+  expect(outcomes.map(({ seconds }) => seconds)).toEqual([tuning.check.extensions.maxGuided, 20, 3, 2]);
 });
 
 test("the depth of an explicit search under a VIEW does not count", async () => {

@@ -9,10 +9,11 @@ import { isInfinite } from "./candidate-states.ts";
 import type { Claim } from "./decide.ts";
 import { withGreatestWitness } from "./greatest-witness.ts";
 
-/** The conditions under which a conjunct does not hold: it is false, or it cannot be evaluated although all earlier
- *  conjuncts are true. A conjunct that enumerates an infinite set may be either true or false. */
+/** The conditions under which one conjunct of a predicate does not hold in a state. A conjunct that enumerates an
+ *  infinite set may be either true or false. */
 export interface Broken {
   readonly conjunct: NamedExpr;
+  /** The condition that it cannot be evaluated although all earlier conjuncts are true, or that its value is unknown. */
   readonly wrong: Term;
   /** The condition that it cannot be evaluated, regardless of the earlier conjuncts. */
   readonly error: Term;
@@ -20,6 +21,7 @@ export interface Broken {
   readonly preceding: readonly NamedExpr[];
   /** The failures that are limits of the evaluator. */
   readonly doubts: readonly Failure[];
+  /** The condition that it evaluates to FALSE. */
   readonly false: Term;
   /** A case split of the violation. For example, \A x \in S : P(x) has a case for each element. */
   readonly cases: Split;
@@ -28,12 +30,12 @@ export interface Broken {
 export type Split = Claim["splits"][number];
 
 /** The maximum number of parts in one split of an obligation. */
-const mostParts = 200;
+const maxParts = 200;
 
 /** Whether the failure is a limit of the evaluator. */
 export const isDoubt = (failure: Failure): boolean => isInfinite(failure) || isLimit(failure);
 
-/** Returns the conjuncts of a predicate in a state. Each is encoded separately, so that all broken ones are found. */
+/** Encodes each conjunct of a predicate separately, so that all conjuncts that fail in the state can be found. */
 export function brokenConjuncts(machine: Machine, p: NamedExpr, state: StateSym): readonly Broken[] {
   const { terms } = machine.m;
   let before: Term = TRUE;
@@ -62,9 +64,9 @@ export function brokenConjuncts(machine: Machine, p: NamedExpr, state: StateSym)
   });
 }
 
-/** Returns the terms, grouped into disjunctions if there are more than a split may have parts. */
+/** Groups the terms into at most `maxParts` disjunctions. Returns them unchanged if they are that few. */
 export function grouped(table: TermTable, terms: readonly Term[]): readonly Term[] {
-  const size = Math.ceil(terms.length / mostParts);
+  const size = Math.ceil(terms.length / maxParts);
   if (size <= 1) return terms;
   return Array.from({ length: Math.ceil(terms.length / size) }, (_, i) =>
     table.any(terms.slice(i * size, (i + 1) * size)),

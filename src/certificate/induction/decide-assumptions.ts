@@ -14,7 +14,7 @@ import type { Budget } from "../../runtime/index.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
 import type { ResultCache } from "./result-cache.ts";
 
-/** The first ASSUME that is false or erroneous, and those that were not decided. */
+/** The verdict for the first ASSUME that is false or cannot be evaluated, and the ASSUMEs that remain undecided. */
 export interface Assumptions {
   readonly wrong: Verdict | null;
   readonly unchecked: readonly NamedExpr[];
@@ -38,7 +38,7 @@ export async function decideAssumptions(problem: Problem, budget: Budget, cache?
       const conjunct = { name, expr, span };
       let diagnostic = conjuncts.length === 1 ? whole : wrongWith(conjunct, evaluator);
       if (diagnostic !== null && needsSolver(diagnostic)) {
-        const truth = await keptTruthOf(conjunct, problem, budget, cache);
+        const truth = await cachedTruthOf(conjunct, problem, budget, cache);
         if (truth === null) unchecked.add(assumption);
         diagnostic = truth === false ? evaluationDiagnostic("E534", { name }, span) : null;
       }
@@ -50,8 +50,8 @@ export async function decideAssumptions(problem: Problem, budget: Budget, cache?
   return { wrong: null, unchecked: [...unchecked] };
 }
 
-/** A false assumption is a verdict, so it is never taken from the cache. */
-async function keptTruthOf(
+/** Like `truthOf`, with a cache. FALSE is never cached, because a false assumption is a verdict. */
+async function cachedTruthOf(
   formula: NamedExpr,
   problem: Problem,
   budget: Budget,
@@ -68,7 +68,7 @@ async function keptTruthOf(
   return truth;
 }
 
-/** Null if Z3 proves neither the formula nor its negation. */
+/** Decides a formula with Z3. Returns null if Z3 proves neither the formula nor its negation. */
 async function truthOf(formula: NamedExpr, problem: Problem, budget: Budget): Promise<boolean | null> {
   const solver = await quantifiedSolver(budget.signal);
   const { evaluator } = createLevelled(problem.program);

@@ -3,7 +3,7 @@ import type { Lanes } from "../../solver/lanes.ts";
 import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
 import type { Term } from "../../solver/term/term-table.ts";
 
-/** A query whether all terms of `bad` can be true at once. */
+/** A satisfiability query: can all terms of `bad` be true at once? */
 export interface Claim {
   readonly bad: readonly Term[];
   /** Case splits of the query, the best first. Whenever all of `bad` are true, so are all terms of some case. */
@@ -15,10 +15,10 @@ export interface Decided {
   readonly seconds: number;
 }
 
-/** The number of conflicts after which a query is split. Many small queries take less time than a large one: each
- *  depends on few variables, and several solvers share them. Z3 ignores this limit, because the parts took it up to
- *  twice as long as the whole. */
-const patience = 300;
+/** The number of conflicts after which a query is split. Many small queries take less time than one large query: each
+ *  depends on few variables, and they can run on several solvers. Z3 ignores this limit, because it takes up to twice
+ *  as long for the cases as for the whole. */
+const conflictsBeforeSplit = 300;
 
 /** Decides claims in parallel, and splits those that take long into cases. `check` asks a solver whether all the given
  *  terms can be true. */
@@ -38,13 +38,13 @@ export async function decide<C extends Claim>(
         claim,
         terms,
         solver,
-        split === undefined ? limits : { ...limits, conflicts: patience },
+        split === undefined ? limits : { ...limits, conflicts: conflictsBeforeSplit },
       );
-      const isOpen = split !== undefined && answer.kind === "unknown" && answer.reason === "timeout";
-      if (isOpen) parts.push(...split.map((part) => ({ claim, terms: [...part, ...terms], splits })));
+      const needsSplit = split !== undefined && answer.kind === "unknown" && answer.reason === "timeout";
+      if (needsSplit) parts.push(...split.map((part) => ({ claim, terms: [...part, ...terms], splits })));
       const before = known.get(claim) ?? { answer, seconds: 0 };
       known.set(claim, {
-        answer: isOpen || weight[answer.kind] < weight[before.answer.kind] ? before.answer : answer,
+        answer: needsSplit || priority[answer.kind] < priority[before.answer.kind] ? before.answer : answer,
         seconds: before.seconds + elapsed(),
       });
     });
@@ -53,5 +53,5 @@ export async function decide<C extends Claim>(
   return known;
 }
 
-/** The answer to a claim is that of the part with the largest weight. */
-const weight: Readonly<Record<Answer["kind"], number>> = { unsat: 0, unknown: 1, sat: 2 };
+/** The answer to a claim is the answer of highest priority among its cases. */
+const priority: Readonly<Record<Answer["kind"], number>> = { unsat: 0, unknown: 1, sat: 2 };

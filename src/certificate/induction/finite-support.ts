@@ -24,7 +24,7 @@ export interface Query {
 }
 
 interface Proved extends Query {
-  /** How many terms were asserted before it. */
+  /** The number of terms that had been asserted when it was proved. */
   readonly asserted: number;
 }
 
@@ -33,19 +33,19 @@ interface Lemma {
   readonly holds: readonly Term[];
 }
 
-/** Finds the support, the lemmas that a proof needs, of the proved obligations in one part of an induction of length 1,
- *  and caches them. The solvers that decide obligations have the candidate asserted, which is faster than assuming its
- *  conjuncts. So unsat cores come from a separate solver, which also makes them independent of the number of
- *  workers. */
+/** Computes and caches the support of the proved obligations in one part of an induction of length 1. The support of an
+ *  obligation is the set of lemmas that its proof needs. The solvers that decide obligations have the candidate
+ *  asserted, which is faster than assuming its conjuncts but gives no unsat cores. So the cores come from a separate
+ *  solver, which also makes them independent of the number of workers. */
 export class FiniteSupport {
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #options: InductOptions;
-  /** All that is asserted, except the lemmas. */
+  /** All asserted terms, except the lemmas. */
   readonly #asserted: Term[] = [];
   readonly #proved: Proved[] = [];
   #lemmas: readonly Lemma[] = [];
-  /** The conjuncts besides the types that shape the encoding of the state. */
+  /** The conjuncts, other than types, that determine how the state is encoded. They are in every support. */
   #shaping: readonly Lemma[] = [];
 
   constructor(problem: Problem, machine: Machine, options: InductOptions) {
@@ -54,7 +54,7 @@ export class FiniteSupport {
     this.#options = options;
   }
 
-  /** The size up to which this part proves its obligations; null: any. */
+  /** The size up to which this part proves its obligations; null means any size. */
   get size(): number | null {
     return this.#machine.cuts.length > 0 ? (this.#options.size ?? 0) : null;
   }
@@ -63,7 +63,7 @@ export class FiniteSupport {
     for (const t of terms) this.#asserted.push(t);
   }
 
-  /** Takes the place of `assert` for the candidate. */
+  /** Records the candidate's conjuncts. Use it instead of `assert`, so that the lemmas can be assumed one by one. */
   assume({ tests }: CandidateStates): void {
     const conjuncts = splitConjuncts(this.#problem.program, this.#options.candidate);
     const named = tests.map((test) => ({ ...test, name: conjuncts.find((c) => c.expr === test.written)?.name ?? "" }));
@@ -80,7 +80,7 @@ export class FiniteSupport {
     return subject === null ? null : (cache?.lookUp(subject) ?? cache?.lookUp(afterPreceding(subject, query)) ?? null);
   }
 
-  /** Notes the results of one batch, in its order. */
+  /** Records the proved obligations of a batch. `results` is in the order of `batch`. */
   record(batch: readonly Query[], results: readonly Obligation[]): void {
     const broken = new Set<string | null>();
     const subjects: Subject[] = [];
@@ -126,7 +126,8 @@ export class FiniteSupport {
     );
   }
 
-  /** Returns a small core of lemmas. Tries the obligation's own conjunct, then all, then drops lemmas one by one. */
+  /** Returns a small unsat core of lemmas, or null if none is found. It tries the obligation's own conjunct alone, then
+   *  all lemmas, and then drops lemmas one by one. */
   async #coreOf({ question, bad, error = FALSE }: Query, solver: Solver, budget: Budget): Promise<Lemma[] | null> {
     const { terms } = this.#machine.m;
     const failing = [...bad.slice(0, -1), terms.or(bad[bad.length - 1], error)];
@@ -149,13 +150,14 @@ export class FiniteSupport {
 
   #subjectOf({ question, error }: Query): Subject | null {
     const { kind, conjunct, action } = question;
-    const isOfNext = error === undefined && conjunct.name === nextIsEvaluable;
-    if (this.#options.cache === undefined || kind === "initiation" || (error === undefined && !isOfNext)) return null;
-    const steps = isOfNext || kind === "consecution" ? this.#disjunctsOf(action) : [];
-    const reads = isOfNext ? steps : [conjunct.expr, ...steps];
+    const isAboutNext = error === undefined && conjunct.name === nextIsEvaluable;
+    if (this.#options.cache === undefined || kind === "initiation" || (error === undefined && !isAboutNext))
+      return null;
+    const steps = isAboutNext || kind === "consecution" ? this.#disjunctsOf(action) : [];
+    const reads = isAboutNext ? steps : [conjunct.expr, ...steps];
     return {
       method: "finite",
-      question: isOfNext ? { ...question, action: "Next" } : question,
+      question: isAboutNext ? { ...question, action: "Next" } : question,
       reads,
       size: this.size,
     };
@@ -174,7 +176,7 @@ export class FiniteSupport {
   });
 }
 
-/** Returns the obligations with the support that the parts can find for them. */
+/** Adds to each proved obligation the support that the parts find within their share of the budget. */
 export async function withSupport(
   obligations: readonly Obligation[],
   parts: readonly FiniteSupport[],
@@ -191,7 +193,8 @@ export async function withSupport(
   return result;
 }
 
-/** The weaker claim of a conjunct whose errors are blamed on the conjuncts before it. */
+/** Makes the cache key depend on the preceding conjuncts too. The proof of a conjunct whose errors are blamed on them
+ *  is valid only after those conjuncts. */
 function afterPreceding(subject: Subject, { preceding = [] }: Query): Subject {
   return { ...subject, reads: [...subject.reads, ...preceding.map(({ expr }) => expr)] };
 }

@@ -25,7 +25,7 @@ export interface Lemma extends NamedExpr {
 
 /** The part of the candidate that can be encoded. Omitting the rest only weakens the hypothesis. */
 export interface Hypothesis {
-  /** Every query assumes them. */
+  /** The type conjuncts, which every query assumes. */
   readonly types: readonly Expr[];
   readonly lemmas: readonly Lemma[];
 }
@@ -33,11 +33,11 @@ export interface Hypothesis {
 /** A first-order obligation. */
 export interface Goal {
   readonly question: Question;
-  /** The predicate to prove; null where the goal is about the action alone. */
+  /** The predicate to prove; null if the goal is only that the action can be evaluated. */
   readonly claim: Expr | null;
   /** The action whose steps it is about, if any. */
   readonly action: NamedExpr | null;
-  /** Whether it follows from the types and these lemmas, each under its selector if it has one. Throws `NotLifted`. */
+  /** Whether the goal follows from the hypothesis. Throws `NotLifted` if it cannot be encoded. */
   proves(queries: SizeQuestions, assumed: Assumed): Promise<boolean>;
 }
 
@@ -71,7 +71,7 @@ const and = (items: readonly Expr[]): Expr => ({ kind: "and", items, span });
 /** Wraps a formula in an implication, so that its disjunctions are not split into branches. */
 const asTest = (e: Expr): Expr => call("=>", truth, e);
 
-function knownOf({ types, lemmas, selectors }: Assumed, more: readonly Expr[] = []): Known {
+function premisesOf({ types, lemmas, selectors }: Assumed, more: readonly Expr[] = []): Known {
   if (selectors === null) return and([...types, ...lemmas.map(({ expr }) => asTest(expr)), ...more]);
   const selected = new Map(lemmas.map(({ expr }, i) => [selectors[i], expr]));
   return { kind: "selected", always: and([...types, ...more]), selected };
@@ -93,7 +93,7 @@ export function firstOrderObligations(
     ...c,
     expr: withGreatestWitness(program, c.expr),
   }));
-  const ofSteps = [
+  const stepChecks = [
     ...checksOf(problem, "restriction", "step").map(evaluable),
     ...(complete ? checksOf(problem, "required", "step") : []),
   ];
@@ -101,12 +101,12 @@ export function firstOrderObligations(
   const groups = [
     stateGroup("initiation", conjuncts, (queries, _, claim) => queries.holdsAtFirst(claim)),
     ...(complete && problem.checkDeadlock
-      ? [stateGroup("deadlock", successor, (queries, assumed) => queries.hasSuccessor(knownOf(assumed, within)))]
+      ? [stateGroup("deadlock", successor, (queries, assumed) => queries.hasSuccessor(premisesOf(assumed, within)))]
       : []),
     ...[...safety.map((p) => splitConjuncts(program, p)), ...constraints.map((c) => [evaluable(c)])].map((parts) =>
-      stateGroup("steps", parts, (queries, assumed, claim) => queries.follows(knownOf(assumed), claim)),
+      stateGroup("steps", parts, (queries, assumed, claim) => queries.follows(premisesOf(assumed), claim)),
     ),
-    ...splitNext(program, next).map((action) => actionGroup(program, action, conjuncts, ofSteps, within)),
+    ...splitNext(program, next).map((action) => actionGroup(program, action, conjuncts, stepChecks, within)),
   ];
   let encodable: Promise<Hypothesis> | undefined;
   const hypothesis = (): Promise<Hypothesis> => (encodable ??= hypothesisOf(problem, options, evaluator));
@@ -115,7 +115,7 @@ export function firstOrderObligations(
     hypothesis,
     crossCheck: (queries) =>
       crossCheck(problem, options, async (from, claim) =>
-        queries.holdsAfter(knownOf({ ...(await hypothesis()), selectors: null }, [...within, from]), next, [claim]),
+        queries.holdsAfter(premisesOf({ ...(await hypothesis()), selectors: null }, [...within, from]), next, [claim]),
       ),
   };
 }
@@ -148,17 +148,17 @@ function actionGroup(
   program: Program,
   action: NamedExpr,
   conjuncts: readonly NamedExpr[],
-  ofSteps: readonly NamedExpr[],
+  stepChecks: readonly NamedExpr[],
   within: readonly Expr[],
 ): ObligationGroup {
   const claims: readonly Claimed[] = [
     ...conjuncts.map((c) => ({ ...c, primed: true, ...frameOf(program, c.expr) })),
-    ...ofSteps.map((c) => ({ ...c, primed: false })),
+    ...stepChecks.map((c) => ({ ...c, primed: false })),
   ];
   const proves =
-    (some: readonly Claimed[], orFails: boolean): Goal["proves"] =>
+    (claimsToProve: readonly Claimed[], orFails: boolean): Goal["proves"] =>
     (queries, assumed) =>
-      queries.holdsAfter(knownOf(assumed, within), action.expr, some, orFails);
+      queries.holdsAfter(premisesOf(assumed, within), action.expr, claimsToProve, orFails);
   const goals = claims.map((claim): Goal => {
     const { name, expr, span: at, primed } = claim;
     const conjunct = { name, expr, span: at };
@@ -194,14 +194,14 @@ async function hypothesisOf(problem: Problem, options: InductOptions, evaluator:
   for (const { expr } of assignments) if (await isEncodable(expr)) types.push(expr);
   const conjuncts = splitConjuncts(program, options.candidate);
   const lemmas: Lemma[] = [];
-  const ofConstants: Expr[] = [];
+  const constantFacts: Expr[] = [];
   for (const { written, expr } of tests) {
     if (!(await isEncodable(asTest(expr)))) continue;
     const conjunct = conjuncts.find((c) => c.expr === written);
-    if (conjunct === undefined) ofConstants.push(asTest(expr));
+    if (conjunct === undefined) constantFacts.push(asTest(expr));
     else lemmas.push({ ...conjunct, expr, variables: [...mentionedVariables(program, expr)] });
   }
-  return { types: [...types, ...ofConstants], lemmas };
+  return { types: [...types, ...constantFacts], lemmas };
 }
 
 async function crossCheck(

@@ -30,8 +30,9 @@ export interface GoalContext {
   readonly groups: readonly ObligationGroup[];
 }
 
-/** One query for a goal. `lemmas`: "own" is the claim itself, and "related" are those that read no variable but those of
- *  the claim and the action. `hasCore`: the lemmas have selectors, which keeps Z3 from simplifying with them. */
+/** One query for a goal. `lemmas` selects the hypotheses: "own" is the claim itself, and "related" are the lemmas that
+ *  read only variables of the claim and the action. With `hasCore` each lemma gets a selector, which yields an unsat
+ *  core but keeps Z3 from simplifying with the lemma. */
 interface Attempt {
   readonly lemmas: "own" | "related" | "all";
   readonly seconds: number;
@@ -57,8 +58,8 @@ const rounds = {
 
 type Outcome = Omit<Obligation, keyof Question>;
 
-/** Proves first-order goals, each from few lemmas first. Invariant: the outcome of a goal depends only on its own
- *  queries, and on whether its action can be evaluated; not on the order in which the pool serves them. */
+/** Proves first-order goals, trying few lemmas first. Invariant: the outcome of a goal depends only on its own queries
+ *  and on whether its action can be evaluated, not on the order in which the pool runs them. */
 export class GoalProver {
   readonly #cx: GoalContext;
   readonly #outcomes = new Map<Goal, Outcome>();
@@ -71,7 +72,7 @@ export class GoalProver {
     }
   }
 
-  /** Tries all open goals in parallel. `onProgress` is called now and then. */
+  /** Tries all open goals in parallel, and calls `onProgress` periodically. */
   async round(name: keyof typeof rounds, onProgress: () => void): Promise<void> {
     const { groups, pool, options } = this.#cx;
     const isDue = every(tuning.integerProofs.progress);
@@ -161,7 +162,7 @@ export class GoalProver {
         // the sets of lemmas are nested, and a later attempt has at least the budget of an earlier one
         const isRepeated = posed[i + 1]?.lemmas.length === lemmas.length;
         if (isRepeated || options.budget.spent() !== null) continue;
-        const support = await this.#ask(goal, { ...hypothesis, lemmas }, attempt, solver);
+        const support = await this.#runAttempt(goal, { ...hypothesis, lemmas }, attempt, solver);
         if (support === null) continue;
         const proved = { answer: "holds", seconds: seconds(), counterexamples: [], reason: null } as const;
         return goal.question.kind === "initiation" ? proved : { ...proved, support };
@@ -173,8 +174,8 @@ export class GoalProver {
     return { ...undecided, seconds: seconds(), reason };
   }
 
-  /** Returns the names of the lemmas that prove the goal; null without a proof. */
-  async #ask(
+  /** Runs one attempt. Returns the names of the lemmas that its proof uses, or null if it finds no proof. */
+  async #runAttempt(
     goal: Goal,
     { types, lemmas }: Hypothesis,
     { seconds, hasCore }: Attempt,

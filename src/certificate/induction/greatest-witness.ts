@@ -23,28 +23,29 @@ export function withGreatestWitness(program: Program, e: Expr): Expr {
   const body = e.body.kind === "and" && e.body.items.length === 1 ? e.body.items[0] : e.body;
   if (body.kind !== "builtin" || body.operator !== "=") return e;
   const ids = e.bindings.map(({ variable }) => variable.id);
-  const isFree = (part: Argument): boolean => !ids.some((id) => freeLocals(part).has(id));
-  const [x, made] = isFree(body.arguments[0]) ? body.arguments : body.arguments.toReversed();
+  const isIndependent = (part: Argument): boolean => !ids.some((id) => freeLocals(part).has(id));
+  const [x, image] = isIndependent(body.arguments[0]) ? body.arguments : body.arguments.toReversed();
   const bases = e.bindings.flatMap((binding) => baseOf(program, binding) ?? []);
-  if (x.kind === "lambda" || made.kind === "lambda" || !isFree(x) || bases.length < ids.length) return e;
-  const isBelow = below(made, x, isFree);
-  if (isBelow === null || !bases.every(isFree)) return e;
+  if (x.kind === "lambda" || image.kind === "lambda" || !isIndependent(x) || bases.length < ids.length) return e;
+  const containment = containmentOf(image, x, isIndependent);
+  if (containment === null || !bases.every(isIndependent)) return e;
   const whole = e.bindings.map((b, i): Binding => ({ ...b, set: { kind: "set", elements: [bases[i]], span } }));
-  if (!isDefinedConstant(program, bind("map", whole, made))) return e;
+  if (!isDefinedConstant(program, bind("map", whole, image))) return e;
   const first = localLimit(program, [e]);
   const bindings = e.bindings.map(({ variable }, i): Binding => {
-    const element = { id: (first + i) as LocalId, name: "a", tuple: null }; // a number that no local has
-    const only = new Map<LocalId, Expr>(
+    const element = { id: (first + i) as LocalId, name: "a", tuple: null }; // an unused id
+    const singleton = new Map<LocalId, Expr>(
       ids.map((id) => [id, { kind: "set", elements: id === variable.id ? [local(element)] : [], span }]),
     );
     const binding = { variable: element, set: bases[i] };
-    const witness: Expr = { kind: "filter", binding, body: substitute(isBelow, only), span };
+    const witness: Expr = { kind: "filter", binding, body: substitute(containment, singleton), span };
     return { variable, set: { kind: "set", elements: [witness], span } };
   });
   return { ...e, bindings };
 }
 
-/** A set that is too large to enumerate is not an error here: the encoding that takes it reports its own failures. */
+/** Whether `e` is a constant that evaluates without an error. A set that is too large to enumerate is accepted, because
+ *  its encoding reports its own failures. */
 function isDefinedConstant(program: Program, e: Expr): boolean {
   if (levelOf(program, e) > 0) return false;
   try {
@@ -56,7 +57,7 @@ function isDefinedConstant(program: Program, e: Expr): boolean {
   }
 }
 
-/** S, for a binding `A \in SUBSET S`. */
+/** Returns S for a binding `A \in SUBSET S`, and null for any other binding. */
 function baseOf(program: Program, { variable, set }: Binding): Expr | null {
   const named = throughNames(program, set);
   if (variable.tuple !== null || named.kind !== "builtin" || named.operator !== "SUBSET") return null;
@@ -64,37 +65,40 @@ function baseOf(program: Program, { variable, set }: Binding): Expr | null {
   return base.kind === "lambda" ? null : base;
 }
 
-type IsFree = (part: Argument) => boolean;
+type IsIndependent = (part: Argument) => boolean;
 
-/** Returns the formula that each set in `made` is a subset of the same part of `x`; null unless all are additive. */
-function below(made: Expr, x: Expr, isFree: IsFree): Expr | null {
-  const { span } = made;
-  if (isFree(made)) return literal(true);
-  if (made.kind === "function") {
-    const [{ variable, set }, ...others] = made.bindings;
-    if (made.self !== null || others.length > 0 || !isFree(set)) return null;
-    const body = below(made.body, select(x, local(variable)), isFree);
+/** Returns a formula stating that each set in `image` is a subset of the corresponding part of `x`; null unless all
+ *  those sets are additive. */
+function containmentOf(image: Expr, x: Expr, isIndependent: IsIndependent): Expr | null {
+  const { span } = image;
+  if (isIndependent(image)) return literal(true);
+  if (image.kind === "function") {
+    const [{ variable, set }, ...others] = image.bindings;
+    if (image.self !== null || others.length > 0 || !isIndependent(set)) return null;
+    const body = containmentOf(image.body, select(x, local(variable)), isIndependent);
     if (body === null) return null;
     return junction("and", [
       call("=", call("DOMAIN", x), set),
-      { kind: "forall", bindings: made.bindings, body, span },
+      { kind: "forall", bindings: image.bindings, body, span },
     ]);
   }
-  if (made.kind === "record") {
-    const names = literal(makeSet(made.fields.map(({ name }) => name)));
-    const parts = made.fields.flatMap(({ name, value }) => below(value, field(x, name), isFree) ?? []);
-    return parts.length < made.fields.length ? null : junction("and", [call("=", call("DOMAIN", x), names), ...parts]);
+  if (image.kind === "record") {
+    const names = literal(makeSet(image.fields.map(({ name }) => name)));
+    const parts = image.fields.flatMap(({ name, value }) => containmentOf(value, field(x, name), isIndependent) ?? []);
+    return parts.length < image.fields.length ? null : junction("and", [call("=", call("DOMAIN", x), names), ...parts]);
   }
-  return isAdditive(made, isFree) ? { ...call("\\subseteq", made, x), span } : null;
+  return isAdditive(image, isIndependent) ? { ...call("\\subseteq", image, x), span } : null;
 }
 
-function isAdditive(set: Argument, isFree: IsFree): boolean {
-  if (isFree(set) || set.kind === "local") return true;
-  if (set.kind === "filter") return isFree(set.body) && isAdditive(set.binding.set, isFree);
+function isAdditive(set: Argument, isIndependent: IsIndependent): boolean {
+  if (isIndependent(set) || set.kind === "local") return true;
+  if (set.kind === "filter") return isIndependent(set.body) && isAdditive(set.binding.set, isIndependent);
   if (set.kind === "map")
-    return set.bindings.length === 1 && isFree(set.body) && isAdditive(set.bindings[0].set, isFree);
+    return set.bindings.length === 1 && isIndependent(set.body) && isAdditive(set.bindings[0].set, isIndependent);
   if (set.kind !== "builtin") return false;
   const [left, right] = set.arguments;
-  if (set.operator === "\\union") return isAdditive(left, isFree) && isAdditive(right, isFree);
-  return (set.operator === "\\intersect" || set.operator === "\\") && isAdditive(left, isFree) && isFree(right);
+  if (set.operator === "\\union") return isAdditive(left, isIndependent) && isAdditive(right, isIndependent);
+  return (
+    (set.operator === "\\intersect" || set.operator === "\\") && isAdditive(left, isIndependent) && isIndependent(right)
+  );
 }

@@ -19,7 +19,7 @@ export function factsIn(program: Program, e: Expr): readonly Expr[] {
   return inner === e ? [e] : factsIn(program, inner);
 }
 
-/** The body of an applied definition, with the arguments in place; any other expression unchanged. */
+/** Inlines an application of a non-recursive definition. Returns any other expression unchanged. */
 function expanded(program: Program, e: Expr): Expr {
   if (e.kind !== "apply") return e;
   const { parameters, body, recursive } = program.definitions[e.definition];
@@ -28,8 +28,8 @@ function expanded(program: Program, e: Expr): Expr {
   return substitute(body, new Map(parameters.map(({ id }, i) => [id, values[i]])));
 }
 
-/** Returns a set that contains `subject` wherever all facts hold; null if their forms show none. The forms are
- *  `\in`, `\subseteq`, a test of all elements, and `DOMAIN` with tests of all values. */
+/** Returns a set that contains `subject` whenever all facts hold, or null if none follows from their syntax. It
+ *  recognizes `\in`, `\subseteq`, a \A over the elements, and `DOMAIN` together with a \A over the values. */
 export function impliedType(program: Program, subject: Expr, facts: readonly Expr[]): Expr | null {
   const { span } = subject;
   const isClosed = (e: Expr): boolean => freeLocals(e).size === 0;
@@ -75,7 +75,7 @@ export function domainOf(program: Program, subject: Expr, facts: readonly Expr[]
   return rightSides(program, "=", call("DOMAIN", subject), facts).find((e) => freeLocals(e).size === 0) ?? null;
 }
 
-/** The type of `part(k)` by a fact `\A k \in S : ...`, where S is one of `sets`. */
+/** Returns the type of `part(k)` that follows from facts of the form `\A k \in S : ...`, where S is one of `sets`. */
 function typeOfAll(
   program: Program,
   sets: readonly Expr[],
@@ -109,11 +109,15 @@ function rightSides(program: Program, operator: string, left: Expr, facts: reado
 
 /** Whether two expressions are equal after resolving names that stand for variables, such as those of an INSTANCE. */
 function isSame(program: Program, a: Expr, b: Expr): boolean {
-  const plain = (e: Expr): Expr => {
+  const withVariablesResolved = (e: Expr): Expr => {
     const named = throughNames(program, e);
     if (named.kind === "variable") return named;
-    const mapped = mapParts(e, plain);
+    const mapped = mapParts(e, withVariablesResolved);
     return mapped.kind === "select" ? select(mapped.function, mapped.argument) : mapped;
   };
-  return sameExpression(plain(a), plain(b), new Map([...freeLocals(a).keys()].map((id) => [id, id])));
+  return sameExpression(
+    withVariablesResolved(a),
+    withVariablesResolved(b),
+    new Map([...freeLocals(a).keys()].map((id) => [id, id])),
+  );
 }

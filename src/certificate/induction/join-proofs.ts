@@ -35,7 +35,7 @@ export function joinProofs(parts: Parts, results: FirstOrderResults, length: num
   return joined.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
 }
 
-/** Whether first-order initiation counts only together with the first-order proof of the steps. */
+/** Whether a first-order proof of initiation is valid only together with a first-order proof of the steps. */
 export const needsSteps = (parts: Parts, length: number): boolean =>
   length > 1 || parts.some((part) => part.assumesLimits);
 
@@ -53,22 +53,24 @@ function joinSection(
   if (results === undefined) return listed;
   const hasProgress = results.some((o) => o.answer === "holds");
   // if `nextIsEvaluable` is open, the obligations of its action already show that
-  const isWorthARow = (o: Obligation): boolean => o.conjunct.name !== nextIsEvaluable || (o.support?.length ?? 0) > 0;
+  const isWorthListing = (o: Obligation): boolean =>
+    o.conjunct.name !== nextIsEvaluable || (o.support?.length ?? 0) > 0;
   const shown = hasProgress ? listed.filter((o) => o.isPlaceholder !== true) : listed;
-  const entered = shown.map((o) => (isOpen(o) ? enter(o, results) : o));
+  const updated = shown.map((o) => (isOpen(o) ? withFirstOrderResult(o, results) : o));
   const keys = new Set(shown.map(keyOf));
-  const missing = isPartial && hasProgress ? results.filter((o) => !keys.has(keyOf(o)) && isWorthARow(o)) : [];
-  const joined = [...entered, ...missing];
+  const missing = isPartial && hasProgress ? results.filter((o) => !keys.has(keyOf(o)) && isWorthListing(o)) : [];
+  const joined = [...updated, ...missing];
   const obstacle = results.find((o) => o.answer !== "holds");
   const isUnproved = joined.some((o) => isOpen(o) || o.answer === "fails");
   if (obstacle === undefined || isUnproved || !(isPartial || listed.some(isOpen))) return joined;
   return [...joined.filter((o) => keyOf(o) !== keyOf(obstacle)), { ...obstacle, ...undecided }];
 }
 
-function enter(o: Obligation, results: readonly Obligation[]): Obligation {
+/** Updates an open obligation from the first-order results that cover it. */
+function withFirstOrderResult(o: Obligation, results: readonly Obligation[]): Obligation {
   const own = results.filter((result) => keyOf(result) === keyOf(o));
-  const ofConjunct = results.filter(({ kind, conjunct }) => kind === o.kind && conjunct.name === o.conjunct.name);
-  const needed = o.isPlaceholder === true ? results : ([own, ofConjunct].find((some) => some.length > 0) ?? results);
+  const sameConjunct = results.filter(({ kind, conjunct }) => kind === o.kind && conjunct.name === o.conjunct.name);
+  const needed = o.isPlaceholder === true ? results : ([own, sameConjunct].find((some) => some.length > 0) ?? results);
   const seconds = own.reduce((sum, result) => sum + result.seconds, o.seconds);
   if (isProved(needed)) {
     const { size, ...rest } = o;

@@ -8,7 +8,8 @@ export type FindModel = (assumptions: readonly Term[]) => Promise<Assignment | n
 /** Integers up to this magnitude are minimized together, and larger ones one by one. */
 const maxSmall = 4n;
 
-/** A cardinality constraint of more gates costs more than a smaller counterexample is worth. */
+/** The maximum number of gates in a cardinality constraint. A larger one costs more than a smaller counterexample is
+ *  worth. */
 const maxGates = 200_000;
 
 /** Returns a model of the same query that is lexicographically minimal, as far as `find` answers: the fewest large
@@ -23,7 +24,7 @@ export async function minimizeModel(
   const descent = new Descent(terms, model, find);
   const magnitudes = costs.flatMap((one) => one.magnitudes);
   const above = (bound: bigint): readonly Term[] => [...new Set(magnitudes.map((one) => one.exceeds(bound)))];
-  // first, so that a search that runs out of work has at least no arbitrary large numbers
+  // this comes first, so that a search that runs out of work has at least removed the large numbers
   await descent.minimizeCount(above(maxSmall));
   for (const { elements, changes } of costs) {
     await descent.minimizeCount(elements);
@@ -34,7 +35,7 @@ export async function minimizeModel(
   return descent.model;
 }
 
-/** Invariant: `model` satisfies the query and all bounds that were kept. */
+/** Lowers one cost after another. Invariant: `model` satisfies the query and all bounds that were kept. */
 class Descent {
   model: Assignment;
   readonly #terms: TermTable;
@@ -68,8 +69,8 @@ class Descent {
   }
 
   /** Doubles the bound from below, since the optimum is usually far under the first model's cost, and then bisects. */
-  async #minimize(least: bigint, cost: () => bigint, atMost: (bound: bigint) => Term): Promise<void> {
-    let low = least;
+  async #minimize(minimum: bigint, cost: () => bigint, atMost: (bound: bigint) => Term): Promise<void> {
+    let low = minimum;
     while (low < cost()) {
       const [middle, doubled] = [(low + cost()) / 2n, 2n * low];
       const bound = doubled < middle ? doubled : middle;

@@ -12,11 +12,11 @@ export interface Subject {
   readonly method: "finite" | "first-order";
   readonly question: Question;
   readonly reads: readonly Expr[];
-  /** See `KeptProof`. */
+  /** See `CachedProof`. */
   readonly size: number | null;
 }
 
-interface KeptProof {
+interface CachedProof {
   /** The digests of the conjuncts that the proof assumes, types included. */
   readonly needs: readonly string[];
   /** The proof holds for sets and sequences of up to this many elements; null means any size. */
@@ -53,7 +53,7 @@ export class ProofCache {
     this.#assumed = new Set(this.#conjuncts.flatMap(({ digest }) => digest ?? []));
   }
 
-  /** Returns the smallest support of the kept proofs that apply; null if there is none. */
+  /** Returns the smallest support among the cached proofs that apply; null if there is none. */
   lookUp(subject: Subject): readonly string[] | null {
     const found = (this.#proofsOf(subject).get() ?? [])
       .filter((proof) => applies(proof, this.#assumed, subject.size))
@@ -65,7 +65,7 @@ export class ProofCache {
     return supportOf(subject.question, lemmas);
   }
 
-  /** Keeps proved obligations. One without a `support` depends on the whole candidate. */
+  /** Caches proved obligations. One without a `support` depends on the whole candidate. */
   record(proved: readonly (Subject & { readonly support?: readonly string[] | undefined })[]): void {
     for (const { support, ...subject } of proved) {
       const used = this.#conjuncts.filter(
@@ -74,8 +74,8 @@ export class ProofCache {
       const proof = { needs: used.flatMap(({ digest }) => digest ?? []), size: subject.size };
       const entry = this.#proofsOf(subject);
       const known = entry.latest() ?? [];
-      if (proof.needs.length < used.length || known.some((other) => implies(other, proof))) continue;
-      entry.set([...known.filter((other) => !implies(proof, other)), proof].slice(-tuning.keptResults.proofs));
+      if (proof.needs.length < used.length || known.some((other) => subsumes(other, proof))) continue;
+      entry.set([...known.filter((other) => !subsumes(proof, other)), proof].slice(-tuning.keptResults.proofs));
     }
   }
 
@@ -86,15 +86,15 @@ export class ProofCache {
     return this.#results.entry(["counterexample", this.#settings, keyOf(question)], types);
   }
 
-  #proofsOf({ method, question: { kind, action }, reads }: Subject): Entry<readonly KeptProof[]> {
+  #proofsOf({ method, question: { kind, action }, reads }: Subject): Entry<readonly CachedProof[]> {
     const data = ["proofs", this.#settings, this.#constants.length, method, kind, action];
     return this.#results.entry(data, [...this.#constants, ...reads]);
   }
 }
 
-/** Whether the proof applies where these conjuncts are assumed, at this size. */
-function applies(proof: KeptProof, assumed: ReadonlySet<string>, size: number | null): boolean {
+/** Whether the proof is valid for these assumed conjuncts and this size. */
+function applies(proof: CachedProof, assumed: ReadonlySet<string>, size: number | null): boolean {
   return (proof.size ?? Infinity) >= (size ?? Infinity) && proof.needs.every((digest) => assumed.has(digest));
 }
 
-const implies = (a: KeptProof, b: KeptProof): boolean => applies(a, new Set(b.needs), b.size);
+const subsumes = (a: CachedProof, b: CachedProof): boolean => applies(a, new Set(b.needs), b.size);

@@ -2,13 +2,13 @@ import { builtin, type BuiltinName } from "../../core/ir/builtins.ts";
 import type { Argument, Program } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 
-const onlyWrite: readonly BuiltinName[] = ["Print", "PrintT", "Assert"];
+const outputOnly: readonly BuiltinName[] = ["Print", "PrintT", "Assert"];
 
-const readsMore = reaches(
+const readsOtherInput = reaches(
   (e) =>
     e.kind === "builtin" &&
-    (e.operator === "OutsideValue" || (builtin(e.operator).effect !== undefined && !onlyWrite.includes(e.operator))),
+    (e.operator === "OutsideValue" || (builtin(e.operator).effect !== undefined && !outputOnly.includes(e.operator))),
 );
 
 /** Whether the value depends only on definitions and variables, and not on a file, register, clock or random choice. */
-export const readsOnlyState = (program: Program, e: Argument): boolean => !readsMore(program, e);
+export const readsOnlyState = (program: Program, e: Argument): boolean => !readsOtherInput(program, e);

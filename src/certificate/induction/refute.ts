@@ -28,7 +28,7 @@ export interface Refutable {
 export interface RefuteOptions {
   readonly maxErrors: number;
   readonly view: NamedExpr | null;
-  /** If present, counterexamples are minimized, preferring the values of the variables that it returns. */
+  /** If present, counterexamples are minimized towards the state that it returns. */
   readonly preferredState?: () => readonly Value[];
 }
 
@@ -93,6 +93,7 @@ function minimized(
   });
 }
 
+/** Returns the reason for `unknown` if every model of the query meets one of these failures. */
 function reasonFor(doubts: readonly Failure[]): string {
   if (doubts.some(({ kind }) => kind === "infinite")) return infiniteSet;
   return doubts.some(({ kind }) => kind === "endless") ? endless : "it depends on a value that cannot be computed";

@@ -5,8 +5,8 @@ import { portableText } from "../../core/ir/portable-text.ts";
 import { fromValueJson, toValueJson } from "../../core/value/value-json.ts";
 import { readsOnlyState } from "./reads-only-state.ts";
 
-/** The results that a long-lived client keeps between runs of `induct`. They are texts, so that they can be sent between
- *  processes and their memory can be counted. */
+/** The results that a long-lived client keeps between runs of `induct`. They are stored as text, so that they can be
+ *  sent between processes and their size can be measured. */
 export interface KeptResults {
   readonly entries: ReadonlyMap<string, string>;
   /** A collision-resistant hash function. */
@@ -14,7 +14,7 @@ export interface KeptResults {
   readonly onResult: (key: string, text: string) => void;
 }
 
-/** The place of one result, which is plain data and may contain TLA+ values. */
+/** The cache entry of one result, which is plain data and may contain TLA+ values. */
 export interface Entry<T> {
   /** Returns the result of an earlier run. */
   readonly get: () => T | undefined;
@@ -23,15 +23,15 @@ export interface Entry<T> {
   readonly set: (result: T) => void;
 }
 
-const unkept = { get: () => undefined, latest: () => undefined, set: () => {} };
+const noEntry = { get: () => undefined, latest: () => undefined, set: () => {} };
 
-/** The access of one run to the results of earlier ones. Without `kept`, it finds and keeps nothing.
+/** Gives one run access to the results of earlier runs. Without `kept`, it finds and stores nothing.
  *
  *  Precondition of a hit: the variables, the model values, the ASSUMEs, the constraints and the formulas that the
  *  caller names are the same, with all definitions that they reach. Constants, overrides and INSTANCE substitutions
  *  are among those. A result that reads a file, the environment, a register or a random choice is never kept. */
 export class ResultCache {
-  /** Whether a kept result has replaced a proof. Such a run must not answer `proved`. */
+  /** Whether a cached result was used in place of a proof. Such a run must not answer `proved`. */
   isTrusted = false;
   readonly #problem: Problem;
   readonly #kept: KeptResults | undefined;
@@ -62,7 +62,7 @@ export class ResultCache {
   entry<T>(data: readonly unknown[], reads: readonly Expr[]): Entry<T> {
     const kept = this.#kept;
     const key = this.#context === null ? null : this.#keyOf([this.#context, data], reads);
-    if (kept === undefined || key === null) return unkept;
+    if (kept === undefined || key === null) return noEntry;
     const stored = (): string | undefined => this.#added.get(key) ?? kept.entries.get(key);
     const read = (text: string | undefined): T | undefined => (text === undefined ? undefined : fromValueJson(text));
     return {
@@ -80,7 +80,7 @@ export class ResultCache {
   /** Like `entry`, for a result about the reachable states. */
   reachableEntry<T>(data: readonly unknown[], reads: readonly Expr[] = []): Entry<T> {
     const { init, next } = this.#problem;
-    return init === null || next === null ? unkept : this.entry(data, [init, next, ...reads]);
+    return init === null || next === null ? noEntry : this.entry(data, [init, next, ...reads]);
   }
 
   #keyOf(data: readonly unknown[], reads: readonly Expr[]): string | null {

@@ -11,7 +11,7 @@ import { untypedVariables } from "./candidate-states.ts";
 import { domainOf, factsIn, impliedType, listedValues } from "./implied-type.ts";
 import type { Obligation } from "./obligation.ts";
 
-/** A candidate with a conjunct `x \in S` for more of the variables, in a program that defines its conjuncts. */
+/** A candidate that is extended by type conjuncts `x \in S`, and the program that defines its conjuncts. */
 export interface TypedCandidate {
   readonly program: Program;
   readonly candidate: NamedExpr;
@@ -37,7 +37,7 @@ export function typedCandidate(program: Program, given: NamedExpr, annotations: 
     return { program, candidate: given, isEquivalent: true, annotations: new Map() };
   const definitions = conjuncts.map(
     ({ name, expr, span }, i): Definition => ({
-      id: (program.definitions.length + i) as DefId, // the next free numbers
+      id: (program.definitions.length + i) as DefId, // the next unused ids
       name,
       parameters: [],
       captured: 0,
@@ -58,8 +58,9 @@ export function typedCandidate(program: Program, given: NamedExpr, annotations: 
   };
 }
 
-/** Drops the counterexamples to a conjunct `@type(x)` whose value may have the annotated type: the conjunct's set is
- *  only a part of that type, without computed strings, for example. An obligation with none left is `unknown`. */
+/** Drops those counterexamples to a conjunct `@type(x)` in which x may still have the annotated type. The conjunct's
+ *  set covers only part of that type: it lacks computed strings, for example. An obligation without a remaining
+ *  counterexample becomes `unknown`. */
 export function withoutWellTyped(o: Obligation, { variables }: Program, annotations: Types): Obligation {
   const variable = variables.find(({ name }) => o.conjunct.name === `@type(${name})`);
   const type = variable && annotations.get(variable.name);
@@ -73,7 +74,8 @@ export function withoutWellTyped(o: Obligation, { variables }: Program, annotati
   return { ...o, answer: "unknown", counterexamples, reason };
 }
 
-/** False only if the value is outside the type. An annotation need not list exactly the fields of a record. */
+/** False only if the value is certainly outside the type. An annotation need not list exactly the fields of a
+ *  record. */
 function mayHaveType(value: Value, type: Type): boolean {
   if (type.kind === "variant" || (type.kind === "name" && /^[a-z]/.test(type.name))) return true;
   if (typeof value !== "object") return type.kind === "name" && scalarTypes(value).includes(type.name);
@@ -127,7 +129,7 @@ function typeConjunct(
   annotation: Type | undefined,
 ): (NamedExpr & { readonly isImplied: boolean }) | null {
   const variable: Expr = { kind: "variable", variable: id, span };
-  // an annotation must not widen a list of values, and it shows that they can be compared
+  // an annotation must not widen an explicit list of values; it only shows that they are comparable
   const listed = annotation === undefined ? null : listedValues(program, variable, facts);
   const implied = impliedType(program, variable, facts) ?? listed;
   const set = implied ?? (annotation && setOfType(program, annotation, domainOf(program, variable, facts))) ?? null;

@@ -19,10 +19,10 @@ type Pass = (
   skipped: ReadonlySet<string>,
 ) => Promise<Parts>;
 
-/** Returns the obligations of the parts, after trying to prove in first-order logic with arithmetic those that are
- *  undecided or decided only up to a size. If no such proof is found soon, `partsWith` looks for larger
- *  counterexamples. The proof has its own list of obligations, because a truncated part omits the actions and errors
- *  that need larger values. */
+/** Returns the obligations of the parts. Those that are undecided, or decided only up to a size, are first tried in
+ *  first-order logic with arithmetic. If no proof is found soon, `partsWith` looks for larger counterexamples. The
+ *  first-order proof has its own list of obligations, because a truncated part omits the actions and errors that need
+ *  larger values. */
 export async function decideUnbounded(
   problem: Problem,
   options: InductOptions,
@@ -43,7 +43,8 @@ export async function decideUnbounded(
   const isOver = (): boolean => budget.spent() !== null;
   const { size: maxSize = 1, triesAll = false } = options;
   let size = isTruncated ? 1 : maxSize;
-  // `induct` takes one size at a time: each costs several times the one before, and most counterexamples are small
+  // `induct` raises the size one step at a time: each size costs several times the previous one, and most
+  // counterexamples are small
   const enlarge = async (workSeconds = Infinity, proved: ReadonlySet<string> = new Set()): Promise<void> => {
     const limited = (seconds: number): Budget => (seconds < Infinity ? budget.child({ workSeconds: seconds }) : budget);
     const unrefuted = limited(workSeconds);
@@ -56,8 +57,12 @@ export async function decideUnbounded(
       const found = await partsWith(larger, share, failed, new Set([...skipped, ...proved]));
       const isCut = (share.spent() !== null || hasSkipped(found, skipped)) && !isOver();
       if (isCut && !isRefuted() && !found.some((part) => part.obligations.some((o) => o.answer === "fails"))) return;
-      const isLeft = (o: Obligation): boolean => isCut || proved.has(keyOf(o));
-      parts = [best(parts[0], found[0], isLeft), best(parts[1], found[1], isLeft), best(parts[2], found[2], isLeft)];
+      const wasSkipped = (o: Obligation): boolean => isCut || proved.has(keyOf(o));
+      parts = [
+        mergeSizes(parts[0], found[0], wasSkipped),
+        mergeSizes(parts[1], found[1], wasSkipped),
+        mergeSizes(parts[2], found[2], wasSkipped),
+      ];
       size = larger;
       if (isCut) return;
     }
@@ -89,7 +94,7 @@ export async function decideUnbounded(
     return joined();
   } catch (error) {
     if (!(error instanceof NotLifted)) throw error;
-    // the cross-check did not end, so the proof does not count
+    // the cross-check did not finish, so the proof does not count
     const reason = budget.spent() ?? error.message;
     return listed().map((o) => (isOpen(o) ? { ...o, reason } : o));
   } finally {
@@ -97,13 +102,14 @@ export async function decideUnbounded(
   }
 }
 
-/** Once an obligation fails, the search for larger counterexamples is optional. Returns the keys of the obligations for
- *  which an earlier run has done it. */
+/** Returns the keys of the obligations for which an earlier run has already searched for larger counterexamples. Empty
+ *  unless some obligation fails, since only then is that search optional. */
 function searchedBefore(obligations: readonly Obligation[]): ReadonlySet<string> {
   const isRefuted = obligations.some((o) => o.answer === "fails");
   return new Set(obligations.filter((o) => isRefuted && o.isCached && isOpen(o)).map(keyOf));
 }
 
+/** Returns the work seconds for the search for larger counterexamples after an obligation has failed. */
 function furtherWork(obligations: readonly Obligation[]): number {
   const { furtherSearch, furtherSearchAgain } = tuning.integerProofs;
   return 2 * searchedBefore(obligations).size > obligations.length ? furtherSearchAgain : furtherSearch;
@@ -123,21 +129,21 @@ function isNeeded(section: ObligationGroup["section"], parts: Parts, length: num
   return others.flat().some((o) => o.conjunct.name !== noDeadlock) || (first.length > 0 && needsSteps(parts, length));
 }
 
-/** Returns the larger part, but keeps what only the smaller one has decided. `isLeft`: the larger pass may have left
- *  the obligation undecided, although the run goes on. */
-function best<T>(smaller: Part<T>, larger: Part<T>, isLeft: (o: Obligation) => boolean): Part<T> {
+/** Merges the results for two sizes: those of the larger part, unless only the smaller part has decided the obligation.
+ *  `wasSkipped` tells whether the larger pass may have left an obligation undecided although the run continues. */
+function mergeSizes<T>(smaller: Part<T>, larger: Part<T>, wasSkipped: (o: Obligation) => boolean): Part<T> {
   if (larger.result === null) return smaller;
   const before = new Map(smaller.obligations.map((o) => [keyOf(o), o]));
   // the smaller part omits an obligation that cannot fail at its size
   const isUntried = (o: Obligation): boolean =>
-    isLeft(o) && larger.isTruncated && smaller.result !== null && isSpent(o.reason) && !before.has(keyOf(o));
+    wasSkipped(o) && larger.isTruncated && smaller.result !== null && isSpent(o.reason) && !before.has(keyOf(o));
   const tried = larger.obligations.filter((o) => !isUntried(o));
   const obligations = tried.map((o) => {
     const known = before.get(keyOf(o));
     if (o.answer !== "unknown" || o.size !== undefined || known === undefined) return o;
-    // a spent share of the budget is not a limit of the run
+    // running out of a share of the budget is not a limit of the whole run
     const isSettled = known.answer !== "unknown" || known.size !== undefined;
-    return known.answer === "fails" || (isLeft(o) && isSettled) ? known : { ...o, size: known.size };
+    return known.answer === "fails" || (wasSkipped(o) && isSettled) ? known : { ...o, size: known.size };
   });
   return { ...larger, obligations };
 }

@@ -13,12 +13,12 @@ export function unneededLemmas(
   obligations: readonly Obligation[],
 ): readonly string[] {
   if (goals.length === 0 || obligations.some((o) => o.answer !== "holds")) return [];
-  const ofGoals = new Set(goals.flatMap((goal) => splitConjuncts(program, goal)).map(({ expr }) => expr));
+  const goalConjuncts = new Set(goals.flatMap((goal) => splitConjuncts(program, goal)).map(({ expr }) => expr));
   const tests = new Set(assignmentsAndTests(program, written).tests.map((test) => test.written));
   const untyped = untypedVariables(program, written);
   // a type may have been derived from a conjunct about an untyped variable
   const isRemovable = ({ expr }: NamedExpr): boolean =>
-    tests.has(expr) && !ofGoals.has(expr) && !untyped.some(({ id }) => mentionedVariables(program, expr).has(id));
+    tests.has(expr) && !goalConjuncts.has(expr) && !untyped.some(({ id }) => mentionedVariables(program, expr).has(id));
   const conjuncts = splitConjuncts(program, written);
   const unneeded = new Set(conjuncts.map(({ name }) => name));
   for (const conjunct of conjuncts) if (!isRemovable(conjunct)) unneeded.delete(conjunct.name);

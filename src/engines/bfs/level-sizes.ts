@@ -1,7 +1,7 @@
 import type { Trend } from "../../eval/verdict/report.ts";
 import { tuning } from "../../runtime/index.ts";
 
-/** The sizes of the levels of a breadth-first search, and the number of states that they suggest. */
+/** Records the sizes of the levels of a breadth-first search, and forecasts the total number of states from them. */
 export class LevelSizes {
   /** The number of states in the first 0, 1, 2, ... levels. */
   readonly #totals: number[] = [0];
@@ -39,15 +39,15 @@ export class LevelSizes {
     if (isSteady && recent <= tinyLevel) return null;
     const rate = this.#rate(count);
     const measured = count < 4 * width ? 0 : (this.#rate(count - 2 * width) - rate) / (2 * width);
-    const least = Math.max(Math.abs(rate), 1 / count) / count;
-    const fall = Math.max(measured, least);
+    const minFall = Math.max(Math.abs(rate), 1 / count) / count;
+    const fall = Math.max(measured, minFall);
     // an infinite model may start wide and then grow from a few states, so an early peak does not count
     const half = Math.ceil(count / 2);
     const isConverging = recent < (1 - tolerance) * (this.#peakAt >= half ? this.#peak : this.#mean(half));
     const size = Math.min(last, recent * Math.exp((rate * (width - 1)) / 2));
     return {
       states: Math.ceil(this.total + size * bellArea(rate - fall * (width - 0.5), fall)),
-      trend: isConverging ? "converging" : measured > slowing * least ? "slowing" : "growing",
+      trend: isConverging ? "converging" : measured > slowing * minFall ? "slowing" : "growing",
     };
   }
 

@@ -6,8 +6,8 @@ import type { StateGraph } from "./state-graph.ts";
  *  properties at that moment, so `TLCGet("queue") = 0` means that the search ends there. */
 export class Moments {
   readonly #graph: StateGraph;
-  /** For each node, the number of states that had been found once it was expanded. */
-  #known = new Int32Array(0);
+  /** For each node, the number of states that had been discovered just after it was expanded. */
+  #discovered = new Int32Array(0);
 
   constructor(graph: StateGraph) {
     this.#graph = graph;
@@ -15,12 +15,12 @@ export class Moments {
 
   of(node: number): Required<Moment> {
     const { expanded } = this.#graph;
-    return { level: this.#graph.levelOf(node), queue: this.#knownAfter(node) - Math.min(node + 1, expanded) };
+    return { level: this.#graph.levelOf(node), queue: this.#discoveredAfter(node) - Math.min(node + 1, expanded) };
   }
 
-  #knownAfter(node: number): number {
+  #discoveredAfter(node: number): number {
     const graph = this.#graph;
-    if (this.#known.length < graph.size) {
+    if (this.#discovered.length < graph.size) {
       const known = new Int32Array(graph.size);
       let discovered = graph.initial;
       for (let at = 0; at < known.length; at++) {
@@ -28,8 +28,8 @@ export class Moments {
           discovered = Math.max(discovered, graph.targetOf(edge) + 1);
         known[at] = discovered;
       }
-      this.#known = known;
+      this.#discovered = known;
     }
-    return this.#known[node];
+    return this.#discovered[node];
   }
 }

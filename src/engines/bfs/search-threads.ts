@@ -14,7 +14,7 @@ import type { StateStore } from "./state-store.ts";
 import type { Violation } from "./violations.ts";
 import { type BreadthFirstSettings, learningOf } from "./explore-options.ts";
 
-/** A level is worth sharing with other threads if it has so many states, or takes so many work seconds. */
+/** A level is worth sharing with other threads if it has this many states, or takes this many work seconds. */
 const minSharedLevel = 1_000;
 const minSharedSeconds = 0.04;
 
@@ -24,7 +24,7 @@ export interface SearchHooks {
   readonly bytes: () => number;
   readonly progress: () => void;
   readonly note: (text: string) => void;
-  /** Called between two states of the coordinator. */
+  /** Called with new violations, after the coordinator has finished a state. */
   readonly violations: (found: readonly Violation[]) => void;
 }
 
@@ -35,7 +35,8 @@ export class SearchThreads {
   readonly helpers: Helpers;
   /** The flat rate that replaces work counting once the helpers start. */
   rate: FlatRate | null = null;
-  /** A limit that ended the last round between states. One that leaves a state half expanded is thrown instead. */
+  /** The limit that ended the last round between two states. A limit that leaves a state half expanded is thrown
+   *  instead. */
   limit: LimitReached | null = null;
   readonly #tools: SearchTools;
   readonly #shared: SharedSearch;
@@ -48,12 +49,12 @@ export class SearchThreads {
   /** The work seconds before the first state was expanded. */
   #initialWork = 0;
   /** The number of helpers in this round; null if its level is too small to share. */
-  #sharers: number | null = null;
+  #activeHelpers: number | null = null;
   /** The work seconds and the expanded states when learning had warmed up; null until then. */
   #warm: { readonly work: number; readonly expanded: number } | null = null;
   #rateAlone: number | null = null;
   #overdueChecks = 0;
-  #attemptsAtRoom = 0;
+  #failedResizes = 0;
   #unmute = (): void => {};
 
   constructor(tools: SearchTools, store: StateStore, settings: BreadthFirstSettings, hooks: SearchHooks) {
@@ -68,7 +69,7 @@ export class SearchThreads {
       codec: store.codec,
       thread: 0,
       room: () => {
-        while (!this.#tryToMakeRoom() && ++this.#attemptsAtRoom > tuning.bfs.maxOverfill);
+        while (!this.#tryToMakeRoom() && ++this.#failedResizes > tuning.bfs.maxOverfill);
         if (this.#failure !== null) throw this.#failure;
       },
       look: () => this.#checkBudget(),
@@ -91,14 +92,14 @@ export class SearchThreads {
     try {
       return this.explorer.start();
     } finally {
-      this.#collectOwn();
+      this.#collectOwnStates();
       this.#initialStates = this.#store.queued;
       this.#initialWork = this.#worked();
-      this.#noteWarmth();
+      this.#recordEndOfWarmUp();
     }
   }
 
-  #noteWarmth(): void {
+  #recordEndOfWarmUp(): void {
     if (!this.explorer.isWarmingUp) this.#warm = { work: this.#worked(), expanded: this.#shared.expanded };
   }
 
@@ -135,8 +136,8 @@ export class SearchThreads {
     helpers.throwIfCrashed();
     const batches = store.takeRound();
     const isShared = isLarge && helpers.ready > 0;
-    this.#sharers = isLarge ? helpers.ready : null;
-    shared.beginLevel(this.#sharers ?? 0);
+    this.#activeHelpers = isLarge ? helpers.ready : null;
+    shared.beginLevel(this.#activeHelpers ?? 0);
     const fail = (error: unknown): readonly never[] => this.#fail(error);
     const others = isShared ? helpers.expand(steps, batches).catch(fail) : [];
     // this thread would finish a small level before any helper wakes up
@@ -145,7 +146,7 @@ export class SearchThreads {
     const findings = [...(await this.#expandOwn(steps, batches, edges).catch(fail))];
     if (findings.length > 0) shared.stop();
     const replies = await others;
-    this.#collectOwn();
+    this.#collectOwnStates();
     store.current.putBack([...this.explorer.takeRest(), ...batches.slice(shared.claim(0))]);
     for (const reply of replies) {
       store.add(reply.states);
@@ -157,8 +158,8 @@ export class SearchThreads {
       if (reply.limit !== null)
         fail(reply.limit === "memory" ? new LimitReached("memory") : new DiskFailure(reply.limit.disk));
     }
-    const isOutweighed = findings.length > 0 && this.#failure instanceof LimitReached;
-    if (this.#failure !== null && !isOutweighed) throw this.#failure;
+    const hasErrorDespiteLimit = findings.length > 0 && this.#failure instanceof LimitReached;
+    if (this.#failure !== null && !hasErrorDespiteLimit) throw this.#failure;
     return findings;
   }
 
@@ -168,7 +169,7 @@ export class SearchThreads {
     await this.helpers.end();
   }
 
-  #collectOwn(): void {
+  #collectOwnStates(): void {
     this.#store.add(this.explorer.takeStates());
     this.#hooks.violations(this.explorer.violations.splice(0));
   }
@@ -188,13 +189,13 @@ export class SearchThreads {
         if (shared.isRoundOver || isExitRequested(this.#tools.evaluator)) return [];
         const finding = explorer.next(steps + 1);
         if (finding !== null) return [finding];
-        if (this.#warm === null) this.#noteWarmth();
+        if (this.#warm === null) this.#recordEndOfWarmUp();
         if (explorer.violations.length > 0) this.#hooks.violations(explorer.violations.splice(0));
         if (this.#settings.budget.due) await this.#pause();
       }
       if (this.#store.set.isNumbered) edges[firstEdges + i] = explorer.edges;
       // the edges of a graph need whole batches, so only a round without helpers can end early
-      if (this.#settings.wantsGraph && this.#sharers === 0 && this.helpers.ready > 0) break;
+      if (this.#settings.wantsGraph && this.#activeHelpers === 0 && this.helpers.ready > 0) break;
     }
     return [];
   }
@@ -236,8 +237,8 @@ export class SearchThreads {
 
   /** Whether a new round would have more threads than this one. The edges of a graph need whole batches. */
   get #mayGainThreads(): boolean {
-    if (this.#settings.wantsGraph || this.#sharers === null) return false;
-    return this.rate === null ? this.#isSharingDue : this.helpers.ready > this.#sharers;
+    if (this.#settings.wantsGraph || this.#activeHelpers === null) return false;
+    return this.rate === null ? this.#isSharingDue : this.helpers.ready > this.#activeHelpers;
   }
 
   /**
@@ -296,7 +297,8 @@ export class SearchThreads {
     }
   }
 
-  /** Waits through the event loop: a helper that has run out of memory never parks, and only an event reports that. */
+  /** Makes room in the fingerprint set, waiting through the event loop: a helper that has run out of memory never
+   *  parks, and only an event reports that. */
   async #makeRoom(): Promise<void> {
     while (this.#shared.roomWanted && !this.#tryToMakeRoom()) await nextTurn();
   }
@@ -305,7 +307,7 @@ export class SearchThreads {
   #tryToMakeRoom(): boolean {
     const { set } = this.#store;
     return this.#shared.alone(() => {
-      this.#attemptsAtRoom = 0;
+      this.#failedResizes = 0;
       if (!set.needsRoom || this.#failure !== null) return;
       try {
         this.#store.makeRoom(this.#hooks.bytes() + set.bytes <= this.#settings.budget.memoryBytes);

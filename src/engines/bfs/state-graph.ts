@@ -22,7 +22,7 @@ export class StateGraph {
   readonly #memory = new BytePages();
   readonly #pages: Uint8Array[] = [];
   readonly #page = new IntList();
-  readonly #place = new IntList(); // the offset of a node's values in its page
+  readonly #offset = new IntList(); // of a node's values in its page
   readonly #first = new IntList();
   readonly #target = new IntList();
   readonly #seenFrom = new IntList(); // the node whose edge to this node was added last
@@ -41,7 +41,7 @@ export class StateGraph {
   }
 
   get size(): number {
-    return this.#place.length;
+    return this.#offset.length;
   }
 
   get edges(): number {
@@ -70,7 +70,7 @@ export class StateGraph {
   }
 
   get bytes(): number {
-    const lists = [this.#page, this.#place, this.#first, this.#target, this.#seenFrom, ...this.#nodes];
+    const lists = [this.#page, this.#offset, this.#first, this.#target, this.#seenFrom, ...this.#nodes];
     return lists.reduce((sum, list) => sum + list.bytes, this.#packed);
   }
 
@@ -86,7 +86,7 @@ export class StateGraph {
   /** Gives every unexpanded node its stuttering step, and no other edge. */
   close(): void {
     this.#expanded = this.expanded;
-    while (this.#first.length < this.size) this.#connect(stays);
+    while (this.#first.length < this.size) this.#connect(noSuccessors);
   }
 
   /** Returns the index of a node's first edge; for node `size`, the number of edges. */
@@ -111,7 +111,7 @@ export class StateGraph {
   /** Reads the state of a node into `values`. */
   read(node: number, values: Value[]): void {
     values.length = this.#variables;
-    this.#codec.readState(this.#pages[this.#page.at(node)], this.#place.at(node), values);
+    this.#codec.readState(this.#pages[this.#page.at(node)], this.#offset.at(node), values);
   }
 
   #add(batch: Batch): void {
@@ -128,7 +128,7 @@ export class StateGraph {
       reader.next();
       if (threads > 0) this.#nodes[reader.state % threads].push(this.size);
       this.#page.push(this.#pages.length - 1);
-      this.#place.push(start + reader.at);
+      this.#offset.push(start + reader.at);
       this.#seenFrom.push(-1);
     }
   }
@@ -157,4 +157,4 @@ export class StateGraph {
 }
 
 /** The edge list of one state without successors. */
-const stays: Edges = new Int32Array(1);
+const noSuccessors: Edges = new Int32Array(1);

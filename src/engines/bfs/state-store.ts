@@ -31,11 +31,12 @@ export class StateStore {
   next = new StateQueue();
   /** Queued states that were written to disk for lack of memory. */
   spilledStates = 0;
-  /** Bytes of new states at which a thread must hand them over. */
+  /** A thread must hand over its new states when they take this many bytes. */
   readonly maxOutputBytes: number;
   readonly maxDictionarySize: number;
   readonly #disk: Disk | undefined;
-  /** Infinity without a disk: then there are no shares, and only the total is limited. */
+  /** The memory budget that the shares refer to. Without a disk it is Infinity, and only the total memory is
+   *  limited. */
   readonly #budget: number;
   readonly #roundBytes: number;
   readonly #note: (text: string) => void;

@@ -10,7 +10,8 @@ export interface Violation {
   readonly hash: number;
 }
 
-/** Returns the violations, then the final verdicts without any claim that the violations refute. */
+/** Returns the violations followed by the final verdicts. It drops each "holds", and lowers the depth of each "unknown"
+ *  to before the first violation. */
 export function afterViolations(violations: readonly Verdict[], final: readonly Verdict[]): readonly Verdict[] {
   if (violations.length === 0) return final;
   const [first] = violations;

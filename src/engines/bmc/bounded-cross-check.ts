@@ -26,7 +26,7 @@ export class BoundedCrossCheck {
   readonly #sample: Sample;
   readonly #paths: readonly Trace[];
   readonly #stutters: boolean | undefined;
-  #lost: Disagreement | null = null;
+  #disagreement: Disagreement | null = null;
 
   constructor(problem: Problem, machine: Machine, solver: Solver, { length, stutters }: CheckOptions) {
     this.#problem = problem;
@@ -42,14 +42,15 @@ export class BoundedCrossCheck {
     const machine = this.#machine;
     if (machine.limits.numbered) return; // the states hold placeholders, which no walk has
     const hasIntegers = knowsIntegers(this.#solver.name) || machine.m.terms.integers.variables > 0;
-    // The solver for pruning has the same assertions and has most guards encoded already, but it knows no integers.
+    // The feasibility solver has the same assertions and has most guards encoded already, but it does not support
+    // integers.
     const check: Encoding["check"] = async (assumptions, limits) =>
       hasIntegers
         ? this.#solver.check(assumptions, limits)
         : { kind: machine.feasible(assumptions, true) ? "sat" : "unsat" };
     const paths = this.#paths.filter((path) => path.states.length === states.length);
     const groups = machine.exchanges.map(({ values }) => values);
-    this.#lost ??= await lostPath({ machine, groups, states, hasIntegers, check }, paths);
+    this.#disagreement ??= await lostPath({ machine, groups, states, hasIntegers, check }, paths);
   }
 
   /** Throws `Disagreement` if the search found no error and the sample contradicts it. Returns the counts to report. */
@@ -63,7 +64,7 @@ export class BoundedCrossCheck {
       stutters: this.#stutters,
       allowsUndefined: this.#machine.freeChoices !== null,
     });
-    if (this.#lost !== null) throw this.#lost;
+    if (this.#disagreement !== null) throw this.#disagreement;
     return { crossCheckedStates: this.#sample.states };
   }
 }

@@ -35,8 +35,8 @@ export function withLemmas(
     let left = workSeconds ?? Infinity;
     for (let turn: number = tuning.integerProofs.lemmas.turn; left > 0; left -= turn, turn *= 2) {
       // at the last step, only a hard query is worth the search for lemmas; an external solver gets no second turn
-      const startsAtOnce = knowsIntegers(solver.name) && (steps.length <= length || isProgram(chosen));
-      const isWanted = startsAtOnce || turn > tuning.integerProofs.lemmas.turn;
+      const startsImmediately = knowsIntegers(solver.name) && (steps.length <= length || isProgram(chosen));
+      const isWanted = startsImmediately || turn > tuning.integerProofs.lemmas.turn;
       if (isWanted) lemmas = await findLemmas();
       if (lemmas != null && asserted < steps.length) assert(lemmas);
       // an external solver cannot pause

@@ -37,14 +37,14 @@ export class OpenChecks {
   }
 
   /** Whether all checks were dropped, so that there is no reason to continue. */
-  get #areAll(): boolean {
+  get #areAllDropped(): boolean {
     const { checkDeadlock, liveness } = this.rest;
     return !this.isEmpty && !checkDeadlock && liveness.length + checksOf(this.rest, "required").length === 0;
   }
 
   /** Whether the search should end: no check is left, or it is time for the next attempt. */
   get endsSearch(): boolean {
-    return this.#areAll || this.#linearPostponed >= tuning.integers.maxPostponed;
+    return this.#areAllDropped || this.#linearPostponed >= tuning.integers.maxPostponed;
   }
 
   /** Returns the work seconds after which a query is postponed; undefined: never. */
@@ -61,7 +61,7 @@ export class OpenChecks {
     this.#reasons.push({ detail: `the solver did not decide ${subjectOf(claim).about}` });
   }
 
-  /** Whether the claim was decided for all shorter behaviours. */
+  /** Whether the claim was decided for all shorter behaviours, so that a counterexample to it is a shortest one. */
   isShortest(claim: Wrong): boolean {
     return !this.#omitsBehaviours && !this.#postponed.has(subjectOf(claim).about);
   }
@@ -72,7 +72,7 @@ export class OpenChecks {
     this.#omitsBehaviours = true;
   }
 
-  /** Gives up a check at all further depths. */
+  /** Drops a check for all further depths. */
   drop(claim: Wrong, reason: Reason): void {
     this.#reasons.push(reason);
     if (claim.kind === "deadlock") this.rest = { ...this.rest, checkDeadlock: false };
@@ -100,7 +100,7 @@ export class OpenChecks {
   /** Builds the `unknown` verdict. All checks were decided up to `depth`, and the remaining ones up to `searched`. */
   verdict(depth: number, searched: number): Unknown {
     const details = [...new Set(this.#reasons.map(({ detail }) => detail))];
-    if (!this.#areAll && !this.#omitsBehaviours && searched > Math.max(1, depth))
+    if (!this.#areAllDropped && !this.#omitsBehaviours && searched > Math.max(1, depth))
       details.push(`the other checks found no error in ${searched} steps`);
     return { ...this.#reasons[0], kind: "unknown", reason: "incomplete", depth, detail: details.join("; ") };
   }

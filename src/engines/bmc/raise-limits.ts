@@ -4,7 +4,7 @@ import { tuning } from "../../runtime/index.ts";
 
 const raisable = ["unwinding", "unfoldings", "totals", "skolems", "numbered"] as const;
 
-/** The limits of NOTE(unwinding), and the encodings that start only after a search without them has failed. */
+/** The limits of NOTE(unwinding), and the encodings that are enabled only after a search without them has failed. */
 export type UnwindingLimits = Pick<Limits, (typeof raisable)[number]>;
 
 /** The first search unwinds nothing: most specs do not need it, and a static bound costs no query. */

@@ -8,7 +8,7 @@ interface Prefix {
   /** The next actions that are neither known to be disabled nor fully explored. An action maps to null until it has
    *  been taken. */
   readonly open: Map<Expr, Prefix | null>;
-  /** No action after it was found enabled so far. */
+  /** Whether no action has been found enabled after it so far. */
   isStuck: boolean;
 }
 
@@ -65,7 +65,7 @@ export class RandomRuns {
     return mayDeadlock && problem.next !== null && (await stepOf(problem.next, problem)) === false ? false : null;
   }
 
-  /** Ends the current run. False if all sequences of actions are tried. */
+  /** Ends the current run. Returns false if all sequences of actions have been tried. */
   advance(): boolean {
     let isDone = true;
     for (let k = this.#steps.length - 1; k >= 0 && isDone; k--) {

@@ -3,7 +3,8 @@ import type { CheckOptions } from "../../eval/verdict/report.ts";
 import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { tuning } from "../../runtime/index.ts";
 
-/** The records that a search does not enumerate, and the growth at which others follow; see NOTE(rich records). */
+/** The record shapes that a search encodes symbolically, and the growth at which it adds further shapes; see NOTE(rich
+ *  records). */
 export interface RecordEncoding extends Pick<CheckOptions, "maxRecords"> {
   readonly richShapes: ReadonlySet<string>;
 }
@@ -11,8 +12,8 @@ export interface RecordEncoding extends Pick<CheckOptions, "maxRecords"> {
 /** All records are enumerated, however many there are. */
 export const enumerated: RecordEncoding = { richShapes: new Set(), maxRecords: { base: Infinity, perStep: 0 } };
 
-/** Whether a search has no counterexample, and has left something undecided that it may decide for ground records. Some
- *  operators need them, such as the enumeration of `[S -> T]` for S. */
+/** Whether a search found no counterexample, and left something undecided that enumerating the records might decide.
+ *  Some operators need ground records, such as the enumeration of `[S -> T]` for the elements of S. */
 export function mayNeedEnumeration(result: Result): boolean {
   const open = allVerdicts(result).filter(({ kind }) => kind !== "holds");
   return (

@@ -44,11 +44,13 @@ export interface Unrolling {
   readonly onPhase: (phase: "solve" | "replay") => void;
 }
 
+/** For an evaluation error, the limit under which a later search may avoid it. */
 const avoidedBy: Partial<Record<string, "unwinding" | "totals">> = { E514: "unwinding", E528: "totals" };
 
 type Unknown = Extract<Answer, { kind: "unknown" }>;
 
-/** `none`: each target is impossible or left open. `empty`: no behaviour has so many steps. */
+/** The result of a search at one depth. `none`: each target is impossible or left open. `empty`: no behaviour is this
+ *  long. */
 export type Found =
   | { readonly kind: "counterexample"; readonly verdict: Verdict; readonly trace: Trace; readonly isShortest: boolean }
   | { readonly kind: "none" | "empty" }
@@ -87,7 +89,7 @@ export class TargetSearch {
         else assertions.assert(not(bad)); // also excludes the same error in longer behaviours
         return { kind: "none" };
       }
-      const found = await this.#examine(answer.model);
+      const found = await this.#checkModel(answer.model);
       if (found !== null) return found;
     }
   }
@@ -103,7 +105,7 @@ export class TargetSearch {
       if (violation !== null) return violation;
       for (const { bad, subject, topic } of queriesOf(target)) {
         if (assertions.refutesLocally(bad, topic)) {
-          if (bad === target.term) this.#settle(target);
+          if (bad === target.term) this.#dropRefuted(target);
           continue;
         }
         const answer = await this.#query([bad], subject);
@@ -118,7 +120,7 @@ export class TargetSearch {
 
   /** Drops a target that the last steps alone refute. It becomes a lemma only if it is an invariant: that helps with
    *  other queries, so it is worth its clauses in the solver. */
-  #settle(target: Target): void {
+  #dropRefuted(target: Target): void {
     const { claim, term } = target;
     this.#targets = this.#targets.filter((t) => t !== target);
     if (claim.kind === "violated" && claim.check.about === "state") this.#unrolling.assertions.addLemma(not(term));
@@ -130,7 +132,7 @@ export class TargetSearch {
     return check(assumptions, subject, isLast ? undefined : open.budget(machine.m.terms.integers));
   }
 
-  /** Leaves a target open that the solver did not decide. False if the reason ends the whole search. */
+  /** Leaves open a target that the solver did not decide. Returns false if the reason must end the whole search. */
   #skip(target: Target, { reason, detail = "the solver gave no answer" }: Unknown): boolean {
     if (reason !== "incomplete") return false;
     const { open, machine } = this.#unrolling;
@@ -147,7 +149,7 @@ export class TargetSearch {
   }
 
   /** Decodes and replays a model. Returns null if it is not a counterexample; the targets then exclude it. */
-  async #examine(model: Assignment): Promise<Found | null> {
+  async #checkModel(model: Assignment): Promise<Found | null> {
     const { machine, steps, open, onPhase } = this.#unrolling;
     const target = this.#targets.find((t) => model.truth(t.term));
     invariant(target !== undefined, "a model of 'something is bad' makes something bad");
@@ -173,7 +175,7 @@ export class TargetSearch {
       // if another choice fails in the same state, TLC reports that error
       const error = this.#targets.find((t) => t.claim.kind === "evaluation-error");
       const failing = error === undefined ? null : await this.#query([error.term, here], counterexample);
-      if (failing?.kind === "sat") return this.#examine(failing.model);
+      if (failing?.kind === "sat") return this.#checkModel(failing.model);
       if (failing?.kind === "unknown") return this.#skip(target, failing) ? null : failing;
       if (target.claim.doubtful === true && (await this.#refine(target, here))) return null;
     }
@@ -197,7 +199,7 @@ export class TargetSearch {
     return this.#omit(target, { detail: verdict.diagnostic.message, span: verdict.diagnostic.span });
   }
 
-  /** Goes on without the behaviours in which evaluation fails. */
+  /** Continues the search without the behaviours in which this evaluation fails. */
   #omit(target: Target, reason: { readonly detail: string; readonly span: Span }): null {
     this.#unrolling.open.omit(reason);
     this.#remove(target);
@@ -237,18 +239,18 @@ function statesOf({ machine, steps }: Unrolling, model: Assignment): readonly Tr
 }
 
 /** Like `statesOf`, but with placeholders replaced for the explicit evaluator; see NOTE(numbered strings). */
-function writtenStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
-  const written = (value: Value): Value => withoutPlaceholders(unrolling.machine, model, value);
+function concreteStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
+  const concrete = (value: Value): Value => withoutPlaceholders(unrolling.machine, model, value);
   return statesOf(unrolling, model).map(({ values, action }) => ({
-    values: values.map(written),
-    action: action && { ...action, arguments: action.arguments.map((a) => ({ ...a, value: written(a.value) })) },
+    values: values.map(concrete),
+    action: action && { ...action, arguments: action.arguments.map((a) => ({ ...a, value: concrete(a.value) })) },
   }));
 }
 
 /** Returns the states of a lasso, each with the model's choices as witnesses for the replay. */
 export function witnessedStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
   const { machine, steps } = unrolling;
-  return writtenStates(unrolling, model).map((state, i) => {
+  return concreteStates(unrolling, model).map((state, i) => {
     if (machine.m.terms.integers.variables === 0) return state;
     return { ...state, witnesses: [...new Set([...decodeChosen(machine.m, steps[i].chosen, model).values()].flat())] };
   });
@@ -279,7 +281,7 @@ export function replayModel(
     unlessSpurious(machine, steps.length - 2, () =>
       (machine.limits.totals ? confirmTotals : confirm)(
         problem,
-        traceOf(unrolling, model, writtenStates),
+        traceOf(unrolling, model, concreteStates),
         claim,
         chosen,
       ),

@@ -5,8 +5,8 @@ import { allVerdicts, mapVerdicts, type Result } from "../../eval/verdict/result
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { mayDisable, type Rewritten, withRandomChoices } from "../../transforms/random/index.ts";
 
-/** `isRewritten` means that the problem differs from the original, so the original's lemmas do not apply and no partial
- *  result is final. */
+/** Runs one search. `isRewritten` means that the problem differs from the original, so the original's lemmas do not
+ *  apply and no partial result is final. */
 export type DrawSearch = (problem: Problem, reporter: Reporter, isRewritten: boolean) => Promise<Result>;
 
 type Unknown = Extract<Verdict, { kind: "unknown" }>;

@@ -39,10 +39,10 @@ export class Minimizer {
 
   async #run(pieces: Pieces, seconds: number): Promise<void> {
     const workSeconds = workwatch();
-    const withoutGain = this.best.loop === undefined ? tuning.minimize.withoutGain : tuning.minimize.lassoWithoutGain;
+    const maxStall = this.best.loop === undefined ? tuning.minimize.maxStall : tuning.minimize.maxLassoStall;
     let [depth, improvedAt] = [depthOf(this.best), 0];
     try {
-      while (workSeconds() < Math.min(seconds, improvedAt + withoutGain)) {
+      while (workSeconds() < Math.min(seconds, improvedAt + maxStall)) {
         if (this.#stepper.tools.muted(() => pieces.next()).done === true) return;
         if (depthOf(this.best) < depth) [depth, improvedAt] = [depthOf(this.best), workSeconds()];
         if (this.#budget.due) await this.#budget.pause(0);

@@ -28,7 +28,7 @@ function unassignedHint(stack: readonly Span[], { definitions }: Program): strin
     const target = assignedBy(e);
     return target !== null && isOnStack(target);
   });
-  // a test that names no action, IF x' = 1, is more likely to stand before the assignment
+  // a condition that calls no action, such as IF x' = 1, more likely just precedes the assignment
   return isAssignment && parts.flatMap(testsOf).some((test) => stack.slice(1).some((call) => contains(test.span, call)))
     ? "an action that is the test of an IF, CASE, ~ or => assigns nothing: test ENABLED A and take A in the branch, or write A \\/ B"
     : null;

@@ -13,7 +13,7 @@ import { assume } from "./path.ts";
 import type { Guarded, Sym } from "./sym.ts";
 
 /** TLC visits the first element of a \A, and then the others in reverse order. */
-const inTurn = <T>(cells: readonly T[]): readonly T[] => [...cells.slice(0, 1), ...cells.slice(1).toReversed()];
+const inTlcOrder = <T>(cells: readonly T[]): readonly T[] => [...cells.slice(0, 1), ...cells.slice(1).toReversed()];
 
 /** Returns the branches of a \A whose body may assign: the conjunction of its instances, in TLC's order. */
 export function forEach(
@@ -26,7 +26,7 @@ export function forEach(
       return o.flatMap((x) => explore({ ...inside, label: undefined, underAll: true }, e.body, x));
     const { variable, set } = e.bindings[i];
     let current = o;
-    const where = (list: readonly Outcome[], t: Term): readonly Outcome[] =>
+    const restrict = (list: readonly Outcome[], t: Term): readonly Outcome[] =>
       list.flatMap((x) => {
         const path = assume(ax.cx.m.terms, x.path, t);
         return path === null ? [] : [{ ...x, path }];
@@ -37,7 +37,7 @@ export function forEach(
     };
     const failuresAsFirst = (cell: Guarded<Sym>): readonly Failure[] => {
       const cx: Context = { ...contextOf(cell), failures: [] };
-      descend({ cx, inputs: ax.inputs, init: ax.init }, i + 1, where(o, cell.guard));
+      descend({ cx, inputs: ax.inputs, init: ax.init }, i + 1, restrict(o, cell.guard));
       return cx.failures;
     };
     const found = elementsOf(at(ax, start), evaluate(at(ax, start), set), set.span);
@@ -45,15 +45,15 @@ export function forEach(
     const cells = needsOrder ? inOrder(at(ax, start), found, set.span) : found;
     const { failures } = ax.cx;
     const before = failures.length;
-    const moving = reorders(ax.cx, cells);
-    for (const cell of inTurn(cells)) {
-      const present = where(current, cell.guard);
+    const reorderingGroups = reorders(ax.cx, cells);
+    for (const cell of inTlcOrder(cells)) {
+      const present = restrict(current, cell.guard);
       for (const x of present) bindVariable(at(inside, x), variable, cell.value, set.span); // checks a tuple pattern
       // in a permuted state this element comes first, and may fail there
-      if (moving.length > 0 && current !== o)
-        for (const f of failuresAsFirst(cell)) doubt(at(ax, start), moving, f.guard);
+      if (reorderingGroups.length > 0 && current !== o)
+        for (const f of failuresAsFirst(cell)) doubt(at(ax, start), reorderingGroups, f.guard);
       const cx = contextOf(cell);
-      current = [...descend({ ...inside, cx }, i + 1, present), ...where(current, not(cell.guard))];
+      current = [...descend({ ...inside, cx }, i + 1, present), ...restrict(current, not(cell.guard))];
       if (joins(ax) && current.length > ax.cx.machine.limits.outcomes)
         current = joinOutcomes(ax.cx, ax.inputs, current);
     }

@@ -12,7 +12,7 @@ import { applyToKeys, insideOf, lazyFunction } from "./lazy-function.ts";
 import type { DeferredFailure, Sym } from "./sym.ts";
 import { isWideDomain, requireDefined } from "./total-functions.ts";
 
-/** f[x], see NOTE(applied). */
+/** Evaluates f[x]; see NOTE(applied). */
 export function evaluateSelect(cx: Context, e: Extract<Expr, { kind: "select" }>): Sym {
   const { function: f, argument, span } = e;
   const inside = cx.applied || e.isField === true ? cx : { ...cx, applied: true };
@@ -47,7 +47,7 @@ export function evaluateFunction(cx: Context, e: Extract<Expr, { kind: "function
   const isWhole = cx.m.unmade === unmade;
   if (late.length === 0 && isWhole) return f;
   cx.m.unmade++;
-  if (cx.applied || isDomainOfRules(domains, e))
+  if (cx.applied || hasLazyDomain(domains, e))
     return isWhole ? cx.m.pointwise({ kind: "known", f, late }) : pointwise(cx, lazyFunction(cx, e));
   for (const l of late) meet(cx, l, TRUE);
   return f;
@@ -59,17 +59,17 @@ const isListed = (e: Expr): boolean =>
 
 /** Whether TLC always keeps a function over these domains lazy, because it does not enumerate sets such as SUBSET S to
  *  build one. */
-function isDomainOfRules(domains: readonly (Sym | null)[], { span }: Expr): boolean {
-  const isRule = (s: Sym): boolean =>
+function hasLazyDomain(domains: readonly (Sym | null)[], { span }: Expr): boolean {
+  const isLazySet = (s: Sym): boolean =>
     s.kind === "lazy" && ["powerset", "functions", "records", "product"].includes(s.set.kind);
   return domains.some((s) => {
     const parts = s === null ? [] : partsOf(s).filter((p) => p.guard !== FALSE);
-    const rules = parts.filter((p) => isRule(p.value));
-    if (rules.length > 0 && rules.length < parts.length)
+    const lazySets = parts.filter((p) => isLazySet(p.value));
+    if (lazySets.length > 0 && lazySets.length < parts.length)
       throw new Unsupported(
         "a function with undefined values whose domain may be one of several kinds of set is not supported",
         span,
       );
-    return rules.length > 0;
+    return lazySets.length > 0;
   });
 }

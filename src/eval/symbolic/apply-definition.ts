@@ -16,10 +16,10 @@ import { emptyPath } from "./path.ts";
 import { reachesEnabled, readsRegisters } from "./static.ts";
 import type { Sym } from "./sym.ts";
 
-/** Applies an operator. NOTE(shared): it is evaluated once for the same arguments in one state, and under no condition, so
- *  that all uses share one formula.
- *  Precondition: the value depends only on the argument values and the current state. `isShareable` excludes primes,
- *  TLCGet and parameters under ENABLED; `isRead` lists the allowed arguments. Anything else is evaluated per use. */
+/** Applies an operator. NOTE(shared): it is evaluated once for the same arguments in one state, without a path
+ *  condition, so that all uses share one formula. Precondition: the value depends only on the argument values and the
+ *  current state. `isShareable` excludes primes, TLCGet and parameters under ENABLED; `isPlainRead` lists the allowed
+ *  arguments. Anything else is evaluated per use. */
 export function applyDefinition(cx: Context, e: Extract<Expr, { kind: "apply" }>): Sym {
   const definition = cx.machine.program.definitions[e.definition];
   const computed = isShareable(cx, definition) ? sharedOrNull(cx, definition, e) : null;
@@ -42,7 +42,7 @@ function valuesOf(cx: Context, args: readonly Argument[]): readonly Sym[] | null
   const values: Sym[] = [];
   const unfoldings = cx.machine.limits.unfoldings === Infinity ? cx.unfoldings : 0;
   for (const a of args) {
-    if (a.kind === "lambda" || !isRead(cx, a)) return null;
+    if (a.kind === "lambda" || !isPlainRead(cx, a)) return null;
     const failures: Failure[] = [];
     values.push(evaluate({ ...cx, failures, unfoldings }, a));
     if (failures.length > 0) return null;
@@ -50,9 +50,9 @@ function valuesOf(cx: Context, args: readonly Argument[]): readonly Sym[] | null
   return values;
 }
 
-function isRead(cx: Context, e: Expr): boolean {
+function isPlainRead(cx: Context, e: Expr): boolean {
   if (e.kind === "local") return hasValue(lookup(cx.env, e.id, e.name));
-  if (e.kind === "select") return isRead(cx, e.function) && isRead(cx, e.argument);
+  if (e.kind === "select") return isPlainRead(cx, e.function) && isPlainRead(cx, e.argument);
   // a constant operator ignores a variable that is passed to it
   return e.kind === "literal" || (e.kind === "variable" && cx.state !== null);
 }

@@ -22,15 +22,15 @@ export function forEachBinding(
   visit: (cx: Context, guard: Term) => void,
 ): void {
   const sets = bindings.map((b) => elementsOf(cx, evaluate(cx, b.set), b.set.span));
-  const descend = (inside: Context, i: number, sofar: Term): void => {
-    if (i === bindings.length) return visit(inside, sofar);
+  const descend = (inside: Context, i: number, outerGuard: Term): void => {
+    if (i === bindings.length) return visit(inside, outerGuard);
     for (const cell of sets[i]) {
-      const there = under(inside, cell.guard);
-      if (there === null) continue;
+      const narrowed = under(inside, cell.guard);
+      if (narrowed === null) continue;
       descend(
-        bindVariable(there, bindings[i].variable, cell.value, bindings[i].set.span),
+        bindVariable(narrowed, bindings[i].variable, cell.value, bindings[i].set.span),
         i + 1,
-        cx.m.terms.and(sofar, cell.guard),
+        cx.m.terms.and(outerGuard, cell.guard),
       );
     }
   };

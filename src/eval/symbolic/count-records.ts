@@ -5,14 +5,14 @@ import { groupByShape, shapeOf } from "./rich-records.ts";
 import type { Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 
-/** Returns, for each shape of record, the most cells that one set or one function's domain in `state` has for it. It
- *  looks into the values of functions, but not into the elements of sets. */
+/** Returns, for each record shape, the maximum number of cells of that shape in one set or function domain of `state`.
+ *  It looks into the values of functions, but not into the elements of sets. */
 export function countRecords(m: SymTable, state: StateSym): ReadonlyMap<string, number> {
-  const most = new Map<string, number>();
+  const maxCells = new Map<string, number>();
   const seen = new Set<Sym>();
   const count = (elements: readonly Sym[]): void => {
     for (const [shape, { length }] of groupByShape(elements, (element) => shapeOf(m, element)))
-      if (shape !== null) most.set(shape, Math.max(most.get(shape) ?? 0, length));
+      if (shape !== null) maxCells.set(shape, Math.max(maxCells.get(shape) ?? 0, length));
   };
   const visit = (s: Sym | null): void => {
     if (s === null || seen.has(s)) return;
@@ -26,5 +26,5 @@ export function countRecords(m: SymTable, state: StateSym): ReadonlyMap<string, 
     }
   };
   state.forEach(visit);
-  return most;
+  return maxCells;
 }

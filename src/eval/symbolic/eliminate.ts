@@ -32,25 +32,30 @@ export function eliminate(machine: Machine, choice: Choice): Term | null {
 }
 
 /** The maximum number of choices that are enumerated one at a time. */
-const mostExamples = 64;
+const maxExamples = 64;
 
 /** Model-guided quantifier elimination. Like `eliminate`, but takes one choice at a time from example behaviours and
- *  adds the condition under which it is possible. `sofar` is known to imply the result. `isComplete` means that no
- *  behaviour has another choice where `term` is false. */
+ *  adds the condition under which it is possible. `known` is a condition that implies the result. `isComplete` means
+ *  that no behaviour has another choice where `term` is false. */
 export function inExamples(
   { m: { terms }, feasible, example }: Machine,
   { conditions, constraints, inputs, age }: Choice,
-  sofar: Term = FALSE,
+  known: Term = FALSE,
 ): { readonly term: Term; readonly isComplete: boolean } {
-  let term = sofar;
-  for (let i = 0; i < mostExamples; i++) {
+  let term = known;
+  for (let i = 0; i < maxExamples; i++) {
     const open = [not(term), terms.any(conditions), ...constraints];
     if (!feasible(open, true)) return { term, isComplete: true };
     const truth = example(open);
-    const met = truth === null ? undefined : conditions.find(truth);
-    if (truth === null || met === undefined) break;
+    const satisfied = truth === null ? undefined : conditions.find(truth);
+    if (truth === null || satisfied === undefined) break;
     const booleans = new Map(inputs.map((input) => [input >> 1, truth(input) ? TRUE : FALSE]));
-    const chosen = replace(terms, terms.all([met, ...constraints]), { booleans, integers: new Map() }, () => undefined);
+    const chosen = replace(
+      terms,
+      terms.all([satisfied, ...constraints]),
+      { booleans, integers: new Map() },
+      () => undefined,
+    );
     if (dependsOnYounger(terms, chosen, age)) break; // an integer was chosen
     term = terms.or(term, chosen);
   }

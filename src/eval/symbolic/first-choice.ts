@@ -53,16 +53,16 @@ function modelValuesOf(terms: TermTable, s: Sym): readonly Guarded<ModelValue>[]
 /** Merges the choices made on several branches. */
 export function joinChosen(
   { m }: Pick<Machine, "m">,
-  ways: readonly Guarded<Chosen | undefined>[],
+  branches: readonly Guarded<Chosen | undefined>[],
 ): Chosen | undefined {
-  if (ways.some(({ value }) => value === undefined)) return undefined;
-  const values = new Set(ways.flatMap(({ value }) => [...(value?.keys() ?? [])]));
+  if (branches.some(({ value }) => value === undefined)) return undefined;
+  const values = new Set(branches.flatMap(({ value }) => [...(value?.keys() ?? [])]));
   return new Map(
     [...values].map((v) => [
       v,
       select(
         m.terms,
-        ways.map(({ guard, value }) => ({ guard, value: value?.get(v) ?? FALSE })),
+        branches.map(({ guard, value }) => ({ guard, value: value?.get(v) ?? FALSE })),
       ),
     ]),
   );
@@ -86,8 +86,8 @@ export class OrderMatters extends Error {
 
 /** Throws `OrderMatters` if some permutation may change the order in which these elements are visited. */
 export function refuseOrder(cx: Context, elements: readonly Guarded<Sym>[]): void {
-  const moving = reorders(cx, elements);
-  if (moving.length > 0) throw new OrderMatters(moving);
+  const groups = reorders(cx, elements);
+  if (groups.length > 0) throw new OrderMatters(groups);
 }
 
 /** Returns the symmetric groups whose permutations may reorder the elements of a set. */
@@ -96,7 +96,7 @@ export function reorders({ machine }: Context, elements: readonly { readonly val
   return machine.exchanges.filter((exchange) => elements.some(({ value }) => mayMove(exchange, value)));
 }
 
-/** Notes that the order of elements matters where `when` holds. */
+/** Records that the order of elements matters where `when` holds. */
 export function doubt({ machine, path }: Context, exchanges: readonly Exchange[], when: Term): void {
   if (exchanges.length === 0) return;
   const guard = machine.m.terms.and(path.term, when);

@@ -51,10 +51,10 @@ export function hasChosenSince({ freeChoices, skolems, m }: Machine, age: Age): 
 function choose(cx: Context, before: number): { readonly where: Term; readonly variable: Term } | null {
   const { freeChoices } = cx.machine;
   if (freeChoices === null) return null;
-  const noted = cx.failures.splice(before);
-  cx.failures.push(...noted.filter((f) => !isUndefined(f)));
-  const where = anyOf(cx.m.terms, noted.filter(isUndefined));
-  // a failure that no behaviour meets would only cost an unbounded integer
+  const recorded = cx.failures.splice(before);
+  cx.failures.push(...recorded.filter((f) => !isUndefined(f)));
+  const where = anyOf(cx.m.terms, recorded.filter(isUndefined));
+  // an infeasible failure would only add an unbounded integer
   if (where === FALSE || !cx.machine.feasible([where], true)) return null;
   freeChoices.latest = cx.m.terms.fresh("undefined");
   return { where, variable: freeChoices.latest };

@@ -31,7 +31,8 @@ export function nextStrings(cx: Context, strings: FreshStrings, span: Span): rea
   return [...mentioned, ...strings.fresh];
 }
 
-/** Notes that the precondition of NOTE(fresh strings) does not hold. Throws `Unsupported` if there are numbered strings. */
+/** Records that the precondition of NOTE(fresh strings) does not hold. Throws `Unsupported` if there are numbered
+ *  strings. */
 export function inspectStrings({ machine: { strings, cuts } }: Context, span: Span): void {
   if (strings === null) return;
   if (strings.numbered.size > 0) throw inspectedNumbered(span);
@@ -49,11 +50,11 @@ export const inspectedNumbered = (span: Span): Unsupported =>
 /** Records that the cells are being sorted, which distinguishes fresh strings. */
 export function orderStrings(cx: Context, cells: readonly Guarded<Sym>[], span: Span): void {
   const fresh = cx.machine.strings?.fresh;
-  if (fresh !== undefined && fresh.size > 0 && cells.some(({ value }) => mayHave(value, fresh)))
+  if (fresh !== undefined && fresh.size > 0 && cells.some(({ value }) => mayContain(value, fresh)))
     inspectStrings(cx, span);
 }
 
-function mayHave(s: Sym, fresh: ReadonlySet<Value>): boolean {
+function mayContain(s: Sym, fresh: ReadonlySet<Value>): boolean {
   const has = (v: Value): boolean => {
     if (typeof v !== "object" || v.kind === "model") return fresh.has(v);
     return isFunction(v) ? domainList(v).some(has) || rangeList(v).some(has) : v.elements.some(has);
@@ -66,11 +67,11 @@ function mayHave(s: Sym, fresh: ReadonlySet<Value>): boolean {
       return false;
     case "choice":
     case "union":
-      return s.alternatives.some(({ value }) => mayHave(value, fresh));
+      return s.alternatives.some(({ value }) => mayContain(value, fresh));
     case "set":
-      return s.cells.some(({ value }) => mayHave(value, fresh));
+      return s.cells.some(({ value }) => mayContain(value, fresh));
     case "function":
-      return s.cells.some(({ key, value }) => mayHave(key, fresh) || mayHave(value, fresh));
+      return s.cells.some(({ key, value }) => mayContain(key, fresh) || mayContain(value, fresh));
     default:
       return true;
   }

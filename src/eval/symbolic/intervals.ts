@@ -22,7 +22,7 @@ export const boundsOf = (s: Sym): Bounds | null => (s.kind === "lazy" && s.set.k
 /** Returns a range that includes the interval in every state; null if it is always empty. */
 export function hullOf(m: SymTable, bounds: Bounds): Range | null {
   const [low, high] = [rangeOf(m, bounds.low)?.low, rangeOf(m, bounds.high)?.high];
-  if (low === undefined || high === undefined) return null; // `..` has failed on a bound that is no integer
+  if (low === undefined || high === undefined) return null; // `..` has failed on a bound that is not an integer
   return low !== null && high !== null && low > high ? null : { low, high };
 }
 
@@ -52,7 +52,7 @@ export function isHuge(m: SymTable, s: Sym): boolean {
   });
 }
 
-/** Cardinality(low..high) */
+/** Encodes Cardinality(low..high). */
 export function intervalCardinality(cx: Context, { low, high }: Bounds, span: Span): Sym {
   const size = arithmetic(cx, "+", arithmetic(cx, "-", high, low, span), cx.m.ground(1), span);
   return merge(cx.m, lessOrEqual(cx, low, high, span), size, cx.m.ground(0));

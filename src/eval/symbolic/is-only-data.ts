@@ -19,7 +19,7 @@ export function isOnlyData({ machine, m }: Context, set: Sym, id: LocalId, body:
   const cells = cellsOfSet(m, set);
   if (cells.length < 2 || !cells.every(({ value }) => value.kind !== "union" && isScalar(value))) return false;
   const known = answers(machine.program);
-  const answer = known.get(id) ?? !new Search(machine.program).inAction(body, new Set([id]));
+  const answer = known.get(id) ?? !new IndexingSearch(machine.program).inAction(body, new Set([id]));
   known.set(id, answer);
   return answer;
 }
@@ -29,7 +29,7 @@ type Locals = ReadonlySet<LocalId>;
 const mentions = (e: Argument, locals: Locals): boolean => [...freeLocals(e).keys()].some((id) => locals.has(id));
 
 /** Looks for expressions in which the value of some locals selects a part of a function. */
-class Search {
+class IndexingSearch {
   readonly #program: Program;
   /** The definitions already visited, each with the parameters that depend on the value. */
   readonly #seen = new Set<string>();
@@ -64,7 +64,7 @@ class Search {
         if (e.updates.some(({ path }) => path.some((p) => mentions(p, locals)))) return true;
         break;
       case "builtin":
-        if (placing.has(e.operator)) return true;
+        if (indexingOperators.has(e.operator)) return true;
         break;
       case "apply-local":
         return true;
@@ -77,7 +77,7 @@ class Search {
   }
 
   #inParts(e: Argument, locals: Locals, search: (part: Argument, locals: Locals) => boolean): boolean {
-    const more = new Set([...locals, ...takenFrom(e, locals)]);
+    const more = new Set([...locals, ...dependentLocals(e, locals)]);
     return children(e).some((part) => search(part, more));
   }
 
@@ -87,20 +87,20 @@ class Search {
     search: (body: Expr, locals: Locals) => boolean,
   ): boolean {
     const { parameters, body } = this.#program.definitions[e.definition];
-    const taken = parameters.filter((_, i) => mentions(e.arguments[i], locals)).map(({ id }) => id);
+    const dependent = parameters.filter((_, i) => mentions(e.arguments[i], locals)).map(({ id }) => id);
     if (e.arguments.some((argument) => this.#inValue(argument, locals))) return true;
-    const key = `${e.definition} ${taken.join(" ")}`;
+    const key = `${e.definition} ${dependent.join(" ")}`;
     if (this.#seen.has(key)) return false;
     this.#seen.add(key);
-    return search(body, new Set(taken));
+    return search(body, new Set(dependent));
   }
 }
 
 /** Operators that turn their arguments into indices or keys. */
-const placing: ReadonlySet<string> = new Set(["..", "SubSeq", ":>"]);
+const indexingOperators: ReadonlySet<string> = new Set(["..", "SubSeq", ":>"]);
 
-/** The locals that `e` binds to something that depends on the value. */
-function takenFrom(e: Argument, locals: Locals): readonly LocalId[] {
+/** Returns the locals that `e` binds to expressions that depend on `locals`. */
+function dependentLocals(e: Argument, locals: Locals): readonly LocalId[] {
   const inSets = (bindings: readonly Binding[]): readonly LocalId[] =>
     bindings.filter(({ set }) => mentions(set, locals)).map(({ variable }) => variable.id);
   switch (e.kind) {

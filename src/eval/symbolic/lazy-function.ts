@@ -42,12 +42,12 @@ export function lazyFunction(cx: Context, e: Extract<Expr, { kind: "function" }>
   return made;
 }
 
-/** DOMAIN f */
+/** Returns DOMAIN f. */
 export function domainOfLazy(cx: Context, { domains }: LazyFunction): Sym {
   return domains.length === 1 ? domains[0] : cx.m.lazy({ kind: "product", factors: domains });
 }
 
-/** f[x], computed for the keys that x may be. */
+/** Evaluates f[x], for each key that x may be. */
 export function applyLazy(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
   const keys = alternativesOf(cx, x, cx.machine.limits.enumeration);
   return keys === null
@@ -96,7 +96,7 @@ function applyToAny(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
   return evaluate(inside, f.expr.body);
 }
 
-/** All values of a function with a finite domain. */
+/** Evaluates a function with a finite domain at all its keys. */
 export function listFunction(cx: Context, f: LazyFunction): KnownForm {
   const entries: { key: Sym; guard: Term; value: Sym }[] = [];
   const late: DeferredFailure[] = [];
@@ -128,7 +128,7 @@ function componentsOf(cx: Context, key: Ground, count: number): readonly Sym[] |
   return cellsOfFunction(cx.m, key).map((c) => c.value);
 }
 
-/** The context in which the value of `f` at a key is computed. */
+/** Returns the context in which the value of `f` at a key is computed. */
 export function insideOf(cx: Context, f: LazyFunction, key: Ground, span: Span): Context {
   const components = f.expr.bindings.length === 1 ? [key] : (componentsOf(cx, key, f.expr.bindings.length) ?? []);
   let inside: Context = { ...cx, env: f.env, depth: cx.depth + 1 };

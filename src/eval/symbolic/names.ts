@@ -102,7 +102,7 @@ function conditionOf(cx: Context): Term {
 
 export function compute(cx: Context, e: Expr, span: Span): Computed {
   const { applied, unfoldings } = cx;
-  if (!deepens(cx, span)) return { value: cx.m.ground(false), failures: [], anywhere: true, applied, unfoldings };
+  if (!mayDescend(cx, span)) return { value: cx.m.ground(false), failures: [], anywhere: true, applied, unfoldings };
   const failures: Failure[] = [];
   const { unmade } = cx.m;
   const value = evaluate({ ...cx, failures }, e);
@@ -117,23 +117,23 @@ export function used(cx: Context, computed: Computed): Sym {
   return computed.value;
 }
 
-/** Whether evaluation may go one application deeper. It is false if no behaviour gets there, and then any value is
- *  correct. Feasibility is queried only in deep recursion, which may never end on an infeasible path: for example when
- *  a number that is never negative is halved until it is zero. */
-function deepens(cx: Context, span: Span): boolean {
+/** Whether evaluation may go one application deeper. False means that no behaviour gets here, so any value is correct.
+ *  Feasibility is queried only in deep recursion, which may never end on an infeasible path: for example, when a number
+ *  that is never negative is halved until it is zero. */
+function mayDescend(cx: Context, span: Span): boolean {
   if (cx.depth > cx.machine.limits.recursion) throw tooDeep(cx, span);
   return cx.depth < 32 || cx.depth % 8 !== 0 || possible(cx);
 }
 
-/** The context of an operator's body, with `env` for its parameters. Null if no behaviour gets there, or if the state
- *  fails because no `Context.unfoldings` are left. Any value is right then. */
+/** Returns the context of an operator's body, with `env` for its parameters. Returns null if no behaviour gets here, or
+ *  after recording a failure because no `Context.unfoldings` are left. Any value is correct then. */
 export function enter(
   cx: Context,
   { recursive }: Pick<Definition, "recursive">,
   env: Environment | null,
   span: Span,
 ): Context | null {
-  if (!deepens(cx, span)) return null;
+  if (!mayDescend(cx, span)) return null;
   const inside = { ...cx, env, depth: cx.depth + 1 };
   if (!recursive) return inside;
   if (!possible(cx)) return null;

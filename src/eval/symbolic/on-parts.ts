@@ -11,21 +11,21 @@ const isSometimesInfinite = ({ m }: Context, s: Sym): boolean =>
  *  of its alternatives, so that each call sees a set that is either always infinite or always finite. Huge intervals
  *  are split off in the same way. */
 export function onParts(cx: Context, sets: readonly Sym[], make: (inside: Context, sets: readonly Sym[]) => Sym): Sym {
-  const place = sets.findIndex((s) => isSometimesInfinite(cx, s));
-  const split = sets[place];
+  const index = sets.findIndex((s) => isSometimesInfinite(cx, s));
+  const split = sets[index];
   if (split?.kind !== "union") return make(cx, sets);
-  const made: Guarded<Sym>[] = [];
+  const results: Guarded<Sym>[] = [];
   for (const { guard, value } of split.alternatives) {
     const inside = under(cx, guard);
     if (inside !== null)
-      made.push({
+      results.push({
         guard,
         value: onParts(
           inside,
-          sets.map((s, i) => (i === place ? value : s)),
+          sets.map((s, i) => (i === index ? value : s)),
           make,
         ),
       });
   }
-  return made.length === 0 ? split : mergeAll(cx.m, made);
+  return results.length === 0 ? split : mergeAll(cx.m, results);
 }

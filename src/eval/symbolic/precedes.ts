@@ -106,7 +106,7 @@ function entriesOf({ m }: Context, p: PlainSym, span: Span): readonly FunctionCe
   return isFunction(p) ? cellsOfFunction(m, p) : cellsOfSet(m, p).map((c) => ({ ...c, key: c.value }));
 }
 
-/** Null if some key is symbolic. */
+/** Indexes the cells by key; null if some key is symbolic. */
 function byGroundKey(cells: readonly FunctionCell[]): ReadonlyMap<Ground, FunctionCell> | null {
   const index = new Map(cells.flatMap((c) => (c.key.kind === "ground" ? [[c.key, c] as const] : [])));
   return index.size === cells.length ? index : null;

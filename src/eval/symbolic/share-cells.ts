@@ -49,7 +49,7 @@ export function shareCells<T>(
 const hasRichRecord = (m: SymTable, columns: readonly ReadonlyMap<Sym, unknown>[]): boolean =>
   m.richShapes.size > 0 && columns.some((column) => [...column.keys()].some((s) => richShapeOf(m, s) !== null));
 
-/** Cells can be shared if they have the same form. Null for one that is never shared. */
+/** Returns a key such that cells with equal keys can be shared; null for a cell that is never shared. */
 function formOf(m: SymTable, s: Sym): string | null {
   const isWide = m.terms.integers.variables > 0 && s.kind !== "union" && hasInteger(s);
   return richShapeOf(m, s) ?? (isWide ? s.kind : null);

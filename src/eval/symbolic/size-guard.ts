@@ -5,10 +5,10 @@ import { isInfinite } from "./infinite.ts";
 import type { Sym } from "./sym.ts";
 import { unwindingLimit } from "./unwinding.ts";
 
-/** The set from which `\E x \in set : body` has to choose. If `set` is Seq(S) or an infinite SUBSET S, and the body starts
- *  with `Len(x) <= n`, `Cardinality(x) \in 1..n` or the like, these are the elements of size at most n; else `set`.
- *  Precondition: only comparisons of the size with constants precede that conjunct, so no larger element is a step or
- *  an error. */
+/** Narrows the set of `\E x \in set : body`. If `set` is Seq(S) or an infinite SUBSET S, and the body starts with
+ *  `Len(x) <= n`, `Cardinality(x) \in 1..n` or the like, returns the elements of size at most n; otherwise `set`.
+ *  Precondition: only comparisons of the size with constants precede that conjunct, so no larger element gives a step
+ *  or an error. */
 export function withinSizeGuard(cx: Context, set: Sym, variable: LocalId, body: Expr): Sym {
   if (set.kind !== "lazy" || !isInfinite(set)) return set;
   const measure = set.set.kind === "sequences" ? "Len" : set.set.kind === "powerset" ? "Cardinality" : null;

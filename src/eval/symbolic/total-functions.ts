@@ -1,4 +1,4 @@
-// Operators on the functions of NOTE(total functions) that concern all their arguments.
+// Operators that quantify over the whole domain of a total function; see NOTE(total functions).
 import type { Span } from "../../base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { ageOf } from "../../solver/term/younger.ts";
@@ -56,35 +56,37 @@ export function equalTotals(cx: Context, f: Pointwise, g: Pointwise, span: Span)
   const agree: Test = (inside, key) =>
     equal(inside, applyPointwise(inside, f, key, span), applyPointwise(inside, g, key, span), span);
   if (shared > 0)
-    return atUpdates(
+    return forUpdatedKeys(
       cx,
       histories.flatMap((history) => history.slice(shared)),
       agree,
     );
-  return onDomain(cx, f, domainOfPointwise(cx, g, span), span, (inside, domain) => atAll(inside, domain, agree, span));
+  return ifSameDomain(cx, f, domainOfPointwise(cx, g, span), span, (inside, domain) =>
+    forAllKeys(inside, domain, agree, span),
+  );
 }
 
-/** f \in [domain -> range] */
+/** Encodes f \in [domain -> range]. */
 export function isTotalIn(cx: Context, f: Pointwise, domain: Sym, range: Sym, span: Span): Term {
   const inRange =
     (g: Pointwise): Test =>
     (inside, key) =>
       member(inside, applyPointwise(inside, g, key, span), range, span);
   const history = historyOf(f);
-  return onDomain(cx, f, domain, span, (inside) =>
-    atAll(inside, domain, inRange(history[0]), span) === TRUE
-      ? atUpdates(inside, history, inRange(f))
-      : atAll(inside, domain, inRange(f), span),
+  return ifSameDomain(cx, f, domain, span, (inside) =>
+    forAllKeys(inside, domain, inRange(history[0]), span) === TRUE
+      ? forUpdatedKeys(inside, history, inRange(f))
+      : forAllKeys(inside, domain, inRange(f), span),
   );
 }
 
-function onDomain(cx: Context, f: Pointwise, domain: Sym, span: Span, test: Test): Term {
+function ifSameDomain(cx: Context, f: Pointwise, domain: Sym, span: Span, test: Test): Term {
   const isSame = equal(cx, domainOfPointwise(cx, f, span), domain, span);
   const inside = under(cx, isSame);
   return inside === null ? FALSE : cx.m.terms.and(isSame, test(inside, domain));
 }
 
-function atUpdates(cx: Context, history: readonly Pointwise[], test: Test): Term {
+function forUpdatedKeys(cx: Context, history: readonly Pointwise[], test: Test): Term {
   return cx.m.terms.all(
     updatesIn(history).map(({ when, key }) => {
       const inside = under(cx, when);
@@ -94,7 +96,7 @@ function atUpdates(cx: Context, history: readonly Pointwise[], test: Test): Term
 }
 
 /** Encodes that `test` holds on all of `domain`, by quantifier elimination. Throws `Unsupported` if that fails. */
-function atAll(cx: Context, domain: Sym, test: Test, span: Span): Term {
+function forAllKeys(cx: Context, domain: Sym, test: Test, span: Span): Term {
   const { terms } = cx.m;
   const [age, inputs] = [ageOf(terms), new Inputs(cx.m)];
   const outside: Context = { ...cx, failures: [] };

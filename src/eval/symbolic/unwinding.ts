@@ -1,6 +1,6 @@
 import type { Context, Failure, Limits } from "./context.ts";
 
-/** Returns `Limits.unwinding` for a construct that has no encoding without it, and notes if it is off.
+/** Returns `Limits.unwinding` for a construct that cannot be encoded without it. If it is 0, marks it as exceeded.
  *
  *  NOTE(unwinding): an interval, an exponent or a recursion without a static bound is encoded up to a limit, and a failure
  *  says where the limit is exceeded (the unwinding assertions of CBMC). The value is exact wherever that failure is not

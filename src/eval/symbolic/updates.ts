@@ -24,8 +24,8 @@ export function sharedLength(histories: readonly (readonly Pointwise[])[]): numb
   return differs < 0 ? histories[0].length : differs;
 }
 
-/** Joins the total functions that have one constructor, so that a state grows by the updates of a step and does not
- *  double. Precondition: the guards are disjoint. */
+/** Merges total functions that have the same constructor, so that a state grows by the updates of a step instead of
+ *  doubling. Precondition: the guards are disjoint. */
 export function joinUpdates(m: SymTable, parts: readonly Guarded<Pointwise>[]): readonly Guarded<Pointwise>[] {
   const groups = new Map<Pointwise, Guarded<readonly Pointwise[]>[]>();
   for (const { guard, value } of parts) {

@@ -14,7 +14,7 @@ import { kindOfProperty } from "./verdict-words.ts";
 
 type State = readonly Value[];
 
-/** An outline may fit several states; so many behaviours are followed. */
+/** The maximum number of behaviours to follow, since an outline may match several states. */
 const maxBehaviours = 16;
 
 /** The errors that do not come from treating a function as infinite. */

@@ -1,7 +1,7 @@
 import type { Unknown } from "./shape.ts";
 
-/** Whether `shape` has the structure of `other`, with all its fields, wherever that is known. The literals in them are
- *  not compared. Precondition: `shape` resolves to a type, so it is not recursive. */
+/** Whether `shape` has the structure and all the fields of `other`, as far as those are known. Literals are not
+ *  compared. Precondition: `shape` resolves to a type, so it is not recursive. */
 export function coversShape({ shape }: Unknown, { shape: other }: Unknown): boolean {
   if (other === null || other.kind === "several") return true;
   switch (other.kind) {

@@ -9,7 +9,7 @@ import { type Generator, isGenerator } from "./generators.ts";
 /** A scope that encloses a subexpression of the value. */
 type Scope =
   | { readonly kind: "let"; readonly definitions: readonly LocalDefinition[] }
-  /** The part is evaluated once for each combination of elements. */
+  /** The subexpression is evaluated once for each combination of elements. */
   | { readonly kind: "each"; readonly bindings: readonly Binding[] }
   /** The subexpression may not be evaluated at all. `hides` is a local that the scope binds. */
   | { readonly kind: "branch"; readonly hides?: LocalId };
@@ -35,11 +35,11 @@ export function hoistGenerators(
   const hoist = (e: Expr, scopes: readonly Scope[]): Expr => {
     if (!reachesGenerator(program, e)) return e;
     if (e.kind === "apply" && isGenerator(program, e.definition)) {
-      const set = scopes.reduceRight((inner, _, i) => inner && outside(program, inner, scopes, i), setOf(e));
+      const set = scopes.reduceRight((inner, _, i) => inner && liftOutOf(program, inner, scopes, i), setOf(e));
       if (set === null) return e;
       const variable = { id: fresh(), name: "generated", tuple: null };
       choices.push({ variable, set: { ...set, span: e.span } });
-      return scopes.reduce(selected, local(variable));
+      return scopes.reduce(applyToElements, local(variable));
     }
     if ("arguments" in e && e.arguments.some((a) => a.kind === "lambda")) return e;
     switch (e.kind) {
@@ -94,7 +94,7 @@ export function hoistGenerators(
  * Lifts the set of a choice out of `scopes[index]`. Returns null if the set depends on a bound variable, or if it could
  * fail to evaluate where the spec would not evaluate it.
  */
-function outside(program: Program, set: Expr, scopes: readonly Scope[], index: number): Expr | null {
+function liftOutOf(program: Program, set: Expr, scopes: readonly Scope[], index: number): Expr | null {
   const scope = scopes[index];
   const free = freeLocals(set);
   if (scope.kind === "branch") return scope.hides !== undefined && free.has(scope.hides) ? null : set;
@@ -121,7 +121,7 @@ function isFixed(program: Program, e: Expr): boolean {
 }
 
 /** Applies a lifted choice to the current elements of a scope. */
-function selected(choice: Expr, scope: Scope): Expr {
+function applyToElements(choice: Expr, scope: Scope): Expr {
   if (scope.kind !== "each") return choice;
   const elements = scope.bindings.map(({ variable }) => local(variable));
   return select(choice, elements.length === 1 ? elements[0] : { kind: "tuple", elements, span: choice.span });

@@ -4,9 +4,10 @@ import type { Argument, LocalId, Problem, Program } from "../../core/ir/ir.ts";
 import { partsByPolarity } from "../../core/ir/positive-binders.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 
-/** Returns the expressions in which no \E may choose a value of `Gen`, because a counterexample may need them to be false:
- *  those in a property, under a negation, in a condition or in a value. One such use of a definition is enough. ENABLED
- *  chooses for itself, so its action is positive wherever it stands. */
+/** Returns the expressions in negative or mixed positions: in a property, under a negation, in a condition or in a
+ *  value. No \E may choose a value of `Gen` there, because a counterexample may need them to be false. One such use of
+ *  a definition is enough. The action of an ENABLED is positive wherever it stands, since ENABLED makes its own
+ *  choices. */
 export function negativeParts({ program, init, next, fairness, checks, liveness }: Problem): ReadonlySet<Argument> {
   const properties = [...checks.filter(({ role }) => role === "required"), ...liveness].map(({ expr }) => expr);
   const assumed = [
@@ -17,11 +18,11 @@ export function negativeParts({ program, init, next, fairness, checks, liveness 
   ];
   const roots = assumed.filter((e) => e !== null);
   const all = new Set([...roots, ...properties].flatMap((e) => [...reachable(e, (p) => evaluatedParts(p, program))]));
-  const meanings = meaningsOfLocals(program, all);
+  const bindings = bindingsOfLocals(program, all);
   const split = (e: Argument): readonly [readonly Argument[], readonly Argument[]] => {
     if (e.kind === "apply") return [[program.definitions[e.definition].body], []];
-    if (e.kind === "local") return [meanings.get(e.id) ?? [], []];
-    if (e.kind === "apply-local") return [meanings.get(e.id) ?? [], e.arguments];
+    if (e.kind === "local") return [bindings.get(e.id) ?? [], []];
+    if (e.kind === "apply-local") return [bindings.get(e.id) ?? [], e.arguments];
     if (e.kind === "enabled") return [[], []];
     const isMonotone =
       e.kind === "lambda" ||
@@ -38,25 +39,25 @@ export function negativeParts({ program, init, next, fairness, checks, liveness 
  *  follow the arguments of LET definitions, which are among the `negativeParts`. */
 export function partsUnderEnabled(program: Program, formulas: readonly Argument[]): ReadonlySet<Argument> {
   const all = formulas.flatMap((e) => [...reachable(e, (part) => evaluatedParts(part, program))]);
-  const meanings = meaningsOfLocals(program, all);
+  const bindings = bindingsOfLocals(program, all);
   const parts = new Set(
     all.filter((e) => e.kind === "enabled" || (e.kind === "temporal" && e.operator.endsWith("fairness"))),
   );
   for (const e of parts) {
-    const meant = e.kind === "local" || e.kind === "apply-local" ? (meanings.get(e.id) ?? []) : [];
-    for (const part of [...evaluatedParts(e, program), ...meant]) parts.add(part);
+    const bound = e.kind === "local" || e.kind === "apply-local" ? (bindings.get(e.id) ?? []) : [];
+    for (const part of [...evaluatedParts(e, program), ...bound]) parts.add(part);
   }
   return parts;
 }
 
 /** Maps each LET definition to its body, and each operator parameter to all the arguments passed for it. */
-function meaningsOfLocals(program: Program, all: Iterable<Argument>): ReadonlyMap<LocalId, readonly Argument[]> {
-  const meanings = new Map<LocalId, Argument[]>();
-  const listOf = remember((_: LocalId): Argument[] => [], meanings);
+function bindingsOfLocals(program: Program, all: Iterable<Argument>): ReadonlyMap<LocalId, readonly Argument[]> {
+  const bindings = new Map<LocalId, Argument[]>();
+  const listOf = remember((_: LocalId): Argument[] => [], bindings);
   for (const e of all) {
     if (e.kind === "let") for (const { id, body } of e.definitions) listOf(id).push(body);
     if (e.kind === "apply")
       for (const [i, { id }] of program.definitions[e.definition].parameters.entries()) listOf(id).push(e.arguments[i]);
   }
-  return meanings;
+  return bindings;
 }

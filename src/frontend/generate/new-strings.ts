@@ -14,11 +14,13 @@ export function countNewStrings(size: Argument): number {
 /** The only value of the type UNIT. */
 export const unit = "U_OF_UNIT";
 
-/** Returns the uninterpreted type of a string such as "s1_OF_NODE" as its suffix, which is empty for other values. */
+/** Returns the suffix that names the uninterpreted type of a string, "_OF_NODE" for "s1_OF_NODE"; "" for other
+ *  values. */
 const suffixOf = (value: Value): string =>
   typeof value === "string" ? (/_OF_[A-Z_][A-Z0-9_]*$/.exec(value)?.[0] ?? "") : "";
 
-/** A typed model value cannot be compared with a string. */
+/** Whether a set with this value can take no new strings: UNIT has one value, and a typed model value cannot be
+ *  compared with a string. */
 const excludesOthers = (value: Value): boolean =>
   value === unit || (typeof value === "object" && value.kind === "model" && modelType(value) !== null);
 

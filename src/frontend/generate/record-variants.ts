@@ -4,11 +4,12 @@ import type { Layout } from "./shape.ts";
 
 type RecordType = Extract<Variant, { kind: "record" }>;
 
-/** The constructors with one set of fields. */
+/** The record constructors that have the same fields. */
 type Group = readonly Layout[];
 
-/** Returns the record with all fields, which is the only one that Apalache generates, and each record with fewer fields
- *  that the spec constructs. Where a field tells the constructors apart, such a record has only its own tags. */
+/** Returns the variants of a record type: the record with all fields, which is the only one that Apalache generates,
+ *  and each record with fewer fields that the spec constructs. If a tag field distinguishes those constructors, each
+ *  variant has only its own tags. */
 export function recordVariants(whole: RecordType, layouts: readonly Layout[]): StateType {
   const byFields = new Map<string, Group>();
   for (const layout of layouts.filter(({ size }) => size < whole.keys.length)) {

@@ -7,7 +7,7 @@ import type { Unknown } from "./shape.ts";
 /** Deeper types are rejected, such as that of a value that would contain itself. */
 const maxDepth = 10;
 
-/** The values that a type has, besides the literals in the spec. */
+/** The values that a generated type has besides the literals in the spec. */
 export interface Extent {
   /** Whether integers are limited to the literals. The keys of functions always are. */
   readonly isNear: boolean;

@@ -10,7 +10,7 @@ const elements = [1, 2, 3];
 const integers = [3, 2, 1, 0, 4, 5, 10];
 
 /** Names of constants that mean "no value", such as None or NULL. */
-const absence = /^(?:\w*(?:[Nn]one|NONE|[Nn]ull|NULL|[Nn]il|NIL)|(?:Null|Nil|No[A-Z]|NO_)\w*|Bottom|Undefined)$/;
+const noValueName = /^(?:\w*(?:[Nn]one|NONE|[Nn]ull|NULL|[Nn]il|NIL)|(?:Null|Nil|No[A-Z]|NO_)\w*|Bottom|Undefined)$/;
 
 /** Returns the strings and model values that a constant is used with; null if it has another type. */
 const atomsOf = ({ shape }: Unknown): Samples | null =>
@@ -28,8 +28,8 @@ export function createSamples(
     if (known !== undefined) return known;
     const isFree = (prefix: string): boolean =>
       ![...prefixes.values()].includes(prefix) && elements.every((i) => !taken.has(`${prefix}${i}`));
-    const beginnings = [...name].map((_, i) => name.slice(0, i + 1).toLowerCase());
-    const prefix = beginnings.find(isFree) ?? `${name}_value`;
+    const prefixesOfName = [...name].map((_, i) => name.slice(0, i + 1).toLowerCase());
+    const prefix = prefixesOfName.find(isFree) ?? `${name}_value`;
     prefixes.set(name, prefix);
     return prefix;
   };
@@ -59,15 +59,17 @@ export function createSamples(
     const use = uses.get(name);
     const shape = use?.shape ?? null;
     if (use === undefined) return [];
-    if (absence.test(name)) return [modelValue(name), name.toLowerCase()];
+    if (noValueName.test(name)) return [modelValue(name), name.toLowerCase()];
     const atoms = atomsOf(use);
     if (shape === null || atoms !== null) {
-      const isAbsence = (value: Value): boolean => typeof value === "string" && absence.test(value);
-      const seen = (atoms ?? []).toSorted((a, b) => Number(isAbsence(b)) - Number(isAbsence(a)));
-      const absent = [...uses].filter(([other, same]) => other !== name && absence.test(other) && same.is(use));
+      const meansNoValue = (value: Value): boolean => typeof value === "string" && noValueName.test(value);
+      const seen = (atoms ?? []).toSorted((a, b) => Number(meansNoValue(b)) - Number(meansNoValue(a)));
+      const noValueConstants = [...uses].filter(
+        ([other, same]) => other !== name && noValueName.test(other) && same.is(use),
+      );
       const owner = setOwner(use);
-      const among = owner === null ? [] : (elementsOf(use, owner) ?? []).slice(0, 1);
-      const others = [...absent.map(([other]) => modelValue(other)), ...among, ...seen];
+      const ownerElements = owner === null ? [] : (elementsOf(use, owner) ?? []).slice(0, 1);
+      const others = [...noValueConstants.map(([other]) => modelValue(other)), ...ownerElements, ...seen];
       return [modelValue(name), ...others, name.toLowerCase()];
     }
     if (shape.kind === "integers") return integers.map(makeInteger);

@@ -28,7 +28,7 @@ import {
 export function withGuesses(problem: Problem): Problem {
   const { program, init, next, fairness } = problem;
   if (init === null || next === null || ![init, next].some((e) => mayGuess(program, e))) return problem;
-  const guesses = new Guesses(program, localLimit(program, [init, next, ...fairness]));
+  const guesses = new GuessRewriter(program, localLimit(program, [init, next, ...fairness]));
   return {
     ...problem,
     init: guesses.formula(init),
@@ -45,7 +45,7 @@ const withParts = (e: Expr, parts: readonly Expr[], change: (part: Expr) => Expr
 
 const primesLocal = reaches((e) => (e.kind === "prime" || e.kind === "unchanged") && freeLocals(e).size > 0);
 
-class Guesses {
+class GuessRewriter {
   readonly definitions: Definition[];
   readonly #program: Program;
   readonly #copies = { formula: new Map<DefId, DefId>(), values: new Map<DefId, DefId>() };
@@ -64,7 +64,7 @@ class Guesses {
 
   /** Returns `e`, which must be in a positive position, with its guesses turned into quantifiers. */
   formula(e: Expr): Expr {
-    if (!this.#guesses(e) && !this.#usesGuessingLocal(e)) return e;
+    if (!this.#mayGuess(e) && !this.#usesGuessingLocal(e)) return e;
     const inside = (parts: readonly Expr[]): Expr => withParts(e, parts, (part) => this.formula(part));
     if (e.kind === "let") return this.#let(e);
     if (e.kind === "local" || e.kind === "apply-local") return this.#unfolded(e);
@@ -83,7 +83,7 @@ class Guesses {
     return bindings.length === 0 ? body : { kind: "exists", bindings, body, span: e.span };
   }
 
-  #guesses(e: Expr): boolean {
+  #mayGuess(e: Expr): boolean {
     return mayGuess(this.#program, e);
   }
 
@@ -96,10 +96,10 @@ class Guesses {
     const [first, ...rest] = e.definitions;
     if (e.definitions.some((d) => d.recursive)) return { ...e, body: this.formula(e.body) };
     const body: Expr = rest.length === 0 ? e.body : { ...e, definitions: rest };
-    if (this.#guesses(first.body)) {
+    if (this.#mayGuess(first.body)) {
       const isValue = first.parameters.length === 0 && !this.#isFormula(first.body);
       const isPrimed = isValue && !this.#isConstant(first.body) && primesLocal(this.#program, body);
-      if (isValue && !isPrimed) return this.#bound(first, body);
+      if (isValue && !isPrimed) return this.#chooseLet(first, body);
       if (!isValue) this.#locals.set(first.id, first);
     } else if (this.#usesGuessingLocal(first.body)) this.#locals.set(first.id, first);
     return { ...e, definitions: [first], body: this.formula(body) };
@@ -118,7 +118,7 @@ class Guesses {
     const definition = this.#locals.get(e.id);
     const given = e.kind === "local" ? [] : e.arguments;
     const values = given.filter((argument) => argument.kind !== "lambda");
-    if (definition === undefined || values.length < given.length || this.#guesses(e)) return e;
+    if (definition === undefined || values.length < given.length || this.#mayGuess(e)) return e;
     const body = this.formula(definition.body);
     const definitions = definition.parameters.map(
       ({ id, name }, i): LocalDefinition => ({ ...definition, id, name, parameters: [], body: values[i] }),
@@ -130,19 +130,19 @@ class Guesses {
    * Rewrites `LET d IN e`, making the choice as late as possible: a guard before the first use may exclude an empty
    * set.
    */
-  #bound(d: LocalDefinition, e: Expr): Expr {
+  #chooseLet(d: LocalDefinition, e: Expr): Expr {
     const uses = children(e).filter((part) => mentions(part, d.id));
     if (!mentions(e, d.id)) return this.formula(e);
     const { span } = e;
     if (e.kind === "and" && uses[0] !== e.items[0]) {
       const first = e.items.findIndex((item) => mentions(item, d.id));
       const guards = e.items.slice(0, first).map((item) => this.formula(item));
-      return { ...e, items: [...guards, this.#bound(d, { ...e, items: e.items.slice(first) })] };
+      return { ...e, items: [...guards, this.#chooseLet(d, { ...e, items: e.items.slice(first) })] };
     }
     const parts = e.kind === "exists" ? [e.body] : branches(e);
-    const isPlainLet = e.kind !== "let" || !e.definitions.some(({ body }) => this.#guesses(body));
+    const isPlainLet = e.kind !== "let" || !e.definitions.some(({ body }) => this.#mayGuess(body));
     if (uses.length > 0 && uses.every((use) => parts.some((part) => part === use)) && isPlainLet)
-      if (e.kind !== "and" || uses.length === 1) return withParts(e, parts, (part) => this.#bound(d, part));
+      if (e.kind !== "and" || uses.length === 1) return withParts(e, parts, (part) => this.#chooseLet(d, part));
     const set = this.#values(d.body, isStrictIn(this.#program, e, d.id));
     const body = this.formula(e);
     if (set === null) return { kind: "let", definitions: [d], body, span };
@@ -155,19 +155,19 @@ class Guesses {
   #withHoistedParts(e: Expr, bindings: Binding[], isStrict = true): Expr {
     if (e.kind !== "apply") {
       const parts = operands(e);
-      const olds = e.kind === "except" ? e.updates.map(({ at }) => at) : [];
+      const atSigns = e.kind === "except" ? e.updates.map(({ at }) => at) : [];
       return mapParts(e, (part) => {
         if (!parts.includes(part)) return part;
         const own: Binding[] = [];
         const hoisted = this.#hoisted(part, own, isStrict);
-        if (own.some(({ set }) => olds.some((at) => mentions(set, at)))) return part;
+        if (own.some(({ set }) => atSigns.some((at) => mentions(set, at)))) return part;
         bindings.push(...own);
         return hoisted;
       });
     }
     const definition = this.definitions[e.definition];
     const given = e.arguments.map((argument, i) =>
-      argument.kind === "lambda" || !this.#guesses(argument) || !isLinearParameter(this.#program, definition, i)
+      argument.kind === "lambda" || !this.#mayGuess(argument) || !isLinearParameter(this.#program, definition, i)
         ? argument
         : this.#hoisted(argument, bindings, isStrict && isStrictParameter(this.#program, definition, i)),
     );
@@ -175,7 +175,7 @@ class Guesses {
   }
 
   #hoisted(e: Expr, bindings: Binding[], isStrict: boolean): Expr {
-    if (!this.#guesses(e) || this.#isFormula(e)) return e;
+    if (!this.#mayGuess(e) || this.#isFormula(e)) return e;
     if (this.#isOperation(e)) return this.#withHoistedParts(e, bindings, isStrict);
     const set = this.#values(e, isStrict);
     if (set === null) return e;
@@ -188,7 +188,7 @@ class Guesses {
   #isOperation(e: Expr): boolean {
     if (e.kind !== "apply") return operands(e).length > 0;
     const definition = this.definitions[e.definition];
-    return !isGuess(definition) && !this.#guesses(definition.body);
+    return !isGuess(definition) && !this.#mayGuess(definition.body);
   }
 
   /**
@@ -209,20 +209,20 @@ class Guesses {
     }
     if (!isStrict && !this.#isConstant(e)) return null;
     if (e.kind === "if" || e.kind === "case" || e.kind === "let")
-      return withParts(e, branches(e), (part) => this.#valuesOrItself(part));
+      return withParts(e, branches(e), (part) => this.#valuesOrSingleton(part));
     if (e.kind !== "apply") return null;
     const { recursive, parameters, level } = this.definitions[e.definition];
     // a constant has one value in all states
     return recursive || (parameters.length === 0 && level === 0) ? null : this.#copied(e, "values");
   }
 
-  #valuesOrItself(e: Expr): Expr {
-    const values = this.#guesses(e) && !this.#isFormula(e) ? this.#values(e, true) : null;
+  #valuesOrSingleton(e: Expr): Expr {
+    const values = this.#mayGuess(e) && !this.#isFormula(e) ? this.#values(e, true) : null;
     return values ?? { kind: "set", elements: [e], span: e.span };
   }
 
-  /** Apalache guesses any value from the empty set, so the step must not be disabled: it fails as CHOOSE does, or is
-   *  unsupported if the value may be unused. */
+  /** Returns `set`, guarded against being empty. Apalache guesses an arbitrary value from the empty set, so the step
+   *  must not be disabled: it fails as CHOOSE does, or is unsupported if the value may be unused. */
   #nonEmpty(set: Expr, { span }: Expr, isStrict: boolean): Expr {
     const condition = emptinessOf(this.#program, set);
     if (condition === null) return set;
@@ -237,14 +237,14 @@ class Guesses {
   /** Returns a call of a copy of the definition, whose body is the rewritten formula or the set of its values. */
   #copied(e: Of<"apply">, kind: "formula" | "values"): Expr {
     const original = this.definitions[e.definition];
-    if (isGuess(original) || !this.#guesses(original.body)) return e;
+    if (isGuess(original) || !this.#mayGuess(original.body)) return e;
     const known = this.#copies[kind].get(original.id);
     if (known !== undefined) return { ...e, definition: known };
     const id = (this.definitions.push(original) - 1) as DefId; // ids are indices
     this.#copies[kind].set(original.id, id);
     const offset = (kind === "formula" ? 1 : 2) * this.#limit;
     const { parameters, body } = shiftLocals({ parameters: original.parameters, body: original.body }, offset);
-    const rewritten = kind === "formula" ? this.formula(body) : this.#valuesOrItself(body);
+    const rewritten = kind === "formula" ? this.formula(body) : this.#valuesOrSingleton(body);
     this.definitions[id] = { ...original, id, parameters, body: rewritten };
     return { ...e, definition: id };
   }
@@ -254,6 +254,6 @@ class Guesses {
   }
 
   #fresh(): LocalId {
-    return this.#lastLocal++ as LocalId; // a number that no local has
+    return this.#lastLocal++ as LocalId; // an unused id
   }
 }

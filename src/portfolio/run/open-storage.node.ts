@@ -11,7 +11,7 @@ import { deadlineIn, tuning } from "../../runtime/index.ts";
 import type { Checkpoint, Checkpoints } from "../../engines/bfs/disk/checkpoint.ts";
 import { canSpill, DiskFolder } from "../../engines/bfs/disk/disk-folder.node.ts";
 import { DiskFailure } from "../../engines/bfs/disk/disk.ts";
-import { accessing } from "../../engines/bfs/disk/file-access.node.ts";
+import { withDiskErrors } from "../../engines/bfs/disk/file-access.node.ts";
 import { lockFolder } from "../../engines/bfs/disk/lock-folder.node.ts";
 import {
   CannotResume,
@@ -36,13 +36,15 @@ export function openStorage(model: Model, problem: Problem, request: StorageRequ
   try {
     if (folder !== undefined && problem.liveness.length === 0) {
       if (maxBytes === 0) throw new DiskFailure("checkpoints need a disk limit above 0");
-      return accessing(folder, () => openFolder(model, problem, request, folder, new DiskFolder({ folder }, maxBytes)));
+      return withDiskErrors(folder, () =>
+        openFolder(model, problem, request, folder, new DiskFolder({ folder }, maxBytes)),
+      );
     }
     const reason = folder === undefined ? "no checkpoint folder is given" : "the model has temporal properties";
     if (request.resume === true) throw new CannotResume(reason);
     const diagnostics = folder === undefined ? [] : [runDiagnostic("W780", { reason }, noSpan)];
     if (maxBytes === 0 || (request.besideOthers === true && !canSpill())) return { problem, diagnostics };
-    if (parent !== undefined) accessing(parent, () => requireWritable(parent));
+    if (parent !== undefined) withDiskErrors(parent, () => requireWritable(parent));
     const disk = new DiskFolder({ parent }, maxBytes);
     return { problem, diagnostics, disk, close: () => cleanUp(disk, request, () => disk.close()) };
   } catch (error) {
@@ -79,7 +81,7 @@ function openFolder(
       cleanUp(disk, request, () => {
         if (isFinished) disk.clear();
         disk.close();
-        accessing(folder, unlock);
+        withDiskErrors(folder, unlock);
       });
     const gap = manifest !== null && lacksGuesses(manifest, model, problem) ? missingGuessesReason : undefined;
     return { problem: recordingDataFiles(problem, checkpoints.dataFiles), diagnostics, disk, checkpoints, close, gap };

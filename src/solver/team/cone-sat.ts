@@ -8,10 +8,11 @@ const permanent = 2 ** 30 - 1;
  *  The gates of other queries, and those that only lemmas use, are dormant.
  *  A model is right for the inputs of the circuit, since the cone contains the definitions of all its gates. */
 export class ConeSat {
-  /** For everything but new variables, original clauses and `solve`. */
+  /** The underlying solver. Variables, original clauses and `solve` must go through this class instead. */
   readonly sat: Sat;
   readonly #minVariables: number;
-  /** By variable: the variables that are awake with it, and the number of the last query that needed it. */
+  /** For each variable: the variables that must be awake whenever it is, and the number of the last query that needed
+   *  it. */
   readonly #needed: number[][] = [[]];
   readonly #marks: number[] = [permanent];
   #query = 1;
@@ -37,14 +38,15 @@ export class ConeSat {
   addClause(literals: readonly number[], as: Role): void {
     this.sat.addClause(literals);
     if (this.#minVariables === Infinity) return;
-    if (as !== role.lemma) this.#needs(as === role.definition ? Math.abs(literals[0]) : 0, literals);
+    if (as !== role.lemma) this.#addDependency(as === role.definition ? Math.abs(literals[0]) : 0, literals);
     // a long lemma, such as "some alternative holds", helps only if all its variables are awake: they form a cycle
     else if (literals.length > 2)
-      for (const [i, literal] of literals.entries()) this.#needs(Math.abs(literal), [literals.at(i - 1) ?? literal]);
+      for (const [i, literal] of literals.entries())
+        this.#addDependency(Math.abs(literal), [literals.at(i - 1) ?? literal]);
   }
 
   /** Records that the variables of `literals` are awake whenever `variable` is; 0 is always awake. */
-  #needs(variable: number, literals: readonly number[]): void {
+  #addDependency(variable: number, literals: readonly number[]): void {
     if (this.#marks[variable] === permanent) this.#wake(literals, permanent);
     else
       for (const literal of literals)

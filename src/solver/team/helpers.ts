@@ -10,7 +10,7 @@ export interface HelpersOptions {
   readonly isEager?: boolean | undefined;
 }
 
-/** A job under way. Its times are on the clock of NOTE(helper clock). */
+/** A running job. Its times are on the clock of NOTE(helper clock). */
 interface Running {
   readonly start: number;
   readonly due: number;
@@ -68,7 +68,7 @@ export class Helpers {
     else this.#helpers = ports.map((port) => ({ port, running: null }));
   }
 
-  /** Returns the number of a new solver. */
+  /** Returns an id for a new solver. */
   register(): number {
     return ++this.#solvers;
   }

@@ -29,7 +29,7 @@ interface Current {
   model: Int8Array | null;
 }
 
-/** What one helper has yet to get and to do. */
+/** The clauses that one helper has not received yet, and the expected queries that are assigned to it. */
 interface Backlog {
   /** See `Job.clauses`. */
   readonly clauses: number[];
@@ -50,8 +50,8 @@ export class SatTeam {
   readonly #learned: number[] = [];
   readonly #backlogs: readonly Backlog[];
   #expected: Expected[] = [];
-  /** The answers since `forget`, by assumptions; null if the caller has had it. */
-  #findings = new Map<string, Finding | null>();
+  /** The helpers' answers since `forget`, by assumptions; null once the caller has reached that query. */
+  #answers = new Map<string, Finding | null>();
   #current: Current | null = null;
   /** The core of the last answer, if a helper found it. */
   #core: number[] | null = null;
@@ -73,7 +73,7 @@ export class SatTeam {
     return this.#cone.sat.variables;
   }
 
-  /** Of the caller's thread. */
+  /** The statistics of the caller's thread only. */
   get statistics(): Statistics {
     return this.#cone.sat.statistics;
   }
@@ -105,10 +105,10 @@ export class SatTeam {
     this.advance();
   }
 
-  /** Drops the expected queries, and the models that are under way. */
+  /** Drops the expected queries, and ignores the answers that helpers are still working on. */
   forget(): void {
     this.#expected = [];
-    if (this.#findings.size > 0 || this.hasHelp) this.#findings = new Map();
+    if (this.#answers.size > 0 || this.hasHelp) this.#answers = new Map();
     for (const backlog of this.#backlogs) backlog.queries = [];
   }
 
@@ -116,7 +116,7 @@ export class SatTeam {
   advance(): void {
     const helpers = this.#helpers;
     if (helpers?.areReady !== true) return;
-    for (let index = 0; index < helpers.count; index++) if (helpers.collect(index)) this.#employ(helpers, index);
+    for (let index = 0; index < helpers.count; index++) if (helpers.collect(index)) this.#assignJob(helpers, index);
   }
 
   /** See `Sat.solve`. The conflicts of the helpers on this query count towards its limit. */
@@ -147,8 +147,8 @@ export class SatTeam {
     const lastConflict = sat.conflicts + (limits.conflicts ?? Infinity);
     const lastPropagation = sat.propagations + (limits.propagations ?? Infinity);
     for (let resumes = false; ; resumes = true) {
-      const found = this.#findings.get(key);
-      this.#findings.set(key, null);
+      const found = this.#answers.get(key);
+      this.#answers.set(key, null);
       if (found?.kind === "unsat") this.#core = found.core;
       if (found != null && found.kind !== "sat") return found.kind;
       const model = found?.model ?? current.model;
@@ -162,7 +162,7 @@ export class SatTeam {
     }
   }
 
-  #employ(helpers: Helpers, index: number): void {
+  #assignJob(helpers: Helpers, index: number): void {
     const backlog = this.#backlogs[index];
     const expected = this.#nextExpected(backlog);
     const current = expected.length === 0 ? this.#current : null;
@@ -181,13 +181,13 @@ export class SatTeam {
     const setup = helpers.isEager ? 0 : backlog.count * ticks.clause;
     backlog.clauses.length = backlog.count = 0;
     const { queries: sources } = backlog;
-    const findings = this.#findings;
+    const findings = this.#answers;
     helpers.post(index, job, setup, (result) => {
       this.#learn(result, backlog);
       if (current !== null) {
         current.conflicts += result.conflicts;
         for (const found of result.findings) if (found.kind === "sat") current.model = found.model;
-      } else if (findings === this.#findings) this.#record(sources, queries, result.findings);
+      } else if (findings === this.#answers) this.#record(sources, queries, result.findings);
     });
   }
 
@@ -202,7 +202,7 @@ export class SatTeam {
       const next = earlier.pop() ?? (kept.length < size ? this.#expected.pop() : undefined);
       if (next === undefined) break;
       const assumptions = next();
-      if (assumptions === null || this.#findings.has(assumptions.join())) continue;
+      if (assumptions === null || this.#answers.has(assumptions.join())) continue;
       kept.push(next);
       queries.push(assumptions);
     }
@@ -210,7 +210,8 @@ export class SatTeam {
     return queries;
   }
 
-  /** The branches that the caller's first decisions exclude, starting with one for each helper, and then the whole query. */
+  /** Returns queries for the branches that the caller's first decisions exclude, starting at a different one for each
+   *  helper, and then the whole query. */
   #branches({ assumptions }: Current, index: number): readonly (readonly number[])[] {
     const decisions = this.#cone.sat.decisions(index + tuning.team.branches);
     const branches = decisions.map((last, i) => [...assumptions, ...decisions.slice(0, i), -last]);
@@ -219,7 +220,7 @@ export class SatTeam {
 
   #record(sources: readonly Expected[], queries: readonly (readonly number[])[], findings: readonly Finding[]): void {
     for (const [i, found] of findings.entries()) {
-      this.#findings.set(queries[i].join(), found);
+      this.#answers.set(queries[i].join(), found);
       // an earlier model may have answered the query
       if (found.kind === "sat" && sources[i]() !== null)
         this.#options.onModel?.((variable) => found.model[2 * variable] > 0);

@@ -15,7 +15,7 @@ export interface Atom extends Test {
   readonly cost: number;
   /** Whether its negation is as informative about a quorum as the atom itself. This holds for `<`, but not for `=`. */
   readonly isTwoSided: boolean;
-  /** Few proofs need it, so the basic language lacks it. */
+  /** Whether few proofs need it, so that the basic language omits it. */
   readonly isRare?: boolean;
 }
 

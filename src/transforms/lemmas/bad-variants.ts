@@ -24,7 +24,7 @@ export function badVariants(
   const found = [state];
   for (let i = 0; i < tuning.lemmas.mutations; i++) {
     const [last, v] = [found[found.length - 1], i % state.length];
-    const value = mixed(last[v], samples[below(samples.length)][v], below);
+    const value = crossOver(last[v], samples[below(samples.length)][v], below);
     if (!equalValues(value, last[v]) && isBad(last.with(v, value))) found.push(last.with(v, value));
   }
   const step = Math.ceil(found.length / maxVariants);
@@ -32,7 +32,7 @@ export function badVariants(
 }
 
 /** Returns `own` with a random part replaced by that of `other`. */
-function mixed(own: Value, other: Value, below: (limit: number) => number): Value {
+function crossOver(own: Value, other: Value, below: (limit: number) => number): Value {
   if (typeof own !== "object" || below(3) === 0) return other;
   if (own.kind === "set" && own.elements.length > 0)
     return makeSet(own.elements.toSpliced(below(own.elements.length), 1));
@@ -42,6 +42,6 @@ function mixed(own: Value, other: Value, below: (limit: number) => number): Valu
   const chosen = keys[below(keys.length)];
   const at = (f: typeof own, key: Value): Value => applyFunction(f, key) ?? f;
   return makeFunction(
-    keys.map((key) => [key, key === chosen ? mixed(at(own, key), at(other, key), below) : at(own, key)] as const),
+    keys.map((key) => [key, key === chosen ? crossOver(at(own, key), at(other, key), below) : at(own, key)] as const),
   );
 }

@@ -37,8 +37,8 @@ interface Scored {
 
 interface Table extends Vocabulary {
   readonly table: TruthTable;
-  /** The atoms that may complete a clause. A clause must use each binder over a constant set; otherwise a shorter
-   *  quantifier prefix already yields it. */
+  /** Returns a bit mask of the atoms that may complete a clause. A clause must use each binder over a constant set;
+   *  otherwise a shorter quantifier prefix already yields it. */
   readonly lastOf: (chosen: readonly number[]) => Int32Array;
 }
 
@@ -50,7 +50,8 @@ const identityCost = 0.3;
 const usualLiterals = 3;
 
 /** Finds quantified clauses that hold in all samples and exclude a given state (compare Koenig et al., PLDI'20). The
- *  search runs on truth tables of a few samples. Its result is evaluated on all, and one that refutes it joins the tables. */
+ *  search runs on the truth tables of a few samples. Each result is then evaluated on all samples, and a sample that
+ *  refutes it is added to the tables. */
 export class LemmaMiner {
   readonly #options: MinerOptions;
   readonly #tables: readonly Table[];
@@ -79,7 +80,7 @@ export class LemmaMiner {
     return this.#compiled(e)(state) === false;
   }
 
-  /** Requires all further lemmas to hold in the state. Precondition: it has the types. */
+  /** Requires all further lemmas to hold in the state. Precondition: the state has the miner's types. */
   admit(state: Row): void {
     this.#admitted.push(state);
   }
@@ -94,8 +95,9 @@ export class LemmaMiner {
     this.#rejected.add(expressionKey(e));
   }
 
-  /** Yields lemmas that exclude the first of the `bad` states, and as many of the others as their cost allows; the best
-   *  first. `penalty` adds to the cost of an atom or a given formula. Precondition: the states have the types. */
+  /** Yields lemmas that exclude the first of the `bad` states, ranked by the number of bad states excluded per unit of
+   *  cost. `penalty` adds to the cost of an atom or a given formula. Precondition: the states have the miner's
+   *  types. */
   *against(bad: readonly Row[], maxLiterals: number, penalty: Penalty = () => 0): Generator<Conjecture, void, void> {
     const valuations = this.#tables.map(({ valuations, table }) => bad.map((state) => table.novel(valuations(state))));
     const given = this.#options.given
@@ -191,7 +193,7 @@ function clausesOf(
       ),
       excluded: bad.filter((rows) => rows.some(agrees)).length,
       expr: () => {
-        expr ??= negation(table, chosen, row);
+        expr ??= blockingClause(table, chosen, row);
         return expr;
       },
     };
@@ -207,7 +209,7 @@ function clausesOf(
 
 /** Returns the clause that forbids these values of the atoms, as an implication. Its conclusion is the most complex
  *  atom that is false, so that it is written without a negation. */
-function negation({ binders, atoms }: Vocabulary, chosen: readonly number[], row: Int32Array): Expr {
+function blockingClause({ binders, atoms }: Vocabulary, chosen: readonly number[], row: Int32Array): Expr {
   const ordered = chosen.toSorted((a, b) => a - b);
   const weight = (a: number): number => {
     const { expr, cost } = atoms[a];

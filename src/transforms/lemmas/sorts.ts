@@ -12,7 +12,7 @@ export class Sort {
   readonly #parts = new Map<string, Sort>();
   /** The integer literals among its values. Read it and `isOrdered` on the root. */
   readonly constants = new Set<number>();
-  /** The spec uses arithmetic or `<` on it. */
+  /** Whether the spec uses arithmetic or `<` on it. */
   isOrdered = false;
 
   get root(): Sort {
@@ -29,12 +29,12 @@ export class Sort {
   }
 
   unify(other: Sort): Sort {
-    const [kept, gone] = [this.root, other.root];
-    if (kept === gone) return kept;
-    gone.#parent = kept;
-    kept.isOrdered ||= gone.isOrdered;
-    for (const constant of gone.constants) kept.constants.add(constant);
-    for (const [name, part] of gone.#parts) kept.part(name).unify(part);
+    const [kept, merged] = [this.root, other.root];
+    if (kept === merged) return kept;
+    merged.#parent = kept;
+    kept.isOrdered ||= merged.isOrdered;
+    for (const constant of merged.constants) kept.constants.add(constant);
+    for (const [name, part] of merged.#parts) kept.part(name).unify(part);
     return kept.root;
   }
 
@@ -49,7 +49,7 @@ export class Sort {
 export type SortScope = ReadonlyMap<LocalId, Sort | Operator>;
 type Operator = (args: readonly (Sort | Operator)[]) => Sort;
 
-/** Definitions are expanded at each use, so the traversal is cut off after so many expressions. */
+/** The maximum number of expressions in one traversal, which expands each definition at each use. */
 const maxSteps = 200_000;
 
 /** Infers sorts by unification over Init, Next and the checks. They only select which values a lemma compares, so a
@@ -168,7 +168,7 @@ export class Sorts {
       case "function": {
         const inner = this.#within(e.bindings, scope);
         const keys = e.bindings.map(({ variable }) => sortIn(inner.get(variable.id)));
-        return having({ key: keys.length === 1 ? keys[0] : tupleOf(keys), value: this.#of(e.body, inner) });
+        return withParts({ key: keys.length === 1 ? keys[0] : tupleOf(keys), value: this.#of(e.body, inner) });
       }
       case "filter":
       case "choose": {
@@ -183,9 +183,9 @@ export class Sorts {
       case "tuple":
         return tupleOf(e.elements.map(of));
       case "record":
-        return having(Object.fromEntries(e.fields.map(({ name, value }) => [`.${name}`, of(value)])));
+        return withParts(Object.fromEntries(e.fields.map(({ name, value }) => [`.${name}`, of(value)])));
       case "record-set":
-        return setOf(having(Object.fromEntries(e.fields.map((f) => [`.${f.name}`, of(f.value).part("element")]))));
+        return setOf(withParts(Object.fromEntries(e.fields.map((f) => [`.${f.name}`, of(f.value).part("element")]))));
       case "select":
         return at(of(e.function), e.argument);
       case "except": {
@@ -236,9 +236,9 @@ export class Sorts {
       case "Head":
         return a.part("value");
       case "Append":
-        return a.unify(having({ value: b }));
+        return a.unify(withParts({ value: b }));
       case ":>":
-        return having({ key: a, value: b });
+        return withParts({ key: a, value: b });
       case "Tail":
       case "SubSeq":
       case "SelectSeq":
@@ -258,11 +258,11 @@ const sortIn = (known: Sort | Operator | undefined): Sort => (known instanceof S
 
 const unified = (sorts: readonly Sort[]): Sort => sorts.reduce((a, b) => a.unify(b), new Sort());
 
-const setOf = (element: Sort): Sort => having({ element });
+const setOf = (element: Sort): Sort => withParts({ element });
 
-const tupleOf = (items: readonly Sort[]): Sort => having(Object.fromEntries(items.map((x, i) => [`.${i + 1}`, x])));
+const tupleOf = (items: readonly Sort[]): Sort => withParts(Object.fromEntries(items.map((x, i) => [`.${i + 1}`, x])));
 
-function having(parts: Readonly<Record<string, Sort>>): Sort {
+function withParts(parts: Readonly<Record<string, Sort>>): Sort {
   const sort = new Sort();
   for (const [name, part] of Object.entries(parts)) sort.part(name).unify(part);
   return sort;

@@ -17,7 +17,8 @@ import { Sorts } from "./sorts.ts";
 /** A set of quorums that the spec names, such as `Majority` or `Quorums(config[i])`. */
 export interface Quorums {
   readonly expr: Expr;
-  /** The free local of `expr`, a member; null if it has none. */
+  /** The free local of `expr`, which stands for a member, as `i` does in `Quorums(config[i])`; null if there is
+   *  none. */
   readonly owner: LocalId | null;
   readonly members: SetValue;
 }
@@ -25,7 +26,7 @@ export interface Quorums {
 /** The parts of a spec from which lemmas are written, beyond those of the glossary. */
 export interface SpecLanguage {
   readonly glossary: Glossary;
-  /** Lemmas use only the commonest atoms, and at most one quorum. Far fewer of them hold by accident. */
+  /** Whether lemmas use only the most common atoms, and at most one quorum. Far fewer of those hold by accident. */
   readonly isBasic: boolean;
   readonly sorts: Sorts;
   readonly quorums: readonly Quorums[];
@@ -47,7 +48,8 @@ const maxTicks = 200_000;
 /** Whether evaluating an expression may print, write a file, or draw a random value. */
 export const hasEffect = reaches((e) => e.kind === "builtin" && builtin(e.operator).effect !== undefined);
 
-/** `states`: a few reachable states. `canPrint` tells whether a closed expression can be written in the spec. */
+/** Collects the parts of a spec from which lemmas are written. `states` are a few reachable states. `canPrint` tells
+ *  whether a closed expression can be written in the spec. */
 export function specLanguage(
   problem: Problem,
   glossary: Glossary,
@@ -56,7 +58,7 @@ export function specLanguage(
 ): SpecLanguage {
   const { program } = problem;
   const first = program.variables.length;
-  // a row holds the binders after the variables, so the evaluator takes them for further variables
+  // a row holds the binders after the variables, so the evaluator treats them as further variables
   const slots = Array.from({ length: maxBinders }, (_, i) => ({ id: (first + i) as VariableId, name: `_${i}`, span }));
   const evaluator = createEvaluator({ ...program, variables: [...program.variables, ...slots] });
   const compile: SpecLanguage["compile"] = (e, { binders }) => {

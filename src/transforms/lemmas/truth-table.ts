@@ -6,7 +6,8 @@ export const bitOf = (bits: Int32Array, i: number): number => (bits[i >> 5] >>> 
 const maxFound = 200;
 const maxInspected = 200;
 
-/** The distinct valuations of some atoms in the states that every lemma must admit, by rows and by columns. */
+/** The distinct valuations of some atoms in the states that every lemma must admit, stored both by rows and by
+ *  columns. */
 export class TruthTable {
   readonly #atoms: number;
   readonly #rows: Int32Array[] = [];
@@ -19,7 +20,7 @@ export class TruthTable {
     this.#columns = Array.from({ length: atoms }, () => new Int32Array(1));
   }
 
-  /** Returns the distinct ones among the rows that the table lacks. */
+  /** Returns the rows that are not in the table yet, without duplicates. */
   novel(rows: readonly Int32Array[]): readonly Int32Array[] {
     spend(rows.length * (20 + (this.#atoms >> 3)));
     return [...new Map(rows.map((row) => [row.join(), row]))].flatMap(([key, row]) =>
@@ -63,12 +64,14 @@ export class TruthTable {
       const rows = agreeing[chosen.length];
       if (found.length >= maxFound || (chosen.length > 0 && rows.every((word) => word === 0))) return;
       const isLast = chosen.length === size - 1;
-      const branches = isLast ? this.#common(rows, bad, allowed, lastOf(chosen)) : this.#fewest(rows, bad, allowed);
+      const branches = isLast
+        ? this.#commonDifferences(rows, bad, allowed, lastOf(chosen))
+        : this.#fewestDifferences(rows, bad, allowed);
       if (chosen.length === 0 && first >= 0) branches.fill(0)[first >> 5] = 1 << first;
       const left = isLast ? allowed : allowed.slice();
       for (let w = 0; w < branches.length; w++)
         for (let rest = branches[w]; rest !== 0; rest &= rest - 1) {
-          const atom = 32 * w + lowest(rest);
+          const atom = 32 * w + lowestBit(rest);
           if (isLast) {
             if (atom < this.#atoms) found.push([...chosen, atom]);
             continue;
@@ -84,12 +87,12 @@ export class TruthTable {
     return found;
   }
 
-  /** Returns the atoms of both masks in which all these rows differ from `bad`. */
-  #common(rows: Int32Array, bad: Int32Array, allowed: Int32Array, wanted: Int32Array): Int32Array {
+  /** Returns the atoms that are in both masks and on which all these rows differ from `bad`. */
+  #commonDifferences(rows: Int32Array, bad: Int32Array, allowed: Int32Array, wanted: Int32Array): Int32Array {
     const common = allowed.map((word, k) => word & wanted[k]);
     for (let w = 0; w < rows.length; w++)
       for (let rest = rows[w]; rest !== 0; rest &= rest - 1) {
-        const row = this.#rows[32 * w + lowest(rest)];
+        const row = this.#rows[32 * w + lowestBit(rest)];
         let any = 0;
         spend(1 + (bad.length >> 3));
         for (let k = 0; k < bad.length; k++) {
@@ -101,12 +104,12 @@ export class TruthTable {
     return common;
   }
 
-  /** Returns the allowed atoms in which one of these rows differs from `bad`, for a row with few of them. */
-  #fewest(rows: Int32Array, bad: Int32Array, allowed: Int32Array): Int32Array {
+  /** Picks a row that differs from `bad` on few allowed atoms, and returns those atoms. */
+  #fewestDifferences(rows: Int32Array, bad: Int32Array, allowed: Int32Array): Int32Array {
     let [best, min, inspected] = [bad, Infinity, 0];
     for (let w = 0; w < rows.length && inspected < maxInspected; w++)
       for (let rest = rows[w]; rest !== 0; rest &= rest - 1) {
-        const row = this.#rows[32 * w + lowest(rest)];
+        const row = this.#rows[32 * w + lowestBit(rest)];
         let count = 0;
         for (let k = 0; k < bad.length && count < min; k++)
           for (let x = (row[k] ^ bad[k]) & allowed[k]; x !== 0; x &= x - 1) count++;
@@ -118,4 +121,4 @@ export class TruthTable {
   }
 }
 
-const lowest = (word: number): number => 31 - Math.clz32(word & -word);
+const lowestBit = (word: number): number => 31 - Math.clz32(word & -word);

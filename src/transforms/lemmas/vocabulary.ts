@@ -190,6 +190,6 @@ function isBasic(e: Expr, isRelative: boolean): boolean {
   );
 }
 
-/** Whether the atom compares two bound variables, which says nothing of a whole quorum. */
+/** Whether the atom compares two bound variables. Such an atom is useless as a claim about a whole quorum. */
 const isIdentity = (e: Expr): boolean =>
   e.kind === "builtin" && e.operator === "=" && e.arguments.every(({ kind }) => kind === "local");

@@ -7,8 +7,9 @@ import { levelOf } from "../../frontend/lower/levels.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { statedPredicates } from "./stated-predicates.ts";
 
-/** Returns a finite set for each variable, from the shortest conjunct `x \in S` or `x \subseteq S` of a predicate of the
- *  spec; null if some variable has none. Whether the variable stays in the set is not known. */
+/** Returns a finite set for each variable, from the shortest conjunct `x \in S` or `x \subseteq S` in a predicate of
+ *  the spec; null if some variable has none. The sets are only guesses: nothing shows that a variable stays in its
+ *  set. */
 export function finiteTypes(lowered: Lowered, problem: Problem, evaluator: Evaluator): readonly Expr[] | null {
   const { program } = problem;
   const found = new Map<VariableId, Expr>();

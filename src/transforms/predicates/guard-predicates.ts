@@ -7,7 +7,7 @@ import { printExpression } from "../../frontend/print/index.ts";
 import { type ActionScope, bindingsIn, unfoldAction, withBindings } from "./action-scope.ts";
 import type { Predicate } from "./with-predicates.ts";
 
-/** More predicates cost more than they help. */
+/** The maximum number of predicates. More cost more than they help. */
 const maxGuards = 16;
 const maxBound = 3;
 

@@ -65,7 +65,8 @@ export async function withPredicates(
   return { system: result, program: { ...program, variables }, definitions };
 }
 
-/** Values of the predicate in an initial state, in any state, and after a step; null where it may fail. */
+/** Returns the values of the predicate in an initial state, in an arbitrary state, and after a step; null if it may
+ *  fail. */
 function valuesOf(
   machine: Machine,
   { states }: TransitionSystem,
@@ -89,7 +90,7 @@ function valuesOf(
 const hasPlainKeys = (shape: Shape): boolean =>
   shape.function?.cells.every(({ key }) => sortOf(key.value) !== "set") ?? true;
 
-/** A conjunction of literals, or its negation. */
+/** Whether `t` is a conjunction of literals, or the negation of one. */
 function isCube(table: TermTable, t: Term): boolean {
   const isConjunction = (u: Term): boolean => {
     const node = u >> 1;

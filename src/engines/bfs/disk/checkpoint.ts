@@ -27,7 +27,8 @@ export const checkpointFormat = 2;
  */
 export interface Checkpoint {
   readonly aspect: Aspect;
-  /** The search began in format 1. States are not stored, so it keeps those fingerprints to its end. */
+  /** Whether the search began in format 1. Visited states are not stored, so it keeps the old fingerprint functions to
+   *  its end. */
   readonly hasLegacyFingerprints: boolean;
   /** The depth of the current level, in steps. */
   readonly steps: number;
@@ -112,7 +113,7 @@ function recode(batch: QueuedBatch, old: StateCodec, writer: BatchWriter, state:
 
 function* encodeValues(codec: StateCodec, registers: Registers): Generator<Uint8Array> {
   const writer = new ByteWriter();
-  // first, since it may extend the dictionary
+  // the registers are encoded first, since that may extend the dictionary
   for (const { key, value } of registers.values()) codec.writeState([key, value], writer);
   writer.block(writer.take());
   const logs = codec.logs();

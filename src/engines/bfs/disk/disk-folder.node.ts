@@ -6,12 +6,12 @@ import { formatCount } from "../../../base/format-count.ts";
 import { noteLeftover } from "../../../base/leftover.ts";
 import { tuning } from "../../../runtime/index.ts";
 import { type Disk, DiskFailure, type FileKind, type StoredFile } from "./disk.ts";
-import { accessing, digestOf, newHash, openReader, systemCode, withFile } from "./file-access.node.ts";
+import { withDiskErrors, digestOf, newHash, openReader, systemCode, withFile } from "./file-access.node.ts";
 
 /** The file that describes a checkpoint and lists its other files. */
 export const manifestName = "talus-checkpoint.json";
 
-/** No file with another name is ever removed from a checkpoint folder. */
+/** The names of the files that Talus owns. It never removes any other file from a checkpoint folder. */
 export const dataFileName = /^talus-[0-9a-f]{8}-\d+\.(queue|states|values|fingerprints|manifest)$/;
 
 /** A checkpoint folder, or the parent of a temporary folder that is created by the first write. */
@@ -58,20 +58,20 @@ export class DiskFolder implements Disk {
         this.#count(name, part.length);
       }
     };
-    accessing(this.#folder, () => withFile(join(this.#folder, name), "wx", writeParts));
+    withDiskErrors(this.#folder, () => withFile(join(this.#folder, name), "wx", writeParts));
     return { name, bytes: this.#sizes.get(name) ?? 0, digest: hash?.digest("hex") ?? "" };
   }
 
   read(file: StoredFile): Uint8Array {
     const path = this.pathOf(file);
-    const bytes = accessing(path, () => fs.readFileSync(path));
+    const bytes = withDiskErrors(path, () => fs.readFileSync(path));
     if (digestOf(bytes) !== file.digest) throw new DiskFailure(`${path} is damaged`);
     return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
   remove({ name }: Pick<StoredFile, "name">): void {
     if (this.#pinned.has(name)) return;
-    accessing(this.#folder, () => fs.rmSync(join(this.#folder, name), { force: true }));
+    withDiskErrors(this.#folder, () => fs.rmSync(join(this.#folder, name), { force: true }));
     this.#bytes -= this.#sizes.get(name) ?? 0;
     this.#sizes.delete(name);
   }
@@ -87,7 +87,7 @@ export class DiskFolder implements Disk {
   commit(manifest: string, files: readonly StoredFile[]): void {
     const [folder, old] = [this.#folder, this.#pinned];
     const draft = this.write("manifest", [new TextEncoder().encode(manifest)]);
-    accessing(folder, () => {
+    withDiskErrors(folder, () => {
       for (const file of [...files, draft]) if (!old.has(file.name)) withFile(this.pathOf(file), "r+", fs.fsyncSync);
       syncFolder(folder);
       replaceFile(this.pathOf(draft), join(folder, manifestName));
@@ -112,7 +112,7 @@ export class DiskFolder implements Disk {
     for (const name of this.#sizes.keys()) this.remove({ name });
     const path = this.#path;
     if (path === undefined) return;
-    accessing(path, () => fs.rmSync(path, { recursive: true, force: true }));
+    withDiskErrors(path, () => fs.rmSync(path, { recursive: true, force: true }));
     noteLeftover({ kind: "directory", path }, false);
   }
 
@@ -124,7 +124,7 @@ export class DiskFolder implements Disk {
 
   get #limit(): number {
     if (this.#maxBytes !== undefined) return this.#maxBytes;
-    const { bavail, bsize } = accessing(this.#folder, () => fs.statfsSync(this.#folder));
+    const { bavail, bsize } = withDiskErrors(this.#folder, () => fs.statfsSync(this.#folder));
     this.#maxBytes = (this.#bytes + bavail * bsize) * tuning.disk.defaultShare;
     return this.#maxBytes;
   }
@@ -139,7 +139,7 @@ export class DiskFolder implements Disk {
 const megabytes = (bytes: number): string => `${formatCount(Math.round(bytes / 2 ** 20))} MB`;
 
 function temporaryFolder(parent: string): string {
-  const path = accessing(parent, () => {
+  const path = withDiskErrors(parent, () => {
     fs.mkdirSync(parent, { recursive: true });
     return fs.mkdtempSync(join(parent, "talus-states-"));
   });
@@ -147,7 +147,7 @@ function temporaryFolder(parent: string): string {
   return path;
 }
 
-/** Whether the default place for spilled states is a writable folder. */
+/** Whether the default folder for spilled states exists and is writable. */
 export function canSpill(): boolean {
   try {
     const parent = defaultParent();
@@ -161,7 +161,7 @@ export function canSpill(): boolean {
 /** Returns the default parent folder. Many Linux systems keep /tmp in memory, where spilling would gain nothing. */
 function defaultParent(): string {
   const tmpfs = 0x01021994;
-  const isInMemory = tmpdir() === "/tmp" && accessing("/tmp", () => fs.statfsSync("/tmp")).type === tmpfs;
+  const isInMemory = tmpdir() === "/tmp" && withDiskErrors("/tmp", () => fs.statfsSync("/tmp")).type === tmpfs;
   return isInMemory && fs.existsSync("/var/tmp") ? "/var/tmp" : tmpdir();
 }
 

@@ -8,7 +8,7 @@ export function systemCode(error: unknown): string | null {
 }
 
 /** Runs `access`, and turns an error of the operating system into a `DiskFailure`. */
-export function accessing<T>(path: string, access: () => T): T {
+export function withDiskErrors<T>(path: string, access: () => T): T {
   try {
     return access();
   } catch (error) {
@@ -33,11 +33,11 @@ export function withFile(path: string, flags: string, use: (descriptor: number) 
 
 /** Opens a file for random access. Reading beyond its end is a `DiskFailure`. */
 export function openReader(path: string): FileReader {
-  const descriptor = accessing(path, () => fs.openSync(path, "r"));
+  const descriptor = withDiskErrors(path, () => fs.openSync(path, "r"));
   return {
     read(into, bytes, position) {
       for (let done = 0; done < bytes; ) {
-        const count = accessing(path, () => fs.readSync(descriptor, into, done, bytes - done, position + done));
+        const count = withDiskErrors(path, () => fs.readSync(descriptor, into, done, bytes - done, position + done));
         if (count === 0) throw new DiskFailure(`${path} is damaged`);
         done += count;
       }

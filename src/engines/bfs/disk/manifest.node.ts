@@ -22,7 +22,7 @@ export function filesOf({ files }: Checkpoint): readonly StoredFile[] {
   return [...files.links, ...files.current, ...files.next, files.values];
 }
 
-/** Returns the JSON of a manifest. Its spans name modules in place of paths, so the spec may move. */
+/** Returns the JSON of a manifest. Its spans have module names instead of paths, so the spec can be moved. */
 export function manifestText(manifest: Manifest, model: Model): string {
   const content = JSON.stringify(manifest, renamingFiles(portableNames(model)));
   return `{"format":${checkpointFormat},"digest":"${digestOf(content)}","content":${content}}\n`;

@@ -11,7 +11,8 @@ type Digests = readonly (readonly [name: string, digest: string])[];
 
 /** Everything that the states of a checkpoint depend on. Resuming is sound only if none of it has changed. */
 export interface ModelIdentity {
-  /** Modules, configuration, options and environment variables, named as in a message. */
+  /** The digests of the modules, configuration, options and environment variables, under the names that messages
+   *  use. */
   readonly inputs: Digests;
   readonly dataFiles: Digests;
   /** In ascending order. Sets are stored and hashed in this order, and CHOOSE follows it. */
@@ -33,8 +34,8 @@ export function identify(
     e.kind === "literal" && typeof e.value === "object" && e.value.kind === "model" ? [e.value.name] : [],
   );
   const named = new Set([...problem.program.modelValues, ...literals]);
-  const makesMore = parts.some((e) => calls(e, "TLCModelValue"));
-  const modelValues = modelValueOrder().filter((name) => makesMore || named.has(name));
+  const createsModelValues = parts.some((e) => calls(e, "TLCModelValue"));
+  const modelValues = modelValueOrder().filter((name) => createsModelValues || named.has(name));
   return { inputs: inputsOf(model, problem, request), dataFiles: [...dataFiles], modelValues };
 }
 
@@ -58,7 +59,7 @@ export function changesSince(
   return [...files.map(([path]) => `file ${path}`), ...(isSameOrder ? [] : ["the order of the model values"])];
 }
 
-/** Returns the same problem, which adds the digest of each data file that it reads to `digests`. */
+/** Returns a copy of the problem that adds the digest of each data file that it reads to `digests`. */
 export function recordingDataFiles(problem: Problem, digests: Map<string, string>): Problem {
   const { outside } = problem.program;
   const read = (path: string): string | null => {
@@ -92,7 +93,8 @@ function inputsOf({ modules, sources, files, request }: Model, problem: Problem,
   return inputs.filter(([, data]) => data !== undefined).map(([name, data]) => [name, digestOfData(data)]);
 }
 
-/** Returns the variables that the spec may read: all of them, unless every use of IOEnv names one by a literal. */
+/** Returns the environment variables that the spec may read: all of them, unless every use of IOEnv names one by a
+ *  literal. */
 function environmentNames(problem: Problem): readonly string[] {
   const { program } = problem;
   const parts = expressionsOf(problem, (e) => (variableReadBy(e, program) === null ? evaluatedParts(e, program) : []));

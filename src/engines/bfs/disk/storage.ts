@@ -12,11 +12,11 @@ export interface StorageOptions {
   /** Save the search here periodically, and when the signal, the time limit or `depth` ends it. Spilled states go here
    *  too. A search that finishes removes its files. */
   readonly checkpointFolder?: string;
-  /** Between two checkpoints. Default 600. */
+  /** The interval between two checkpoints. Default 600. */
   readonly checkpointSeconds?: number;
   /** True: a checkpoint must exist. False: discard it. Default: resume if there is one. */
   readonly resume?: boolean;
-  /** Called after a checkpoint is saved or restored. Default: a sentence for `onNote`. */
+  /** Called after a checkpoint is saved or restored. By default a message goes to `onNote`. */
   readonly onCheckpoint?: (event: CheckpointEvent) => void;
 }
 
@@ -45,7 +45,7 @@ export interface Storage {
   readonly checkpoints?: Checkpoints;
   /** Why the checkpoint lacks some reachable states, if it does. The search can then only find errors. */
   readonly gap?: string;
-  /** An error among these prevents the search. */
+  /** The search does not start if one of these is an error. */
   readonly diagnostics: readonly Diagnostic[];
   /** Removes the files, except for the checkpoint of an unfinished search; returns whether one is left. */
   readonly close?: (isFinished: boolean) => boolean;

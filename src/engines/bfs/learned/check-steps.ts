@@ -13,8 +13,8 @@ interface Step {
   readonly label: number;
 }
 
-/** Evaluates Next in `state`, and throws InternalError unless the learned steps are the same: their order, states,
- *  fingerprints and actions, and the constraints and action properties that they pass. */
+/** Evaluates Next in `state`, and throws `InternalError` unless the learned steps agree with it: in their order,
+ *  states, fingerprints and actions, and in the constraints and action properties that they satisfy. */
 export function checkSteps(learned: LearnedSteps, state: readonly Value[], tools: SearchTools): void {
   const { problem, evaluator } = tools;
   const { vector } = learned;

@@ -1,4 +1,4 @@
-/** The result of a lookup that leaves the tree. */
+/** The result of a lookup that reaches no leaf. */
 export const unknown = -1;
 
 /**
@@ -6,13 +6,14 @@ export const unknown = -1;
  * is -1 minus its result. All edges are in one hash table.
  */
 export class DecisionTrees {
-  /** Two words for each tree: its root or 0, and the slot which that tests. */
+  /** Two words per tree: its root (0 if it is empty), and the slot that the root tests. */
   readonly #roots: Int32Array;
-  /** Four words an edge: the node or 0, the id in its slot, the child, and the slot which that tests. */
+  /** Four words per edge: the parent node (0 if the entry is free), the id in the slot that it tests, the child, and
+   *  the slot that the child tests. */
   #edges = new Int32Array(4 << 8);
   #edgeCount = 0;
   #nodeCount = 0;
-  /** The edges that lookups have followed; the caller resets it. */
+  /** The number of edges that lookups have followed; the caller resets it. */
   followed = 0;
 
   constructor(count: number) {
@@ -28,7 +29,7 @@ export class DecisionTrees {
     let node = this.#roots[2 * tree];
     let slot = this.#roots[2 * tree + 1];
     while (node > 0) {
-      const at = placeOf(edges, node, ids[slot]);
+      const at = probe(edges, node, ids[slot]);
       node = edges[at + 2];
       slot = edges[at + 3];
       this.followed++;
@@ -44,7 +45,7 @@ export class DecisionTrees {
     masks[place] = masks[place + 1] = 0;
     while (node > 0) {
       masks[place + ((slot >> 5) & 1)] |= 1 << slot;
-      const at = placeOf(edges, node, ids[slot]);
+      const at = probe(edges, node, ids[slot]);
       node = edges[at + 2];
       slot = edges[at + 3];
       this.followed++;
@@ -52,8 +53,8 @@ export class DecisionTrees {
     return -1 - node;
   }
 
-  /** Adds the result for a vector that has none, which depends only on the slots in `reads`. Its path may test others
-   *  too, so the reads need not come in a reproducible order. */
+  /** Adds a leaf for a vector that has none. Precondition: `result` depends only on the slots in `reads`. The path may
+   *  test other slots too, so `reads` need not be in a reproducible order. */
   insert(tree: number, ids: Int32Array, reads: readonly number[], result: number): void {
     const tested = new Set<number>();
     let links: Int32Array = this.#roots;
@@ -72,10 +73,10 @@ export class DecisionTrees {
     }
   }
 
-  /** Returns the place of an edge, which is added if it is new. */
+  /** Returns the offset of an edge in the table, and adds the edge if it is new. */
   #edge(node: number, id: number): number {
     if (8 * this.#edgeCount >= this.#edges.length) this.#grow();
-    const at = placeOf(this.#edges, node, id);
+    const at = probe(this.#edges, node, id);
     if (this.#edges[at] === 0) this.#edgeCount++;
     this.#edges[at] = node;
     this.#edges[at + 1] = id;
@@ -87,14 +88,14 @@ export class DecisionTrees {
     const edges = (this.#edges = new Int32Array(2 * old.length));
     for (let i = 0; i < old.length; i += 4) {
       if (old[i] === 0) continue;
-      const at = placeOf(edges, old[i], old[i + 1]);
+      const at = probe(edges, old[i], old[i + 1]);
       for (let j = 0; j < 4; j++) edges[at + j] = old[i + j];
     }
   }
 }
 
-/** Returns the place of an edge, or the free place where it belongs. */
-function placeOf(edges: Int32Array, node: number, id: number): number {
+/** Returns the offset of an edge in the table, or that of the free entry where it belongs. */
+function probe(edges: Int32Array, node: number, id: number): number {
   const mask = edges.length - 1;
   const mixed = Math.imul(Math.imul(node, 0x9e3779b1) ^ id, 0x85ebca6b);
   let at = ((mixed ^ (mixed >>> 15)) << 2) & mask;

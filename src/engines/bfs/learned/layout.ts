@@ -6,23 +6,23 @@ import { Universe } from "./universe.ts";
 
 export type Mapping = FunctionValue | RecordValue | TupleValue;
 
-/** A variable or an element of one. It is a slot, unless it is a function whose domain has never changed, or a set
- *  that is split. */
+/** A variable, or an element of one. A function whose domain has never changed, or a set with a `universe`, is split
+ *  into child parts; any other part is a slot. */
 export class Part {
-  /** For a function that is split into its elements: one of its values. */
+  /** For a split function, one of its values, which gives the kind and the domain. Null for any other part. */
   like: Mapping | null = null;
   /** For a variable that is split into the elements of its sets. */
   universe: Universe | null = null;
-  /** False once that has been tried. */
+  /** False once splitting it as a set has been tried. */
   maySplitSet = true;
-  /** Whether it says if its key is in a set. */
+  /** Whether it is a Boolean slot that tells if its key is in the parent set. */
   isBit = false;
   children: readonly Part[] = [];
-  /** Its number in preorder, and its slots from `first` to before `end`. */
+  /** Its number in preorder. Its slots are `first` to `end - 1`. */
   index = 0;
   first = 0;
   end = 0;
-  /** Its argument in the parent; the state is a tuple of the variables. */
+  /** Its key in the parent function. The state counts as a tuple of the variables. */
   readonly key: Value;
 
   constructor(key: Value, value: Value, depth: number) {
@@ -61,7 +61,7 @@ export class Part {
     }
   }
 
-  /** Joins each function within this part into one slot if its domain is different in `value`. A universe grows. */
+  /** Makes `value` fit: collapses each split function whose domain differs into one slot, and extends a universe. */
   widen(value: Value): void {
     const elements = this.elementsOf(value);
     if (elements !== null) for (const [i, child] of this.children.entries()) child.widen(elements[i]);
@@ -88,21 +88,21 @@ export class Layout {
 
   constructor(variables: readonly Part[]) {
     const parents: number[] = [];
-    const place = (part: Part, parent: number): void => {
+    const visit = (part: Part, parent: number): void => {
       part.index = this.parts.push(part) - 1;
       parents.push(parent);
       part.first = this.slots.length;
       if (part.isSlot) this.slots.push(part);
-      for (const child of part.children) place(child, part.index);
+      for (const child of part.children) visit(child, part.index);
       part.end = this.slots.length;
     };
-    for (const variable of variables) place(variable, -1);
+    for (const variable of variables) visit(variable, -1);
     this.variables = variables;
     this.parents = Int32Array.from(parents, (parent) => (parent < 0 ? parents.length : parent));
   }
 }
 
-/** Splits the variables of a state, each as deeply as its limit of slots allows. */
+/** Splits each variable of a state as deeply as the limit on its number of slots allows. */
 export function splitVariables(state: readonly Value[]): readonly Part[] {
   const size = (part: Part): number =>
     part.children.reduce((sum, child) => sum + size(child), part.like === null ? 1 : 0);

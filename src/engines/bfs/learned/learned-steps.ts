@@ -8,10 +8,10 @@ import type { LearningPlan, Unit } from "./learning-plan.ts";
 import { RecentResults } from "./recent-results.ts";
 import { StateVector } from "./state-vector.ts";
 
-/** The label of a step that only counts states between the actions of a composition. */
+/** The label of a pseudo-step that stands for an intermediate state of an action composition, which is only counted. */
 export const betweenLabel = -1;
 
-/** Ends the evaluation of an instance whose successors cannot be kept. */
+/** Thrown to end the evaluation of an instance whose successors cannot be cached. */
 class Abandoned {}
 
 /**
@@ -22,7 +22,8 @@ class Abandoned {}
  */
 export class LearnedSteps {
   readonly vector: StateVector;
-  /** The steps of the source state: a label, a count, and so many words of pairs of a slot and an id. */
+  /** The steps of the source state. Each is a label, a number of words, and then those words: pairs of a slot and an
+   *  id. */
   readonly steps = new IntList();
   /** A successor that does not fit the layout, once one is found. */
   misfit: readonly Value[] | null = null;
@@ -31,9 +32,10 @@ export class LearnedSteps {
   readonly #trees: DecisionTrees;
   readonly #recentActions: RecentResults;
   readonly #recentInvariants: RecentResults;
-  /** For each leaf of an action: the number of its words, and then its steps. The first has none. */
+  /** For each leaf of an action's tree: its number of words, and then its steps. The leaf at offset 0 has no steps. */
   readonly #leaves = new IntList();
-  /** For each tree: its recent misses less its hits, the lookups for which it is bypassed, and the last such number. */
+  /** For each tree: its recent weighted misses minus its hits, the remaining lookups for which it is bypassed, and the
+   *  length of its last pause. */
   readonly #debts: Int32Array;
   readonly #pauses: Int32Array;
   readonly #lastPauses: Int32Array;
@@ -70,7 +72,7 @@ export class LearnedSteps {
       if (leaf === unknown && !this.#learnAction(tree)) return false;
       if (leaf > 0) for (let at = leaf + 1, end = at + leaves.at(leaf); at < end; at++) steps.push(leaves.at(at));
     }
-    this.#pay(count);
+    this.#chargeLookups(count);
     return true;
   }
 
@@ -98,7 +100,7 @@ export class LearnedSteps {
       const known = this.#lookUp(tree, recent);
       truth = known === unknown ? this.#learnCheck(tree) : known === 1;
     }
-    this.#pay(tree - first);
+    this.#chargeLookups(tree - first);
     return truth;
   }
 
@@ -109,13 +111,13 @@ export class LearnedSteps {
     return result;
   }
 
-  #pay(lookups: number): void {
+  #chargeLookups(lookups: number): void {
     spend(((lookups + this.#trees.followed) * ticks.treeEdges) >> 2);
     this.#trees.followed = 0;
   }
 
-  /** Counts a miss, and returns whether its result is to be kept. */
-  #admits(tree: number): boolean {
+  /** Counts a miss, and returns whether to cache its result. A tree with too many misses is paused. */
+  #shouldCache(tree: number): boolean {
     if (this.#pauses[tree] > 0) {
       this.#pauses[tree]--;
       return false;
@@ -128,7 +130,7 @@ export class LearnedSteps {
     return false;
   }
 
-  #keep(tree: number, result: number): void {
+  #addLeaf(tree: number, result: number): void {
     const { slots } = this.#plan.reads;
     spend(ticks.treeLeaf + slots.length * ticks.slot);
     this.#trees.insert(tree, this.vector.ids, slots, result);
@@ -138,8 +140,8 @@ export class LearnedSteps {
     const { units, reads, evaluator: tracking } = this.#plan;
     const { expr, subject } = units[tree];
     const { layout, source, successor } = this.vector;
-    const isKept = this.#admits(tree);
-    const evaluator = isKept ? tracking : this.#ordinary; // which memoizes
+    const isKept = this.#shouldCache(tree);
+    const evaluator = isKept ? tracking : this.#ordinary; // the ordinary one memoizes
     spend(ticks.instance);
     reads.begin(layout, subject);
     const value = attempt(() =>
@@ -148,7 +150,7 @@ export class LearnedSteps {
         : evaluator.state(expr, successor.state()),
     );
     if (typeof value !== "boolean" || reads.isDiscarded) return null;
-    if (isKept) this.#keep(tree, value ? 1 : 0);
+    if (isKept) this.#addLeaf(tree, value ? 1 : 0);
     return value;
   }
 
@@ -172,15 +174,16 @@ export class LearnedSteps {
     });
     if (isDone === null || reads.isDiscarded) return false;
     countBetween();
-    if (!this.#admits(tree)) return true;
+    if (!this.#shouldCache(tree)) return true;
     const leaves = this.#leaves;
-    this.#keep(tree, steps.length === start ? 0 : leaves.length);
+    this.#addLeaf(tree, steps.length === start ? 0 : leaves.length);
     if (steps.length > start) leaves.push(steps.length - start);
     for (let at = start; at < steps.length; at++) leaves.push(steps.at(at));
     return true;
   }
 
-  /** A label of shared code may be reached from several instances, but then it names its own definition. */
+  /** Translates a label to that of the search's own evaluator. Several instances may reach a label in shared code, but
+   *  it then names its own definition, so one translation serves them all. */
   #labelOf(unit: Unit, label: number): number {
     const translated = (this.#labels[label] ??= this.#plan.labelOf(unit, label));
     if (translated < 0) throw new Abandoned();
@@ -203,7 +206,8 @@ export class LearnedSteps {
     spend(ticks.state);
   }
 
-  /** An unchanged slot is written too, unless it was carried or read: in another state it may change. */
+  /** Adds the writes for the new value of a part; false if it does not fit the layout. An unchanged slot is written
+   *  too, unless it was carried or read, because the same step may change it in another state. */
   #addWrites(part: Part, value: Value, isCarried: boolean): boolean {
     const { source, values, ids } = this.vector;
     const isSame = value === source.last(part);
@@ -221,7 +225,7 @@ export class LearnedSteps {
   }
 }
 
-/** Returns null for an evaluation that the ordinary search has to repeat. */
+/** Returns null if the evaluation fails, so that the ordinary search repeats it. */
 function attempt<T>(evaluate: () => T): T | null {
   try {
     return evaluate();

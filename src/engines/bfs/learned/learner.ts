@@ -14,11 +14,12 @@ import { VectorCodec } from "./vector-codec.ts";
 export interface LearningOptions {
   /** The memory for the trees and the interned values of one thread; they are dropped when they exceed it. */
   readonly maxBytes: number;
-  /** For tests: learn from the second state on, whether it pays or not, split sets at once, and check the steps of every state. */
+  /** For tests: learn from the second state on, whether or not it saves work, split sets immediately, and check the
+   *  steps of every state. */
   readonly isEager: boolean;
 }
 
-/** Finds the steps of a thread's states by NOTE(learning), while that pays. Precondition: `isLearnable`. */
+/** Finds the steps of a thread's states by NOTE(learning), as long as that saves work. Precondition: `isLearnable`. */
 export class Learner {
   readonly #tools: SearchTools;
   readonly #codec: StateCodec;
@@ -62,13 +63,13 @@ export class Learner {
     return this.#payoff.isWarmingUp;
   }
 
-  /** Called when a state is expanded, in either way. */
+  /** Call after each state is expanded, by learned steps or in the ordinary way. */
   end(): void {
     this.#payoff.end(this.#retry);
     if (this.#options.isEager) this.#splitSets(2);
   }
 
-  /** Takes a state that is expanded in the ordinary way. The first ones determine the layout. */
+  /** Call with each state that is expanded in the ordinary way. The first ones determine the layout. */
   observe(state: State): void {
     if (this.#plan !== null) return;
     this.#variables ??= splitVariables(state);

@@ -15,7 +15,7 @@ const hasEffectOrHiddenInput = reaches(
     (e.operator === "OutsideValue" || (builtin(e.operator).effect !== undefined && e.operator !== "Assert")),
 );
 
-/** Precondition of learning: Next and the checks depend only on the states, and nobody notices their evaluation. */
+/** Precondition of learning: Next and the checks depend only on the states, and evaluating them has no side effect. */
 export function isLearnable({ program, next, checks, view }: Problem): boolean {
   if (next === null || program.skipsUndefined === true || checks.some(({ role }) => role === "possible")) return false;
   const evaluated = [next, ...checks.map(({ expr }) => expr), ...(view === null ? [] : [view.expr])];
@@ -45,7 +45,7 @@ export class LearningPlan {
     this.reads = new SlotReads(variables.length);
     this.evaluator = tools.evaluatorFor(problem.program, { reads: this.reads });
     const splitter = new InstanceSplitter(this.evaluator, variables);
-    // that a constraint is FALSE counts too, so its instances must follow the order of evaluation
+    // the value FALSE of a constraint is used too, so its instances must keep the order of evaluation
     const inOrder = new InstanceSplitter(this.evaluator, []);
     const conjuncts = (role: Check["role"], subject: "state" | "step"): readonly Unit[] =>
       checksOf(problem, role, subject)

@@ -7,9 +7,9 @@ interface Team {
 }
 
 /**
- * Decides by counted work whether a thread uses learned steps. They get a credit, which grows by what they save against
- * the ordinary expansion of the states before. When it is used up they pause, for twice as long each time.
- * A trial compiles the spec again, so only one thread leads with it, and the others follow once it has paid there.
+ * Decides by counted work whether a thread uses learned steps. They start with a credit, which changes by the work that
+ * they save or lose compared with the ordinary expansion of earlier states. When it runs out they are paused, for twice
+ * as long each time. A trial compiles the spec again, so one thread tries first, and the others follow if it pays off.
  */
 export class Payoff {
   readonly #isEager: boolean;
@@ -43,7 +43,7 @@ export class Payoff {
     return this.#warmUpLeft > 0;
   }
 
-  /** Whether the last state is one of a thinning sample of the ordinary ones. */
+  /** Whether the last ordinary state is in the sample: the first 64 states of a period, and then every 16th. */
   get isSampled(): boolean {
     return this.#periodStates < 64 || this.#periodStates % 16 === 0;
   }

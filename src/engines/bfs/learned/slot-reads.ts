@@ -6,7 +6,7 @@ import { EvaluationError, type ReadObserver } from "../../../eval/explicit/index
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { Layout, Mapping, Part } from "./layout.ts";
 
-/** What is evaluated: an action in the source state, a predicate of the successor, or a predicate of the step. */
+/** The kind of evaluation: an action in the source state, a predicate of the successor, or a predicate of the step. */
 export type Subject = "action" | "state" | "step";
 
 /** Collects the slots of a `StateVector` that an evaluation reads; see NOTE(reads). */
@@ -14,7 +14,7 @@ export class SlotReads implements ReadObserver {
   readonly carried: Uint8Array;
   /** Set to 1 for a variable to which elements have been added, or from which some have been removed. */
   readonly changedByElement: Uint8Array;
-  /** In the order of their first reads. */
+  /** The slots that were read, in the order of their first reads. */
   readonly slots: number[] = [];
   isDiscarded = false;
   #variables: readonly Part[] = [];

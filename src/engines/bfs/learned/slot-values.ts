@@ -11,10 +11,10 @@ export class SlotValues {
   readonly values: Value[] = [];
   /** Two words for each id: the term that it adds to the hash of the slot's parent; see NOTE(hash). */
   readonly terms = new IntList();
-  /** An estimate, with the values. */
+  /** An estimate of the memory in use, including the values. */
   bytes = 0;
   readonly #slots = new IntList();
-  /** Open addressing, two words a place: a hash, and the id plus 1. */
+  /** A hash table with open addressing. Each entry has two words: a hash, and the id plus 1. */
   #table = new Int32Array(1 << 10);
 
   idOf({ first: slot, key, isBit }: Part, value: Value): number {
@@ -59,7 +59,7 @@ export class SlotValues {
   }
 }
 
-/** Counts only the outermost list of a value: other values mostly share its elements. */
+/** Estimates the size of a value. Only its outermost array counts, since other values mostly share the elements. */
 function bytesOf(value: Value): number {
   const isSet = typeof value === "object" && value.kind === "set";
   const length = isSet ? value.elements.length : isFunction(value) ? rangeList(value).length : 0;

@@ -16,7 +16,8 @@ export interface Instance {
   readonly within: Definition | null;
 }
 
-/** Where an expression stands: the values of its locals, and into how many instances quantifiers have multiplied it. */
+/** The context of an expression: the values of its locals, the enclosing definition, and the number of instances that
+ *  the enclosing quantifiers create. */
 interface Scope {
   readonly bound: readonly { readonly variable: BoundVariable; readonly value: Value }[];
   readonly within: Definition | null;
@@ -59,7 +60,7 @@ export class InstanceSplitter {
     ];
   }
 
-  /** Binds the last variable, which changes slowest. */
+  /** Splits a quantifier by its last variable, which changes slowest; null if it cannot be split. */
   #bind(e: Quantifier, scope: Scope): { readonly body: Expr; readonly scopes: readonly Scope[] } | null {
     const sets = e.bindings.map(({ variable, set }) =>
       variable.tuple === null ? this.#constant(set, scope) : undefined,
@@ -76,7 +77,8 @@ export class InstanceSplitter {
     };
   }
 
-  /** Enters a definition with constant arguments, unless nothing in it can be split: then its code is shared. */
+  /** Unfolds a definition with constant arguments. Returns null if nothing in it can be split, so that its code stays
+   *  shared. */
   #unfold(
     e: Extract<Expr, { kind: "apply" }>,
     scope: Scope,
@@ -152,7 +154,7 @@ export class InstanceSplitter {
     return this.#partOf(e.function, scope)?.children.find(({ key }) => areEqual([key], [wanted]));
   }
 
-  /** Returns the value of an expression that is the same in all states, if it is cheap and has one. */
+  /** Returns the value of a constant expression; undefined if it is not constant, is too costly, or fails. */
   #constant(e: Argument, { bound }: Scope): Value | undefined {
     if (e.kind === "lambda") return undefined;
     const closed = substitute(

@@ -3,10 +3,8 @@ import type { Layout, Part } from "./layout.ts";
 import { SlotValues } from "./slot-values.ts";
 import { VectorView } from "./vector-view.ts";
 
-/**
- * A state and one of its successors, each as one id for each slot. The fingerprints are those of NOTE(hash): a write
- * changes one term in the sum of each function around its slot.
- */
+/** A state and one of its successors, each as an array with one id per slot. The fingerprint of NOTE(hash) is updated
+ *  incrementally: a write changes one term in the sum of each part that encloses its slot. */
 export class StateVector {
   readonly layout: Layout;
   readonly values = new SlotValues();
@@ -17,13 +15,14 @@ export class StateVector {
   readonly successor: VectorView;
   /** The fingerprint of the successor. */
   readonly words = new Int32Array(2);
-  /** Two words for each part, and last for the state: the hash of the key, that of the value, and the term of both. */
+  /** Two words per part, with the whole state last: the hash of its key, the hash of its value, and the term that
+   *  combines them. */
   readonly #keys: Int32Array;
   readonly #hashes: Int32Array;
   readonly #terms: Int32Array;
   /** Changes to `#hashes` that are not yet passed to the parent. */
   readonly #changes: Int32Array;
-  /** The part around each slot, and the end of each part's slots. */
+  /** The parent of each slot, and the end of each part's slots. */
   readonly #owners: Int32Array;
   readonly #ends: Int32Array;
 
@@ -45,7 +44,7 @@ export class StateVector {
     for (const part of parts) this.#hashes.set(part.universe === null ? functionSeed : setSeed, 2 * part.index);
   }
 
-  /** Sets a slot of the source state. Each function around it then needs `rehash`, from the inside out. */
+  /** Sets a slot of the source state. Each enclosing function then needs `rehash`, innermost first. */
   set(part: Part, id: number): void {
     const { terms } = this.values;
     this.ids[part.first] = this.ids[this.width + part.first] = id;
@@ -67,7 +66,7 @@ export class StateVector {
     terms[2 * index + 1] = second;
   }
 
-  /** Makes the successor from pairs of a slot and an id, in ascending order of the slots, and computes `words`. */
+  /** Builds the successor from pairs of a slot and an id, in ascending order of the slots, and computes `words`. */
   write(pairs: Int32Array, from: number, to: number): void {
     const { ids, width } = this;
     const { terms } = this.values;
@@ -82,7 +81,7 @@ export class StateVector {
       changes[2 * owner] += terms.at(2 * id) - terms.at(2 * old);
       changes[2 * owner + 1] += terms.at(2 * id + 1) - terms.at(2 * old + 1);
       const following = i + 2 < to ? pairs[i + 2] : width;
-      for (; following >= this.#ends[owner]; owner = parents[owner]) this.#passOn(2 * owner, 2 * parents[owner]);
+      for (; following >= this.#ends[owner]; owner = parents[owner]) this.#propagate(2 * owner, 2 * parents[owner]);
     }
     const state = 2 * parents.length;
     this.words[0] = this.#hashes[state] + changes[state];
@@ -90,7 +89,7 @@ export class StateVector {
     changes[state] = changes[state + 1] = 0;
   }
 
-  #passOn(at: number, parent: number): void {
+  #propagate(at: number, parent: number): void {
     const changes = this.#changes;
     const first = (this.#hashes[at] + changes[at]) | 0;
     const second = (this.#hashes[at + 1] + changes[at + 1]) | 0;

@@ -5,17 +5,17 @@ import { requireTrue } from "./check-steps.ts";
 import { betweenLabel, type LearnedSteps } from "./learned-steps.ts";
 import type { VectorCodec } from "./vector-codec.ts";
 
-/** Moves the successor of a vector through the learned steps of its source state. */
+/** Iterates over the learned steps of a vector's source state, and writes each to the vector's successor. */
 export class StepCursor implements KnownSteps {
   readonly learned: LearnedSteps;
   readonly codec: VectorCodec;
   readonly words: Int32Array;
   between = 0;
   readonly #tools: SearchTools;
-  /** The writes of the current step. */
+  /** The range of the current step's writes in `learned.steps`. */
   #from = 0;
   #to = 0;
-  /** Whether the next invariants that are learned to hold are evaluated again. */
+  /** Whether to verify, by evaluation, the next learned result that the invariants hold. */
   #isCheckDue = false;
 
   constructor(learned: LearnedSteps, codec: VectorCodec, tools: SearchTools) {

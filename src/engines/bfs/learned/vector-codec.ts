@@ -10,14 +10,14 @@ export class VectorCodec {
   readonly #vector: StateVector;
   readonly #codec: StateCodec;
   readonly #reader = new ByteReader(new Uint8Array(0), 0);
-  /** A copy of the source state's bytes, and where each variable begins in it and the last one ends. */
+  /** A copy of the source state's bytes, and the offset of each variable in it, followed by the end. */
   readonly #source = new ByteWriter();
   readonly #starts: Int32Array;
   /** For each part, its value in the source state if that was read as a whole. */
   readonly #loaded: (Value | undefined)[];
   /** For each id, its reference in the dictionary plus 1; 0 if it has none so far. */
   #references = new Int32Array(1024);
-  /** Ids of the references that were read last, by slot and reference; three words a place. */
+  /** A direct-mapped cache from a reference and a slot to an id, with three words per entry. */
   readonly #recent = new Int32Array(3 * recentCount).fill(-1);
 
   constructor(vector: StateVector, codec: StateCodec) {
@@ -27,7 +27,7 @@ export class VectorCodec {
     this.#loaded = vector.layout.parts.map(() => undefined);
   }
 
-  /** Reads the source state. False if it does not fit the layout; the vector is then useless. */
+  /** Reads the source state. Returns false if it does not fit the layout; the vector is then invalid. */
   read(bytes: Uint8Array, at: number): boolean {
     const { variables } = this.#vector.layout;
     const reader = this.#reader;

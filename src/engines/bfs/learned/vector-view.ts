@@ -8,7 +8,7 @@ export class VectorView {
   readonly #layout: Layout;
   readonly #ids: Int32Array;
   readonly #values: readonly Value[];
-  /** The ids that the built parts have. */
+  /** The ids from which `#parts` was built. */
   readonly #built: Int32Array;
   readonly #parts: Value[];
   readonly #state: Value[];
@@ -22,7 +22,7 @@ export class VectorView {
     this.#state = layout.variables.map(() => false);
   }
 
-  /** The array is reused. */
+  /** Returns the state. The array is reused by the next call. */
   state(): readonly Value[] {
     const { variables } = this.#layout;
     for (let i = 0; i < variables.length; i++) this.#state[i] = this.update(variables[i]);
@@ -34,7 +34,7 @@ export class VectorView {
     return this.#parts[part.index];
   }
 
-  /** Returns the value of a variable. */
+  /** Rebuilds a part if one of its slots has changed, and returns its value. */
   update(part: Part): Value {
     const { first, end, like, children, index } = part;
     let slot = first;

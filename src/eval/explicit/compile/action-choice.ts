@@ -12,7 +12,7 @@ type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
 /** Whether choices are sampled. ENABLED must see every choice, or its FALSE would be wrong. */
 const isSampled = ({ unit, target }: ActionContext): boolean => unit.base.sampled && target !== "enabled";
 
-/** Returns a block for each disjunct of an action. They run in the order of the text, or in the sampler's. */
+/** Returns a block for each disjunct of an action. They run in source order, or in the order that the sampler draws. */
 export function disjunctBlocks(count: number, context: ActionContext): readonly Block[] {
   const indices = Array.from({ length: count }, (_, i) => i);
   if (!isSampled(context)) return indices.map(() => context.block.braced(""));
@@ -21,7 +21,8 @@ export function disjunctBlocks(count: number, context: ActionContext): readonly 
   return indices.map((i) => loop.braced(`if (${name} === ${i})`));
 }
 
-/** Opens the loop of an action's choice from the set called `set`; in its body, `name` is the element. */
+/** Opens the loop over a set that an action chooses from. `set` is its name in the generated code, and the returned
+ *  `name` is that of the element. */
 export function openChoice(
   set: string,
   span: Span,

@@ -10,7 +10,7 @@ import { reachable } from "../../../core/ir/reachable.ts";
 export function heldFunctions(program: Program): ReadonlySet<LocalId> {
   const locals = new Set<LocalId>();
   const definitions = new Set<DefId>();
-  const holds = (e: Argument): boolean => {
+  const mayHoldFunction = (e: Argument): boolean => {
     switch (e.kind) {
       case "function":
         return e.self === null;
@@ -20,19 +20,19 @@ export function heldFunctions(program: Program): ReadonlySet<LocalId> {
       case "apply":
         return definitions.has(e.definition);
       default:
-        return valueParts(e).some(holds);
+        return valueParts(e).some(mayHoldFunction);
     }
   };
   const bound = boundExpressions(program);
   for (let changed = true; changed; ) {
     changed = false;
     for (const [id, e] of bound) {
-      if (locals.has(id) || !holds(e)) continue;
+      if (locals.has(id) || !mayHoldFunction(e)) continue;
       locals.add(id);
       changed = true;
     }
     for (const { id, body } of program.definitions) {
-      if (definitions.has(id) || !holds(body)) continue;
+      if (definitions.has(id) || !mayHoldFunction(body)) continue;
       definitions.add(id);
       changed = true;
     }
@@ -44,12 +44,12 @@ export function heldFunctions(program: Program): ReadonlySet<LocalId> {
 function boundExpressions(program: Program): readonly (readonly [LocalId, Argument])[] {
   const found: (readonly [LocalId, Argument])[] = [];
   const operators = new Map<LocalId, readonly Parameter[]>();
-  const give = (parameters: readonly Parameter[], args: readonly Argument[]): void =>
+  const bindArguments = (parameters: readonly Parameter[], args: readonly Argument[]): void =>
     parameters.forEach((p, i) => void (args[i] !== undefined && found.push([p.id, args[i]])));
   for (const definition of program.definitions)
     for (const e of reachable(definition.body)) {
-      if (e.kind === "apply") give(program.definitions[e.definition].parameters, e.arguments);
-      if (e.kind === "apply-local") give(operators.get(e.id) ?? [], e.arguments);
+      if (e.kind === "apply") bindArguments(program.definitions[e.definition].parameters, e.arguments);
+      if (e.kind === "apply-local") bindArguments(operators.get(e.id) ?? [], e.arguments);
       if (e.kind !== "let") continue;
       for (const inner of e.definitions) {
         operators.set(inner.id, inner.parameters);

@@ -18,10 +18,10 @@ interface Operator {
  * it is passed a variable, an action or an operator.
  */
 export function mayAssign(e: Expr, context: ActionContext, branching = false): boolean {
-  return new Search(branching).expr(e, context);
+  return new AssignmentSearch(branching).expr(e, context);
 }
 
-class Search {
+class AssignmentSearch {
   readonly #branching: boolean;
   /** The bodies already examined with only plain values as arguments, which cannot affect the result. */
   readonly #seen = new Set<Expr>();
@@ -88,7 +88,7 @@ class Search {
 
   #body(operator: Operator, args: readonly Argument[], at: ActionContext, environment: Environment): boolean {
     const { body, parameters, recursive = false } = operator;
-    if (args.some((a) => this.#isMoreThanValue(a, at))) {
+    if (args.some((a) => this.#isVariableOrAction(a, at))) {
       return recursive || this.expr(body, { ...at, environment: inlineArguments(parameters, args, at, environment) });
     }
     if (this.#seen.has(body)) return false;
@@ -96,7 +96,8 @@ class Search {
     return this.expr(body, { ...at, environment });
   }
 
-  #isMoreThanValue(a: Argument, at: ActionContext): boolean {
+  /** Whether the argument is an operator, a variable or an action, and not just a value. */
+  #isVariableOrAction(a: Argument, at: ActionContext): boolean {
     if (a.kind === "lambda") return true;
     return targetOf(a, at) !== null || variableOf(a, at.environment, at) !== null || this.expr(a, at);
   }

@@ -4,10 +4,12 @@ import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { createMemoTable, Memo } from "../runtime/memo.ts";
 import { type CompileContext, keep, type Piece } from "./context.ts";
 
-/** Conjunctions and applications are left out, so that each conjunct of an invariant is keyed by its own variables. */
+/** The kinds of expression worth memoizing. Conjunctions and applications are left out, so that each conjunct of an
+ *  invariant is keyed by its own variables. */
 const costly: ReadonlySet<Expr["kind"]> = new Set(["forall", "exists", "choose", "filter", "map", "let", "box-action"]);
 
-/** Precondition of a memo: the value depends on the mentioned variables alone, and nobody observes the evaluation. */
+/** Precondition of a memo: the value depends only on the variables that `e` mentions, and no tracer, profiler or
+ *  observer needs to see the evaluation. */
 export function isMemoizable(e: Expr, { unit, frame }: CompileContext): boolean {
   const { analysis, base } = unit;
   if (base.tracksReads) return false; // a hit would hide the reads
@@ -18,7 +20,8 @@ export function isMemoizable(e: Expr, { unit, frame }: CompileContext): boolean 
   );
 }
 
-/** Generates a lookup, and `generate` for a miss. A replay that follows witnesses bypasses the memo: it skips elements. */
+/** Generates a memo lookup, with the code of `generate` for a miss. A replay that follows witnesses bypasses the memo,
+ *  because it skips elements. */
 export function compileMemoized(e: Expr, context: CompileContext, generate: (inner: CompileContext) => Piece): Piece {
   const { unit, block, frame, mode } = context;
   const { analysis, base } = unit;

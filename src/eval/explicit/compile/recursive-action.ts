@@ -52,8 +52,11 @@ export function recursiveAction(
     return;
   }
   const k = base.fresh("k");
-  const name = home.functionFor(`${context.target}_${passed.map((p) => p.key).join("_")}`, (made, block) => {
-    const body = block.braced(`const ${made} = (${[k, ...passed.flatMap((p) => p.names)].join(", ")}) =>`, "};");
+  const name = home.functionFor(`${context.target}_${passed.map((p) => p.key).join("_")}`, (functionName, block) => {
+    const body = block.braced(
+      `const ${functionName} = (${[k, ...passed.flatMap((p) => p.names)].join(", ")}) =>`,
+      "};",
+    );
     const { block: start, frame, environment } = home.inside(body);
     const entries = operator.parameters.map((p, i): readonly [LocalId, Entry] => [p.id, passed[i].entry]);
     const inner: ActionContext = {
@@ -72,7 +75,7 @@ export function recursiveAction(
 }
 
 /** How an argument is passed: inlined into the specialized function, or as JavaScript arguments. */
-interface Passed {
+interface PassedArgument {
   /** Distinguishes the specializations. */
   readonly key: string;
   readonly entry: Entry;
@@ -81,7 +84,7 @@ interface Passed {
 }
 
 /** Returns null if the argument would have to be inlined, but depends on the scope of the call. */
-function passArgument(argument: Argument, isPrimed: boolean, context: ActionContext): Passed | null {
+function passArgument(argument: Argument, isPrimed: boolean, context: ActionContext): PassedArgument | null {
   const isAction = argument.kind === "lambda" || targetOf(argument, context) !== null || mayAssign(argument, context);
   const text = isAction || isPrimed || mayAssign(argument, context, true) ? closedForm(argument, context) : null;
   if (text !== null)

@@ -3,23 +3,21 @@ import type { Block } from "./block.ts";
 import type { CompileContext, Piece } from "./context.ts";
 import type { Mode } from "./unit.ts";
 
-/**
- * The origin of a piece in a variable; see NOTE(reads). The code in `reports` reports the read. The one consumer of the
- * piece may withdraw that in favour of a narrower read; any other consumer leaves it as it is.
- */
+/** The part of a variable that a piece of code reads; see NOTE(reads). The blocks in `reports` report the read. The
+ *  piece's single consumer may replace them by a narrower report; otherwise they stay. */
 export interface Origin {
   readonly variable: VariableId;
   readonly mode: Mode;
   readonly reports: readonly Block[];
-  /** The code of the keys that lead from the variable to the piece. */
+  /** The generated code of the keys that lead from the variable to the piece. */
   readonly path: readonly string[];
   /** Whether the piece may differ from the variable in elements whose reads are reported. */
   readonly isUpdated: boolean;
 }
 
-type Place = Pick<Origin, "variable" | "mode" | "path">;
+type Location = Pick<Origin, "variable" | "mode" | "path">;
 
-function report({ variable, mode, path }: Place, context: CompileContext, method = "read"): Origin {
+function report({ variable, mode, path }: Location, context: CompileContext, method = "read"): Origin {
   const block = context.block.child();
   block.line(`R.reads.${method}(${variable}, ${mode === 1}, [${path.join(", ")}]);`);
   return { variable, mode, path, reports: [block], isUpdated: false };
@@ -38,7 +36,8 @@ export function readVariable(variable: VariableId, mode: Mode, context: CompileC
   return isTracked ? report({ variable, mode, path: [] }, context) : undefined;
 }
 
-/** Narrows the read of a function to one element. It must precede the application, whose failure may be caught. */
+/** Narrows the read of a function to one element. The report must precede the application, whose failure may be
+ *  caught. */
 export function readElement({ origin }: Piece, key: string, context: CompileContext): Origin | undefined {
   if (origin === undefined || origin.isUpdated) return undefined;
   withdraw(origin);
@@ -67,14 +66,16 @@ export function readReplaced(
   return { ...origin, isUpdated: true };
 }
 
-/** Returns the origin of a piece that is one of two others. */
+/** Returns the origin of a piece that is either `first` or `second`; undefined unless both are the same variable or
+ *  updates of it. */
 export function eitherOrigin(first: Piece, second: Piece): Origin | undefined {
   const [a, b] = [wholeOrigin(first), wholeOrigin(second)];
   if (a === undefined || a.variable !== b?.variable) return undefined;
   return { ...a, reports: [...a.reports, ...b.reports], isUpdated: true };
 }
 
-/** Whether a piece carries the value of the variable that it is assigned to. If so, the read is withdrawn. */
+/** Whether a piece is the current value, or an update, of the variable that it is assigned to. If so, its read is
+ *  withdrawn. */
 export function claimCarried(piece: Piece, variable: VariableId): boolean {
   const origin = wholeOrigin(piece);
   if (origin?.variable !== variable) return false;

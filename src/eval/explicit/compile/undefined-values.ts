@@ -14,9 +14,10 @@ export const skipsUndefined = ({ unit }: CompileContext): boolean => unit.analys
 
 /** The operands of a connective or a quantifier, of which one may decide the result although others are undefined. */
 export interface Operands {
-  /** The context in which to generate one operand, and the jump past `undecided` if it decides. */
+  /** Returns the context in which to generate one operand. If the operand decides the result, its code must jump past
+   *  `undecided`. */
   readonly open: (context: CompileContext) => CompileContext;
-  /** Generates what happens when no operand has decided. */
+  /** Generates the code for the case that no operand has decided the result: it throws the first undefined value. */
   readonly undecided: (block: Block) => void;
 }
 
@@ -41,8 +42,8 @@ export function searchBlock(context: CompileContext): Block {
 
 type Generate = (e: Expr, context: ActionContext, next: Continuation) => void;
 
-/** Generates an action whose failures end only their own branch. A formula that has nothing left to assign is a test, in
- *  which an operand may be undefined; `asAction` generates any other. */
+/** Generates an action whose failures end only their own branch. A formula with nothing left to assign is compiled as a
+ *  test, in which an operand may be undefined; `asAction` compiles any other formula. */
 export function skippingAction(e: Expr, around: ActionContext, after: Continuation, asAction: Generate): void {
   const context = ownBranch(around);
   const next: Continuation = { tail: after.tail, generate: (at) => after.generate(ownBranch(at)) };
@@ -74,11 +75,15 @@ function ownBranch(context: ActionContext): ActionContext {
  */
 function assignable(e: Expr, { environment, target, unit }: ActionContext): readonly number[] {
   const { program } = unit.analysis;
-  const texts = [...textsBehind(e, environment, new Set())];
-  const isUnknown = texts.includes(null);
+  const expansions = [...expansionsOf(e, environment, new Set())];
+  const isUnknown = expansions.includes(null);
   if (target === "init" && !isUnknown)
-    return [...new Set(texts.flatMap((text) => (text === null ? [] : [...mentionedVariables(program, text)])))];
-  if (!texts.some((text) => text === null || mentionsPrime(program, text))) return [];
+    return [
+      ...new Set(
+        expansions.flatMap((expansion) => (expansion === null ? [] : [...mentionedVariables(program, expansion)])),
+      ),
+    ];
+  if (!expansions.some((expansion) => expansion === null || mentionsPrime(program, expansion))) return [];
   return [...[...program.variables, ...(target === "enabled" ? program.unknowns : [])].keys()];
 }
 
@@ -86,14 +91,14 @@ function assignable(e: Expr, { environment, target, unit }: ActionContext): read
  * Yields `e` and the expressions that its locals stand for, with null for a local that depends on the state under
  * construction in an unknown way.
  */
-function* textsBehind(e: Argument, environment: Environment, seen: Set<Entry>): Iterable<Argument | null> {
+function* expansionsOf(e: Argument, environment: Environment, seen: Set<Entry>): Iterable<Argument | null> {
   yield e;
   for (const id of freeLocals(e).keys()) {
     const entry = environment.get(id);
     if (entry === undefined || seen.has(entry)) continue;
     seen.add(entry);
-    if (entry.kind === "inlined") yield* textsBehind(entry.argument, entry.environment, seen);
-    else if (entry.kind === "let") yield* textsBehind(entry.definition.body, entry.context().environment, seen);
+    if (entry.kind === "inlined") yield* expansionsOf(entry.argument, entry.environment, seen);
+    else if (entry.kind === "let") yield* expansionsOf(entry.definition.body, entry.context().environment, seen);
     else if (entry.kind === "value" ? entry.action !== undefined : entry.current?.form === "call") yield null;
   }
 }

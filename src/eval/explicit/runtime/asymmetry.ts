@@ -10,12 +10,11 @@ export interface Variants<T> {
   readonly indexes: ArrayLike<number>;
 }
 
-/**
- * The symmetry of a search: the permutations that can reorder values. Code that is generated with it watches every
- * construct whose result depends on that order; all other TLA+ constructs commute with the permutations.
- */
+/** The symmetry group of a search, whose permutations can reorder values. Code that is generated with it monitors every
+ *  construct whose result depends on the order; all other TLA+ constructs commute with the permutations. */
 export interface Interchange {
-  /** The number of permutations whose orders an evaluation may be repeated in. Null: any dependence is rejected. */
+  /** The number of permutations in whose orders an evaluation may be repeated. Null: any dependence on the order is
+   *  rejected. */
   readonly comparedOrders: number | null;
   /** Whether some permutation changes the value. */
   moves(value: Value): boolean;

@@ -49,7 +49,7 @@ export function withChosen(
     new Thunk(() => {
       throw failure;
     });
-  const candidates = attempt(() => candidatesOf(machine, set(), test, site), only<Candidate>);
+  const candidates = attempt(() => candidatesOf(machine, set(), test, site), singleVariant<Candidate>);
   const evaluate = (candidate: Candidate): Outcome =>
     body(candidate instanceof Failure ? failing(candidate) : candidate);
   return resolveResult(machine, candidates, evaluate, "the CHOOSE", site);
@@ -86,9 +86,9 @@ export function unmoved(machine: SymmetricMachine, value: Value, operator: strin
   return machine.interchange.moves(value) ? machine.refuse(operator, site) : value;
 }
 
-const only = <T>(result: T): Variants<T> => ({ all: [result], indexes: [] });
+const singleVariant = <T>(result: T): Variants<T> => ({ all: [result], indexes: [] });
 
-function current<T>({ orders }: SymmetricMachine, { all, indexes }: Variants<T>): T {
+function currentVariant<T>({ orders }: SymmetricMachine, { all, indexes }: Variants<T>): T {
   return orders === null || all.length === 1 ? all[0] : all[indexes[orders.permutation]];
 }
 
@@ -98,14 +98,12 @@ function resolve<T>(machine: SymmetricMachine, variants: Variants<T>, construct:
     if (machine.orders === null) return machine.refuse(construct, site);
     machine.orders.record(variants.indexes, construct, machine.spans[site]);
   }
-  return current(machine, variants);
+  return currentVariant(machine, variants);
 }
 
-/**
- * Evaluates the variant of the current order. If all variants give the same value, as in a sum, no comparison of the
- * whole evaluation is needed. The attempt ends as soon as an inner choice needs one: a recursion would else take
- * exponential time.
- */
+/** Evaluates the variant of the current order. If all variants give the same value, as in a sum, the whole evaluation
+ *  need not be repeated in other orders. This shortcut is abandoned as soon as an inner choice needs such a repetition,
+ *  since a recursion would otherwise take exponential time. */
 function resolveResult<T>(
   machine: SymmetricMachine,
   variants: Variants<T>,
@@ -113,7 +111,7 @@ function resolveResult<T>(
   construct: string,
   site: Site,
 ): Outcome {
-  const own = current(machine, variants);
+  const own = currentVariant(machine, variants);
   if (variants.all.length === 1) return evaluate(own);
   const choices = machine.orders?.choices;
   const outcome = attempt<Outcome | Failure>(
@@ -162,11 +160,11 @@ function candidatesOf(machine: SymmetricMachine, from: Outcome, test: Test, site
       return speculate(machine, "the CHOOSE", site, () =>
         mayMove(elements, machine.interchange)
           ? inAllOrders(machine, first, rest.slice(at), list, test, site)
-          : only(first),
+          : singleVariant(first),
       );
     }
   }
-  return only(withoutWitness(from, site));
+  return singleVariant(withoutWitness(from, site));
 }
 
 /** Returns the result of a CHOOSE that reaches this element, or null if it continues. */
@@ -198,7 +196,7 @@ function inAllOrders(
       results.push(result);
     }
   }
-  if (stops.length === 1) return only(first);
+  if (stops.length === 1) return singleVariant(first);
   const { all, indexes } = machine.interchange.firsts(stops);
   return { all: all.map((i) => results[i]), indexes };
 }

@@ -11,7 +11,8 @@ interface Entry {
   readonly owner: Memo;
   readonly hash: number;
   readonly keys: readonly Value[];
-  /** Until there is a result: the ticks spent before the evaluation. Then: its cost. */
+  /** Before there is a result, the tick count at the start of the evaluation; afterwards, the cost of the
+   *  evaluation. */
   ticks: number;
   result: Outcome | undefined;
 }
@@ -29,7 +30,7 @@ export const createMemoTable = (): MemoTable => ({
   unmade: demand.unmade,
 });
 
-/** Such a result accumulates values after it is stored, and `sizeOf` has no estimate for them. */
+/** Whether a result accumulates values after it is stored. `sizeOf` cannot estimate those, so it is not cached. */
 const mayGrow = (result: Outcome): boolean =>
   typeof result === "object" && (result.kind === "lazy-function" || (result.kind === "lazy-set" && !result.finite));
 
@@ -52,7 +53,7 @@ const isKey = (value: Value | undefined): value is Value =>
  * longer and longer periods, while its hits save less work than its lookups cost.
  */
 export class Memo {
-  /** Evaluations that generated code still runs without a lookup. */
+  /** The number of further evaluations for which generated code skips the lookup. */
   pause = 0;
   readonly #table: MemoTable;
   readonly #seed: number;
@@ -65,8 +66,8 @@ export class Memo {
     this.#seed = seed;
   }
 
-  /** Returns the entry for these values: one without a result is for `store`. Null if a variable has no value yet, or
-   *  may have one that cannot be hashed, or if the table is no longer valid. */
+  /** Returns the entry for these values. On a miss the entry has no result yet, and is to be passed to `store`. Returns
+   *  null if a variable has no value yet or may not be hashable, or if the table is no longer valid. */
   lookUp(keys: readonly (Value | undefined)[]): Entry | null {
     this.pause = 0;
     if (++this.#lookups === tuning.memo.trial) this.#review();

@@ -18,7 +18,7 @@ interface Choice {
   readonly span: Span;
 }
 
-/** Permutations, by their index, whose orders have given the same results so far. `choice` split them from the rest. */
+/** The indices of permutations whose orders have given the same results so far. `choice` split them from the rest. */
 interface OrderClass {
   readonly members: readonly number[];
   readonly choice: Choice;
@@ -31,7 +31,8 @@ interface Evaluation {
   /** During a repetition, its class; the first member gives the order. */
   members: readonly number[] | null;
   readonly pending: OrderClass[];
-  /** In the last repetition, which finds the operator calls around it: the choice that breaks symmetry. */
+  /** The choice that breaks symmetry. It is set for a last repetition, which finds the operator calls around that
+   *  choice. */
   culprit: Span | null;
 }
 
@@ -72,7 +73,7 @@ export class OrderComparison {
     return this.#now.members !== null;
   }
 
-  /** Records a choice. `indexes` has the number of its result for each permutation. */
+  /** Records a choice. `indexes` maps each permutation to the index of its result. */
   record(indexes: ArrayLike<number>, construct: string, span: Span): void {
     const now = this.#now;
     this.choices++;

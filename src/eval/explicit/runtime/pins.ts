@@ -7,7 +7,7 @@ import { Cursor, type LazySet } from "./lazy.ts";
 import { Interval } from "./lazy-sets.ts";
 
 /** Restricts the \E of an action to given witnesses, so that no branch enumerates a large set. Precondition: `binders`
- *  occur only positively. Then TRUE, a successor and an error are real, while FALSE says nothing if `hasSkipped`. */
+ *  occur only positively. Then TRUE, a successor and an error are real, while FALSE is inconclusive if `hasSkipped`. */
 export class Pins {
   hasSkipped = false;
   /** The witnesses that were used in place of a set. */

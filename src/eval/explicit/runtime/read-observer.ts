@@ -11,7 +11,7 @@ import type { Outcome } from "./lazy.ts";
 export interface ReadObserver {
   /** `path` may lead outside the variable's domains, and may hold lazy values. */
   read(variable: number, isPrimed: boolean, path: readonly Outcome[]): void;
-  /** The same for a read of the element's domain alone. */
+  /** Like `read`, if only the element's domain is read. */
   readDomain(variable: number, isPrimed: boolean, path: readonly Outcome[]): void;
   /** A read of whether `element`, which may be lazy, is in the variable. */
   readMember(variable: number, isPrimed: boolean, element: Outcome): void;
@@ -21,6 +21,6 @@ export interface ReadObserver {
   readChanged(variable: number, elements: Outcome): void;
   /** Set to 1 for a variable while its next value is the current one, apart from elements that were read. */
   readonly carried: Uint8Array;
-  /** Called if the reported reads do not determine all that the evaluation does. */
+  /** Called if the reported reads do not fully determine the evaluation. */
   discard(): void;
 }

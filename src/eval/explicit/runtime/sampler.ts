@@ -29,15 +29,15 @@ import { spend, ticks } from "../../../runtime/index.ts";
 /** A lazy set of up to this size is enumerated; a larger one is sampled. */
 const maxEnumerated = 128;
 
-/** Draws from a sampled set before the search backtracks. */
+/** The number of draws from a sampled set before the search backtracks. */
 const maxDraws = 24;
 
-/** Elements of a drawn sequence, or of a drawn subset of a large set. */
+/** The maximum length of a drawn sequence, and the maximum size of a drawn subset of a large set. */
 const maxElements = 3;
 
 /** The sizes of drawn values. */
 export interface SampleRange {
-  /** A drawn integer, or its distance from a bound, has fewer bits. */
+  /** The maximum number of bits of a drawn integer, or of its distance from a bound. */
   readonly bits: number;
   /** Subsets of a set of up to this size have any density; those of a larger one have a few elements. */
   readonly subsetBase: number;
@@ -48,7 +48,8 @@ const smallValues: SampleRange = { bits: 12, subsetBase: maxEnumerated };
 /** Resolves the choices of Init and Next in random order, and samples sets that are wide or infinite. Every value it
  *  yields is a member of the set, so every state found is a real one. ENABLED and tests are never sampled. */
 export class Sampler {
-  /** Counts the sets that were sampled: a search during which it grew may have missed states. */
+  /** The number of times that a set was sampled instead of enumerated. If it grows during a search, that search may
+   *  have missed states. */
   sampledSets = 0;
   readonly #random: () => number;
   readonly #range: SampleRange;
@@ -102,14 +103,15 @@ export class Sampler {
       if (set.name === "Nat") return this.#magnitude();
       return set.name === "Int" ? this.#magnitude() - this.#magnitude() : undefined;
     }
-    if (set instanceof SequenceSet) return makeTuple(this.#few(set.base, site));
+    if (set instanceof SequenceSet) return makeTuple(this.#drawFew(set.base, site));
     if (set instanceof PowerSet) return this.#subset(set.base, site);
-    if (set instanceof ProductSet) return this.#each(set.factors, site, makeTuple);
-    if (set instanceof RecordSet) return this.#each(set.sets, site, (values) => recordOfSorted(set.fields, values));
+    if (set instanceof ProductSet) return this.#drawFromEach(set.factors, site, makeTuple);
+    if (set instanceof RecordSet)
+      return this.#drawFromEach(set.sets, site, (values) => recordOfSorted(set.fields, values));
     if (set instanceof FunctionSet) {
       const keys = elementsOf(set.domain, site);
       const ranges = keys.map(() => set.range);
-      return this.#each(ranges, site, (values) => functionOfSorted(keys, values));
+      return this.#drawFromEach(ranges, site, (values) => functionOfSorted(keys, values));
     }
     const source = this.#pick(coverOf(set));
     const value = source === undefined ? undefined : this.#draw(source, site);
@@ -120,20 +122,20 @@ export class Sampler {
     return items.at(this.below(items.length));
   }
 
-  #few(set: AnySet, site: Site): Value[] {
+  #drawFew(set: AnySet, site: Site): Value[] {
     return [...this.draws(set, site, this.below(maxElements + 1))];
   }
 
   #subset(base: AnySet, site: Site): Value {
     const size = sizeOf(base);
     if (size > this.#range.subsetBase || (size > maxEnumerated && this.below(2) === 0))
-      return makeSetOf(this.#few(base, site), site);
+      return makeSetOf(this.#drawFew(base, site), site);
     spend(size);
     const density = this.#random();
     return setOfSorted(elementsOf(base, site).filter(() => this.#random() < density));
   }
 
-  #each(sets: readonly AnySet[], site: Site, make: (values: Value[]) => Value): Value | undefined {
+  #drawFromEach(sets: readonly AnySet[], site: Site, make: (values: Value[]) => Value): Value | undefined {
     const values = sets.flatMap((set) => this.#draw(set, site) ?? []);
     return values.length === sets.length ? make(values) : undefined;
   }

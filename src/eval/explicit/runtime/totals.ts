@@ -20,7 +20,7 @@ export function withTotals<T>(run: () => T): T {
   }
 }
 
-/** Whether `value` is `outline`, in which each total function is restricted to the keys of its updates. */
+/** Whether `value` equals `outline` once each total function in it is restricted to the keys of its updates. */
 export function fitsOutline(value: Value, outline: Value): boolean {
   const fits = (): boolean => {
     if (!isFunction(value) || !isFunction(outline)) return equalValues(value, outline);
@@ -42,7 +42,7 @@ export function summarized(value: Value): Value {
   return modelValue(updates.length === 0 ? value.text() : `[${value.text()} EXCEPT ${updates.join(", ")}]`);
 }
 
-/** The ascending keys of a function and their values; of a total one only the updated ones. */
+/** Returns the keys of a function in ascending order, and their values. For a total function, only the updated keys. */
 function entriesOf(f: FunctionValue | RecordValue | TupleValue): readonly [readonly Value[], readonly Value[]] {
   if (!isUnlistedFunction(f)) return [domainList(f), rangeList(f)];
   const keys = makeSet(f.lazy.updatedKeys).elements;

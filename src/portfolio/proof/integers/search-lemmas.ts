@@ -58,7 +58,7 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
   run.reporter.note(
     `Proved ${lemmas.size} lemmas${proved.length === 0 ? "" : `, including ${proved.join(", ")}`}. The search assumes them.`,
   );
-  // the search assumes what was validated, so that the printer is not trusted
+  // the search assumes the validated text, so that the printer need not be trusted
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   return read.kind === "rejected" ? null : { program: read.again.program, exprs: read.claims.map(({ expr }) => expr) };
 }

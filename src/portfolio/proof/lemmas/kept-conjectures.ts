@@ -15,19 +15,19 @@ export interface Failed {
 /** The result of mining. */
 export interface Conjectures {
   readonly found: readonly Expr[];
-  /** A limit has ended the search after so many counterexamples; null if it has looked at all. */
+  /** The number of counterexamples after which a limit ended the search; null if it processed all. */
   readonly stoppedAfter: number | null;
 }
 
-/** An expression of another program, with the names of the definitions that it applies. */
-interface Foreign {
+/** An expression that can be carried over to another program, with the names of the definitions that it applies. */
+interface PortableExpr {
   readonly expr: Expr;
   readonly names: Readonly<Record<number, string>>;
   readonly digest: string | null;
 }
 
-interface Kept extends Pick<Conjectures, "stoppedAfter"> {
-  readonly found: readonly Foreign[];
+interface CachedConjectures extends Pick<Conjectures, "stoppedAfter"> {
+  readonly found: readonly PortableExpr[];
   readonly counterexamples: string;
 }
 
@@ -48,25 +48,29 @@ export async function keptConjectures(
         .slice(0, stoppedAfter ?? Infinity)
         .map(({ obligation, state }) => [keyOf(obligation), state.map(exactText)]),
     );
-  const entry = cache.reachableEntry<Kept>(["conjectures"]);
+  const entry = cache.reachableEntry<CachedConjectures>(["conjectures"]);
   const kept = entry.get();
   if (kept !== undefined && kept.counterexamples === textOf(kept)) {
-    const found = kept.found.flatMap((foreign) => imported(program, foreign, cache) ?? []);
+    const found = kept.found.flatMap((portable) => fromPortable(program, portable, cache) ?? []);
     if (found.length === kept.found.length && found.every(isPlausible)) return found;
   }
   const mined = await mine();
   if (mined === null) return [];
-  entry.set({ ...mined, found: mined.found.map((e) => exported(program, e, cache)), counterexamples: textOf(mined) });
+  entry.set({ ...mined, found: mined.found.map((e) => toPortable(program, e, cache)), counterexamples: textOf(mined) });
   return mined.found;
 }
 
-function exported({ definitions }: Program, expr: Expr, cache: ResultCache): Foreign {
+function toPortable({ definitions }: Program, expr: Expr, cache: ResultCache): PortableExpr {
   const applied = [...reachable(expr)].flatMap((e) => (e.kind === "apply" ? [definitions[e.definition]] : []));
   return { expr, names: Object.fromEntries(applied.map(({ id, name }) => [id, name])), digest: cache.digestOf(expr) };
 }
 
-/** Null unless the expression has the same meaning in this program. */
-function imported({ definitions }: Program, { expr, names, digest }: Foreign, cache: ResultCache): Expr | null {
+/** Resolves a stored expression in this program. Returns null unless it has the same meaning here. */
+function fromPortable(
+  { definitions }: Program,
+  { expr, names, digest }: PortableExpr,
+  cache: ResultCache,
+): Expr | null {
   let isResolved = true;
   const resolved = (e: Expr): Expr => {
     const mapped = mapParts(e, resolved);

@@ -20,9 +20,9 @@ export interface LemmaOptions {
   readonly onLearned?: ((learned: Learned) => void) | undefined;
 }
 
-/** Returns the conjuncts as a partial result, with a step that they fail to exclude; null if they cannot
- *  be written in the spec, or are not inductive. Unless `isExact`, they are inductive only in a smaller system than the
- *  problem's, and are validated as a certificate first. */
+/** Returns the conjuncts as a partial result, with a counterexample to induction that they do not exclude. Returns null
+ *  if they cannot be written in the spec, or are not inductive. Unless `isExact`, they are known to be inductive only
+ *  in a smaller system, and are validated as a certificate first. */
 export async function learnedFrom(
   module: ProofModule,
   { types, lemmas }: { readonly types: readonly Expr[]; readonly lemmas: readonly Expr[] },
@@ -56,13 +56,13 @@ async function blockingStep(
     for (const goal of queries.candidates([invariant.expr])) {
       const outcome = await queries.attempt(goal, assumed, tuning.lemmas.blockingQuery);
       if (outcome.kind === "fails" && outcome.after !== null)
-        return described(problem, invariant, outcome.before, outcome.after);
+        return describeStep(problem, invariant, outcome.before, outcome.after);
     }
   return null;
 }
 
-/** Returns the step if the explicit evaluator confirms it. */
-function described(problem: Problem, invariant: NamedExpr, before: Row, after: Row): Learned["blocked"] {
+/** Describes the step for the report; null unless the explicit evaluator confirms it. */
+function describeStep(problem: Problem, invariant: NamedExpr, before: Row, after: Row): Learned["blocked"] {
   const { program, next } = problem;
   if (next === null) return null;
   const probe = new Probe(problem);

@@ -16,7 +16,8 @@ import { effectLemmas } from "../../../transforms/predicates/effect-lemmas.ts";
 import { NameSupply } from "../../../transforms/text/name-supply.ts";
 import type { ProofModule } from "../integers/proof-module.ts";
 
-/** Prints a closed expression on one line, for the spec's own module. Null if that lacks a name or a module for it. */
+/** Prints a closed expression on one line, for the spec's own module. Returns null if the expression needs a name or a
+ *  module that the spec lacks. */
 export type SpecPrinter = (e: Expr) => string | null;
 
 export function specPrinter(model: Model, { program }: Problem): SpecPrinter {

@@ -30,7 +30,8 @@ import { type LemmaOptions, learnedFrom } from "./learned.ts";
 import { hasQuorums, minerFor, sampledTypes, specPrinter } from "./lemma-module.ts";
 import { type SearchTypes, searchTypes } from "./search-types.ts";
 
-/** A richer language excludes more counterexamples, and more of its clauses hold in the sample by accident. */
+/** The lemma languages, tried in turn. A richer one excludes more counterexamples, but more of its clauses hold in the
+ *  sample by accident. */
 const stages = [
   { isBasic: true, maxLiterals: 3 },
   { isBasic: false, maxLiterals: 3 },
@@ -42,8 +43,8 @@ const maxWidenings = 4;
 const statedCost = 1;
 
 /** Proves the problem by quantified lemmas, which it mines from sampled states and selects by counterexamples to
- *  induction among small values. Null if it finds no proof; `onLearned` gets the inductive lemmas meanwhile. Nothing of
- *  the search is trusted: `proved` requires that `recheck` validates the text. */
+ *  induction among small values. Returns null if it finds no proof; `onLearned` gets the inductive lemmas along the
+ *  way. The search is not trusted: `proved` requires that `recheck` validates the certificate. */
 export async function proveByLemmas(
   model: Model,
   posed: Problem,
@@ -93,7 +94,8 @@ class LemmaProof {
     return null;
   }
 
-  /** One search with fixed types. Returns a proof, the turn that ended it, or null if no search can succeed. */
+  /** Runs one search with fixed types. Returns a proof, the turn that ended the search, or null if no search can
+   *  succeed. */
   async #attempt({ isBasic, maxLiterals }: (typeof stages)[number]): Promise<ProofResult | Turn | null> {
     const module = this.#module;
     const { problem, glossary } = module;
@@ -125,7 +127,7 @@ class LemmaProof {
     }
   }
 
-  /** Takes turns until one ends the search. Between them the sample grows, and inductive lemmas are reported. */
+  /** Runs turns until one ends the search. Between them the sample grows, and inductive lemmas are reported. */
   async #turns(search: Strengthening, miner: LemmaMiner, types: SearchTypes): Promise<Turn> {
     const type = junction("and", types.proved);
     for (;;) {
@@ -139,7 +141,7 @@ class LemmaProof {
     }
   }
 
-  /** Returns the states of one more portion of the sample; null if it is complete. */
+  /** Extends the sample by one portion, and returns the new states; null if it cannot grow. */
   async #grow(): Promise<readonly Row[] | null> {
     const { portion, states: maxStates } = tuning.lemmas.sample;
     const { states, isExhausted } = this.#sample;
@@ -175,12 +177,14 @@ class LemmaProof {
 function concreteOf(problem: Problem, samples: readonly Row[]): Concrete {
   const probe = new Probe(problem, tuning.crossCheck.ticksAtOnce, Infinity);
   const { next } = problem;
-  const [ofStates, ofSteps] = (["state", "step"] as const).map((about) => checksOf(problem, "restriction", about));
+  const [stateConstraints, actionConstraints] = (["state", "step"] as const).map((about) =>
+    checksOf(problem, "restriction", about),
+  );
   const successors = (state: Row): readonly Row[] => {
-    if (next === null || !ofStates.every((check) => probe.truth(check, 1, state) === true)) return [];
+    if (next === null || !stateConstraints.every((check) => probe.truth(check, 1, state) === true)) return [];
     const found = probe.successors(next, state);
     const states = found !== undefined && "states" in found ? found.states : [];
-    return states.filter((after) => ofSteps.every((check) => probe.truth(check, 1, state, after) === true));
+    return states.filter((after) => actionConstraints.every((check) => probe.truth(check, 1, state, after) === true));
   };
   return { samples, successors, below: (limit) => probe.sampler.below(limit) };
 }

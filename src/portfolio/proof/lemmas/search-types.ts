@@ -15,7 +15,8 @@ export interface SearchTypes {
   readonly isFinite: boolean;
 }
 
-/** `slack`: how far a step may lead beyond the sampled integers and lengths; 1 under a CONSTRAINT. */
+/** Returns the types for a proof and for its search. `slack` is how far a step may exceed the sampled integers and
+ *  lengths: 1 under a CONSTRAINT. */
 export function searchTypes(
   types: readonly StateType[],
   states: readonly Row[],

@@ -20,7 +20,7 @@ import { proofModule } from "../integers/proof-module.ts";
 import { type Conjectures, type Failed, keptConjectures } from "./kept-conjectures.ts";
 import { minerFor, namesFor, sampledTypes, specPrinter } from "./lemma-module.ts";
 
-/** The linear templates ignore sorts, so they win only where no clause of two literals does as well. */
+/** The cost of a linear template. Those ignore sorts, so they win only if no clause of two literals does as well. */
 const linearCost = 2.6;
 const maxLiterals = 4;
 /** An atom about a variable that the counterexample does not read costs as much as two other atoms. */
@@ -64,7 +64,7 @@ export async function suggestLemmas(
   return lemmas.length === 0 ? undefined : { sampledStates: samples.length, lemmas };
 }
 
-/** Returns null if the budget is spent. */
+/** Mines lemmas against the counterexamples in turn. Returns null if the budget is spent. */
 async function mineLemmas(
   model: Model,
   problem: Problem,
@@ -92,16 +92,16 @@ async function mineLemmas(
   if (miner === undefined) return budget.spent() === null ? { found: [], stoppedAfter: left <= 0 ? 0 : null } : null;
   const probe = new Probe(problem);
   const found: Expr[] = [];
-  let served = 0;
+  let addressed = 0;
   let stoppedAfter: number | null = null;
   for (const [i, { obligation, state }] of failed.entries()) {
     await checkpoint(budget.signal);
     limited(() => {
-      if (served === limits.obligations || found.some((lemma) => !miner.holds(lemma, state))) return;
+      if (addressed === limits.obligations || found.some((lemma) => !miner.holds(lemma, state))) return;
       // no lemma makes a false conjunct inductive
       if (samples.some((sample) => miner.fails(obligation.conjunct.expr, sample))) return;
-      served++;
-      const isBad = badness(problem, candidate, obligation, miner, probe);
+      addressed++;
+      const isBad = counterexampleTest(problem, candidate, obligation, miner, probe);
       const bad = badVariants(state, samples, isBad, (limit) => probe.sampler.below(limit));
       const subjects: (readonly VariableId[])[] = [];
       let tried = 0;
@@ -115,7 +115,7 @@ async function mineLemmas(
         if (subjects.length === limits.count || ++tried === 2 * limits.count) break;
       }
     });
-    if (served === limits.obligations || left <= 0) stoppedAfter ??= i + 1;
+    if (addressed === limits.obligations || left <= 0) stoppedAfter ??= i + 1;
   }
   return budget.spent() === null ? { found, stoppedAfter } : null;
 }
@@ -167,8 +167,8 @@ function unreadPenalty({ sources }: Model, problem: Problem, obligation: Obligat
   return remember((e: Expr) => ([...mentionedVariables(program, e)].every(isRead) ? 0 : unreadCost), new WeakMap());
 }
 
-/** Returns a test whether a state is a counterexample to the obligation too, by any action. */
-function badness(
+/** Returns a test for whether a state is also a counterexample to the obligation, by any action. */
+function counterexampleTest(
   { next }: Problem,
   candidate: NamedExpr,
   { kind, conjunct }: Obligation,
