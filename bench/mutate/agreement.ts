@@ -11,7 +11,7 @@ export interface Agreement {
   readonly disagreements: readonly string[];
 }
 
-/** Runs the explicit search, the bounded search and the prover alone on a model, each for so many work seconds. The
+/** Runs the explicit search, the bounded search and the prover separately on a model, each for `workSeconds`. The
  *  cross-check is off, since it would turn a disagreement into an exception. */
 export async function compareEngines(model: Model, workSeconds: number): Promise<Agreement> {
   const answers: { readonly name: string; readonly verdict: Verdict }[] = [];

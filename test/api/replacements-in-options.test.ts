@@ -1,3 +1,4 @@
+// A replacement in the configuration also applies to definitions that only an option names.
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
 import { check, induct, prove } from "../../src/api/index.ts";

@@ -1,3 +1,4 @@
+// The corpus benchmark skips the models whose files a checkout lacks.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -41,7 +42,7 @@ test("rows whose files are missing are named, and the others are run", async () 
     join(directory, "talus.mjs"),
     'console.log(JSON.stringify({ verdict: "holds", depth: 4, property: null, reason: null, stats: {}, warnings: [] }));',
   );
-  const said = vi.spyOn(console, "error").mockImplementation(() => {});
+  const errorSpy = vi.spyOn(console, "error").mockImplementation(() => {});
   vi.spyOn(console, "log").mockImplementation(() => {});
   const code = await main(
     [
@@ -62,5 +63,5 @@ test("rows whose files are missing are named, and the others are run", async () 
     0,
     ["tlc Gone: excluded", "tlc GonePlusCal: excluded", "tlc Other: excluded", "tlc Here: right"],
   ]);
-  expect(said.mock.calls.flat().join("\n")).toMatch(/skipped +tlc Other: there is no file Gone\.cfg/);
+  expect(errorSpy.mock.calls.flat().join("\n")).toMatch(/skipped +tlc Other: there is no file Gone\.cfg/);
 });

@@ -1,3 +1,4 @@
+// Symmetry reduction on random specs that single out a model value.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { boundedVerdict, explicitVerdict } from "../soundness/search-verdicts.ts";

@@ -1,3 +1,4 @@
+// Houdini on random specs and predicates, against enumeration.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";

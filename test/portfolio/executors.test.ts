@@ -1,3 +1,4 @@
+// The counted work of strategies that run in workers.
 import { expect, test } from "vitest";
 import { invariant } from "../../src/base/invariant.ts";
 import { copyOf } from "../../src/frontend/model/index.ts";

@@ -38,7 +38,7 @@ test.each<{ readonly what: string; readonly states: readonly Attempt[]; readonly
     first: "bounded",
   },
   {
-    what: "nobody can tell yet",
+    what: "there is no forecast yet",
     states: [search("bounded", [0.1]), search("explore", [0.1, 0.2])],
     first: "bounded",
   },

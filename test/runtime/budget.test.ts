@@ -1,3 +1,4 @@
+// Budgets and their children.
 import { expect, test } from "vitest";
 import { Budget, LimitReached, spendSeconds } from "../../src/runtime/index.ts";
 

@@ -1,3 +1,4 @@
+// The memory budget, and the framing of messages between processes.
 import { mkdtempSync, closeSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

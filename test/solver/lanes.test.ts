@@ -16,17 +16,17 @@ async function runQueries(
   const lanes = new Lanes(await make(false), { size, secondsAlone: 0, more: () => make(true) });
   const [a, b] = [table.fresh(), table.fresh()];
   lanes.assert(table.or(a, b));
-  const questions = Array.from({ length: 12 }, (_, i): readonly Term[] =>
+  const queries = Array.from({ length: 12 }, (_, i): readonly Term[] =>
     i % 3 === 0 ? [a] : [a, pigeonhole(table, holes + (i % 2))],
   );
   const answers = new Map<readonly Term[], string>();
   const solvers = new Set<unknown>();
-  await lanes.each(questions, async (question, solver, limits) => {
+  await lanes.each(queries, async (query, solver, limits) => {
     solvers.add(solver);
-    answers.set(question, (await solver.check(question, limits)).kind);
+    answers.set(query, (await solver.check(query, limits)).kind);
   });
   lanes.dispose();
-  return [questions.map((question) => answers.get(question) ?? "none"), solvers.size];
+  return [queries.map((query) => answers.get(query) ?? "none"), solvers.size];
 }
 
 test.each(["auto", "z3"] as const)("%s gives the same answers in pools of one, two and four solvers", async (name) => {
@@ -58,10 +58,10 @@ test("an error in a query ends the whole pool", async () => {
   const make = (): ReturnType<typeof createSolver> => createSolver("sat", table, { isApart: true });
   const lanes = new Lanes(await make(), { size: 3, secondsAlone: 0, more: make });
   const asked: number[] = [];
-  const failing = lanes.each([...Array(100).keys()], async (question, solver, limits) => {
-    asked.push(question);
+  const failing = lanes.each([...Array(100).keys()], async (query, solver, limits) => {
+    asked.push(query);
     await solver.check([table.fresh()], limits);
-    if (question === 4) throw new Error("no");
+    if (query === 4) throw new Error("no");
   });
   await expect(failing).rejects.toThrow("no");
   expect(asked.length).toBeLessThan(50);

@@ -28,8 +28,8 @@ async function follows(claim: string, known = "k \\in Nat /\\ k = 3"): Promise<b
   );
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
   const [hypothesis, goal] = checksOf(problem, "required", "state");
-  const questions = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), solver.refutes);
-  return questions.follows(hypothesis.expr, goal);
+  const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), solver.refutes);
+  return queries.follows(hypothesis.expr, goal);
 }
 
 // <<5, 7>>[k] is a possible element of Items, but has no value for k = 3
@@ -71,11 +71,11 @@ test("an unchanged integer needs no solver", async () => {
   );
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
   const [type, claim] = checksOf(problem, "required", "state");
-  const questions = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), () =>
+  const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), () =>
     Promise.resolve(false),
   );
   const framed = { ...claim, primed: true, frame: problem.program.variables.map(({ id }) => id) };
-  expect(await questions.holdsAfter(type.expr, problem.next ?? expect.unreachable(), [framed])).toBe(true);
+  expect(await queries.holdsAfter(type.expr, problem.next ?? expect.unreachable(), [framed])).toBe(true);
 });
 
 test("the name of an element contains no variable and no parenthesis", () => {

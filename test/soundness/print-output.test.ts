@@ -1,3 +1,4 @@
+// The output of Print and PrintT in each command.
 import { expect, test } from "vitest";
 import { check } from "../../src/api/check.ts";
 import { dfs } from "../../src/api/dfs.ts";

@@ -172,7 +172,7 @@ const noAnswer = { ...immediateSuccess, verdict: unknown, depth: -1 };
 
 test.each<readonly [string, Partial<Engines>, string]>([
   [
-    "nobody has an answer",
+    "no engine has an answer",
     {
       check: async () => noAnswer,
       explore: async (...args) => ({

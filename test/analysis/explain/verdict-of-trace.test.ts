@@ -1,3 +1,4 @@
+// The verdict that a given trace shows.
 import { expect, test } from "vitest";
 import { explainCounterexample, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
 import type { Trace } from "../../../src/core/trace/index.ts";

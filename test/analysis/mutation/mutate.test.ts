@@ -232,7 +232,7 @@ describe("stuttering steps and ENABLED", () => {
     expect(verdict).toMatchObject({ kind: "violated", property: "NotStuck" });
   });
 
-  test("a kill through ENABLED is no bug of the original, nor a kill of another mutant", async () => {
+  test("a kill through ENABLED is neither a bug of the original nor a kill of another mutant", async () => {
     const body = "Next == x <= 2 /\\ x' = (x + 1) % 4\nNotStuck == x = 3 \\/ ENABLED Next";
     expect(await results(modelOf(body, `${plain} INVARIANT NotStuck`))).toEqual({
       "drop the guard: x <= 2": "survived",

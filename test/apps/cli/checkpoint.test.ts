@@ -1,3 +1,4 @@
+// Checkpoints on the command line.
 import { expect, test } from "vitest";
 import { readOptions } from "../../../src/apps/cli/read-options.ts";
 import { module, talus } from "./talus.ts";

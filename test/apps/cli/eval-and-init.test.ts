@@ -1,3 +1,4 @@
+// `talus eval` and `talus init` on the command line.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

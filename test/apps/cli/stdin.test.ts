@@ -1,3 +1,4 @@
+// `talus trace` with a log on standard input.
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { module, talus } from "./talus.ts";

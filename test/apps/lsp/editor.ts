@@ -101,7 +101,7 @@ export class Editor {
 
   /** Waits until `isRight` accepts the latest diagnostics of a file, and returns them as `line:column-column code
    *  message`. */
-  async findings(name: string, isRight: (lines: readonly string[]) => boolean): Promise<readonly string[]> {
+  async diagnosticsOf(name: string, isRight: (lines: readonly string[]) => boolean): Promise<readonly string[]> {
     for (;;) {
       const last = this.#published.findLast(({ uri }) => uri === this.uri(name));
       const lines = last?.diagnostics.map(

@@ -32,17 +32,17 @@ const config = "INIT Init\nNEXT Next\nCONSTANT Most = 5\nINVARIANT Fine Small\n"
 test("diagnostics follow edits, and are published for the file that has the fault", async () => {
   const editor = await Editor.start({ "Count.tla": count, "Count.cfg": config });
   await editor.open("Count.tla", count);
-  expect(await editor.findings("Count.tla", () => true)).toEqual([]);
+  expect(await editor.diagnosticsOf("Count.tla", () => true)).toEqual([]);
   await editor.change("Count.tla", count.replace("n < 3", "m < 3"));
-  expect(await editor.findings("Count.tla", (lines) => lines.length > 0)).toEqual([
+  expect(await editor.diagnosticsOf("Count.tla", (lines) => lines.length > 0)).toEqual([
     expect.stringMatching(/^8:10-11 E220 unknown name 'm'/),
   ]);
   await editor.change("Count.tla", count.replace("Small", "Tiny"));
-  expect(await editor.findings("Count.cfg", (lines) => lines.length > 0)).toEqual([
+  expect(await editor.diagnosticsOf("Count.cfg", (lines) => lines.length > 0)).toEqual([
     expect.stringMatching(/^4:16-21 E320 the invariant 'Small' is not defined/),
   ]);
   await editor.change("Count.tla", count);
-  expect(await editor.findings("Count.cfg", (lines) => lines.length === 0)).toEqual([]);
+  expect(await editor.diagnosticsOf("Count.cfg", (lines) => lines.length === 0)).toEqual([]);
 });
 
 test("go to definition works across modules", async () => {
@@ -69,8 +69,8 @@ test("a code lens checks an invariant and remembers the verdict until the text c
     "10 prove",
     "10 induct",
   ]);
-  const told: unknown[] = [];
-  editor.connection.onNotification("talus/verdict", (params) => void told.push(params));
+  const notifications: unknown[] = [];
+  editor.connection.onNotification("talus/verdict", (params) => void notifications.push(params));
   const uri = editor.uri("Count.tla");
   const answer = await editor.connection.sendRequest(ExecuteCommandRequest.type, {
     command: "talus.run",
@@ -83,7 +83,9 @@ test("a code lens checks an invariant and remembers the verdict until the text c
     text: expect.stringContaining("State 1"),
     page: expect.stringContaining("</html>"),
   });
-  expect(told).toEqual([{ uri, name: "Small", verdict: "violated", headline, brief: "violated after 3 steps" }]);
+  expect(notifications).toEqual([
+    { uri, name: "Small", verdict: "violated", headline, brief: "violated after 3 steps" },
+  ]);
   expect(await lenses()).toContain("8 violated after 3 steps · check again");
   await editor.change("Count.tla", count.replace("n < 3", "n < 9"));
   expect(await lenses()).toContain("8 check");
@@ -116,27 +118,27 @@ test("other requests get well-formed responses", async () => {
   );
   await editor.open("Count.tla", count);
   const wrong = count.replace("n <= Most", "n <= Mots");
-  const ask = (method: string, params: object): Promise<unknown> => editor.connection.sendRequest(method, params);
+  const send = (method: string, params: object): Promise<unknown> => editor.connection.sendRequest(method, params);
   const small = editor.at("Count.tla", "Small");
   const { textDocument } = small;
-  expect(await ask("textDocument/hover", small)).toMatchObject({
+  expect(await send("textDocument/hover", small)).toMatchObject({
     contents: { kind: "markdown", value: "```tlaplus\nSmall == n < 3\n```\n\na state function" },
   });
-  expect(await ask("textDocument/references", { ...small, context: { includeDeclaration: false } })).toEqual([
+  expect(await send("textDocument/references", { ...small, context: { includeDeclaration: false } })).toEqual([
     { uri: editor.uri("Count.cfg"), range: { start: { line: 3, character: 15 }, end: { line: 3, character: 20 } } },
   ]);
-  const changes = await ask("textDocument/rename", { ...small, newName: "Few" });
+  const changes = await send("textDocument/rename", { ...small, newName: "Few" });
   expect(Object.keys((changes as WorkspaceEdit).changes ?? {})).toEqual([
     editor.uri("Count.tla"),
     editor.uri("Count.cfg"),
   ]);
-  await expect(ask("textDocument/rename", { ...small, newName: "Next" })).rejects.toThrow("would cause an error");
-  expect(await ask("workspace/symbol", { query: "sml" })).toMatchObject([{ name: "Small", containerName: "Count" }]);
-  expect(await ask("textDocument/documentSymbol", { textDocument })).toMatchObject([{ name: "Count", kind: 2 }]);
+  await expect(send("textDocument/rename", { ...small, newName: "Next" })).rejects.toThrow("would cause an error");
+  expect(await send("workspace/symbol", { query: "sml" })).toMatchObject([{ name: "Small", containerName: "Count" }]);
+  expect(await send("textDocument/documentSymbol", { textDocument })).toMatchObject([{ name: "Count", kind: 2 }]);
   await editor.change("Count.tla", wrong);
   const { position } = editor.at("Count.tla", "Mots");
   const fixes = { textDocument, range: { start: position, end: position }, context: { diagnostics: [] } };
-  expect(await ask("textDocument/codeAction", fixes)).toMatchObject([{ title: "Write Most", kind: "quickfix" }]);
+  expect(await send("textDocument/codeAction", fixes)).toMatchObject([{ title: "Write Most", kind: "quickfix" }]);
 });
 
 test("a client gets only the forms that it supports", async () => {
@@ -211,7 +213,7 @@ test.each([
 ])("the untitled buffer %s has diagnostics, and %s runs on it", async (uri, command, name, verdict) => {
   const editor = await Editor.start({});
   await editor.open(uri, count.replace("n < 3", "m < 3"));
-  expect(await editor.findings(uri, () => true)).toEqual([expect.stringMatching(/^8:10-11 E220 /)]);
+  expect(await editor.diagnosticsOf(uri, () => true)).toEqual([expect.stringMatching(/^8:10-11 E220 /)]);
   await editor.change(uri, `${count}---- CONFIG Count ----\n${config}====\n`);
   const request = { command: "talus.run", arguments: [{ command, uri, name }] };
   expect(await editor.connection.sendRequest(ExecuteCommandRequest.type, request)).toMatchObject({ verdict });

@@ -61,7 +61,7 @@ Inductive == TypeOK
 ====`;
 
 test.runIf(hasBrowser)("only proofs about unbounded integers need Z3 and a page that can run it", async () => {
-  const said = async (isolated: boolean, text: string | null): Promise<string> => {
+  const proveInPage = async (isolated: boolean, text: string | null): Promise<string> => {
     const { page } = await open(await serve(folder, isolated), own);
     await page.selectOption("select", { label: "Peterson" });
     if (text !== null) {
@@ -74,9 +74,9 @@ test.runIf(hasBrowser)("only proofs about unbounded integers need Z3 and a page 
     return page.innerText(".result strong");
   };
   const proved = "No error in any reachable state (proved without a bound).";
-  expect(await said(false, null)).toBe(proved);
-  expect(await said(true, withCounter)).toBe(proved);
-  expect(await said(false, withCounter)).toContain("but its certificate was not validated");
+  expect(await proveInPage(false, null)).toBe(proved);
+  expect(await proveInPage(true, withCounter)).toBe(proved);
+  expect(await proveInPage(false, withCounter)).toContain("but its certificate was not validated");
 });
 
 test.runIf(hasBrowser).each(["check", "explain"])("%s finds a deep error without COOP and COEP", async (command) => {

@@ -1,3 +1,4 @@
+// How the trace page infers processes and messages.
 import { expect, test } from "vitest";
 import { whatIf } from "../../../src/api/what-if.ts";
 import { endsOf, messagesOf } from "../../../src/apps/web/trace/messages-of.ts";

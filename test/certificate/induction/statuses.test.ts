@@ -1,3 +1,4 @@
+// An obligation is reported as proved only if it holds.
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { induct } from "../../../src/api/induct.ts";

@@ -1,3 +1,4 @@
+// Drafted configurations work on their specs, also behind an INSTANCE.
 import { expect, test } from "vitest";
 import { configure, explore } from "../../../src/index.ts";
 import { modelOf, type Project, run } from "./project.ts";

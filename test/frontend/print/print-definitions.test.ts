@@ -1,3 +1,4 @@
+// Definitions survive printing and parsing, also behind an INSTANCE.
 import { expect, test } from "vitest";
 import { definitionFaults, modelOf } from "./round-trip.ts";
 

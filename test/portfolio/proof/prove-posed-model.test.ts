@@ -1,3 +1,4 @@
+// A certificate is about the model as it was posed: with its overrides, and before any later edit of the spec.
 import { describe, expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import type { ModelRequest } from "../../../src/frontend/model/index.ts";

@@ -1,3 +1,4 @@
+// The liveness-to-safety reduction on random specs.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";

@@ -1,3 +1,4 @@
+// The parts of an integer proof: detecting wide integers, mining candidates, and reading Spacer's solutions.
 import { call, literal } from "../../../../src/core/ir/build.ts";
 import { expect, test } from "vitest";
 import { sampleOf } from "../../../../src/certificate/cross-check/index.ts";
