@@ -2,7 +2,7 @@ import { indexOfKey } from "../../../core/value/apply.ts";
 import { Hashed } from "../../../core/value/nodes.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { EvaluationError, type ReadObserver } from "../../../eval/explicit/index.ts";
+import { Failure, type ReadObserver } from "../../../eval/explicit/index.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { Layout, Mapping, Part } from "./layout.ts";
 
@@ -122,7 +122,7 @@ function mayPass(test: (element: Value) => boolean, element: Value): boolean {
   try {
     return test(element);
   } catch (error) {
-    if (error instanceof EvaluationError) return true;
+    if (error instanceof Failure) return true;
     throw error;
   }
 }

@@ -53,6 +53,18 @@ test.each([
   expect([sizes()[0] > 0, sizes().at(-1)]).toEqual([true, 0]);
 });
 
+test("a test that fails only for an absent element is learned", async () => {
+  const lines = [
+    "VARIABLES s, n",
+    "Init == s = {} /\\ n = 0",
+    "Next == /\\ n < 40 /\\ n' = n + 1",
+    "        /\\ s' = (IF n % 2 = 0 THEN s \\ {3} ELSE {1, 3})",
+    "        /\\ n % 2 = 1 => ~\\E m \\in s : m = 3 /\\ m.a = 1",
+  ];
+  const { seen, learned } = await expectSameSearch(specOf(lines));
+  expect([seen.counts.distinct, learned > 30]).toEqual([41, true]);
+});
+
 /** Each client asks, is answered and acknowledges, through one set that keeps all messages; 4^N states. */
 const clients = [
   "CONSTANT Client VARIABLE msgs",
