@@ -2,7 +2,7 @@ import { indexOfKey } from "../../../core/value/apply.ts";
 import { Hashed } from "../../../core/value/nodes.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { Failure, type ReadObserver } from "../../../eval/explicit/index.ts";
+import { attempt, type ReadObserver } from "../../../eval/explicit/index.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { Layout, Mapping, Part } from "./layout.ts";
 
@@ -119,12 +119,10 @@ export class SlotReads implements ReadObserver {
 
 /** An element for which the test fails matters too: the evaluation fails if it is in the set. */
 function mayPass(test: (element: Value) => boolean, element: Value): boolean {
-  try {
-    return test(element);
-  } catch (error) {
-    if (error instanceof Failure) return true;
-    throw error;
-  }
+  return attempt(
+    () => test(element),
+    () => true,
+  );
 }
 
 /** Returns -1 for a key outside the domain, and for one that is lazy or may have a lazy part. */

@@ -15,7 +15,7 @@ export interface ReadObserver {
   readDomain(variable: number, isPrimed: boolean, path: readonly Outcome[]): void;
   /** A read of whether `element`, which may be lazy, is in the variable. */
   readMember(variable: number, isPrimed: boolean, element: Outcome): void;
-  /** A read of which elements that pass `test` are in the variable. It takes any value, and may throw `Failure`. */
+  /** A read of which elements that pass `test` are in the variable. It takes any value; call it through `attempt`. */
   readWhere(variable: number, isPrimed: boolean, test: (element: Value) => boolean): void;
   /** A read of the elements that are added to the variable's current value, or removed from it. */
   readChanged(variable: number, elements: Outcome): void;

@@ -65,6 +65,23 @@ test("a test that fails only for an absent element is learned", async () => {
   expect([seen.counts.distinct, learned > 30]).toEqual([41, true]);
 });
 
+test.each(["\\E m \\in s : m \\in T", "s \\subseteq T"])(
+  "a failure of %s on an absent element hides no later error",
+  async (formula) => {
+    const lines = [
+      "VARIABLES s, n",
+      `Test(T) == (1 \\in T) = (${formula}) \\/ TRUE`,
+      "Init == s = {} /\\ n = 0",
+      "Next == /\\ n < 40 /\\ n' = n + 1",
+      "        /\\ s' = (IF n % 2 = 0 THEN s \\ {3} ELSE {1, 3})",
+      "        /\\ n % 2 = 1 => /\\ Test({k \\in Nat : (IF 1 \\div (3 - k) >= 0 THEN <<n, n>> ELSE [j \\in {k} |-> n])[k] = 1})",
+      "                        /\\ DOMAIN [j \\in 1..2 |-> 1 \\div (n - 31)] # {}",
+    ];
+    const { seen, learned } = await expectSameSearch(specOf(lines));
+    expect([seen.verdict.kind, learned > 20]).toEqual(["evaluation-error", true]);
+  },
+);
+
 /** Each client asks, is answered and acknowledges, through one set that keeps all messages; 4^N states. */
 const clients = [
   "CONSTANT Client VARIABLE msgs",
