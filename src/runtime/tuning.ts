@@ -187,6 +187,8 @@ export const tuning = {
     missTicks: 200,
     /** Members that a lazy set remembers, a power of two: the values of a variable in a stretch of the queue. */
     members: 512,
+    /** The most values, at any depth, in a set that is cached by its locals. The cache holds thousands of sets. */
+    maxCachedSize: 128,
   },
 
   learning: {

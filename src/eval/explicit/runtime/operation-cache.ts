@@ -1,6 +1,8 @@
+import { isFunction, rangeList } from "../../../core/value/apply.ts";
 import { hashValue, knownHash } from "../../../core/value/hash.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
+import { tuning } from "../../../runtime/index.ts";
 import type { Outcome } from "./lazy.ts";
 
 /** An operation on two values (and a place), whose results are kept; negative numbers are operators of specs. */
@@ -79,9 +81,22 @@ export function keep<T extends Value>(slot: number, tag: number, left: Value, ri
   return remembered(slot, tag, left, right, result);
 }
 
-/** Like `keep`, unless the result may have a lazy part, whose hashing could fail. */
+/** Like `keep`, unless the result may have a lazy part, whose hashing could fail, or is large. */
 export function keepListed<T extends Value>(slot: number, tag: number, left: Value, right: Value, result: T): T {
-  return anyUnlisted ? result : keep(slot, tag, left, right, result);
+  if (slot < 0 || anyUnlisted || roomAfter(result, tuning.memo.maxCachedSize) < 0) return result;
+  return keep(slot, tag, left, right, result);
+}
+
+/** Subtracts the number of values in `value`, at any depth, from `room`. Stops counting once that is negative. */
+function roomAfter(value: Value, room: number): number {
+  const parts = isFunction(value)
+    ? rangeList(value)
+    : typeof value === "object" && value.kind === "set"
+      ? value.elements
+      : [];
+  let left = room - 1;
+  for (let i = 0; i < parts.length && left >= 0; i++) left = roomAfter(parts[i], left);
+  return left;
 }
 
 /** Keeps what an operator of a spec has returned. A set that is not listed is listed when it is gone through again. */
