@@ -8,6 +8,7 @@ import { annotatedTypes } from "../frontend/model/annotated-types.ts";
 import { withoutTypes } from "../core/trace/typed-itf.ts";
 import { fromItf, type Trace } from "../core/trace/index.ts";
 import { stringsAndKeys } from "../core/trace/strings-and-keys.ts";
+import { confirmReplay } from "../portfolio/commands/confirm-generated.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
@@ -26,7 +27,8 @@ export async function replay(given: Model, options: ReplayOptions): Promise<Repl
   const run = begin(options);
   const { model, saved, diagnostics } = await openTrace(given, options.trace, options);
   if (saved === null) return refused("replay", model, diagnostics, run);
-  return replayed("replay", model, replayTrace(saved.problem, saved.trace), saved, diagnostics, run);
+  const found = confirmReplay(replayTrace(saved.problem, saved.trace), saved.strict ?? null);
+  return replayed("replay", model, found, saved, diagnostics, run);
 }
 
 /** A saved trace with the problem that it is replayed against. */

@@ -86,3 +86,14 @@ test("a saved trace does not end in a deadlock for lack of strings", async () =>
   const answer = await explain(modelOf("Str", definitions, steps, ["a"]), { trace: "saved.itf.json" });
   expect(answer).toMatchObject({ verdict: { detail: expect.stringContaining("a deadlock, unless Gen") } });
 });
+
+test.each([
+  ["ENABLED Next", { kind: "undecided", violations: [] }],
+  ["y = 1", { kind: "accepted", violations: [{ property: "Inv" }] }],
+])("replay reports no violation for lack of strings: %s", async (inv, expected) => {
+  const definitions = [r`Init == x = "a" /\ y = 0`, r`Next == x' = Gen(1) /\ Len(x') > 5 /\ y' = y`, `Inv == ${inv}`];
+  const answer = await replay(modelOf("Str", definitions, `${steps} INVARIANT Inv`, ["a"]), {
+    trace: "saved.itf.json",
+  });
+  expect(answer).toMatchObject({ replay: expected });
+});
