@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { median } from "../median.ts";
 import { type DeepModel, prepareModel, readModels } from "./models.ts";
 import { runTool } from "./run-tool.ts";
 
@@ -101,11 +102,6 @@ function cellOf(hits: readonly Outcome[], all: readonly Outcome[]): string {
     ...(generated.length > 0 ? [`${Math.round(median(generated)).toLocaleString("en")} successors`] : []),
     `${median(hits.map((hit) => hit.steps))} steps`,
   ].join(", ");
-}
-
-function median(numbers: readonly number[]): number {
-  const sorted = numbers.toSorted((a, b) => a - b);
-  return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2;
 }
 
 async function remembered(model: DeepModel, part: string, seed: number, settings: Settings): Promise<Outcome> {

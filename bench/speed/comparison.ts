@@ -1,4 +1,5 @@
 import type { Run } from "../case.ts";
+import { median } from "../median.ts";
 
 /** A run of another program, or what is recorded of one. */
 export type OtherRun = Partial<Run> & Pick<Run, "exit" | "cpuSeconds">;
@@ -15,11 +16,6 @@ type Figure = "seconds" | "cpuSeconds" | "megabytes";
 
 /** The exit codes are those of a success, a deadlock and a violation. */
 export const hasVerdict = ({ exit }: OtherRun): boolean => [0, 11, 12, 13].includes(exit ?? -1);
-
-function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2;
-}
 
 /** Combines the rounds of one program: the median of each figure, and a run without an answer if the exit codes vary. */
 export function medianRun(runs: readonly Run[]): Run {
