@@ -2,7 +2,7 @@ import { invariant } from "../base/invariant.ts";
 import { FALSE, TRUE, nodeKind, not, type Term, type TermTable } from "./term/term-table.ts";
 import { conjuncts } from "./flatten.ts";
 
-/** What a clause is for. A definition belongs to the gate of its first literal. A lemma follows from the assertions. */
+/** A clause's role. A definition is a Tseitin clause of its first literal's gate; a lemma follows from the assertions. */
 export const role = { assertion: 0, definition: 1, lemma: 2 } as const;
 export type Role = (typeof role)[keyof typeof role];
 
