@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { replaceAt } from "../../../src/eval/explicit/runtime/functions.ts";
-import { keepListed, newOperator, recalled, slotOf } from "../../../src/eval/explicit/runtime/operation-cache.ts";
+import { isSmall } from "../../../src/eval/explicit/runtime/operation-cache.ts";
 import { difference, intersect, makeSetOf, makeTupleOf, union } from "../../../src/eval/explicit/runtime/sets.ts";
 import { hashValue } from "../../../src/core/value/hash.ts";
 import { makeFunction, makeSet, makeTuple, modelValue } from "../../../src/core/value/construct.ts";
@@ -126,16 +126,10 @@ test.each([
   expect((await explore(model, { depth: 4, workers: 1 })).stats.distinct).toBe(5);
 });
 
-test("a large set is not cached by its locals, however deep its values are", () => {
+test("a set is too large for the cache by the number of its parts at any depth", () => {
   const numbers = (length: number): Value[] => Array.from({ length }, (_, i) => i);
-  const isCached = (set: SetValue): boolean => {
-    const tag = newOperator();
-    const slot = slotOf(tag, 1, 0);
-    keepListed(slot, tag, 1, 0, set);
-    return recalled(slot, tag, 1, 0) === set;
-  };
   const elements = [numbers(20), numbers(1000), [makeTuple(numbers(1000))], [makeSet(numbers(1000))]];
-  expect(elements.map((list) => isCached(makeSet(list)))).toEqual([true, false, false, false]);
+  expect(elements.map((list) => isSmall(makeSet(list)))).toEqual([true, false, false, false]);
 });
 
 const size = (set: number): number => set.toString(2).replaceAll("0", "").length;

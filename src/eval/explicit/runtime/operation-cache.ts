@@ -83,9 +83,12 @@ export function keep<T extends Value>(slot: number, tag: number, left: Value, ri
 
 /** Like `keep`, unless the result may have a lazy part, whose hashing could fail, or is large. */
 export function keepListed<T extends Value>(slot: number, tag: number, left: Value, right: Value, result: T): T {
-  if (slot < 0 || anyUnlisted || roomAfter(result, tuning.memo.maxCachedSize) < 0) return result;
+  if (slot < 0 || anyUnlisted || !isSmall(result)) return result;
   return keep(slot, tag, left, right, result);
 }
+
+/** Whether the cache may keep `value` alive: it has few enough parts, counted at every depth. */
+export const isSmall = (value: Value): boolean => roomAfter(value, tuning.memo.maxCachedSize) >= 0;
 
 /** Subtracts the number of values in `value`, at any depth, from `room`. Stops counting once that is negative. */
 function roomAfter(value: Value, room: number): number {
