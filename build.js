@@ -16,31 +16,38 @@ const definesRequire =
   "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);";
 
 /** Writes main.js, index.js (the library), browser.js, a file for each worker thread, and what they share into `outdir`,
- *  which has to be somewhere in the project. `compact`: without layout, but with all names, which reports of bugs show. */
-export async function bundle(outdir, compact = false) {
+ *  which has to be somewhere in the project. The code has no layout, so that it loads faster, but keeps all names, which
+ *  bug reports and profiles show. */
+export async function bundle(outdir) {
+  const watchdog = "src/runtime/watchdog-worker.ts";
   const workers = readdirSync(`${root}src`, { recursive: true })
-    .map((path) => String(path).replaceAll("\\", "/"))
-    .filter((path) => path.endsWith("-worker.ts"));
-  const { metafile } = await build({
+    .map((path) => `src/${String(path).replaceAll("\\", "/")}`)
+    .filter((path) => path.endsWith("-worker.ts") && path !== watchdog);
+  const forNode = {
     absWorkingDir: root,
-    entryPoints: ["src/apps/cli/main.ts", "src/index.ts", ...workers.map((path) => `src/${path}`)],
     entryNames: "[name]",
     outdir,
     bundle: true,
-    splitting: true,
     format: "esm",
     platform: "node",
     target: "node20",
     sourcemap: true,
-    minifyWhitespace: compact,
-    minifySyntax: compact,
+    minifyWhitespace: true,
+    minifySyntax: true,
+    logLevel: "warning",
+  };
+  // Every check waits for the watchdog to start its worker, so the watchdog shares no chunks.
+  await build({ ...forNode, entryPoints: [watchdog] });
+  const { metafile } = await build({
+    ...forNode,
+    entryPoints: ["src/apps/cli/main.ts", "src/index.ts", ...workers],
+    splitting: true,
     metafile: true,
     define: { TALUS_BUILD: JSON.stringify(buildId()) },
     external: ["z3-solver", "@modelcontextprotocol/server", "bullmq", "ioredis"],
     loader: { ".tla": "text" },
     plugins: [withoutYargsShim],
     banner: { js: definesRequire },
-    logLevel: "warning",
   });
   for (const file of Object.keys(metafile.outputs)) if (file.endsWith(".js")) dropIdleImports(resolve(root, file));
   const engine = await build({
@@ -242,9 +249,7 @@ else if (script === fileURLToPath(import.meta.url)) {
   const target = `${root}dist`;
   const fresh = `${root}dist.${process.pid}`;
   try {
-    // npm packs a git URL without `prepack`: it runs `npm install` in a clone, with this variable set.
-    const isFromGit = process.env._PACOTE_NO_PREPARE_ !== undefined;
-    await bundle(fresh, isFromGit || ["pack", "publish"].includes(process.env.npm_command));
+    await bundle(fresh);
     if (existsSync(target)) renameSync(target, `${fresh}.old`);
     renameSync(fresh, target);
   } finally {

@@ -53,7 +53,7 @@ async function stageClient(folder) {
 /** The command, and of Z3 the files that it loads. */
 async function stageServer(folder) {
   const dist = join(folder, "dist");
-  await bundle(dist, true);
+  await bundle(dist);
   for (const name of readdirSync(dist)) if (/\.map$|^index\.js$/.test(name)) rmSync(join(dist, name));
   cpSync(join(root, "bin/talus.js"), join(folder, "bin/talus.js"));
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }\n');
