@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { replaceAt } from "../../../src/eval/explicit/runtime/functions.ts";
-import { isSmall } from "../../../src/eval/explicit/runtime/operation-cache.ts";
+import { isSmall, newOperator, recalled, slotOf } from "../../../src/eval/explicit/runtime/operation-cache.ts";
 import { difference, intersect, makeSetOf, makeTupleOf, union } from "../../../src/eval/explicit/runtime/sets.ts";
 import { hashValue } from "../../../src/core/value/hash.ts";
 import { makeFunction, makeSet, makeTuple, modelValue } from "../../../src/core/value/construct.ts";
