@@ -18,7 +18,10 @@ const heroStyle = `
 export default {
   title: "Talus",
   description: "A model checker for TLA+",
-  head: [["style", {}, heroStyle]],
+  head: [
+    ["style", {}, heroStyle],
+    ["link", { rel: "icon", href: "data:," }], // keeps browsers from requesting a missing favicon.ico
+  ],
   markdown: {
     anchor: { slugify: slug }, // the same anchors as on GitHub, so that a link works in both places
     config: literalInlineCode,
