@@ -1,4 +1,4 @@
-import { addLiterals } from "./add-clause.ts";
+import { addLiterals } from "./add-literals.ts";
 import type { State } from "./state.ts";
 
 /** Brings an eliminated variable back with its clauses, and the variables that were eliminated after it and stand in

@@ -1,6 +1,7 @@
 import { spend, ticks } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
-import { addClause, addLiterals } from "./add-clause.ts";
+import { addClause } from "./add-clause.ts";
+import { addLiterals } from "./add-literals.ts";
 import { startAssumptions } from "./assume.ts";
 import { backtrack } from "./backtrack.ts";
 import { fromDimacs, toDimacs } from "./literal.ts";
