@@ -8,6 +8,9 @@ export interface SourceFile {
   readonly text: string;
 }
 
+/** The output of `npm run bench`, `npm run site` and `npm run vscode`. */
+const generated = /^(bench\/results|docs\/\.vitepress\/(dist|cache)|editors\/vscode\/out)\//;
+
 /** These files, and those below these folders, whose names end in one of `endings`, sorted by path. Throws if one
  *  is missing: a rule about a folder that has moved would hold of nothing. */
 export function sourceFiles(places: readonly string[], endings: readonly string[]): readonly SourceFile[] {
@@ -19,7 +22,7 @@ export function sourceFiles(places: readonly string[], endings: readonly string[
         ),
   );
   return paths
-    .filter((path) => endings.some((ending) => path.endsWith(ending)) && !path.startsWith("bench/results/"))
+    .filter((path) => endings.some((ending) => path.endsWith(ending)) && !generated.test(path))
     .sort()
     .map((path) => ({ path, text: readFileSync(`${root}${path}`, "utf8") }));
 }
