@@ -4,9 +4,10 @@ import { checksOf } from "../core/ir/checks-of.ts";
 import type { Check, Expr } from "../core/ir/ir.ts";
 import type { Value } from "../core/value/value.ts";
 import { asksForBehaviour } from "./facts.ts";
-import type { ActionCount, Counts } from "./counters.ts";
+import type { Counts } from "./counters.ts";
 import type { Claim } from "./finding.ts";
 import type { SearchTools } from "./search-tools.ts";
+import { countsOf, emptyTally, type Tally } from "./tally.ts";
 
 export type State = readonly Value[];
 
@@ -51,7 +52,7 @@ export interface KnownSteps {
 /** Like `Visitor`, for the successor of the current known step. */
 export interface KnownVisitor {
   enterKnown(): boolean;
-  keepKnown(): void;
+  keepKnown(label: number): void;
   leaveOutKnown(): void;
 }
 
@@ -73,6 +74,8 @@ class ErrorFound {
  * not kept, the invariants are checked. Action properties are checked on every step.
  */
 export class Expander {
+  /** A search may replace it between two states, to count some of them separately. */
+  tally: Tally;
   readonly #tools: SearchTools;
   readonly #visitor: Visitor;
   readonly #thread: number;
@@ -83,14 +86,6 @@ export class Expander {
   readonly #isUnconstrained: boolean;
   readonly #needsBehaviour: boolean;
   readonly #possible: readonly Check[];
-  readonly #timesTrue: (number | null)[];
-  readonly #taken: number[] = [];
-  readonly #found: number[] = [];
-  readonly #degrees: number[] = [];
-  #generated = 0;
-  #distinct = 0;
-  #cut = false;
-  #violations = 0;
   #level = 0;
   #state: State = [];
   /** The state being checked; recorded only if the spec reads the behaviour so far. */
@@ -106,31 +101,18 @@ export class Expander {
     this.#judge = new Judge(problem, evaluator);
     this.#invariants = checksOf(problem, "required", "state").map((check) => check.expr);
     this.#possible = checksOf(problem, "possible");
-    this.#timesTrue = this.#possible.map(() => null);
+    this.tally = emptyTally(this.#possible.length);
     this.#isUnconstrained = checksOf(problem, "restriction").length === 0 && this.#possible.length === 0;
     this.#needsBehaviour = asksForBehaviour(problem);
   }
 
   get generated(): number {
-    return this.#generated;
+    return this.tally.generated;
   }
 
   get counts(): Counts {
-    const actions: ActionCount[] = this.#tools.evaluator.labels.map((label, i) => ({
-      name: label.name,
-      span: label.defined,
-      taken: this.#taken[i] ?? 0,
-      found: this.#found[i] ?? 0,
-    }));
-    return {
-      generated: this.#generated,
-      distinct: this.#distinct,
-      cut: this.#cut,
-      violations: this.#violations,
-      degrees: Array.from(this.#degrees, (n) => n ?? 0),
-      actions,
-      possible: [...this.#timesTrue],
-    };
+    const actions = this.#tools.evaluator.labels.map(({ name, defined }) => ({ name, span: defined }));
+    return countsOf(this.tally, actions);
   }
 
   /** Generates the initial states. Returns the first error in one of them or in Init, or null. */
@@ -148,8 +130,8 @@ export class Expander {
     if (next === null) return null;
     this.#state = state;
     const { between } = evaluator;
-    const before = this.#generated;
-    const distinct = this.#distinct;
+    const before = this.tally.generated;
+    const distinct = this.tally.distinct;
     const wrong = this.#search(level, () => evaluator.visitSuccessors(next, state, this.#dropping(this.#successor)));
     return this.#finishExpansion(wrong, before, distinct, evaluator.between - between);
   }
@@ -158,8 +140,8 @@ export class Expander {
    *  errors are the same. */
   expandKnown(steps: KnownSteps, visitor: KnownVisitor, level: number): Claim | null {
     spend(ticks.knownStep);
-    const before = this.#generated;
-    const distinct = this.#distinct;
+    const before = this.tally.generated;
+    const distinct = this.tally.distinct;
     const wrong = this.#search(level, () => {
       for (let label = steps.next(); label >= 0; label = steps.next()) this.#knownStep(steps, visitor, label);
     });
@@ -176,7 +158,7 @@ export class Expander {
     spend(ticks.knownStep);
     this.#countStep(label);
     facts.level = this.#level + 1;
-    this.#cut ||= !isKept;
+    this.tally.cut ||= !isKept;
     if (!isKept) visitor.leaveOutKnown();
     let isNew: boolean;
     try {
@@ -187,18 +169,18 @@ export class Expander {
     if (isNew) this.#countNew(label);
     if ((isNew || !isKept) && !steps.satisfiesInvariants()) this.#checkInvariants(steps.successor());
     facts.level = this.#level;
-    if (isNew) visitor.keepKnown();
+    if (isNew) visitor.keepKnown(label);
   }
 
   /** Finishes the expansion of a state: updates the statistics and detects a deadlock. The counts are from before the
    *  expansion. */
   #finishExpansion(wrong: Claim | null, generated: number, distinct: number, between: number): Claim | null {
     const { problem } = this.#tools;
-    const isDead = this.#generated === generated;
+    const isDead = this.tally.generated === generated;
     this.#countBetween(between);
     if (wrong !== null) return wrong;
-    const degree = this.#distinct - distinct;
-    this.#degrees[degree] = (this.#degrees[degree] ?? 0) + 1;
+    const degree = this.tally.distinct - distinct;
+    this.tally.degrees[degree] = (this.tally.degrees[degree] ?? 0) + 1;
     return problem.checkDeadlock && isDead ? { kind: "deadlock" } : null;
   }
 
@@ -214,7 +196,7 @@ export class Expander {
       if (thrown instanceof ErrorFound) return thrown.claim;
       if (!(thrown instanceof EvaluationError)) throw thrown;
       // TLC counts an incompletely assigned state as generated
-      if (thrown.diagnostic.code === "E520") this.#generated++;
+      if (thrown.diagnostic.code === "E520") this.tally.generated++;
       return { kind: "evaluation-error", check: null };
     }
   }
@@ -267,7 +249,7 @@ export class Expander {
   };
 
   #leaveOut(state: State): void {
-    this.#cut = true;
+    this.tally.cut = true;
     this.#visitor.leaveOut?.(state);
   }
 
@@ -287,7 +269,7 @@ export class Expander {
   }
 
   #countPossible(about: "state" | "step", state: State, next: State | null): void {
-    const counts = this.#timesTrue;
+    const counts = this.tally.possible;
     for (let i = 0; i < counts.length; i++) {
       const check = this.#possible[i];
       if (check.about === about)
@@ -302,15 +284,15 @@ export class Expander {
   }
 
   #countStep(label: number): void {
-    this.#generated++;
-    if ((this.#generated & 1023) === 0) this.#poll();
-    this.#taken[label] = (this.#taken[label] ?? 0) + 1;
+    this.tally.generated++;
+    if ((this.tally.generated & 1023) === 0) this.#poll();
+    this.tally.taken[label] = (this.tally.taken[label] ?? 0) + 1;
     this.#tools.facts.shared.countGenerated(this.#thread);
   }
 
   /** TLC counts the states between two actions of a composition as generated too. */
   #countBetween(count: number): void {
-    this.#generated += count;
+    this.tally.generated += count;
     for (let i = 0; i < count; i++) this.#tools.facts.shared.countGenerated(this.#thread);
   }
 
@@ -325,8 +307,8 @@ export class Expander {
   }
 
   #countNew(label: number): void {
-    this.#distinct++;
-    this.#found[label] = (this.#found[label] ?? 0) + 1;
+    this.tally.distinct++;
+    this.tally.found[label] = (this.tally.found[label] ?? 0) + 1;
   }
 
   #checkInvariants(state: State): void {
@@ -356,7 +338,7 @@ export class Expander {
     if (!(thrown instanceof ErrorFound) || thrown.claim.kind !== "violated") throw thrown;
     if (this.#visitor.onViolation === undefined) throw thrown;
     this.#visitor.onViolation(thrown.claim.check, state);
-    this.#violations++;
+    this.tally.violations++;
   }
 
   /** Ends the search with the first check that is not true. */

@@ -5,20 +5,22 @@ import { reaches } from "../core/ir/reaches.ts";
 import { searchedExpressions } from "./aspect.ts";
 
 /** Whether the result of an explicit search or a simulation may depend on the order of the states or on the number of
- *  threads. Such a search gets one thread, whatever was requested. A VIEW keeps the first of several states; each thread
- *  has its own registers, statistics and random values, and orders new model values as it creates them; and only the
- *  first thread writes files. An operator with an effect counts unless it is allowed here. */
+ *  threads. Such a search gets one thread, whatever was requested. Each thread has its own registers, statistics and
+ *  random values, and orders new model values as it creates them; only the first thread writes files; and under a VIEW,
+ *  NOTE(speculation) would print too many lines. An operator with an effect counts unless it is allowed here. */
 export function needsOneThread(problem: Problem): boolean {
   const { program, view, fairness, liveness, postcondition } = problem;
   const perState = [...searchedExpressions(problem), ...fairness, ...liveness.map(({ expr }) => expr)];
   const evaluatedOnce = [...program.assumptions, ...(postcondition === null ? [] : [postcondition])];
   return (
-    view !== null ||
+    (view !== null && searchedExpressions(problem).some((e) => prints(program, e))) ||
     perState.some((e) => writesRegister(program, e) || observesSearch(program, e) || mayCreateModelValue(program, e)) ||
     // every thread evaluates the assumptions, so a register that only they write is a constant
     evaluatedOnce.some(({ expr }) => observesSearch(program, expr))
   );
 }
+
+const prints = reaches((e) => e.kind === "builtin" && (e.operator === "Print" || e.operator === "PrintT"));
 
 const writesRegister = reaches((e) => e.kind === "builtin" && e.operator === "TLCSet");
 

@@ -1,7 +1,20 @@
 import { sharedBuffer } from "./shared-buffer.ts";
 
 /** Words of the shared control memory. */
-const word = { claimed: 0, stop: 1, wanted: 2, roundOver: 3, parked: 4, epoch: 5, active: 6, learningPays: 7 } as const;
+const word = {
+  claimed: 0,
+  stop: 1,
+  wanted: 2,
+  roundOver: 3,
+  parked: 4,
+  epoch: 5,
+  active: 6,
+  learningPays: 7,
+  abandoned: 8,
+} as const;
+
+/** Greater than the index of any batch. */
+const noBatch = 2 ** 30;
 
 /** The counts of one thread. They are far enough from those of the next not to share a cache line. */
 const tally = { generated: 0, distinct: 1, expanded: 2 } as const;
@@ -26,7 +39,7 @@ export class SharedSearch {
 
   constructor(
     threads: number,
-    memory: SharedMemory = { control: sharedBuffer(32), tallies: sharedBuffer(8 * stride * threads) },
+    memory: SharedMemory = { control: sharedBuffer(36), tallies: sharedBuffer(8 * stride * threads) },
   ) {
     this.memory = memory;
     this.threads = threads;
@@ -58,8 +71,9 @@ export class SharedSearch {
     return this.#total(tally.expanded);
   }
 
-  /** Starts from the counts of a checkpoint. */
+  /** Sets the totals, such as those of a checkpoint. No other thread may be counting. */
   restore(generated: number, distinct: number, expanded: number): void {
+    this.#tallies.fill(0);
     this.#tallies.set([generated, distinct, expanded]);
   }
 
@@ -68,10 +82,27 @@ export class SharedSearch {
     return Atomics.add(this.#control, word.claimed, count);
   }
 
+  /** Lets each thread finish its batch, and take no other in this round. */
+  endClaims(): void {
+    Atomics.store(this.#control, word.claimed, noBatch);
+  }
+
+  /** The first batch of the round that a thread has abandoned; see NOTE(speculation). Greater than all if there is none. */
+  get firstAbandoned(): number {
+    return Atomics.load(this.#control, word.abandoned);
+  }
+
+  abandon(batch: number): void {
+    this.endClaims();
+    for (let first = this.firstAbandoned; batch < first; first = this.firstAbandoned)
+      Atomics.compareExchange(this.#control, word.abandoned, first, batch);
+  }
+
   /** Begins a round of a level with this many helpers. */
   beginLevel(helpers: number): void {
     Atomics.store(this.#control, word.roundOver, Number(this.stopped));
     Atomics.store(this.#control, word.claimed, 0);
+    Atomics.store(this.#control, word.abandoned, noBatch);
     Atomics.store(this.#control, word.active, helpers);
   }
 

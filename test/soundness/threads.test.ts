@@ -14,7 +14,10 @@ test.each([
   ["CONSTRAINT P", 'TLCGet("level") < 3', false],
   ["INVARIANT P", "TLCGet(1) < 2", false],
   ["POSTCONDITION P", "TLCGet(1) < 2", false],
-  ["VIEW P", "x", true],
+  ["VIEW P", "x", false],
+  ["VIEW Same INVARIANT P", 'Assert(x < 2, "large")', false],
+  ["VIEW Same INVARIANT P", "PrintT(x)", true],
+  ["VIEW P", "Print(x, x)", true],
   ["INVARIANT P", "TLCSet(1, x)", true],
   ["INVARIANT P", "I!Note(x)", true],
   ["INVARIANT P CONSTANT Quiet <- Noted", "Quiet(x)", true],
@@ -31,7 +34,13 @@ test.each([
   ["POSTCONDITION P", 'TLCGet("config").worker = 1', true],
 ])("%s with P == %s needs one thread: %s", (section, body, expected) => {
   const notes = "---- MODULE Notes ----\nLOCAL INSTANCE TLC\nLOCAL Set(v) == TLCSet(1, v)\nNote(v) == Set(v)\n====";
-  const operators = ["I == INSTANCE Notes", "Quiet(v) == TRUE", "Noted(v) == TLCSet(1, v)", `P == ${body}`];
+  const operators = [
+    "I == INSTANCE Notes",
+    "Same == x",
+    "Quiet(v) == TRUE",
+    "Noted(v) == TLCSet(1, v)",
+    `P == ${body}`,
+  ];
   const model = modelOfLines([...counter, ...operators], `INIT Init NEXT Next ${section}`, { "Notes.tla": notes });
   const { problem } = pose(model, { checks: ["POSTCONDITION"] });
   expect(problem && needsOneThread(problem)).toBe(expected);

@@ -101,7 +101,8 @@ export class BreadthFirstSearch {
     const { shared } = this.#tools.facts;
     const { predecessors, set, spilledStates } = this.#store;
     const resumedStates = this.#saved?.counts.distinct ?? 0;
-    const queued = helpers.started ? shared.distinct : Math.max(resumedStates, predecessors.size + explorer.waiting);
+    const mayHelpersQueue = helpers.started && this.#tools.problem.view === null;
+    const queued = mayHelpersQueue ? shared.distinct : Math.max(resumedStates, predecessors.size + explorer.waiting);
     const diskBytes = this.#settings.disk?.peakBytes ?? 0;
     return {
       generated,
@@ -119,8 +120,9 @@ export class BreadthFirstSearch {
   }
 
   get #counts(): Counts {
-    const { explorer, helpers } = this.#threads;
-    return addCounts([...(this.#saved === null ? [] : [this.#saved.counts]), explorer.counts, ...helpers.counts]);
+    const { explorer, helpers, ordered } = this.#threads;
+    const saved = this.#saved === null ? [] : [this.#saved.counts];
+    return addCounts([...saved, explorer.counts, ...helpers.counts, ...(ordered?.counts ?? [])]);
   }
 
   get #diameter(): number {
@@ -128,7 +130,8 @@ export class BreadthFirstSearch {
   }
 
   get #bytes(): number {
-    return this.#store.bytes + this.#threads.explorer.bytes + this.#threads.helpers.bytes + this.graph.bytes;
+    const { explorer, helpers, ordered } = this.#threads;
+    return this.#store.bytes + explorer.bytes + helpers.bytes + (ordered?.bytes ?? 0) + this.graph.bytes;
   }
 
   async #search(observe: () => Promise<Verdict | null>): Promise<Verdict | null> {

@@ -46,6 +46,10 @@ export class ByteWriter {
   /** Bytes, after their length. */
   block(bytes: Uint8Array): void {
     this.count(bytes.length);
+    this.append(bytes);
+  }
+
+  append(bytes: Uint8Array): void {
     while (this.at + bytes.length > this.bytes.length) this.#grow();
     this.bytes.set(bytes, this.at);
     this.at += bytes.length;

@@ -15,6 +15,7 @@ import { writeLink } from "./predecessors.ts";
 import { IntList } from "../../base/int-list.ts";
 import { rebuild } from "../../search/rebuild-trace.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
+import { type ExpandedBatch, Speculation, type SpeculativeRound } from "./speculation/speculation.ts";
 import { BatchReader, BatchWriter, type QueuedBatch } from "./state-batches.ts";
 import type { StateCodec } from "./state-codec.ts";
 import { type Edges, maxGraphIndex } from "./state-graph.ts";
@@ -56,12 +57,14 @@ export class Explorer implements Visitor, KnownVisitor {
   readonly #learner: Learner | null;
   /** The steps of the state that is expanded, if they are learned. */
   #learned: StepCursor | null = null;
+  /** Null unless the round follows NOTE(speculation). */
+  #speculation: Speculation | null = null;
   /** The position of the state that is expanded. */
   #parent = -1;
   /** Steps to the states that are found. */
   #steps = 0;
   #found = 0;
-  /** The number in the graph and the fingerprint of the last new state. */
+  /** The number in the graph of the last new state, and the last fingerprint. */
   readonly #last = new Int32Array(3);
   #known: { readonly state: number; readonly way: readonly State[] } = { state: -1, way: [] };
 
@@ -69,7 +72,11 @@ export class Explorer implements Visitor, KnownVisitor {
     const { tools, look, thread } = parts;
     this.#parts = parts;
     this.onViolation = parts.maxViolations === undefined ? undefined : this.#collector(parts.maxViolations);
-    this.#expander = new Expander(tools, this, look, thread);
+    const poll = (): void => {
+      this.#speculation?.poll(this.outputBytes); // first, so that `look` never sees enough candidates to queue them
+      look();
+    };
+    this.#expander = new Expander(tools, this, poll, thread);
     this.#batches = new BatchWriter(parts.codec, parts.eagerThreads);
     const { learning, codec } = parts;
     this.#learner =
@@ -120,8 +127,28 @@ export class Explorer implements Visitor, KnownVisitor {
     }
   }
 
-  /** Begins with a batch; `next` then takes its states one by one. */
-  open(batch: QueuedBatch): void {
+  /** Expands the following batches by NOTE(speculation): `next` then finds no errors, and queues no states. */
+  beginSpeculation(round: SpeculativeRound): void {
+    this.#speculation = new Speculation(round, this.#parts.set, this.#parts.tools.facts.shared, this.#expander);
+  }
+
+  /** Returns the batches that were finished since `beginSpeculation`, and discards an unfinished one. */
+  endSpeculation(): readonly ExpandedBatch[] {
+    if (this.#speculation === null) return [];
+    const { expanded } = this.#speculation;
+    this.#speculation = null;
+    this.#discardBatch();
+    return expanded;
+  }
+
+  #discardBatch(): void {
+    this.#reader.left = 0;
+    this.takeStates();
+  }
+
+  /** Begins with the batch at `index` of the round; `next` then takes its states one by one. */
+  open(batch: QueuedBatch, index: number): void {
+    this.#speculation?.begin(index);
     this.#parent = batch.first - 1;
     this.#reader.open(batch);
     this.#edges.length = 0;
@@ -139,6 +166,23 @@ export class Explorer implements Visitor, KnownVisitor {
 
   /** Expands the next state of the batch, which is of the given level. */
   next(level: number): Finding | null {
+    if (this.#speculation === null) return this.#expandNext(level);
+    this.#speculate(this.#speculation, level);
+    return null;
+  }
+
+  #speculate(speculation: Speculation, level: number): void {
+    const isClean = speculation.attempt(() => {
+      speculation.poll(this.outputBytes);
+      return this.#expandNext(level) === null;
+    });
+    if (!isClean) {
+      this.#learned?.undo();
+      this.#discardBatch();
+    } else if (this.left === 0) speculation.finish(this.outputBytes, this.takeStates());
+  }
+
+  #expandNext(level: number): Finding | null {
     const { tools, thread } = this.#parts;
     const reader = this.#reader;
     const edges = this.#edges;
@@ -179,10 +223,10 @@ export class Explorer implements Visitor, KnownVisitor {
     return this.#parts.tools.identity.isPlain ? this.#insert(steps.words) : this.enter(steps.successor());
   }
 
-  keepKnown(): void {
+  keepKnown(label: number): void {
     const steps = this.#learned;
     invariant(steps !== null, "known steps are learned");
-    steps.codec.write(this.#batches.open(this.#last[0]), this.#parts.set.isNumbered); // a graph keeps all states
+    steps.codec.write(this.#batches.open(this.#numberOf(label)), this.#parts.set.isNumbered); // a graph keeps all states
     this.#batches.close();
     writeLink(this.#links, this.#last[1], this.#last[2], this.#parent);
     this.#parts.onState?.(steps.successor(), this.#steps);
@@ -195,6 +239,9 @@ export class Explorer implements Visitor, KnownVisitor {
   #insert(words: Int32Array): boolean {
     const { set, thread, tools } = this.#parts;
     const { facts } = tools;
+    this.#last[1] = words[0];
+    this.#last[2] = words[1];
+    if (this.#speculation !== null) return this.#speculation.isCandidate(words[0], words[1]);
     const fresh = set.isNumbered ? this.#found * facts.shared.threads + thread : 0;
     if (fresh > maxGraphIndex) throw new LimitReached("memory");
     const number = set.insert(words[0], words[1], fresh);
@@ -205,13 +252,16 @@ export class Explorer implements Visitor, KnownVisitor {
     facts.diameter = Math.max(facts.diameter, facts.level);
     this.#found++;
     this.#last[0] = fresh;
-    this.#last[1] = words[0];
-    this.#last[2] = words[1];
     return true;
   }
 
-  keep(state: State): void {
-    this.#batches.add(this.#last[0], state);
+  /** The number that is stored with a new state; see `Batch`. */
+  #numberOf(label: number): number {
+    return this.#speculation === null ? this.#last[0] : label;
+  }
+
+  keep(state: State, label: number): void {
+    this.#batches.add(this.#numberOf(label), state);
     writeLink(this.#links, this.#last[1], this.#last[2], this.#parent);
     this.#parts.onState?.(state, this.#steps);
   }
@@ -236,7 +286,7 @@ export class Explorer implements Visitor, KnownVisitor {
   #collector(max: number): Visitor["onViolation"] {
     const isReported = violationFilter(max);
     return (check, state) => {
-      if (!isReported(check)) return;
+      if (this.#speculation !== null || !isReported(check)) return;
       const hash = this.#parts.tools.identity.hashOfState(state);
       this.violations.push({ parent: this.#parent, claim: { kind: "violated", check }, hash });
     };

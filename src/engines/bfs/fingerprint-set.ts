@@ -75,7 +75,7 @@ export class FingerprintSet {
           if (this.isNumbered) slots[mask + 1 + (i >> 1)] = number; // others look after they have seen the second word
           Atomics.store(slots, i + 1, high);
           if (Atomics.add(slots, slots.length - 1, 1) + 1 >= this.#capacity) this.isFull = true;
-          return this.#isSpilled(low, high) ? -1 : number;
+          return this.isSpilled(low, high) ? -1 : number;
         }
       }
       if (seen !== low) continue;
@@ -83,6 +83,22 @@ export class FingerprintSet {
       const other = this.isNumbered || slots[i + 1] === 0 ? secondWord(slots, i) : slots[i + 1];
       if (other === high) return this.isNumbered ? slots[mask + 1 + (i >> 1)] : -1;
     }
+  }
+
+  /** Whether the table has a fingerprint. Precondition: no thread inserts meanwhile. */
+  isInTable(first: number, second: number): boolean {
+    const low = first === 0 ? 1 : first;
+    const high = second === 0 ? 1 : second;
+    const slots = this.#shardOf(high);
+    const mask = this.#mask;
+    for (let i = (low << 1) & mask; slots[i] !== 0; i = (i + 2) & mask)
+      if (slots[i] === low && slots[i + 1] === high) return true;
+    return false;
+  }
+
+  /** Whether the file has a fingerprint. */
+  isSpilled(first: number, second: number): boolean {
+    return this.#file !== null && this.#file.has(first >>> 0 || 1, second >>> 0 || 1);
   }
 
   /** Doubles the table; false where the machine has no more memory. */
@@ -128,10 +144,6 @@ export class FingerprintSet {
 
   close(): void {
     this.#file?.close();
-  }
-
-  #isSpilled(low: number, high: number): boolean {
-    return this.#file !== null && this.#file.has(low >>> 0, high >>> 0);
   }
 
   #shardOf(high: number): Int32Array {

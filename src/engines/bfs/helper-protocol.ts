@@ -4,6 +4,7 @@ import type { Counts } from "../../search/counters.ts";
 import type { Finding } from "../../search/finding.ts";
 import type { SharedMemory } from "../../search/shared-search.ts";
 import type { SetMemory } from "./fingerprint-set.ts";
+import type { ExpandedBatch, SpeculativeRound } from "./speculation/speculation.ts";
 import type { NewStates } from "./state-store.ts";
 import type { Violation } from "./violations.ts";
 import type { QueuedBatch } from "./state-batches.ts";
@@ -42,6 +43,7 @@ export type HelperRequest =
       readonly steps: number;
       readonly batches: readonly QueuedBatch[];
       readonly news: readonly ThreadNews[];
+      readonly speculation: SpeculativeRound | null;
     }
   /** The set of fingerprints has moved. */
   | { readonly kind: "set"; readonly memory: SetMemory };
@@ -60,6 +62,8 @@ export type HelperReply =
       readonly states: NewStates;
       /** States that it has claimed and not expanded. */
       readonly rest: readonly QueuedBatch[];
+      /** The result of a speculative round, which has no `states` and no `rest`. */
+      readonly expanded: readonly ExpandedBatch[];
       readonly violations: readonly Violation[];
       readonly dataFiles: ReadonlyMap<string, string>;
       readonly limit: "memory" | { readonly disk: string } | null;

@@ -82,13 +82,16 @@ class Helper {
       case "level": {
         for (const { thread, pages } of request.news) this.#codec.learn(thread, pages);
         const edges: [number, Edges][] = [];
+        if (request.speculation !== null) this.#explorer.beginSpeculation(request.speculation);
         const finding = this.#expandLevel(request, edges);
+        const expanded = this.#explorer.endSpeculation();
         this.#shared.leaveLevel();
         const states = this.#explorer.takeStates();
         const { counts, bytes } = this.#explorer;
         this.#reply({
           kind: "level",
           states,
+          expanded,
           rest: this.#explorer.takeRest(),
           violations: this.#explorer.violations.splice(0),
           dataFiles: this.#dataFiles,
@@ -116,7 +119,7 @@ class Helper {
     const explorer = this.#explorer;
     try {
       for (let i = this.#claim(batches.length); i < batches.length; i = this.#claim(batches.length)) {
-        explorer.open(batches[i]);
+        explorer.open(batches[i], i);
         while (explorer.left > 0) {
           if (shared.roomWanted) this.#waitForRoom();
           if (explorer.outputBytes >= this.#maxOutputBytes) shared.endRound();

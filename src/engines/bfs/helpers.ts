@@ -4,6 +4,7 @@ import type { Counts } from "../../search/counters.ts";
 import { sharedBuffer } from "../../search/shared-buffer.ts";
 import type { SetMemory } from "./fingerprint-set.ts";
 import type { HelperReply, HelperRequest, HelperStart, ThreadNews } from "./helper-protocol.ts";
+import type { SpeculativeRound } from "./speculation/speculation.ts";
 import type { QueuedBatch } from "./state-batches.ts";
 import type { LogPages } from "./value-log.ts";
 
@@ -122,14 +123,18 @@ export class Helpers {
   }
 
   /** Gives a round to the helpers that are ready; the promise is kept when all of them are done. */
-  expand(steps: number, round: readonly QueuedBatch[]): Promise<readonly Extract<HelperReply, { kind: "level" }>[]> {
+  expand(
+    steps: number,
+    round: readonly QueuedBatch[],
+    speculation: SpeculativeRound | null,
+  ): Promise<readonly Extract<HelperReply, { kind: "level" }>[]> {
     const batches = this.#share(round);
     const busy = this.#helpers.filter((h) => h.ready);
     const done = busy.map(
       (helper) =>
         new Promise<Extract<HelperReply, { kind: "level" }>>((resolve) => {
           helper.level = resolve;
-          this.#send(helper, { kind: "level", steps, batches, news: this.#newsFor(helper) });
+          this.#send(helper, { kind: "level", steps, batches, news: this.#newsFor(helper), speculation });
         }),
     );
     return new Promise((resolve, reject) => {

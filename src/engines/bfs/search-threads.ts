@@ -1,3 +1,4 @@
+import { invariant } from "../../base/invariant.ts";
 import { LimitReached, muteWork, tuning, workwatch } from "../../runtime/index.ts";
 import { nextTurn } from "../../runtime/next-turn.ts";
 import { isExitRequested } from "../../search/exit-request.ts";
@@ -8,6 +9,8 @@ import { DiskFailure } from "./disk/disk.ts";
 import { Explorer } from "./explorer.ts";
 import { FlatRate } from "./flat-rate.ts";
 import { Helpers } from "./helpers.ts";
+import { OrderedCommit } from "./speculation/ordered-commit.ts";
+import type { SpeculativeRound } from "./speculation/speculation.ts";
 import { type QueuedBatch, smallBatch } from "./state-batches.ts";
 import type { Edges } from "./state-graph.ts";
 import type { StateStore } from "./state-store.ts";
@@ -33,6 +36,8 @@ export interface SearchHooks {
 export class SearchThreads {
   readonly explorer: Explorer;
   readonly helpers: Helpers;
+  /** Null until a round is shared under a VIEW. */
+  ordered: OrderedCommit | null = null;
   /** The flat rate that replaces work counting once the helpers start. */
   rate: FlatRate | null = null;
   /** The limit that ended the last round between two states. A limit that leaves a state half expanded is thrown
@@ -68,10 +73,7 @@ export class SearchThreads {
       set: store.set,
       codec: store.codec,
       thread: 0,
-      room: () => {
-        while (!this.#tryToMakeRoom() && ++this.#failedResizes > tuning.bfs.maxOverfill);
-        if (this.#failure !== null) throw this.#failure;
-      },
+      room: () => this.#requireRoom(),
       look: () => this.#checkBudget(),
       pathTo: (position) => store.pathTo(position),
       maxViolations: settings.maxViolations,
@@ -127,27 +129,30 @@ export class SearchThreads {
   /** Expands states from the front of the queue, which are `steps` from an initial state; returns the errors that end
    *  the search. For a graph, appends the edges of each batch to `edges`. */
   async expandRound(steps: number, edges: Edges[]): Promise<readonly Finding[]> {
-    const [shared, store, helpers] = [this.#shared, this.#store, this.helpers];
+    const [shared, store, helpers, explorer] = [this.#shared, this.#store, this.helpers, this.explorer];
     const { eagerThreads = false } = this.#settings;
     const isLarge = eagerThreads || this.#isWorthSharing(store.current.size);
     helpers.learn(0, store.codec.news());
     if (isLarge) this.#beginSharing();
     if (eagerThreads) await helpers.whenReady();
     helpers.throwIfCrashed();
-    const batches = store.takeRound();
-    const isShared = isLarge && helpers.ready > 0;
-    this.#activeHelpers = isLarge ? helpers.ready : null;
+    const serialBatches = this.ordered?.takeSerialBatches() ?? 0;
+    const batches = store.takeRound(serialBatches || Infinity);
+    this.#activeHelpers = isLarge && serialBatches === 0 ? helpers.ready : null;
+    const isShared = (this.#activeHelpers ?? 0) > 0;
     shared.beginLevel(this.#activeHelpers ?? 0);
+    const speculation = isShared ? this.#beginSpeculation() : null;
     const fail = (error: unknown): readonly never[] => this.#fail(error);
-    const others = isShared ? helpers.expand(steps, batches).catch(fail) : [];
+    const others = isShared ? helpers.expand(steps, batches, speculation).catch(fail) : [];
     // this thread would finish a small level before any helper wakes up
     while (eagerThreads && isShared && shared.claim(0) === 0 && !shared.stopped) await nextTurn();
     const firstEdges = edges.length;
     const findings = [...(await this.#expandOwn(steps, batches, edges).catch(fail))];
     if (findings.length > 0) shared.stop();
+    const expanded = explorer.endSpeculation();
     const replies = await others;
     this.#collectOwnStates();
-    store.current.putBack([...this.explorer.takeRest(), ...batches.slice(shared.claim(0))]);
+    if (speculation === null) store.current.putBack([...explorer.takeRest(), ...batches.slice(shared.claim(0))]);
     for (const reply of replies) {
       store.add(reply.states);
       store.current.putBack(reply.rest);
@@ -158,9 +163,22 @@ export class SearchThreads {
       if (reply.limit !== null)
         fail(reply.limit === "memory" ? new LimitReached("memory") : new DiskFailure(reply.limit.disk));
     }
+    if (speculation !== null)
+      this.ordered?.commit(batches, [{ expanded, counts: explorer.counts }, ...replies], steps + 2);
     const hasErrorDespiteLimit = findings.length > 0 && this.#failure instanceof LimitReached;
     if (this.#failure !== null && !hasErrorDespiteLimit) throw this.#failure;
     return findings;
+  }
+
+  /** Under a VIEW, begins a shared round by NOTE(speculation); returns null otherwise. */
+  #beginSpeculation(): SpeculativeRound | null {
+    if (this.#tools.problem.view === null) return null;
+    const { wantsGraph, eagerThreads = false } = this.#settings;
+    invariant(!wantsGraph, "only one thread builds a graph under a VIEW");
+    this.ordered ??= new OrderedCommit(this.#tools, this.#store, () => this.#requireRoom(), eagerThreads);
+    const round = this.ordered.beginRound();
+    this.explorer.beginSpeculation(round);
+    return round;
   }
 
   async end(): Promise<void> {
@@ -183,7 +201,7 @@ export class SearchThreads {
   async #expandOwn(steps: number, batches: readonly QueuedBatch[], edges: Edges[]): Promise<readonly Finding[]> {
     const [shared, explorer, firstEdges] = [this.#shared, this.explorer, edges.length];
     for (let i = shared.claim(); i < batches.length; i = shared.claim()) {
-      explorer.open(batches[i]);
+      explorer.open(batches[i], i);
       while (explorer.left > 0) {
         if (shared.roomWanted) await this.#makeRoom();
         if (shared.isRoundOver || isExitRequested(this.#tools.evaluator)) return [];
@@ -301,6 +319,12 @@ export class SearchThreads {
    *  parks, and only an event reports that. */
   async #makeRoom(): Promise<void> {
     while (this.#shared.roomWanted && !this.#tryToMakeRoom()) await nextTurn();
+  }
+
+  /** Makes room after this thread has filled the fingerprint set. It blocks for the helpers only if the set is overfull. */
+  #requireRoom(): void {
+    while (!this.#tryToMakeRoom() && ++this.#failedResizes > tuning.bfs.maxOverfill);
+    if (this.#failure !== null) throw this.#failure;
   }
 
   /** Grows or spills the fingerprint set, or stops the search; false if a helper is still using the set. */

@@ -2,8 +2,8 @@ import type { Value } from "../../core/value/value.ts";
 import { ByteReader, ByteWriter } from "./byte-writer.ts";
 import type { StateCodec } from "./state-codec.ts";
 
-/** States of one level as bytes: for each its number in the graph, if there is one, the length of its values, then
- *  these. Not in shared memory, which V8 does not count and therefore frees too late. */
+/** States of one level as bytes: for each a number (that in the graph, if there is one, or the label of a candidate), the
+ *  length of its values, then these. Not in shared memory, which V8 does not count and therefore frees too late. */
 export interface Batch {
   readonly bytes: Uint8Array;
   readonly count: number;
@@ -93,6 +93,11 @@ export class BatchReader {
 
   get bytes(): Uint8Array {
     return this.#reader.bytes;
+  }
+
+  /** The encoded values of the state. */
+  get values(): Uint8Array {
+    return this.bytes.subarray(this.at, this.#reader.at);
   }
 
   open(batch: Batch): void {

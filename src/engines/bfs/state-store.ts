@@ -79,8 +79,10 @@ export class StateStore {
     [this.current, this.next] = [this.next, this.current];
   }
 
-  takeRound(): readonly QueuedBatch[] {
-    return this.current.take(this.#roundBytes, this.#disk);
+  takeRound(maxBatches: number): readonly QueuedBatch[] {
+    const batches = this.current.take(this.#roundBytes, this.#disk);
+    this.current.putBack(batches.slice(maxBatches));
+    return batches.slice(0, maxBatches);
   }
 
   pathTo(position: number): readonly number[] {

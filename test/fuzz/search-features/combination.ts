@@ -133,6 +133,11 @@ export const combinations: fc.Arbitrary<Combination> = fc.record(
   { noNullPrototype: true },
 );
 
+/** Combinations with a VIEW, several threads, and nothing that forces one. Most of the views are unsound. */
+export const sharedViews: fc.Arbitrary<Combination> = fc
+  .tuple(combinations, fc.constantFrom(...views), fc.constantFrom(2, 8))
+  .map(([c, view, workers]) => ({ ...c, view, workers, counted: [], exitPhase: null, postcondition: null }));
+
 /** Returns the module and its configuration. `total` is the reference's value of the count in the POSTCONDITION. */
 export function filesOf(c: Combination, total: number): Readonly<Record<"Spec.tla" | "Spec.cfg", string>> {
   const count = "TLCSet(1, TLCGet(1) + 1)";

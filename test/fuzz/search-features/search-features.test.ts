@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { runTlc } from "../../../src/analysis/tlc/run-tlc.ts";
+import type { Problem } from "../../../src/core/ir/ir.ts";
+import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
 import { printValue, type Value } from "../../../src/core/value/index.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
@@ -11,18 +13,28 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { localHelpers } from "../../engines/bfs/local-helpers.ts";
 import { plainOptions } from "../../engines/bfs/plain-options.ts";
 import { installed } from "../../installed.ts";
-import { type Combination, combinations, filesOf, type State } from "./combination.ts";
+import { type Combination, combinations, filesOf, type State, sharedViews } from "./combination.ts";
 import { type Expected, referenceSearch, traceFault } from "./reference-search.ts";
 import { isNightly } from "../../nightly.ts";
+
+type Files = ReturnType<typeof filesOf>;
 
 const jar = process.env.TLA2TOOLS_JAR;
 
 /** Returns the files of a combination, the result of the reference search, and the verdict after the POSTCONDITION. */
-function prepare(c: Combination): { files: ReturnType<typeof filesOf>; expected: Expected; verdict: string } {
+function prepare(c: Combination): { files: Files; expected: Expected; verdict: string } {
   const expected = referenceSearch(c);
   const isPostFalse = expected.states === null && c.postcondition?.holds === false;
   const files = filesOf(c, expected[c.postcondition?.of ?? "register"]);
   return { files, expected, verdict: isPostFalse ? "Post" : expected.verdict };
+}
+
+const textOf = (files: Files): string => `${Object.values(files).join("\n")}\n`;
+
+function problemOfFiles(files: Files): Problem {
+  const { problem } = pose(readModel({ spec: "Spec.tla" }, memoryHost(files)), { checks: ["POSTCONDITION"] });
+  if (problem === null) throw new Error(`this model has errors:\n${textOf(files)}`);
+  return problem;
 }
 
 function nameOf(verdict: Verdict): string {
@@ -42,10 +54,7 @@ test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree w
   let runs = 0;
   const agrees = async (c: Combination): Promise<void> => {
     const { files, expected, verdict } = prepare(c);
-    const text = `${Object.values(files).join("\n")}\n`;
-    const model = readModel({ spec: "Spec.tla" }, memoryHost(files));
-    const { problem } = pose(model, { checks: ["POSTCONDITION"] });
-    if (problem === null) throw new Error(`this model has errors:\n${text}`);
+    const [text, problem] = [textOf(files), problemOfFiles(files)];
     const options = { ...plainOptions, workers: c.workers, eagerThreads: true, startHelper: localHelpers(problem) };
     const report = await explore(problem, { ...options, learning: runs++ % 2 === 0 ? "off" : "eager" }, silentReporter);
     const found = report.verdict;
@@ -63,6 +72,32 @@ test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree w
   expect([...verdicts].sort()).toEqual(["Invariant", "Post", "Property", "deadlock", "exit", "holds"]);
   expect(shared).toBeGreaterThan(5);
 });
+
+test("under a VIEW, threads change no verdict, trace, count or coverage, also after violations", async () => {
+  let shared = 0;
+  const agrees = async (c: Combination, isLearned: boolean, maxViolations: number | undefined): Promise<void> => {
+    const { files } = prepare(c);
+    const problem = problemOfFiles(files);
+    const options = { ...plainOptions, maxViolations, learning: isLearned ? "eager" : "off" } as const;
+    const threads = { workers: c.workers, eagerThreads: true, startHelper: localHelpers(problem) };
+    const report = await explore(problem, { ...options, ...threads }, silentReporter);
+    expect(outcomeOf(report), textOf(files)).toEqual(outcomeOf(await explore(problem, options, silentReporter)));
+    if (report.details.search.isShared) shared++;
+  };
+  const maxViolations = fc.constantFrom(undefined, 2, 100);
+  const property = fc.asyncProperty(sharedViews, fc.boolean(), maxViolations, agrees);
+  await fc.assert(property, { numRuns: isNightly ? 5_000 : 80 });
+  expect(shared).toBeGreaterThan(30);
+});
+
+function outcomeOf({ verdict, others, warnings, details }: ExploreResult): unknown {
+  const { bytes: _, isShared: __, ...counts } = details.search;
+  const traces = [verdict, ...others].map((v) => [
+    nameOf(v),
+    "trace" in v && v.trace.states.map((s) => stateOf(s.values)),
+  ]);
+  return { traces, warnings, counts };
+}
 
 const tlcVerdicts: Readonly<Record<string, string>> = {
   holds: "holds",

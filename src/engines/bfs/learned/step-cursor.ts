@@ -43,6 +43,11 @@ export class StepCursor implements KnownSteps {
     return buffer[at];
   }
 
+  /** Reverts the writes of the current step. Call it before the next state if the iteration has ended early. */
+  undo(): void {
+    this.learned.vector.undo(this.learned.steps.buffer, this.#from, this.#to);
+  }
+
   source(): State {
     return this.learned.vector.source.state();
   }

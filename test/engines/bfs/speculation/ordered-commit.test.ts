@@ -1,0 +1,53 @@
+// Under a VIEW, real threads give the results of one. The VIEW is unsound on purpose: `hidden` records the path, and
+// decides the successors and the errors.
+import { expect, test } from "vitest";
+import { explore } from "../../../../src/portfolio/commands/explore.ts";
+import { modelOfLines, nodes } from "../../../soundness/model-of-lines.ts";
+import { resultOf, scratchFolder } from "../stored-search.ts";
+
+const r = String.raw;
+const model = (config: string) =>
+  modelOfLines(
+    [
+      "CONSTANT Node",
+      "VARIABLES x, owner, hidden",
+      r`Init == x = 0 /\ owner \in Node /\ hidden = 0`,
+      r`Move(k) == x' = (3 * x + k + hidden) % 9001 /\ hidden' = (7 * hidden + x + k) % 1009`,
+      r`Step == \E k \in 0..2 : Move(k) /\ UNCHANGED owner`,
+      r`Pass == \E n \in Node \ {owner} : hidden % 3 = 0 /\ owner' = n /\ Move(5)`,
+      r`Next == Step \/ Pass`,
+      "View == <<x, owner>>",
+      "Symmetry == Permutations(Node)",
+      "Rare == hidden # 500",
+      "Low == hidden < 900",
+      r`Even == hidden % 2 = 0`,
+      r`Smooth == [][hidden' # 1000 \/ x < 5000]_hidden`,
+      r`Defined == 1 \div (hidden - 77) < 2`,
+    ],
+    `CONSTANT ${nodes(2)} INIT Init NEXT Next VIEW View ${config}`,
+  );
+
+const threads = { workers: 3, eagerThreads: true };
+
+test.each([
+  ["SYMMETRY Symmetry CONSTRAINT Low _POSSIBLE Even", "holds", {}],
+  ["INVARIANT Rare PROPERTY Smooth", "violated", { continue: true }],
+  ["INVARIANT Defined", "evaluation-error", {}],
+])("the verdicts, traces, counts and coverage are those of one thread: %s", async (config, kind, options) => {
+  const shared = await explore(model(config), { ...options, ...threads });
+  expect([shared.verdict.kind, shared.details.search?.isShared]).toEqual([kind, true]);
+  expect(resultOf(shared)).toEqual(resultOf(await explore(model(config), { ...options, workers: 1 })));
+});
+
+test("threads spill, and resume from checkpoints within levels, with the results of one thread", async () => {
+  const options = { checkpointFolder: scratchFolder(), continue: true, memoryMegabytes: 0.4 };
+  const spec = model("INVARIANT Rare");
+  const stop = new AbortController();
+  await explore(spec, { ...options, workers: 1, depth: 6 });
+  let checkpoints = 0;
+  const onCheckpoint = (): void => void (++checkpoints === 3 && stop.abort());
+  await explore(spec, { ...options, ...threads, checkpointSeconds: 0, signal: stop.signal, onCheckpoint });
+  const resumed = await explore(spec, { ...options, ...threads, resume: true });
+  expect(resumed.stats.spilledFingerprints).toBeGreaterThan(0);
+  expect(resultOf(resumed)).toEqual(resultOf(await explore(spec, { continue: true, workers: 1 })));
+});
