@@ -1,12 +1,13 @@
 import { modelValue } from "../../core/value/construct.ts";
 import { fingerprint, hashEntry, hashValue, secondWord } from "../../core/value/hash.ts";
-import { Hashed } from "../../core/value/nodes.ts";
+import { Hashed, ModelNode } from "../../core/value/nodes.ts";
 import type { ModelValue, Value } from "../../core/value/value.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import type { Permutation } from "./symmetry.ts";
 
 /** The id of a `SymmetricHash`, then the two words of a hash for each of its permutations; only the id for a value that
- *  contains no permuted model value. Typed arrays are slow to allocate. */
+ *  contains no permuted model value. Typed arrays are slow to allocate. A key also keeps its last entry; see
+ *  `#addKey`. */
 type Hashes = readonly number[];
 
 /** Computes the hash that a value has under each permutation of a group, without building the permuted values. Since a
@@ -17,6 +18,9 @@ export class SymmetricHash {
   readonly #id = SymmetricHash.#count++;
   readonly #group: readonly Permutation[];
   readonly #fixed: Hashes = [this.#id];
+  /** The variables of the last state, and their terms. Most are the same in the next state. */
+  readonly #lastValues: Value[] = [];
+  readonly #lastTerms: (Hashes | null)[] = [];
 
   /** `group` begins with the identity, the empty map. */
   constructor(group: readonly Permutation[]) {
@@ -28,7 +32,7 @@ export class SymmetricHash {
   fingerprint(values: readonly Value[], into: Int32Array): void {
     fingerprint(values, into, 0);
     let sums: number[] | null = null;
-    for (let i = 0; i < values.length; i++) sums = this.#addEntry(sums, i + 1, values[i]);
+    for (let i = 0; i < values.length; i++) sums = this.#addVariable(sums, i, values[i]);
     if (sums === null) return;
     const hashes = rebased(sums, into[0], into[1]);
     let least = 1;
@@ -40,6 +44,19 @@ export class SymmetricHash {
     const key = hashEntry(0, 0, hashes[least], hashes[least + 1]);
     into[0] = hashEntry(key, secondWord(), hashes[greatest], hashes[greatest + 1]);
     into[1] = secondWord();
+  }
+
+  #addVariable(sums: number[] | null, index: number, value: Value): number[] | null {
+    if (this.#lastValues[index] !== value) {
+      this.#lastTerms[index] = this.#addEntry(null, index + 1, value);
+      this.#lastValues[index] = value;
+    }
+    const terms = this.#lastTerms[index];
+    if (terms === null) return sums;
+    if (sums === null) return terms.slice();
+    spend(1 + (terms.length >> 3));
+    for (let i = 1; i < terms.length; i++) sums[i] = (sums[i] + terms[i]) | 0;
+    return sums;
   }
 
   #hashesOf(value: Value): Hashes {
@@ -96,6 +113,8 @@ export class SymmetricHash {
     // the hash of the side that does not move, if there is one
     const first = keyMoves && elementMoves ? 0 : hashValue(keyMoves ? element : key);
     const second = secondWord();
+    if (!elementMoves && key instanceof Hashed && !(key instanceof ModelNode))
+      return this.#addKey(into, key, keys, first, second);
     for (let i = 1; i < into.length; i += 2) {
       const term = hashEntry(
         keyMoves ? keys[i] : first,
@@ -107,6 +126,27 @@ export class SymmetricHash {
       into[i + 1] = (into[i + 1] + secondWord()) | 0;
     }
     return into;
+  }
+
+  /** Adds the terms of an entry whose element does not move, as in a set or a bag. The key is likely to have the same
+   *  element in other values, so the element's hash and the terms are kept after the key's own hashes. */
+  #addKey(sums: number[], key: Hashed, keys: Hashes, first: number, second: number): number[] {
+    const end = sums.length;
+    let known = keys;
+    if (keys.length === end || keys[end] !== first || keys[end + 1] !== second) {
+      const made = new Array<number>(2 * end + 1);
+      for (let i = 0; i < end; i++) made[i] = keys[i];
+      made[end] = first;
+      made[end + 1] = second;
+      for (let i = 1; i < end; i += 2) {
+        made[end + 1 + i] = hashEntry(keys[i], keys[i + 1], first, second);
+        made[end + 2 + i] = secondWord();
+      }
+      Hashed.storePermuted(key, made);
+      known = made;
+    }
+    for (let i = 1; i < end; i++) sums[i] = (sums[i] + known[end + 1 + i]) | 0;
+    return sums;
   }
 
   #zeros(): number[] {

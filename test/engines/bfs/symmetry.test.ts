@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { makeTuple, modelValue } from "../../../src/core/value/construct.ts";
+import { functionOfSorted, makeTuple, modelValue, setOfSorted } from "../../../src/core/value/construct.ts";
 import type { Value } from "../../../src/core/value/value.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import type { ExploreOptions } from "../../../src/engines/bfs/explore-options.ts";
@@ -243,4 +243,18 @@ test("hashes that one symmetry group keeps on a value are not used by another", 
     [0, 0, 2],
     [0, 1, 1],
   ]);
+});
+
+test("the fingerprint of a set or a bag does not depend on those that were hashed before", () => {
+  const [a, b] = ["a", "b"].map(modelValue);
+  const messages = () => [makeTuple([a, 1]), makeTuple([b, 2])];
+  const newHash = () => new SymmetricHash([new Map(), new Map().set(a, b).set(b, a)]);
+  const printOf = (hash: SymmetricHash, keys: Value[], counts: Value[] | null) => {
+    const words = new Int32Array(2);
+    hash.fingerprint([a, counts === null ? setOfSorted(keys) : functionOfSorted(keys, counts)], words);
+    return words.join();
+  };
+  const [hash, shared] = [newHash(), messages()];
+  for (const counts of [[1, 1], [1, 2], null, [1, 2], [b, 2], [1, 1]])
+    expect(printOf(hash, shared, counts)).toBe(printOf(newHash(), messages(), counts));
 });
