@@ -1,4 +1,5 @@
 import { functionSeed, hashEntry, hashValue, secondWord, setSeed } from "../../../core/value/hash.ts";
+import { BuiltParts } from "./built-parts.ts";
 import type { Layout, Part } from "./layout.ts";
 import { SlotValues } from "./slot-values.ts";
 import { VectorView } from "./vector-view.ts";
@@ -32,8 +33,9 @@ export class StateVector {
     this.layout = layout;
     this.width = slots.length;
     this.ids = new Int32Array(2 * slots.length).fill(-1);
-    this.source = new VectorView(layout, this.ids.subarray(0, this.width), this.values.values);
-    this.successor = new VectorView(layout, this.ids.subarray(this.width), this.values.values);
+    const cache = new BuiltParts();
+    this.source = new VectorView(layout, this.ids.subarray(0, this.width), this.values.values, cache);
+    this.successor = new VectorView(layout, this.ids.subarray(this.width), this.values.values, cache);
     this.#keys = Int32Array.from(parts.flatMap(({ key }) => [hashValue(key), secondWord()]));
     this.#hashes = pairs();
     this.#hashes.set(functionSeed, 2 * parts.length);

@@ -1,6 +1,6 @@
-import { makeTuple, recordOfSorted, sameDomain, setOfSorted } from "../../../core/value/construct.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
+import type { BuiltParts } from "./built-parts.ts";
 import type { Layout, Part } from "./layout.ts";
 
 /** Builds the values of the state in a vector. A function whose slots are unchanged stays the same object. */
@@ -8,15 +8,17 @@ export class VectorView {
   readonly #layout: Layout;
   readonly #ids: Int32Array;
   readonly #values: readonly Value[];
+  readonly #cache: BuiltParts;
   /** The ids from which `#parts` was built. */
   readonly #built: Int32Array;
   readonly #parts: Value[];
   readonly #state: Value[];
 
-  constructor(layout: Layout, ids: Int32Array, values: readonly Value[]) {
+  constructor(layout: Layout, ids: Int32Array, values: readonly Value[], cache: BuiltParts) {
     this.#layout = layout;
     this.#ids = ids;
     this.#values = values;
+    this.#cache = cache;
     this.#built = new Int32Array(ids.length).fill(-1);
     this.#parts = layout.parts.map(() => false);
     this.#state = layout.variables.map(() => false);
@@ -46,19 +48,17 @@ export class VectorView {
     spend(ticks.builtPart);
     const elements: Value[] = [];
     for (let i = 0; i < children.length; i++) elements.push(this.update(children[i]));
-    if (like.kind === "tuple") this.#parts[index] = makeTuple(elements);
-    else
-      this.#parts[index] = like.kind === "record" ? recordOfSorted(like.fields, elements) : sameDomain(like, elements);
-    return this.#parts[index];
+    return (this.#parts[index] = this.#cache.build(part, elements, this.#ids));
   }
 
-  #updateSet({ children }: Part): Value {
+  #updateSet(part: Part): Value {
+    const { children } = part;
     const elements: Value[] = [];
     for (const { first, index, key } of children) {
       this.#parts[index] = this.#values[(this.#built[first] = this.#ids[first])];
       if (this.#parts[index] === true) elements.push(key);
     }
     spend(ticks.builtPart + (children.length >> 1));
-    return setOfSorted(elements);
+    return this.#cache.build(part, elements, this.#ids);
   }
 }
