@@ -195,6 +195,9 @@ export const tuning = {
     /** The maximum memory of one thread, and the share of the budget for all threads. */
     maxBytes: 32 * 2 ** 20,
     share: 1 / 16,
+    /** If the trees in use hold less than `maxRelearned` of the evaluated work, they get this part of that memory. */
+    bypassedShare: 1 / 8,
+    maxRelearned: 1 / 8,
     /** The bytes charged for an interned value, and for each of its elements. */
     valueBytes: 160,
     elementBytes: 12,
@@ -218,9 +221,13 @@ export const tuning = {
     firstPause: 4096,
     /** The ticks of ordinary expansion before learning begins, since it compiles the spec again. */
     warmUp: 3_000_000,
+    /** The same under SYMMETRY, where a successor is still built to be hashed. */
+    lateWarmUp: 20_000_000,
     /** The ticks that learning may lose before it pauses: at first, and after it has paid off. */
     firstCredit: 2_500_000,
     maxCredit: 20_000_000,
+    /** The first trial ends when it has lost this part of its credit, if less than `reused` of the steps came from trees. */
+    earlyEnd: { minStates: 64, loss: 1 / 4, reused: 1 / 4 },
     /** Learning must take less than this fraction of the ordinary work. */
     margin: 0.9,
     /** The ticks of the first pause, for each tick of credit. */

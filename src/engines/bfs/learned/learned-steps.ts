@@ -1,7 +1,8 @@
 import { IntList } from "../../../base/int-list.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { Asymmetry, EvaluationError, type Evaluator } from "../../../eval/explicit/index.ts";
-import { spend, ticks, tuning } from "../../../runtime/index.ts";
+import { spend, ticks, ticksSpent, tuning } from "../../../runtime/index.ts";
+import type { Bypass } from "./bypass.ts";
 import { DecisionTrees, unknown } from "./decision-trees.ts";
 import type { Layout, Part } from "./layout.ts";
 import type { LearningPlan, Unit } from "./learning-plan.ts";
@@ -25,8 +26,11 @@ export class LearnedSteps {
   /** The steps of the source state. Each is a label, a number of words, and then those words: pairs of a slot and an
    *  id. */
   readonly steps = new IntList();
+  /** The number of words in `steps` that came from the trees. */
+  reusedWords = 0;
   /** A successor that does not fit the layout, once one is found. */
   misfit: readonly Value[] | null = null;
+  readonly bypass: Bypass;
   readonly #plan: LearningPlan;
   readonly #ordinary: Evaluator;
   readonly #trees: DecisionTrees;
@@ -34,14 +38,9 @@ export class LearnedSteps {
   readonly #recentInvariants: RecentResults;
   /** For each leaf of an action's tree: its number of words, and then its steps. The leaf at offset 0 has no steps. */
   readonly #leaves = new IntList();
-  /** For each tree: its recent weighted misses minus its hits, the remaining lookups for which it is bypassed, and the
-   *  length of its last pause. */
-  readonly #debts: Int32Array;
-  readonly #pauses: Int32Array;
-  readonly #lastPauses: Int32Array;
   readonly #labels: number[] = [];
 
-  constructor(plan: LearningPlan, layout: Layout, ordinary: Evaluator) {
+  constructor(plan: LearningPlan, layout: Layout, ordinary: Evaluator, bypass: Bypass) {
     const { length } = plan.units;
     this.#plan = plan;
     this.#ordinary = ordinary;
@@ -50,9 +49,7 @@ export class LearnedSteps {
     const { ids, width } = this.vector;
     this.#recentActions = new RecentResults(this.#trees, [0, plan.firstConstraint], ids, [0, width]);
     this.#recentInvariants = new RecentResults(this.#trees, [plan.firstInvariant, length], ids, [width, 2 * width]);
-    this.#debts = new Int32Array(length);
-    this.#pauses = new Int32Array(length);
-    this.#lastPauses = new Int32Array(length);
+    this.bypass = bypass;
     this.#leaves.push(0);
   }
 
@@ -65,12 +62,14 @@ export class LearnedSteps {
     const { steps } = this;
     const leaves = this.#leaves;
     const count = this.#plan.firstConstraint;
-    steps.length = 0;
+    steps.length = this.reusedWords = 0;
     this.#recentActions.refresh();
     for (let tree = 0; tree < count; tree++) {
       const leaf = this.#lookUp(tree, this.#recentActions);
       if (leaf === unknown && !this.#learnAction(tree)) return false;
-      if (leaf > 0) for (let at = leaf + 1, end = at + leaves.at(leaf); at < end; at++) steps.push(leaves.at(at));
+      if (leaf <= 0) continue;
+      this.reusedWords += leaves.at(leaf);
+      for (let at = leaf + 1, end = at + leaves.at(leaf); at < end; at++) steps.push(leaves.at(at));
     }
     this.#chargeLookups(count);
     return true;
@@ -105,29 +104,15 @@ export class LearnedSteps {
   }
 
   #lookUp(tree: number, recent: RecentResults | null): number {
-    if (this.#pauses[tree] > 0) return unknown;
+    if (this.bypass.isPaused(tree)) return unknown;
     const result = recent === null ? this.#trees.lookUp(tree, this.vector.ids) : recent.lookUp(tree);
-    if (result !== unknown && this.#debts[tree] > 0) this.#debts[tree]--;
+    if (result !== unknown) this.bypass.countHit(tree);
     return result;
   }
 
   #chargeLookups(lookups: number): void {
     spend(((lookups + this.#trees.followed) * ticks.treeEdges) >> 2);
     this.#trees.followed = 0;
-  }
-
-  /** Counts a miss, and returns whether to cache its result. A tree with too many misses is paused. */
-  #shouldCache(tree: number): boolean {
-    if (this.#pauses[tree] > 0) {
-      this.#pauses[tree]--;
-      return false;
-    }
-    const { missWeight, maxDebt, firstPause } = tuning.learning;
-    this.#debts[tree] += missWeight;
-    if (this.#debts[tree] <= maxDebt) return true;
-    this.#debts[tree] = 0;
-    this.#pauses[tree] = this.#lastPauses[tree] = Math.min(2 * this.#lastPauses[tree] || firstPause, 2 ** 28);
-    return false;
   }
 
   #addLeaf(tree: number, result: number): void {
@@ -140,7 +125,8 @@ export class LearnedSteps {
     const { units, reads, evaluator: tracking } = this.#plan;
     const { expr, subject } = units[tree];
     const { layout, source, successor } = this.vector;
-    const isKept = this.#shouldCache(tree);
+    const before = ticksSpent();
+    const isKept = this.bypass.countMiss(tree);
     const evaluator = isKept ? tracking : this.#ordinary; // the ordinary one memoizes
     spend(ticks.instance);
     reads.begin(layout, subject);
@@ -150,6 +136,7 @@ export class LearnedSteps {
         : evaluator.state(expr, successor.state()),
     );
     if (typeof value !== "boolean" || reads.isDiscarded) return null;
+    this.bypass.countEvaluation(tree, ticksSpent() - before, isKept);
     if (isKept) this.#addLeaf(tree, value ? 1 : 0);
     return value;
   }
@@ -159,6 +146,7 @@ export class LearnedSteps {
     const { units, reads, evaluator } = this.#plan;
     const { steps } = this;
     const start = steps.length;
+    const before = ticksSpent();
     let { between } = evaluator;
     const countBetween = (): void => {
       for (; between < evaluator.between; between++) for (const word of [betweenLabel, 0]) steps.push(word);
@@ -174,7 +162,9 @@ export class LearnedSteps {
     });
     if (isDone === null || reads.isDiscarded) return false;
     countBetween();
-    if (!this.#shouldCache(tree)) return true;
+    const isKept = this.bypass.countMiss(tree);
+    this.bypass.countEvaluation(tree, ticksSpent() - before, isKept);
+    if (!isKept) return true;
     const leaves = this.#leaves;
     this.#addLeaf(tree, steps.length === start ? 0 : leaves.length);
     if (steps.length > start) leaves.push(steps.length - start);

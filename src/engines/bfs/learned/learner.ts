@@ -3,6 +3,7 @@ import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import type { State } from "../../../search/expander.ts";
 import type { SearchTools } from "../../../search/search-tools.ts";
 import type { StateCodec } from "../state-codec.ts";
+import { Bypass } from "./bypass.ts";
 import { checkSteps } from "./check-steps.ts";
 import { Layout, type Part, splitVariables } from "./layout.ts";
 import { LearnedSteps } from "./learned-steps.ts";
@@ -47,8 +48,9 @@ export class Learner {
     const fits = cursor.codec.read(bytes, at);
     const isFound = fits && learned.findSteps();
     if (!fits || learned.misfit !== null) this.#widen(learned.misfit ?? this.#decode(bytes, at));
-    if (learned.bytes > this.#options.maxBytes) this.#cursor = null;
+    else if (this.#isTooLarge(learned)) this.#drop(learned);
     if (!isFound) return null;
+    this.#payoff.countSteps(learned.steps.length, learned.reusedWords);
     const isChecked = this.#options.isEager || ++this.#states >= this.#nextCheck;
     if (isChecked) {
       this.#nextCheck += Math.min(this.#nextCheck, tuning.learning.checkInterval);
@@ -74,6 +76,16 @@ export class Learner {
     if (this.#plan !== null) return;
     this.#variables ??= splitVariables(state);
     if (this.#payoff.isSampled) this.#widen(state);
+  }
+
+  /** Bypassed evaluations intern values that no tree needs, so trees that hold little work get less memory. */
+  #isTooLarge({ bytes, bypass }: LearnedSteps): boolean {
+    return bytes > this.#options.maxBytes * (bypass.isCheapToDrop ? tuning.learning.bypassedShare : 1);
+  }
+
+  #drop({ bypass }: LearnedSteps): void {
+    bypass.forgetEvaluations();
+    this.#cursor = this.#newCursor(bypass);
   }
 
   #widen(state: State): void {
@@ -110,12 +122,17 @@ export class Learner {
     return state;
   }
 
-  #newCursor(): StepCursor | null {
+  #newCursor(bypass?: Bypass): StepCursor | null {
     const tools = this.#tools;
     const { next } = tools.problem;
     if (this.#variables === null || next === null) return null;
     const plan = (this.#plan ??= new LearningPlan(tools, next, this.#variables));
-    const learned = new LearnedSteps(plan, new Layout(this.#variables), tools.evaluator);
+    const learned = new LearnedSteps(
+      plan,
+      new Layout(this.#variables),
+      tools.evaluator,
+      bypass ?? new Bypass(plan.units.length),
+    );
     spend(ticks.level + learned.vector.width * ticks.slotValue);
     return new StepCursor(learned, new VectorCodec(learned.vector, this.#codec), tools);
   }

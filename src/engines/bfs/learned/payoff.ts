@@ -1,6 +1,6 @@
 import { ticksSpent, tuning } from "../../../runtime/index.ts";
 
-const { warmUp, firstCredit, maxCredit, margin, pausePerCredit } = tuning.learning;
+const { warmUp, firstCredit, maxCredit, margin, pausePerCredit, lateWarmUp, earlyEnd } = tuning.learning;
 
 interface Team {
   learningPays: boolean;
@@ -27,14 +27,16 @@ export class Payoff {
   #ticksPerState = 0;
   /** The ticks that are left of the first ordinary period and of the misses that follow it. */
   #warmUpLeft: number = warmUp + firstCredit;
+  /** The states of the first trial, the words of their steps, and those that came from trees; null after it. */
+  #firstTrial: { states: number; words: number; reused: number } | null = { states: 0, words: 0, reused: 0 };
 
-  /** `startsLate`: learning is unlikely to pay, so its first trial waits as long as one after a failure. */
+  /** `startsLate`: learning is less likely to pay, so its first trial waits longer. */
   constructor(isEager: boolean, startsLate: boolean, team: Team, leads: boolean) {
     this.#team = team;
     this.#leads = leads;
     this.#isEager = isEager;
     if (!startsLate) return;
-    this.#pause = this.#nextPause;
+    this.#pause = lateWarmUp;
     this.#warmUpLeft = 0;
   }
 
@@ -54,6 +56,15 @@ export class Payoff {
     return this.#isOn;
   }
 
+  /** Counts the steps of a state, in words, and how many of those words were found without an evaluation. */
+  countSteps(words: number, reused: number): void {
+    const trial = this.#firstTrial;
+    if (trial === null) return;
+    trial.states++;
+    trial.words += words;
+    trial.reused += reused;
+  }
+
   /** Called after each state. When the credit is used up, `retry` may change the method and so earn a new one. It is
    *  told whether the present method has paid since the last pause. */
   end(retry: (hasPaid: boolean) => boolean): void {
@@ -68,7 +79,7 @@ export class Payoff {
     this.#credit = Math.min(maxCredit, this.#credit + this.#ticksPerState - spent);
     if (this.#credit === maxCredit) this.#nextPause = warmUp;
     if (!this.#hasPaid && this.#credit > firstCredit) this.#announce(true);
-    if (this.#credit >= 0) return;
+    if (this.#credit >= 0 && !this.#isHopeless()) return;
     const isRetried = retry(this.#hasPaid);
     this.#announce(false);
     if (isRetried) {
@@ -76,12 +87,22 @@ export class Payoff {
       return;
     }
     this.#isOn = false;
+    this.#warmUpLeft = 0;
     this.#pause = this.#nextPause;
     this.#nextPause = Math.max(2 * this.#nextPause, firstCredit * pausePerCredit);
     this.#periodTicks = this.#periodStates = 0;
   }
 
+  /** The first trial runs code that V8 has not optimized, and the search may be short. So it gets only a part of its
+   *  credit unless the trees supply some of the steps. */
+  #isHopeless(): boolean {
+    const trial = this.#firstTrial;
+    if (trial === null || trial.states < earlyEnd.minStates) return false;
+    return this.#credit < (1 - earlyEnd.loss) * firstCredit && trial.reused < earlyEnd.reused * trial.words;
+  }
+
   #announce(hasPaid: boolean): void {
+    this.#firstTrial = null;
     this.#hasPaid = hasPaid;
     if (this.#leads) this.#team.learningPays = hasPaid;
   }

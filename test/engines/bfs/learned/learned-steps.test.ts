@@ -4,7 +4,7 @@ import { DecisionTrees } from "../../../../src/engines/bfs/learned/decision-tree
 import { LearnedSteps } from "../../../../src/engines/bfs/learned/learned-steps.ts";
 import { SlotReads } from "../../../../src/engines/bfs/learned/slot-reads.ts";
 import { explore } from "../../../../src/portfolio/commands/explore.ts";
-import { Budget } from "../../../../src/runtime/index.ts";
+import { Budget, tuning } from "../../../../src/runtime/index.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { nightlyTest } from "../../../nightly.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";
@@ -128,6 +128,17 @@ test("the trees are dropped when they exceed their memory", async () => {
   const unlimited = leaves();
   await expectSameSearch(problem, { budget: new Budget({ memoryBytes: 150_000 }) });
   expect(leaves()).toBeGreaterThan(4 * unlimited);
+});
+
+test("the values of bypassed evaluations are dropped long before the memory is full", async () => {
+  const problem = specOf(["VARIABLE x", "Init == x = 0", "Next == x' = (x + 1) % 3000"], "INIT Init NEXT Next");
+  const bytes = vi.spyOn(LearnedSteps.prototype, "bytes", "get");
+  onTestFinished(() => bytes.mockRestore());
+  const maxBytes = 800_000;
+  await expectSameSearch(problem, { budget: new Budget({ memoryBytes: maxBytes / tuning.learning.share }) });
+  const sizes = bytes.mock.results.map(({ value }) => value);
+  expect(sizes[1000]).toBeGreaterThan(maxBytes / 6); // the tree is still in use
+  expect(Math.max(...sizes.slice(1100))).toBeLessThan(maxBytes / 6);
 });
 
 nightlyTest("learned states are spilled, saved and resumed", async () => {
