@@ -1,4 +1,6 @@
-// The first-order encoding of integer, sequence and set operators, as a table with one rule for each operator.
+// The first-order encoding of integer, sequence and set operators, as a table with one rule for each operator. A rule
+// takes lifted values (see lifted.ts) and builds SMT-LIB text. It applies only if the vocabulary has arithmetic, that
+// is, in proofs about unbounded integers and sequences; lift-builtin.ts has the other encodings.
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { cardinality, sizeAfter } from "./cardinality.ts";
@@ -31,7 +33,7 @@ export interface Applied {
   readonly fails: Formula;
 }
 
-/** Null: the rule does not cover these operands. */
+/** Encodes one operator. Returns null if the rule does not apply to these operands. */
 type Rule = (operands: readonly Lifted[], vocabulary: Vocabulary) => Applied | null;
 
 /** Applies an operator on unbounded integers, sequences or sets of them. Null for other operators, and where the
@@ -43,14 +45,17 @@ export function applyArithmetic(lifter: Lifter, e: Extract<Expr, { kind: "builti
   return rule(operands, lifter.vocabulary);
 }
 
+/** The result of an operator that cannot fail. */
 const total = (value: Lifted): Applied => ({ value, fails: no });
 
 const notIntegers = (operands: readonly Lifted[]): Formula => not(all(operands.map(isInteger)));
 
+/** Builds the rule of an integer operator. It fails if an operand is not an integer, or if `fails` holds of the second
+ *  one. Concrete integers are left to the explicit evaluator. */
 const onIntegers =
   (apply: (a: Formula, b: Formula) => Lifted, fails: (b: Formula) => Formula = () => no): Rule =>
   (operands) => {
-    if (operands.every((v) => v.kind === "ground" && isInteger(v) !== no)) return null;
+    if (operands.every((operand) => operand.kind === "ground" && isInteger(operand) !== no)) return null;
     const [a, b] = operands.map(integerOf);
     return { value: apply(a, b), fails: any([notIntegers(operands), fails(b)]) };
   };
@@ -72,45 +77,51 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
   ">": onIntegers((a, b) => truth(not(atMost(a, b)))),
   "\\leq": onIntegers((a, b) => truth(atMost(a, b))),
   "\\geq": onIntegers((a, b) => truth(atMost(b, a))),
-  "..": ([a, b], v) => ({ value: interval(v, integerOf(a), integerOf(b)), fails: notIntegers([a, b]) }),
-  Nat: (_, v) => total(integers(v, (x) => atMost("0", x))),
-  Int: (_, v) => total(integers(v, () => "true")),
-  Seq: ([set], v) => total(sequences(v, enumerated(set, v))),
-  Len: ([s]) => total(integer(sequenceOf(s).length)),
-  Head: ([s]) => ({ value: sequenceOf(s).at("1"), fails: isNotPositive(sequenceOf(s).length) }),
-  Tail: ([s], v) => {
-    const { length, at } = sequenceOf(s);
-    const value = sequence(v, { length: `(- ${length} 1)`, at: (i) => at(`(+ ${i} 1)`) });
+  "..": ([a, b], vocabulary) => ({
+    value: interval(vocabulary, integerOf(a), integerOf(b)),
+    fails: notIntegers([a, b]),
+  }),
+  Nat: (_, vocabulary) => total(integers(vocabulary, (x) => atMost("0", x))),
+  Int: (_, vocabulary) => total(integers(vocabulary, () => "true")),
+  Seq: ([set], vocabulary) => total(sequences(vocabulary, enumerated(set, vocabulary))),
+  Len: ([seq]) => total(integer(sequenceOf(seq).length)),
+  Head: ([seq]) => ({ value: sequenceOf(seq).at("1"), fails: isNotPositive(sequenceOf(seq).length) }),
+  Tail: ([seq], vocabulary) => {
+    const { length, at } = sequenceOf(seq);
+    const value = sequence(vocabulary, { length: `(- ${length} 1)`, at: (i) => at(`(+ ${i} 1)`) });
     return { value, fails: isNotPositive(length) };
   },
-  Append: ([s, item], v) => total(sequence(v, concatenation(sequenceOf(s), { length: "1", at: () => item }))),
-  "\\o": ([a, b], v) => total(sequence(v, concatenation(sequenceOf(a), sequenceOf(b)))),
-  SubSeq: ([s, ...bounds], v) => {
-    const [whole, [from, to]] = [sequenceOf(s), bounds.map(integerOf)];
+  Append: ([seq, item], vocabulary) =>
+    total(sequence(vocabulary, concatenation(sequenceOf(seq), { length: "1", at: () => item }))),
+  "\\o": ([a, b], vocabulary) => total(sequence(vocabulary, concatenation(sequenceOf(a), sequenceOf(b)))),
+  SubSeq: ([seq, ...bounds], vocabulary) => {
+    const whole = sequenceOf(seq);
+    const [from, to] = bounds.map(integerOf);
     const length = choose(atMost(from, to), `(+ (- ${to} ${from}) 1)`, "0");
+    // a numeral is folded, so that `commonOffset` recognizes the shift
     const offset = /^[1-9]\d*$/.test(from) ? String(BigInt(from) - 1n) : `(- ${from} 1)`;
     const isOutside = all([atMost(from, to), any([isNotPositive(from), not(atMost(to, whole.length))])]);
-    const value = sequence(v, { length, at: (i) => whole.at(from === "1" ? i : `(+ ${i} ${offset})`) });
+    const value = sequence(vocabulary, { length, at: (i) => whole.at(from === "1" ? i : `(+ ${i} ${offset})`) });
     return { value, fails: any([notIntegers(bounds), isOutside]) };
   },
-  "->": ([a, b], v) => total(withExactPick(functions(enumerated(a, v), enumerated(b, v)))),
-  SUBSET: ([set], v) => total(powerset(enumerated(set, v), v)),
-  "\\union": (operands, v) => {
-    const [a, b] = operands.map((set) => setOf(set, v.declare));
-    const plain = union(a, b, v.declare);
-    const both = { ...plain, size: () => sizeAfter(a, b, plain)() ?? sizeAfter(b, a, plain)() };
-    if (a.isIntegers !== true || b.isIntegers !== true) return total({ ...both, parts: [a, b] });
-    const { arbitrary, code } = integers(v, () => "true");
-    return total({ ...both, arbitrary, code, isIntegers: true });
+  "->": ([a, b], vocabulary) => total(withExactPick(functions(enumerated(a, vocabulary), enumerated(b, vocabulary)))),
+  SUBSET: ([set], vocabulary) => total(powerset(enumerated(set, vocabulary), vocabulary)),
+  "\\union": (operands, vocabulary) => {
+    const [a, b] = operands.map((set) => setOf(set, vocabulary.declare));
+    const plain = union(a, b, vocabulary.declare);
+    const joined = { ...plain, size: () => sizeAfter(a, b, plain)() ?? sizeAfter(b, a, plain)() };
+    if (a.isIntegers !== true || b.isIntegers !== true) return total({ ...joined, parts: [a, b] });
+    const { arbitrary, code } = integers(vocabulary, () => "true");
+    return total({ ...joined, arbitrary, code, isIntegers: true });
   },
-  "\\intersect": (operands, v) => {
-    const [a, b] = operands.map((set) => setOf(set, v.declare));
+  "\\intersect": (operands, vocabulary) => {
+    const [a, b] = operands.map((set) => setOf(set, vocabulary.declare));
     const isFinite = a.isFinite === true || b.isFinite === true;
     const cover = (): readonly Lifted[] | undefined => a.cover?.() ?? b.cover?.();
     return total({ ...filtered(a, (x) => b.has(x)), arbitrary: a.arbitrary, isFinite, cover });
   },
-  "\\": (operands, v) => {
-    const [a, b] = operands.map((set) => setOf(set, v.declare));
+  "\\": (operands, vocabulary) => {
+    const [a, b] = operands.map((set) => setOf(set, vocabulary.declare));
     const rest = filtered(a, (x) => not(b.has(x)));
     return total({ ...rest, arbitrary: a.arbitrary, size: sizeAfter(a, b, rest) });
   },
@@ -121,20 +132,22 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
       ? total(truth("true"))
       : notEncodable("a set may be infinite");
   },
-  ":>": ([key, value], v) =>
+  ":>": ([key, value], vocabulary) =>
     total(
       key.kind === "ground"
         ? withKeys([key.value], [value])
-        : { kind: "function", keys: null, domain: listed([key], v.declare), at: () => value },
+        : { kind: "function", keys: null, domain: listed([key], vocabulary.declare), at: () => value },
     ),
-  "@@": ([a, b], v) =>
-    total(each(a, (f) => each(b, (g) => (f === nothing || g === nothing ? nothing : merged(f, g, v))))),
+  "@@": ([a, b], vocabulary) =>
+    total(each(a, (f) => each(b, (g) => (f === nothing || g === nothing ? nothing : merged(f, g, vocabulary))))),
 };
 
-/** `f @@ g`. Throws NotLifted unless both are functions whose keys can be compared. */
+/** Returns `left @@ right`. Throws NotLifted unless both are functions whose keys can be compared. */
 function merged(left: Single, right: Single, vocabulary: Vocabulary): Lifted {
-  const [f, g] = [left, right].map((v) => functionOf(v) ?? notEncodable("an operand of @@ is not a function"));
-  g.domain.sample((key) => f.domain.has(key));
+  const [f, g] = [left, right].map(
+    (operand) => functionOf(operand) ?? notEncodable("an operand of @@ is not a function"),
+  );
+  g.domain.sample((key) => f.domain.has(key)); // throws unless the keys can be compared
   const at = (key: Lifted): Lifted => {
     const isLeft = f.domain.has(key);
     if (isLeft === yes || isLeft === no) return (isLeft === yes ? f : g).at(key);

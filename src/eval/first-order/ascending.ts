@@ -1,10 +1,12 @@
+// Sorts the elements of a lifted set, for the operators whose result depends on the order of enumeration: CHOOSE and
+// folds. It needs a cover of the set: a finite list of values that includes all its elements.
 import { compareValues, makeSet, type Value } from "../../core/value/index.ts";
 import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, isInteger } from "./integers.ts";
 import { ground, groundCases, type LiftedSet, same, type Branch } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
-/** Sorting integer terms takes quadratic space. */
+/** The largest cover of integer terms that is sorted, since the formulas grow quadratically. */
 const maxSorted = 12;
 
 /** Returns the possible elements in the order in which TLC enumerates them, each with the condition that it is an
@@ -16,7 +18,7 @@ export function ascending(set: LiftedSet, vocabulary: Vocabulary): readonly Bran
   const groundValues = cover.map(groundCases);
   if (!groundValues.includes(null)) {
     const values: readonly Value[] = makeSet(
-      groundValues.flatMap((some) => some?.map(({ value }) => value) ?? []),
+      groundValues.flatMap((branches) => branches?.map(({ value }) => value) ?? []),
     ).elements;
     for (const value of values) same(ground(values[0]), ground(value)); // throws NotLifted for different kinds
     const sorted = values.toSorted(compareValues).map(ground);
@@ -24,8 +26,13 @@ export function ascending(set: LiftedSet, vocabulary: Vocabulary): readonly Bran
   }
   if (cover.length > maxSorted || cover.some((v) => isInteger(v) !== yes)) return null;
   const members = cover.map((v) => ({ term: vocabulary.shared(integerOf(v), "Int"), when: set.has(v) }));
+  return selectionSort(members, vocabulary);
+}
+
+/** Sorts integer terms symbolically: each result is the least member that is greater than the previous result. */
+function selectionSort(members: readonly Member[], vocabulary: Vocabulary): readonly Branch[] {
   const sorted: Branch[] = [];
-  for (const _ of cover) {
+  for (const _ of members) {
     const last = sorted.at(-1);
     const isLater = (term: Formula): Formula =>
       last === undefined ? yes : all([last.when, not(atMost(term, integerOf(last.value)))]);
@@ -38,6 +45,7 @@ export function ascending(set: LiftedSet, vocabulary: Vocabulary): readonly Bran
   return sorted;
 }
 
+/** An integer term that is an element of a set if `when` holds. */
 interface Member {
   readonly term: Formula;
   readonly when: Formula;

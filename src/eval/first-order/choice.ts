@@ -1,4 +1,5 @@
-// The first-order encoding of CHOOSE, and of the extremes of a set of integers.
+// The first-order encoding of CHOOSE, and of the extremes of a set of integers. A set's cover is a finite list of
+// values that includes all its elements (see `LiftedSet`).
 import type { Expr } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { ascending, least } from "./ascending.ts";
@@ -12,6 +13,7 @@ import type { Vocabulary } from "./sorts.ts";
 
 type Check = (value: Lifted) => Formula;
 
+/** Whether all elements are known to be integers, without a solver. */
 export const hasOnlyIntegers = (set: LiftedSet): boolean =>
   set.isIntegers === true || set.some((v) => not(isInteger(v))) === no;
 
@@ -26,19 +28,20 @@ const hasQuantifier = reaches((e) => e.kind === "forall" || e.kind === "exists")
  *  function. */
 export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, scope: Scope): Lifted {
   const { vocabulary, evaluator } = lifter;
-  const from = e.set ?? notEncodable("CHOOSE has no set");
+  const setExpr = e.set ?? notEncodable("CHOOSE has no set");
   if (!vocabulary.hasArithmetic) notEncodable("choose depends on the number of elements");
-  const set = lifter.set(from, scope);
-  const at = (v: Lifted): Scope => lifter.withValues([{ variable: e.variable, set: from }], [v], scope);
-  const matches: Check = (v) => lifter.truth(e.body, at(v));
+  const set = lifter.set(setExpr, scope);
+  const scopeWith = (v: Lifted): Scope => lifter.withValues([{ variable: e.variable, set: setExpr }], [v], scope);
+  const matches: Check = (v) => lifter.truth(e.body, scopeWith(v));
   const isMatch: Check = (v) => all([set.has(v), matches(v)]);
   const cover = set.cover?.();
   if (cover?.every((v) => groundCases(v) !== null) === true) return firstMatch(set, matches, vocabulary);
   if (!hasOnlyIntegers(set)) {
+    // the choice may depend on all enclosing bound variables
     const { sorts, args } = vocabulary.enclosing();
     const chosen = set.arbitrary(sorts)(args);
-    const hasMatch = set.some((v) => all([same(v, v), isMatch(v), not(failures(lifter, e.body, at(v)))]));
-    vocabulary.assume(any([failures(lifter, from, scope), not(hasMatch), isMatch(chosen)]), args);
+    const hasMatch = set.some((v) => all([same(v, v), isMatch(v), not(failures(lifter, e.body, scopeWith(v)))]));
+    vocabulary.assume(any([failures(lifter, setExpr, scope), not(hasMatch), isMatch(chosen)]), args);
     return chosen;
   }
   if (cover !== undefined) {
@@ -55,21 +58,27 @@ export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, sco
   return integer(chosen([]));
 }
 
-/** Whether an element passes the test as an unknown would; see NOTE(axioms). */
+/** Returns the formula that some element satisfies `holds`. Each element is tested by the same formula as a variable
+ *  would be, without the simplifications for constants; see NOTE(axioms). */
 function someInteger(set: LiftedSet, holds: (term: Formula) => Formula, vocabulary: Vocabulary): Formula {
-  const outer = vocabulary.depth;
-  const isUnknown = (term: Formula): boolean => freeVariables(term).some((name) => Number(name.slice(1)) > outer);
-  return set.some((v) => (isUnknown(integerOf(v)) ? holds(integerOf(v)) : vocabulary.instance(integerOf(v), holds)));
+  const outerDepth = vocabulary.depth;
+  // a bound variable is called `x` and its depth
+  const mentionsInnerVariable = (term: Formula): boolean =>
+    freeVariables(term).some((name) => Number(name.slice(1)) > outerDepth);
+  return set.some((v) =>
+    mentionsInnerVariable(integerOf(v)) ? holds(integerOf(v)) : vocabulary.instance(integerOf(v), holds),
+  );
 }
 
+/** Returns the least element that matches, for a set whose cover consists of constants. */
 function firstMatch(set: LiftedSet, matches: Check, vocabulary: Vocabulary): Lifted {
   const matchesInOrder = [];
-  let isOpen = yes;
+  let noMatchYet = yes;
   for (const { when, value } of ascending(set, vocabulary) ?? []) {
-    if (isOpen === no) break;
+    if (noMatchYet === no) break;
     const isMatch = vocabulary.shared(all([when, matches(value)]), "Bool");
-    if (isMatch !== no) matchesInOrder.push({ when: all([isOpen, isMatch]), rest: isOpen, value });
-    isOpen = vocabulary.shared(all([isOpen, not(isMatch)]), "Bool");
+    if (isMatch !== no) matchesInOrder.push({ when: all([noMatchYet, isMatch]), rest: noMatchYet, value });
+    noMatchYet = vocabulary.shared(all([noMatchYet, not(isMatch)]), "Bool");
   }
   // exactly one case must hold, so the last one also stands for no match
   return cases(

@@ -1,4 +1,6 @@
-// Recognizes quorums that a spec defines by their cardinality, which first-order logic cannot count.
+// Recognizes quorums that a spec defines by their cardinality, such as majorities. First-order logic cannot count, so
+// the quorums become an uninterpreted sort. Their defining condition is kept as an arithmetic formula over `q`, the
+// size of a quorum, and `n`, the size of the whole set. `Vocabulary.axioms` uses it to prove that quorums intersect.
 import type { Argument, Expr } from "../../core/ir/ir.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import { type Formula, not, yes } from "./formula.ts";
@@ -23,34 +25,39 @@ export function countedQuorums(lifter: Lifter, e: Extract<Expr, { kind: "filter"
   const from = chosenFrom(e);
   if (from === null) return null;
   const whole = lifter.value(from, scope);
-  const of = lifter.openSet(whole);
-  if (of === null) return null;
+  const parameterSet = lifter.openSet(whole);
+  if (parameterSet === null) return null;
   const locals = new Map(scope.locals).set(e.binding.variable.id, { kind: "value", value: quorum });
   const naming: Naming = (v) => (v === quorum ? "q" : v === whole ? "n" : null);
   const condition = cardinalityTerm(lifter, e.body, naming, { ...scope, locals });
-  return condition === null ? null : lifter.vocabulary.quorums(of.name, { kind: "counted", condition });
+  return condition === null ? null : lifter.vocabulary.quorums(parameterSet.name, { kind: "counted", condition });
 }
+
+/** The negation of each comparison. */
+const opposite = { "<": "\\geq", "\\leq": ">", ">": "\\leq", "\\geq": "<" } as const;
 
 /** Encodes `Cardinality(votes) * 2 > Cardinality(Node)` as membership of `votes` in the quorums with that condition.
  *  Returns null for any other comparison. */
 export function isQuorum(lifter: Lifter, e: Extract<Expr, { kind: "builtin" }>, scope: Scope): Formula | null {
-  const opposite = { "<": "\\geq", "\\leq": ">", ">": "\\leq", "\\geq": "<" } as const;
   if (!(e.operator in opposite)) return null;
   const operator = e.operator as keyof typeof opposite;
+  // `naming` also collects the sets that are counted
   const parameterSets = new Set<FreeSet>();
-  const sets: Lifted[] = [];
+  const subsets: Lifted[] = [];
   const naming: Naming = (v) => {
     const whole = lifter.openSet(v);
-    if (whole === null) sets.push(v);
+    if (whole === null) subsets.push(v);
     else parameterSets.add(whole);
     return whole === null ? "q" : "n";
   };
-  const isOnLeft = cardinalityTerm(lifter, e.arguments[0], naming, scope) !== null && sets.length === 1;
+  const isOnLeft = cardinalityTerm(lifter, e.arguments[0], naming, scope) !== null && subsets.length === 1;
   const condition = cardinalityTerm(lifter, e, naming, scope);
-  const [[set], [whole]] = [sets, [...parameterSets]];
-  if (condition === null || parameterSets.size !== 1 || sets.length !== (isOnLeft ? 2 : 1)) return null;
-  const { name } = whole;
+  // the comparison must count one subset once; on the left side, it has been translated twice by now
+  if (condition === null || parameterSets.size !== 1 || subsets.length !== (isOnLeft ? 2 : 1)) return null;
+  const [set] = subsets;
+  const [{ name }] = parameterSets;
   if (within(setOf(set), lifter.vocabulary.sized(name)) !== yes) return null; // it may have other elements
+  // only a lower bound on the size defines quorums; an upper bound is the negation of one
   const isLowerBound = isOnLeft === (operator === ">" || operator === "\\geq");
   if (!isLowerBound) {
     const negation = isQuorum(lifter, { ...e, operator: opposite[operator] }, scope);
@@ -81,9 +88,10 @@ function cardinalityTerm(lifter: Lifter, e: Argument, naming: Naming, scope: Sco
   }
   const applyTo = (name: string, parts: readonly Argument[]): Formula | null => {
     const texts = parts.map((x) => cardinalityTerm(lifter, x, naming, scope));
-    if (texts.includes(null) || (!logical.includes(name) && !texts.every(isNumber))) return null;
+    if (texts.includes(null) || (!connectives.includes(name) && !texts.every(isNumber))) return null;
     // \div rounds down, as `div` does for positive divisors
-    return name === "div" && !/^[1-9]/.test(texts[1] ?? "") ? null : `(${name} ${texts.join(" ")})`;
+    if (name === "div" && !/^[1-9]/.test(texts[1] ?? "")) return null;
+    return `(${name} ${texts.join(" ")})`;
   };
   switch (e.kind) {
     case "and":
@@ -104,7 +112,7 @@ function cardinalityTerm(lifter: Lifter, e: Argument, naming: Naming, scope: Sco
     case "builtin": {
       const [a] = e.arguments;
       if (e.operator !== "Cardinality" || a.kind === "lambda") {
-        const name = arithmetic[e.operator];
+        const name = smtOperators[e.operator];
         return name === undefined ? null : applyTo(name, e.arguments);
       }
       return naming(lifter.value(a, scope));
@@ -114,9 +122,10 @@ function cardinalityTerm(lifter: Lifter, e: Argument, naming: Naming, scope: Sco
   }
 }
 
-const logical: readonly string[] = ["and", "or", "not", "=>"];
+const connectives: readonly string[] = ["and", "or", "not", "=>"];
 
-const arithmetic: Readonly<Partial<Record<string, string>>> = {
+/** The SMT-LIB names of the operators that a quorum condition may use. */
+const smtOperators: Readonly<Partial<Record<string, string>>> = {
   "+": "+",
   "-": "-",
   "*": "*",

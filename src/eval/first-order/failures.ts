@@ -1,4 +1,5 @@
-// Encodes the condition under which the evaluation of an expression fails.
+// Encodes the condition under which the evaluation of an expression fails, for example by applying a function outside
+// its domain. `Lifter.value` is exact only where this condition is false, so every proof obligation includes it.
 import { absurd } from "../../base/invariant.ts";
 import { children } from "../../core/ir/children.ts";
 import type { Binding, Expr } from "../../core/ir/ir.ts";
@@ -22,9 +23,11 @@ export function failures(lifter: Lifter, e: Expr, scope: Scope, isAction = false
 }
 
 function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean): Formula {
+  // `branch` is for a part that is still an action if `e` is one; `failsIn` for a part that is evaluated as a value
   const branch = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner, isAction);
   const failsIn = (x: Expr, inner: Scope = scope): Formula => failures(lifter, x, inner);
   const holds = (x: Expr): Formula => lifter.truth(x, scope);
+  // a failure counts only if the conditions lead the evaluation to it
   const under = (conditions: readonly Formula[], fails: () => Formula): Formula =>
     lifter.vocabulary.hasArithmetic && conditions.includes(no) ? no : all([...conditions, fails()]);
   if (e.kind === "literal") return no;
@@ -80,13 +83,13 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
       ]);
     case "case": {
       const guards = e.arms.map((arm) => holds(arm.guard));
-      const before = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
+      const earlierGuardsFail = (i: number): readonly Formula[] => guards.slice(0, i).map(not);
       return any([
         ...e.arms.flatMap((arm, i) => [
-          all([...before(i), failsIn(arm.guard)]),
-          under([...before(i), guards[i]], () => branch(arm.value)),
+          all([...earlierGuardsFail(i), failsIn(arm.guard)]),
+          under([...earlierGuardsFail(i), guards[i]], () => branch(arm.value)),
         ]),
-        all([...before(guards.length), e.other === null ? "true" : branch(e.other)]),
+        all([...earlierGuardsFail(guards.length), e.other === null ? "true" : branch(e.other)]),
       ]);
     }
     case "select": {
@@ -96,18 +99,8 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
       );
       return any([failsIn(e.function), failsIn(e.argument), outside]);
     }
-    case "except": {
-      // the old value, `@`, is that of a key of the function
-      const at = e.updates.map(({ path, at: id, value }, i) => {
-        const old = path.reduce<Expr>(
-          (f, argument) => ({ kind: "select", function: f, argument, span: e.span }),
-          i === 0 ? e.base : { ...e, updates: e.updates.slice(0, i) },
-        );
-        const definition = { id, name: "@", parameters: [], body: old, recursive: false, span: e.span };
-        return any([failsIn(old), failsIn({ kind: "let", definitions: [definition], body: value, span: e.span })]);
-      });
-      return any([failsIn(e.base), ...at]);
-    }
+    case "except":
+      return exceptFailures(lifter, e, scope);
     case "builtin":
       return builtinFailures(lifter, e, scope, isAction);
     case "unchanged":
@@ -137,16 +130,31 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
   }
 }
 
-/** Throws NotLifted unless all elements can be compared, without which there is no set of them. */
+/** An update fails if its path leaves the domain of the function, or if its new value fails. */
+function exceptFailures(lifter: Lifter, e: Extract<Expr, { kind: "except" }>, scope: Scope): Formula {
+  const { span } = e;
+  const failsIn = (x: Expr): Formula => failures(lifter, x, scope);
+  const ofUpdates = e.updates.map(({ path, at, value }, i) => {
+    const updatedSoFar: Expr = i === 0 ? e.base : { ...e, updates: e.updates.slice(0, i) };
+    const old = path.reduce<Expr>((f, argument) => ({ kind: "select", function: f, argument, span }), updatedSoFar);
+    const definitionOfAt = { id: at, name: "@", parameters: [], body: old, recursive: false, span };
+    return any([failsIn(old), failsIn({ kind: "let", definitions: [definitionOfAt], body: value, span })]);
+  });
+  return any([failsIn(e.base), ...ofUpdates]);
+}
+
+/** Throws NotLifted unless the elements of `added` can be compared with those of `set`; otherwise TLC could not build
+ *  the set. The formula is built only for that effect. */
 function requireComparable(set: LiftedSet, added: LiftedSet = set): void {
   added.sample((v) => set.has(v));
 }
 
-/** Throws NotLifted unless the recursion of the function ends at each key. */
+/** Throws NotLifted unless the recursion of the function ends at each key, which unfolding it shows. */
 function requireTermination(f: Lifted): void {
   test(f, (v) => asFunction(v).domain.some((key) => same(asFunction(v).at(key), asFunction(v).at(key))));
 }
 
+/** Returns the condition that a set of the bindings fails, or the body does for some of their elements. */
 function quantifierFailures(
   lifter: Lifter,
   bindings: readonly Binding[],
@@ -161,33 +169,39 @@ function quantifierFailures(
 
 const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Cardinality");
 
+/** Returns the condition that an operand fails, or that the operator is undefined for the operands. */
 function builtinFailures(
   lifter: Lifter,
   e: Extract<Expr, { kind: "builtin" }>,
   scope: Scope,
   isAction: boolean,
 ): Formula {
-  const higher = applyHigherOrder(lifter, e, scope);
-  if (higher !== null)
-    return any([...e.arguments.map((x) => (x.kind === "lambda" ? no : failures(lifter, x, scope))), higher.fails()]);
+  const higherOrder = applyHigherOrder(lifter, e, scope);
+  if (higherOrder !== null)
+    return any([
+      ...e.arguments.map((x) => (x.kind === "lambda" ? no : failures(lifter, x, scope))),
+      higherOrder.fails(),
+    ]);
   const [a, b] = e.arguments.map(operand);
   if (e.operator === "=>" && lifter.vocabulary.hasArithmetic && lifter.truth(a, scope) === no)
     return failures(lifter, a, scope);
-  const args = e.arguments.map((x, i) =>
+  const ofOperands = e.arguments.map((x, i) =>
     failures(lifter, operand(x), scope, isAction && e.operator === "=>" && i === 1),
   );
   if (e.operator === "\\union") requireComparable(lifter.set(a, scope), lifter.set(b, scope));
   if (e.operator === "UNION") requireComparable(lifter.set(e, scope));
-  if (e.operator === "=>") return any([args[0], all([lifter.truth(a, scope), args[1]])]);
-  if (e.operator === "Assert") return any([args[0], not(lifter.truth(a, scope))]);
+  if (e.operator === "=>") return any([ofOperands[0], all([lifter.truth(a, scope), ofOperands[1]])]);
+  if (e.operator === "Assert") return any([ofOperands[0], not(lifter.truth(a, scope))]);
   const applied = applyArithmetic(lifter, e, scope);
-  if (applied !== null) return any([...args, applied.fails]);
+  if (applied !== null) return any([...ofOperands, applied.fails]);
   const isCounting = countsElements(lifter.evaluator.program, e);
-  if (isCounting && (isFromCounts(lifter, e, scope) || comparedCount(lifter, e, scope) !== null)) return any(args);
+  if (isCounting && (isFromCounts(lifter, e, scope) || comparedCount(lifter, e, scope) !== null))
+    return any(ofOperands);
   if (!e.arguments.every((x) => groundCases(lifter.value(operand(x), scope)) !== null)) {
     lifter.value(e, scope); // throws NotLifted unless the operator has an encoding for these operands
-    return any(args);
+    return any(ofOperands);
   }
+  // each operand has finitely many concrete values, so the explicit evaluator tries all combinations
   const undefinedCases = combinations(lifter, e, scope).filter(({ values }) => lifter.applyBuiltin(e, values) === null);
-  return any([...args, ...undefinedCases.map(({ when }) => when)]);
+  return any([...ofOperands, ...undefinedCases.map(({ when }) => when)]);
 }

@@ -1,3 +1,4 @@
+// Syntactic tests that let an induction over unbounded data assume that the sets in a state are finite.
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, DefId, Problem, Program } from "../../core/ir/ir.ts";
@@ -6,18 +7,18 @@ import { reaches } from "../../core/ir/reaches.ts";
 
 const infiniteSets: readonly BuiltinName[] = ["Nat", "Int", "Real", "Seq", "STRING", "Any"];
 
-/** Whether every set in every reachable state is finite, by the syntax of Init and Next: they use an infinite set only to
- *  choose or test an element that is finite itself. Then finiteness is an invariant, and an induction may assume it. */
+/** Whether every set in every reachable state is finite. That holds if Init and Next use an infinite set only to choose
+ *  or test an element that is itself finite. Finiteness is then an invariant, and an induction may assume it. */
 export function hasFiniteStates({ program, init, next }: Problem): boolean {
-  const entered = new Set<DefId>();
+  const visited = new Set<DefId>();
   /** The value of `e`, and any value that it gives to a variable, is finite if those of all variables and locals are. */
   const isFiniteValue = (e: Argument): boolean => {
     if (e.kind === "unbounded" || (e.kind === "choose" && e.set === null)) return false;
     if (e.kind === "exists" || e.kind === "forall")
       return e.bindings.every(({ set }) => hasFiniteElements(set)) && isFiniteValue(e.body);
     if (e.kind === "apply") {
-      const isNew = !entered.has(e.definition);
-      entered.add(e.definition);
+      const isNew = !visited.has(e.definition);
+      visited.add(e.definition);
       return e.arguments.every(isFiniteValue) && (!isNew || isFiniteValue(program.definitions[e.definition].body));
     }
     if (e.kind === "builtin" && (e.operator === "\\in" || e.operator === "\\notin"))
@@ -25,6 +26,7 @@ export function hasFiniteStates({ program, init, next }: Problem): boolean {
     if (e.kind === "builtin" && infiniteSets.includes(e.operator)) return false;
     return evaluatedParts(e, program).every(isFiniteValue);
   };
+  /** `e` is a set, possibly infinite, whose elements are finite values. */
   const hasFiniteElements = (e: Argument): boolean => {
     if (e.kind === "apply" && !program.definitions[e.definition].recursive)
       return e.arguments.every(isFiniteValue) && hasFiniteElements(program.definitions[e.definition].body);
@@ -41,14 +43,17 @@ export function hasFiniteStates({ program, init, next }: Problem): boolean {
 
 const hasPowerset = reaches((e) => e.kind === "builtin" && e.operator === "SUBSET");
 
+/** Whether the expression contains `{x \in SUBSET S : P}`. */
 const filtersSubsets = reaches((e, program) => e.kind === "filter" && hasPowerset(program, e.binding.set));
 
+/** Whether the expression computes elements from subsets, by `{e : x \in SUBSET S}` or by UNION. */
 const mapsPowerset = reaches(
   (e, program) =>
     (e.kind === "map" && e.bindings.some(({ set }) => hasPowerset(program, set))) ||
     (e.kind === "builtin" && e.operator === "UNION" && filtersSubsets(program, e)),
 );
 
+/** Whether the expression contains `{e : x \in S}` or `UNION S` where S mentions a local name. */
 const rangesOverLocal = reaches(
   (e) =>
     (e.kind === "map" && e.bindings.some(({ set }) => freeLocals(set).size > 0)) ||

@@ -1,4 +1,5 @@
-// Finds the parameter sets of a model: the constant sets whose size a proof may leave open.
+// Finds the parameter sets ("free sets") of a model: the constant sets, such as `Node`, whose size a proof may leave
+// open.
 import { stringSets } from "../problem/string-sets.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
 import type { DefId, Expr, Program } from "../../core/ir/ir.ts";
@@ -34,12 +35,12 @@ export const freeSets = perProgram((program: Program): readonly FreeSet[] => {
   const strings = new Set(stringSets(program).map(({ definition }) => definition));
   return givenSets(program).filter((set) => {
     const elements = new Set(set.elements);
+    // whether another constant would have to change when the set grows
     const isTied = ({ name, value }: GivenValue): boolean =>
       name === set.name || (!isModel(value) && mentions(value, elements) && !areSubsets(value, set));
-    return (
-      (strings.has(set.definition) || set.elements.every((v) => isModel(v) && modelType(v) === null)) &&
-      given.every((other) => other.definition === set.definition || !isTied(other))
-    );
+    const hasOpaqueElements =
+      strings.has(set.definition) || set.elements.every((v) => isModel(v) && modelType(v) === null);
+    return hasOpaqueElements && given.every((other) => other.definition === set.definition || !isTied(other));
   });
 });
 
@@ -65,16 +66,18 @@ export const haveCommonMembers = (a: readonly Value[], b: readonly Value[]): boo
 /** Whether `value` is a set of non-empty subsets of the free set. */
 export function areSubsets(value: Value, { elements }: FreeSet): boolean {
   const whole = makeSet(elements);
-  const isPart = (q: Value): boolean =>
+  const isSubset = (q: Value): boolean =>
     isSet(q) && q.elements.length > 0 && q.elements.every((v) => isElement(v, whole));
-  return isSet(value) && value.elements.every(isPart);
+  return isSet(value) && value.elements.every(isSubset);
 }
 
+/** Returns the constants whose values are non-empty sets. */
 const givenSets = (program: Program): readonly FreeSet[] =>
   givenValues(program).flatMap(({ value, ...given }) =>
     isSet(value) && value.elements.length > 0 ? [{ ...given, elements: value.elements }] : [],
   );
 
+/** A constant with a literal value, usually from the configuration. */
 interface GivenValue {
   readonly definition: DefId;
   readonly name: string;
@@ -89,8 +92,9 @@ function givenValues(program: Program): readonly GivenValue[] {
     if (value === null) return [];
     const isListed =
       (isSet(value) && value.elements.every(isSet)) || stringSets(program).some((set) => set.definition === id);
-    const isOwn = !name.includes("!") || (isListed && program.namespace.definitions.has(id));
-    return isOwn ? [{ definition: id, name, value }] : [];
+    const isFromInstance = name.includes("!");
+    const isKept = !isFromInstance || (isListed && program.namespace.definitions.has(id));
+    return isKept ? [{ definition: id, name, value }] : [];
   });
 }
 

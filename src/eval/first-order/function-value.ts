@@ -1,3 +1,4 @@
+// The first-order encoding of function constructors, including recursive ones.
 import type { Expr } from "../../core/ir/ir.ts";
 import { each, ground, type Lifted } from "./lifted.ts";
 import { asFunction, type Lifter, type Scope } from "./lifter.ts";
@@ -6,20 +7,22 @@ import { product } from "./sets.ts";
 
 type FunctionExpr = Extract<Expr, { kind: "function" }>;
 
-/** Returns `[x \in S |-> e]`, whose body is encoded where it is applied. */
+/** Returns the value of `[x \in S |-> e]`. The body is encoded lazily, for each key to which the function is
+ *  applied. */
 export function functionValue(lifter: Lifter, e: FunctionExpr, scope: Scope): Lifted {
   const sets = e.bindings.map((b) => lifter.set(b.set, scope));
-  const keys = sets.map((_, i) => i + 1);
-  const parts = (key: Lifted): readonly Lifted[] =>
-    sets.length === 1 ? [key] : keys.map((k) => each(key, (v) => asFunction(v).at(ground(k))));
-  let inner: Scope | undefined;
+  const positions = sets.map((_, i) => i + 1);
+  // with several bindings, a key is a tuple of their values
+  const boundValues = (key: Lifted): readonly Lifted[] =>
+    sets.length === 1 ? [key] : positions.map((k) => each(key, (v) => asFunction(v).at(ground(k))));
+  let bodyScope: Scope | undefined;
   return {
     kind: "function",
-    domain: sets.length === 1 ? sets[0] : product(keys, sets),
+    domain: sets.length === 1 ? sets[0] : product(positions, sets),
     keys: null,
     at: onceForEachKey(lifter.vocabulary, (key) => {
-      inner ??= scopeOfBody(lifter, e, scope);
-      return lifter.value(e.body, lifter.withValues(e.bindings, parts(key), inner));
+      bodyScope ??= scopeOfBody(lifter, e, scope);
+      return lifter.value(e.body, lifter.withValues(e.bindings, boundValues(key), bodyScope));
     }),
   };
 }

@@ -1,4 +1,4 @@
-// The first-order encoding of SelectSeq and of folds.
+// The first-order encoding of the built-in operators that take an operator as an argument: SelectSeq and the folds.
 import type { Expr } from "../../core/ir/ir.ts";
 import { ascending } from "./ascending.ts";
 import { extremum, hasOnlyIntegers } from "./choice.ts";
@@ -53,23 +53,24 @@ export function applyHigherOrder(lifter: Lifter, e: Builtin, scope: Scope): Resu
   }
 }
 
-/** The items of a sequence of constant length; null for any other. */
+/** Returns the items of a sequence whose length is a numeral below 100; null for any other. */
 const itemsOf = ({ length, at }: Sequence): readonly Lifted[] | null =>
   /^\d{1,2}$/.test(length) ? Array.from({ length: Number(length) }, (_, i) => at(String(i + 1))) : null;
 
+/** Unrolls a fold. An element whose condition is false leaves the accumulator unchanged. */
 function fold(elements: readonly Branch[], base: Lifted, step: Operator, vocabulary: Vocabulary): Result {
-  const steps: (() => Formula)[] = [];
+  const stepFailures: (() => Formula)[] = [];
   let accumulator = compact(base, vocabulary);
   for (const { when, value } of elements) {
     const next = step(value, accumulator);
-    steps.push(() => all([when, next.fails()]));
+    stepFailures.push(() => all([when, next.fails()]));
     const merged = cases([
       { when, value: next.value },
       { when: not(when), value: accumulator },
     ]);
     accumulator = compact(merged, vocabulary);
   }
-  return { value: accumulator, fails: () => any(steps.map((fails) => fails())) };
+  return { value: accumulator, fails: () => any(stepFailures.map((fails) => fails())) };
 }
 
 /** Returns the value with names for its long terms. A step repeats its accumulator, which would grow exponentially. */
@@ -84,36 +85,49 @@ function compact(value: Lifted, vocabulary: Vocabulary): Lifted {
   };
 }
 
-/** Each element that may be absent doubles the cases of an accumulator. */
+/** The maximum number of cases of an accumulator. Each element that may be absent doubles them. */
 const maxCases = 64;
 
-/** A fold over a finite set of integers of any size, if its step is the maximum or the minimum of its arguments. */
+/** Encodes a fold over a finite set of integers of any size, if its step is the maximum or the minimum of its
+ *  arguments. To find out, the step is applied to two fresh constants, and its term is compared with the known
+ *  spellings. */
 function extremeFold(set: LiftedSet, base: Lifted, step: Operator, vocabulary: Vocabulary): Result {
   const unsupported = (): never => notEncodable("a fold other than Max or Min ranges over a set of unbounded size");
   if (set.isFinite !== true || !hasOnlyIntegers(set) || isInteger(base) !== yes) unsupported();
   const [x, y] = [0, 1].map(() => vocabulary.declare([], "Int")([]));
   const generic = step(integer(x), integer(y));
-  const isPicked = (low: Formula, high: Formula): boolean =>
-    [choose(atMost(low, high), x, y), choose(not(atMost(high, low)), x, y)]
-      .concat([choose(not(atMost(low, high)), y, x), choose(atMost(high, low), y, x)])
-      .some((term) => generic.value.kind === "integer" && generic.value.term === term);
+  // whether the step is a spelling of `IF low <= high THEN x ELSE y`
+  const yieldsXIfAtMost = (low: Formula, high: Formula): boolean => {
+    const spellings = [
+      choose(atMost(low, high), x, y),
+      choose(not(atMost(high, low)), x, y),
+      choose(not(atMost(low, high)), y, x),
+      choose(atMost(high, low), y, x),
+    ];
+    return generic.value.kind === "integer" && spellings.includes(generic.value.term);
+  };
   if (generic.fails() !== no) unsupported();
-  const which = isPicked(y, x) ? "greatest" : isPicked(x, y) ? "least" : unsupported();
+  const isMax = yieldsXIfAtMost(y, x);
+  if (!isMax && !yieldsXIfAtMost(x, y)) unsupported();
+  const which = isMax ? "greatest" : "least";
   const result = step(integer(extremum(set, which, vocabulary)), base).value;
-  const isOccupied = set.some(() => yes);
-  return { value: integer(choose(isOccupied, integerOf(result), integerOf(base))), fails: () => no };
+  const isNonEmpty = set.some(() => yes);
+  return { value: integer(choose(isNonEmpty, integerOf(result), integerOf(base))), fails: () => no };
 }
 
-/** SelectSeq. For a sequence of any length, `source` enumerates the selected positions in order, and `target` is its
- *  inverse. */
+/** Encodes SelectSeq. A sequence of constant length is filtered item by item. */
 function selection(whole: Sequence, test: Operator, vocabulary: Vocabulary): Result {
   const items = itemsOf(whole);
-  if (items !== null) {
-    const tests = items.map((item) => test(item));
-    const parts = items.map((item, i) => ({ length: choose(truthOf(tests[i].value), "1", "0"), at: () => item }));
-    const value = sequence(vocabulary, parts.reduce(concatenation, { ...whole, length: "0" }));
-    return { value, fails: () => any(tests.map(({ fails }) => fails())) };
-  }
+  if (items === null) return unboundedSelection(whole, test, vocabulary);
+  const tests = items.map((item) => test(item));
+  const parts = items.map((item, i) => ({ length: choose(truthOf(tests[i].value), "1", "0"), at: () => item }));
+  const value = sequence(vocabulary, parts.reduce(concatenation, { ...whole, length: "0" }));
+  return { value, fails: () => any(tests.map(({ fails }) => fails())) };
+}
+
+/** Encodes SelectSeq for a sequence of any length, by axioms about three new symbols: `count` is the length of the
+ *  result, `source` maps its indices to the selected positions in order, and `target` is the inverse of `source`. */
+function unboundedSelection(whole: Sequence, test: Operator, vocabulary: Vocabulary): Result {
   const upTo = (i: Formula, last: Formula): Formula => all([atMost("1", i), atMost(i, last)]);
   const isSelected = (k: Formula): Formula => all([upTo(k, whole.length), truthOf(test(whole.at(k)).value)]);
   const forAll = (premise: (i: Formula) => Formula, holds: (i: Formula) => Formula): Formula =>

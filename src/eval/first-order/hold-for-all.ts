@@ -1,3 +1,4 @@
+// Parameterized verification: checks that an invariant is inductive for parameter sets, such as `Node`, of any size.
 import type { Evaluator } from "../explicit/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
@@ -17,8 +18,8 @@ export type ForAll =
 
 const unknown = (reason: string): Extract<ForAll, { kind: "unknown" }> => ({ kind: "unknown", reason });
 
-/** Asks a solver for quantified formulas whether Init => P, P /\ Next => P' and P => Safety hold with sets of any size,
- *  at least one element each; until `isOver`.
+/** Checks Init => P, P /\ Next => P' and P => Safety, where P is `candidate` and the sets in `open` have any non-zero
+ *  size. `refuted` calls a solver for quantified formulas. The result is unknown once `isOver` returns true.
  *
  *  Precondition: every counterexample to induction, at any size, is a model of the formulas. That requires:
  *  - `open` comes from `freeSets`, so the sets are disjoint and no other constant has to grow with them;
@@ -42,21 +43,22 @@ export async function holdForAll(
   const prove = async (obligation: string, answer: Promise<boolean>): Promise<void> => {
     if (!(await answer)) throw new NotLifted(`${obligation} was not proved`);
   };
-  const safety = checksOf(problem, "required", "state").filter((c) => c.name !== candidate.name);
-  const steps = checksOf(problem, "required", "step");
+  const safety = checksOf(problem, "required", "state").filter((claim) => claim.name !== candidate.name);
+  const actionProperties = checksOf(problem, "required", "step");
   try {
-    for (const c of tyingAssumptions(program, open)) await prove(`ASSUME ${c.name}`, queries.holds(c));
-    for (const c of [candidate, ...checksOf(problem, "required", "initial state")])
-      await prove(`Init => ${c.name}`, queries.holdsAtFirst(c));
-    for (const c of safety) await prove(`${candidate.name} => ${c.name}`, queries.follows(hypothesis, c));
-    const after = [
-      ...splitConjuncts(program, candidate).map((c) => ({ ...c, primed: true })),
-      ...steps.map((c) => ({ ...c, primed: false })),
+    for (const claim of tyingAssumptions(program, open)) await prove(`ASSUME ${claim.name}`, queries.holds(claim));
+    for (const claim of [candidate, ...checksOf(problem, "required", "initial state")])
+      await prove(`Init => ${claim.name}`, queries.holdsAtFirst(claim));
+    for (const claim of safety) await prove(`${candidate.name} => ${claim.name}`, queries.follows(hypothesis, claim));
+    const stepClaims = [
+      ...splitConjuncts(program, candidate).map((claim) => ({ ...claim, primed: true })),
+      ...actionProperties.map((claim) => ({ ...claim, primed: false })),
     ];
     for (const { name, expr } of splitNext(program, next)) {
-      if (await queries.holdsAfter(hypothesis, expr, after)) continue;
+      if (await queries.holdsAfter(hypothesis, expr, stepClaims)) continue;
       // a query for each conjunct is slower, so it is only the fallback
-      for (const c of after) await prove(`${name} => ${c.name}`, queries.holdsAfter(hypothesis, expr, [c]));
+      for (const claim of stepClaims)
+        await prove(`${name} => ${claim.name}`, queries.holdsAfter(hypothesis, expr, [claim]));
     }
     if (problem.checkDeadlock) await prove("that there is a successor", queries.hasSuccessor(hypothesis));
     return { kind: "holds", quorums: queries.quorums };
@@ -66,8 +68,8 @@ export async function holdForAll(
   }
 }
 
-/** Returns the parameter sets that may have any size together, as far as the encoding goes: with them open, everything
- *  that the model checks has a first-order encoding in the states that `types` describes. Calls no solver. */
+/** Returns a subset of the `free` sets whose sizes can be left open together: everything that the model checks then has
+ *  a first-order encoding, in the states that `types` describes. Sets are added greedily, and no solver is called. */
 export async function askableSets(
   problem: Problem,
   types: NamedExpr,
@@ -75,8 +77,9 @@ export async function askableSets(
   evaluator: Evaluator,
   isOver: () => boolean,
 ): Promise<readonly FreeSet[]> {
+  const alwaysRefuted: Refuted = () => Promise.resolve(true); // so only the encoding can fail
   const isEncodable = async (open: readonly FreeSet[]): Promise<boolean> =>
-    (await holdForAll(problem, types, open, evaluator, () => Promise.resolve(true), isOver)).kind === "holds";
+    (await holdForAll(problem, types, open, evaluator, alwaysRefuted, isOver)).kind === "holds";
   if (free.length === 0 || (await isEncodable(free))) return free;
   let encodable: readonly FreeSet[] = [];
   for (const set of free.length === 1 ? [] : free)

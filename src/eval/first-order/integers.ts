@@ -1,18 +1,23 @@
+// Unbounded integers, and sets of them, as lifted values: SMT-LIB terms of the sort Int.
 import { all, choose, type Formula, no, yes } from "./formula.ts";
 import { foreignMember, ground, integerTerm, type Lifted, type LiftedSet, termOf, test } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
-/** Returns the integer of a term. A numeral is a constant, so that tests of it are decided at once. */
+/** Returns the value of an integer term. A small numeral becomes a concrete value, so tests of it need no solver. */
 export const integer = (term: Formula): Lifted =>
   /^\d{1,9}$/.test(term) ? ground(Number(term)) : { kind: "integer", term };
 
 /** Returns the term of an integer. It is meaningless where `isInteger` is false. */
 export const integerOf = (value: Lifted): Formula => termOf(value, (v) => integerTerm(v) ?? "0");
 
+/** Returns the formula that the value is an integer. */
 export const isInteger = (value: Lifted): Formula => test(value, (v) => (integerTerm(v) === null ? no : yes));
 
-export const atMost = (a: Formula, b: Formula): Formula =>
-  /^\d+$/.test(a) && /^\d+$/.test(b) ? (BigInt(a) <= BigInt(b) ? yes : no) : `(<= ${a} ${b})`;
+/** Returns the formula `a <= b`, which is a constant if both are numerals. */
+export function atMost(a: Formula, b: Formula): Formula {
+  if (!/^\d+$/.test(a) || !/^\d+$/.test(b)) return `(<= ${a} ${b})`;
+  return BigInt(a) <= BigInt(b) ? yes : no;
+}
 
 /** Returns the set of the integers that satisfy `holds`. */
 export function integers(vocabulary: Vocabulary, holds: (term: Formula) => Formula): LiftedSet {
@@ -35,12 +40,14 @@ export function integers(vocabulary: Vocabulary, holds: (term: Formula) => Formu
   };
 }
 
-/** A longer interval with constant bounds has no cover. */
+/** An interval with constant bounds and at most this many elements also lists them, as its `cover`. */
 const maxListed = 32;
 
 /** Returns `low..high`. */
 export function interval(vocabulary: Vocabulary, low: Formula, high: Formula): LiftedSet {
-  const [first, count] = [Number(low), Number(high) - Number(low) + 1];
+  // a bound that is not a numeral gives NaN, so the interval is not short
+  const first = Number(low);
+  const count = Number(high) - first + 1;
   const isShort = Number.isSafeInteger(first + maxListed) && count <= maxListed;
   const set: LiftedSet = {
     ...integers(vocabulary, (x) => all([atMost(low, x), atMost(x, high)])),

@@ -1,4 +1,5 @@
-// The first-order encoding of the built-in operators.
+// The first-order encoding of the built-in operators. Logic and set operators are encoded by their structure. Any other
+// operator is evaluated explicitly, once for each combination of the concrete values that its operands may have.
 import { builtins } from "../../core/ir/builtins.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Expr } from "../../core/ir/ir.ts";
@@ -31,8 +32,8 @@ type Builtin = Extract<Expr, { kind: "builtin" }>;
 /** The maximum number of operand combinations for which a built-in operator is evaluated one by one. */
 const maxCombinations = 400;
 
-/** Whether the result may depend on more than the operands, or may be an element of a sized set although no operand
- *  is. */
+/** Whether the operator cannot be evaluated ahead of time: its result may depend on more than its operands, or may be
+ *  an element of a parameter set although no operand is. */
 export const isOpaque = ({ operator, arguments: [name] }: Builtin): boolean =>
   "effect" in builtins[operator] ||
   (operator === "OutsideValue" && (name.kind !== "literal" || name.value === "TLCModelValue"));
@@ -43,6 +44,7 @@ export function operand(e: Argument): Expr {
   return e;
 }
 
+/** Returns the value of a built-in operator's application. Throws NotLifted if it has no encoding. */
 export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
   const applied = applyHigherOrder(lifter, e, scope) ?? applyArithmetic(lifter, e, scope);
   if (applied !== null) return applied.value;
@@ -86,9 +88,9 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
       return value(0);
     case "IsFiniteSet":
       set(0); // throws NotLifted for infinite sets and for other values
-      return truth("true"); // there is any finite number of elements
+      return truth("true"); // a parameter set has any size, but a finite one
     case "Assert":
-      return truth("true"); // where it is false, that is a failure
+      return truth("true"); // `failures` covers the case that it is false
     case "=":
     case "#": {
       const counted = comparedCount(lifter, e, scope);
@@ -102,16 +104,19 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
   }
 }
 
-/** A lemma that compares two items of one sequence, as in `s[j] # s[i]`, is often about first occurrences. */
+/** If `a` and `b` are items of one sequence, as in `s[j] # s[i]`, adds the axiom that each item has a first occurrence.
+ *  Lemmas with such a comparison often need it. */
 function noteComparedItems(lifter: Lifter, a: Expr, b: Expr, scope: Scope): void {
   if (a.kind !== "select" || b.kind !== "select" || a.argument.kind !== "local" || b.argument.kind !== "local") return;
-  if (!sameExpression(a.function, b.function, new Map([...freeLocals(a).keys()].map((id) => [id, id])))) return;
+  const sameLocals = new Map([...freeLocals(a).keys()].map((id) => [id, id]));
+  if (!sameExpression(a.function, b.function, sameLocals)) return;
   const f = lifter.value(a.function, scope);
   if (f.kind === "function") f.assumeFirstOccurrences?.();
 }
 
 const groundOr = (value: Value | null): Lifted => (value === null ? nothing : ground(value));
 
+/** Encodes an operator as a case split over the concrete values of its operands. */
 function overCombinations(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
   const counted = comparedCount(lifter, e, scope);
   if (counted !== null) return truth(counted);
@@ -124,25 +129,31 @@ function overCombinations(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
   );
 }
 
+/** Concrete values of all operands, and the condition under which they have them. */
+interface Combination {
+  readonly when: Formula;
+  readonly values: readonly Value[];
+}
+
 /** Returns each combination of the operands' ground values, with its condition. Throws NotLifted if an operand is not
  *  ground, or if there are too many. */
-export function combinations(
-  lifter: Lifter,
-  e: Builtin,
-  scope: Scope,
-): readonly { readonly when: Formula; readonly values: readonly Value[] }[] {
-  let found: readonly { readonly when: Formula; readonly values: readonly Value[] }[] = [{ when: "true", values: [] }];
+export function combinations(lifter: Lifter, e: Builtin, scope: Scope): readonly Combination[] {
+  let found: readonly Combination[] = [{ when: "true", values: [] }];
   for (const a of e.arguments) {
     const operandCases = groundCases(lifter.value(operand(a), scope));
     if (operandCases === null) throw new NotLifted(`${e.operator} depends on the number of elements`);
-    found = found.flatMap((f) =>
-      operandCases.map((branch) => ({ when: all([f.when, branch.when]), values: [...f.values, branch.value] })),
+    found = found.flatMap((prefix) =>
+      operandCases.map((branch) => ({
+        when: all([prefix.when, branch.when]),
+        values: [...prefix.values, branch.value],
+      })),
     );
     if (found.length > maxCombinations) throw new NotLifted(`${e.operator} has operands with too many possible values`);
   }
   return found;
 }
 
+/** For each comparison, the one that holds with the operands swapped. */
 const mirrored = { "<": ">", ">": "<", "\\leq": "\\geq", "\\geq": "\\leq", "=": "=", "#": "#" } as const;
 
 /** Encodes a comparison of a cardinality with a constant, as in `Cardinality(S) <= 1`, or with that of a parameter set.
@@ -159,6 +170,7 @@ export function comparedCount(lifter: Lifter, e: Builtin, scope: Scope): Formula
   if (typeof size?.value !== "number") return null;
   const n = size.value;
   const elements = lifter.set(operand(a.arguments[0]), scope);
+  // "there are `min` distinct elements", with one quantifier for each
   const atLeast = (min: number): Formula => {
     const visit = (found: readonly Lifted[]): Formula =>
       found.length >= min

@@ -1,5 +1,8 @@
 // The values of the first-order encoding ("lifted" values), and the basic operations on them. A lifted value describes
-// a TLA+ value for all sizes of the parameter sets at once, by SMT-LIB terms and by functions that build such terms.
+// a TLA+ value by SMT-LIB terms and by functions that build such terms. The encoding has two uses:
+// - proofs for all sizes of the parameter sets, such as `Node`, each of which becomes an uninterpreted sort;
+// - proofs "with arithmetic", in which the constants are fixed but integers, sets and sequences are unbounded.
+// Where evaluation would fail, a lifted value is meaningless; failures.ts encodes that condition separately.
 import {
   compareValues,
   domainList,
@@ -96,6 +99,7 @@ export interface Code {
   of(value: Lifted): readonly Formula[];
 }
 
+/** A function, tuple or record. `at` is meaningless outside the domain. */
 export interface LiftedFunction {
   readonly kind: "function";
   readonly domain: LiftedSet;
@@ -113,11 +117,13 @@ export const nothing: Lifted = ground(modelValue("no value"));
 
 export const truth = (holds: Formula): Lifted => ({ kind: "truth", holds });
 
+const isBoolean = (v: Single): boolean => v.kind === "truth" || (v.kind === "ground" && typeof v.value === "boolean");
+
 /** Merges guarded values, of which exactly one condition holds, into one value. Returns `nothing` if no condition can
  *  hold. */
 export function cases(branches: readonly Branch[]): Lifted {
   const only = branches.find(({ when }) => when === yes)?.value;
-  if (only?.kind === "cases" && only.code !== undefined) return only;
+  if (only?.kind === "cases" && only.code !== undefined) return only; // flattening would lose its code
   const flat = branches.flatMap(({ when, value }): readonly Branch<Single>[] =>
     value.kind === "cases"
       ? value.branches.map((branch) => ({ when: all([when, branch.when]), value: branch.value }))
@@ -127,11 +133,7 @@ export function cases(branches: readonly Branch[]): Lifted {
   const certain = possible.find(({ when }) => when === yes);
   if (certain !== undefined) return certain.value;
   if (possible.length === 0) return nothing;
-  if (
-    possible.every(
-      ({ value }) => value.kind === "truth" || (value.kind === "ground" && typeof value.value === "boolean"),
-    )
-  )
+  if (possible.every(({ value }) => isBoolean(value)))
     return truth(any(possible.map(({ when, value }) => all([when, truthOf(value)]))));
   if (possible.length === 1) return possible[0].value;
   const merged: Lifted = { kind: "cases", branches: possible };
@@ -143,8 +145,8 @@ export function cases(branches: readonly Branch[]): Lifted {
   return merged;
 }
 
-/** Like `cases` for disjoint conditions of which none may hold. The last case also stands for that, so that a
- *  meaningless value is still a value: it may be in a cover or an axiom, and `test` relies on one case holding. */
+/** Like `cases`, but the conditions are only disjoint, and all may be false. The last case then applies, so that
+ *  exactly one still holds: `test` relies on that, and even a meaningless value may occur in a cover or an axiom. */
 export function partialCases(branches: readonly Branch[]): Lifted {
   const possible = branches.filter(({ when }) => when !== no);
   const rest = not(any(possible.slice(0, -1).map(({ when }) => when)));
@@ -208,7 +210,8 @@ export function integerTerm(v: Single): Formula | null {
 /** Returns the one term that stands for the value, if it has one. */
 export function scalarTerm(v: Lifted): { readonly sort: string; readonly term: Formula } | undefined {
   if (v.kind === "integer") return { sort: "Int", term: v.term };
-  return v.kind === "cases" ? v.code : v.kind === "element" ? v : undefined;
+  if (v.kind === "cases") return v.code;
+  return v.kind === "element" ? v : undefined;
 }
 
 /** Returns the cover of a union of sets, if each has one. */
@@ -217,6 +220,7 @@ export function coverOf(sets: readonly LiftedSet[]): readonly Lifted[] | undefin
   return covers.includes(undefined) ? undefined : covers.flatMap((cover) => cover ?? []);
 }
 
+/** Returns the value as a function; null if it is not one. */
 export function functionOf(value: Single): LiftedFunction | null {
   if (value.kind === "function") return value;
   if (value.kind !== "ground" || !isFunction(value.value)) return null;
@@ -241,12 +245,16 @@ export function withKeys(given: readonly Value[], values: readonly Lifted[]): Li
 
 /** Builds the set of these elements. Without `declare`, no arbitrary element can be chosen from it. */
 export function listed(elements: readonly Lifted[], declare: Declare | null): LiftedSet {
+  // an element is encoded by its index, for which a Boolean suffices if there are only two
   const sort = elements.length > 2 ? "Int" : "Bool";
-  const number = (i: number): Formula => (sort === "Int" ? String(i) : i === 0 ? yes : no);
+  const indexTerm = (i: number): Formula => {
+    if (sort === "Int") return String(i);
+    return i === 0 ? yes : no;
+  };
   const some = (check: (value: Lifted) => Formula): Formula => any(elements.map(check));
   const last = elements.length - 1;
-  const numberOf = (value: Lifted): Formula =>
-    elements.slice(0, -1).reduceRight((other, e, i) => choose(same(e, value), number(i), other), number(last));
+  const indexOf = (value: Lifted): Formula =>
+    elements.slice(0, -1).reduceRight((other, e, i) => choose(same(e, value), indexTerm(i), other), indexTerm(last));
   return {
     kind: "set",
     cover: () => elements,
@@ -262,14 +270,14 @@ export function listed(elements: readonly Lifted[], declare: Declare | null): Li
       if (elements.length === 1) return () => elements[0];
       const chosen = declare(parameters, sort);
       return (args) => {
-        const whens = elements.slice(1).map((_, i) => iff(chosen(args), number(i)));
-        const branches = elements.map((value, i) => ({ when: whens[i] ?? not(any(whens)), value }));
+        const conditions = elements.slice(1).map((_, i) => iff(chosen(args), indexTerm(i)));
+        const branches = elements.map((value, i) => ({ when: conditions[i] ?? not(any(conditions)), value }));
         return cases(branches);
       };
     },
     code: () => ({
       sorts: elements.length < 2 ? [] : [sort],
-      of: (value) => (elements.length < 2 ? [] : [numberOf(value)]),
+      of: (value) => (elements.length < 2 ? [] : [indexOf(value)]),
     }),
   };
 }
@@ -339,12 +347,21 @@ export function same(a: Lifted, b: Lifted): Formula {
   if (a.kind === "ground" && b.kind === "ground") return sameGround(a.value, b.value);
   if (kind === "boolean") return iff(truthOf(a), truthOf(b));
   if (kind === "number") return integerTerm(a) === integerTerm(b) ? yes : `(= ${integerTerm(a)} ${integerTerm(b)})`;
+  if (kind === "set") return sameSets(a, b);
+  const [f, g] = [functionOf(a), functionOf(b)];
+  if (f === null || g === null) throw new NotLifted(`values of the kind ${kind} cannot be compared`);
+  return sameFunctions(f, g);
+}
+
+function sameSets(a: Single, b: Single): Formula {
+  // two sets of the form `1..n` are compared by their lengths, unless both can be enumerated
   if (a.kind === "set" && b.kind === "set" && a.length !== undefined && b.length !== undefined)
     if (a.cover === undefined || b.cover === undefined)
       return a.length === b.length ? yes : `(= ${a.length} ${b.length})`;
-  if (kind === "set") return all([within(setOf(a), setOf(b)), within(setOf(b), setOf(a))]);
-  const [f, g] = [functionOf(a), functionOf(b)];
-  if (f === null || g === null) throw new NotLifted(`values of the kind ${kind} cannot be compared`);
+  return all([within(setOf(a), setOf(b)), within(setOf(b), setOf(a))]);
+}
+
+function sameFunctions(f: LiftedFunction, g: LiftedFunction): Formula {
   const { keys } = f;
   if (keys === null) return all([same(f.domain, g.domain), not(f.domain.some((k) => not(same(f.at(k), g.at(k)))))]);
   if (g.keys !== null && (keys.length !== g.keys.length || !keys.every((k, i) => equalValues(k, (g.keys ?? [])[i]))))
@@ -364,6 +381,7 @@ function sameGround(a: Value, b: Value): Formula {
   }
 }
 
+/** Whether the value is a typed model value, which TLC compares only with model values. */
 const isTyped = (v: Single): boolean =>
   v.kind === "ground" && typeof v.value === "object" && v.value.kind === "model" && modelType(v.value) !== null;
 

@@ -1,4 +1,5 @@
-// The first-order encoder: evaluates expressions to lifted values.
+// The first-order encoder: an interpreter that evaluates expressions to lifted values (see lifted.ts). Start at
+// `#encode`. Operator arguments and LET definitions are bound by name, and encoded where they are used.
 import { spend, ticks } from "../../runtime/index.ts";
 import type { Evaluator } from "../explicit/index.ts";
 import { EvaluationError } from "../explicit/index.ts";
@@ -10,6 +11,7 @@ import { domainList, exactText, printValue, rangeList, type Value } from "../../
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { countInInterval } from "./cardinality.ts";
 import { choice } from "./choice.ts";
+import { exceptValue } from "./except-value.ts";
 import { functionValue } from "./function-value.ts";
 import { onceForEachKey } from "./once-for-each-key.ts";
 import { chosenFrom } from "./chosen-subsets.ts";
@@ -44,15 +46,17 @@ import { unenumerated } from "./unenumerated.ts";
 /** The values of the variables; undefined for one that is not assigned yet. */
 export type State = readonly (Lifted | undefined)[];
 
+/** The environment of an expression. If `primed` is set, variables are read from `next`, otherwise from `now`. */
 export interface Scope {
   readonly locals: ReadonlyMap<LocalId, Bound>;
   readonly now: State;
   readonly next: State;
   readonly primed: boolean;
-  /** The enclosing applications of recursive operators; absent: none. */
+  /** The number of enclosing applications of recursive operators. Default 0. */
   readonly unfoldings?: number;
 }
 
+/** The meaning of a local name: a value, or the closure of an argument or a LET definition. */
 type Bound =
   | { readonly kind: "value"; readonly value: Lifted }
   | {
@@ -68,10 +72,13 @@ const noLocals: Scope["locals"] = new Map();
 /** The maximum number of expressions that are encoded for one query. */
 const maxExpressions = 200_000;
 
+/** The maximum depth to which recursion is unfolded. */
 const maxUnfoldings = 24;
 
-/** The length of one formula, and of one that is repeated at each use. */
+/** The maximum length of a formula, in characters. */
 const maxText = 4_000_000;
+
+/** A longer formula gets a name, instead of being repeated at each use. */
 const maxRepeated = 100_000;
 
 /** The subsets of a set with more elements are not enumerated. */
@@ -84,6 +91,7 @@ export class Lifter {
   readonly evaluator: Evaluator;
   /** A hypothesis may assume that the sets in its state are finite. */
   readonly hasFiniteStates: boolean;
+  /** All parameter sets. Those in `#open` may have any size; the others keep their configured elements. */
   readonly #sets: readonly FreeSet[];
   readonly #open: readonly FreeSet[];
   readonly #quorums: readonly ListedQuorums[];
@@ -124,14 +132,18 @@ export class Lifter {
     this.#dependsOnOpen = dependsOn(open);
   }
 
+  /** Returns the formula of a Boolean expression. */
   truth(e: Expr, scope: Scope): Formula {
     return truthOf(this.value(e, scope));
   }
 
+  /** Returns the value of a set expression. `isField` says that it is a field of a record set or a factor of a
+   *  product. */
   set(e: Expr, scope: Scope, isField = false): LiftedSet {
     return enumerated(this.value(e, scope), this.vocabulary, isField);
   }
 
+  /** Returns the value of an expression, which is exact wherever `failures` is false. */
   value(e: Expr, scope: Scope): Lifted {
     return this.#values.get(e, scope, this.vocabulary, () => {
       const value = this.#encode(e, scope);
@@ -226,19 +238,7 @@ export class Lifter {
         return each(this.value(e.function, scope), (v) => (v === nothing ? v : asFunction(v).at(key)));
       }
       case "except":
-        return e.updates.reduce(
-          (base: Lifted, { path, at, value }) =>
-            this.#updated(
-              base,
-              path,
-              (old) => {
-                const locals = new Map(scope.locals).set(at, { kind: "value", value: old });
-                return this.value(value, { ...scope, locals });
-              },
-              scope,
-            ),
-          this.value(e.base, scope),
-        );
+        return exceptValue(this, e, scope);
       case "filter":
         return this.#filter(e, scope);
       case "map": {
@@ -326,6 +326,7 @@ export class Lifter {
     return value;
   }
 
+  /** Returns the parameter set or the listed quorums that the definition stands for; null for any other definition. */
   #parameterSet(definition: DefId): LiftedSet | null {
     const set = this.#sets.find((s) => s.definition === definition);
     if (set !== undefined) return this.#sized(set);
@@ -336,6 +337,7 @@ export class Lifter {
     return this.vocabulary.quorums(of.name, { kind: "listed", name, sets: elements });
   }
 
+  /** Returns a parameter set as an uninterpreted sort. */
   #sized(set: FreeSet): LiftedSet {
     const names = this.#isOpen(set) ? null : set.elements.map(printValue);
     return this.vocabulary.sized(set.name, names, typeof set.elements[0] === "string");
@@ -371,13 +373,15 @@ export class Lifter {
     );
   }
 
+  /** Returns the scope in which the body of an applied operator is evaluated. */
   applied(e: Extract<Expr, { kind: "apply" }>, scope: Scope): Scope {
     const { parameters, recursive, name } = this.evaluator.program.definitions[e.definition];
     const locals = this.#arguments(parameters, e.arguments, scope, noLocals);
     return { ...(recursive ? this.unfolded(name, scope) : scope), locals };
   }
 
-  /** Recursion is unfolded, which ends only where constants decide its conditions. */
+  /** Returns the scope for one more unfolding of a recursive definition. Unfolding ends only if constants decide the
+   *  recursion's conditions; otherwise this throws NotLifted at the limit. */
   unfolded(name: string, scope: Scope): Scope {
     const unfoldings = (scope.unfoldings ?? 0) + 1;
     if (!this.vocabulary.hasArithmetic) throw new NotLifted(`${name} is recursive`);
@@ -386,6 +390,7 @@ export class Lifter {
     return { ...scope, unfoldings };
   }
 
+  /** Returns `outer` with each parameter bound to its argument, as a closure over the caller's locals. */
   #arguments(
     parameters: readonly Parameter[],
     args: readonly Argument[],
@@ -407,6 +412,7 @@ export class Lifter {
     return inner;
   }
 
+  /** Returns the scope with these LET definitions added. */
   defined(
     definitions: readonly Pick<
       Extract<Expr, { kind: "let" }>["definitions"][number],
@@ -446,6 +452,7 @@ export class Lifter {
     return bound.value;
   }
 
+  /** Returns the scope with the bound variables, and the parts of their tuple patterns, set to these values. */
   withValues(bindings: readonly Binding[], values: readonly Lifted[], scope: Scope): Scope {
     const locals = new Map(scope.locals);
     bindings.forEach((b, i) => locals.set(b.variable.id, { kind: "value", value: values[i] }));
@@ -457,6 +464,7 @@ export class Lifter {
     return patterns.length === 0 ? { ...scope, locals } : this.defined(patterns, { ...scope, locals });
   }
 
+  /** Encodes CASE or IF. As in TLC, the first arm whose guard holds gives the value. */
   #firstMatchingArm(
     arms: readonly { readonly guard: Expr; readonly value: Expr }[],
     other: Expr | null,
@@ -471,30 +479,6 @@ export class Lifter {
     return merge(possible.map(({ when, value }) => ({ when, value: this.value(value, scope) })));
   }
 
-  #updated(base: Lifted, path: readonly Expr[], put: (old: Lifted) => Lifted, scope: Scope): Lifted {
-    if (path.length === 0) return put(base);
-    const [first, ...rest] = path;
-    const key = this.value(first, scope);
-    return each(base, (v) => {
-      const f = asFunction(v);
-      const at = (k: Lifted): Lifted => {
-        const isUpdatedKey = same(k, key);
-        return isUpdatedKey === no
-          ? f.at(k)
-          : cases([
-              { when: isUpdatedKey, value: this.#updated(f.at(k), rest, put, scope) },
-              ...(isUpdatedKey === yes ? [] : [{ when: not(isUpdatedKey), value: f.at(k) }]),
-            ]);
-      };
-      return f.keys === null
-        ? { ...f, at: onceForEachKey(this.vocabulary, at) }
-        : withKeys(
-            f.keys,
-            f.keys.map((k) => at(ground(k))),
-          );
-    });
-  }
-
   #filter(e: Extract<Expr, { kind: "filter" }>, scope: Scope): Lifted {
     if (this.isOneValue(e)) return this.#literal(this.constant(e));
     const quorums = countedQuorums(this, e, scope);
@@ -507,6 +491,7 @@ export class Lifter {
   }
 }
 
+/** Returns the value as a function. Throws NotLifted if it is not one. */
 export function asFunction(v: Single): LiftedFunction {
   const f = functionOf(v);
   if (f === null) throw new NotLifted("a non-function value is applied");

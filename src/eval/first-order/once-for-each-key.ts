@@ -2,20 +2,23 @@ import { exactText } from "../../core/value/index.ts";
 import { ground, type Lifted, scalarTerm } from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
-/** Returns `at` with its results cached for the keys that are scalars, or tuples or records of them. */
+/** Memoizes the function `at`, so that its formulas are built once for each key. Only keys that are scalars, or tuples
+ *  or records of them, are cached. */
 export function onceForEachKey<T>(vocabulary: Vocabulary, at: (key: Lifted) => T): (key: Lifted) => T {
-  const known = new Map<string, () => T | undefined>();
+  // an entry yields undefined once its result has gone out of scope; see `Vocabulary.cached`
+  const cache = new Map<string, () => T | undefined>();
   return (key) => {
     const text = scalarText(key);
     if (text === null) return at(key);
-    const found = known.get(text)?.();
+    const found = cache.get(text)?.();
     if (found !== undefined) return found;
     const { value, recall } = vocabulary.cached(() => at(key));
-    known.set(text, recall);
+    cache.set(text, recall);
     return value;
   };
 }
 
+/** Returns a text that identifies the value; null if it is not made of scalars. */
 function scalarText(v: Lifted): string | null {
   if (v.kind === "ground") return `value ${exactText(v.value)}`;
   if (v.kind === "function" && v.keys !== null) {

@@ -1,3 +1,4 @@
+// Selects, from candidate lemmas, those that form an inductive invariant for all sizes of the parameter sets.
 import type { Evaluator } from "../explicit/index.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
@@ -22,39 +23,58 @@ export async function partForAll(
   if (next === null) return null;
   const queries = new SizeQuestions(problem, open, evaluator, refuted, isOver);
   const actions = splitNext(program, next);
-  const holding = await provedBy(claims, (claim) => queries.holdsAtFirst(claim));
-  // a claim that can be encoded in the initial states may still have no encoding in an arbitrary state
-  let part: readonly NamedExpr[] = [];
-  for (const claim of holding) {
-    const more = [...part, claim];
-    if (await queries.follows(conjunction(more), claim).then(() => true, notLifted)) part = more;
-  }
-  for (let before = Infinity; part.length < before; ) {
-    before = part.length;
-    for (const { expr } of actions) {
-      if (isOver() || part.length === 0) return null;
-      const known = conjunction(part);
-      const after = part.map((claim) => ({ ...claim, primed: true }));
-      const isKept = await queries.holdsAfter(known, expr, after).catch(notLifted);
-      if (!isKept)
-        part = await provedBy(part, (claim) => queries.holdsAfter(known, expr, [{ ...claim, primed: true }]));
-    }
-  }
+  const initiallyTrue = await provedBy(claims, (claim) => queries.holdsAtFirst(claim));
+  const inductive = await houdini(queries, await encodable(queries, initiallyTrue), actions, isOver);
+  if (inductive === null) return null;
   const isEnough = async (subset: readonly NamedExpr[]): Promise<boolean> => {
     if (subset.length === 0) return false;
     const [{ name, span }] = subset;
-    return (
-      (await holdForAll(problem, { name, expr: conjunction(subset), span }, open, evaluator, refuted, isOver)).kind ===
-      "holds"
-    );
+    const candidate = { name, expr: conjunction(subset), span };
+    const outcome = await holdForAll(problem, candidate, open, evaluator, refuted, isOver);
+    return outcome.kind === "holds";
   };
-  if (!(await isEnough(part))) return null;
+  if (!(await isEnough(inductive))) return null;
+  let part = inductive;
   for (const claim of [...part].reverse()) {
     if (isOver()) break;
     const rest = part.filter((other) => other !== claim);
     if (await isEnough(rest)) part = rest;
   }
   return part;
+}
+
+/** Returns the claims that can be encoded in an arbitrary state that satisfies them and the earlier ones. An encoding in
+ *  the initial states does not imply that. */
+async function encodable(queries: SizeQuestions, claims: readonly NamedExpr[]): Promise<readonly NamedExpr[]> {
+  let kept: readonly NamedExpr[] = [];
+  for (const claim of claims) {
+    const extended = [...kept, claim];
+    if (await queries.follows(conjunction(extended), claim).then(() => true, notLifted)) kept = extended;
+  }
+  return kept;
+}
+
+/** Drops the claims that an action is not proved to preserve, until all actions preserve the rest. Returns null if no
+ *  claim is left, or if `isOver` became true. */
+async function houdini(
+  queries: SizeQuestions,
+  claims: readonly NamedExpr[],
+  actions: readonly { readonly expr: Expr }[],
+  isOver: () => boolean,
+): Promise<readonly NamedExpr[] | null> {
+  let kept = claims;
+  for (let countBefore = Infinity; kept.length < countBefore; ) {
+    countBefore = kept.length;
+    for (const { expr } of actions) {
+      if (isOver() || kept.length === 0) return null;
+      const known = conjunction(kept);
+      const primed = kept.map((claim) => ({ ...claim, primed: true }));
+      const areAllPreserved = await queries.holdsAfter(known, expr, primed).catch(notLifted);
+      if (!areAllPreserved)
+        kept = await provedBy(kept, (claim) => queries.holdsAfter(known, expr, [{ ...claim, primed: true }]));
+    }
+  }
+  return kept;
 }
 
 const conjunction = (claims: readonly NamedExpr[]): Expr => ({
@@ -73,6 +93,7 @@ async function provedBy(
   return found;
 }
 
+/** A rejection handler that turns NotLifted into "not proved". */
 function notLifted(error: unknown): false {
   if (error instanceof NotLifted) return false;
   throw error;

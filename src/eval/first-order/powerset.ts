@@ -1,9 +1,11 @@
+// The first-order encoding of `SUBSET S` in proofs about unbounded data. First-order logic cannot quantify over
+// subsets, so a quantifier is expanded if S is small, and a choice becomes a fresh membership predicate.
 import { all, any, choose, type Formula, yes } from "./formula.ts";
 import { type Code, type Lifted, type LiftedSet, listed, notEncodable, NotLifted, same, setOf } from "./lifted.ts";
 import { setFromTests, filtered, image, subsets, union } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
 
-/** A quantifier over the subsets of a larger set is not expanded. */
+/** The largest set whose subsets are enumerated. */
 const maxExpanded = 8;
 
 /** Returns `SUBSET set` for a vocabulary with arithmetic. */
@@ -12,7 +14,10 @@ export function powerset(set: LiftedSet, vocabulary: Vocabulary): LiftedSet {
   const cover = (): readonly Lifted[] | undefined => {
     const elements = set.cover?.();
     if (elements === undefined || elements.length > maxExpanded) return undefined;
-    const lists = elements.reduce<(readonly Lifted[])[]>((found, v) => found.flatMap((l) => [l, [...l, v]]), [[]]);
+    const lists = elements.reduce<(readonly Lifted[])[]>(
+      (found, element) => found.flatMap((list) => [list, [...list, element]]),
+      [[]],
+    );
     return lists.map((list) => listed(list, vocabulary.declare));
   };
   const whole = subsets(set, vocabulary.declare);
@@ -35,8 +40,9 @@ export function powerset(set: LiftedSet, vocabulary: Vocabulary): LiftedSet {
   };
 }
 
-/** A subset of a union is a union of subsets, and a subset of an image is the image of a subset. With one predicate for
- *  each kind of message, Z3 finds its triggers. */
+/** Returns an arbitrary subset that depends on arguments of the sorts `parameters`. A subset of a union is chosen as a
+ *  union of subsets, and a subset of an image as the image of a subset. That gives each kind of message a predicate of
+ *  its own, for which Z3 finds triggers. */
 function arbitrarySubset(
   set: LiftedSet,
   parameters: readonly string[],
@@ -55,19 +61,21 @@ function arbitrarySubset(
   const code = codeOf(set);
   const chosen = code === null ? family(set, parameters, vocabulary) : predicate(set, code, parameters, vocabulary);
   const isFinite = set.isFinite === true || vocabulary.choosesFiniteSets;
-  const others = declare(parameters, "Int");
+  const otherElements = declare(parameters, "Int");
   return (args) => {
     const subset = chosen(args);
+    // all that is known of the size is whether it is 0
     const size = (): Formula =>
       choose(
         subset.some(() => yes),
-        `(+ 1 (abs ${others(args)}))`,
+        `(+ 1 (abs ${otherElements(args)}))`,
         "0",
       );
     return { ...subset, arbitrary: set.arbitrary, isFinite, size };
   };
 }
 
+/** Returns the encoding of the elements as terms; null if there is none, or if the set cannot be quantified over. */
 function codeOf(set: LiftedSet): Code | null {
   try {
     set.some(() => yes);
@@ -80,20 +88,23 @@ function codeOf(set: LiftedSet): Code | null {
 
 type Subset = (args: readonly Formula[]) => LiftedSet;
 
+/** Chooses a subset by an uninterpreted predicate over the terms that encode the elements. */
 function predicate(set: LiftedSet, code: Code, parameters: readonly string[], { declare }: Vocabulary): Subset {
   const has = declare([...parameters, ...code.sorts], "Bool");
   return (args) => filtered(set, (v) => has([...args, ...code.of(v)]));
 }
 
-/** Elements that no terms identify, such as messages that carry sequences, are indexed by an uninterpreted sort. */
+/** Chooses a subset as a family of elements, indexed by an uninterpreted sort. This is for elements that no terms
+ *  identify, such as messages that carry sequences. */
 function family(set: LiftedSet, parameters: readonly string[], vocabulary: Vocabulary): Subset {
   const indexed = [...parameters, vocabulary.indexSort()];
-  const [isUsed, element] = [vocabulary.declare(indexed, "Bool"), set.arbitrary(indexed)];
+  const isUsed = vocabulary.declare(indexed, "Bool");
+  const element = set.arbitrary(indexed);
   return (args) => {
     const some: LiftedSet["some"] = (check) =>
-      vocabulary.exists(vocabulary.indexSort(), (k) => {
-        const value = element([...args, k]);
-        return all([isUsed([...args, k]), set.has(value), check(value)]);
+      vocabulary.exists(vocabulary.indexSort(), (index) => {
+        const value = element([...args, index]);
+        return all([isUsed([...args, index]), set.has(value), check(value)]);
       });
     return setFromTests({ some, has: (v) => all([set.has(v), some((x) => same(x, v))]) });
   };

@@ -1,3 +1,5 @@
+// The first-order encoding of sequences of unbounded length: an integer term for the length, and a function from index
+// terms to items.
 import { freeVariables } from "./bound-variables.ts";
 import { all, any, type Formula, iff, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, interval } from "./integers.ts";
@@ -25,6 +27,7 @@ export interface Sequence {
   at(index: Formula): Lifted;
 }
 
+/** Returns the term for the length. Throws NotLifted unless the domain is known to be `1..n`. */
 function lengthOf(v: Single): Formula {
   if (v === nothing) return "0";
   const f = functionOf(v);
@@ -32,13 +35,13 @@ function lengthOf(v: Single): Formula {
   return f?.domain.length ?? notEncodable("a value may not be a sequence");
 }
 
-/** Throws NotLifted unless the value is a sequence by construction. */
+/** Returns the length and items of a value. Throws NotLifted unless it is a sequence by construction. */
 export const sequenceOf = (value: Lifted): Sequence => ({
   length: termOf(value, lengthOf),
   at: (index) => each(value, (v) => functionOf(v)?.at(integer(index)) ?? nothing),
 });
 
-/** Precondition: the length is not negative wherever the value is used. */
+/** Returns the sequence as a function value. Precondition: the length is not negative wherever the value is used. */
 export const sequence = (vocabulary: Vocabulary, { length, at }: Sequence): LiftedFunction => ({
   kind: "function",
   keys: null,
@@ -46,6 +49,7 @@ export const sequence = (vocabulary: Vocabulary, { length, at }: Sequence): Lift
   at: (key) => at(integerOf(key)),
 });
 
+/** Returns `a \o b`. */
 export function concatenation(a: Sequence, b: Sequence): Sequence {
   if (a.length === "0" || b.length === "0") return a.length === "0" ? b : a;
   return {
@@ -67,7 +71,8 @@ export function sequences(vocabulary: Vocabulary, set: LiftedSet): LiftedSet {
       return all([atMost("0", lengthOf(v)), not(f.domain.some((i) => not(set.has(f.at(i)))))]);
     });
   const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
-    const [length, item] = [vocabulary.declare(parameters, "Int"), set.arbitrary([...parameters, "Int"])];
+    const length = vocabulary.declare(parameters, "Int");
+    const item = set.arbitrary([...parameters, "Int"]);
     let isAssumed = false;
     const assumeFirstOccurrences = (): void => {
       if (!isAssumed) vocabulary.assume(firstOccurrences(vocabulary, parameters, item), []);
@@ -97,7 +102,9 @@ function firstOccurrences(
   const { sort } = sample;
   const termAt = (args: readonly Formula[]): Formula =>
     scalarTerm(item(args))?.term ?? notEncodable("an item is no scalar");
-  const [occurs, first] = ["Bool", "Int"].map((result) => vocabulary.declare([...parameters, sort], result));
+  const occurs = vocabulary.declare([...parameters, sort], "Bool");
+  const firstIndex = vocabulary.declare([...parameters, sort], "Int");
+  // quantifies over the parameters, and then over one variable of the sort `last`
   const forAll = (last: string, holds: (outer: readonly Formula[], x: Formula) => Formula): Formula => {
     const violated = (outer: readonly Formula[]): Formula =>
       outer.length < parameters.length
@@ -105,13 +112,15 @@ function firstOccurrences(
         : vocabulary.exists(last, (x) => not(holds(outer, x)));
     return not(violated([]));
   };
-  return all([
-    forAll("Int", (outer, i) => {
-      const key = [...outer, termAt([...outer, i])];
-      return any([not(atMost("1", i)), all([occurs(key), atMost("1", first(key)), atMost(first(key), i)])]);
-    }),
-    forAll(sort, (outer, v) => any([not(occurs([...outer, v])), iff(v, termAt([...outer, first([...outer, v])]))])),
-  ]);
+  const itemsOccurNoLater = forAll("Int", (outer, i) => {
+    const key = [...outer, termAt([...outer, i])];
+    return any([not(atMost("1", i)), all([occurs(key), atMost("1", firstIndex(key)), atMost(firstIndex(key), i)])]);
+  });
+  const firstIndexHasItem = forAll(sort, (outer, value) => {
+    const key = [...outer, value];
+    return any([not(occurs(key)), iff(value, termAt([...outer, firstIndex(key)]))]);
+  });
+  return all([itemsOccurNoLater, firstIndexHasItem]);
 }
 
 /** Returns the set with a `pick` that tests membership, since `arbitrary` may yield integers outside their range. */

@@ -1,4 +1,5 @@
-// Constructors of lifted sets: union, filter, image, product, powerset and function set.
+// Constructors of lifted sets: union, filter, image, product, powerset and function set. A lifted set does not list its
+// elements. It has methods that build the formulas for membership and quantification; `LiftedSet` documents them.
 import { equalValues, type Value } from "../../core/value/index.ts";
 import { all, any, type Formula, no, not } from "./formula.ts";
 import {
@@ -24,7 +25,7 @@ import {
 
 type Check = (value: Lifted) => Formula;
 
-/** Counting the elements of a cover takes quadratic time. */
+/** The largest cover that `mapped` lists, since counting its elements takes quadratic time. */
 const maxCover = 128;
 
 /** Builds a set from its membership test and its quantifier. Its other operations have defaults, or throw NotLifted. */
@@ -39,6 +40,7 @@ export function setFromTests(set: Pick<LiftedSet, "has" | "some"> & Partial<Lift
   };
 }
 
+/** Returns `a \union b`. */
 export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet => ({
   kind: "set",
   cover: () => coverOf([a, b]),
@@ -48,22 +50,25 @@ export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet =
   pick: (check) => any([a.pick(check), b.pick(check)]),
   sample: (check) => any([a.sample(check), b.sample(check)]),
   arbitrary(parameters) {
-    const [first, left, other] = [declare(parameters, "Bool"), a.arbitrary(parameters), b.arbitrary(parameters)];
+    const isLeft = declare(parameters, "Bool");
+    const left = a.arbitrary(parameters);
+    const right = b.arbitrary(parameters);
     return (args) =>
       cases([
-        { when: first(args), value: left(args) },
-        { when: not(first(args)), value: other(args) },
+        { when: isLeft(args), value: left(args) },
+        { when: not(isLeft(args)), value: right(args) },
       ]);
   },
   code() {
-    const [left, other] = [a.code(), b.code()];
+    const [left, right] = [a.code(), b.code()];
     return {
-      sorts: ["Bool", ...left.sorts, ...other.sorts],
-      of: (v) => [a.has(v), ...left.of(v), ...other.of(v)],
+      sorts: ["Bool", ...left.sorts, ...right.sorts],
+      of: (v) => [a.has(v), ...left.of(v), ...right.of(v)],
     };
   },
 });
 
+/** Returns `{x \in set : passes(x)}`. */
 export function filtered(set: LiftedSet, passes: Check): LiftedSet {
   // a recursion over ever smaller sets ends only if removed elements are skipped
   const among =
@@ -85,7 +90,7 @@ export function filtered(set: LiftedSet, passes: Check): LiftedSet {
 
 /** Returns `{f(x, y) : x \in S, y \in T}` for these sets. */
 export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]) => Lifted): LiftedSet {
-  const through =
+  const quantifier =
     (by: "some" | "pick" | "sample") =>
     (check: Check): Formula => {
       const visit = (values: readonly Lifted[]): Formula =>
@@ -102,22 +107,22 @@ export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]
       }
       return rows.map(f);
     },
-    has: (v) => through("some")((e) => same(e, v)),
-    some: through("some"),
-    pick: through("pick"),
-    sample: through("sample"),
+    has: (v) => quantifier("some")((e) => same(e, v)),
+    some: quantifier("some"),
+    pick: quantifier("pick"),
+    sample: quantifier("sample"),
   });
 }
 
-/** Returns `mapped` as a type: its elements and subsets are chosen as the images of elements and subsets of the
- *  domain. */
+/** Like `mapped`, but elements and subsets can also be chosen from the result, as the images of elements and subsets of
+ *  the domain. So it can be the type of a variable. */
 export function image(sets: readonly LiftedSet[], f: (values: readonly Lifted[]) => Lifted): LiftedSet {
   const keys = sets.map((_, i) => i + 1);
   const domain = sets.length === 1 ? sets[0] : product(keys, sets);
   const at = (x: Lifted): Lifted =>
     f(sets.length === 1 ? [x] : keys.map((key) => each(x, (v) => functionOf(v)?.at(ground(key)) ?? nothing)));
   const set = mapped(sets, f);
-  let key: Value | null | undefined;
+  let key: Value | null | undefined; // the result of `fieldOfArgument`, computed on demand
   return {
     ...set,
     // if a field holds the argument, as in most messages, membership needs no quantifier
@@ -143,9 +148,9 @@ export function image(sets: readonly LiftedSet[], f: (values: readonly Lifted[])
 function fieldOfArgument(domain: LiftedSet, at: (x: Lifted) => Lifted): Value | null {
   try {
     const x = domain.arbitrary([])([]);
-    const made = x.kind === "integer" ? at(x) : x;
-    if (x.kind !== "integer" || made.kind !== "function") return null;
-    return made.keys?.find((key) => made.at(ground(key)) === x) ?? null;
+    const result = x.kind === "integer" ? at(x) : x;
+    if (x.kind !== "integer" || result.kind !== "function") return null;
+    return result.keys?.find((key) => result.at(ground(key)) === x) ?? null;
   } catch (error) {
     if (error instanceof NotLifted) return null;
     throw error;
@@ -154,18 +159,18 @@ function fieldOfArgument(domain: LiftedSet, at: (x: Lifted) => Lifted): Value | 
 
 /** Returns the set of all tuples or records that have an element of each set under the corresponding key. */
 export function product(keys: readonly Value[], sets: readonly LiftedSet[]): LiftedSet {
-  const made = mapped(sets, (values) => withKeys(keys, values));
+  const tuples = mapped(sets, (values) => withKeys(keys, values));
   const part = (value: Lifted, i: number): Lifted => each(value, (v) => functionOf(v)?.at(ground(keys[i])) ?? nothing);
-  const probe = listed(keys.map(ground), null);
+  const keySet = listed(keys.map(ground), null);
   return {
-    ...made,
+    ...tuples,
     has: (value) =>
       test(value, (v) => {
         const f = functionOf(v);
         if (f === null) return foreignMember(v);
-        if (f.keys === null) return all([same(f.domain, probe), ...sets.map((set, i) => set.has(part(v, i)))]);
-        const fits = f.keys.length === keys.length && same(listed(f.keys.map(ground), null), probe) === "true";
-        return fits ? all(sets.map((set, i) => set.has(part(v, i)))) : "false";
+        if (f.keys === null) return all([same(f.domain, keySet), ...sets.map((set, i) => set.has(part(v, i)))]);
+        const hasTheseKeys = f.keys.length === keys.length && same(listed(f.keys.map(ground), null), keySet) === "true";
+        return hasTheseKeys ? all(sets.map((set, i) => set.has(part(v, i)))) : "false";
       }),
     arbitrary(parameters) {
       const parts = sets.map((set) => set.arbitrary(parameters));

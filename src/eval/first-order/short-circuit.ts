@@ -2,8 +2,9 @@ import type { Expr } from "../../core/ir/ir.ts";
 import type { Formula } from "./formula.ts";
 import type { Lifter, Scope } from "./lifter.ts";
 
-/** Returns the truth values of the operands. With arithmetic they end at the first that is `decisive`: after a false test
- *  of its type, the fields of a message may have no encoding. */
+/** Encodes the operands of a conjunction or disjunction from left to right. If the vocabulary has arithmetic, it stops
+ *  after the first whose formula is the constant `decisive`. Later operands may have no encoding then: after a false
+ *  test of a message's type, they may read fields that the message lacks. */
 export function truthsUntil(
   lifter: Lifter,
   operands: readonly Expr[],

@@ -1,3 +1,5 @@
+// The proof obligations of an inductive invariant, as first-order queries. Each query encodes the negation of its claim
+// with a fresh vocabulary, and the claim is proved if the solver finds that unsatisfiable.
 import { remember } from "../../base/remember.ts";
 import type { Evaluator } from "../explicit/index.ts";
 import type { Expr, NamedExpr, Problem, VariableId } from "../../core/ir/ir.ts";
@@ -63,31 +65,37 @@ export class SizeQuestions {
 
   /** Whether the constant predicate holds. */
   holds(constant: NamedExpr): Promise<boolean> {
-    return this.#isRefuted((l) => violates(l, constant, emptyScope));
+    return this.#isRefuted((lifter) => violates(lifter, constant, emptyScope));
   }
 
   /** Whether the claim holds in all initial states. */
   holdsAtFirst(claim: NamedExpr): Promise<boolean> {
     const { init } = this.#problem;
     const mode = { assigns: "now", orFails: true, isPositive: true } as const;
-    return this.#isRefuted((l) =>
-      init === null ? "false" : take(l, init, emptyScope, mode, (states) => violates(l, claim, scopeOf(states))),
+    return this.#isRefuted((lifter) =>
+      init === null
+        ? "false"
+        : take(lifter, init, emptyScope, mode, (states) => violates(lifter, claim, scopeOf(states))),
     );
   }
 
   /** Whether `known` implies the claim. */
   follows(known: Known, claim: NamedExpr): Promise<boolean> {
-    return this.#isRefuted((l) => assumed(l, known, (states) => violates(l, claim, scopeOf(states))));
+    return this.#isRefuted((lifter) => assumed(lifter, known, (states) => violates(lifter, claim, scopeOf(states))));
   }
 
   /** Whether all claims hold for each step of `action` from a state that satisfies `known`. With `orFails`, it also
    *  proves that the action can be evaluated there; without it, the answer counts only if another query has proved
    *  that. */
   holdsAfter(known: Known, action: Expr, claims: readonly Claimed[], orFails = true): Promise<boolean> {
-    return this.#isRefuted((l) =>
-      assumed(l, known, (before) =>
-        take(l, action, scopeOf(before), { assigns: "next", orFails, isPositive: true }, (states) =>
-          any(claims.map((c) => (isFramed(c, states) ? no : violates(l, c, { ...scopeOf(states), primed: c.primed })))),
+    return this.#isRefuted((lifter) =>
+      assumed(lifter, known, (before) =>
+        take(lifter, action, scopeOf(before), { assigns: "next", orFails, isPositive: true }, (states) =>
+          any(
+            claims.map((c) =>
+              isFramed(c, states) ? no : violates(lifter, c, { ...scopeOf(states), primed: c.primed }),
+            ),
+          ),
         ),
       ),
     );
@@ -97,40 +105,44 @@ export class SizeQuestions {
   hasSuccessor(known: Known): Promise<boolean> {
     const { next } = this.#problem;
     const mode = { assigns: "next", orFails: false, isPositive: false } as const;
-    return this.#isRefuted((l) =>
-      assumed(l, known, (states) => (next === null ? "true" : not(take(l, next, scopeOf(states), mode, () => "true")))),
+    return this.#isRefuted((lifter) =>
+      assumed(lifter, known, (states) =>
+        next === null ? "true" : not(take(lifter, next, scopeOf(states), mode, () => "true")),
+      ),
     );
   }
 
+  /** Encodes the formula with a fresh vocabulary, and returns whether the solver proves it unsatisfiable. */
   async #isRefuted(formula: (lifter: Lifter) => Formula): Promise<boolean> {
     if (this.#isOver()) return false;
     const vocabulary = new Vocabulary(this.#open === "arithmetic");
     const open = this.#open === "arithmetic" ? [] : this.#open;
     const text = formula(new Lifter(this.#evaluator, open, vocabulary, this.#isOver, this.#hasFiniteStates));
     vocabulary.listed.forEach((name) => this.#quorums.add(name));
-    const axioms = await vocabulary.axioms((lines) => this.#isTextRefuted(lines.join("\n"))); // which also says whether there are quorums
+    // even a trivial query needs this call, which throws if the quorums cannot be a sort
+    const axioms = await vocabulary.axioms((lines) => this.#isTextRefuted(lines.join("\n")));
     return text === "false" || this.#refuted([...vocabulary.lines, ...axioms, `(assert ${text})`]);
   }
 }
 
+/** Returns the formula that the predicate is false, or cannot be evaluated. */
 const violates = (lifter: Lifter, { expr }: NamedExpr, scope: Scope): Formula =>
   any([failures(lifter, expr, scope), not(lifter.truth(expr, scope))]);
 
 const scopeOf = (states: States): Scope => ({ ...emptyScope, ...states });
 
+/** The frame rule: whether the step leaves all variables of the claim unchanged, and so preserves it. */
 const isFramed = ({ frame }: Claimed, { now, next }: States): boolean =>
   frame?.every((v) => now[v] !== undefined && now[v] === next[v]) ?? false;
 
+/** Returns the formula that some state satisfies the hypothesis `known`, and `then` holds of it. */
 function assumed(lifter: Lifter, known: Known, then: (states: States) => Formula): Formula {
-  if (known.kind !== "selected")
-    return take(
-      lifter,
-      known,
-      emptyScope,
-      { assigns: "now", orFails: false, isPositive: true, isFinite: lifter.hasFiniteStates },
-      then,
-    );
-  return assumed(lifter, known.always, (states) =>
-    all([...[...known.selected].map(([on, e]) => any([not(on), lifter.truth(e, scopeOf(states))])), then(states)]),
-  );
+  if (known.kind !== "selected") {
+    const mode = { assigns: "now", orFails: false, isPositive: true, isFinite: lifter.hasFiniteStates } as const;
+    return take(lifter, known, emptyScope, mode, then);
+  }
+  return assumed(lifter, known.always, (states) => {
+    const guarded = [...known.selected].map(([selector, e]) => any([not(selector), lifter.truth(e, scopeOf(states))]));
+    return all([...guarded, then(states)]);
+  });
 }

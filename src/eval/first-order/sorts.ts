@@ -1,4 +1,8 @@
-// The vocabulary of one first-order query: its sorts, functions and axioms, as SMT-LIB.
+// The vocabulary of one first-order query: its sorts, functions and axioms, as SMT-LIB. The encoder declares symbols
+// here as it meets them, and the query is `lines`, then `axioms`, then the encoded formula.
+//
+// Symbols are numbered: `set_0` is a parameter set, `Q0` a sort of quorums, `E0` an enumeration, `f1` an uninterpreted
+// function, `d0` a named term, and `x1` the outermost bound variable.
 import { exactText, type Value } from "../../core/value/index.ts";
 import { commonOffset, freeVariables, withCanonicalNames } from "./bound-variables.ts";
 import { haveCommonMembers } from "./free-sets.ts";
@@ -29,16 +33,17 @@ export type Quorums =
   | { readonly kind: "counted"; readonly condition: Formula }
   | { readonly kind: "listed"; readonly name: string; readonly sets: readonly Value[] };
 
-/** A function of the set of the integers `k` that satisfy `holds`. */
+/** An auxiliary function, such as a count or a maximum. It is determined by the set of integers `k` that satisfy
+ *  `holds`. */
 interface Auxiliary {
   readonly holds: Formula;
   readonly of: ReturnType<Declare>;
 }
 
-/** Each pair of related auxiliary functions has an axiom. */
+/** The maximum number of auxiliary functions of one name that `#relate` connects, since each pair needs an axiom. */
 const maxRelated = 12;
 
-/** The length of a term that `shared` repeats. */
+/** `shared` names the terms that have more characters than this. */
 const maxUnnamed = 200;
 
 /** Declares the sorts and functions of one query as the encoding needs them. */
@@ -54,12 +59,12 @@ export class Vocabulary {
   /** The enclosing bound variables x1, x2, ... */
   readonly #bound: { readonly sort: string }[] = [];
   /** Counts the calls of `enclosing`, whose results mention all bound variables. */
-  #enclosed = 0;
+  #enclosingCalls = 0;
   readonly #auxiliaries = new Map<string, readonly ReturnType<Declare>[]>();
   /** The auxiliary functions that depend on no bound variable, by name. */
   readonly #closed = new Map<string, readonly Auxiliary[]>();
   readonly #definitions = new Map<string, string>();
-  /** The subsets that are chosen now are parts of a state whose sets are finite. */
+  /** Whether the subsets that are being chosen may be assumed finite. `take` sets this while it assigns a variable. */
   choosesFiniteSets = false;
   /** Whether integers and sequences are unbounded. All constants then have their configured values. */
   readonly hasArithmetic: boolean;
@@ -86,15 +91,16 @@ export class Vocabulary {
       const body = holds(name);
       if (body === yes || body === no) return body;
       const offset = sort === "Int" ? commonOffset(body, name) : null;
-      return `(exists ((${name} ${sort})) ${offset === null ? body : `(let ((${name} (- ${name} ${offset}))) ${body})`})`;
+      const shifted = offset === null ? body : `(let ((${name} (- ${name} ${offset}))) ${body})`;
+      return `(exists ((${name} ${sort})) ${shifted})`;
     } finally {
       this.#bound.pop();
     }
   }
 
-  /** Returns `holds` of an integer term, encoded as for an unknown. The encoding for a numeral is simplified, and may
-   *  then disagree with that for an equal unknown where the expression has no value, which would make an axiom
-   *  false. */
+  /** Returns `holds(term)`, encoded for a variable that a `let` binds to the term. Passing a numeral directly would
+   *  simplify the formula. Where the expression is undefined, that formula could disagree with the one for a variable
+   *  of equal value, which would make an axiom false. */
   instance(term: Formula, holds: (term: Formula) => Formula): Formula {
     const name = `x${this.#bound.push({ sort: "Int" })}`;
     try {
@@ -131,20 +137,20 @@ export class Vocabulary {
 
   /** Returns all enclosing bound variables, and their sorts. */
   enclosing(): { readonly args: readonly Formula[]; readonly sorts: readonly string[] } {
-    this.#enclosed++;
+    this.#enclosingCalls++;
     return { args: this.#bound.map((_, i) => `x${i + 1}`), sorts: this.#bound.map(({ sort }) => sort) };
   }
 
   /** Returns the result of `make`, and a function that recalls it. A result that uses `enclosing` is forgotten when the
    *  innermost quantifier ends, because it mentions variables that its expression does not. */
   cached<T>(make: () => T): { readonly value: T; recall(): T | undefined } {
-    const before = this.#enclosed;
+    const before = this.#enclosingCalls;
     const value = make();
-    const binder = before === this.#enclosed ? undefined : this.#bound.at(-1);
+    const binder = before === this.#enclosingCalls ? undefined : this.#bound.at(-1);
     const recall = (): T | undefined => {
       if (binder === undefined) return value;
       if (!this.#bound.includes(binder)) return undefined;
-      this.#enclosed++;
+      this.#enclosingCalls++;
       return value;
     };
     return { value, recall };
@@ -160,8 +166,9 @@ export class Vocabulary {
     if (axiom !== yes && !this.#lines.includes(line)) this.#lines.push(line);
   }
 
-  /** Returns integer functions with these parameters that depend only on `name` and on the set of the integers that
-   *  satisfy `holds`. They are the same for the same formula, and satisfy `axiom`; see `assume`. */
+  /** Declares auxiliary integer functions, one for each list of parameter sorts in `signatures`, and asserts `axiom`
+   *  about them (see `assume`). They depend only on `name` and on the set of integers that satisfy `holds`, so a second
+   *  call with the same formula returns the same functions. */
   auxiliary(
     name: string,
     holds: (term: Formula) => Formula,
@@ -184,12 +191,10 @@ export class Vocabulary {
     if (known !== undefined) return functions;
     this.#auxiliaries.set(key, symbols);
     this.assume(axiom(functions), args);
-    if (args.length === 0 && signatures.length === 1)
-      this.#relate(
-        name,
-        { holds: body.replaceAll(new RegExp(`\\b${variable}\\b`, "g"), "k"), of: symbols[0] },
-        signatures[0],
-      );
+    if (args.length === 0 && signatures.length === 1) {
+      const holdsOfK = body.replaceAll(new RegExp(`\\b${variable}\\b`, "g"), "k");
+      this.#relate(name, { holds: holdsOfK, of: symbols[0] }, signatures[0]);
+    }
     return functions;
   }
 
@@ -324,7 +329,7 @@ export class Vocabulary {
     const element = (term: Formula): Lifted => ({ kind: "element", sort, term, members: membersOf(term), isString });
     const isMember = (v: Single): v is LiftedElement => v.kind === "element" && v.sort === sort;
     const hasOther = (v: Single): Formula => {
-      if (isString) return same(element(someElement), v); // which says whether they can be compared
+      if (isString) return same(element(someElement), v); // throws unless they can be compared
       if (hasSet === null) return no; // an untyped model value differs from any other value
       return isSet(v) ? hasSet(v) : foreignMember(v);
     };
@@ -354,7 +359,8 @@ export class Vocabulary {
 
 const termOfElement = (name: string): Formula => `|element ${name}|`;
 
-/** Whether, at every size, the whole set is a quorum and so is each superset of a quorum. */
+/** Whether, at every size `n`, the whole set is a quorum and so is each superset of a quorum. In the query, `p` and `r`
+ *  are the sizes of a quorum and of a superset. */
 const isUpwardClosed = async (quorums: Quorums, refuted: Refuted): Promise<boolean> =>
   quorums.kind === "listed" ||
   refuted([
@@ -364,13 +370,13 @@ const isUpwardClosed = async (quorums: Quorums, refuted: Refuted): Promise<boole
     `  (and (let ((q p)) ${quorums.condition}) (let ((q r)) (not ${quorums.condition})))))`,
   ]);
 
-/** Whether every quorum of `a` intersects every quorum of `b`. */
+/** Whether every quorum of `a` intersects every quorum of `b`. In the query, `p` and `r` are their sizes. */
 async function alwaysIntersect(a: Quorums, b: Quorums, refuted: Refuted): Promise<boolean> {
   if (a.kind === "listed" && b.kind === "listed") return haveCommonMembers(a.sets, b.sets);
   if (a.kind === "listed" || b.kind === "listed") return false;
   return refuted([
     "(declare-const n Int) (declare-const p Int) (declare-const r Int)",
-    "(assert (and (<= 0 p n) (<= 0 r n) (<= (+ p r) n) (< 0 n)))", // then two sets of so many elements need not meet
+    "(assert (and (<= 0 p n) (<= 0 r n) (<= (+ p r) n) (< 0 n)))", // sizes at which two subsets can be disjoint
     `(assert (let ((q p)) ${a.condition}))`,
     `(assert (let ((q r)) ${b.condition}))`,
   ]);

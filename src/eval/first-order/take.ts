@@ -1,3 +1,5 @@
+// The first-order encoding of Init and of actions. It is in continuation-passing style: each conjunct passes the states
+// that it has assigned so far to the encoding of the conjuncts after it.
 import { call } from "../../core/ir/build.ts";
 import type { Expr, VariableId } from "../../core/ir/ir.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
@@ -30,6 +32,7 @@ export interface AssignmentMode {
   readonly isTest?: boolean;
 }
 
+/** Encodes what follows a predicate, given the variables that it has assigned. */
 type Continuation = (states: States) => Formula;
 
 /** Encodes Init or an action as TLC evaluates it, assigning variables from left to right. Returns the formula that some
@@ -88,19 +91,34 @@ export function take(lifter: Lifter, e: Expr, scope: Scope, mode: AssignmentMode
     case "unchanged":
       return unchanged(lifter, e, scope, mode, then);
     case "builtin": {
-      const [a, b] = e.arguments;
-      const variable = ["=", "\\in", "\\subseteq"].includes(e.operator)
-        ? assigned(throughNames(program, operand(a)), mode)
-        : null;
-      if (variable === null || scope[mode.assigns][variable] !== undefined) break;
-      const put = (value: Lifted): Formula => then(withValue(states, mode, variable, value));
-      const right = e.operator === "\\subseteq" ? { ...call("SUBSET", operand(b)), span: e.span } : operand(b);
-      if (e.operator === "=") return any([failing(right), put(lifter.value(right, scope))]);
-      return any([failing(right), chooseFrom(lifter, right, scope, mode, put)]);
+      const assignment = asAssignment(lifter, e, scope, mode, then);
+      if (assignment !== null) return assignment;
+      break;
     }
     default:
   }
+  // anything else is a condition on the variables that are assigned so far
   return any([failing(e, true), under(lifter.truth(e, scope), () => then(states))]);
+}
+
+/** Encodes `x = e`, `x \in S` or `x \subseteq S` as an assignment to x. Returns null for any other formula, and if x is
+ *  already assigned. */
+function asAssignment(
+  lifter: Lifter,
+  e: Extract<Expr, { kind: "builtin" }>,
+  scope: Scope,
+  mode: AssignmentMode,
+  then: Continuation,
+): Formula | null {
+  if (!["=", "\\in", "\\subseteq"].includes(e.operator)) return null;
+  const [a, b] = e.arguments;
+  const variable = assigned(throughNames(lifter.evaluator.program, operand(a)), mode);
+  if (variable === null || scope[mode.assigns][variable] !== undefined) return null;
+  const put = (value: Lifted): Formula => then(withValue({ now: scope.now, next: scope.next }, mode, variable, value));
+  const right = e.operator === "\\subseteq" ? { ...call("SUBSET", operand(b)), span: e.span } : operand(b);
+  const fails = mode.orFails ? failures(lifter, right, scope) : no;
+  if (e.operator === "=") return any([fails, put(lifter.value(right, scope))]);
+  return any([fails, chooseFrom(lifter, right, scope, mode, put)]);
 }
 
 /** Returns the truth and the failure of a branching formula that assigns nothing, so that what follows it is encoded
@@ -124,8 +142,9 @@ function asTest(
 
 const shiftsIndices = reaches((e) => e.kind === "builtin" && (e.operator === "Tail" || e.operator === "SubSeq"));
 
-/** An action that shifts one of several sequences gets a disjunct for each value of its parameters. With a symbolic
- *  parameter, a quantifier would apply one function to both `i` and `i + 1`, and Z3 misses the instances. */
+/** Selects how the `\E` of an action is encoded. It is normally Skolemized. But an action that shifts one of several
+ *  sequences gets a disjunct for each value of its parameters: with a symbolic parameter, a quantifier would apply one
+ *  function to both `i` and `i + 1`, and Z3 misses the instances. */
 const quantifierFor = (lifter: Lifter, e: Expr): "pick" | "split" =>
   shiftsIndices(lifter.evaluator.program, e) ? "split" : "pick";
 
@@ -141,14 +160,15 @@ function chooseFrom(
   const set = lifter.set(type, scope);
   if (!mode.isPositive) return set.sample(put);
   const isFinite = mode.isFinite === true && freeLocals(type).size === 0 && !mapsSubsets(evaluator.program, type);
-  const choosing = (isOn: boolean, make: () => Formula): Formula => {
+  const withFiniteSets = (isOn: boolean, make: () => Formula): Formula => {
     const before = vocabulary.choosesFiniteSets;
     vocabulary.choosesFiniteSets = isOn;
     const formula = make();
     vocabulary.choosesFiniteSets = before;
     return formula;
   };
-  return choosing(isFinite, () => set.pick((value) => choosing(false, () => put(value))));
+  // only this choice is assumed finite, not those that the continuation makes
+  return withFiniteSets(isFinite, () => set.pick((value) => withFiniteSets(false, () => put(value))));
 }
 
 function withValue(states: States, { assigns }: AssignmentMode, variable: VariableId, value: Lifted): States {
@@ -163,6 +183,7 @@ function assigned(e: Expr, { assigns }: AssignmentMode): VariableId | null {
   return variable.kind === "variable" && (assigns === "now" || e.kind === "prime") ? variable.variable : null;
 }
 
+/** Encodes `UNCHANGED e` as `e' = e`, after splitting tuples and unfolding names so that it assigns each variable. */
 function unchanged(
   lifter: Lifter,
   e: Extract<Expr, { kind: "unchanged" }>,

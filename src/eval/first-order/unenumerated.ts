@@ -1,3 +1,5 @@
+// Decides which constant sets the first-order encoding with arithmetic describes by their structure, instead of
+// evaluating them to a list of elements.
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
@@ -8,7 +10,7 @@ import { EvaluationError, type Evaluator } from "../explicit/index.ts";
 /** A longer interval is encoded by its bounds. */
 const maxInterval = 32;
 
-/** Null: the expression is not constant, or has no value. */
+/** Evaluates a constant expression. Returns null if it is not constant, or if its evaluation fails. */
 function constantOf(evaluator: Evaluator, e: Argument): Value | null {
   if (e.kind === "lambda" || freeLocals(e).size > 0 || mentionedVariables(evaluator.program, e).size > 0) return null;
   try {
@@ -25,7 +27,9 @@ export function mentionsWideSet(evaluator: Evaluator): (e: Argument) => boolean 
     if (e.kind !== "builtin") return false;
     if (e.operator !== "..") return e.operator === "Nat" || e.operator === "Int" || e.operator === "Seq";
     const [low, high] = e.arguments.map((bound) => constantOf(evaluator, bound));
-    return low !== null && high !== null && !(Number(high) - Number(low) <= maxInterval && typeof low === "number");
+    if (low === null || high === null) return false;
+    const isShort = typeof low === "number" && Number(high) - Number(low) <= maxInterval;
+    return !isShort;
   });
   return (e) => test(evaluator.program, e);
 }
@@ -35,6 +39,7 @@ export function mentionsWideSet(evaluator: Evaluator): (e: Argument) => boolean 
 export function unenumerated(evaluator: Evaluator): (e: Argument) => boolean {
   const { program } = evaluator;
   const isWide = mentionsWideSet(evaluator);
+  // the constructors of types: record sets, products, powersets, function sets, and unions with one of them
   const isType = (e: Argument): boolean => {
     if (e.kind === "apply") {
       const { recursive, body } = program.definitions[e.definition];

@@ -16,8 +16,9 @@ export function actionOfStep(
 ): ActionLabel | null {
   if (next === null) return null;
   try {
-    const steps = evaluator.successors(next, before);
-    return steps.find((s) => s.values.every((value, i) => equalValues(value, after[i])))?.action ?? null;
+    const successors = evaluator.successors(next, before);
+    const step = successors.find(({ values }) => values.every((value, i) => equalValues(value, after[i])));
+    return step?.action ?? null;
   } catch (error) {
     if (error instanceof EvaluationError) return null;
     throw error;

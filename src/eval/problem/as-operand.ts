@@ -3,6 +3,9 @@
  * a numbered conjunct, a phrase such as "there is a successor", and a conjunction of these do not.
  */
 export function asOperand(text: string): string {
-  const part = String.raw`(?:[\w!.]+(?: [\w!.]+)*|\([^()]*\)\.[\d.]+)`;
-  return new RegExp(String.raw`^${part}(?: /\\ ${part})*$`).test(text) ? text : `(${text})`;
+  const words = String.raw`[\w!.]+(?: [\w!.]+)*`; // `Inv`, `M!Inv.2`, `there is a successor`
+  const numberedConjunct = String.raw`\([^()]*\)\.[\d.]+`; // `(x > 0 /\ y > 0).2`
+  const part = `(?:${words}|${numberedConjunct})`;
+  const conjunction = new RegExp(String.raw`^${part}(?: /\\ ${part})*$`);
+  return conjunction.test(text) ? text : `(${text})`;
 }

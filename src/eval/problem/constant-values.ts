@@ -5,14 +5,14 @@ import type { Expr, Program } from "../../core/ir/ir.ts";
 import { Profiler } from "../../core/profile/index.ts";
 import type { Value } from "../../core/value/value.ts";
 
-/** The total number of evaluations for one program, which take a few seconds. */
-const evaluations = 20_000_000;
+/** The default number of expressions that may be evaluated for one program in all. They take a few seconds. */
+const defaultLimit = 20_000_000;
 
 /**
  * Returns a function that evaluates constant expressions with the explicit evaluator. It gives null for an expression
  * that depends on the state or on random values, cannot be evaluated, or takes too long.
  */
-export function constantValues(program: Program, limit = evaluations): (e: Expr) => Value | null {
+export function constantValues(program: Program, limit = defaultLimit): (e: Expr) => Value | null {
   const analysis = new Analysis(program);
   const budget = new Budget(limit);
   let evaluator: Evaluator | null = null;
@@ -32,7 +32,8 @@ export function constantValues(program: Program, limit = evaluations): (e: Expr)
 /** Thrown when a `Budget` runs out. */
 export class Spent extends Error {}
 
-/** Aborts the evaluation after a given number of expressions. */
+/** Aborts the evaluation after a given number of expressions. It is a `Profiler` only because the evaluator calls
+ *  `enter` for each expression; it measures nothing. */
 export class Budget extends Profiler {
   #left: number;
 

@@ -15,25 +15,35 @@ export interface StringSet {
  * program. Syntactically, such strings behave like model values.
  */
 export const stringSets = perProgram((program: Program): readonly StringSet[] => {
+  const occurrences = countStrings(program);
+  const isUniqueString = (value: Value | null): value is string =>
+    typeof value === "string" && occurrences.get(value) === 1;
+  return program.definitions.flatMap(({ id, body }) => {
+    const elements = listedElements(body);
+    return elements.length > 1 && elements.every(isUniqueString) ? [{ definition: id, elements }] : [];
+  });
+});
+
+/** Counts how often each string occurs in the program, as a literal or as the name of a field. */
+function countStrings(program: Program): ReadonlyMap<string, number> {
   const occurrences = new Map<string, number>();
-  const count = (v: unknown): void => void (typeof v === "string" && occurrences.set(v, (occurrences.get(v) ?? 0) + 1));
-  for (const whole of [...program.assumptions.map((a) => a.expr), ...program.definitions.map((d) => d.body)]) {
-    for (const e of reachable(whole, children)) {
-      if (e.kind === "literal") [e.value, ...listed(e)].forEach(count);
+  const count = (value: Value | null): void => {
+    if (typeof value === "string") occurrences.set(value, (occurrences.get(value) ?? 0) + 1);
+  };
+  const roots = [...program.assumptions.map(({ expr }) => expr), ...program.definitions.map(({ body }) => body)];
+  for (const root of roots) {
+    for (const e of reachable(root, children)) {
+      if (e.kind === "literal") [e.value, ...listedElements(e)].forEach(count);
       if (e.kind === "record" || e.kind === "record-set") e.fields.forEach((field) => count(field.name));
     }
   }
-  const isString = (v: Value | null): v is string => typeof v === "string" && occurrences.get(v) === 1;
-  return program.definitions.flatMap(({ id, body }) => {
-    const elements = listed(body);
-    return elements.length > 1 && elements.every(isString) ? [{ definition: id, elements }] : [];
-  });
-});
+  return occurrences;
+}
 
 /**
  * Returns the elements of an enumerated set, with null for those that are not literals; empty for any other expression.
  */
-function listed(e: Expr): readonly (Value | null)[] {
+function listedElements(e: Expr): readonly (Value | null)[] {
   if (e.kind === "set") return e.elements.map((x) => (x.kind === "literal" ? x.value : null));
   return e.kind === "literal" && typeof e.value === "object" && e.value.kind === "set" ? e.value.elements : [];
 }

@@ -1,3 +1,6 @@
+// The symbolic evaluation of a `\A` inside an action, where its body may assign variables. An outcome is one branch
+// through the action: its path condition and the variables that it has assigned. A cell is a possible element of a set,
+// with the guard under which it is present.
 import type { Expr } from "../../core/ir/ir.ts";
 import { type Term, not } from "../../solver/term/term-table.ts";
 import { type ActionContext, at, explore, joins, named } from "./action.ts";
@@ -21,43 +24,48 @@ export function forEach(
   e: Extract<Expr, { kind: "forall" | "exists" }>,
   start: Outcome,
 ): readonly Outcome[] {
-  const descend = (inside: ActionContext, i: number, o: readonly Outcome[]): readonly Outcome[] => {
+  // applies the bindings from index `i` on, and then the body, to each incoming outcome
+  const descend = (inside: ActionContext, i: number, incoming: readonly Outcome[]): readonly Outcome[] => {
     if (i === e.bindings.length)
-      return o.flatMap((x) => explore({ ...inside, label: undefined, underAll: true }, e.body, x));
+      return incoming.flatMap((outcome) => explore({ ...inside, label: undefined, underAll: true }, e.body, outcome));
     const { variable, set } = e.bindings[i];
-    let current = o;
-    const restrict = (list: readonly Outcome[], t: Term): readonly Outcome[] =>
-      list.flatMap((x) => {
-        const path = assume(ax.cx.m.terms, x.path, t);
-        return path === null ? [] : [{ ...x, path }];
+    let current = incoming;
+    const restrict = (list: readonly Outcome[], condition: Term): readonly Outcome[] =>
+      list.flatMap((outcome) => {
+        const path = assume(ax.cx.m.terms, outcome.path, condition);
+        return path === null ? [] : [{ ...outcome, path }];
       });
     const contextOf = (cell: Guarded<Sym>): Context => {
       const { env } = bindVariable({ ...at(inside, start), failures: [] }, variable, cell.value, set.span);
       return { ...inside.cx, env };
     };
+    // the failures (evaluation errors) that this element would cause if it were visited first
     const failuresAsFirst = (cell: Guarded<Sym>): readonly Failure[] => {
       const cx: Context = { ...contextOf(cell), failures: [] };
-      descend({ cx, inputs: ax.inputs, init: ax.init }, i + 1, restrict(o, cell.guard));
+      descend({ cx, inputs: ax.inputs, init: ax.init }, i + 1, restrict(incoming, cell.guard));
       return cx.failures;
     };
-    const found = elementsOf(at(ax, start), evaluate(at(ax, start), set), set.span);
-    const needsOrder = !areOrdered([found]) && mayFail(at(ax, start), found.flatMap(failuresAsFirst));
-    const cells = needsOrder ? inOrder(at(ax, start), found, set.span) : found;
+    const unsortedCells = elementsOf(at(ax, start), evaluate(at(ax, start), set), set.span);
+    // sorting symbolic cells is costly, and the order matters only for which error comes first
+    const needsOrder = !areOrdered([unsortedCells]) && mayFail(at(ax, start), unsortedCells.flatMap(failuresAsFirst));
+    const cells = needsOrder ? inOrder(at(ax, start), unsortedCells, set.span) : unsortedCells;
     const { failures } = ax.cx;
-    const before = failures.length;
+    const failureCount = failures.length;
     const reorderingGroups = reorders(ax.cx, cells);
     for (const cell of inTlcOrder(cells)) {
       const present = restrict(current, cell.guard);
-      for (const x of present) bindVariable(at(inside, x), variable, cell.value, set.span); // checks a tuple pattern
+      for (const outcome of present) bindVariable(at(inside, outcome), variable, cell.value, set.span); // checks a tuple pattern
       // in a permuted state this element comes first, and may fail there
-      if (reorderingGroups.length > 0 && current !== o)
-        for (const f of failuresAsFirst(cell)) doubt(at(ax, start), reorderingGroups, f.guard);
+      if (reorderingGroups.length > 0 && current !== incoming)
+        for (const failure of failuresAsFirst(cell)) doubt(at(ax, start), reorderingGroups, failure.guard);
       const cx = contextOf(cell);
+      // where the element is absent, the outcomes pass through unchanged
       current = [...descend({ ...inside, cx }, i + 1, present), ...restrict(current, not(cell.guard))];
       if (joins(ax) && current.length > ax.cx.machine.limits.outcomes)
         current = joinOutcomes(ax.cx, ax.inputs, current);
     }
-    if (failures.length > before) refuseOrder(ax.cx, cells);
+    // an error that depends on the order of symmetric values rules out symmetry breaking
+    if (failures.length > failureCount) refuseOrder(ax.cx, cells);
     return current;
   };
   return descend(ax, 0, [named(ax, start)]);

@@ -1,3 +1,5 @@
+// The symbolic evaluation of actions when undefined values are skipped instead of reported; see NOTE(undefined values)
+// in undefined-values.ts. An outcome is one branch through an action, and a failure is a guarded evaluation error.
 import { groupGuards } from "../../core/ir/group-guards.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
@@ -10,8 +12,8 @@ import { mentionsVariable } from "./static.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { isUndefined, withoutFailing } from "./undefined-values.ts";
 
-/** Implements `explore` under NOTE(undefined values). A failure ends only its own branch, and a formula with nothing
- *  left to assign is a test, in which an operand may be undefined. */
+/** Returns the outcomes of the action `e`, as `explore` does for TLC's semantics. Here a failure ends only its own
+ *  branch. A formula with nothing left to assign is a test, in which an operand may be undefined. */
 export function skippingWalk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   return withoutFailing(ax.cx, () => {
     if (hasAllValues(ax, e, start)) return passingTest(ax, e, start);
@@ -21,15 +23,16 @@ export function skippingWalk(ax: ActionContext, e: Expr, start: Outcome): readon
   });
 }
 
-/** Evaluates `e` as a test. One that needs a witness from a huge set has to branch instead. That is unsupported if an
- *  operand may be undefined, because one branch cannot mask the failure of another. */
+/** Evaluates `e` as a test, and returns the outcome in which it passes. A test that needs a witness from a huge set has
+ *  to branch instead. That is unsupported if an operand may be undefined, because one branch cannot mask the failure of
+ *  another. */
 function passingTest(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   const cx = at(ax, start);
   const test = testOfAssigned(cx, e);
   if (test !== null) return passing(ax, start, test);
-  const before = cx.failures.length;
+  const failureCount = cx.failures.length;
   const outcomes = walkBranches(ax, e, start);
-  if (mayFail(cx, cx.failures.slice(before).filter(isUndefined)))
+  if (mayFail(cx, cx.failures.slice(failureCount).filter(isUndefined)))
     throw new Unsupported("a guard that chooses from a very large set has an operand that may be undefined", e.span);
   return outcomes;
 }
@@ -39,7 +42,7 @@ function passingTest(ax: ActionContext, e: Expr, start: Outcome): readonly Outco
 function hasAllValues(ax: ActionContext, e: Expr, { values }: Outcome): boolean {
   if (!values.includes(null)) return true;
   if (!ax.init) return !leadsTo(ax, e, mentionsPrime);
-  return !leadsTo(ax, e, (program, text) => [...mentionedVariables(program, text)].some((v) => values[v] === null));
+  return !leadsTo(ax, e, (program, part) => [...mentionedVariables(program, part)].some((v) => values[v] === null));
 }
 
 /** Like `pickElement`, for a choice in an action. Only the picked element is evaluated, so branches that need an
@@ -48,6 +51,6 @@ export function pickDefined(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> 
   if (cx.machine.program.skipsUndefined !== true || !pickable(cx, e, inputs)) return pickElement(cx, inputs, e);
   const failures: Failure[] = [];
   const picked = pickElement({ ...cx, failures }, inputs, e);
-  for (const f of failures) cx.failures.push(isUndefined(f) ? { ...f, kind: "element" } : f);
+  for (const failure of failures) cx.failures.push(isUndefined(failure) ? { ...failure, kind: "element" } : failure);
   return picked;
 }

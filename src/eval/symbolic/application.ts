@@ -1,3 +1,6 @@
+// The symbolic evaluation of function application and function constructors. It follows TLC in when an error inside a
+// function is raised: TLC evaluates some constructors only at the keys that are read, so a failure (a guarded
+// evaluation error) at another key is deferred, and may never occur.
 import type { Expr } from "../../core/ir/ir.ts";
 import { FALSE, TRUE, type Term } from "../../solver/term/term-table.ts";
 import { alternativesOf } from "./alternatives.ts";
@@ -12,17 +15,21 @@ import { applyToKeys, insideOf, lazyFunction } from "./lazy-function.ts";
 import type { DeferredFailure, Sym } from "./sym.ts";
 import { isWideDomain, requireDefined } from "./total-functions.ts";
 
-/** Evaluates f[x]; see NOTE(applied). */
+/** Evaluates `f[x]` or `r.field`. If f is a constructor, its body is evaluated only at the keys that x may be; see
+ *  NOTE(applied). */
 export function evaluateSelect(cx: Context, e: Extract<Expr, { kind: "select" }>): Sym {
   const { function: f, argument, span } = e;
   const inside = cx.applied || e.isField === true ? cx : { ...cx, applied: true };
   if (f.kind !== "function") return apply(cx, evaluate(inside, f), evaluate(cx, argument), span);
-  const x = evaluate(cx, argument);
-  if (e.isField === true || (x.kind !== "ground" && x.kind !== "choice" && x.kind !== "bool"))
-    return apply(cx, evaluate(inside, f), x, span);
-  const written = lazyFunction(inside, f);
-  return applyToKeys(cx, written, alternativesOf(cx, x, Infinity) ?? [], span, (there, key) =>
-    evaluate(insideOf(there, written, key, span), f.body),
+  const argumentValue = evaluate(cx, argument);
+  if (
+    e.isField === true ||
+    (argumentValue.kind !== "ground" && argumentValue.kind !== "choice" && argumentValue.kind !== "bool")
+  )
+    return apply(cx, evaluate(inside, f), argumentValue, span);
+  const lazy = lazyFunction(inside, f);
+  return applyToKeys(cx, lazy, alternativesOf(cx, argumentValue, Infinity) ?? [], span, (atKey, key) =>
+    evaluate(insideOf(atKey, lazy, key, span), f.body),
   );
 }
 
@@ -34,22 +41,26 @@ export function evaluateFunction(cx: Context, e: Extract<Expr, { kind: "function
   if (domains.some((s) => s !== null && isInfinite(s))) return pointwise(cx, lazyFunction(cx, e));
   if (domains.some((s) => s !== null && isWideDomain(cx, s)))
     return requireDefined(cx, pointwise(cx, lazyFunction(cx, e)), e.span);
+  // `unmade` counts the functions with deferred errors, so a change shows that the body has made one
   const { unmade } = cx.m;
   const entries: { key: Sym; guard: Term; value: Sym }[] = [];
-  const late: DeferredFailure[] = [];
+  const deferred: DeferredFailure[] = [];
   forEachBinding(cx, e.bindings, TRUE, (inside, when) => {
     const failures: Failure[] = [];
     const key = keyOf(inside, e.bindings);
     entries.push({ key, guard: when, value: evaluate({ ...inside, failures }, e.body) });
-    if (failures.length > 0) late.push({ when, key, failures: joinFailures(cx.m.terms, failures) });
+    if (failures.length > 0) deferred.push({ when, key, failures: joinFailures(cx.m.terms, failures) });
   });
   const f = functionOf(cx, entries, e.span);
-  const isWhole = cx.m.unmade === unmade;
-  if (late.length === 0 && isWhole) return f;
+  const hasNoDeferringParts = cx.m.unmade === unmade;
+  if (deferred.length === 0 && hasNoDeferringParts) return f;
   cx.m.unmade++;
   if (cx.applied || hasLazyDomain(domains, e))
-    return isWhole ? cx.m.pointwise({ kind: "known", f, late }) : pointwise(cx, lazyFunction(cx, e));
-  for (const l of late) meet(cx, l, TRUE);
+    return hasNoDeferringParts
+      ? cx.m.pointwise({ kind: "known", f, late: deferred })
+      : pointwise(cx, lazyFunction(cx, e));
+  // TLC builds this function at once, so its errors are raised here
+  for (const failure of deferred) meet(cx, failure, TRUE);
   return f;
 }
 

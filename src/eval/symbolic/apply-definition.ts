@@ -1,3 +1,4 @@
+// The symbolic evaluation of an application of a defined operator, with memoization.
 import type { Span } from "../../base/span.ts";
 import type { Argument, Definition, Expr } from "../../core/ir/ir.ts";
 import {
@@ -16,10 +17,12 @@ import { emptyPath } from "./path.ts";
 import { reachesEnabled, readsRegisters } from "./static.ts";
 import type { Sym } from "./sym.ts";
 
-/** Applies an operator. NOTE(shared): it is evaluated once for the same arguments in one state, without a path
- *  condition, so that all uses share one formula. Precondition: the value depends only on the argument values and the
- *  current state. `isShareable` excludes primes, TLCGet and parameters under ENABLED; `isPlainRead` lists the allowed
- *  arguments. Anything else is evaluated per use. */
+/** Applies an operator.
+ *
+ *  NOTE(shared): it is evaluated once for the same arguments in one state, without a path condition, so that all uses
+ *  share one formula. Precondition: the value depends only on the argument values and the current state. `isShareable`
+ *  excludes primes, TLCGet and parameters under ENABLED; `isPlainRead` lists the allowed arguments. Anything else is
+ *  evaluated at each use. */
 export function applyDefinition(cx: Context, e: Extract<Expr, { kind: "apply" }>): Sym {
   const definition = cx.machine.program.definitions[e.definition];
   const computed = isShareable(cx, definition) ? sharedOrNull(cx, definition, e) : null;
@@ -29,6 +32,7 @@ export function applyDefinition(cx: Context, e: Extract<Expr, { kind: "apply" }>
   return inside === null ? cx.m.ground(false) : evaluate(inside, definition.body);
 }
 
+/** Whether the definition meets the precondition of NOTE(shared). Level 0 is constant, and level 1 reads the state. */
 const isShareable = ({ machine, state }: Context, definition: Definition): boolean =>
   definition.level <= (state === null ? 0 : 1) &&
   (definition.parameters.length === 0 ? !definition.recursive : !reachesEnabled(machine.program, definition.body)) &&
@@ -41,15 +45,16 @@ const isShareable = ({ machine, state }: Context, definition: Definition): boole
 function valuesOf(cx: Context, args: readonly Argument[]): readonly Sym[] | null {
   const values: Sym[] = [];
   const unfoldings = cx.machine.limits.unfoldings === Infinity ? cx.unfoldings : 0;
-  for (const a of args) {
-    if (a.kind === "lambda" || !isPlainRead(cx, a)) return null;
+  for (const argument of args) {
+    if (argument.kind === "lambda" || !isPlainRead(cx, argument)) return null;
     const failures: Failure[] = [];
-    values.push(evaluate({ ...cx, failures, unfoldings }, a));
+    values.push(evaluate({ ...cx, failures, unfoldings }, argument));
     if (failures.length > 0) return null;
   }
   return values;
 }
 
+/** Whether `e` only reads a value: a literal, a variable, an evaluated local, or an application of one to another. */
 function isPlainRead(cx: Context, e: Expr): boolean {
   if (e.kind === "local") return hasValue(lookup(cx.env, e.id, e.name));
   if (e.kind === "select") return isPlainRead(cx, e.function) && isPlainRead(cx, e.argument);
@@ -69,19 +74,23 @@ function sharedOrNull(cx: Context, definition: Definition, e: Extract<Expr, { ki
   }
 }
 
+/** Returns the memoized value for these arguments, computing it if necessary. Returns null if the recursion limit is
+ *  spent, or if the recursion may not end without the path condition. */
 function shared(cx: Context, definition: Definition, values: readonly Sym[], span: Span): Computed | null {
   const { machine } = cx;
   const state = definition.level === 0 ? null : cx.state;
-  const known = state === null ? machine.constants : machine.knownIn(state);
+  const memo = state === null ? machine.constants : machine.knownIn(state);
   let key = `${definition.id}`;
   for (const { id } of values) key += ` ${id}`;
-  const all = known.get(key) ?? [];
-  const nested = definition.recursive ? 1 : 0;
-  if (cx.unfoldings < nested) return null;
-  const isNamed = values.length === 0;
-  const unfoldings = isNamed ? unfoldingsIn(machine, state) : Math.min(cx.unfoldings, fewUnfoldings) - nested;
-  const before = all.find((c) => serves({ machine, applied: cx.applied, unfoldings }, c));
-  if (before !== undefined) return before;
+  const entries = memo.get(key) ?? [];
+  const ownUnfolding = definition.recursive ? 1 : 0;
+  if (cx.unfoldings < ownUnfolding) return null;
+  const hasNoArguments = values.length === 0;
+  const unfoldings = hasNoArguments
+    ? unfoldingsIn(machine, state)
+    : Math.min(cx.unfoldings, fewUnfoldings) - ownUnfolding;
+  const reusable = entries.find((entry) => serves({ machine, applied: cx.applied, unfoldings }, entry));
+  if (reusable !== undefined) return reusable;
   const inside = {
     ...cx,
     env: bindValues(null, definition.parameters, values),
@@ -93,7 +102,7 @@ function shared(cx: Context, definition: Definition, values: readonly Sym[], spa
     unfoldings,
   };
   const computed = compute(inside, definition.body, span);
-  if (isNamed || computed.failures.every((f) => f.kind !== "endless")) known.set(key, [...all, computed]);
+  if (hasNoArguments || computed.failures.every((f) => f.kind !== "endless")) memo.set(key, [...entries, computed]);
   else if (cx.unfoldings >= fewUnfoldings) {
     machine.unshared.add(definition);
     return null;

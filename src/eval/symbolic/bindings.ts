@@ -1,3 +1,5 @@
+// Binds the variables of quantifiers, comprehensions and function constructors to symbolic values. A set consists of
+// cells: possible elements, each with the guard under which it is present.
 import { InternalError } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import type { Binding as BoundIn, BoundVariable } from "../../core/ir/ir.ts";
@@ -21,7 +23,7 @@ export function forEachBinding(
   guard: Term,
   visit: (cx: Context, guard: Term) => void,
 ): void {
-  const sets = bindings.map((b) => elementsOf(cx, evaluate(cx, b.set), b.set.span));
+  const sets = bindings.map((binding) => elementsOf(cx, evaluate(cx, binding.set), binding.set.span));
   const descend = (inside: Context, i: number, outerGuard: Term): void => {
     if (i === bindings.length) return visit(inside, outerGuard);
     for (const cell of sets[i]) {
@@ -43,27 +45,29 @@ export function bindVariable(cx: Context, variable: BoundVariable, value: Sym, s
   const env = bind(cx.env, variable.id, { kind: "value", value });
   if (variable.tuple === null) return { ...cx, env };
   const size = variable.tuple.length;
-  for (const p of partsOf(listed(cx, value, span))) {
-    if (!isFunction(p.value)) fail(cx, p.guard, "kind", span);
+  for (const part of partsOf(listed(cx, value, span))) {
+    if (!isFunction(part.value)) fail(cx, part.guard, "kind", span);
     else {
-      const cells = cellsOfFunction(cx.m, withIndices(cx, p.value));
-      const fits = cx.m.terms.all([
+      const cells = cellsOfFunction(cx.m, withIndices(cx, part.value));
+      // the keys 1..size are present, and no others
+      const isTupleOfSize = cx.m.terms.all([
         cells.length < size ? FALSE : TRUE,
-        ...cells.map((c) => (inRange(keyValue(c), size) ? c.guard : not(c.guard))),
+        ...cells.map((cell) => (isIndexUpTo(keyValue(cell), size) ? cell.guard : not(cell.guard))),
       ]);
-      fail(cx, cx.m.terms.and(p.guard, not(fits)), "kind", span);
+      fail(cx, cx.m.terms.and(part.guard, not(isTupleOfSize)), "kind", span);
     }
   }
   return { ...cx, env: bindDefinitions(env, variable.tuple, cx) };
 }
 
-const inRange = (key: Value | undefined, size: number): boolean => typeof key === "number" && key >= 1 && key <= size;
+const isIndexUpTo = (key: Value | undefined, size: number): boolean =>
+  typeof key === "number" && key >= 1 && key <= size;
 
-/** The key of the current combination: the bound value, or the tuple of all of them. */
+/** Returns the function key for the current combination: the bound value, or the tuple of all of them. */
 export function keyOf(cx: Context, bindings: readonly BoundIn[]): Sym {
-  const values = bindings.map((b) => {
-    const found = lookup(cx.env, b.variable.id, b.variable.name);
-    if (found.kind !== "value") throw new InternalError(`'${b.variable.name}' is bound to a value`);
+  const values = bindings.map((binding) => {
+    const found = lookup(cx.env, binding.variable.id, binding.variable.name);
+    if (found.kind !== "value") throw new InternalError(`'${binding.variable.name}' is bound to a value`);
     return found.value;
   });
   return values.length === 1

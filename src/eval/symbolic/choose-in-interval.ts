@@ -1,3 +1,5 @@
+// The symbolic encoding of `CHOOSE x \in low..high : P(x)` for intervals that are too wide to enumerate. As in TLC, the
+// result is the least element that satisfies P.
 import type { Span } from "../../base/span.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
@@ -23,7 +25,8 @@ export interface Skolems {
   readonly define: (t: Term) => void;
   /** A variable that was made for the latest constant; FALSE before the first. */
   latest: Term;
-  /** For each constant, the ages between which its variables were made. */
+  /** For each constant, the ages between which its variables were made. An age is a point in the order in which terms
+   *  are created. */
   readonly made: (readonly [Age, Age])[];
   /** The first CHOOSE whose encoding also admits values other than the correct one. */
   approximated: Span | null;
@@ -43,24 +46,31 @@ export function chooseInInterval(cx: Context, e: Choose, from: Sym): Sym | null 
   const { terms } = cx.m;
   const search = new IntervalSearch(cx, e, bounds);
   const start = ageOf(terms);
-  const x = search.point(skolems);
+  const chosen = search.point(skolems);
   skolems.made.push([start, ageOf(terms)]);
   const found = terms.fresh("found");
-  const facts = [terms.implies(found, search.satisfies(x))];
-  const isMissed = (y: Sym): Term => terms.and(search.satisfies(y), terms.or(not(found), less(cx, y, x, e.span)));
+  const facts = [terms.implies(found, search.satisfies(chosen))];
+  // `rival` refutes the choice: it satisfies the predicate, and is smaller or nothing was found
+  const isMissed = (rival: Sym): Term =>
+    terms.and(search.satisfies(rival), terms.or(not(found), less(cx, rival, chosen, e.span)));
   const age = ageOf(terms);
-  const y = search.fresh();
-  const missed = eliminate(machine, { conditions: [isMissed(y.value)], constraints: [y.side], inputs: [], age });
+  const rival = search.fresh();
+  const missed = eliminate(machine, {
+    conditions: [isMissed(rival.value)],
+    constraints: [rival.side],
+    inputs: [],
+    age,
+  });
   if (missed !== null) facts.push(not(missed));
   else {
     skolems.approximated ??= e.span;
-    const before = arithmetic(cx, "-", x, cx.m.ground(1), e.span);
-    for (const instance of [before, ...search.boundaries(skolems, facts)]) facts.push(not(isMissed(instance)));
+    const predecessor = arithmetic(cx, "-", chosen, cx.m.ground(1), e.span);
+    for (const instance of [predecessor, ...search.boundaries(skolems, facts)]) facts.push(not(isMissed(instance)));
   }
   skolems.define(terms.implies(cx.path.term, terms.all(facts)));
   skolems.latest = terms.fresh("chosen");
   fail(cx, not(found), "choose", e.span);
-  return x;
+  return chosen;
 }
 
 /** Whether `t` depends on a Skolem constant that was made after `age`. */
@@ -88,6 +98,7 @@ class IntervalSearch {
     return { value: m.integer(value), side };
   }
 
+  /** Returns a fresh integer, and asserts its side condition. */
   point({ define }: Skolems): Sym {
     const { value, side } = this.fresh();
     define(side);
@@ -102,8 +113,8 @@ class IntervalSearch {
     throw new Unsupported("a CHOOSE over a wide interval has a condition that may be undefined", this.#e.span);
   }
 
-  /** Returns likely witnesses, and adds their definitions to `facts`: the ends of the interval, and for each conjunct that
-   *  differs at the ends, two neighbours between which it changes. */
+  /** Returns the integers at which the quantifier is instantiated, and adds their definitions to `facts`. They are the
+   *  ends of the interval, and for each conjunct that differs at the ends, two neighbours between which it changes. */
   boundaries(skolems: Skolems, facts: Term[]): readonly Sym[] {
     const [cx, { body, span }, { low, high }] = [this.#cx, this.#e, this.#bounds];
     const { terms } = cx.m;
@@ -128,6 +139,7 @@ class IntervalSearch {
     return [first, last, ...changes];
   }
 
+  /** Returns the condition that `x` is in the interval. */
   #has(x: Sym): Term {
     const [cx, { span }, { low, high }] = [this.#cx, this.#e, this.#bounds];
     return cx.m.terms.and(lessOrEqual(cx, low, x, span), lessOrEqual(cx, x, high, span));

@@ -1,3 +1,6 @@
+// Measures how many possible records a symbolic state holds, so that the bounded search can tell when to stop
+// enumerating them; see NOTE(rich records). A record's shape is its list of field names, and a cell is a possible
+// element or key.
 import type { StateSym } from "./context.ts";
 import { cellsOfFunction, cellsOfSet } from "./cells.ts";
 import { isFunction, isSet, partsOf } from "./parts.ts";
@@ -14,10 +17,10 @@ export function countRecords(m: SymTable, state: StateSym): ReadonlyMap<string, 
     for (const [shape, { length }] of groupByShape(elements, (element) => shapeOf(m, element)))
       if (shape !== null) maxCells.set(shape, Math.max(maxCells.get(shape) ?? 0, length));
   };
-  const visit = (s: Sym | null): void => {
-    if (s === null || seen.has(s)) return;
-    seen.add(s);
-    for (const { value } of partsOf(s)) {
+  const visit = (sym: Sym | null): void => {
+    if (sym === null || seen.has(sym)) return;
+    seen.add(sym);
+    for (const { value } of partsOf(sym)) {
       if (isSet(value) && value.kind !== "lazy") count(cellsOfSet(m, value).map((cell) => cell.value));
       if (!isFunction(value)) continue;
       const cells = cellsOfFunction(m, value);

@@ -1,3 +1,6 @@
+// Existential quantifier elimination for the symbolic evaluator. Inputs are free solver variables that stand for a
+// nondeterministic choice. ENABLED, deadlock and quantifiers over huge sets need the condition that some choice works,
+// as a formula over the state alone.
 import { project } from "../../solver/term/project.ts";
 import { replace } from "../../solver/term/replace.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
@@ -8,10 +11,13 @@ import { hasChosenSince } from "./free-choice.ts";
 
 /** Conditions on a state and on free inputs. All inputs were created after the state. */
 export interface Choice {
+  /** The alternatives, of which one must hold. */
   readonly conditions: readonly Term[];
   /** Restrictions of the inputs. */
   readonly constraints: readonly Term[];
+  /** The Boolean inputs. */
   readonly inputs: readonly Term[];
+  /** The point in the term table after which all variables are inputs. */
   readonly age: Age;
 }
 
@@ -34,9 +40,11 @@ export function eliminate(machine: Machine, choice: Choice): Term | null {
 /** The maximum number of choices that are enumerated one at a time. */
 const maxExamples = 64;
 
-/** Model-guided quantifier elimination. Like `eliminate`, but takes one choice at a time from example behaviours and
- *  adds the condition under which it is possible. `known` is a condition that implies the result. `isComplete` means
- *  that no behaviour has another choice where `term` is false. */
+/** Model-guided quantifier elimination. It takes one choice at a time from an example behaviour, and adds the condition
+ *  under which that choice is possible.
+ *
+ *  `known` is a condition that implies the result. `isComplete` means that no behaviour has another choice where `term`
+ *  is false, so that `term` is exact. */
 export function inExamples(
   { m: { terms }, feasible, example }: Machine,
   { conditions, constraints, inputs, age }: Choice,
@@ -44,20 +52,21 @@ export function inExamples(
 ): { readonly term: Term; readonly isComplete: boolean } {
   let term = known;
   for (let i = 0; i < maxExamples; i++) {
-    const open = [not(term), terms.any(conditions), ...constraints];
-    if (!feasible(open, true)) return { term, isComplete: true };
-    const truth = example(open);
+    const uncovered = [not(term), terms.any(conditions), ...constraints];
+    if (!feasible(uncovered, true)) return { term, isComplete: true };
+    const truth = example(uncovered);
     const satisfied = truth === null ? undefined : conditions.find(truth);
     if (truth === null || satisfied === undefined) break;
+    // a term without its lowest bit, the sign, is the index of its variable
     const booleans = new Map(inputs.map((input) => [input >> 1, truth(input) ? TRUE : FALSE]));
-    const chosen = replace(
+    const instance = replace(
       terms,
       terms.all([satisfied, ...constraints]),
       { booleans, integers: new Map() },
       () => undefined,
     );
-    if (dependsOnYounger(terms, chosen, age)) break; // an integer was chosen
-    term = terms.or(term, chosen);
+    if (dependsOnYounger(terms, instance, age)) break; // an integer was chosen
+    term = terms.or(term, instance);
   }
   return { term, isComplete: false };
 }

@@ -1,3 +1,5 @@
+// Turns an integer interval with symbolic bounds into an enumerated set, whose cells are its possible elements, each
+// with the guard under which it is present.
 import type { Span } from "../../base/span.ts";
 import { count } from "../../solver/term/interval.ts";
 import { type Context, Unsupported, fail } from "./context.ts";
@@ -9,8 +11,8 @@ import type { Guarded, Sym } from "./sym.ts";
 import { fromBigInt } from "./sym-table.ts";
 import { unwindingLimit } from "./unwinding.ts";
 
-/** Returns `low..high` as cells: the integers that it may contain if they are few, else `low`, `low + 1`, and so on.
- *  Throws `Unsupported` if there are too many of both. */
+/** Returns `low..high` as an enumerated set. If it can contain only few integers, each is a cell. Otherwise the cells
+ *  are `low`, `low + 1`, and so on. Throws `Unsupported` if both would be too many. */
 export function enumerateInterval(cx: Context, bounds: Bounds, span: Span): Sym {
   const { low, high } = bounds;
   const range = hullOf(cx.m, bounds);
@@ -35,9 +37,9 @@ export function enumerateInterval(cx: Context, bounds: Bounds, span: Span): Sym 
   return cx.m.set(cells);
 }
 
-/** Whether every huge interval in `s` can be enumerated by offsets from its lower bound. */
-export function isEnumerable(cx: Context, s: Sym, span: Span): boolean {
-  return partsOf(s).every(({ value }) => {
+/** Whether every huge interval in `candidate` can be enumerated by offsets from its lower bound. */
+export function isEnumerable(cx: Context, candidate: Sym, span: Span): boolean {
+  return partsOf(candidate).every(({ value }) => {
     if (value.kind !== "lazy" || !isHuge(cx.m, value)) return true;
     const { set } = value;
     if (set.kind === "interval") return offsetCount(cx, set, span) !== null;
@@ -57,7 +59,8 @@ function offsetCount(cx: Context, { low, high }: Bounds, span: Span): number | n
   return limit === 0 ? null : limit;
 }
 
-/** The first `length` elements, with a failure where there are more; see NOTE(unwinding). */
+/** Returns the set of the first `length` elements, and records a failure for the case that there are more; see
+ *  NOTE(unwinding). */
 function byOffsets(cx: Context, { low, high }: Bounds, length: number, span: Span): Sym {
   const element = (offset: number): Guarded<Sym> => {
     const value = arithmetic(cx, "+", low, cx.m.ground(offset), span);

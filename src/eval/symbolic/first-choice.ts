@@ -1,3 +1,5 @@
+// Symmetry breaking in the symbolic evaluator. The first half restricts the choices of `\E` to one representative
+// order. The second half detects the operators that would tell symmetric values apart, and so make that unsound.
 import { FALSE, TRUE, type Term, type TermTable } from "../../solver/term/term-table.ts";
 import type { ModelValue, Value } from "../../core/value/value.ts";
 import type { Context, Machine } from "./context.ts";
@@ -6,11 +8,15 @@ import { assume } from "./path.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
 import { select } from "./merge.ts";
 
-/** NOTE(precedence): if everything that is evaluated treats two values alike, swapping them throughout a behaviour
+/** A group of model values that the spec treats alike.
+ *
+ *  NOTE(precedence): if everything that is evaluated treats two values alike, swapping them throughout a behaviour
  *  gives another behaviour. So it suffices to consider the behaviours in which the \E of Next choose the values of a
- *  symmetric group in order: the second only after the first, and so on (value precedence; Law and Lee, CP 2004). The
- *  choices that count must be invariant under permutation. They are those in which the bound variable of a branching \E
- *  takes such a value, in source order. Under \A the order depends on its set, so no choice counts there. */
+ *  group in order: the second only after the first, and so on (value precedence; Law and Lee, CP 2004).
+ *
+ *  The choices that count must be invariant under permutation. They are those in which the bound variable of a
+ *  branching \E takes such a value, in source order. Under \A the order depends on its set, so no choice counts
+ *  there. */
 export interface Exchange {
   readonly values: readonly ModelValue[];
   /** Whether the value contains one of `values`. */
@@ -23,21 +29,21 @@ export interface Exchange {
 export type Chosen = ReadonlyMap<ModelValue, Term>;
 
 /** Returns the outcome after \E chooses `value`; null if an earlier value of its group has not been chosen yet. */
-export function afterChoice(cx: Context, o: Outcome, value: Sym): Outcome | null {
+export function afterChoice(cx: Context, outcome: Outcome, value: Sym): Outcome | null {
   const { exchanges } = cx.machine;
-  if (exchanges.length === 0 || o.chosen === undefined) return o;
+  if (exchanges.length === 0 || outcome.chosen === undefined) return outcome;
   const { terms } = cx.m;
-  const chosen = new Map(o.chosen);
+  const chosen = new Map(outcome.chosen);
   const conditions: Term[] = [];
-  for (const { guard, value: v } of modelValuesOf(terms, value)) {
-    const group = exchanges.find(({ values }) => values.includes(v));
+  for (const { guard, value: modelValue } of modelValuesOf(terms, value)) {
+    const group = exchanges.find(({ values }) => values.includes(modelValue));
     if (group === undefined) continue;
-    const before = group.values[group.values.indexOf(v) - 1];
-    if (before !== undefined) conditions.push(terms.implies(guard, chosen.get(before) ?? FALSE));
-    chosen.set(v, terms.or(chosen.get(v) ?? FALSE, guard));
+    const predecessor = group.values[group.values.indexOf(modelValue) - 1];
+    if (predecessor !== undefined) conditions.push(terms.implies(guard, chosen.get(predecessor) ?? FALSE));
+    chosen.set(modelValue, terms.or(chosen.get(modelValue) ?? FALSE, guard));
   }
-  const path = assume(terms, o.path, terms.all(conditions));
-  return path === null ? null : { ...o, path, chosen };
+  const path = assume(terms, outcome.path, terms.all(conditions));
+  return path === null ? null : { ...outcome, path, chosen };
 }
 
 /** Returns the model values that a symbolic value may be, each with its condition. */
@@ -111,6 +117,7 @@ export function doubtNames(cx: Context, operand: readonly Guarded<Ground>[]): vo
   }
 }
 
+/** Whether the symbolic value may contain a value of the group. A lazy set or function is assumed to. */
 function mayMove(exchange: Exchange, s: Sym): boolean {
   switch (s.kind) {
     case "ground":

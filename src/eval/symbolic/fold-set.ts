@@ -7,7 +7,8 @@ import { refuseOrder } from "./first-choice.ts";
 import { merge } from "./merge.ts";
 import type { Sym } from "./sym.ts";
 
-/** Folds `step` over the elements of a set in ascending order, starting from `base`. */
+/** Folds `step` over the elements of a symbolic set in ascending order, starting from `base`. Each possible element
+ *  (cell) changes the accumulator only where its guard holds. */
 export function foldSet(
   cx: Context,
   base: Sym,
@@ -16,6 +17,7 @@ export function foldSet(
   step: (cx: Context, x: Sym, accumulator: Sym) => Sym,
 ): Sym {
   const cells = elementsOf(cx, set, span);
+  // the result may depend on the order, so the elements must not be subject to symmetry breaking
   refuseOrder(cx, cells);
   let accumulator = base;
   for (const cell of inOrder(cx, cells, span)) {

@@ -1,3 +1,6 @@
+// Replaces undefined values by unconstrained ones, so that a search can show that the checks hold whatever those values
+// are. Evaluation appends its failures (guarded errors) to `cx.failures`, so an index into that list marks the start of
+// one evaluation.
 import { isPredicate } from "../../core/ir/builtins.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
@@ -17,18 +20,18 @@ export interface FreeChoices {
   latest: Term;
 }
 
-/** Returns the condition `t`, replaced by a free choice where the failures from index `before` on make it undefined.
+/** Returns the condition, replaced by a free choice where the failures from index `firstFailure` on make it undefined.
  *  Removes those failures. */
-export function freeCondition(cx: Context, before: number, t: Term): Term {
-  const choice = choose(cx, before);
-  return choice === null ? t : cx.m.terms.ite(choice.where, choice.variable, t);
+export function freeCondition(cx: Context, firstFailure: number, condition: Term): Term {
+  const choice = replaceFailures(cx, firstFailure);
+  return choice === null ? condition : cx.m.terms.ite(choice.where, choice.variable, condition);
 }
 
 /** Like `freeCondition`, for the value of `e` if it is an integer or a predicate. Other values keep their failures. */
-export function freeValue(cx: Context, before: number, e: Expr, value: Sym): Sym {
+export function freeValue(cx: Context, firstFailure: number, e: Expr, value: Sym): Sym {
   const { m } = cx;
   const isCondition = e.kind === "builtin" && isPredicate(e.operator);
-  const choice = isCondition || isIntegerValued(m, value) ? choose(cx, before) : null;
+  const choice = isCondition || isIntegerValued(m, value) ? replaceFailures(cx, firstFailure) : null;
   if (choice === null) return value;
   const free = isCondition
     ? m.bool(choice.variable)
@@ -43,16 +46,19 @@ export function freeValue(cx: Context, before: number, e: Expr, value: Sym): Sym
   );
 }
 
-/** Whether a free choice or a Skolem constant is younger than `age`. It may then differ for each value of an input of that age. */
+/** Whether a free choice or a Skolem constant was made after `age`. Its value may then differ for each value of an
+ *  input from that time, so the input cannot be eliminated. */
 export function hasChosenSince({ freeChoices, skolems, m }: Machine, age: Age): boolean {
   return [freeChoices, skolems].some((made) => made !== null && dependsOnYounger(m.terms, made.latest, age));
 }
 
-function choose(cx: Context, before: number): { readonly where: Term; readonly variable: Term } | null {
+/** Removes the failures about undefined values from index `firstFailure` on. Returns the condition `where` one of them
+ *  occurs, and a fresh Boolean `variable`. Returns null if none can occur, or if free choices are off. */
+function replaceFailures(cx: Context, firstFailure: number): { readonly where: Term; readonly variable: Term } | null {
   const { freeChoices } = cx.machine;
   if (freeChoices === null) return null;
-  const recorded = cx.failures.splice(before);
-  cx.failures.push(...recorded.filter((f) => !isUndefined(f)));
+  const recorded = cx.failures.splice(firstFailure);
+  cx.failures.push(...recorded.filter((failure) => !isUndefined(failure)));
   const where = anyOf(cx.m.terms, recorded.filter(isUndefined));
   // an infeasible failure would only add an unbounded integer
   if (where === FALSE || !cx.machine.feasible([where], true)) return null;

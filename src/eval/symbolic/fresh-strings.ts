@@ -1,3 +1,4 @@
+// Lets the symbolic evaluator choose from the infinite set STRING, by trying finitely many representatives.
 import type { Span } from "../../base/span.ts";
 import { domainList, isFunction, rangeList } from "../../core/value/apply.ts";
 import type { Value } from "../../core/value/value.ts";
@@ -7,14 +8,15 @@ import type { Numbered } from "./numbered-strings.ts";
 
 /** NOTE(fresh strings): a choice from STRING ranges over the strings of the spec, those of earlier choices, and one new
  *  string. Every behaviour is among these up to a renaming of the strings that the spec does not mention.
- *  Precondition: strings are only tested for equality. Otherwise the choice is a `Cut`. */
+ *  Precondition: strings are only tested for equality. Otherwise the search counts as incomplete (a `Cut`). */
 export interface FreshStrings {
   /** Returns every string that the problem mentions. */
   readonly mentioned: () => ReadonlySet<string>;
+  /** The strings that were invented for choices so far. */
   readonly fresh: Set<Value>;
   /** The placeholders of NOTE(numbered strings), which are among the fresh ones. */
   readonly numbered: Map<string, Numbered>;
-  /** The first choice from STRING. */
+  /** The location of the first choice from STRING. */
   chosenAt: Span | null;
   /** Whether an operator has computed or inspected a string, or ordered fresh strings. */
   areInspected: boolean;
@@ -41,6 +43,7 @@ export function inspectStrings({ machine: { strings, cuts } }: Context, span: Sp
   if (strings.chosenAt !== null && !cuts.some((cut) => cut.text === text)) cuts.push({ text, span: strings.chosenAt });
 }
 
+/** The error for a spec that breaks the precondition of NOTE(numbered strings). */
 export const inspectedNumbered = (span: Span): Unsupported =>
   new Unsupported(
     "ToString of an integer with too many possible values is supported only if strings are just compared",
@@ -54,24 +57,27 @@ export function orderStrings(cx: Context, cells: readonly Guarded<Sym>[], span: 
     inspectStrings(cx, span);
 }
 
-function mayContain(s: Sym, fresh: ReadonlySet<Value>): boolean {
-  const has = (v: Value): boolean => {
-    if (typeof v !== "object" || v.kind === "model") return fresh.has(v);
-    return isFunction(v) ? domainList(v).some(has) || rangeList(v).some(has) : v.elements.some(has);
+/** Whether the symbolic value may contain a fresh string. A lazy set or function is assumed to. */
+function mayContain(sym: Sym, fresh: ReadonlySet<Value>): boolean {
+  const containsFresh = (value: Value): boolean => {
+    if (typeof value !== "object" || value.kind === "model") return fresh.has(value);
+    return isFunction(value)
+      ? domainList(value).some(containsFresh) || rangeList(value).some(containsFresh)
+      : value.elements.some(containsFresh);
   };
-  switch (s.kind) {
+  switch (sym.kind) {
     case "ground":
-      return has(s.value);
+      return containsFresh(sym.value);
     case "bool":
     case "integer":
       return false;
     case "choice":
     case "union":
-      return s.alternatives.some(({ value }) => mayContain(value, fresh));
+      return sym.alternatives.some(({ value }) => mayContain(value, fresh));
     case "set":
-      return s.cells.some(({ value }) => mayContain(value, fresh));
+      return sym.cells.some(({ value }) => mayContain(value, fresh));
     case "function":
-      return s.cells.some(({ key, value }) => mayContain(key, fresh) || mayContain(value, fresh));
+      return sym.cells.some(({ key, value }) => mayContain(key, fresh) || mayContain(value, fresh));
     default:
       return true;
   }

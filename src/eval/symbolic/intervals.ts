@@ -1,3 +1,6 @@
+// Operations on integer intervals that are kept as two symbolic bounds instead of being enumerated. A `Range` is a
+// static bound on an integer, where null means unbounded. The hull of an interval is the range of all its possible
+// elements.
 import type { Range } from "../../../encodings/integer-encoding.ts";
 import type { Span } from "../../base/span.ts";
 import { intervalSize } from "../../core/value/sizes.ts";
@@ -16,8 +19,9 @@ import { intersection } from "./sets.ts";
 /** The ends of an interval. */
 export type Bounds = Pick<Extract<LazySet, { kind: "interval" }>, "low" | "high">;
 
-/** Returns the bounds of `s` if it is an interval that was not enumerated. */
-export const boundsOf = (s: Sym): Bounds | null => (s.kind === "lazy" && s.set.kind === "interval" ? s.set : null);
+/** Returns the bounds of `sym` if it is an interval that was not enumerated. */
+export const boundsOf = (sym: Sym): Bounds | null =>
+  sym.kind === "lazy" && sym.set.kind === "interval" ? sym.set : null;
 
 /** Returns a range that includes the interval in every state; null if it is always empty. */
 export function hullOf(m: SymTable, bounds: Bounds): Range | null {
@@ -26,9 +30,9 @@ export function hullOf(m: SymTable, bounds: Bounds): Range | null {
   return low !== null && high !== null && low > high ? null : { low, high };
 }
 
-/** Returns a range that includes the integers that `s` may be; undefined if it is never an integer. */
-export function rangeOf(m: SymTable, s: Sym): Range | undefined {
-  const ranges = partsOf(s).flatMap(({ value }) =>
+/** Returns a range that includes the integers that `sym` may be; undefined if it is never an integer. */
+export function rangeOf(m: SymTable, sym: Sym): Range | undefined {
+  const ranges = partsOf(sym).flatMap(({ value }) =>
     value.kind === "integer" ? [m.integers.range(value.integer)] : sortedIntegers(scalarsOf(m, value)).map(point),
   );
   return ranges.length === 0 ? undefined : ranges.reduce(hull);
@@ -41,9 +45,9 @@ export function hullSize(m: SymTable, bounds: Bounds): number {
   return range.low === null || range.high === null ? Infinity : intervalSize(range.low, range.high);
 }
 
-/** Whether `s` may be an interval that is too large to enumerate, or a union or difference made from one. */
-export function isHuge(m: SymTable, s: Sym): boolean {
-  return partsOf(s).some(({ value }) => {
+/** Whether `sym` may be an interval that is too large to enumerate, or a union or difference made from one. */
+export function isHuge(m: SymTable, sym: Sym): boolean {
+  return partsOf(sym).some(({ value }) => {
     if (value.kind !== "lazy") return false;
     const { set } = value;
     if (set.kind === "interval") return hullSize(m, set) > defaultLimits.enumeration + 1;

@@ -1,3 +1,5 @@
+// A heuristic for `\E x \in S : A(x)` in an action: whether to encode A once, for a symbolic x, or once for each
+// element of S. It affects only the size of the formula.
 import { children } from "../../core/ir/children.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Binding, Expr, LocalId, Program } from "../../core/ir/ir.ts";
@@ -8,6 +10,7 @@ import type { Context } from "./context.ts";
 import { isScalar, isSet } from "./parts.ts";
 import type { Sym } from "./sym.ts";
 
+/** The cached result for each bound variable. */
 const answers = perProgram(() => new Map<LocalId, boolean>());
 
 /** Whether the elements of `set`, bound to `id` in the action `body`, are scalars that the action only tests and
@@ -28,7 +31,8 @@ type Locals = ReadonlySet<LocalId>;
 
 const mentions = (e: Argument, locals: Locals): boolean => [...freeLocals(e).keys()].some((id) => locals.has(id));
 
-/** Looks for expressions in which the value of some locals selects a part of a function. */
+/** Looks for an expression in which a value selects a part of a function. Each method takes the `locals` that depend on
+ *  the value, and returns whether it found such an expression. */
 class IndexingSearch {
   readonly #program: Program;
   /** The definitions already visited, each with the parameters that depend on the value. */
@@ -47,14 +51,15 @@ class IndexingSearch {
       case "exists":
       case "if":
       case "let":
-        return this.#inParts(e, locals, (part, more) => this.inAction(part, more));
+        return this.#inParts(e, locals, (part, dependent) => this.inAction(part, dependent));
       case "apply":
-        return this.#inDefinition(e, locals, (body, more) => this.inAction(body, more));
+        return this.#inDefinition(e, locals, (body, dependent) => this.inAction(body, dependent));
       default:
         return this.#inValue(e, locals);
     }
   }
 
+  /** Searches an expression that computes a value. Operators that cannot be followed count as indexing. */
   #inValue(e: Argument, locals: Locals): boolean {
     if (!mentions(e, locals)) return false;
     switch (e.kind) {
@@ -70,15 +75,16 @@ class IndexingSearch {
         return true;
       case "apply":
         if (this.#program.definitions[e.definition].recursive) return true;
-        return this.#inDefinition(e, locals, (body, more) => this.#inValue(body, more));
+        return this.#inDefinition(e, locals, (body, dependent) => this.#inValue(body, dependent));
       default:
     }
-    return this.#inParts(e, locals, (part, more) => this.#inValue(part, more));
+    return this.#inParts(e, locals, (part, dependent) => this.#inValue(part, dependent));
   }
 
+  /** Searches the subexpressions, with the locals that `e` binds to dependent values added. */
   #inParts(e: Argument, locals: Locals, search: (part: Argument, locals: Locals) => boolean): boolean {
-    const more = new Set([...locals, ...dependentLocals(e, locals)]);
-    return children(e).some((part) => search(part, more));
+    const dependent = new Set([...locals, ...dependentLocals(e, locals)]);
+    return children(e).some((part) => search(part, dependent));
   }
 
   #inDefinition(

@@ -1,3 +1,6 @@
+// Lazy functions in the symbolic evaluator: a constructor `[x \in S |-> e]` whose body is evaluated only at the keys
+// that are read. Recursive functions and those with an infinite or huge domain need this. Values are memoized for each
+// concrete key.
 import type { Span } from "../../base/span.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
@@ -27,7 +30,7 @@ import { isWideDomain } from "./total-functions.ts";
 
 /** Returns the function that `e` constructs, with only its domain evaluated. */
 export function lazyFunction(cx: Context, e: Extract<Expr, { kind: "function" }>): LazyFunction {
-  const domains = e.bindings.map((b) => evaluate(cx, b.set));
+  const domains = e.bindings.map((binding) => evaluate(cx, binding.set));
   const made: LazyFunction = {
     kind: "lazy-function",
     expr: e,
@@ -52,7 +55,7 @@ export function applyLazy(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym
   const keys = alternativesOf(cx, x, cx.machine.limits.enumeration);
   return keys === null
     ? applyToAny(cx, f, x, span)
-    : applyToKeys(cx, f, keys, span, (there, key) => valueAt(there, f, key, span));
+    : applyToKeys(cx, f, keys, span, (atKey, key) => valueAt(atKey, f, key, span));
 }
 
 /** Merges the results of `valueOf` for the keys in the domain of `f`. Any other key is a failure. */
@@ -61,7 +64,7 @@ export function applyToKeys(
   f: LazyFunction,
   keys: readonly Guarded<Ground>[],
   span: Span,
-  valueOf: (there: Context, key: Ground) => Sym,
+  valueOf: (atKey: Context, key: Ground) => Sym,
 ): Sym {
   const parts: Guarded<Sym>[] = [];
   for (const key of keys) {
@@ -69,14 +72,15 @@ export function applyToKeys(
     if (inside === null) continue;
     const isKey = inDomain(inside, f, key.value, span);
     fail(inside, not(isKey), "apply", span);
-    const there = under(inside, isKey);
-    if (there !== null) parts.push({ guard: cx.m.terms.and(key.guard, isKey), value: valueOf(there, key.value) });
+    const atKey = under(inside, isKey);
+    if (atKey !== null) parts.push({ guard: cx.m.terms.and(key.guard, isKey), value: valueOf(atKey, key.value) });
   }
   return parts.length === 0 ? cx.m.ground(false) : mergeAll(cx.m, parts);
 }
 
 /** Evaluates f[x] for an x with too many possible values to evaluate them one by one. */
 function applyToAny(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
+  // `self` is set for a recursive function, which must be evaluated key by key
   if (f.expr.self !== null && !f.isTotal)
     return apply(cx, cx.m.pointwise({ kind: "known", ...listFunction(cx, f) }), x, span);
   if (f.expr.self !== null)
@@ -85,10 +89,10 @@ function applyToAny(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
   fail(cx, not(isKey), "apply", span);
   let inside = under({ ...cx, env: f.env, depth: cx.depth + 1 }, isKey);
   if (inside === null) return cx.m.ground(false);
-  for (const [i, b] of f.expr.bindings.entries()) {
+  for (const [i, binding] of f.expr.bindings.entries()) {
     inside = bindVariable(
       inside,
-      b.variable,
+      binding.variable,
       f.expr.bindings.length === 1 ? x : apply(inside, x, cx.m.ground(i + 1), span),
       span,
     );
@@ -99,7 +103,7 @@ function applyToAny(cx: Context, f: LazyFunction, x: Sym, span: Span): Sym {
 /** Evaluates a function with a finite domain at all its keys. */
 export function listFunction(cx: Context, f: LazyFunction): KnownForm {
   const entries: { key: Sym; guard: Term; value: Sym }[] = [];
-  const late: DeferredFailure[] = [];
+  const deferred: DeferredFailure[] = [];
   const { span, bindings } = f.expr;
   forEachBinding({ ...cx, env: f.env }, bindings, TRUE, (inside, guard) => {
     const keys = alternativesOf(cx, keyOf(inside, bindings), cx.machine.limits.enumeration);
@@ -109,10 +113,10 @@ export function listFunction(cx: Context, f: LazyFunction): KnownForm {
       if (when === FALSE) continue;
       const failures: Failure[] = [];
       entries.push({ key, guard: when, value: valueAt({ ...inside, failures }, f, key, span) });
-      if (failures.length > 0) late.push({ when, key, failures: joinFailures(cx.m.terms, failures) });
+      if (failures.length > 0) deferred.push({ when, key, failures: joinFailures(cx.m.terms, failures) });
     }
   });
-  return { f: functionOf(cx, entries, span), late };
+  return { f: functionOf(cx, entries, span), late: deferred };
 }
 
 /** Returns the condition that `key` is in the domain of `f`. */
@@ -123,23 +127,26 @@ function inDomain(cx: Context, f: LazyFunction, key: Ground, span: Span): Term {
   return cx.m.terms.all(f.domains.map((domain, i) => member(cx, components[i], domain, span)));
 }
 
+/** Returns the components of a key that is a tuple of `count` elements; null for any other key. */
 function componentsOf(cx: Context, key: Ground, count: number): readonly Sym[] | null {
   if (typeof key.value !== "object" || key.value.kind !== "tuple" || key.value.elements.length !== count) return null;
-  return cellsOfFunction(cx.m, key).map((c) => c.value);
+  return cellsOfFunction(cx.m, key).map((entry) => entry.value);
 }
 
 /** Returns the context in which the value of `f` at a key is computed. */
 export function insideOf(cx: Context, f: LazyFunction, key: Ground, span: Span): Context {
   const components = f.expr.bindings.length === 1 ? [key] : (componentsOf(cx, key, f.expr.bindings.length) ?? []);
   let inside: Context = { ...cx, env: f.env, depth: cx.depth + 1 };
-  f.expr.bindings.forEach((b, i) => {
-    inside = bindVariable(inside, b.variable, components[i], span);
+  f.expr.bindings.forEach((binding, i) => {
+    inside = bindVariable(inside, binding.variable, components[i], span);
   });
   return inside;
 }
 
+/** Returns the value at a key in the domain. It is computed under the path on which the function was made, so that all
+ *  uses can share it. `f.active` has the keys that are being computed, to detect circular definitions. */
 function valueAt(cx: Context, f: LazyFunction, key: Ground, span: Span): Sym {
-  const known = f.memo.get(key)?.find((c) => serves(cx, c));
+  const known = f.memo.get(key)?.find((entry) => serves(cx, entry));
   if (known !== undefined) return used(cx, known);
   const inside = { ...insideOf(cx, f, key, span), path: f.path, caller: { path: cx.path, caller: cx.caller } };
   const active = f.active.get(key);

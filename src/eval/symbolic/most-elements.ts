@@ -4,16 +4,17 @@ import type { Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { intervalSize } from "../../core/value/sizes.ts";
 
-/** Estimates the maximum size of a set without enumerating it; Infinity for an infinite set. An interval with symbolic
- *  bounds counts as empty. */
-export function mostElements(m: SymTable, s: Sym): number {
+/** Estimates the maximum size of a symbolic set without enumerating it; Infinity for an infinite set. If the value has
+ *  several alternatives, the largest counts. An interval with symbolic bounds counts as empty. */
+export function mostElements(m: SymTable, sym: Sym): number {
   return Math.max(
     0,
-    ...partsOf(s).map(({ value }) => {
+    ...partsOf(sym).map(({ value }) => {
       if (!isSet(value)) return 0;
       if (value.kind !== "lazy") return cellsOfSet(m, value).length;
-      const size = (of: Sym): number => mostElements(m, of);
-      const product = (factors: readonly Sym[]): number => factors.reduce((n, of) => n * size(of), 1);
+      // a lazy set is described by its constructor, so its size follows from those of the operands
+      const size = (operand: Sym): number => mostElements(m, operand);
+      const product = (factors: readonly Sym[]): number => factors.reduce((n, operand) => n * size(operand), 1);
       const { set } = value;
       switch (set.kind) {
         case "powerset":
@@ -21,7 +22,7 @@ export function mostElements(m: SymTable, s: Sym): number {
         case "functions":
           return size(set.range) ** size(set.domain);
         case "records":
-          return product(set.fields.map((f) => f.set));
+          return product(set.fields.map((field) => field.set));
         case "product":
           return product(set.factors);
         case "union":

@@ -1,3 +1,6 @@
+// The symbolic evaluation of names: variables, bound variables, parameters and LET definitions. Parameters and LET
+// definitions are thunks, which are evaluated on first use and memoized. Where a failure (a guarded evaluation error)
+// is recorded, the returned value is irrelevant, and FALSE stands in for it.
 import { InternalError } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import type { Argument, Definition, Expr } from "../../core/ir/ir.ts";
@@ -31,14 +34,15 @@ import { evaluate } from "./evaluate.ts";
 /** Reads a variable of an instance. In the state that ENABLED is building it has its own value; elsewhere it is the
  *  expression substituted for it. */
 export function readReplaced(cx: Context, e: Extract<Expr, { kind: "replaced" }>): Sym {
-  const place = unknownPlace(cx.machine.program, e);
-  if (cx.state === null || cx.state.length <= place) return evaluate(cx, e.current);
-  const value = cx.state[place];
+  const index = unknownPlace(cx.machine.program, e);
+  if (cx.state === null || cx.state.length <= index) return evaluate(cx, e.current);
+  const value = cx.state[index];
   if (value !== null) return value;
   fail(cx, TRUE, "unassigned", e.span);
   return cx.m.ground(false);
 }
 
+/** Reads a state variable. Reading it before it is assigned is a failure. */
 export function readVariable(cx: Context, e: Extract<Expr, { kind: "variable" }>): Sym {
   if (cx.state === null) throw new InternalError("a variable is read in a state", e.span);
   const value = cx.state[e.variable];
@@ -47,6 +51,7 @@ export function readVariable(cx: Context, e: Extract<Expr, { kind: "variable" }>
   return cx.m.ground(false);
 }
 
+/** Reads a bound variable, a parameter or a LET definition without parameters. */
 export function readLocal(cx: Context, e: Extract<Expr, { kind: "local" }>): Sym {
   const binding = lookup(cx.env, e.id, e.name);
   switch (binding.kind) {
@@ -63,34 +68,36 @@ export function readLocal(cx: Context, e: Extract<Expr, { kind: "local" }>): Sym
 
 /** Returns the value of a thunk in the current state. It is computed under the path on which it was created, so that
  *  all uses can share it. An expression that reaches a recursive operator is computed under the path of the use
- *  instead, because that path may end the recursion. TLC caches the result of the first use, so a thunk first used as
- *  the function of an application keeps that form; see NOTE(applied). */
+ *  instead, because that path may end the recursion.
+ *
+ *  TLC caches the result of the first use. So a thunk that was first used as the function of an application keeps that
+ *  lazier form, and its deferred errors are not raised later; see NOTE(applied). */
 function force(use: Context, thunk: Thunk, span: Span): Sym {
   // Under a limit, recursion counts from where the thunk was made, which no memo can change: NOTE(recursion limit).
   const cx = use.machine.limits.unfoldings === Infinity ? use : { ...use, unfoldings: thunk.unfoldings };
   const recursive = reachesRecursion(cx.machine.program, thunk.expr);
   const path = recursive ? cx.path : thunk.path;
-  let known: ThunkMemo | null = null;
-  let first: ThunkMemo | null = null;
+  let usable: ThunkMemo | null = null;
+  let appliedEarlier: ThunkMemo | null = null;
   for (const memo of thunk.memo) {
     if (memo.state !== cx.state || memo.next !== cx.next || (recursive && memo.path !== path)) continue;
     if (!cutsAlike(cx, memo.computed)) continue;
-    if (serves(cx, memo.computed)) known = memo;
-    else if (!cx.applied) first = memo;
+    if (serves(cx, memo.computed)) usable = memo;
+    else if (!cx.applied) appliedEarlier = memo;
   }
-  if (known === null) {
+  if (usable === null) {
     const caller = { path: cx.path, caller: cx.caller };
     const inside = { ...cx, env: thunk.env, path, depth: cx.depth + 1, caller };
-    known = { state: cx.state, next: cx.next, path, computed: compute(inside, thunk.expr, span), applied: FALSE };
-    thunk.memo.push(known);
+    usable = { state: cx.state, next: cx.next, path, computed: compute(inside, thunk.expr, span), applied: FALSE };
+    thunk.memo.push(usable);
   }
-  const { computed } = known;
-  if (cx.applied && !computed.anywhere) known.applied = cx.m.terms.or(known.applied, conditionOf(cx));
-  if (first === null) return used(cx, computed);
-  const before = cx.failures.length;
+  const { computed } = usable;
+  if (cx.applied && !computed.anywhere) usable.applied = cx.m.terms.or(usable.applied, conditionOf(cx));
+  if (appliedEarlier === null) return used(cx, computed);
+  const failureCount = cx.failures.length;
   used(cx, computed);
-  onlyWhere(cx, before, not(first.applied));
-  return first.computed.value;
+  onlyWhere(cx, failureCount, not(appliedEarlier.applied));
+  return appliedEarlier.computed.value;
 }
 
 /** Returns the condition under which `cx` is evaluated: its own path and those of all its callers. */
@@ -100,6 +107,8 @@ function conditionOf(cx: Context): Term {
   return cx.m.terms.all(conditions);
 }
 
+/** Evaluates `e` for a memo. Its failures are returned with the value instead of being recorded; `used` records
+ *  them. */
 export function compute(cx: Context, e: Expr, span: Span): Computed {
   const { applied, unfoldings } = cx;
   if (!mayDescend(cx, span)) return { value: cx.m.ground(false), failures: [], anywhere: true, applied, unfoldings };
@@ -122,6 +131,7 @@ export function used(cx: Context, computed: Computed): Sym {
  *  that is never negative is halved until it is zero. */
 function mayDescend(cx: Context, span: Span): boolean {
   if (cx.depth > cx.machine.limits.recursion) throw tooDeep(cx, span);
+  // a query is costly, so only every eighth level from depth 32 on makes one
   return cx.depth < 32 || cx.depth % 8 !== 0 || possible(cx);
 }
 
@@ -142,6 +152,7 @@ export function enter(
   return null;
 }
 
+/** Applies a LET definition with parameters, or an operator that was passed as an argument. */
 export function applyLocal(cx: Context, e: Extract<Expr, { kind: "apply-local" }>): Sym {
   const binding = lookup(cx.env, e.id, e.name);
   if (binding.kind !== "closure") throw new InternalError(`'${e.name}' is an operator`, e.span);

@@ -1,3 +1,5 @@
+// Encodes strings such as `"key" \o ToString(n)` for a symbolic integer n that has too many values to enumerate. Such a
+// string is represented by a placeholder, whose real text is filled in when a model is decoded.
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import type { Span } from "../../base/span.ts";
 import type { Argument } from "../../core/ir/ir.ts";
@@ -31,16 +33,20 @@ export function numberedString(cx: Context, e: BuiltinExpr): Sym | null {
   const { strings, limits } = cx.machine;
   if (strings === null || !limits.numbered) return null;
   const pieces = piecesOf(e);
-  const at = pieces.findIndex((piece) => isCall(piece, "ToString"));
-  if (at < 0) return null;
+  const numberIndex = pieces.findIndex((piece) => isCall(piece, "ToString"));
+  if (numberIndex < 0) return null;
   const inside: Context = { ...cx, failures: [] };
   const values = pieces
-    .map((piece, i) => (i === at && piece.kind === "builtin" ? piece.arguments[0] : piece))
+    .map((piece, i) => (i === numberIndex && piece.kind === "builtin" ? piece.arguments[0] : piece))
     .flatMap((piece) => (piece.kind === "lambda" ? [] : [evaluate(inside, piece)]));
-  const [prefix, n, suffix] = [textOf(values.slice(0, at)), values[at], textOf(values.slice(at + 1))];
-  if (prefix === null || suffix === null || n.kind === "union" || !isNumber(n)) return null;
+  const [prefix, argument, suffix] = [
+    textOf(values.slice(0, numberIndex)),
+    values[numberIndex],
+    textOf(values.slice(numberIndex + 1)),
+  ];
+  if (prefix === null || suffix === null || argument.kind === "union" || !isNumber(argument)) return null;
   cx.failures.push(...inside.failures);
-  return register(cx, strings, { prefix, number: integerOf(cx.m, n), suffix }, e.span);
+  return register(cx, strings, { prefix, number: integerOf(cx.m, argument), suffix }, e.span);
 }
 
 const isNumber = (s: Sym): boolean =>
@@ -48,14 +54,17 @@ const isNumber = (s: Sym): boolean =>
   (s.kind === "ground" && isInteger(s.value)) ||
   (s.kind === "choice" && s.alternatives.every(({ value }) => isNumber(value)));
 
+/** Returns the concatenation of constant strings; null if a value is anything else. */
 function textOf(values: readonly Sym[]): string | null {
   const texts = values.flatMap((s) => (s.kind === "ground" && typeof s.value === "string" ? [s.value] : []));
   return texts.length === values.length ? texts.join("") : null;
 }
 
-function register({ m }: Context, strings: FreshStrings, own: Numbered, span: Span): Sym {
+/** Returns the string as a choice among the known strings of its pattern, by equality of their numbers. If none is
+ *  equal, it is a new placeholder. */
+function register({ m }: Context, strings: FreshStrings, numbered: Numbered, span: Span): Sym {
   if (strings.areInspected || strings.chosenAt !== null) throw inspectedNumbered(span);
-  const { prefix, suffix } = own;
+  const { prefix, suffix } = numbered;
   const candidates = [...strings.mentioned()].flatMap((text): (readonly [string, IntegerTerm])[] => {
     const digits = text.slice(prefix.length, text.length - suffix.length);
     const fits = /^(0|-?[1-9]\d*)$/.test(digits) && text === `${prefix}${digits}${suffix}`;
@@ -63,17 +72,18 @@ function register({ m }: Context, strings: FreshStrings, own: Numbered, span: Sp
   });
   for (const [placeholder, other] of strings.numbered)
     if (other.prefix === prefix && other.suffix === suffix) candidates.push([placeholder, other.number]);
-    else if (mayOverlap(own, other)) throw new Unsupported("ToString is used in strings of similar patterns", span);
+    else if (mayOverlap(numbered, other))
+      throw new Unsupported("ToString is used in strings of similar patterns", span);
   const alternatives: Guarded<Ground>[] = [];
   let isNew: Term = TRUE;
   for (const [text, number] of candidates) {
-    const isEqual = m.integers.equal(own.number, number);
+    const isEqual = m.integers.equal(numbered.number, number);
     alternatives.push({ guard: m.terms.and(isNew, isEqual), value: m.ground(text) });
     isNew = m.terms.and(isNew, not(isEqual));
   }
-  const placeholder = `\0${strings.numbered.size}`; // no module can write it
-  if (!candidates.some(([, number]) => number === own.number)) {
-    strings.numbered.set(placeholder, own);
+  const placeholder = `\0${strings.numbered.size}`; // no string in a module can contain NUL
+  if (!candidates.some(([, number]) => number === numbered.number)) {
+    strings.numbered.set(placeholder, numbered);
     strings.fresh.add(placeholder);
     alternatives.push({ guard: isNew, value: m.ground(placeholder) });
   }
@@ -82,6 +92,7 @@ function register({ m }: Context, strings: FreshStrings, own: Numbered, span: Sp
 
 /** False only if no text fits both patterns. */
 function mayOverlap(a: Numbered, b: Numbered): boolean {
+  // the longer prefix or suffix may continue with what could be part of a number
   const startsAlike = (x: string, y: string): boolean => x.startsWith(y) && /^([-\d]|$)/.test(x.slice(y.length));
   const endsAlike = (x: string, y: string): boolean => x.endsWith(y) && /(^|\d)$/.test(x.slice(0, x.length - y.length));
   return (
@@ -93,12 +104,12 @@ function mayOverlap(a: Numbered, b: Numbered): boolean {
 /** Returns a decoded value with each placeholder replaced by its text. */
 export function withoutPlaceholders({ m, strings }: Machine, model: Assignment, value: Value): Value {
   if (strings === null || strings.numbered.size === 0) return value;
-  const written = (v: Value): Value => {
+  const resolved = (v: Value): Value => {
     if (isFunction(v))
-      return makeFunction(domainList(v).map((key, i) => [written(key), written(rangeList(v)[i])] as const));
-    if (typeof v === "object") return v.kind === "set" ? makeSet(v.elements.map(written)) : v;
+      return makeFunction(domainList(v).map((key, i) => [resolved(key), resolved(rangeList(v)[i])] as const));
+    if (typeof v === "object") return v.kind === "set" ? makeSet(v.elements.map(resolved)) : v;
     const found = typeof v === "string" ? strings.numbered.get(v) : undefined;
     return found === undefined ? v : `${found.prefix}${m.integers.decode(found.number, model)}${found.suffix}`;
   };
-  return written(value);
+  return resolved(value);
 }

@@ -1,3 +1,4 @@
+// Building blocks for the tables of symbolic rules for built-in operators, such as predicates.ts.
 import { InternalError } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import type { Argument, Expr } from "../../core/ir/ir.ts";
@@ -11,6 +12,7 @@ export type BuiltinExpr = Extract<Expr, { kind: "builtin" }>;
 /** Evaluates an application of a built-in operator in a context. */
 export type Rule<R> = (cx: Context, e: BuiltinExpr) => R;
 
+/** Returns operand `i`, which must be an expression and not an operator. */
 export function operand(e: BuiltinExpr, i: number): Expr {
   const argument: Argument = e.arguments[i];
   if (argument.kind === "lambda")
@@ -18,6 +20,7 @@ export function operand(e: BuiltinExpr, i: number): Expr {
   return argument;
 }
 
+/** Evaluates operand `i`. */
 export const valueOf = (cx: Context, e: BuiltinExpr, i: number): Sym => evaluate(cx, operand(e, i));
 
 /** Returns a function that calls the operator passed as argument `i`. */
@@ -26,7 +29,8 @@ export const called =
   (inside: Context, ...values: Sym[]): Sym =>
     callOperator({ ...inside, env: cx.env }, e.arguments[i], values);
 
-// Lifts a function of guarded values to a rule that evaluates the operands from left to right.
+// Each of the following turns a function of symbolic values into a rule, which evaluates the operands from left to
+// right.
 
 export function unary<R>(apply: (cx: Context, a: Sym, span: Span) => R): Rule<R> {
   return (cx, e) => apply(cx, valueOf(cx, e, 0), e.span);

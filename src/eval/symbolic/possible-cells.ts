@@ -1,3 +1,5 @@
+// Prunes a symbolic set before a quantifier visits it. A set consists of cells: possible elements, each with a guard. A
+// cell whose guard contradicts the current path condition need not be encoded.
 import { FALSE, TRUE } from "../../solver/term/term-table.ts";
 import { type Context, under } from "./context.ts";
 import type { Guarded, Sym } from "./sym.ts";
@@ -9,22 +11,24 @@ const minCells = 8;
 const maxExamples = 3;
 
 /** Returns the cells that may be present on the path of `cx`. For example, the set of an inner quantifier often
- *  excludes the element of the outer one. Each query after the first asks at once for all cells that no example
- *  behaviour has shown. Precondition: the result is used only under `cx.path`. A cache must evaluate under a path that
- *  all its uses imply. */
+ *  excludes the element of the outer one. Each query after the first asks for a behaviour with any cell that no example
+ *  has shown yet; if there is none, all of those are dropped.
+ *
+ *  Precondition: the result is used only under `cx.path`. A cache must evaluate under a path that all its uses
+ *  imply. */
 export function possibleCells(cx: Context, cells: readonly Guarded<Sym>[]): readonly Guarded<Sym>[] {
-  if (cx.path.parent === null) return cells;
-  let unseen = cells.filter((c) => c.guard !== TRUE);
+  if (cx.path.parent === null) return cells; // there is no path condition
+  let unseen = cells.filter((cell) => cell.guard !== TRUE);
   if (unseen.length < minCells) return cells;
   for (let examples = 0; examples < maxExamples && unseen.length > 0; examples++) {
-    const query = [cx.path.term, examples === 0 ? TRUE : cx.m.terms.any(unseen.map((c) => c.guard))];
+    const query = [cx.path.term, examples === 0 ? TRUE : cx.m.terms.any(unseen.map((cell) => cell.guard))];
     if (!cx.machine.feasible(query, true)) {
       const impossible = new Set(unseen);
-      return cells.filter((c) => !impossible.has(c));
+      return cells.filter((cell) => !impossible.has(cell));
     }
     const holds = cx.machine.example(query);
     if (holds === null) return cells;
-    unseen = unseen.filter((c) => !holds(c.guard));
+    unseen = unseen.filter((cell) => !holds(cell.guard));
   }
   return cells;
 }

@@ -1,3 +1,5 @@
+// The order of values, as a formula over symbolic values. CHOOSE and folds need it, because TLC enumerates sets in this
+// order. Sets and functions are ordered by size, then by their keys, then by their values.
 import type { Span } from "../../base/span.ts";
 import { compareValues } from "../../core/value/compare.ts";
 import { emptySet, emptyTuple } from "../../core/value/construct.ts";
@@ -20,19 +22,25 @@ export function precedes(cx: Context, a: Sym, b: Sym, span: Span): Term {
   if (a === b) return FALSE;
   const { terms } = cx.m;
   const quiet: Context = { ...cx, failures: [] };
-  const cases = casesOf(cx, a).flatMap((p) =>
-    casesOf(cx, b).map((q) => terms.all([p.guard, q.guard, precedesCase(quiet, p.value, q.value, span)])),
+  const cases = casesOf(cx, a).flatMap((part) =>
+    casesOf(cx, b).map((otherPart) =>
+      terms.all([part.guard, otherPart.guard, precedesCase(quiet, part.value, otherPart.value, span)]),
+    ),
   );
   cx.failures.push(...quiet.failures.filter(isLimit));
   return terms.any(cases);
 }
 
+/** Splits a value into guarded alternatives, with one for each possible scalar. */
 function casesOf({ m }: Context, s: Sym): readonly Guarded<PlainSym>[] {
-  return partsOf(s).flatMap((p) =>
-    isScalar(p.value) ? scalarsOf(m, p.value).map((a) => ({ ...a, guard: m.terms.and(p.guard, a.guard) })) : [p],
+  return partsOf(s).flatMap((part) =>
+    isScalar(part.value)
+      ? scalarsOf(m, part.value).map((a) => ({ ...a, guard: m.terms.and(part.guard, a.guard) }))
+      : [part],
   );
 }
 
+/** `precedes` for one alternative of each side. Values of different kinds are ordered by their kinds. */
 function precedesCase(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   if ((a.kind === "ground" && b.kind === "ground") || sortOfPart(a) !== sortOfPart(b))
     return compareValues(sampleOf(a), sampleOf(b)) < 0 ? TRUE : FALSE;
@@ -41,26 +49,28 @@ function precedesCase(cx: Context, a: PlainSym, b: PlainSym, span: Span): Term {
   const entries = [entriesOf(cx, a, span), entriesOf(cx, b, span)];
   const [left, right] = entries.map(byGroundKey);
   if (left === null || right === null) return precedesByEntries(cx, a, b, entries, span);
-  const descending = [...new Set([...left.keys(), ...right.keys()])].sort((x, y) => compareValues(y.value, x.value));
+  const descending = [...new Set([...left.keys(), ...right.keys()])].sort((inLeft, inRight) =>
+    compareValues(inRight.value, inLeft.value),
+  );
   // from the least significant criterion up: values, keys, size
   let result: Term = FALSE;
   for (const key of descending) {
-    const [x, y] = [left.get(key), right.get(key)];
-    if (x === undefined || y === undefined) continue;
-    const ties = terms.implies(x.guard, equal(cx, x.value, y.value, span));
-    result = terms.ite(ties, result, precedes(cx, x.value, y.value, span));
+    const [inLeft, inRight] = [left.get(key), right.get(key)];
+    if (inLeft === undefined || inRight === undefined) continue;
+    const isTie = terms.implies(inLeft.guard, equal(cx, inLeft.value, inRight.value, span));
+    result = terms.ite(isTie, result, precedes(cx, inLeft.value, inRight.value, span));
   }
   for (const key of descending) {
-    const [x, y] = [left.get(key)?.guard ?? FALSE, right.get(key)?.guard ?? FALSE];
-    result = terms.ite(terms.iff(x, y), result, x);
+    const [inLeft, inRight] = [left.get(key)?.guard ?? FALSE, right.get(key)?.guard ?? FALSE];
+    result = terms.ite(terms.iff(inLeft, inRight), result, inLeft);
   }
-  const [m, n] = [left, right].map((cells) =>
+  const [leftSize, rightSize] = [left, right].map((cells) =>
     countTrue(
       cx,
       [...cells.values()].map((c) => c.guard),
     ),
   );
-  return terms.ite(equal(cx, m, n, span), result, less(cx, m, n, span));
+  return terms.ite(equal(cx, leftSize, rightSize, span), result, less(cx, leftSize, rightSize, span));
 }
 
 /** Compares two sets or functions whose keys are symbolic and may be equal. The smaller size wins, then the least key
@@ -75,35 +85,43 @@ function precedesByEntries(
   const { terms } = cx.m;
   const matches = (x: FunctionCell, y: FunctionCell): Term =>
     terms.all([x.guard, y.guard, equal(cx, x.key, y.key, span)]);
-  const where = (cells: readonly FunctionCell[], test: (x: FunctionCell) => Term): readonly FunctionCell[] =>
+  const restricted = (cells: readonly FunctionCell[], test: (x: FunctionCell) => Term): readonly FunctionCell[] =>
     cells.map((x) => ({ ...x, guard: terms.and(x.guard, test(x)) }));
-  const missing = (cells: readonly FunctionCell[], others: readonly FunctionCell[]): readonly FunctionCell[] =>
-    where(cells, (x) => not(terms.any(others.map((y) => matches(x, y)))));
+  const withoutMatch = (cells: readonly FunctionCell[], others: readonly FunctionCell[]): readonly FunctionCell[] =>
+    restricted(cells, (x) => not(terms.any(others.map((y) => matches(x, y)))));
   /** Returns the condition that some cell of `xs` has a smaller key than all cells of `ys`. */
   const hasLeast = (xs: readonly FunctionCell[], ys: readonly FunctionCell[]): Term =>
     terms.any(
       xs.map((x) => terms.all([x.guard, ...ys.map((y) => terms.implies(y.guard, precedes(cx, x.key, y.key, span)))])),
     );
-  const below = (cells: readonly FunctionCell[], others: readonly FunctionCell[]): readonly FunctionCell[] =>
-    where(cells, (x) => terms.any(others.map((y) => terms.and(matches(x, y), precedes(cx, x.value, y.value, span)))));
-  const onlyLeft = missing(left, right);
-  const byValues = isFunction(a) ? hasLeast(below(left, right), below(right, left)) : FALSE;
-  const byKeys = terms.ite(terms.any(onlyLeft.map((x) => x.guard)), hasLeast(onlyLeft, missing(right, left)), byValues);
-  const [m, n] = [a, b].map((p) => cardinality(cx, isFunction(p) ? domainOf(cx, p, span) : p, span));
-  return terms.ite(equal(cx, m, n, span), byKeys, less(cx, m, n, span));
+  const withSmallerValue = (cells: readonly FunctionCell[], others: readonly FunctionCell[]): readonly FunctionCell[] =>
+    restricted(cells, (x) =>
+      terms.any(others.map((y) => terms.and(matches(x, y), precedes(cx, x.value, y.value, span)))),
+    );
+  const onlyLeft = withoutMatch(left, right);
+  const byValues = isFunction(a) ? hasLeast(withSmallerValue(left, right), withSmallerValue(right, left)) : FALSE;
+  const byKeys = terms.ite(
+    terms.any(onlyLeft.map((x) => x.guard)),
+    hasLeast(onlyLeft, withoutMatch(right, left)),
+    byValues,
+  );
+  const [leftSize, rightSize] = [a, b].map((part) =>
+    cardinality(cx, isFunction(part) ? domainOf(cx, part, span) : part, span),
+  );
+  return terms.ite(equal(cx, leftSize, rightSize, span), byKeys, less(cx, leftSize, rightSize, span));
 }
 
-/** Returns a concrete value of the same kind as `p`. */
-function sampleOf(p: PlainSym): Value {
-  if (p.kind === "ground") return p.value;
-  return p.kind === "integer" ? 0 : sortOfPart(p) === "set" ? emptySet : emptyTuple;
+/** Returns a concrete value of the same kind as `part`. */
+function sampleOf(part: PlainSym): Value {
+  if (part.kind === "ground") return part.value;
+  return part.kind === "integer" ? 0 : sortOfPart(part) === "set" ? emptySet : emptyTuple;
 }
 
-/** A set is ordered like the identity function on it. */
-function entriesOf({ m }: Context, p: PlainSym, span: Span): readonly FunctionCell[] {
-  if (p.kind === "lazy" || p.kind === "pointwise")
+/** Returns the cells of a function. A set counts as the identity function on it, which has the same order. */
+function entriesOf({ m }: Context, part: PlainSym, span: Span): readonly FunctionCell[] {
+  if (part.kind === "lazy" || part.kind === "pointwise")
     throw new Unsupported("the elements have too many possible values to be ordered", span);
-  return isFunction(p) ? cellsOfFunction(m, p) : cellsOfSet(m, p).map((c) => ({ ...c, key: c.value }));
+  return isFunction(part) ? cellsOfFunction(m, part) : cellsOfSet(m, part).map((c) => ({ ...c, key: c.value }));
 }
 
 /** Indexes the cells by key; null if some key is symbolic. */

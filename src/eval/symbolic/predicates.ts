@@ -1,3 +1,5 @@
+// The symbolic rules for the built-in operators whose value is a Boolean. Each returns the formula under which the
+// operator is TRUE, and records with `fail` the conditions under which TLC would report an error.
 import type { Span } from "../../base/span.ts";
 import type { PredicateName } from "../../core/ir/builtins.ts";
 import type { Expr } from "../../core/ir/ir.ts";
@@ -43,7 +45,7 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
   WriteFile: (_, e) => {
     throw new Unsupported("writing files needs an explicit search", e.span);
   },
-  PrintT: unary(() => TRUE), // nothing is printed, but it may fail
+  PrintT: unary(() => TRUE), // nothing is printed, but evaluating the operand may fail
   Assert: (cx, e) => {
     const holds = truth(cx, valueOf(cx, e, 0), e.span);
     evaluateForErrors(cx, operand(e, 1));
@@ -82,9 +84,9 @@ function isMember(cx: Context, e: BuiltinExpr): Term {
   let found: Term = FALSE;
   let inside: Context | null = cx;
   for (const element of set.elements.map((y) => evaluate(cx, y))) {
-    const t: Term = equal(inside, x, element, e.span);
-    found = cx.m.terms.or(found, t);
-    inside = under(inside, not(t));
+    const isEqual: Term = equal(inside, x, element, e.span);
+    found = cx.m.terms.or(found, isEqual);
+    inside = under(inside, not(isEqual));
     if (inside === null) break;
   }
   return found;
@@ -93,29 +95,31 @@ function isMember(cx: Context, e: BuiltinExpr): Term {
 /** As in TLC, x \in {y \in S : P(y)} tests only x \in S and P(x) if S is a lazy set such as SUBSET T. If S is
  *  enumerated, P is evaluated for all its elements. */
 function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
-  const written = comprehensionOf(cx, set);
-  if (written === null || written.kind !== "filter") return member(cx, x, evaluate(cx, set), span);
-  const [{ variable, set: base }] = written.bindings;
-  const elements = evaluate(written.cx, base);
+  const comprehension = comprehensionOf(cx, set);
+  if (comprehension === null || comprehension.kind !== "filter") return member(cx, x, evaluate(cx, set), span);
+  const [{ variable, set: base }] = comprehension.bindings;
+  const elements = evaluate(comprehension.cx, base);
   if (isListed(cx, elements)) return member(cx, x, evaluate(cx, set), span);
   if (isHuge(cx.m, elements)) cx.machine.omitsErrors = true; // TLC would enumerate it and test every element
-  const inBase = memberOfExpression(written.cx, x, base, span);
-  const inside = under(written.cx, inBase);
+  const inBase = memberOfExpression(comprehension.cx, x, base, span);
+  const inside = under(comprehension.cx, inBase);
   return inside === null
     ? FALSE
-    : cx.m.terms.and(inBase, evaluateBool(bindVariable(inside, variable, x, span), written.body));
+    : cx.m.terms.and(inBase, evaluateBool(bindVariable(inside, variable, x, span), comprehension.body));
 }
 
+/** Whether TLC would enumerate the set, as opposed to keeping it lazy. */
 const isListed = ({ m }: Context, s: Sym): boolean =>
-  !isHuge(m, s) && partsOf(s).every((p) => p.value.kind !== "lazy" || p.value.set.kind === "interval");
+  !isHuge(m, s) && partsOf(s).every((part) => part.value.kind !== "lazy" || part.value.set.kind === "interval");
 
+/** Encodes IsFiniteSet. It fails for a value that is not a set, and for a set whose finiteness TLC does not decide. */
 function isFiniteSet(cx: Context, s: Sym, span: Span): Term {
   const infinite: Term[] = [];
-  for (const p of partsOf(s)) {
-    if (!isSet(p.value)) fail(cx, p.guard, "kind", span);
-    else if (isInfinite(p.value)) {
-      infinite.push(p.guard);
-      if (mayBeFinite(p.value)) fail(cx, p.guard, "infinite", span);
+  for (const part of partsOf(s)) {
+    if (!isSet(part.value)) fail(cx, part.guard, "kind", span);
+    else if (isInfinite(part.value)) {
+      infinite.push(part.guard);
+      if (mayBeFinite(part.value)) fail(cx, part.guard, "infinite", span);
     }
   }
   return not(cx.m.terms.any(infinite));

@@ -1,3 +1,5 @@
+// Record shapes for the symbolic evaluator. The shape of a record is its list of field names. A cell is a possible
+// element of a set, or a possible key of a function, with the guard under which it is present.
 import { TRUE } from "../../solver/term/term-table.ts";
 import { cellsOfFunction } from "./cells.ts";
 import { isFunction } from "./parts.ts";
@@ -17,28 +19,29 @@ export class IncomparableRecords extends Error {
   }
 }
 
+/** The cache of `shapeOf`. */
 const shapes = new WeakMap<Sym, string | null>();
 
 /** Returns the shape of the records with these field names, which are in ascending order. */
 export const shapeWith = (names: readonly string[]): string => JSON.stringify(names);
 
-/** Returns the shape of a record. Null if `s` is not a record, or if its field names depend on the state. */
-export function shapeOf(m: SymTable, s: Sym): string | null {
-  if (s.kind === "union" || !isFunction(s)) return null;
-  const known = shapes.get(s);
+/** Returns the shape of a record. Null if `sym` is not a record, or if its field names depend on the state. */
+export function shapeOf(m: SymTable, sym: Sym): string | null {
+  if (sym.kind === "union" || !isFunction(sym)) return null;
+  const known = shapes.get(sym);
   if (known !== undefined) return known;
-  const cells = cellsOfFunction(m, s);
+  const cells = cellsOfFunction(m, sym);
   const names = cells.flatMap(({ key, guard }) =>
     guard === TRUE && key.kind === "ground" && typeof key.value === "string" ? [key.value] : [],
   );
   const shape = names.length > 0 && names.length === cells.length ? shapeWith(names) : null;
-  shapes.set(s, shape);
+  shapes.set(sym, shape);
   return shape;
 }
 
-/** Returns the shape of `s` if it is a rich one, else null. */
-export function richShapeOf(m: SymTable, s: Sym): string | null {
-  const shape = m.richShapes.size === 0 ? null : shapeOf(m, s);
+/** Returns the shape of `sym` if it is a rich one, else null. */
+export function richShapeOf(m: SymTable, sym: Sym): string | null {
+  const shape = m.richShapes.size === 0 ? null : shapeOf(m, sym);
   return shape !== null && m.richShapes.has(shape) ? shape : null;
 }
 

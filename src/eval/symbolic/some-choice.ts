@@ -1,3 +1,4 @@
+// Encodes a quantifier over a set that is too large to enumerate, by quantifier elimination.
 import type { Expr } from "../../core/ir/ir.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import { ageOf } from "../../solver/term/younger.ts";
@@ -11,27 +12,29 @@ import { Inputs } from "./outcome.ts";
 type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
 
 /** Returns the condition that some choice of elements decides a quantifier, by making the body of \E true or that of \A
- *  false. It is meant for sets too large to enumerate: free inputs choose the elements and are then eliminated. Returns
- *  null if that takes too long, or if something may fail, because the order of the elements matters then. */
+ *  false. Fresh solver variables (`Inputs`) choose the elements, and are then eliminated. `test` encodes the body.
+ *
+ *  Returns null if the elimination takes too long, or if something may fail, because the order of the elements then
+ *  decides which error TLC reports. */
 export function someChoice(
   cx: Context,
   e: Quantifier,
   test = (inside: Context): Term => evaluateBool(inside, e.body),
 ): Term | null {
   const { terms } = cx.m;
-  const age = ageOf(terms);
+  const age = ageOf(terms); // all variables made from here on are eliminated
   const inputs = new Inputs(cx.m);
-  const outside: Context = { ...cx, failures: [] };
+  const isolated: Context = { ...cx, failures: [] };
   // all sets are evaluated, also after an empty one
-  const picked = e.bindings.map(({ set }) => pickElement(outside, inputs, set));
-  const chosen = terms.all(picked.map((p) => p.guard));
-  let inside = under(outside, chosen);
-  if (inside === null) return mayFail(cx, outside.failures) ? null : FALSE;
+  const picked = e.bindings.map(({ set }) => pickElement(isolated, inputs, set));
+  const areInSets = terms.all(picked.map((p) => p.guard));
+  let inside = under(isolated, areInSets);
+  if (inside === null) return mayFail(cx, isolated.failures) ? null : FALSE;
   for (const [i, { variable, set }] of e.bindings.entries())
     inside = bindVariable(inside, variable, picked[i].value, set.span);
   const body = test(inside);
-  if (mayFail(cx, outside.failures) || !canEliminate(cx.machine, inputs)) return null;
-  const decides = terms.all([chosen, e.kind === "exists" ? body : not(body)]);
+  if (mayFail(cx, isolated.failures) || !canEliminate(cx.machine, inputs)) return null;
+  const decides = terms.all([areInSets, e.kind === "exists" ? body : not(body)]);
   return eliminate(cx.machine, {
     conditions: [decides],
     constraints: inputs.constraints,

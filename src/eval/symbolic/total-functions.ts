@@ -1,4 +1,6 @@
-// Operators that quantify over the whole domain of a total function; see NOTE(total functions).
+// Operators that quantify over the whole domain of a total function. That is a function over an infinite set or a wide
+// interval, which is represented by its constructor and its history of EXCEPT updates; see NOTE(total functions) in
+// updates.ts.
 import type { Span } from "../../base/span.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { ageOf } from "../../solver/term/younger.ts";
@@ -15,6 +17,7 @@ import type { Pointwise, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { historyOf, isTotal, sharedLength, updatesIn } from "./updates.ts";
 
+/** Encodes a condition on one key, in a context in which that key is in the domain. */
 type Test = (inside: Context, key: Sym) => Term;
 
 /** Whether a function over this wide interval is kept as a constructor. If only `Limits.totals` prevents that, it
@@ -29,11 +32,11 @@ export function isWideDomain({ m, machine }: Context, domain: Sym): boolean {
 /** Returns `f`, whose domain is finite. Throws `Unsupported` if some value may fail: TLC computes them all, whereas the
  *  encoding would notice only those that are read. */
 export function requireDefined(cx: Context, f: Pointwise, span: Span): Pointwise {
-  const outside: Context = { ...cx, failures: [] };
-  const key = pick(outside, new Inputs(cx.m), domainOfPointwise(cx, f, span), span);
-  const inside = under(outside, key.guard);
+  const isolated: Context = { ...cx, failures: [] };
+  const key = pick(isolated, new Inputs(cx.m), domainOfPointwise(cx, f, span), span);
+  const inside = under(isolated, key.guard);
   if (inside !== null) listedInside(inside, applyPointwise(inside, f, key.value, span), span);
-  if (mayFail(cx, outside.failures))
+  if (mayFail(cx, isolated.failures))
     throw new Unsupported("a function over a wide interval may have an undefined value", span);
   return f;
 }
@@ -52,13 +55,13 @@ export function unstorableIn(m: SymTable, s: Sym): Term {
 /** Encodes f = g. If both have the same constructor, they can differ only at the keys of their updates. */
 export function equalTotals(cx: Context, f: Pointwise, g: Pointwise, span: Span): Term {
   const histories = [historyOf(f), historyOf(g)];
-  const shared = sharedLength(histories);
+  const commonPrefix = sharedLength(histories);
   const agree: Test = (inside, key) =>
     equal(inside, applyPointwise(inside, f, key, span), applyPointwise(inside, g, key, span), span);
-  if (shared > 0)
+  if (commonPrefix > 0)
     return forUpdatedKeys(
       cx,
-      histories.flatMap((history) => history.slice(shared)),
+      histories.flatMap((history) => history.slice(commonPrefix)),
       agree,
     );
   return ifSameDomain(cx, f, domainOfPointwise(cx, g, span), span, (inside, domain) =>
@@ -73,6 +76,7 @@ export function isTotalIn(cx: Context, f: Pointwise, domain: Sym, range: Sym, sp
     (inside, key) =>
       member(inside, applyPointwise(inside, g, key, span), range, span);
   const history = historyOf(f);
+  // if the constructor is always within the range, only the updated keys need a test
   return ifSameDomain(cx, f, domain, span, (inside) =>
     forAllKeys(inside, domain, inRange(history[0]), span) === TRUE
       ? forUpdatedKeys(inside, history, inRange(f))
@@ -80,12 +84,14 @@ export function isTotalIn(cx: Context, f: Pointwise, domain: Sym, range: Sym, sp
   );
 }
 
+/** Returns the condition that `f` has this domain, and that `test` holds of the domain. */
 function ifSameDomain(cx: Context, f: Pointwise, domain: Sym, span: Span, test: Test): Term {
   const isSame = equal(cx, domainOfPointwise(cx, f, span), domain, span);
   const inside = under(cx, isSame);
   return inside === null ? FALSE : cx.m.terms.and(isSame, test(inside, domain));
 }
 
+/** Returns the condition that `test` holds for each key that the history has updated. */
 function forUpdatedKeys(cx: Context, history: readonly Pointwise[], test: Test): Term {
   return cx.m.terms.all(
     updatesIn(history).map(({ when, key }) => {
@@ -99,15 +105,15 @@ function forUpdatedKeys(cx: Context, history: readonly Pointwise[], test: Test):
 function forAllKeys(cx: Context, domain: Sym, test: Test, span: Span): Term {
   const { terms } = cx.m;
   const [age, inputs] = [ageOf(terms), new Inputs(cx.m)];
-  const outside: Context = { ...cx, failures: [] };
-  const key = pick(outside, inputs, domain, span);
-  const inside = under(outside, key.guard);
+  const isolated: Context = { ...cx, failures: [] };
+  const key = pick(isolated, inputs, domain, span);
+  const inside = under(isolated, key.guard);
   const conditions = inside === null ? [] : [terms.and(key.guard, not(test(inside, key.value)))];
-  const refuted =
-    mayFail(cx, outside.failures) || !canEliminate(cx.machine, inputs)
+  const hasCounterexample =
+    mayFail(cx, isolated.failures) || !canEliminate(cx.machine, inputs)
       ? null
       : eliminate(cx.machine, { conditions, constraints: inputs.constraints, inputs: inputs.made, age });
-  if (refuted !== null) return not(refuted);
+  if (hasCounterexample !== null) return not(hasCounterexample);
   throw new Unsupported(
     "a condition on all values of a function with an infinite or very large domain is too complex",
     span,

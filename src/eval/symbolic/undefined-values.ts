@@ -1,3 +1,6 @@
+// The symbolic side of skipping undefined values, such as a function applied outside its domain. Evaluation appends
+// each possible error to `cx.failures`, with the guard under which it occurs. A failure is either about an undefined
+// value, and may be excused, or fatal.
 import { FALSE, type Term, type TermTable, not } from "../../solver/term/term-table.ts";
 import { type Context, type Failure, type FailureKind, under } from "./context.ts";
 import type { Outcome } from "./outcome.ts";
@@ -24,20 +27,24 @@ const undefinedKinds: ReadonlySet<FailureKind> = new Set<FailureKind>([
 /** Whether the failure only says that TLA+ leaves a value unspecified. No other failure is ever excused. */
 export const isUndefined = ({ kind }: Failure): boolean => undefinedKinds.has(kind);
 
-export const anyOf = (terms: TermTable, failures: readonly Failure[]): Term => terms.any(failures.map((f) => f.guard));
+/** Returns the condition that one of the failures occurs. */
+export const anyOf = (terms: TermTable, failures: readonly Failure[]): Term =>
+  terms.any(failures.map((failure) => failure.guard));
 
-/** Restricts the failures to the condition `t`, and drops those that become impossible. */
-export function onlyIf(terms: TermTable, failures: readonly Failure[], t: Term): readonly Failure[] {
-  return failures.map((f) => ({ ...f, guard: terms.and(f.guard, t) })).filter((f) => f.guard !== FALSE);
+/** Restricts the failures to the condition `condition`, and drops those that become impossible. */
+export function onlyIf(terms: TermTable, failures: readonly Failure[], condition: Term): readonly Failure[] {
+  return failures
+    .map((failure) => ({ ...failure, guard: terms.and(failure.guard, condition) }))
+    .filter((failure) => failure.guard !== FALSE);
 }
 
-/** Returns the condition that the evaluation which recorded the failures from index `before` on is undefined. Restricts
- *  the fatal ones among them to where no undefined value comes first, since they may be computed from it. */
-export function undefinedSince({ m: { terms }, failures }: Context, before: number): Term {
+/** Returns the condition that an evaluation is undefined. Its failures are those from index `firstFailure` on. The
+ *  fatal ones among them are restricted to where no undefined value comes first, since they may be computed from it. */
+export function undefinedSince({ m: { terms }, failures }: Context, firstFailure: number): Term {
   let found: Term = FALSE;
-  for (const f of failures.splice(before)) {
-    failures.push(...(isUndefined(f) ? [f] : onlyIf(terms, [f], not(found))));
-    if (isUndefined(f) && f.endsBranch === undefined) found = terms.or(found, f.guard);
+  for (const failure of failures.splice(firstFailure)) {
+    failures.push(...(isUndefined(failure) ? [failure] : onlyIf(terms, [failure], not(found))));
+    if (isUndefined(failure) && failure.endsBranch === undefined) found = terms.or(found, failure.guard);
   }
   return found;
 }
@@ -46,9 +53,9 @@ export function undefinedSince({ m: { terms }, failures }: Context, before: numb
  *  where no operand has `decided` the result. */
 export function excuse(cx: Context, failures: readonly Failure[], decided: Term): void {
   const { terms } = cx.m;
-  const fatal = failures.filter((f) => !isUndefined(f));
+  const fatal = failures.filter((failure) => !isUndefined(failure));
   const isOpen = not(terms.or(decided, anyOf(terms, fatal)));
-  for (const f of [...fatal, ...onlyIf(terms, failures.filter(isUndefined), isOpen)]) cx.failures.push(f);
+  for (const failure of [...fatal, ...onlyIf(terms, failures.filter(isUndefined), isOpen)]) cx.failures.push(failure);
 }
 
 /** Kleene's disjunction: returns the condition that one of the operands is defined and true. */
@@ -58,10 +65,10 @@ export function anyDefined(cx: Context, operands: readonly ((inside: Context) =>
   let inside: Context | null = { ...cx, failures: [] };
   const { failures } = inside;
   for (const operand of operands) {
-    const before = failures.length;
-    const t: Term = terms.and(operand(inside), not(undefinedSince(inside, before)));
-    parts.push(t);
-    inside = under(inside, not(t));
+    const firstFailure = failures.length;
+    const isDefinedAndTrue: Term = terms.and(operand(inside), not(undefinedSince(inside, firstFailure)));
+    parts.push(isDefinedAndTrue);
+    inside = under(inside, not(isDefinedAndTrue));
     if (inside === null) break;
   }
   const decided = terms.any(parts);
@@ -73,19 +80,19 @@ export function anyDefined(cx: Context, operands: readonly ((inside: Context) =>
  *  already ended that branch. */
 export function withoutFailing(cx: Context, walk: () => readonly Outcome[]): readonly Outcome[] {
   const { failures } = cx;
-  const before = failures.length;
+  const firstFailure = failures.length;
   const outcomes = walk();
-  if (failures.length === before) return outcomes;
-  undefinedSince(cx, before);
+  if (failures.length === firstFailure) return outcomes;
+  undefinedSince(cx, firstFailure);
   const own: Failure[] = [];
-  for (let i = before; i < failures.length; i++) {
+  for (let i = firstFailure; i < failures.length; i++) {
     if (failures[i].endsBranch === undefined) own.push(failures[i]);
     failures[i] = { ...failures[i], endsBranch: true };
   }
   const succeeds = not(anyOf(cx.m.terms, own));
-  return outcomes.flatMap((o) => {
-    const path = assume(cx.m.terms, o.path, succeeds);
-    return path === null ? [] : [{ ...o, path }];
+  return outcomes.flatMap((outcome) => {
+    const path = assume(cx.m.terms, outcome.path, succeeds);
+    return path === null ? [] : [{ ...outcome, path }];
   });
 }
 
@@ -93,5 +100,5 @@ export function withoutFailing(cx: Context, walk: () => readonly Outcome[]): rea
  *  first. */
 export function ofAllBranches(failures: readonly Failure[]): readonly Failure[] {
   const plain = failures.map(({ guard, kind, span }) => ({ guard, kind, span }));
-  return [...plain.filter((f) => !isUndefined(f)), ...plain.filter(isUndefined)];
+  return [...plain.filter((failure) => !isUndefined(failure)), ...plain.filter(isUndefined)];
 }

@@ -1,3 +1,4 @@
+// The limits up to which the symbolic evaluator unwinds constructs that have no static bound.
 import type { Context, Failure, Limits } from "./context.ts";
 
 /** Returns `Limits.unwinding` for a construct that cannot be encoded without it. If it is 0, marks it as exceeded.

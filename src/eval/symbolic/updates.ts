@@ -1,3 +1,5 @@
+// Total functions in symbolic states. `Pointwise` is a function whose values are computed on demand; each EXCEPT wraps
+// it in one more update, which applies where its condition `when` holds.
 import type { Guarded, Pointwise, PointwiseForm } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 
@@ -15,10 +17,11 @@ export function historyOf(f: Pointwise): readonly Pointwise[] {
   return history.reverse();
 }
 
+/** Returns the updates that a history consists of. */
 export const updatesIn = (history: readonly Pointwise[]): readonly Update[] =>
   history.flatMap(({ form }) => (form.kind === "except" ? [form] : []));
 
-/** Returns the length of the common prefix. */
+/** Returns the length of the prefix that all histories have in common. */
 export function sharedLength(histories: readonly (readonly Pointwise[])[]): number {
   const differs = histories[0].findIndex((f, i) => histories.some((history) => history[i] !== f));
   return differs < 0 ? histories[0].length : differs;
@@ -27,6 +30,7 @@ export function sharedLength(histories: readonly (readonly Pointwise[])[]): numb
 /** Merges total functions that have the same constructor, so that a state grows by the updates of a step instead of
  *  doubling. Precondition: the guards are disjoint. */
 export function joinUpdates(m: SymTable, parts: readonly Guarded<Pointwise>[]): readonly Guarded<Pointwise>[] {
+  // the histories, by their constructor
   const groups = new Map<Pointwise, Guarded<readonly Pointwise[]>[]>();
   for (const { guard, value } of parts) {
     const history = historyOf(value);
@@ -35,6 +39,7 @@ export function joinUpdates(m: SymTable, parts: readonly Guarded<Pointwise>[]): 
   return [...groups.values()].map((group) => {
     const guard = m.terms.any(group.map((part) => part.guard));
     const shared = sharedLength(group.map(({ value }) => value));
+    // the later updates of all parts are appended in turn, each under its part's guard
     let base = group[0].value[shared - 1];
     for (const part of group)
       for (const update of updatesIn(part.value.slice(shared)))

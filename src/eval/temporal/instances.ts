@@ -4,14 +4,19 @@ import { StateMap } from "../../core/value/state-map.ts";
 import type { Value } from "../../core/value/value.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 
-/** Recognizes the parts of a temporal formula that the instances of its quantifiers have in common. An instance is the
- *  body under LETs that bind the variables to literals, and `close` keeps only those that a part reads. */
+/** Recognizes the subformulas that the instances of a temporal quantifier have in common, so that each is translated
+ *  once.
+ *
+ *  An instance is the quantifier's body under LETs that bind its variables to literals. A subformula is closed by
+ *  wrapping it in those LETs that it reads (see `close`). So two instances share a subformula if it reads only
+ *  variables on which they agree. */
 export class Instances {
   readonly #program: Program;
   readonly #levels = new Map<string, Level>();
   #count = 0;
+  /** Numbers expressions by their identity. */
   readonly #numberOf = remember((_: Expr): number => this.#count++);
-  /** Values are compared, not printed: `TLCModelValue("1")` has the text of 1. */
+  /** Numbers values by equality. Their text would not do: `TLCModelValue("1")` prints as 1. */
   readonly #values = new StateMap<number>();
   readonly #numberOfValue = remember((value: Value): number => {
     const number = this.#values.get([value]) ?? this.#values.size;
@@ -30,6 +35,7 @@ export class Instances {
 
   /** Returns the level of a closed part. It is computed once for all instances. */
   levelOf(closed: Expr): Level {
+    // the level does not depend on the values of literals, so the key ignores them
     const key = this.#key(closed, () => 0);
     const level = this.#levels.get(key) ?? levelOf(this.#program, closed);
     this.#levels.set(key, level);

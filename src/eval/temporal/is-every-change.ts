@@ -7,13 +7,16 @@ import type { Expr, Program, VariableId } from "../../core/ir/ir.ts";
  * false.
  */
 export function isEveryChange(program: Program, next: Expr, action: Part, subscript: Part): boolean {
-  const [one, other] = [unfoldFully(program, action), unfoldFully(program, { expr: next, frames: [] })];
-  // the same text may mean different things under parameters
-  if (one.expr !== other.expr || one.frames.length + other.frames.length > 0) return false;
-  const found = new Set(variablesIn(program, subscript));
-  return program.variables.every(({ id }) => found.has(id));
+  const ofAction = unfoldFully(program, action);
+  const ofNext = unfoldFully(program, { expr: next, frames: [] });
+  // frames are the bindings of enclosing parameters, under which the same text may mean different things
+  const hasBindings = ofAction.frames.length + ofNext.frames.length > 0;
+  if (ofAction.expr !== ofNext.expr || hasBindings) return false;
+  const inSubscript = new Set(variablesIn(program, subscript));
+  return program.variables.every(({ id }) => inSubscript.has(id));
 }
 
+/** Returns the variables that a subscript lists, looking through names and nested tuples. */
 function variablesIn(program: Program, part: Part): readonly VariableId[] {
   const { expr, frames } = unfoldFully(program, part);
   if (expr.kind === "variable") return [expr.variable];

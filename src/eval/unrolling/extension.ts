@@ -6,12 +6,13 @@ import type { Machine, StateSym } from "../symbolic/index.ts";
 import { createMachine } from "./create-machine.ts";
 import { holdsIn } from "./holds-in.ts";
 
-/** Returns `holdsIn` for the predicates of a module that extends the spec, such as a certificate, and the states of the
- *  spec's machine. Precondition: both programs have the same variables, in any order. */
+/** Returns a function that encodes the predicates of `program` in the symbolic states of `spec`. `program` is a module
+ *  that extends the spec, such as a certificate. Precondition: both have the same variables, in any order. */
 export function extensionOf(spec: Machine, program: Program): (e: Expr, state: StateSym) => Term {
+  // the two evaluators share the table of values and terms, `m`
   const machine = { ...createMachine(program, "integers", { ...spec.limits, size: 0 }), m: spec.m };
-  const order = program.variables.map(({ name }) => spec.program.variables.findIndex((v) => v.name === name));
-  invariant(!order.includes(-1), "a module that extends the spec has the spec's variables");
-  const reordered = remember((state: StateSym) => order.map((v) => state[v]));
+  const specIndices = program.variables.map(({ name }) => spec.program.variables.findIndex((v) => v.name === name));
+  invariant(!specIndices.includes(-1), "a module that extends the spec has the spec's variables");
+  const reordered = remember((state: StateSym) => specIndices.map((v) => state[v]));
   return (e, state) => holdsIn(machine, e, reordered(state));
 }

@@ -3,20 +3,25 @@ import { CnfWriter } from "../../solver/cnf.ts";
 import { Sat } from "../../solver/sat/index.ts";
 import { FALSE, not, type Term, type TermTable, TRUE } from "../../solver/term/term-table.ts";
 
-/** The assertions from one state of an unrolling to the next, and the first term that is younger than that state. */
+/** The assertions from one state of an unrolling to the next. `firstNode` is the first term that was created after that
+ *  state. */
 interface Frame {
   readonly firstNode: number;
   readonly facts: Term[];
 }
 
-/** Refutes queries by the last steps of an unrolling alone, which is enough for whatever is inductive. Older terms and
- *  integer comparisons are free variables, so "unsat" holds for the whole unrolling; "sat" means nothing.
+/** Tries to refute the queries of bounded model checking by the last two steps of the unrolling alone, which suffices
+ *  for whatever is inductive. Older terms and integer comparisons are free variables here, so "unsat" holds for the
+ *  whole unrolling, while "sat" means nothing.
+ *
  *  Precondition: each fact is asserted in the unrolling too, or follows from it, and is never retracted. */
 export class StepWindow {
   readonly #table: TermTable;
+  /** The last three frames. The oldest only marks where the free terms end; the other two supply the facts. */
   readonly #frames: Frame[] = [];
+  /** Built on demand for the current frames. */
   #solver: { readonly sat: Sat; readonly cnf: CnfWriter } | null = null;
-  /** The number of consecutive failures, by topic. */
+  /** The number of consecutive failures by topic. A topic names the same query at every depth. */
   readonly #failures = new Map<string, number>();
 
   constructor(table: TermTable) {
@@ -30,9 +35,10 @@ export class StepWindow {
     this.#solver = null;
   }
 
-  assert(t: Term): void {
-    this.#frames.at(-1)?.facts.push(t);
-    this.#solver?.cnf.assert(t);
+  /** Adds a fact to the current frame. */
+  assert(term: Term): void {
+    this.#frames.at(-1)?.facts.push(term);
+    this.#solver?.cnf.assert(term);
   }
 
   /** Whether `refutes` failed on this topic the last time. */
@@ -40,10 +46,11 @@ export class StepWindow {
     return (this.#failures.get(topic) ?? 0) > 0;
   }
 
-  /** True only if `t` contradicts the assertions. A topic that keeps failing is not tried again. */
-  refutes(t: Term, topic: string): boolean {
+  /** True only if `term` contradicts the assertions. A topic that keeps failing is not tried again. */
+  refutes(term: Term, topic: string): boolean {
     const failures = this.#failures.get(topic) ?? 0;
-    if (this.#frames.length < 3 || t === TRUE || t === FALSE || failures >= tuning.bounded.windowFailures) return false;
+    if (this.#frames.length < 3 || term === TRUE || term === FALSE || failures >= tuning.bounded.windowFailures)
+      return false;
     if (this.#solver === null) {
       const sat = new Sat({ stableFirst: true });
       const cnf = new CnfWriter(this.#table, sat, true, this.#frames[0].firstNode);
@@ -51,8 +58,8 @@ export class StepWindow {
       this.#solver = { sat, cnf };
     }
     const { sat, cnf } = this.#solver;
-    const isRefuted = sat.solve([cnf.assumption(t)], { conflicts: tuning.bounded.windowConflicts }) === "unsat";
-    if (isRefuted) this.assert(not(t));
+    const isRefuted = sat.solve([cnf.assumption(term)], { conflicts: tuning.bounded.windowConflicts }) === "unsat";
+    if (isRefuted) this.assert(not(term));
     this.#failures.set(topic, isRefuted ? 0 : failures + 1);
     return isRefuted;
   }

@@ -1,3 +1,6 @@
+// Replays a symbolic counterexample whose states hold total functions: functions over an infinite set or a wide
+// interval. The solver's trace is only an outline, which has the updated values of those functions but not their
+// constructors.
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { positiveBinders } from "../../core/ir/positive-binders.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
@@ -17,27 +20,17 @@ type State = readonly Value[];
 /** The maximum number of behaviours to follow, since an outline may match several states. */
 const maxBehaviours = 16;
 
-/** The errors that do not come from treating a function as infinite. */
+/** The codes of the errors that do not come from treating a function as infinite: E501, E503 to E507, E514 to E516,
+ *  E520 and E528. */
 const definiteErrors = /^E5(0[13-7]|1[456]|20|28)$/;
 
-/** `confirm` for states that hold total functions, of which `outline` has only the updated values. The explicit
- *  evaluator computes the states itself, from Init and Next with the `chosen` values. Returns `unknown` if it finds no
- *  behaviour that fits the outline and ends as claimed. The trace of the verdict has summaries of those functions. */
+/** Like `confirm`, for an outline. The explicit evaluator computes the states itself, from Init and Next with the
+ *  `chosen` values. Returns `unknown` if it finds no behaviour that fits the outline and ends as claimed. In the trace
+ *  of the verdict, total functions are summarized. */
 export function confirmTotals(problem: Problem, outline: Trace, claim: Wrong, chosen: readonly Choices[]): Verdict {
   return withTotals(() => {
     const levelled = createLevelled(problem.program);
-    let behaviours: readonly (readonly State[])[] = [[]];
-    for (const [i, wanted] of outline.states.entries()) {
-      const action = i === 0 ? problem.init : problem.next;
-      if (action === null) break;
-      levelled.atLevel(i);
-      behaviours = behaviours
-        .flatMap((states) =>
-          fittingStates(levelled, action, states.at(-1), chosen[i], wanted).map((s) => [...states, s]),
-        )
-        .slice(0, maxBehaviours);
-    }
-    for (const states of behaviours) {
+    for (const states of fittingBehaviours(problem, levelled, outline, chosen)) {
       const exact = { ...outline, states: states.map((values, i) => ({ ...outline.states[i], values })) };
       const replayClaim = (claimed: Wrong): ReturnType<typeof replayEnd> =>
         replayEnd(problem, levelled, exact, outline, claimed, chosen);
@@ -51,6 +44,27 @@ export function confirmTotals(problem: Problem, outline: Trace, claim: Wrong, ch
   });
 }
 
+/** Returns up to `maxBehaviours` behaviours of the spec that fit the outline. */
+function fittingBehaviours(
+  problem: Problem,
+  levelled: Levelled,
+  outline: Trace,
+  chosen: readonly Choices[],
+): readonly (readonly State[])[] {
+  let behaviours: readonly (readonly State[])[] = [[]];
+  for (const [i, wanted] of outline.states.entries()) {
+    const action = i === 0 ? problem.init : problem.next;
+    if (action === null) break;
+    levelled.atLevel(i);
+    const extended = behaviours.flatMap((states) =>
+      fittingStates(levelled, action, states.at(-1), chosen[i], wanted).map((state) => [...states, state]),
+    );
+    behaviours = extended.slice(0, maxBehaviours);
+  }
+  return behaviours;
+}
+
+/** Returns the successors of `from`, or else the initial states, that fit one state of the outline. */
 function fittingStates(
   { evaluator }: Levelled,
   action: Expr,
@@ -69,12 +83,13 @@ function fittingStates(
       from === undefined ? evaluator.visitInitial(action, visit) : evaluator.visitSuccessors(action, from, visit),
     );
   } catch (error) {
-    if (!(error instanceof EvaluationError)) throw error; // the states before it are real
+    if (!(error instanceof EvaluationError)) throw error; // the states found before the error are real
   }
   return found;
 }
 
-/** One false conjunct is enough: a type invariant beside it may have no finite evaluation. */
+/** Returns the verdict if the replay confirms the claim, and otherwise null. For a violation one false conjunct is
+ *  enough, since another conjunct, such as a type invariant, may have no finite evaluation. */
 function verdictOf(
   { program }: Problem,
   trace: Trace,

@@ -10,7 +10,8 @@ export interface Coverage {
   /** The greatest depth reached, in steps from an initial state. */
   readonly longest: number;
   readonly untaken: readonly Untaken[];
-  /** Absent for uniform walks. `cells`: the classes of states seen; `isGrowing`: new ones were still appearing. */
+  /** Present only for guided walks. `cells` counts the classes of states that were seen, and `isGrowing` says that new
+   *  ones were still appearing. */
   readonly guided?: { readonly cells: number; readonly isGrowing: boolean };
 }
 
@@ -18,19 +19,19 @@ export interface Coverage {
 export const noCoverage: Coverage = { walks: 0, generated: 0, longest: 0, untaken: [] };
 
 /** Returns the coverage of one or more independent searches. Their cells overlap, so the largest count stands for all. */
-export function joinCoverage(all: readonly Coverage[]): Coverage {
-  const guided = all.flatMap((one) => one.guided ?? []);
-  const cells = Math.max(...guided.map((one) => one.cells));
+export function joinCoverage(searches: readonly Coverage[]): Coverage {
+  const guided = searches.flatMap((search) => search.guided ?? []);
+  const cells = Math.max(...guided.map((search) => search.cells));
   return {
-    walks: all.reduce((sum, one) => sum + one.walks, 0),
-    generated: all.reduce((sum, one) => sum + one.generated, 0),
-    longest: Math.max(...all.map((one) => one.longest)),
-    untaken: untakenByAll(all.map((one) => one.untaken)),
-    ...(guided.length === 0 ? {} : { guided: { cells, isGrowing: guided.some((one) => one.isGrowing) } }),
+    walks: searches.reduce((sum, search) => sum + search.walks, 0),
+    generated: searches.reduce((sum, search) => sum + search.generated, 0),
+    longest: Math.max(...searches.map((search) => search.longest)),
+    untaken: untakenByAll(searches.map((search) => search.untaken)),
+    ...(guided.length === 0 ? {} : { guided: { cells, isGrowing: guided.some((search) => search.isGrowing) } }),
   };
 }
 
-/** Returns W608 for the actions that no walk took. */
+/** Returns the warning (W608) about the actions that no walk took, if there are any. */
 export function coverageWarnings({ untaken, generated }: Coverage): readonly Diagnostic[] {
   if (untaken.length === 0 || generated === 0) return [];
   return [engineDiagnostic("W608", { names: untaken.map(({ name }) => name) }, untaken[0].span)];

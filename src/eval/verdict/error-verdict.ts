@@ -16,13 +16,8 @@ export function errorVerdict(
   trace: Trace,
 ): Extract<Verdict, { readonly kind: "evaluation-error" | "assert" | "unknown" }> {
   if (isAssertion({ diagnostic })) return { kind: "assert", diagnostic, trace };
-  return (
-    limitVerdict(diagnostic, trace.states.length - 2) ?? {
-      kind: "evaluation-error",
-      in: placeOfError(check),
-      property: check?.name ?? null,
-      diagnostic,
-      trace,
-    }
-  );
+  const searchedDepth = trace.states.length - 2; // the steps before the one that ends the trace
+  const atLimit = limitVerdict(diagnostic, searchedDepth);
+  if (atLimit !== null) return atLimit;
+  return { kind: "evaluation-error", in: placeOfError(check), property: check?.name ?? null, diagnostic, trace };
 }

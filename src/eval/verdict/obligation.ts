@@ -1,3 +1,5 @@
+// Obligations: the list of everything that a run must check, each with its result. A run succeeds only if none is
+// unmet.
 /** One thing that a model or a command line asks to check. Plain data: it crosses threads and machines. `kind` and `name`
  *  identify it; a PROPERTY with conjuncts of several kinds has one obligation for each kind. */
 export interface Obligation {
@@ -8,7 +10,8 @@ export interface Obligation {
   readonly result: ObligationResult;
 }
 
-/** "property": an action property, or a predicate on initial states. "inductive": the candidate of `induct`. */
+/** A "property" is an action property, or a predicate on initial states. "inductive" is the candidate invariant of
+ *  `induct`. */
 export type ObligationKind =
   | "assumption"
   | "invariant"
@@ -20,7 +23,8 @@ export type ObligationKind =
   | "periodic"
   | "inductive";
 
-/** `within` qualifies the claim: "CONSTRAINT Bound", "VIEW Small", "the visited states". */
+/** "holds" is bounded by `depth`, and "proved" is not. `within` lists what qualifies the claim, such as "CONSTRAINT
+ *  Bound", "VIEW Small" or "the visited states". */
 export type ObligationResult =
   | { readonly status: "violated" }
   | { readonly status: "proved"; readonly within: readonly string[] }
@@ -53,8 +57,10 @@ function mergeResults(a: ObligationResult, b: ObligationResult, keep: "strongest
   return { ...(depthOf(b) < depthOf(a) ? b : a), within: [...new Set([...a.within, ...b.within])] };
 }
 
+/** Returns the depth up to which the obligation is known to hold; -1 if there is none. */
 function depthOf(result: ObligationResult): number {
-  return result.status === "proved" ? Infinity : result.status === "holds" ? result.depth : -1;
+  if (result.status === "proved") return Infinity;
+  return result.status === "holds" ? result.depth : -1;
 }
 
 /** Returns the required obligations that are violated or unchecked, which prevent exit code 0. */
@@ -64,5 +70,5 @@ export function unmet(obligations: readonly Obligation[] = []): readonly Obligat
 
 /** Marks all obligations as unchecked, for this reason. */
 export function allUnchecked(obligations: readonly Obligation[], reason: string): readonly Obligation[] {
-  return obligations.map((one) => ({ ...one, result: { status: "unchecked", reason } }));
+  return obligations.map((obligation) => ({ ...obligation, result: { status: "unchecked", reason } }));
 }

@@ -1,3 +1,5 @@
+// Restrictions are the parts of a configuration that hide states from a search: CONSTRAINT, ACTION_CONSTRAINT and VIEW.
+// A verdict that finds no error must name them.
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Verdict, Restriction } from "./verdict.ts";

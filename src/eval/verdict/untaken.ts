@@ -12,7 +12,8 @@ export interface Untaken {
   readonly steps: number | null;
 }
 
-/** Returns one W603 for the actions that are never enabled, and one for each bound within which some are not. */
+/** Returns the warnings (W603): one for all actions that are never enabled, and one for each bound within which some
+ *  are not. */
 export function untakenFindings(untaken: readonly Untaken[]): readonly Diagnostic[] {
   const known = untaken.filter(({ steps }) => steps !== 0);
   return [...new Set(known.map(({ steps }) => steps))].map((steps) => {
@@ -25,16 +26,15 @@ export function untakenFindings(untaken: readonly Untaken[]): readonly Diagnosti
 export function untakenByAll(lists: readonly (readonly Untaken[])[]): readonly Untaken[] {
   const [first = [], ...others] = lists;
   return first.flatMap((action) => {
-    const group = others.map((list) =>
-      list.find(({ name, span }) => name === action.name && isSame(span, action.span)),
-    );
-    const known = [action, ...group.filter((one) => one !== undefined)];
-    if (known.length <= others.length) return [];
-    const steps = known.some((one) => one.steps === null) ? null : Math.max(...known.map((one) => one.steps ?? 0));
-    return [{ ...action, steps }];
+    const isThisAction = ({ name, span }: Untaken): boolean => name === action.name && isSameSpan(span, action.span);
+    const reports = [action, ...others.flatMap((list) => list.find(isThisAction) ?? [])];
+    if (reports.length < lists.length) return [];
+    // the strongest claim of any engine counts
+    const isNeverEnabled = reports.some(({ steps }) => steps === null);
+    return [{ ...action, steps: isNeverEnabled ? null : Math.max(...reports.map(({ steps }) => steps ?? 0)) }];
   });
 }
 
-function isSame(a: Span, b: Span): boolean {
+function isSameSpan(a: Span, b: Span): boolean {
   return a.file === b.file && a.start === b.start && a.end === b.end;
 }

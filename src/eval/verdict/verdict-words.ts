@@ -2,7 +2,8 @@ import type { Check } from "../../core/ir/ir.ts";
 
 /** Returns the kind of a violated check, as verdicts name it. */
 export function kindOfProperty({ about }: Check): "invariant" | "action-property" | "initial-property" {
-  return about === "state" ? "invariant" : about === "step" ? "action-property" : "initial-property";
+  if (about === "state") return "invariant";
+  return about === "step" ? "action-property" : "initial-property";
 }
 
 /**
