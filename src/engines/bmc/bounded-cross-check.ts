@@ -1,3 +1,5 @@
+// Guards bounded model checking against a faulty encoding. The explicit evaluator samples random behaviours. The
+// unrolling must admit each of them, and none may contradict a verdict of success.
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Machine, StateSym } from "../../eval/symbolic/index.ts";
 import type { Solver } from "../../solver/solver.ts";
@@ -24,8 +26,10 @@ export class BoundedCrossCheck {
   readonly #machine: Machine;
   readonly #solver: Solver;
   readonly #sample: Sample;
+  /** The sampled walks that the unrolling is tested against. */
   readonly #paths: readonly Trace[];
   readonly #stutters: boolean | undefined;
+  /** The first sampled walk that the unrolling does not admit. */
   #disagreement: Disagreement | null = null;
 
   constructor(problem: Problem, machine: Machine, solver: Solver, { length, stutters }: CheckOptions) {
@@ -40,7 +44,7 @@ export class BoundedCrossCheck {
   /** Call after each depth, before the constraints on the last of `states` are asserted. */
   async unrolled(states: readonly StateSym[]): Promise<void> {
     const machine = this.#machine;
-    if (machine.limits.numbered) return; // the states hold placeholders, which no walk has
+    if (machine.limits.numbered) return; // the states hold placeholders for strings, which no concrete walk has
     const hasIntegers = knowsIntegers(this.#solver.name) || machine.m.terms.integers.variables > 0;
     // The feasibility solver has the same assertions and has most guards encoded already, but it does not support
     // integers.
@@ -49,8 +53,8 @@ export class BoundedCrossCheck {
         ? this.#solver.check(assumptions, limits)
         : { kind: machine.feasible(assumptions, true) ? "sat" : "unsat" };
     const paths = this.#paths.filter((path) => path.states.length === states.length);
-    const groups = machine.exchanges.map(({ values }) => values);
-    this.#disagreement ??= await lostPath({ machine, groups, states, hasIntegers, check }, paths);
+    const symmetryGroups = machine.exchanges.map(({ values }) => values);
+    this.#disagreement ??= await lostPath({ machine, groups: symmetryGroups, states, hasIntegers, check }, paths);
   }
 
   /** Throws `Disagreement` if the search found no error and the sample contradicts it. Returns the counts to report. */

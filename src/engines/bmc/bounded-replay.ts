@@ -1,9 +1,12 @@
+// Two guards around the replay of a solver's counterexample. They turn a replay that cannot succeed, for a known
+// reason, into an `unknown` verdict.
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import type { Machine } from "../../eval/symbolic/index.ts";
 
-/** Runs a replay that may enumerate a huge interval. Returns `unknown` up to `depth` if its budget runs out. */
+/** Runs a replay on a work budget, because it may enumerate a huge interval. If the budget runs out, the verdict is
+ *  `unknown` up to `depth`. `about` names the check, for the message. */
 export function boundedReplay(about: string, depth: number, replay: () => Verdict): Verdict {
   const detail = `there is a counterexample that the explicit evaluator cannot confirm: too many choices (${about})`;
   return (

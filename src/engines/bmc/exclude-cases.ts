@@ -5,10 +5,11 @@ import { not, type Term } from "../../solver/term/term-table.ts";
 import { subjectOf } from "./subject.ts";
 import type { Unrolling } from "./target-search.ts";
 
-/** Splits a linear target into cases, which Z3 refutes faster one by one, and asserts the negation of each impossible
- *  case. Returns a model of the target if it finds one. It applies only at the last step: before that, a hard target is
- *  better postponed. Every query has a budget, and the first covers the whole target, so that a hard case cannot hide
- *  an easy violation. */
+/** Tries to refute a target (the formula for an error) over wide linear integers case by case, which is faster for Z3.
+ *  The negation of each impossible case is asserted. Returns a satisfying answer if it meets one; null otherwise.
+ *
+ *  This applies only at the last step, because earlier a hard target is better postponed. Every query has a budget, and
+ *  the first covers the whole target, so that a hard case cannot hide an easy violation. */
 export async function excludeCases(
   { machine, steps, length, assertions, check }: Unrolling,
   { claim, term, cases }: Target,
@@ -16,17 +17,17 @@ export async function excludeCases(
   const { width, isNonlinear } = machine.m.terms.integers;
   const { maxBlastedBits, maxCases, beforeCases, firstAttempt } = tuning.integers;
   if (steps.length <= length || width <= maxBlastedBits || isNonlinear) return null;
-  const all = cases?.() ?? [];
-  if (all.length < 2 || all.length > maxCases) return null;
-  const exclude = async (bad: Term, workSeconds: number): Promise<Answer> => {
+  const disjuncts = cases?.() ?? [];
+  if (disjuncts.length < 2 || disjuncts.length > maxCases) return null;
+  const tryToRefute = async (bad: Term, workSeconds: number): Promise<Answer> => {
     const answer = await check([bad], subjectOf(claim), workSeconds);
     if (refutes(answer, bad)) assertions.addLemma(not(bad));
     return answer;
   };
-  const whole = await exclude(term, beforeCases);
+  const whole = await tryToRefute(term, beforeCases);
   if (whole.kind !== "unknown") return whole.kind === "sat" ? whole : null;
-  for (const bad of all) {
-    const answer = await exclude(bad, firstAttempt);
+  for (const bad of disjuncts) {
+    const answer = await tryToRefute(bad, firstAttempt);
     if (!refutes(answer, bad)) return answer.kind === "sat" ? answer : null;
   }
   return null;

@@ -16,12 +16,15 @@ export class OpenChecks {
   /** The problem without the checks that were dropped. */
   rest: Problem;
   readonly #reasons: Reason[] = [];
+  /** The descriptions of the queries that ran out of budget. */
   readonly #postponed = new Set<string>();
   readonly #attempt: number;
+  /** How often a query without nonlinear arithmetic was postponed. */
   #linearPostponed = 0;
+  /** Whether the search has left out the behaviours that exceed a limit. */
   #omitsBehaviours = false;
 
-  /** `attempt` counts the earlier searches that postponed a query. */
+  /** `attempt` is the number of earlier searches, each of which was restarted because it postponed a query. */
   constructor(problem: Problem, attempt: number) {
     this.#attempt = attempt;
     this.rest = problem;
@@ -47,7 +50,8 @@ export class OpenChecks {
     return this.#areAllDropped || this.#linearPostponed >= tuning.integers.maxPostponed;
   }
 
-  /** Returns the work seconds after which a query is postponed; undefined: never. */
+  /** Returns the work seconds after which a query is postponed, or undefined for no limit. Only integer queries have a
+   *  limit, and linear ones only in the first attempt. */
   budget({ variables, isNonlinear }: IntegerTable): number | undefined {
     const { firstAttempt, nonlinearGrowth } = tuning.integers;
     if (variables === 0 || (this.#attempt > 0 && !isNonlinear)) return undefined;
@@ -80,7 +84,8 @@ export class OpenChecks {
       this.rest = { ...this.rest, checks: this.rest.checks.filter((check) => check !== claim.check) };
   }
 
-  /** Returns the targets of the remaining checks, and drops those that cannot be encoded. */
+  /** Returns the targets (the formulas for an error) of the remaining checks. A check that cannot be encoded is
+   *  dropped. */
   encode(targetsOf: (problem: Problem) => readonly Target[]): Target[] {
     const checks = (["state", "initial state", "step"] as const).flatMap((about) =>
       checksOf(this.rest, "required", about),

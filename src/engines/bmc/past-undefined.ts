@@ -1,3 +1,5 @@
+// Decides the verdict of a bounded search that met an undefined value, such as a CHOOSE without a match; see
+// NOTE(undefined values).
 import type { Problem } from "../../core/ir/ir.ts";
 import type { UndefinedValue } from "../../eval/verdict/undefined-value.ts";
 import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
@@ -12,13 +14,16 @@ export interface Searched extends Result {
 
 const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "unknown";
 
+/** Whether the checks hold, or symbolic random runs have ended without an error. */
 const findsNoError = (verdict: Verdict): boolean =>
   verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.cause === "walks");
 
-/** Runs a search that may skip undefined values. If it skips one, only a counterexample is accepted, with W609;
- *  otherwise the undefined value is the verdict. The exception is `choosesUndefined`, if a second search finds that the
- *  checks hold for all choices of the value (W610). That search cannot decide deadlocks, lassos or _POSSIBLE, because
- *  the additional behaviours could change their results. */
+/** Runs a search that may skip the behaviours with an undefined value. If it skips one, the result is:
+ *  - a counterexample that it found anyway, with warning W609;
+ *  - under `choosesUndefined`, success with warning W610, if a second search finds that the checks hold for every
+ *    choice of the value. `search` gets `isFree` for that. It cannot decide deadlocks, lassos or _POSSIBLE, because the
+ *    additional behaviours could change their results;
+ *  - otherwise, the undefined value as an evaluation error. */
 export async function pastUndefined(
   problem: Problem,
   options: CheckOptions,

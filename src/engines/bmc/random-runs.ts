@@ -3,7 +3,7 @@ import { splitNext } from "../../core/ir/split-next.ts";
 import { Sampler } from "../../eval/explicit/index.ts";
 import type { Step } from "../../eval/symbolic/index.ts";
 
-/** A sequence of actions that some behaviour takes. */
+/** A node in the tree of the action sequences that runs have taken. Fully explored subtrees are removed. */
 interface Prefix {
   /** The next actions that are neither known to be disabled nor fully explored. An action maps to null until it has
    *  been taken. */
@@ -32,12 +32,13 @@ export class RandomRuns {
       expr.kind === "or" ? expr.items : [expr],
     );
     this.#sampler = new Sampler(seed);
-    this.#root = this.#untried();
+    this.#root = this.#newPrefix();
   }
 
-  /** Returns the step that follows `k` steps, using a random enabled action. Returns null if no action is left, and
-   *  false if a callback returns false to end the search. `stepOf` also looks for the errors of `problem` in the step.
-   *  A run that is searched again repeats its actions. */
+  /** Returns the step that follows `k` steps, using a random enabled action. If the run is being searched again, it
+   *  repeats its earlier action. `stepOf` encodes an action, and also looks for the errors of `problem` in that step.
+   *
+   *  Returns null if no action is left, and false if a callback returns false to end the search. */
   async step(
     k: number,
     problem: Problem,
@@ -46,22 +47,23 @@ export class RandomRuns {
   ): Promise<Step | null | false> {
     const withoutDeadlock = { ...problem, checkDeadlock: false };
     if (k < this.#steps.length) return stepOf(this.#steps[k].action, withoutDeadlock);
-    const before = this.#at(k);
-    for (const action of this.#sampler.shuffled([...before.open.keys()])) {
+    const current = this.#prefixAfter(k);
+    for (const action of this.#sampler.shuffled([...current.open.keys()])) {
       const step = await stepOf(action, withoutDeadlock);
       const answer = step && (await isEnabled(step));
       if (answer === false) return false;
       if (answer === "unsat") {
-        before.open.delete(action);
+        current.open.delete(action);
         continue;
       }
-      const prefix = before.open.get(action) ?? this.#untried();
-      before.open.set(action, prefix);
-      before.isStuck = false;
+      const prefix = current.open.get(action) ?? this.#newPrefix();
+      current.open.set(action, prefix);
+      current.isStuck = false;
       this.#steps.push({ action, prefix });
       return step;
     }
-    const mayDeadlock = before.isStuck && problem.checkDeadlock;
+    // no action was ever enabled here, so the whole of Next is searched for a deadlock
+    const mayDeadlock = current.isStuck && problem.checkDeadlock;
     return mayDeadlock && problem.next !== null && (await stepOf(problem.next, problem)) === false ? false : null;
   }
 
@@ -69,7 +71,7 @@ export class RandomRuns {
   advance(): boolean {
     let isDone = true;
     for (let k = this.#steps.length - 1; k >= 0 && isDone; k--) {
-      const { open } = this.#at(k);
+      const { open } = this.#prefixAfter(k);
       open.delete(this.#steps[k].action);
       isDone = open.size === 0;
     }
@@ -77,11 +79,12 @@ export class RandomRuns {
     return !isDone;
   }
 
-  #at(k: number): Prefix {
+  /** Returns the node after the first `k` steps of the current run. */
+  #prefixAfter(k: number): Prefix {
     return k === 0 ? this.#root : this.#steps[k - 1].prefix;
   }
 
-  #untried(): Prefix {
+  #newPrefix(): Prefix {
     return { open: new Map(this.#actions.map((action) => [action, null])), isStuck: true };
   }
 }

@@ -1,24 +1,26 @@
+// Decides how bounded model checking encodes the records in sets and bags. By default, each possible record has a cell
+// (a guarded element) of its own. If there are too many for one shape of record, the search restarts with that shape
+// marked as "rich", and those records get symbolic fields; see NOTE(rich records).
 import { countRecords, type Machine, type Step } from "../../eval/symbolic/index.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
 import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { tuning } from "../../runtime/index.ts";
 
-/** The record shapes that a search encodes symbolically, and the growth at which it adds further shapes; see NOTE(rich
- *  records). */
+/** The record shapes that a search encodes symbolically, and the growth at which it adds further shapes. */
 export interface RecordEncoding extends Pick<CheckOptions, "maxRecords"> {
   readonly richShapes: ReadonlySet<string>;
 }
 
-/** All records are enumerated, however many there are. */
+/** The encoding that enumerates all records, however many there are. */
 export const enumerated: RecordEncoding = { richShapes: new Set(), maxRecords: { base: Infinity, perStep: 0 } };
 
 /** Whether a search found no counterexample, and left something undecided that enumerating the records might decide.
  *  Some operators need ground records, such as the enumeration of `[S -> T]` for the elements of S. */
 export function mayNeedEnumeration(result: Result): boolean {
-  const open = allVerdicts(result).filter(({ kind }) => kind !== "holds");
+  const notHolding = allVerdicts(result).filter(({ kind }) => kind !== "holds");
   return (
-    open.every((v) => v.kind === "unknown" && v.reason === "incomplete") &&
-    open.some((v) => v.kind === "unknown" && v.cause === undefined && v.otherwise === undefined)
+    notHolding.every((v) => v.kind === "unknown" && v.reason === "incomplete") &&
+    notHolding.some((v) => v.kind === "unknown" && v.cause === undefined && v.otherwise === undefined)
   );
 }
 

@@ -1,7 +1,9 @@
+// Descriptions of the solver queries of bounded model checking. The profile groups solver time by them, and messages
+// name an undecided query by its `about`.
 import type { Span } from "../../base/span.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 
-/** Describes a solver query for the profile. */
+/** The topic of a solver query, and the part of the spec that it concerns, if any. */
 export interface Subject {
   readonly about: string;
   readonly span: Span | null;
@@ -24,6 +26,7 @@ export function subjectOf(claim: Wrong): Subject {
 /** Describes the query for an evaluation error at one location in Next. */
 export const errorAt = (span: Span): Subject => ({ about: "an error in evaluating this expression", span });
 
+// The queries that do not belong to one location in the spec.
 export const counterexample: Subject = { about: "a counterexample", span: null };
 export const repetition: Subject = { about: "lasso-shaped counterexamples", span: null };
 export const emptyChecks: Subject = { about: "whether the check is vacuous", span: null };

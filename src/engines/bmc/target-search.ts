@@ -1,3 +1,6 @@
+// The queries of bounded model checking at one depth. A target is a formula that holds in the behaviours with one
+// particular error: a violated check, an evaluation error or a deadlock. Each target is refuted, or yields a
+// counterexample that the explicit evaluator has replayed, or is left open.
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
@@ -44,7 +47,8 @@ export interface Unrolling {
   readonly onPhase: (phase: "solve" | "replay") => void;
 }
 
-/** For an evaluation error, the limit under which a later search may avoid it. */
+/** Maps the code of an evaluation error to the limit under which a later search may avoid it. Both errors are attempts
+ *  to enumerate something infinite. */
 const avoidedBy: Partial<Record<string, "unwinding" | "totals">> = { E514: "unwinding", E528: "totals" };
 
 type Unknown = Extract<Answer, { kind: "unknown" }>;
@@ -62,6 +66,7 @@ export class TargetSearch {
   /** The step out of the last state, if the targets refer to it. */
   readonly #following: Step | null;
   #targets: readonly Target[];
+  /** The number of apparent deadlocks that `#refine` has excluded. */
   #refinements = 0;
 
   constructor(unrolling: Unrolling, targets: readonly Target[], following: Step | null) {
@@ -70,17 +75,18 @@ export class TargetSearch {
     this.#following = following;
   }
 
-  /** Returns a replayed counterexample that satisfies `blocked`, if there is one. */
+  /** Returns a replayed counterexample, if there is one. `blocked` are assumptions that exclude the counterexamples
+   *  that were already reported. */
   async next(blocked: readonly Term[]): Promise<Found> {
     const { machine, assertions, onPhase } = this.#unrolling;
     onPhase("solve");
     // a query on only the last steps would miss that no behaviour is this long
     if (this.#targets.length > 0 && blocked.length === 0 && !machine.feasible([], true)) return { kind: "empty" };
-    for (let known = blocked.length === 0 ? await this.#exclude() : null; ; known = null) {
-      const bad = machine.m.terms.any(this.#targets.map((t) => t.term));
-      const answer = known ?? (await this.#query([bad, ...blocked], counterexample));
+    for (let earlyModel = blocked.length === 0 ? await this.#excludeOneByOne() : null; ; earlyModel = null) {
+      const bad = machine.m.terms.any(this.#targets.map((candidate) => candidate.term));
+      const answer = earlyModel ?? (await this.#query([bad, ...blocked], counterexample));
       if (answer.kind === "unknown")
-        return answer.reason === "incomplete" && this.#targets.every((t) => this.#skip(t, answer))
+        return answer.reason === "incomplete" && this.#targets.every((candidate) => this.#skip(candidate, answer))
           ? { kind: "none" }
           : answer;
       if (answer.kind === "unsat") {
@@ -97,7 +103,7 @@ export class TargetSearch {
   /** Queries the targets one at a time, each after its parts, and asserts the negation of each impossible one. A single
    *  target is much easier to refute than their disjunction, and helps to refute the next. Returns a model if it found
    *  one that would be costly to find again. */
-  async #exclude(): Promise<Answer | null> {
+  async #excludeOneByOne(): Promise<Answer | null> {
     const { machine, assertions } = this.#unrolling;
     assertions.expect(this.#targets.flatMap(queriesOf));
     for (const target of this.#targets) {
@@ -122,10 +128,11 @@ export class TargetSearch {
    *  other queries, so it is worth its clauses in the solver. */
   #dropRefuted(target: Target): void {
     const { claim, term } = target;
-    this.#targets = this.#targets.filter((t) => t !== target);
+    this.#targets = this.#targets.filter((candidate) => candidate !== target);
     if (claim.kind === "violated" && claim.check.about === "state") this.#unrolling.assertions.addLemma(not(term));
   }
 
+  /** Runs a query on the budget of `OpenChecks`. The last query of the search has none, since nothing waits for it. */
   #query(assumptions: readonly Term[], subject: Subject): Promise<Answer> {
     const { machine, check, open, steps, length } = this.#unrolling;
     const isLast = steps.length > length && open.isEmpty && assumptions[0] === this.#targets.at(-1)?.term;
@@ -143,7 +150,7 @@ export class TargetSearch {
   }
 
   #remove(target: Target): void {
-    this.#targets = this.#targets.filter((t) => t !== target);
+    this.#targets = this.#targets.filter((candidate) => candidate !== target);
     // values after an evaluation error are arbitrary, so no counterexample may pass through one
     if (target.claim.kind === "evaluation-error") this.#unrolling.assertions.assert(not(target.term));
   }
@@ -151,19 +158,20 @@ export class TargetSearch {
   /** Decodes and replays a model. Returns null if it is not a counterexample; the targets then exclude it. */
   async #checkModel(model: Assignment): Promise<Found | null> {
     const { machine, steps, open, onPhase } = this.#unrolling;
-    const target = this.#targets.find((t) => model.truth(t.term));
+    const target = this.#targets.find((candidate) => model.truth(candidate.term));
     invariant(target !== undefined, "a model of 'something is bad' makes something bad");
-    const beyond = target.limits?.find((f) => model.truth(f.guard));
-    if (beyond !== undefined) {
-      const { limit, detail } = exceededBy(beyond, machine.limits);
+    const exceededLimit = target.limits?.find((failure) => model.truth(failure.guard));
+    if (exceededLimit !== undefined) {
+      const { limit, detail } = exceededBy(exceededLimit, machine.limits);
       machine.exceeded.add(limit);
-      return this.#omit(target, { detail, span: beyond.span });
+      return this.#omit(target, { detail, span: exceededLimit.span });
     }
     // no replay can follow a free choice
     if (machine.freeChoices !== null)
       return { kind: "unknown", reason: "incomplete", detail: "some choice of undefined values may be an error" };
     const trace = traceOf(this.#unrolling, model);
     if (target.claim.kind === "deadlock") {
+      // holds for exactly the behaviour in the model
       const here = not(
         differs(
           machine,
@@ -173,7 +181,7 @@ export class TargetSearch {
         ),
       );
       // if another choice fails in the same state, TLC reports that error
-      const error = this.#targets.find((t) => t.claim.kind === "evaluation-error");
+      const error = this.#targets.find((candidate) => candidate.claim.kind === "evaluation-error");
       const failing = error === undefined ? null : await this.#query([error.term, here], counterexample);
       if (failing?.kind === "sat") return this.#checkModel(failing.model);
       if (failing?.kind === "unknown") return this.#skip(target, failing) ? null : failing;
@@ -206,8 +214,9 @@ export class TargetSearch {
     return null;
   }
 
-  /** Counterexample-guided instantiation. If the apparent deadlock `here` has a successor, this excludes from the
-   *  target all states in which the same choices are enabled. Returns false if no successor was found. */
+  /** Counterexample-guided instantiation. `here` describes an apparent deadlock. If it has a successor after all, this
+   *  excludes from the target all states in which the same choices are enabled. Returns false if no successor was
+   *  found. */
   async #refine(target: Target, here: Term): Promise<boolean> {
     const step = this.#following;
     invariant(step !== null, "a deadlock is about the following step");
@@ -220,7 +229,9 @@ export class TargetSearch {
     if (++this.#refinements > tuning.integers.deadlockRefinements)
       return this.#skip(target, { kind: "unknown", reason: "incomplete", detail: undecidedDeadlock });
     const enabled = instantiate(terms, isTaken, step.age, answer.model);
-    this.#targets = this.#targets.map((t) => (t === target ? { ...t, term: terms.and(t.term, not(enabled)) } : t));
+    this.#targets = this.#targets.map((candidate) =>
+      candidate === target ? { ...candidate, term: terms.and(candidate.term, not(enabled)) } : candidate,
+    );
     return true;
   }
 }
@@ -228,7 +239,7 @@ export class TargetSearch {
 /** Returns the queries that exclude a target: its parts, then the whole. A topic names the same query at every depth. */
 function queriesOf({ claim, term, parts = [] }: Target): readonly { bad: Term; subject: Subject; topic: string }[] {
   return [
-    ...parts.map((f) => ({ bad: f.guard, subject: errorAt(f.span) })),
+    ...parts.map((failure) => ({ bad: failure.guard, subject: errorAt(failure.span) })),
     { bad: term, subject: subjectOf(claim) },
   ].map(({ bad, subject }) => ({ bad, subject, topic: `${subject.about} ${subject.span?.start}` }));
 }

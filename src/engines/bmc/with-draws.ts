@@ -1,3 +1,5 @@
+// Bounded model checking of specs that draw random values, as with `RandomElement`. The spec is rewritten so that each
+// draw is a nondeterministic choice; see NOTE(random choices).
 import { plural } from "../../base/format-count.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
@@ -15,24 +17,28 @@ const unknown = (detail: string): Unknown => ({ kind: "unknown", depth: -1, reas
 
 const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "unknown";
 
-/** Runs a search, and repeats it with NOTE(random choices) if it meets a random operator. A counterexample must exist
- *  when each LET definition and argument draws its value once. A success must hold when each use draws anew. */
+/** Runs a search, and repeats it on the rewritten problem if it fails on a random operator.
+ *
+ *  A LET definition or an argument may draw its value once, or again at each use. So a counterexample counts only if it
+ *  exists with one draw, and a success only if it holds with a draw at each use. */
 export async function withDraws(problem: Problem, reporter: Reporter, search: DrawSearch): Promise<Result> {
   const plain = await search(problem, reporter, false);
-  const isOpen = allVerdicts(plain).every(
+  const isUndecided = allVerdicts(plain).every(
     (v) => v.kind === "unknown" && v.reason === "incomplete" && v.cause !== "walks",
   );
-  const once = isOpen ? withRandomChoices(problem, "once") : null;
-  if (once === null) return plain;
-  const found = await searchRewritten(once, reporter, search);
-  if (!once.hasShared || allVerdicts(found).some(isError)) return found;
-  const each = withRandomChoices(problem, "each use");
-  const all = each === null ? plain : await searchRewritten(each, reporter, search);
-  if (!allVerdicts(all).some(isError)) return all;
+  const drawnOnce = isUndecided ? withRandomChoices(problem, "once") : null;
+  if (drawnOnce === null) return plain;
+  const found = await searchRewritten(drawnOnce, reporter, search);
+  if (!drawnOnce.hasShared || allVerdicts(found).some(isError)) return found;
+  const drawnAtEachUse = withRandomChoices(problem, "each use");
+  const atEachUse = drawnAtEachUse === null ? plain : await searchRewritten(drawnAtEachUse, reporter, search);
+  if (!allVerdicts(atEachUse).some(isError)) return atEachUse;
   const verdict = unknown("there is an error only if a LET definition or an argument draws a random value at each use");
-  return { ...all, verdict, others: [], depth: -1, details: {} };
+  return { ...atEachUse, verdict, others: [], depth: -1, details: {} };
 }
 
+/** Searches the rewritten problem. Whatever the rewriting does not preserve becomes `unknown`: temporal properties,
+ *  deadlocks that depend on a draw, and errors in an action that the original might not evaluate. */
 async function searchRewritten(rewritten: Rewritten, reporter: Reporter, search: DrawSearch): Promise<Result> {
   const { problem, hasShared, isEager } = rewritten;
   const skipsDeadlock = problem.checkDeadlock && mayDisable(rewritten);

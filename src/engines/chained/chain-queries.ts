@@ -16,7 +16,8 @@ export interface Hit {
   readonly model: Assignment;
 }
 
-/** Searches a chain for counterexamples. No query has to be decided, so each has a budget. */
+/** Searches a chain (see chain.ts) for counterexamples. The engine only looks for errors and proves no absence of them,
+ *  so each query has a budget and may stay undecided. */
 export class ChainQueries {
   readonly #problem: Problem;
   readonly #chain: Chain;
@@ -43,18 +44,20 @@ export class ChainQueries {
    *  suffice. */
   async find(targets: readonly ChainTarget[], workSeconds: number): Promise<Hit | "none" | "open"> {
     for (;;) {
-      const live = targets.filter(({ claim }) => !this.#dropped.some((other) => isSameClaim(claim, other)));
-      const bad = this.#terms.any(live.map(({ term }) => term));
+      const remaining = targets.filter(({ claim }) => !this.#dropped.some((other) => isSameClaim(claim, other)));
+      const bad = this.#terms.any(remaining.map(({ term }) => term));
       if (bad === FALSE) return "none";
-      const later = this.#chain.turns.slice(Math.max(1, ...live.map(({ links }) => links)) - 1);
-      const answer = await this.#check([...later.map(not), bad], workSeconds);
+      // the turns after the last target are assumed to be skipped, which makes the query easier
+      const laterTurns = this.#chain.turns.slice(Math.max(1, ...remaining.map(({ links }) => links)) - 1);
+      const answer = await this.#check([...laterTurns.map(not), bad], workSeconds);
       if (answer.kind === "unknown") return "open";
       if (answer.kind === "unsat") {
-        this.#solver.assert(not(bad)); // later turns can always be skipped, so assuming that restricted nothing
+        // later turns can always be skipped, so the target is impossible without the assumption too
+        this.#solver.assert(not(bad));
         return "none";
       }
       const { model } = answer;
-      const target = live.find(({ term }) => model.truth(term));
+      const target = remaining.find(({ term }) => model.truth(term));
       invariant(target !== undefined, "a model of a disjunction satisfies one of its targets");
       const hit = this.#replay(target, model);
       if (hit !== null) return hit;
@@ -65,21 +68,22 @@ export class ChainQueries {
   /** Drops turns from a counterexample, in chunks of halving size. Unlike the explicit minimizer, the solver may choose
    *  new data for the remaining steps, such as those that keep a checksum. */
   async shorten(hit: Hit, workSeconds: number): Promise<Hit> {
-    const worked = workwatch();
+    const secondsSpent = workwatch();
     const turns = this.#chain.turns.slice(0, Math.max(0, hit.target.links - 1));
     let { model } = hit;
     const takenTurns = (): readonly Term[] => turns.filter((turn) => model.truth(turn));
-    const first = takenTurns().length;
-    for (let size = Math.max(1, first >> 2); size > 0; size >>= 1)
-      for (let at = takenTurns().length - size; at >= 0 && worked() < workSeconds; at -= size) {
+    const initialCount = takenTurns().length;
+    for (let size = Math.max(1, initialCount >> 2); size > 0; size >>= 1)
+      for (let at = takenTurns().length - size; at >= 0 && secondsSpent() < workSeconds; at -= size) {
         const kept = new Set(takenTurns().toSpliced(at, size));
+        // ask for the same error with only the kept turns
         const skips = this.#chain.turns.filter((turn) => !kept.has(turn)).map(not);
         const limits = { budget: this.#budget, workSeconds: workSeconds / tuning.chained.shortening.queries };
         const answer = await this.#solver.check([...skips, hit.target.term], limits);
         if (answer.kind === "sat") model = answer.model;
         at = Math.min(at, takenTurns().length);
       }
-    const shorter = takenTurns().length < first ? this.#replay(hit.target, model) : null;
+    const shorter = takenTurns().length < initialCount ? this.#replay(hit.target, model) : null;
     return shorter !== null && shorter.verdict.trace.states.length < hit.verdict.trace.states.length ? shorter : hit;
   }
 
@@ -89,6 +93,7 @@ export class ChainQueries {
     return answer;
   }
 
+  /** Returns null if the explicit evaluator does not confirm the model within its budget. */
   #replay(target: ChainTarget, model: Assignment): Hit | null {
     const candidate = this.#chain.decode(target, model);
     const verdict = abandonAfter(tuning.integers.replay, () => replayCandidate(this.#problem, candidate));

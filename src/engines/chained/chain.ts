@@ -1,3 +1,8 @@
+// The formula of the chained search; see docs/internals/chained-layers.md.
+// - A turn is a step in which one fixed action may be taken or skipped.
+// - A layer gives every action one turn, so it covers behaviours of many steps.
+// - A link is Init or a turn, and the chain is the sequence of all links.
+// - A target is a formula that holds in the behaviours with one particular error.
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
@@ -63,14 +68,16 @@ export class Chain {
   /** The values of each choice of Next, in the last turn that made it. */
   readonly #lastChosen = new Map<Chooser, ReadonlySet<Sym>>();
   readonly #unsupported = new Set<Subject>();
+  /** The state constraints, with the variables that each reads, and its truth and errors in the last state. */
   readonly #constraints: { readonly check: Check; readonly reads: readonly number[]; holds: Term; fails: Target[] }[];
-  /** No step so far is outside an action constraint. */
+  /** The condition that all steps so far satisfy the action constraints. */
   #isWithinSteps: Term = TRUE;
-  /** `#counts[i]`: more than i turns are taken. It has one term for each step that is allowed. */
+  /** `#counts[i]` is the condition that more than i turns are taken. There are at most `#maxSteps` of them. */
   #counts: readonly Term[] = [];
   readonly #maxSteps: number;
-  /** The targets of the turns in this layer, and the condition that none of their actions was enabled. */
+  /** The targets of the turns in this layer. */
   #targets: ChainTarget[] = [];
+  /** The condition that no action of this layer was enabled in its turn. */
   #isStuck: Term = FALSE;
 
   constructor(problem: Problem, machine: Machine, assertions: Assertions, maxSteps: number) {
@@ -100,7 +107,7 @@ export class Chain {
       this.#append({ step, isTaken: TRUE, state: this.#assertions.take(step).state });
     };
     const errors = expansionTargets(this.#machine, this.#problem, step, true);
-    return { targets: errors.map((target) => this.#here(target, TRUE, step)), enter };
+    return { targets: errors.map((target) => this.#atEnd(target, TRUE, step)), enter };
   }
 
   /** Starts a layer. Its targets subsume those of earlier layers, since each action gets another turn. */
@@ -113,31 +120,32 @@ export class Chain {
   turn(action: Expr): void {
     const { terms } = this.#machine.m;
     const [before, isExpanded] = [this.#state, this.#isExpanded];
-    const step = this.#attempt(action, () => nextStep(this.#machine, action, before));
+    const step = this.#tryEncode(action, () => nextStep(this.#machine, action, before));
     this.#addDisabled(step);
     if (step === null) return;
     for (const [chooser, values] of step.chosen) this.#lastChosen.set(chooser, values);
     this.#assertions.assert(...step.inputs);
     const fails = stepFails(this.#machine, step);
     for (const target of expansionTargets(this.#machine, { ...this.#problem, checkDeadlock: false }, step, false))
-      this.#targets.push(this.#here(target, isExpanded, step));
+      this.#targets.push(this.#atEnd(target, isExpanded, step));
     const isAllowed = terms.and(isExpanded, not(fails));
     if (!this.#machine.feasible([step.taken, isAllowed])) return;
-    const link = this.#optional(step, isAllowed);
+    const link = this.#optionalStep(step, isAllowed);
     this.#append(link);
-    this.#count(link.isTaken);
+    this.#countTurn(link.isTaken);
     this.#checkStep(before, link);
   }
 
-  /** Returns the targets of the last state, and of the turns in this layer. `isWhole`: each action has had its turn. */
+  /** Returns the targets of the last state, and of the turns in this layer. `isWhole` says that each action has had its
+   *  turn, without which a deadlock cannot be recognized. */
   targets(isWhole: boolean): readonly ChainTarget[] {
     const { terms } = this.#machine.m;
     const isInitial = this.#links.length === 1;
-    const ofState = this.#eachCheck((one) => stateTargets(this.#machine, one, this.#state, isInitial));
+    const ofState = this.#encodeEachCheck((single) => stateTargets(this.#machine, single, this.#state, isInitial));
     // if no action was enabled in its turn, all turns had the same state
     const deadlock: Target = { claim: { kind: "deadlock" }, term: terms.and(this.#isStuck, this.#isExpanded) };
     const all = [...this.#constraints.flatMap(({ fails }) => fails), ...ofState, ...(isWhole ? [deadlock] : [])];
-    return [...all.map((target) => this.#here(target, TRUE)), ...this.#targets];
+    return [...all.map((target) => this.#atEnd(target, TRUE)), ...this.#targets];
   }
 
   /** Decodes the behaviour to a target from a model in which the target holds. */
@@ -158,14 +166,15 @@ export class Chain {
     return this.#links[this.#links.length - 1].state;
   }
 
-  /** When the last state is below the bound and within the constraints, as is the step to it. */
+  /** The condition that TLC would expand the last state: it is below the bound, and it and the steps to it satisfy the
+   *  constraints. */
   get #isExpanded(): Term {
     const isBelow = this.#maxSteps === 0 ? FALSE : not(this.#counts[this.#maxSteps - 1] ?? FALSE);
     return this.#machine.m.terms.all([isBelow, this.#isWithinSteps, ...this.#constraints.map(({ holds }) => holds)]);
   }
 
   /** Asserts that the step is taken where `isAllowed` holds, or skipped. Only the variables that it changes are pruned. */
-  #optional(step: Step, isAllowed: Term): Link {
+  #optionalStep(step: Step, isAllowed: Term): Link {
     const { m } = this.#machine;
     const { terms } = m;
     const before = this.#state;
@@ -208,12 +217,12 @@ export class Chain {
       this.#isWithinSteps = terms.and(this.#isWithinSteps, isWithin);
       targets.push(failing(check, failure));
     }
-    targets.push(...this.#eachCheck((one) => stepTargets(this.#machine, one, before, state)));
-    this.#targets.push(...targets.map((target) => this.#here(target, isTaken)));
+    targets.push(...this.#encodeEachCheck((single) => stepTargets(this.#machine, single, before, state)));
+    this.#targets.push(...targets.map((target) => this.#atEnd(target, isTaken)));
   }
 
   /** Extends a sequential counter (Sinz, CP'05) by one turn. */
-  #count(isTaken: Term): void {
+  #countTurn(isTaken: Term): void {
     if (this.#maxSteps === Infinity) return;
     const { terms } = this.#machine.m;
     const old = this.#counts;
@@ -227,27 +236,27 @@ export class Chain {
   #addDisabled(step: Step | null): void {
     if (this.#isStuck === FALSE) return;
     const { terms } = this.#machine.m;
-    const enabled = step === null ? null : this.#attempt("deadlock", () => step.enabled);
+    const enabled = step === null ? null : this.#tryEncode("deadlock", () => step.enabled);
     const isStuck = terms.and(this.#isStuck, not(enabled ?? TRUE));
     this.#isStuck = this.#machine.feasible([isStuck]) ? isStuck : FALSE;
   }
 
   /** Returns a target at the end of the chain, under a condition. A limit of the encoding is not an error. */
-  #here({ claim, term, limits = [] }: Target, condition: Term, failing?: Step): ChainTarget {
+  #atEnd({ claim, term, limits = [] }: Target, condition: Term, failing?: Step): ChainTarget {
     const { terms } = this.#machine.m;
-    const real = terms.all([condition, term, ...limits.map(({ guard }) => not(guard))]);
-    return { claim, term: real, links: this.#links.length, failing };
+    const withinLimits = terms.all([condition, term, ...limits.map(({ guard }) => not(guard))]);
+    return { claim, term: withinLimits, links: this.#links.length, failing };
   }
 
   /** Encodes the required checks one by one, so that an unsupported one does not hide the others. */
-  #eachCheck(encode: (one: Problem) => readonly Target[]): readonly Target[] {
+  #encodeEachCheck(encode: (single: Problem) => readonly Target[]): readonly Target[] {
     return this.#problem.checks.flatMap(
-      (check) => this.#attempt(check, () => encode({ ...this.#problem, checks: [check] })) ?? [],
+      (check) => this.#tryEncode(check, () => encode({ ...this.#problem, checks: [check] })) ?? [],
     );
   }
 
   /** Returns null if the subject is unsupported, now or in an earlier layer. */
-  #attempt<T>(subject: Subject, encode: () => T): T | null {
+  #tryEncode<T>(subject: Subject, encode: () => T): T | null {
     if (this.#unsupported.has(subject)) return null;
     try {
       return encode();

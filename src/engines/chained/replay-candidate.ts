@@ -1,3 +1,4 @@
+// Confirms a counterexample of the chained search with the explicit evaluator.
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
@@ -11,38 +12,40 @@ import { confirm } from "../../eval/verdict/confirm.ts";
 import type { Counterexample } from "../../eval/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
-/** A behaviour from a solver's model, with the error that it should end in. `chosen[i]` are the choices that lead to
- *  state i; one more are those on which Init or Next fails. */
+/** A behaviour from a solver's model, with the error that it should end in. `chosen[i]` holds the choices that lead to
+ *  state i. If Init or Next fails, a final entry holds the choices on which it does. */
 export interface Candidate {
   readonly claim: Wrong;
   readonly states: readonly TraceState[];
   readonly chosen: readonly Choices[];
 }
 
-/** Returns the first error that the explicit evaluator meets along the candidate, without its stuttering steps. That may
- *  precede the claimed one, since the chain evaluates only one action in each state, and invariants only after a layer.
- *  Returns null if the explicit evaluator cannot tell, or refutes a deadlock or an evaluation error: both are encoded
- *  action by action, which over-approximates them. Throws `ReplayRefused` if it refutes a step or a violation. */
+/** Returns the first error that the explicit evaluator meets along the candidate, without its stuttering steps. It may
+ *  precede the claimed error, since the chain evaluates only one action in each state, and invariants only after a
+ *  layer.
+ *
+ *  Returns null if the explicit evaluator cannot decide, or if it refutes a deadlock or an evaluation error: the chain
+ *  over-approximates those. Throws `ReplayRefused` if it refutes a step or a violation. */
 export function replayCandidate(problem: Problem, candidate: Candidate): Counterexample | null {
   const levelled = createLevelled(problem.program, { deadlock: problem.checkDeadlock });
   const { evaluator, atLevel } = levelled;
-  const moving = withoutStuttering(candidate);
-  let { claim, states } = firstError(problem, levelled, moving) ?? moving;
+  const stutterFree = withoutStuttering(candidate);
+  let { claim, states } = firstError(problem, levelled, stutterFree) ?? stutterFree;
   const trace = (): Trace => ({ variables: problem.program.variables.map(({ name }) => name), states });
   const replayed = (end: Wrong | null): ReturnType<typeof replay> =>
-    replay(problem, evaluator, trace(), end, atLevel, moving.chosen);
-  const steps = replayed(null);
-  // the search for an error of Next may have ended before these choices
-  if (!steps.ok && !steps.undecided) [claim, states] = [nextFails, states.slice(0, steps.step)];
+    replay(problem, evaluator, trace(), end, atLevel, stutterFree.chosen);
+  const stepReplay = replayed(null);
+  // `firstError` may have given up on Next before it reached the choices on which a step fails
+  if (!stepReplay.ok && !stepReplay.undecided) [claim, states] = [nextFails, states.slice(0, stepReplay.step)];
   else if (claim.kind !== "violated" && !replayed(claim).ok) return null;
-  const verdict = confirm(problem, trace(), claim, moving.chosen, levelled);
+  const verdict = confirm(problem, trace(), claim, stutterFree.chosen, levelled);
   if (!("trace" in verdict)) return null; // an error of Init has an empty trace
-  return verdict.kind === "evaluation-error" && !isOfSpec(verdict) ? null : verdict;
+  return verdict.kind === "evaluation-error" && !isSpecError(verdict) ? null : verdict;
 }
 
 const nextFails: Wrong = { kind: "evaluation-error", check: null };
 
-/** The last step stays if the claim is about it. */
+/** Removes the stuttering steps. The last step stays if the claim is about it. */
 function withoutStuttering({ claim, states, chosen }: Candidate): Candidate {
   const endsInStep = claim.kind !== "deadlock" && claim.check?.about === "step";
   const isKept = (_: unknown, i: number): boolean =>
@@ -52,9 +55,10 @@ function withoutStuttering({ claim, states, chosen }: Candidate): Candidate {
   return { claim, states: states.filter(isKept), chosen: chosen.filter(isKept) };
 }
 
-/** False for a limit of the explicit evaluator, which must not end the search or hide a later violation. */
-const isOfSpec = ({ diagnostic: d }: { readonly diagnostic: Diagnostic }): boolean =>
-  d.limit !== true && !isUnlistable(d) && !isInfiniteValue(d) && d.code !== "E522";
+/** Whether an evaluation error is a fault of the spec. A limit of the explicit evaluator is not, and must neither end
+ *  the search nor hide a later violation. */
+const isSpecError = ({ diagnostic }: { readonly diagnostic: Diagnostic }): boolean =>
+  diagnostic.limit !== true && !isUnlistable(diagnostic) && !isInfiniteValue(diagnostic) && diagnostic.code !== "E522";
 
 /** Evaluates the checks and all of Next in each state, as the explicit search would. Once Next is too costly to
  *  enumerate, only the checks are evaluated. */
@@ -65,22 +69,23 @@ function firstError(
 ): Pick<Candidate, "claim" | "states"> | null {
   const judge = new Judge(problem, evaluator);
   const errors: Wrong[] = [];
-  const tell = (check: Check, error: EvaluationError | null): void => {
+  const recordError = (check: Check, error: EvaluationError | null): void => {
     if (error === null) errors.push({ kind: "violated", check });
-    else if (isOfSpec(error)) errors.push({ kind: "evaluation-error", check });
+    else if (isSpecError(error)) errors.push({ kind: "evaluation-error", check });
   };
   let { next } = problem;
   for (const [i, { values }] of states.entries()) {
     const before = i === 0 ? null : states[i - 1].values;
+    // as in TLC, a state predicate sees the level of its state, and an action that of the state before
     atLevel(i + 1);
-    let isWithin = judge.allowsState(values, tell);
+    let isWithin = judge.allowsState(values, recordError);
     atLevel(i);
-    if (before !== null) isWithin &&= judge.allowsStep(before, values, tell);
+    if (before !== null) isWithin &&= judge.allowsStep(before, values, recordError);
     atLevel(i + 1);
-    judge.state(values, tell);
-    if (before === null) judge.initialState(values, tell);
+    judge.state(values, recordError);
+    if (before === null) judge.initialState(values, recordError);
     atLevel(i);
-    if (before !== null) judge.step(before, values, tell);
+    if (before !== null) judge.step(before, values, recordError);
     atLevel(i + 1);
     // the claim comes before an error of Next in the last state
     if (errors.length === 0 && isWithin && next !== null && i < states.length - 1) {
@@ -90,7 +95,7 @@ function firstError(
           evaluator.visitSuccessors(action, values, () => undefined);
           return false;
         } catch (error) {
-          if (error instanceof EvaluationError) return isOfSpec(error);
+          if (error instanceof EvaluationError) return isSpecError(error);
           throw error;
         }
       }).result;

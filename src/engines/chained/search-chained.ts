@@ -1,3 +1,5 @@
+// The chained search, a bug finder for deep errors that need exact data. It adds layers to a formula (see chain.ts,
+// which defines layers and turns) and queries it, until it finds a counterexample or gives up.
 import { chooseEncoding } from "../../../encodings/index.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
@@ -18,13 +20,13 @@ import { orderActions } from "./order-actions.ts";
 import { type Actions, splitInstances } from "./split-instances.ts";
 
 export interface ChainedOptions {
-  /** The most steps of a counterexample; Infinity for no bound. */
+  /** The maximum number of steps of a counterexample; Infinity for no bound. */
   readonly maxSteps: number;
   /** "auto" or the name of an integer encoding. */
   readonly encoding: string;
   /** The search gives up after this much counted work. */
   readonly workSeconds: number;
-  /** Takes a counterexample before the solver shortens it. */
+  /** Called with a counterexample before the solver shortens it. */
   readonly onFound?: (result: Result) => void;
   readonly budget: Budget;
 }
@@ -35,8 +37,8 @@ export interface ChainedOptions {
  *  Precondition: the spec uses no registers, statistics or random values, so a replay repeats each evaluation. */
 export async function searchChained(problem: Problem, options: ChainedOptions, reporter: Reporter): Promise<Result> {
   const { program, init, next, checkDeadlock } = problem;
-  const wrong = checkAssumptions(problem, createLevelled(program, { deadlock: checkDeadlock }).evaluator);
-  if (wrong !== null) return chainedResult(wrong);
+  const failedAssumption = checkAssumptions(problem, createLevelled(program, { deadlock: checkDeadlock }).evaluator);
+  if (failedAssumption !== null) return chainedResult(failedAssumption);
   if (init === null || next === null) return chainedResult({ kind: "holds", depth: 0, complete: true });
   const worked = workwatch();
   const split = splitActions(program, next);
@@ -68,6 +70,7 @@ export function chainedResult(verdict: Verdict): Result {
 /** Whether something was unsupported that NOTE(unwinding) can encode. */
 const needsUnwinding = ({ limits, exceeded }: Machine): boolean => limits.unwinding === 0 && exceeded.has("unwinding");
 
+/** The objects that one run of the layer search works with. */
 interface Parts {
   readonly problem: Problem;
   readonly init: Expr;
@@ -79,11 +82,12 @@ interface Parts {
   readonly worked: () => number;
 }
 
+// Reasons for giving up, as the verdict states them.
 const tooLarge: string = "the formulas grew too large";
 const lastLayer: string = "no further layer is allowed";
 
-/** The end of a search whose formulas have outgrown their budget. */
-class Explosion extends Error {}
+/** Thrown when encoding one turn exceeds its work budget. */
+class FormulaTooLarge extends Error {}
 
 /** Alternates between adding layers and querying them. */
 class LayerSearch {
@@ -94,8 +98,8 @@ class LayerSearch {
   readonly #queries: ChainQueries;
   readonly #elapsed = stopwatch();
   readonly #isReportDue = every(tuning.progress);
-  /** The violations of the horizons whose queries were cut off, in order. */
-  #open: (readonly ChainTarget[])[] = [];
+  /** The violation targets of the earlier queries that ran out of budget, oldest first. */
+  #undecided: (readonly ChainTarget[])[] = [];
   #layers = 0;
 
   constructor(parts: Parts, options: ChainedOptions, reporter: Reporter) {
@@ -109,14 +113,14 @@ class LayerSearch {
   async run(): Promise<Result> {
     try {
       const end = await this.#search();
-      if (typeof end === "string") return this.#miss(end);
+      if (typeof end === "string") return this.#giveUp(end);
       this.#options.onFound?.(this.#result(end.verdict));
       const { min, share } = tuning.chained.shortening;
       return this.#result((await this.#queries.shorten(end, Math.max(min, share * this.#parts.worked()))).verdict);
     } catch (error) {
       if (error instanceof LimitReached) return this.#result(error.verdict(-1));
-      if (error instanceof Explosion) return this.#miss(tooLarge);
-      if (isUnsupported(error)) return this.#miss(error.message);
+      if (error instanceof FormulaTooLarge) return this.#giveUp(tooLarge);
+      if (isUnsupported(error)) return this.#giveUp(error.message);
       throw error;
     }
   }
@@ -126,24 +130,24 @@ class LayerSearch {
     const { init, chain, machine, worked } = this.#parts;
     const { maxLayers, growth } = tuning.chained;
     const { targets, enter } = this.#encode(() => chain.begin(init));
-    const ofInit = await this.#query(targets);
-    if (ofInit !== null) return ofInit;
+    const initError = await this.#query(targets);
+    if (initError !== null) return initError;
     this.#encode(enter);
     // a behaviour needs at most a layer for each step
-    const last = Math.min(maxLayers, this.#options.maxSteps);
-    for (let end = last === 0 ? lastLayer : null; ; ) {
-      const isWhole = end !== tooLarge && this.#layers > 0;
-      const ofLayer = this.#encode(() => chain.targets(isWhole));
-      const asked = worked();
-      const found = await this.#query(ofLayer);
+    const layerLimit = Math.min(maxLayers, this.#options.maxSteps);
+    for (let stopReason = layerLimit === 0 ? lastLayer : null; ; ) {
+      const isWhole = stopReason !== tooLarge && this.#layers > 0;
+      const layerTargets = this.#encode(() => chain.targets(isWhole));
+      const workBeforeQuery = worked();
+      const found = await this.#query(layerTargets);
       if (found !== null) return found;
-      if (end !== null) return end;
-      // refutations are of no use, so layers are added for as long as the last one took
-      const [goal, until] = [Math.min(last, growth * this.#layers), 2 * worked() - asked];
-      do end = await this.#addLayer();
-      while (end === null && this.#layers < goal && worked() < until);
+      if (stopReason !== null) return stopReason;
+      // a refutation proves little, so layers are added for as much work as the last query took
+      const [layerGoal, workDeadline] = [Math.min(layerLimit, growth * this.#layers), 2 * worked() - workBeforeQuery];
+      do stopReason = await this.#addLayer();
+      while (stopReason === null && this.#layers < layerGoal && worked() < workDeadline);
       if (needsUnwinding(machine)) return "an interval has no static bound";
-      if (this.#layers === last) end ??= lastLayer;
+      if (this.#layers === layerLimit) stopReason ??= lastLayer;
     }
   }
 
@@ -176,23 +180,23 @@ class LayerSearch {
     const others = targets.filter((target) => !isViolation(target));
     const error = await this.#queries.find(others, seconds * forErrors);
     if (typeof error !== "string") return error;
-    if (violation === "none") this.#open = [];
-    else this.#open.push(violations);
-    return this.#open.length > 1 ? this.#resume(seconds) : null;
+    if (violation === "none") this.#undecided = [];
+    else this.#undecided.push(violations);
+    return this.#undecided.length > 1 ? this.#resume(seconds) : null;
   }
 
-  /** Continues the first undecided query. Further layers make a query harder if its behaviours do not need them, so
-   *  several horizons share the work (Rintanen, ECAI'04). */
+  /** Continues the oldest undecided query. Further layers make a query harder if its behaviours do not need them, so
+   *  queries of several lengths share the work (Rintanen, ECAI'04). */
   async #resume(workSeconds: number): Promise<Hit | null> {
-    const found = await this.#queries.find(this.#open[0], workSeconds);
-    if (found === "none") this.#open.shift();
+    const found = await this.#queries.find(this.#undecided[0], workSeconds);
+    if (found === "none") this.#undecided.shift();
     return typeof found === "string" ? null : found;
   }
 
-  /** An abandoned encoding leaves the machine unusable, so it ends the search. */
+  /** Runs an encoding on a work budget. An abandoned encoding leaves the machine unusable, so it ends the search. */
   #encode<T>(encode: () => T): T {
     const encoded = abandonAfter(tuning.chained.maxTurnWork, () => [encode()]);
-    if (encoded === undefined) throw new Explosion();
+    if (encoded === undefined) throw new FormulaTooLarge();
     return encoded[0];
   }
 
@@ -202,7 +206,8 @@ class LayerSearch {
     this.#reporter.step({ ...sizes, depth: this.#layers, unit: "layer", phase });
   }
 
-  #miss(reason: string): Result {
+  /** Builds the `unknown` result of a search that gave up for this reason. */
+  #giveUp(reason: string): Result {
     const { omitted } = this.#parts.chain;
     const reasons = [
       reason,

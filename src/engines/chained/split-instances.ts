@@ -1,3 +1,4 @@
+// Gives each process its own turn in the chained search, so that one layer can contain a step of every process.
 import type { Binding, DefId, Expr, Program } from "../../core/ir/ir.ts";
 import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
 import { makeSet } from "../../core/value/construct.ts";
@@ -19,9 +20,12 @@ export interface Actions {
 export function splitInstances({ program, actions }: Actions): Actions {
   const definitions = [...program.definitions];
   const valueOf = constantValues(program, tuning.chained.domainEvaluations);
+  // Returns the elements to split the binding over, or none if it stays whole. `room` is the number of instances that
+  // are still allowed, and `isFirst` says that no enclosing quantifier has been split.
   const processesOf = ({ variable, set }: Binding, body: Expr, room: number, isFirst: boolean): readonly Value[] => {
     const value = valueOf(set);
     if (typeof value !== "object" || value?.kind !== "set" || value.elements.length > room) return [];
+    // the first set of non-numbers is taken to be the processes
     if (isFirst && value.elements.every((element) => typeof element !== "number")) return value.elements;
     // `isOnlyData` caches by program and variable, but the actions under one quantifier share its variable
     const machine = createMachine({ ...program }, "bits");
@@ -36,7 +40,9 @@ export function splitInstances({ program, actions }: Actions): Actions {
         for (const [i, binding] of e.bindings.entries()) {
           const processes = processesOf(binding, e.body, room / instances.length, isFirst && instances.length === 1);
           if (processes.length > 1)
-            instances = instances.flatMap((all) => processes.map((one) => all.with(i, pinned(binding, one))));
+            instances = instances.flatMap((bindings) =>
+              processes.map((element) => bindings.with(i, restrictedTo(binding, element))),
+            );
         }
         const bodies = split(e.body, room / instances.length, isFirst && instances.length === 1);
         return instances.flatMap((bindings) => bodies.map((body) => ({ ...e, bindings, body })));
@@ -70,7 +76,8 @@ export function splitInstances({ program, actions }: Actions): Actions {
   return { actions: actions.flatMap((action) => split(action, room, true)), program: { ...program, definitions } };
 }
 
-const pinned = (binding: Binding, element: Value): Binding => ({
+/** Returns the binding with its set replaced by a singleton. */
+const restrictedTo = (binding: Binding, element: Value): Binding => ({
   ...binding,
   set: { kind: "literal", value: makeSet([element]), span: binding.set.span },
 });

@@ -67,6 +67,7 @@ export async function searchDepthFirst(
   }
 }
 
+/** The state of the search. The expander generates and checks states, and passes them to the `Visitor` methods. */
 class DepthFirstSearch implements Visitor {
   readonly expander: Expander;
   readonly #tools: SearchTools;
@@ -93,6 +94,7 @@ class DepthFirstSearch implements Visitor {
     return Math.max(0, this.#path.length - 1);
   }
 
+  /** The number of states on the stack. */
   get waiting(): number {
     return this.#stack.reduce((n, states) => n + states.length, 0);
   }
@@ -115,6 +117,7 @@ class DepthFirstSearch implements Visitor {
     return null;
   }
 
+  /** Pushes a generated state, unless it was already reached in as few steps. Returns whether it is new. */
   enter(state: State): boolean {
     const { facts } = this.#tools;
     const key = this.#key(state);
@@ -129,8 +132,10 @@ class DepthFirstSearch implements Visitor {
     return known === undefined;
   }
 
+  /** Does nothing, because `enter` has already stored the state. */
   keep(): void {}
 
+  /** Returns the path to the state that is being expanded. */
   way(): readonly State[] {
     return this.#path;
   }
@@ -141,15 +146,18 @@ class DepthFirstSearch implements Visitor {
     return identity.words.join();
   }
 
+  /** Collects the states that `search` generates in a new list on the stack. Returns the verdict if it meets an
+   *  error. */
   #generate(search: () => Claim | null): Verdict | null {
     this.#stack.push([]);
     const claim = search();
-    this.#stack[this.#stack.length - 1].reverse();
+    this.#stack[this.#stack.length - 1].reverse(); // so that the first successor is expanded first
     return claim === null ? null : concludePath(this.#path, claim, this.#tools);
   }
 
   #holds(): Verdict {
-    const depth = this.#isCut ? this.#length : this.expander.generated === 0 ? -1 : this.#deepest;
-    return { kind: "holds", depth, complete: !this.#isCut };
+    if (this.#isCut) return { kind: "holds", depth: this.#length, complete: false };
+    const hasNoStates = this.expander.generated === 0;
+    return { kind: "holds", depth: hasNoStates ? -1 : this.#deepest, complete: true };
   }
 }

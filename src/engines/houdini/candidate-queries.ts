@@ -1,3 +1,5 @@
+// The solver queries that Houdini and lemma mining ask about candidate invariants. Each candidate is encoded once, for
+// the initial, the current and the next state, and queries pass those terms as assumptions.
 import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
@@ -7,6 +9,7 @@ import type { Answer, Solver } from "../../solver/solver.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 import { type Candidate, candidateOf, type TypedSystem } from "./typed-system.ts";
 
+/** The result of testing candidates in the initial states, or after one step. */
 export interface Refutation {
   /** The candidates that are refuted, or that the solver cannot decide. */
   readonly broken: ReadonlySet<Candidate>;
@@ -14,8 +17,9 @@ export interface Refutation {
   readonly states: readonly (readonly Value[])[];
 }
 
-/** The answer to one obligation. `after` is null if the error is in `before` or in Next; `excludes` tells whether a
- *  candidate is false in `before`. */
+/** The answer to one proof obligation. If it holds, `support` lists the assumed candidates in the unsat core. If it
+ *  fails, `before` and `after` are the counterexample to induction, and `excludes` tells whether a candidate is false
+ *  in `before`. `after` is null if the error is in `before` or in Next. */
 export type Outcome =
   | { readonly kind: "holds"; readonly support: readonly Candidate[] }
   | {
@@ -32,7 +36,8 @@ export class CandidateQueries {
   readonly #solver: Solver;
   readonly #budget: Budget;
   readonly #querySeconds: number | undefined;
-  readonly #known = new Map<string, readonly Candidate[]>();
+  /** The encoded candidate for each expression; an empty list if it is unsupported. */
+  readonly #encoded = new Map<string, readonly Candidate[]>();
 
   constructor(typed: TypedSystem, solver: Solver, budget: Budget, querySeconds?: number) {
     this.typed = typed;
@@ -46,12 +51,12 @@ export class CandidateQueries {
     return exprs.flatMap((expr) => {
       const key = expressionKey(expr);
       try {
-        if (!this.#known.has(key)) this.#known.set(key, [candidateOf(this.typed.system, expr)]);
+        if (!this.#encoded.has(key)) this.#encoded.set(key, [candidateOf(this.typed.system, expr)]);
       } catch (error) {
         if (!isUnsupported(error)) throw error;
-        this.#known.set(key, []);
+        this.#encoded.set(key, []);
       }
-      return this.#known.get(key) ?? [];
+      return this.#encoded.get(key) ?? [];
     });
   }
 
@@ -63,13 +68,13 @@ export class CandidateQueries {
     const all = types.every((conjunct) => keys.has(expressionKey(conjunct))) ? candidates : [type, ...candidates];
     const initially = await this.#refuteIn("initial", [], all);
     if (initially.broken.size > 0) return initially;
-    return this.#refuteIn("next", [system.machine.m.terms.all(candidates.map((c) => c.current))], all);
+    return this.#refuteIn("next", [system.machine.m.terms.all(candidates.map((candidate) => candidate.current))], all);
   }
 
   /** Whether no error occurs initially, in a state of the candidates, or in a step from one. */
   async isSafe(candidates: readonly Candidate[]): Promise<boolean> {
     const { bad, badInitially } = this.typed.system;
-    for (const query of [[badInitially], [bad, ...candidates.map((c) => c.current)]])
+    for (const query of [[badInitially], [bad, ...candidates.map((candidate) => candidate.current)]])
       if ((await this.#check(query)).kind !== "unsat") return false;
     return true;
   }
@@ -78,10 +83,10 @@ export class CandidateQueries {
   async attempt(goal: Candidate | null, assumed: readonly Candidate[], workSeconds?: number): Promise<Outcome> {
     const { machine, current, next, bad } = this.typed.system;
     const negated = goal === null ? [bad] : [next.when, not(goal.next)];
-    const answer = await this.#check([...negated, ...assumed.map((c) => c.current)], workSeconds);
+    const answer = await this.#check([...negated, ...assumed.map((candidate) => candidate.current)], workSeconds);
     if (answer.kind === "unknown") return { kind: "unknown" };
     if (answer.kind === "unsat")
-      return { kind: "holds", support: assumed.filter((c) => answer.core.includes(c.current)) };
+      return { kind: "holds", support: assumed.filter((candidate) => answer.core.includes(candidate.current)) };
     const { model } = answer;
     return {
       kind: "fails",
@@ -99,10 +104,13 @@ export class CandidateQueries {
   /** Returns the largest subset that every step preserves, whether or not it preserves the type invariant. */
   async preserved(candidates: readonly Candidate[]): Promise<readonly Candidate[]> {
     const { terms } = this.typed.system.machine.m;
-    const { broken } = await this.#refuteIn("next", [terms.all(candidates.map((c) => c.current))], candidates);
-    return broken.size === 0 ? candidates : this.preserved(candidates.filter((c) => !broken.has(c)));
+    const allHold = terms.all(candidates.map(({ current }) => current));
+    const { broken } = await this.#refuteIn("next", [allHold], candidates);
+    return broken.size === 0 ? candidates : this.preserved(candidates.filter((candidate) => !broken.has(candidate)));
   }
 
+  /** Finds all candidates that can be false in the initial or the next state, under the assumptions. It queries them as
+   *  one group until no model is left, and one by one if the solver cannot decide the group. */
   async #refuteIn(
     at: "initial" | "next",
     assumed: readonly Term[],
@@ -114,16 +122,16 @@ export class CandidateQueries {
     const states: (readonly Value[])[] = [];
     const groups = [candidates];
     for (let group = groups.pop(); group !== undefined; group = groups.pop()) {
-      const open = group.filter((c) => !broken.has(c));
-      const query = [when, ...assumed, not(m.terms.all(open.map((c) => c[at])))];
+      const open = group.filter((candidate) => !broken.has(candidate));
+      const query = [when, ...assumed, not(m.terms.all(open.map((candidate) => candidate[at])))];
       const answer = await this.#check(query, open.length > 1 ? tuning.integerProofs.groupQuery : undefined);
       if (answer.kind === "sat") {
-        for (const c of candidates) if (!answer.model.truth(c[at])) broken.add(c);
+        for (const candidate of candidates) if (!answer.model.truth(candidate[at])) broken.add(candidate);
         states.push(decodeState(m, state, null, answer.model).values);
         groups.push(open);
       } else if (answer.kind === "unknown") {
-        if (open.length === 1 || this.#budget.spent() !== null) for (const c of open) broken.add(c);
-        else groups.push(...open.map((c) => [c]));
+        if (open.length === 1 || this.#budget.spent() !== null) for (const candidate of open) broken.add(candidate);
+        else groups.push(...open.map((candidate) => [candidate]));
       }
     }
     return { broken, states };
@@ -134,37 +142,42 @@ export class CandidateQueries {
   async minimalProof(candidates: readonly Candidate[]): Promise<readonly Candidate[] | null> {
     let kept = await this.#support(candidates);
     for (const candidate of kept?.toReversed() ?? [])
-      if (kept?.includes(candidate) === true) kept = (await this.#support(kept.filter((c) => c !== candidate))) ?? kept;
+      if (kept?.includes(candidate) === true)
+        kept = (await this.#support(kept.filter((other) => other !== candidate))) ?? kept;
     return kept;
   }
 
-  /** Follows unsat cores from the errors to the candidates that a proof needs. */
+  /** Returns the candidates that a proof needs, by following unsat cores backwards from the errors. Returns null if the
+   *  candidates are not a proof. */
   async #support(candidates: readonly Candidate[]): Promise<readonly Candidate[] | null> {
     const { next, bad } = this.typed.system;
     const needed = new Set<Candidate>();
     const goals = [[bad], [next.when, not(this.typed.type.next)]];
+    // each needed candidate appends its own preservation as a further goal
     for (const goal of goals) {
-      // cores are not minimal, so simple candidates get the first chance
-      for (let count = 0; ; count = 4 * count + 8) {
-        const offered = candidates.filter((c, i) => i < count || needed.has(c));
-        const answer = await this.#check([...goal, ...offered.map((c) => c.current)]);
+      // cores are not minimal, so the candidates are offered in growing prefixes, which puts the simple ones first
+      for (let prefixLength = 0; ; prefixLength = 4 * prefixLength + 8) {
+        const offered = candidates.filter((candidate, i) => i < prefixLength || needed.has(candidate));
+        const answer = await this.#check([...goal, ...offered.map((candidate) => candidate.current)]);
         if (answer.kind !== "unsat" && offered.length === candidates.length) return null;
         if (answer.kind !== "unsat") continue;
-        for (const c of offered.filter((one) => !needed.has(one) && answer.core.includes(one.current))) {
-          needed.add(c);
-          goals.push([next.when, not(c.next)]);
+        const newlyNeeded = offered.filter((one) => !needed.has(one) && answer.core.includes(one.current));
+        for (const candidate of newlyNeeded) {
+          needed.add(candidate);
+          goals.push([next.when, not(candidate.next)]);
         }
         break;
       }
     }
-    return candidates.filter((c) => needed.has(c));
+    return candidates.filter((candidate) => needed.has(candidate));
   }
 
   /** Returns the candidates without those that earlier ones imply. */
   async irredundant(candidates: readonly Candidate[]): Promise<readonly Candidate[]> {
     const kept: Candidate[] = [];
     for (const candidate of candidates) {
-      const query = [this.typed.system.current.when, ...kept.map((c) => c.current), not(candidate.current)];
+      const earlier = kept.map(({ current }) => current);
+      const query = [this.typed.system.current.when, ...earlier, not(candidate.current)];
       if ((await this.#check(query)).kind !== "unsat") kept.push(candidate);
     }
     return kept;

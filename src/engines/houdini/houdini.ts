@@ -29,14 +29,17 @@ export type Propose = (
   progress: Progress,
 ) => { readonly types: readonly Expr[]; readonly exprs: readonly Expr[] } | null;
 
-/** `size` is passed to `typedSystem`. `query` limits the work seconds of a query about one candidate. */
+/** The limits of one run. */
 interface Limits {
+  /** The maximum number of elements of an unbounded set or sequence; see `typedSystem`. */
   readonly size: number;
+  /** The work seconds for a query about one candidate. */
   readonly query?: number;
 }
 
-/** Houdini (Flanagan, Leino, FME'01): drops candidates until the rest is inductive. Rounds with the same types share
- *  their encoding and their solver. Nothing is asserted, and no result is trusted. */
+/** Houdini (Flanagan, Leino, FME'01): drops candidates until the rest is inductive. The caller proposes the candidates
+ *  of each round, and the type invariant over which the current state ranges. Rounds with the same types share their
+ *  encoding and their solver. No result is trusted: the caller validates the invariant separately. */
 export class Houdini {
   solver: Solver;
   readonly machine: Machine;
@@ -72,9 +75,12 @@ export class Houdini {
     return null;
   }
 
+  /** Returns the queries for this type invariant, reusing those of the last round if it is unchanged. */
   #queriesFor(types: readonly Expr[]): CandidateQueries {
-    if (this.#queries?.typed.types.map(expressionKey).join() === types.map(expressionKey).join()) return this.#queries;
-    // the SAT solver would go on assigning the variables of the last system; Z3 is costly to start
+    const keyOf = (conjuncts: readonly Expr[]): string => conjuncts.map(expressionKey).join();
+    if (this.#queries !== null && keyOf(this.#queries.typed.types) === keyOf(types)) return this.#queries;
+    // A SAT solver is replaced, or it would keep assigning the variables of the old system. Z3 is kept, since it is
+    // costly to start.
     if (this.#queries !== null && !knowsIntegers(this.solver.name)) {
       this.solver.dispose();
       this.solver = autoSolver(this.machine.m.terms, {});

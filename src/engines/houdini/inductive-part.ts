@@ -1,3 +1,4 @@
+// Finds the largest inductive subset of the predicates that a spec itself states, such as the conjuncts of TypeOK.
 import { mentionsSequences } from "../../certificate/induction/bound-sequences.ts";
 import { assignmentsAndTests, untypedVariables } from "../../certificate/induction/candidate-states.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
@@ -5,7 +6,7 @@ import { children } from "../../core/ir/children.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr, NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
-import { initialStep, isUnsupported } from "../../eval/symbolic/index.ts";
+import { initialStep, isUnsupported, type Machine } from "../../eval/symbolic/index.ts";
 import { createMachine } from "../../eval/unrolling/create-machine.ts";
 import { holdsIn } from "../../eval/unrolling/holds-in.ts";
 import type { Budget } from "../../runtime/index.ts";
@@ -14,14 +15,17 @@ import { CandidateQueries } from "./candidate-queries.ts";
 import { Houdini } from "./houdini.ts";
 import { conjunction, typedSystem } from "./typed-system.ts";
 
+/** Conjuncts that are inductive together. */
 export interface InductivePart {
   readonly conjuncts: readonly NamedExpr[];
+  /** Whether they were proved to exclude all errors of the problem. */
   readonly isSafe: boolean;
   /** A set or sequence was cut to `size` elements, so the conjuncts need not be inductive in the problem. */
   readonly isTruncated: boolean;
 }
 
 export interface PartOptions {
+  /** The work seconds for each query about `isSafe`. Without it, safety is not tested. */
   readonly safetySeconds?: number;
   /** The maximum number of elements of an unbounded set or sequence. With the default, 0, these are unsupported. */
   readonly size?: number | undefined;
@@ -29,8 +33,8 @@ export interface PartOptions {
   readonly onWeak?: ((part: InductivePart, queries: CandidateQueries) => Promise<void>) | undefined;
 }
 
-/** Runs Houdini on the conjuncts of the predicates, which also provide the types. Returns the inductive ones, and with
- *  `safetySeconds` whether they exclude the problem's errors. Null: a variable has no type left, or the budget ended. */
+/** Runs Houdini on the conjuncts of the predicates, which also provide the type invariant, and returns the inductive
+ *  ones. Returns null if the type invariant is refuted or unsupported, or if the budget ends. */
 export async function inductivePart(
   problem: Problem,
   predicates: readonly NamedExpr[],
@@ -45,16 +49,7 @@ export async function inductivePart(
   const houdini = new Houdini({ problem: unchecked, constantInit: null }, machine, { size }, budget);
   let part: InductivePart | null = null;
   try {
-    const { state } = initialStep(machine, init);
-    const all = predicates.flatMap((predicate) => splitConjuncts(program, predicate));
-    const possible = [...new Map(all.map((conjunct) => [conjunct.expr, conjunct])).values()].filter(({ expr }) => {
-      try {
-        return holdsIn(machine, expr, state) !== FALSE;
-      } catch (error) {
-        if (isUnsupported(error)) return false;
-        throw error;
-      }
-    });
+    const possible = possibleConjuncts(machine, init, program, predicates);
     const found = await houdini.run(({ survives, isTypeRefuted }) => {
       const exprs = possible.map(({ expr }) => expr).filter(survives);
       return exprs.length === 0 || isTypeRefuted ? null : { types: typesAmong(program, exprs), exprs };
@@ -75,6 +70,26 @@ export async function inductivePart(
   } finally {
     houdini.solver.dispose();
   }
+}
+
+/** Returns the distinct conjuncts of the predicates, without those that are unsupported or plainly false initially. */
+function possibleConjuncts(
+  machine: Machine,
+  init: Expr,
+  program: Program,
+  predicates: readonly NamedExpr[],
+): readonly NamedExpr[] {
+  const { state } = initialStep(machine, init);
+  const all = predicates.flatMap((predicate) => splitConjuncts(program, predicate));
+  const distinct = [...new Map(all.map((conjunct) => [conjunct.expr, conjunct])).values()];
+  return distinct.filter(({ expr }) => {
+    try {
+      return holdsIn(machine, expr, state) !== FALSE;
+    } catch (error) {
+      if (isUnsupported(error)) return false;
+      throw error;
+    }
+  });
 }
 
 /** Returns the conjuncts that assign a variable. Returns all conjuncts if the others may be needed to bound a sequence

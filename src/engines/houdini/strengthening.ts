@@ -1,3 +1,6 @@
+// Strengthens an invariant with mined lemmas until it is inductive. A goal is a proof obligation: that a step preserves
+// a lemma or the type invariant, or (the goal `null`) that no error occurs. Its support is the set of lemmas that its
+// proof assumes.
 import type { Expr } from "../../core/ir/ir.ts";
 import { type Budget, checkpoint, tuning } from "../../runtime/index.ts";
 import { autoSolver } from "../../solver/auto-solver.ts";
@@ -10,9 +13,11 @@ import type { Candidate, TypedSystem } from "./typed-system.ts";
 
 /** The explicit-state data and operations that the search uses. */
 export interface Concrete {
+  /** Reachable states. */
   readonly samples: readonly Row[];
   /** Returns some successors of a state within the constraints. */
   readonly successors: (state: Row) => readonly Row[];
+  /** Returns a random integer below the limit. */
   readonly below: (limit: number) => number;
 }
 
@@ -23,12 +28,16 @@ export interface StrengtheningOptions {
   /** The type invariant of the proof, which may be wider than that of the system, and the invariants to prove. */
   readonly type: Expr;
   readonly invariants: readonly Expr[];
+  /** The maximum length of a mined clause. */
   readonly maxLiterals: number;
   readonly budget: Budget;
 }
 
-/** The result of one iteration. "progress": a lemma was added or dropped. "untyped": the types must be widened to admit
- *  this state. "stuck": clauses of this length allow no proof, or a query was not decided. */
+/** The result of one iteration.
+ *  - "inductive": the lemmas complete the proof.
+ *  - "untyped": the types must be widened to admit this state.
+ *  - "progress": a goal was proved, or a lemma was dropped.
+ *  - "stuck": clauses of this length allow no proof, or a query was not decided. */
 export type Turn =
   | { readonly kind: "inductive"; readonly lemmas: readonly Expr[] }
   | { readonly kind: "untyped"; readonly state: Row }
@@ -36,8 +45,10 @@ export type Turn =
 
 /** Houdini over all clauses of the miner, without listing them (compare Endive: Schultz et al., FMCAD'22). Starting
  *  from the errors, it proves only the lemmas that an unsat core needs, and mines one for each counterexample to
- *  induction. If no clause excludes a counterexample, then every inductive invariant of clauses admits its successors,
- *  which refute lemmas as reachable states do. No result is trusted. */
+ *  induction.
+ *
+ *  If no clause excludes a counterexample, then every inductive invariant made of clauses admits its successors. These
+ *  then refute lemmas, as reachable states do. The caller validates the result. */
 export class Strengthening {
   readonly #options: StrengtheningOptions;
   /** The lemmas that nothing has refuted, with their costs. */
@@ -72,7 +83,7 @@ export class Strengthening {
     return lemma;
   }
 
-  /** Works on the first open obligation. */
+  /** Works on the first goal that has no valid support. If there is none, the proof is complete. */
   async turn(): Promise<Turn> {
     await checkpoint(this.#options.budget.signal);
     const needed = new Set<Candidate>();
@@ -80,7 +91,7 @@ export class Strengthening {
     for (const goal of goals) {
       const support = this.#supports.get(goal);
       if (support === undefined || !support.every((lemma) => this.#alive.has(lemma))) return this.#prove(goal, needed);
-      for (const lemma of support.filter((one) => !needed.has(one))) {
+      for (const lemma of support.filter((other) => !needed.has(other))) {
         needed.add(lemma);
         goals.push(lemma);
       }
@@ -135,25 +146,23 @@ export class Strengthening {
     let [support, rest] = [core, offered];
     for (const lemma of this.#byCost(offered).toReversed()) {
       if (lemma === goal || this.#supports.has(lemma) || !support.includes(lemma)) continue;
-      const others = rest.filter((one) => one !== lemma);
+      const others = rest.filter((other) => other !== lemma);
       const outcome = await this.#queries.attempt(goal, others);
       if (outcome.kind === "holds") [support, rest] = [outcome.support, others];
     }
     return support;
   }
 
+  /** Returns a new lemma that excludes `state`, a counterexample to the goal; null if the miner has none. */
   async #mine(goal: Candidate | null, offered: readonly Candidate[], state: Row): Promise<Candidate | null> {
-    const { miner, concrete, invariants, maxLiterals, typed, budget } = this.#options;
-    const isBad = (one: Row): boolean =>
-      offered.every(({ expr }) => miner.holds(expr, one)) &&
-      (goal === null
-        ? invariants.some((expr) => miner.fails(expr, one))
-        : concrete.successors(one).some((next) => miner.fails(goal.expr, next)));
-    if (++this.#mined % tuning.lemmas.lemmasPerSolver === 0) {
-      this.#solver.dispose();
-      this.#solver = autoSolver(typed.system.machine.m.terms, {});
-      this.#queries = new CandidateQueries(typed, this.#solver, budget, tuning.lemmas.query);
-    }
+    const { miner, concrete, invariants, maxLiterals, budget } = this.#options;
+    // the miner also gets variants of the state that are counterexamples too, so that its lemma generalizes
+    const isBad = (variant: Row): boolean => {
+      if (!offered.every(({ expr }) => miner.holds(expr, variant))) return false;
+      if (goal === null) return invariants.some((expr) => miner.fails(expr, variant));
+      return concrete.successors(variant).some((next) => miner.fails(goal.expr, next));
+    };
+    if (++this.#mined % tuning.lemmas.lemmasPerSolver === 0) this.#restartSolver();
     for (const conjecture of miner.against(badVariants(state, concrete.samples, isBad, concrete.below), maxLiterals)) {
       const lemma = await this.add(conjecture);
       if (lemma !== null || budget.spent() !== null) return lemma;
@@ -161,20 +170,22 @@ export class Strengthening {
     return null;
   }
 
-  /** Admits the successor of a state that no lemma excludes, and some behaviours from there. */
+  /** Replaces the solver, which would otherwise keep assigning the variables of the lemmas that were dropped. */
+  #restartSolver(): void {
+    const { typed, budget } = this.#options;
+    this.#solver.dispose();
+    this.#solver = autoSolver(typed.system.machine.m.terms, {});
+    this.#queries = new CandidateQueries(typed, this.#solver, budget, tuning.lemmas.query);
+  }
+
+  /** Handles a counterexample to induction that no lemma excludes: its successor, and some states after that, are
+   *  treated as reachable from now on. That refutes the goal, and perhaps other lemmas. */
   #admit(goal: Candidate | null, { after }: Extract<Outcome, { kind: "fails" }>): Turn {
-    const { miner, concrete, type, invariants } = this.#options;
+    const { miner, type, invariants } = this.#options;
     if (goal === null || after === null) return { kind: "stuck" };
     if (!miner.holds(type, after)) return { kind: "untyped", state: after };
     if (this.#type.includes(goal)) return { kind: "stuck" };
-    const states = [after];
-    for (let walk = 0; walk < tuning.lemmas.walks.count; walk++)
-      for (let [at, left] = [after, tuning.lemmas.walks.length as number]; left > 0; left--) {
-        const next = concrete.successors(at).filter((state) => miner.holds(type, state));
-        if (next.length === 0) break;
-        states.push(...next);
-        at = next[concrete.below(next.length)];
-      }
+    const states = this.#statesFrom(after);
     if (states.some((state) => invariants.some((expr) => miner.fails(expr, state)))) return { kind: "stuck" };
     for (const state of states) miner.admit(state);
     this.#alive.delete(goal);
@@ -182,19 +193,36 @@ export class Strengthening {
     return { kind: "progress" };
   }
 
+  /** Returns `start`, and the well-typed states that a few random walks from it see. */
+  #statesFrom(start: Row): readonly Row[] {
+    const { miner, concrete, type } = this.#options;
+    const { count, length } = tuning.lemmas.walks;
+    const states = [start];
+    for (let walk = 0; walk < count; walk++) {
+      let current = start;
+      for (let step = 0; step < length; step++) {
+        const successors = concrete.successors(current).filter((state) => miner.holds(type, state));
+        if (successors.length === 0) break;
+        states.push(...successors);
+        current = successors[concrete.below(successors.length)];
+      }
+    }
+    return states;
+  }
+
   /** Drops each lemma, the costliest first, without which the goals that it supports still hold. */
   async #minimal(lemmas: readonly Candidate[]): Promise<readonly Candidate[]> {
     let kept = this.#byCost(lemmas);
     for (const lemma of kept.toReversed()) {
-      const rest = kept.filter((one) => one !== lemma);
-      let isSpare = true;
+      const rest = kept.filter((other) => other !== lemma);
+      let isRedundant = true;
       for (const goal of [null, ...this.#type, ...rest]) {
-        if (!isSpare || this.#supports.get(goal)?.includes(lemma) !== true) continue;
+        if (!isRedundant || this.#supports.get(goal)?.includes(lemma) !== true) continue;
         const outcome = await this.#queries.attempt(goal, rest);
         if (outcome.kind === "holds") this.#supports.set(goal, outcome.support);
-        else isSpare = false;
+        else isRedundant = false;
       }
-      if (isSpare) kept = rest;
+      if (isRedundant) kept = rest;
     }
     return kept;
   }

@@ -1,3 +1,4 @@
+// The transition system on which Houdini works: Init, and one step from any state that satisfies a type invariant.
 import { noSpan as span } from "../../base/span.ts";
 import { assumedBy, candidateStates } from "../../certificate/induction/candidate-states.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
@@ -26,17 +27,20 @@ export interface TypedSystem {
   /** The conjuncts of the type invariant, and their conjunction. */
   readonly types: readonly Expr[];
   readonly type: Candidate;
-  /** The types leave a set or sequence unbounded, so answers only guide a search. */
+  /** Whether the types leave a set or sequence unbounded, which was cut to a few elements. Answers then only guide a
+   *  search. */
   readonly isTruncated: boolean;
 }
 
+/** Returns the type invariant with these conjuncts. */
 export const conjunction = (items: readonly Expr[]): NamedExpr => ({
   name: "the type invariant",
   expr: { kind: "and", items, span },
   span,
 });
 
-/** Unbounded sets and sequences get up to `size` elements; with 0 they are unsupported. Throws `Unsupported`. */
+/** Encodes the system for the type invariant with the conjuncts `types`. Unbounded sets and sequences get up to `size`
+ *  elements; with 0 they are unsupported. Throws `Unsupported`. */
 export function typedSystem(subject: Subject, types: readonly Expr[], machine: Machine, size: number): TypedSystem {
   const candidate = conjunction(types);
   const assumed = assumedBy({ candidate, constantInit: subject.constantInit ?? undefined });
@@ -46,7 +50,8 @@ export function typedSystem(subject: Subject, types: readonly Expr[], machine: M
   return { system, types, type: candidateOf(system, candidate.expr), isTruncated };
 }
 
-/** Throws `Unsupported`. */
+/** Encodes a state predicate for the three states of the system. It is TRUE for a state that cannot exist. Throws
+ *  `Unsupported`. */
 export function candidateOf(system: IntegerSystem, expr: Expr): Candidate {
   const [initial, current, next] = [system.initial, system.current, system.next].map(({ state, when }) =>
     when === FALSE ? TRUE : holdsIn(system.machine, expr, state),

@@ -1,3 +1,5 @@
+// Copies a transition system to another IC3 thread. Terms are indices into a table of their own thread, so they travel
+// as a packet, from which the receiver builds its own table.
 import { PacketReader } from "../../solver/packet-reader.ts";
 import { PacketWriter } from "../../solver/packet-writer.ts";
 import type { BadTerm, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
@@ -11,18 +13,20 @@ export interface Circuit
 
 /** A circuit as plain data, for another thread. */
 export interface PackedCircuit {
+  /** The definitions of all terms. */
   readonly packet: Int32Array;
-  /** References to the terms of each field. */
+  /** One list of term references for each field, in the order that `packCircuit` and `unpackCircuit` share. */
   readonly lists: readonly Int32Array[];
+  /** For each bad term: whether it is a domain overflow, and whether it is about a state or a step. */
   readonly bad: readonly { readonly isEscape: boolean; readonly about: BadTerm["about"] }[];
 }
 
-export function packCircuit({ table, bits, initial, bad, ...rest }: Circuit): PackedCircuit {
-  const { next, inputs, step, kept, wellFormed } = rest;
-  const terms = [
-    ...[bits.map((b) => b.term), initial.conditions, initial.values],
-    ...[next, inputs, step, kept, wellFormed, bad.map((b) => b.term)],
-  ];
+/** Serializes the circuit. */
+export function packCircuit(circuit: Circuit): PackedCircuit {
+  const { table, bits, initial, next, inputs, step, kept, wellFormed, bad } = circuit;
+  const bitTerms = bits.map(({ term }) => term);
+  const badTerms = bad.map(({ term }) => term);
+  const terms = [bitTerms, initial.conditions, initial.values, next, inputs, step, kept, wellFormed, badTerms];
   const writer = new PacketWriter(table);
   const { packet } = writer.packet(terms.flat());
   return {
@@ -45,7 +49,11 @@ export function unpackCircuit({ packet, lists, bad }: PackedCircuit): Circuit {
     table: reader.table,
     bits: bits.map((term) => ({ term })),
     initial: { conditions, values },
-    ...{ next, inputs, step, kept, wellFormed },
+    next,
+    inputs,
+    step,
+    kept,
+    wellFormed,
     bad: bad.map(({ isEscape, about }, i) => ({
       wrong: isEscape ? "escape" : { kind: "deadlock" },
       about,

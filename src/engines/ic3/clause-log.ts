@@ -12,9 +12,12 @@ export interface LogEntry {
 /** The words reserved for the entries of one thread. The operating system commits only the pages that are written. */
 const capacity = 2 ** 22;
 
-/** The words in an entry's header: its size, which is written last, and its epoch, level and kind. */
-const head = 4;
+/** The number of words in an entry's header: its size, epoch, level and `isOrbit` flag. Each cube follows as its length
+ *  and its literals. The size is written last, so a size of 0 means that the entry is not complete. */
+const headerWords = 4;
 
+/** An epoch is a unit of counted work. A thread reads only the entries from before its horizon, an epoch that all other
+ *  threads have passed, so the search does not depend on timing. */
 type Clock = Pick<Lockstep, "thread" | "threads" | "now" | "horizon">;
 
 /**
@@ -32,24 +35,28 @@ export class ClauseLog {
   /** `next` is this thread's read position, or in its own segment the write position. */
   readonly #segments: readonly { readonly words: Int32Array; next: number }[];
 
-  constructor(clock: Clock, memory: SharedArrayBuffer = new SharedArrayBuffer(4 * capacity * clock.threads)) {
+  constructor(
+    clock: Clock,
+    memory: SharedArrayBuffer = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT * capacity * clock.threads),
+  ) {
     this.memory = memory;
     this.#clock = clock;
     const bytes = memory.byteLength / clock.threads;
     this.#segments = Array.from({ length: clock.threads }, (_, i) => ({
-      words: new Int32Array(memory, i * bytes, bytes / 4),
+      words: new Int32Array(memory, i * bytes, bytes / Int32Array.BYTES_PER_ELEMENT),
       next: 0,
     }));
   }
 
+  /** Appends an entry to this thread's segment. It is dropped if the segment is full. */
   write({ level, cubes, isOrbit }: LogEntry): void {
     const segment = this.#segments[this.#clock.thread];
     const { words, next: start } = segment;
-    const size = head + cubes.reduce((sum, cube) => sum + 1 + cube.length, 0);
+    const size = headerWords + cubes.reduce((sum, cube) => sum + 1 + cube.length, 0);
     segment.next += size;
     if (segment.next > words.length) return;
     words.set([this.#clock.now(), level, isOrbit ? 1 : 0], start + 1);
-    let at = start + head;
+    let at = start + headerWords;
     for (const cube of cubes) {
       words[at] = cube.length;
       words.set(cube, at + 1);
@@ -65,15 +72,21 @@ export class ClauseLog {
       while (thread !== this.#clock.thread && segment.next < segment.words.length) {
         const { words, next: start } = segment;
         const size = Atomics.load(words, start);
-        const [epoch, level, kind] = words.subarray(start + 1, start + head);
+        const [epoch, level, orbitFlag] = words.subarray(start + 1, start + headerWords);
         if (size === 0 || epoch >= this.#clock.horizon) break;
         segment.next += size;
-        const cubes: Cube[] = [];
-        for (let at = start + head; at < segment.next; at += 1 + words[at])
-          cubes.push(Array.from(words.subarray(at + 1, at + 1 + words[at])) as BitLiteral[]); // as they were written
-        found.push({ epoch, entry: { level, cubes, isOrbit: kind === 1 } });
+        const cubes = cubesIn(words.subarray(start + headerWords, segment.next));
+        found.push({ epoch, entry: { level, cubes, isOrbit: orbitFlag === 1 } });
       }
     }
     return found.sort((a, b) => a.epoch - b.epoch).map(({ entry }) => entry);
   }
+}
+
+/** Decodes the body of an entry. */
+function cubesIn(body: Int32Array): readonly Cube[] {
+  const cubes: Cube[] = [];
+  for (let at = 0; at < body.length; at += 1 + body[at])
+    cubes.push(Array.from(body.subarray(at + 1, at + 1 + body[at])) as BitLiteral[]); // as they were written
+  return cubes;
 }

@@ -14,17 +14,22 @@ invariant(port !== null, "this is the entry of a thread");
 const { circuit, preferred, exchanges, log, clocks, thread } = workerData as SearchRequest; // written by search-together.ts
 const lockstep = new Lockstep(clocks, thread);
 const system = unpackCircuit(circuit);
-const kept = new Set(preferred);
-void new Ic3(system, {
+const preferredBits = new Set(preferred);
+
+/** Multiples of this number are spread evenly modulo 1, so each thread gets a different order of the literals. */
+const goldenRatio = 0.618034;
+
+const search = new Ic3(system, {
   images: (cube) => imagesOf(exchanges, cube),
-  preferred: (bit) => kept.has(bit),
+  preferred: (bit) => preferredBits.has(bit),
   log: new ClauseLog(lockstep, log),
   // a tie-breaker below 1, so that an occurrence in a clause counts more
-  bias: (literal) => ((literal + 1) * thread * 0.618034) % 1,
+  bias: (literal) => ((literal + 1) * thread * goldenRatio) % 1,
+  // waits for the slower threads; this thread has no reason of its own to stop
   stop: async () => !(await lockstep.advance(tuning.ic3.lag, () => Promise.resolve(false))),
-})
-  .run()
-  .then((result) => {
-    const sent: SentResult = result.kind === "reachable" ? { ...result, bad: system.bad.indexOf(result.bad) } : result;
-    port.postMessage({ kind: "result", result: sent, epoch: lockstep.now() } satisfies SearchEnd);
-  });
+});
+
+void search.run().then((result) => {
+  const sent: SentResult = result.kind === "reachable" ? { ...result, bad: system.bad.indexOf(result.bad) } : result;
+  port.postMessage({ kind: "result", result: sent, epoch: lockstep.now() } satisfies SearchEnd);
+});

@@ -59,16 +59,20 @@ class OtherSearches {
     this.log = new ClauseLog(this.#lockstep);
   }
 
+  /** The `stop` callback of thread 0. It starts the other threads when they are due, and waits for those that lag
+   *  behind. Returns true if the caller ends the search, or another thread has won or crashed. */
   readonly stop = async (progress: Ic3Progress): Promise<boolean> => {
     const lockstep = this.#lockstep;
     const isOver = (): Promise<boolean> => this.#options.stop(progress);
     if (this.#terminators.length === 0 && lockstep.now() >= epochsOf(this.#options.secondsAlone)) this.#start();
     if ((await isOver()) || !(await lockstep.advance(tuning.ic3.lag, isOver))) return true;
-    const first = this.#ends
+    // a result counts only once no other thread can still deliver an earlier one
+    const earliest = this.#ends
       .filter((end) => end.kind === "result")
       .sort((a, b) => a.epoch - b.epoch)
       .at(0);
-    if (first !== undefined && first.epoch < lockstep.horizon) this.result = received(first.result, this.#system.bad);
+    if (earliest !== undefined && earliest.epoch < lockstep.horizon)
+      this.result = received(earliest.result, this.#system.bad);
     return this.result !== null || this.#ends.some((end) => end.kind === "crash");
   };
 
@@ -101,6 +105,7 @@ class OtherSearches {
   }
 }
 
+/** Replaces the index in another thread's result by this thread's bad term. */
 function received(result: SentResult, bad: readonly BadTerm[]): Ic3Result {
   return result.kind === "reachable" ? { ...result, bad: bad[result.bad] } : result;
 }

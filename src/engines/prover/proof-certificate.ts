@@ -1,3 +1,5 @@
+// Assembles the content of the prover's certificates. A certificate is a TLA+ module that states the inductive
+// invariant, so that it can be validated without the search.
 import {
   type Certificate,
   type CertificateContent,
@@ -28,14 +30,20 @@ export function contentOf(
   };
 }
 
-const nameIn = ({ expressions }: ProveOptions, name: string): string => expressions?.nameOf(name) ?? name;
+/** Returns the name that the certificate uses for an invariant, which differs if it was given as an expression. */
+const nameInCertificate = ({ expressions }: ProveOptions, name: string): string => expressions?.nameOf(name) ?? name;
 
 /** Returns the invariants, or null if one has no definition that a certificate could name. */
 export function nameableInvariants(problem: Problem, options: ProveOptions): readonly NamedExpr[] | null {
   const invariants = checksOf(problem, "required", "state");
-  const isNameable = ({ name }: NamedExpr): boolean =>
-    /^\w+$/.test(nameIn(options, name)) &&
-    problem.program.definitions.some((d) => d.name === name && d.parameters.length === 0 && d.level <= 1);
+  const isNameable = ({ name }: NamedExpr): boolean => {
+    const isIdentifier = /^\w+$/.test(nameInCertificate(options, name));
+    // levels 0 and 1 are constants and state predicates
+    return (
+      isIdentifier &&
+      problem.program.definitions.some((d) => d.name === name && d.parameters.length === 0 && d.level <= 1)
+    );
+  };
   return invariants.every(isNameable) ? invariants : null;
 }
 
@@ -48,7 +56,7 @@ export function inductionCertificate(
 ): Certificate | null {
   const conjuncts = (): Conjuncts => ({
     shapes: content.system.shapes,
-    lines: invariants.map(({ name }) => [`  /\\ ${nameIn(options, name)}`]),
+    lines: invariants.map(({ name }) => [`  /\\ ${nameInCertificate(options, name)}`]),
   });
   return certificateModule({ ...content, program, named: [], excluded: [], length, conjuncts });
 }

@@ -1,3 +1,5 @@
+// The options and the result of the prover, which infers finite domains for the variables and then runs k-induction and
+// IC3 on them.
 import { tuning } from "../../runtime/index.ts";
 import type { NamedExpr } from "../../core/ir/ir.ts";
 import type { WrittenExpressions } from "../../frontend/model/index.ts";
@@ -23,7 +25,7 @@ export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">
   readonly names: readonly string[];
   /** Called with the report of a complete search without an error, before the search for an invariant begins. */
   readonly onSeen?: (report: ProofResult) => void;
-  /** Other engines look for counterexamples meanwhile. */
+  /** Whether other engines look for counterexamples in parallel. */
   readonly besideOthers?: boolean | undefined;
   /** Called after each round of Houdini that refutes a candidate. */
   readonly onRefuted?: (() => void) | undefined;
@@ -55,10 +57,8 @@ export interface Turn {
   readonly queries: number;
 }
 
-/**
- * If Next bounds the variables, a few small rounds usually show it; if not, the rounds keep growing. So the two methods
- * alternate.
- */
+/** The two methods alternate, with growing budgets. If Next bounds the variables, closed domains are usually found on a
+ *  small budget; if it does not, the search for them would use any budget. */
 export const defaultTurns: readonly Turn[] = [
   { limits: { ...defaultSystemLimits, terms: tuning.prove.firstTurnTerms }, queries: 5000 },
   { limits: defaultSystemLimits, queries: 300_000 },

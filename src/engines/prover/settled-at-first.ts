@@ -13,14 +13,16 @@ export async function settledAtFirst(
   options: Omit<CheckOptions, "length" | "maxErrors">,
   reporter: Reporter,
 ): Promise<Result | null> {
-  const limits = { length: 0, maxErrors: 1, findVacuous: true, crossCheck: false };
-  const report = await checkBounded(
-    problem,
-    { ...options, ...limits, unwinds: false },
-    { ...silentReporter, note: reporter.note },
-  );
-  const first = report.verdict;
-  const noStates = first.kind === "holds" && first.complete; // nothing is reachable
-  if (noStates && options.crossCheck !== false) testClaim(problem, sampleOf(problem), { maxSteps: first.depth });
-  return first.kind !== "holds" || noStates || problem.init === null || problem.next === null ? report : null;
+  const initialStatesOnly = { length: 0, maxErrors: 1, findVacuous: true, crossCheck: false, unwinds: false };
+  const notesOnly = { ...silentReporter, note: reporter.note };
+  const report = await checkBounded(problem, { ...options, ...initialStatesOnly }, notesOnly);
+  const { verdict } = report;
+  if (verdict.kind !== "holds") return report;
+  // a search of length 0 is complete only if no state is reachable
+  if (verdict.complete) {
+    if (options.crossCheck !== false) testClaim(problem, sampleOf(problem), { maxSteps: verdict.depth });
+    return report;
+  }
+  const hasNoBehaviourSpec = problem.init === null || problem.next === null;
+  return hasNoBehaviourSpec ? report : null;
 }

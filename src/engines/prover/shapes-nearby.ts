@@ -1,3 +1,4 @@
+// Seeds the prover's finite domains ("shapes", one for each variable) with the values in a sample of reachable states.
 import { tuning } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -8,6 +9,7 @@ import { TRUE } from "../../solver/term/term-table.ts";
 import type { Value } from "../../core/value/value.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import type { Result } from "../../eval/verdict/result.ts";
+import type { ExploreResult } from "../bfs/explore-options.ts";
 import type { ProveOptions } from "./prove-options.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 
@@ -38,19 +40,49 @@ export async function shapesNearby(
   m: SymTable,
   problem: Problem,
   shapes: readonly Shape[],
-  { states = maxSampledStates, seed, budget }: ProveOptions,
+  options: ProveOptions,
 ): Promise<SampledDomains> {
   const asGiven = { shapes, isComplete: false };
-  if (states === 0) return { ...asGiven, found: null };
+  if (options.states === 0) return { ...asGiven, found: null };
+  const { report, values, stateCount } = await sampleValues(m, problem, shapes.length, options);
+  const { kind } = report.verdict;
+  if (kind === "violated" || kind === "deadlock") return { ...asGiven, found: report };
+  // for example, a set cannot be enumerated
+  if (kind !== "holds" && kind !== "unknown") return { ...asGiven, found: null };
+  const isComplete =
+    kind === "holds" &&
+    hiddenInput(problem, report.details.search.generated === report.details.search.distinct) === null;
+  const found = isComplete ? report : null;
+  const widened = await widen(m, shapes, values);
+  if (widened === null) return { ...asGiven, found };
+  const hasStoppedGrowing = widened.lastGrowth * 2 < stateCount;
+  return { shapes: isComplete || hasStoppedGrowing ? widened.shapes : shapes, isComplete, found };
+}
+
+/** For each variable: its values, each with the number of the first sampled state that has it. */
+type SampledValues = readonly ReadonlyMap<Ground, number>[];
+
+interface Sample {
+  readonly report: ExploreResult;
+  readonly values: SampledValues;
+  readonly stateCount: number;
+}
+
+/** Runs a breadth-first search, up to the limits of the sample. */
+async function sampleValues(
+  m: SymTable,
+  problem: Problem,
+  variableCount: number,
+  { states = maxSampledStates, seed, budget }: ProveOptions,
+): Promise<Sample> {
   const { explore } = await import("../bfs/explore.ts"); // loaded on demand: few proofs need it
   const enough = new AbortController();
-  // each value, with the number of the first state that has it
-  const values = shapes.map(() => new Map<Ground, number>());
-  let count = 0;
-  const take = (state: readonly Value[]): void => {
-    for (const [v, value] of state.entries()) {
+  const values = Array.from({ length: variableCount }, () => new Map<Ground, number>());
+  let stateCount = 0;
+  const record = (state: readonly Value[]): void => {
+    for (const [variable, value] of state.entries()) {
       const ground = m.ground(value);
-      if (!values[v].has(ground)) values[v].set(ground, count);
+      if (!values[variable].has(ground)) values[variable].set(ground, stateCount);
     }
   };
   const report = await explore(
@@ -62,35 +94,35 @@ export async function shapesNearby(
       budget: budget.child({ workSeconds: tuning.budgets.sampleStates, memoryBytes: maxBytes, signal: enough.signal }),
       now: () => 0,
       onState: (state, steps) => {
-        if (++count === states || steps === maxSteps) enough.abort();
-        take(state);
+        if (++stateCount === states || steps === maxSteps) enough.abort();
+        record(state);
       },
-      onLeftOut: take,
+      onLeftOut: record,
     },
     silentReporter,
   );
-  const { kind } = report.verdict;
-  if (kind === "violated" || kind === "deadlock") return { ...asGiven, found: report };
-  // for example, a set cannot be enumerated
-  if (kind !== "holds" && kind !== "unknown") return { ...asGiven, found: null };
-  const found =
-    kind === "holds" &&
-    hiddenInput(problem, report.details.search.generated === report.details.search.distinct) === null
-      ? report
-      : null;
-  let grewAt = 0;
-  const grown: Shape[] = [];
-  for (const [v, shape] of shapes.entries()) {
-    let wide = shape;
-    for (const [value, first] of values[v]) {
-      const wider = await grow(m, wide, value, TRUE, () => Promise.resolve(true));
-      if (sameShape(wider, wide)) continue;
-      if (countBits(wider) > maxBits) return { ...asGiven, found };
-      grewAt = Math.max(grewAt, first);
-      wide = wider;
+  return { report, values, stateCount };
+}
+
+/** Widens each domain by the values of its variable. `lastGrowth` is the number of the last state that widened one.
+ *  Returns null if a domain needs more than `maxBits`. */
+async function widen(
+  m: SymTable,
+  shapes: readonly Shape[],
+  values: SampledValues,
+): Promise<{ readonly shapes: readonly Shape[]; readonly lastGrowth: number } | null> {
+  let lastGrowth = 0;
+  const widened: Shape[] = [];
+  for (const [variable, shape] of shapes.entries()) {
+    let current = shape;
+    for (const [value, firstState] of values[variable]) {
+      const wider = await grow(m, current, value, TRUE, () => Promise.resolve(true));
+      if (sameShape(wider, current)) continue;
+      if (countBits(wider) > maxBits) return null;
+      lastGrowth = Math.max(lastGrowth, firstState);
+      current = wider;
     }
-    grown.push(wide);
+    widened.push(current);
   }
-  const isComplete = found !== null;
-  return { shapes: isComplete || grewAt * 2 < count ? grown : shapes, isComplete, found };
+  return { shapes: widened, lastGrowth };
 }

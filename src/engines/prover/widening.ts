@@ -1,3 +1,5 @@
+// The prover works on finite domains for the variables. When a reachable step leaves them, it widens them and searches
+// again. This file has the state of that loop.
 import type { Step } from "../../eval/symbolic/index.ts";
 import type { Shape } from "../../transforms/finite-domains/shape.ts";
 
@@ -9,10 +11,13 @@ export const mostWidenings = 60;
 
 /** The mutable state of widening finite domains by reachable values. */
 export interface Widening {
+  /** The encoding of Init. */
   readonly initial: Step;
+  /** The current domain of each variable. */
   shapes: readonly Shape[];
   /** Whether the domains cover all reachable states. */
   readonly isComplete: boolean;
+  /** The number of widenings so far. */
   count: number;
   /** Why no closed domains were found, as far as is known. */
   reason: string;

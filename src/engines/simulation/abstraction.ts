@@ -1,3 +1,5 @@
+// The state abstraction of guided search: hashes under which similar states count as the same, so that only a
+// substantially different state is novel.
 import type { Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { domainList, hashValue, isFunction, rangeList, type Value } from "../../core/value/index.ts";
@@ -6,24 +8,28 @@ import { metered, spend, ticks, tuning } from "../../runtime/index.ts";
 import type { State } from "../../search/expander.ts";
 import { mix } from "./mix.ts";
 
-/** Hashes values without the names of nodes, so that symmetric states are not novel. Nodes are the model values and
- *  strings that index the functions of the initial state; without any, the most common domain of numbers; without
- *  that, the constant sets of model values. This is a heuristic: a wrong guess changes only which states are preferred. */
+/** Hashes values without the names of nodes (processes), so that symmetric states get the same hash. The nodes are
+ *  guessed, by the first rule that finds any:
+ *  - the model values and strings that index the functions of the initial state;
+ *  - the most common domain of numbers among those functions;
+ *  - the elements of the constant sets of model values.
+ *  A wrong guess changes only which states are preferred. */
 export class Abstraction {
-  readonly #names: ReadonlySet<Value>;
-  readonly #numbers: readonly Value[];
-  /** Hashing a string again costs more than a lookup. */
+  readonly #namedNodes: ReadonlySet<Value>;
+  readonly #numberedNodes: readonly Value[];
+  /** The hashes of strings and model values. A lookup is cheaper than hashing a string again. */
   readonly #hashes = new Map<Value, number>();
 
   constructor(problem: Problem, initial: State) {
     const domains = initial.map(keysOf).filter((keys) => keys.length > 1);
     const models = domains.flat().filter(isModelValue);
     const strings = stringDomains(problem);
-    this.#names = new Set([...models, ...domains.flat().filter((key) => strings.has(key))]);
-    const numeric = this.#names.size > 0 ? [] : domains.filter((keys) => typeof keys[0] === "number");
+    this.#namedNodes = new Set([...models, ...domains.flat().filter((key) => strings.has(key))]);
+    const numeric = this.#namedNodes.size > 0 ? [] : domains.filter((keys) => typeof keys[0] === "number");
     const uses = (keys: readonly Value[]): number => numeric.filter((other) => sameKeys(keys, other)).length;
-    this.#numbers = numeric.toSorted((a, b) => uses(b) - uses(a)).at(0) ?? [];
-    if (this.#names.size > 0 || this.#numbers.length > 0) return;
+    this.#numberedNodes = numeric.toSorted((a, b) => uses(b) - uses(a)).at(0) ?? [];
+    if (this.#namedNodes.size > 0 || this.#numberedNodes.length > 0) return;
+    // model values that belong to the same constant sets get the same hash
     for (const { id, body } of problem.program.definitions)
       for (const element of body.kind === "literal" ? partsOf(body.value) : none)
         if (isModelValue(element)) this.#hashes.set(element, mix(id, this.#hashes.get(element) ?? 0));
@@ -31,13 +37,13 @@ export class Abstraction {
 
   /** Whether the value is a true record, as opposed to a function on nodes that are strings. */
   isRecord(value: Value): value is Extract<Value, { kind: "record" }> {
-    return typeof value === "object" && value.kind === "record" && !this.#names.has(value.fields[0]);
+    return typeof value === "object" && value.kind === "record" && !this.#namedNodes.has(value.fields[0]);
   }
 
   /** Counts the outer levels of an initial value that are indexed by numbered nodes. Elsewhere a node's number cannot be
    *  told from a counter, and is kept. */
   numberedLevels(value: Value): number {
-    const isIndexed = this.#numbers.length > 0 && sameKeys(keysOf(value), this.#numbers);
+    const isIndexed = this.#numberedNodes.length > 0 && sameKeys(keysOf(value), this.#numberedNodes);
     return isIndexed ? 1 + this.numberedLevels(partsOf(value)[0]) : 0;
   }
 
@@ -54,9 +60,11 @@ export class Abstraction {
     spend((1 + parts.length) * ticks.element);
     const isOrdered = numberedLevels <= 0 && (value.kind === "tuple" || this.isRecord(value));
     const keys = numberedLevels <= 0 && value.kind === "function" ? value.keys : null;
+    // a sum does not depend on the order of the parts; where that order matters, the key restores it
     let sum = 0;
     for (let i = 0; i < parts.length; i++) {
-      const key = isOrdered ? i : keys === null ? -1 : this.hash(keys[i], 0, null, depth + 1);
+      let key = isOrdered ? i : -1;
+      if (keys !== null) key = this.hash(keys[i], 0, null, depth + 1);
       sum = (sum + mix(key, this.hash(parts[i], numberedLevels - 1, field, depth + 1))) | 0;
     }
     return mix(sum, parts.length);
@@ -78,7 +86,7 @@ export class Abstraction {
     const known = this.#hashes.get(value);
     if (known !== undefined) return known;
     if (typeof value === "string") spend(value.length);
-    const hash = this.#names.has(value) ? 1 : hashValue(value) >> 2;
+    const hash = this.#namedNodes.has(value) ? 1 : hashValue(value) >> 2;
     if (this.#hashes.size < tuning.guided.maxGroup) this.#hashes.set(value, hash);
     return hash;
   }
@@ -100,10 +108,8 @@ const keysOf = (value: Value): readonly Value[] =>
 const sameKeys = (a: readonly Value[], b: readonly Value[]): boolean =>
   a.length === b.length && a.every((key, i) => key === b[i]);
 
-/**
- * Returns the strings in each constant S of `[n \in S |-> e]` and `[S -> T]` in Init. As values, these functions are
- * records.
- */
+/** Returns the strings in each constant set S for which Init has `[n \in S |-> e]` or `[S -> T]`. As values, such
+ *  functions cannot be told from records, so their domains are read from the syntax. */
 function stringDomains({ program, init }: Problem): ReadonlySet<Value> {
   const valueOf = constantValues(program);
   const sets = [...(init === null ? [] : reachable(init, (e) => evaluatedParts(e, program)))].flatMap((e) => {

@@ -1,6 +1,10 @@
+// The archive of guided search (novelty search).
+// - A feature is a projection of states, such as a pair of variables. Features come in families.
+// - A cell stands for the states in which one feature has one value. It keeps the shallowest of them as its entry.
+// - A group holds the cells of one feature.
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 
-/** A class of states, with the shallowest entry that has reached it. */
+/** The states in which a feature has the value `key`. `depth` is that of `entry`. */
 interface Cell<Entry> {
   readonly key: number;
   visits: number;
@@ -14,15 +18,16 @@ interface Group<Entry> {
   readonly cells: Cell<Entry>[];
 }
 
-/** The states from which walks restart (novelty search). Features come in families, each of which gets the same share of
- *  the restarts. Invariant: at most `maxCells` cells; beyond that, the largest groups are halved. */
+/** The states from which walks restart. Each family of features gets the same share of the restarts. Invariant: there
+ *  are at most `maxCells` cells; beyond that, the largest groups are halved. */
 export class Archive<Entry extends { readonly depth: number }> {
-  /** Cells ever added. */
+  /** The number of cells that were ever added. */
   discovered = 0;
-  /** The discovered cells that were among the first few of their feature. */
+  /** How many of those were among the first few of their feature. */
   breakthroughs = 0;
-  /** The discovered cells that were added to a small group. */
+  /** How many of those were added to a small group. */
   coarseCells = 0;
+  /** The current number of cells. */
   size = 0;
   readonly #maxCells: number;
   #maxGroup: number = tuning.guided.maxGroup;
@@ -64,8 +69,11 @@ export class Archive<Entry extends { readonly depth: number }> {
     }
   }
 
-  /** Returns an open entry of fewer than `maxDepth` steps, by a tournament that prefers rare cells, small groups and
-   *  shallow states; otherwise a growing log would be novel forever. Null if the tournament has none. */
+  /** Draws an entry of fewer than `maxDepth` steps that `isOpen` accepts; null if the draw meets none. `below` returns
+   *  a random integer below its argument.
+   *
+   *  A tournament prefers rarely visited cells, small groups and shallow states. Without the last two, a growing log
+   *  would be novel forever. */
   draw(below: (limit: number) => number, maxDepth: number, isOpen?: (entry: Entry) => boolean): Entry | null {
     const { tournament, depthOffset } = tuning.guided;
     const families = this.#families.filter((groups) => groups.length > 0);
@@ -109,6 +117,7 @@ export class Archive<Entry extends { readonly depth: number }> {
     return group;
   }
 
+  /** Halves the maximum size of a group, and drops the newest cells of the larger ones. */
   #shrink(): void {
     this.#maxGroup >>= 1;
     for (const { byKey, cells } of this.#families.flat())

@@ -1,3 +1,11 @@
+// The features by which guided search recognizes a novel state. Each step visits cells of the archive (see archive.ts),
+// in five families of features:
+// - component: the abstract hash of a variable or field that the step has changed;
+// - pair: that hash together with the hash of each other component;
+// - leaf: each new scalar and each new size, by its position in its variable;
+// - signature: which tests inside a property were true (see step-checker.ts);
+// - context: each changed component under each property's latest signature, so that progress after a rare signature is
+//   novel again (as in best-first width search).
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Value } from "../../core/value/index.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
@@ -32,16 +40,15 @@ interface Position {
   readonly children: Map<string | number, Position>;
 }
 
-/** Maps each step to cells of the archive: the abstract value of each changed component, alone and paired with every
- *  other one; each new scalar and size by its position; the signature of each property; and each changed component
- *  within each signature, so that progress after a rare one is novel again (as in best-first width search).
- *  A component with too many values is ignored. Once half of them have so many, they count by their shape instead. */
+/** Maps each step to cells of the archive. A component with too many values is no longer combined with others. Once
+ *  half of all components have so many, those are hashed by their shape instead, which is much coarser. */
 export class Features {
   readonly #archive: Archive<Entry>;
   readonly #abstraction: Abstraction;
   readonly #components: readonly Component[];
   readonly #root: Position = { id: 0, children: new Map() };
   #positions = 1;
+  /** Numbers the signatures, by a hash of property and signature. */
   readonly #contexts = new Map<number, number>();
   /** The hash of each component in `#state`. */
   readonly #hashes: number[] = [];
@@ -56,19 +63,21 @@ export class Features {
     this.#components = componentsOf(initial, this.#abstraction);
   }
 
-  /** Visits the cells of the path's last step. `before`: the entry of its prefix. */
+  /** Visits the cells of the path's last step, and returns its entry. `before` is the entry of its prefix. */
   record(path: Path, weights: Uint16Array, before: Entry | null, signatures: StepChecker["signatures"]): Entry {
     const entry: Entry = { path, depth: path.depth, weights, contexts: this.#contextsAfter(before, signatures) };
-    const [archive, hashes] = [this.#archive, this.#hashes];
+    const archive = this.#archive;
+    const hashes = this.#hashes;
     const { state, prefix } = path;
-    if (this.#overflowed.size > this.#coarse.length && 2 * this.#overflowed.size >= hashes.length) this.#coarsen();
+    const hasNewOverflow = this.#overflowed.size > this.#coarse.length;
+    if (hasNewOverflow && 2 * this.#overflowed.size >= hashes.length) this.#coarsen();
     if (prefix !== null && prefix.state !== this.#state) this.#moveTo(prefix.state);
     const changed = this.#moveTo(state);
     for (const [property, hash] of signatures) archive.visit(families.signature, property, hash, entry);
-    for (const a of changed) {
-      archive.visit(families.component, a, hashes[a], entry);
-      if (archive.isInformative(families.component, a)) this.#combine(a, entry);
-      else this.#overflowed.add(a);
+    for (const component of changed) {
+      archive.visit(families.component, component, hashes[component], entry);
+      if (archive.isInformative(families.component, component)) this.#combine(component, entry);
+      else this.#overflowed.add(component);
     }
     if (this.#coarse.length > 0) this.#visitNewContexts(entry, before, changed);
     for (let v = 0; prefix !== null && v < state.length; v++)
@@ -79,7 +88,8 @@ export class Features {
 
   /** Visits the cells that combine a changed component with a signature or another component. */
   #combine(component: number, entry: Entry): void {
-    const [archive, hashes] = [this.#archive, this.#hashes];
+    const archive = this.#archive;
+    const hashes = this.#hashes;
     for (const context of entry.contexts)
       if (context !== undefined) archive.visit(families.context, context, mix(component, hashes[component]), entry);
     for (let other = 0; other < hashes.length; other++) {
@@ -91,21 +101,26 @@ export class Features {
 
   /** Combines each signature that the step has changed with the coarse components that it has left unchanged. */
   #visitNewContexts(entry: Entry, before: Entry | null, changed: readonly number[]): void {
-    const unchanged = this.#coarse.filter((a) => !changed.includes(a));
+    const unchanged = this.#coarse.filter((component) => !changed.includes(component));
     for (const [property, context] of entry.contexts.entries()) {
       if (context === undefined || context === before?.contexts[property]) continue;
-      for (const a of unchanged) this.#archive.visit(families.context, context, mix(a, this.#hashes[a]), entry);
+      for (const component of unchanged)
+        this.#archive.visit(families.context, context, mix(component, this.#hashes[component]), entry);
     }
   }
 
+  /** Switches the overflowed components to their coarse hashes, which makes the cells that used the old ones
+   *  obsolete. */
   #coarsen(): void {
     this.#coarse = [...this.#overflowed];
     this.#state = [];
     for (const family of [families.component, families.pair, families.context]) this.#archive.forget(family);
   }
 
+  /** Returns the contexts of `before`, updated for the properties that the step has evaluated. */
   #contextsAfter(before: Entry | null, signatures: StepChecker["signatures"]): Entry["contexts"] {
-    const [contexts, known] = [before?.contexts.slice() ?? [], this.#contexts];
+    const contexts = before?.contexts.slice() ?? [];
+    const known = this.#contexts;
     for (const [property, hash] of signatures) {
       const key = mix(property, hash);
       if (!known.has(key) && known.size < tuning.guided.maxGroup) known.set(key, known.size);
@@ -141,16 +156,19 @@ export class Features {
       this.#archive.visit(families.leaf, at.id, parts.length, entry);
     if (parts.length > tuning.guided.maxValueWidth) return;
     spend(ticks.cell + parts.length);
-    for (let i = 0, from = 0; i < parts.length; i++) {
-      const j = keys === null ? i : oldKeys.indexOf(keys[i], from);
-      if (j >= 0) from = j + 1;
+    // Each part is matched with the old part of the same key; both key lists are in the same order. New keys go to the
+    // child position 0, and values to that of their field, or else to 1.
+    for (let i = 0, searchFrom = 0; i < parts.length; i++) {
+      const oldIndex = keys === null ? i : oldKeys.indexOf(keys[i], searchFrom);
+      if (oldIndex >= 0) searchFrom = oldIndex + 1;
       else if (keys !== null) this.#visitLeaves(this.#child(at, 0), keys[i], undefined, entry, depth + 1);
-      const before = j < 0 ? undefined : oldParts.at(j);
+      const before = oldIndex < 0 ? undefined : oldParts.at(oldIndex);
       if (value.kind !== "set" && parts[i] !== before)
         this.#visitLeaves(this.#child(at, fields?.[i] ?? 1), parts[i], before, entry, depth + 1);
     }
   }
 
+  /** Returns the position below `parent`. Once there are too many positions, the parent stands for its new children. */
   #child(parent: Position, name: string | number): Position {
     const known = parent.children.get(name);
     if (known !== undefined || this.#positions >= tuning.guided.maxGroup) return known ?? parent;

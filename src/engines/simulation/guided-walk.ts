@@ -1,3 +1,4 @@
+// Guided search: random walks that restart from rare states instead of from Init.
 import { spend, tuning } from "../../runtime/index.ts";
 import { Archive } from "./archive.ts";
 import { type Entry, Features } from "./features.ts";
@@ -13,11 +14,13 @@ export class GuidedWalker {
   readonly #stepper: Stepper;
   readonly #features: Features;
   readonly #poll: () => void;
+  /** A buffer for `#step`: the weights of the actions that it has not tried yet. */
   readonly #untried: Uint16Array;
   #start: Path;
   /** The cells discovered after geometrically increasing numbers of walks. */
   readonly #history = [{ walks: 0, cells: 0, coarse: 0 }];
   #walks = 0;
+  /** The paths that end in a reported error. */
   readonly #closed = new WeakSet<Path>();
 
   /** `start` is any initial state. `poll` is called at each step, and may throw. */
@@ -40,7 +43,8 @@ export class GuidedWalker {
     return hasOverflowed || discovered > earlier.cells * factor || coarseCells > earlier.coarse * factor;
   }
 
-  /** Takes one walk that ends at most `length` steps from an initial state. */
+  /** Takes one walk that ends at most `length` steps from an initial state, and returns its error, if any. A fresh walk
+   *  starts in an initial state. Any other starts from the archive and is short, but each breakthrough extends it. */
   walk(length: number): Violation | null {
     const { freshEvery, firstFresh, span, growth } = tuning.guided;
     if (this.#walks > this.#history[this.#history.length - 1].walks * growth.resolution)
@@ -48,18 +52,18 @@ export class GuidedWalker {
     const isFresh = ++this.#walks <= firstFresh || this.#walks % freshEvery === 0;
     const origin = isFresh ? null : this.archive.draw(this.#below, length, this.#isOpen);
     const weights = this.#weights(origin);
-    let at = origin ?? this.#initial(weights);
-    for (let left = origin === null ? length : span; !("claim" in at); left--) {
-      if (left <= 0 || at.depth >= length) return null;
+    let current = origin ?? this.#initial(weights);
+    for (let stepsLeft = origin === null ? length : span; !("claim" in current); stepsLeft--) {
+      if (stepsLeft <= 0 || current.depth >= length) return null;
       this.#poll();
-      const stepped = this.#step(at.path, weights);
+      const stepped = this.#step(current.path, weights);
       if (stepped === null) return null;
       const { breakthroughs } = this.archive;
-      at = stepped.kind === "path" ? this.#record(stepped, weights, at) : stepped;
-      if (this.archive.breakthroughs > breakthroughs) left = Math.max(left, span);
+      current = stepped.kind === "path" ? this.#record(stepped, weights, current) : stepped;
+      if (this.archive.breakthroughs > breakthroughs) stepsLeft = Math.max(stepsLeft, span);
     }
-    this.longest = Math.max(this.longest, at.path?.depth ?? 0);
-    return at;
+    this.longest = Math.max(this.longest, current.path?.depth ?? 0);
+    return current;
   }
 
   /** Excludes a path that ends in an error, and its extensions, from restarts. */
@@ -74,6 +78,7 @@ export class GuidedWalker {
 
   readonly #below = (limit: number): number => this.#stepper.sampler.below(limit);
 
+  /** Draws the action weights of a walk. Most are inherited from its origin, if it has one. */
   #weights(origin: Entry | null): Uint16Array {
     const { weights, redrawEvery } = tuning.guided;
     spend(this.#untried.length);
@@ -82,6 +87,7 @@ export class GuidedWalker {
     );
   }
 
+  /** Samples an initial state. If sampling finds none, the last one is used again. */
   #initial(weights: Uint16Array): Entry | Violation {
     const start = this.#stepper.random(null, 0);
     if (start === null) return { path: this.#start, depth: 0, weights, contexts: [] };
@@ -97,19 +103,22 @@ export class GuidedWalker {
 
   /** Tries the actions in weighted random order until one has a successor. */
   #step(path: Path, weights: Uint16Array): Stepped {
-    const [stepper, untried] = [this.#stepper, this.#untried];
+    const stepper = this.#stepper;
+    const untried = this.#untried;
     const { generated } = stepper;
     untried.set(weights);
     let total = 0;
     for (let action = 0; action < weights.length; action++) total += weights[action];
     while (total > 0) {
       let action = 0;
+      // roulette-wheel selection
       for (let rest = this.#below(total); rest >= untried[action]; action++) rest -= untried[action];
       total -= untried[action];
       untried[action] = 0;
       const stepped = stepper.random(path, action);
       if (stepped !== null) return stepped;
     }
+    // a state whose successors were all rejected, by a constraint or as stuttering, is not a deadlock
     return stepper.generated === generated ? stepper.deadlock(path) : null;
   }
 }

@@ -1,17 +1,19 @@
+// Syntactic tests of whether evaluation depends on anything besides the state, such as TLC's registers or statistics.
+// Guided search and trace minimization restart walks in the middle, so they need it not to.
 import { builtin, compositionProperty } from "../../core/ir/builtins.ts";
 import type { Argument, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
 
-/** The precondition of guided search and minimization: a walk can be resumed from a state and its depth alone. It fails
- *  for every operator with an effect that is not allowed here: registers, statistics, random values, file output. */
+/** Whether a walk can be resumed from a state and its depth alone. That is the precondition of guided search and of
+ *  minimization. It fails if the spec uses registers, statistics, random values or file output. */
 export function isResumable(problem: Problem): boolean {
   return !searchedExpressions({ ...problem, view: null }).some((e) => hasEffect(problem.program, e));
 }
 
-/** The precondition of minimizing a lasso. A loop revisits its states at other depths, and its formulas are evaluated apart
- *  from the search, so nothing may read the level or the configuration either. */
+/** Whether lassos can be minimized. A loop revisits its states at other depths, and its formulas are evaluated outside
+ *  the search, so nothing may read the level or the configuration either. */
 export function hasResumableLassos(problem: Problem): boolean {
   const { program, fairness, liveness } = problem;
   const all = [...searchedExpressions(problem), ...fairness, ...liveness.map(({ expr }) => expr)];
@@ -26,6 +28,7 @@ export const readsLevel = reaches((e) => calls(e, "TLCGet", ["level"]));
 /** `TLCSet("exit", ...)` is TRUE whatever its argument, which usually reads the clock. */
 const isExit = (e: Argument): boolean => calls(e, "TLCSet", ["exit"]);
 
+/** Whether this is a built-in operator with an effect, other than the harmless ones. */
 const isEffect = (e: Argument): boolean =>
   e.kind === "builtin" &&
   builtin(e.operator).effect !== undefined &&
@@ -43,6 +46,7 @@ const hasOtherEffect = reaches((e) => isEffect(e) && !isStatistic(e));
 const hasEffect = (program: Program, e: Argument): boolean =>
   hasEffectOutsideExit(program, e) || hasOtherEffect(program, e);
 
+/** Whether `e` applies the built-in operator to one of these literal keys. */
 function calls(e: Argument, operator: string, keys: readonly unknown[]): boolean {
   if (e.kind !== "builtin" || e.operator !== operator) return false;
   const [key] = e.arguments;

@@ -6,13 +6,15 @@ import { spend, ticks } from "../../runtime/index.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { equalStates, type Goal, type Path, prefixesOf } from "./path.ts";
 
-/** Turns a temporal property into a goal on finite paths, so that lassos are minimized like other traces: the last step, or
- *  a stuttering step after it, closes a fair loop that violates the property. Precondition: `hasResumableLassos`. */
+/** Turns a temporal property, given by its conjuncts, into a goal on finite paths, so that lassos can be minimized like
+ *  other traces. A path reaches the goal if its last step, or a stuttering step after it, closes a fair loop that
+ *  violates the property. Precondition: `hasResumableLassos`. */
 export function lassoGoal({ problem, evaluator }: SearchTools, conjuncts: readonly NamedExpr[]): Goal {
-  const expr: Expr = { kind: "and", items: conjuncts.map((one) => one.expr), span: conjuncts[0].span };
+  const expr: Expr = { kind: "and", items: conjuncts.map((conjunct) => conjunct.expr), span: conjuncts[0].span };
   const claim: Wrong = { kind: "violated", check: { ...conjuncts[0], expr, about: "state", role: "required" } };
   const evaluate = lassoEvaluator(problem.program, evaluator, () => undefined);
   const satisfies: typeof evaluate = (lasso, formula) => {
+    // the counted work is quadratic in the length of the lasso
     spend(lasso.states.length * (ticks.lassoState + lasso.states.length * ticks.element));
     return evaluate(lasso, formula);
   };
@@ -30,8 +32,10 @@ export function lassoGoal({ problem, evaluator }: SearchTools, conjuncts: readon
   return (path) => {
     const states = prefixesOf(path.prefix).map(({ state }) => state);
     spend(states.length * ticks.cell);
+    // the last step may return to an earlier state
     const loop = states.findIndex((state, i) => equalStates(state, path.state) && isViolation({ states, loop: i }));
     if (loop >= 0) return { kind: "violation", path, claim, loop };
+    // otherwise, the behaviour may stutter forever in the last state
     if (!isViolation({ states: [...states, path.state], loop: path.depth })) return null;
     const stuttering: Path = { ...path, prefix: path, depth: path.depth + 1 };
     return { kind: "violation", path: stuttering, claim, loop: path.depth };

@@ -1,12 +1,13 @@
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { causeOf } from "./cause-of.ts";
 
-/** The errors of independent searches. Invariant: at most `maxErrors`, all of different causes, each from the search
- *  that reported its cause first. */
+/** Merges the errors that independent searches report. Invariant: there are at most `maxErrors`, all of different
+ *  causes, and each comes from the search that reported its cause first. */
 export class MergedErrors {
   /** The searches that are still minimizing one of these errors. */
   readonly minimizing = new Set<number>();
-  /** By search and index, since minimization can change a cause. */
+  /** The key is the search's number and the error's index in it. The cause cannot be the key, since minimization can
+   *  change it. */
   readonly #errors = new Map<string, Verdict>();
   readonly #maxErrors: number;
 
@@ -14,7 +15,7 @@ export class MergedErrors {
     this.#maxErrors = maxErrors;
   }
 
-  /** In the order of their discovery. */
+  /** The errors, in the order of their discovery. */
   get verdicts(): readonly Verdict[] {
     return [...this.#errors.values()];
   }
@@ -23,12 +24,14 @@ export class MergedErrors {
     return this.#errors.size >= this.#maxErrors;
   }
 
-  /** Records all errors that a search has found so far. `isMinimizing`: the last one may still get shorter. */
+  /** Records all errors that a search has found so far. `isMinimizing` says that the last one may still get shorter. */
   update(search: number, found: readonly Verdict[], isMinimizing: boolean): void {
     for (const [index, verdict] of found.entries()) {
       const key = `${search} ${index}`;
-      const isTaken = [...this.#errors].some(([other, error]) => other !== key && causeOf(error) === causeOf(verdict));
-      if (!isTaken && (this.#errors.has(key) || !this.isFull)) this.#errors.set(key, verdict);
+      const isDuplicate = [...this.#errors].some(
+        ([other, error]) => other !== key && causeOf(error) === causeOf(verdict),
+      );
+      if (!isDuplicate && (this.#errors.has(key) || !this.isFull)) this.#errors.set(key, verdict);
     }
     if (isMinimizing && this.#errors.has(`${search} ${found.length - 1}`)) this.minimizing.add(search);
     else this.minimizing.delete(search);

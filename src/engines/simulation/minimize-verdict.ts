@@ -1,3 +1,5 @@
+// Shortens the counterexample of any engine. The trace is first retraced to recover its actions and choices;
+// `Minimizer` then works on that path.
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
@@ -15,8 +17,9 @@ import { Minimizer } from "./minimize.ts";
 import { type Path, prefixesOf, type Violation } from "./path.ts";
 import { Stepper } from "./stepper.ts";
 
-/** Returns a shorter, replayed counterexample for the same error of any engine; otherwise the verdict itself. Traces of
- *  specs that are not `isResumable` stay as they are. `known`: the causes of earlier errors. */
+/** Returns a shorter, replayed counterexample for the same error if it finds one, and otherwise the verdict itself. The
+ *  traces of specs that are not `isResumable` stay as they are. `known` has the causes of earlier errors, which the
+ *  shorter trace must not have. */
 export async function minimizeVerdict(
   problem: Problem,
   verdict: Verdict,
@@ -28,21 +31,25 @@ export async function minimizeVerdict(
   if (!isCounterexample(verdict) || verdict.trace.states.length < 2) return verdict;
   const isLasso = verdict.trace.loop !== undefined;
   const searched = isLasso ? aspectOf(problem, "behaviours") : problem;
-  if (!(isLasso ? hasResumableLassos : isResumable)(searched)) return verdict;
+  const canMinimize = isLasso ? hasResumableLassos(searched) : isResumable(searched);
+  if (!canMinimize) return verdict;
   const tools = searchTools(searched, { mode, seed, shared: new SharedSearch(1) });
   tools.facts.simulation = simulation;
   const conjuncts = problem.liveness.filter(({ name }) => name === propertyOf(verdict));
   const stepper = new Stepper(tools, seed, isLasso ? lassoGoal(tools, conjuncts) : undefined);
   const found = metered(tuning.minimize.reduce * ticksPerSecond, () => retrace(stepper, verdict)).result;
   if (found?.path == null) return verdict;
+
   const minimizer = new Minimizer(stepper, budget, found, known);
   await minimizer.reduce();
   const walker = new GuidedWalker(stepper, prefixesOf(found.path)[0], () => budget.look(0));
   if (effort === "full") await minimizer.searchAgain(walker);
+
   if (prefixesOf(minimizer.best.path).length >= statesOf(verdict.trace).length) return verdict;
   const shorter = stepper.replayer.verdictOf(minimizer.best);
   if (known.has(causeOf(shorter))) return verdict;
-  return shorter.kind === verdict.kind && propertyOf(shorter) === propertyOf(verdict) ? shorter : verdict;
+  const isSameError = shorter.kind === verdict.kind && propertyOf(shorter) === propertyOf(verdict);
+  return isSameError ? shorter : verdict;
 }
 
 /** Applies `minimizeVerdict` to the first verdict of a report. */
@@ -72,6 +79,7 @@ function retrace(stepper: Stepper, { kind, trace }: Counterexample): Violation |
     if (stepped?.kind !== "path") return stepped;
     path = stepped;
   }
+  // no step has violated a check, so the error is in expanding the last state
   const end = kind === "deadlock" && path !== null ? stepper.deadlock(path) : stepper.towards(path, null);
   return end?.kind === "violation" ? end : null;
 }

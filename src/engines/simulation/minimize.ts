@@ -37,14 +37,20 @@ export class Minimizer {
     return this.#run(this.#search(walker), tuning.minimize.search);
   }
 
+  /** Runs the pieces for at most these work seconds. It stops earlier if the trace has not become shorter for a
+   *  while. */
   async #run(pieces: Pieces, seconds: number): Promise<void> {
     const workSeconds = workwatch();
     const maxStall = this.best.loop === undefined ? tuning.minimize.maxStall : tuning.minimize.maxLassoStall;
-    let [depth, improvedAt] = [depthOf(this.best), 0];
+    let depth = depthOf(this.best);
+    let improvedAt = 0;
     try {
       while (workSeconds() < Math.min(seconds, improvedAt + maxStall)) {
         if (this.#stepper.tools.muted(() => pieces.next()).done === true) return;
-        if (depthOf(this.best) < depth) [depth, improvedAt] = [depthOf(this.best), workSeconds()];
+        if (depthOf(this.best) < depth) {
+          depth = depthOf(this.best);
+          improvedAt = workSeconds();
+        }
         if (this.#budget.due) await this.#budget.pause(0);
       }
     } catch (error) {
@@ -52,12 +58,13 @@ export class Minimizer {
     }
   }
 
+  /** Alternates between a guided walk that is shorter than the best trace and a mutation of that trace. */
   *#search(walker: GuidedWalker): Pieces {
     // a deadlock or an error of Next shows only when the last state is expanded
-    const expansion = Number(this.best.claim.kind === "deadlock" || this.best.failing !== undefined);
+    const extraStep = Number(this.best.claim.kind === "deadlock" || this.best.failing !== undefined);
     for (let failures = 0; failures < tuning.minimize.attemptsPerStep * depthOf(this.best); failures++) {
       const depth = depthOf(this.best);
-      const found = walker.walk(depth - 1 + expansion);
+      const found = walker.walk(depth - 1 + extraStep);
       if (this.#accept(found) && depthOf(found) < depth) yield* this.#reduce(found);
       this.#accept(this.#mutate(this.best));
       if (depthOf(this.best) < depth) failures = 0;
@@ -81,7 +88,8 @@ export class Minimizer {
     }
   }
 
-  /** Drops, moves or redraws a few random steps. Traces of equal length are accepted too, which leaves local minima. */
+  /** Drops, moves or redraws a few random steps, and executes the result. A trace of equal length is accepted too, so
+   *  that the search can escape from local minima. */
   #mutate({ path }: Violation): Violation | null {
     const { sampler, actions } = this.#stepper;
     const prefixes = prefixesOf(path);
@@ -90,6 +98,7 @@ export class Minimizer {
     const steps: Step[] = prefixes.slice(at + 1);
     for (let index = 0; steps.length > 0; index = sampler.below(steps.length)) {
       const [step] = steps.splice(index, 1);
+      // 0: move the step; 1: redraw its choices; 2: redraw its action too; 3: drop it
       const edit = sampler.below(4);
       const action = edit === 1 ? step.action : sampler.below(actions.length);
       if (edit === 0) steps.splice(sampler.below(steps.length + 1), 0, step);
@@ -111,6 +120,7 @@ export class Minimizer {
     return claim.kind === "deadlock" ? this.#stepper.deadlock(path) : null;
   }
 
+  /** Makes `found` the best trace if it has the same error and is not longer. Returns whether it did. */
   #accept(found: Violation | null): found is Violation {
     if (found === null || depthOf(found) > depthOf(this.best) || !isSameError(found, this.best)) return false;
     // only a replay shows where a check fails, and whether Next fails on the way
@@ -121,13 +131,13 @@ export class Minimizer {
 }
 
 function isSameError(a: Violation, b: Violation): boolean {
-  const [left, right] = [a, b].map(({ claim, failing }) => [
-    claim.kind,
-    claim.kind === "deadlock" ? null : claim.check,
-    failing?.diagnostic.code,
-    failing?.diagnostic.span.start,
-  ]);
-  return left.every((part, i) => part === right[i]);
+  const checkOf = ({ claim }: Violation): unknown => (claim.kind === "deadlock" ? null : claim.check);
+  return (
+    a.claim.kind === b.claim.kind &&
+    checkOf(a) === checkOf(b) &&
+    a.failing?.diagnostic.code === b.failing?.diagnostic.code &&
+    a.failing?.diagnostic.span.start === b.failing?.diagnostic.span.start
+  );
 }
 
 /** Returns the steps without those between two visits of a state. The last step stays: it may be the violation. A hash

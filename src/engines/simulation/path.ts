@@ -1,10 +1,13 @@
+// The behaviours of guided search. Paths are immutable linked lists, so all walks that start from one state share its
+// prefix.
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import { equalValues } from "../../core/value/compare.ts";
 import type { Choices } from "../../eval/explicit/index.ts";
 import type { State } from "../../search/expander.ts";
 
-/** How a state was generated. `action` indexes the split actions, and is unused for an initial state. */
+/** How a state was generated. `action` is an index into `Stepper.actions`, and is unused for an initial state.
+ *  `choices` records the nondeterministic choices inside the action, so that the step can be repeated. */
 export interface Step {
   readonly action: number;
   readonly choices: Choices;

@@ -10,8 +10,9 @@ import { tuning } from "../../runtime/index.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { equalStates, type Path, prefixesOf, type Step, type Violation } from "./path.ts";
 
-/** Confirms results on the original Init and Next, so that splitting, skipped checks and minimization are not trusted.
- *  It repeats the recorded choices, because a wide `\E` cannot be enumerated. */
+/** Confirms the results of guided search on the original Init and Next, so that its shortcuts (split actions, skipped
+ *  checks, minimization) need not be trusted. It repeats the recorded choices, because a wide `\E` cannot be
+ *  enumerated. */
 export class Replayer {
   readonly #tools: SearchTools;
   readonly #sampler = new StepSampler(1);
@@ -34,7 +35,8 @@ export class Replayer {
     return !(found instanceof EvaluationError) && found.length === 0 && this.#sampler.sampledSets === sampledSets;
   }
 
-  /** Returns the error of Next (without a path, of Init) under the choices of the step, if it has one. */
+  /** Returns the error that Next has under the choices of the step, if any. If `path` is null, it evaluates Init
+   *  instead. */
   errorOf(path: Path | null, { choices }: Step): EvaluationError | null {
     this.#sampler.repeat(choices, tuning.guided.maxChoices);
     const found = this.#successors(path, this.#evaluator);
@@ -61,6 +63,7 @@ export class Replayer {
       const back = endsStuttering ? null : states.pop()?.action;
       return confirmLasso(problem, claim.check, { ...trace, loop, back }, facts.seed);
     }
+    // the steps are confirmed by now, so only the checks and constraints are evaluated again
     const anyStep: Expr = { kind: "literal", value: true, span: this.#next.span };
     const checksOnly = { ...problem, init: anyStep, next: anyStep };
     const atLevel = (level: number): void => void (facts.level = level);
@@ -70,11 +73,13 @@ export class Replayer {
     return failing === undefined ? { kind: "deadlock", trace } : errorVerdict(null, failing.diagnostic, trace);
   }
 
+  /** Returns the path's last state with its action label, if it is among the successors of the prefix. */
   #lastState({ prefix, state }: Path, evaluator: Evaluator): TraceState | EvaluationError | undefined {
     const found = this.#successors(prefix, evaluator);
     return found instanceof EvaluationError ? found : found.find(({ values }) => equalStates(values, state));
   }
 
+  /** Returns the successors of the path's last state, or the initial states if `path` is null. */
   #successors(path: Path | null, evaluator: Evaluator): readonly TraceState[] | EvaluationError {
     this.#tools.facts.level = path === null ? 0 : path.depth + 1;
     try {

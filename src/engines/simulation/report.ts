@@ -1,3 +1,4 @@
+// Builds the results of `simulate`. Walks cannot prove anything, so a run without an error (a "miss") is `unknown`.
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Coverage, coverageWarnings } from "../../eval/verdict/coverage.ts";
@@ -31,8 +32,8 @@ export function reportOf(verdict: Verdict, coverage: Coverage, warnings: readonl
   };
 }
 
-/** Returns the report of walks with these verdicts. `violations`: how many of them are minimized counterexamples;
- *  undefined if the search was for a single error. */
+/** Returns the report of walks with these verdicts. `violations` is the number of minimized counterexamples among them,
+ *  or undefined if the search was for a single error. */
 export function errorsReport(
   verdicts: readonly Verdict[],
   coverage: Coverage,
@@ -45,7 +46,8 @@ export function errorsReport(
     : { ...report, others: verdicts.slice(1), stats: { ...report.stats, violations } };
 }
 
-/** Returns the report of walks that found no error. `limit`: null if they used their whole budget. */
+/** Returns the report of walks that found no error. `limit` is the limit that stopped them, or null if they used their
+ *  whole budget. */
 export function missReport(
   problem: Problem,
   limit: Limit | null,

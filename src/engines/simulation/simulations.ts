@@ -1,3 +1,4 @@
+// The two strategies of `simulate`, uniform and guided, behind one interface.
 import { randomFrom } from "../../eval/explicit/runtime/random.ts";
 import type { Coverage } from "../../eval/verdict/coverage.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
@@ -16,6 +17,7 @@ import { type Stepped, Stepper } from "./stepper.ts";
 export interface Simulation {
   /** Takes one walk. Returns null if it met no new error, else the verdict with a minimized trace. */
   readonly walk: (length: number) => Promise<Verdict> | "no initial state" | null;
+  /** Whether further walks are still likely to cover something new. */
   readonly isGrowing: () => boolean;
   /** Describes the walks so far, without the work of minimization. */
   readonly coverage: () => Omit<Coverage, "walks">;
@@ -64,9 +66,9 @@ export function uniformSimulation({ tools, budget, minimize, known, onFound }: S
 export function guidedSimulation({ tools, budget, minimize, known, onFound }: SimulationSettings): Simulation | null {
   const stepper = new Stepper(tools, tools.facts.seed);
   // a breadth-first search in parallel checks all initial states itself
-  const bad = tools.facts.mode === "bfs" ? null : stepper.badInitialState();
+  const badStart = tools.facts.mode === "bfs" ? null : stepper.badInitialState();
   const sample = (): Stepped => stepper.random(null, 0, tuning.guided.maxChoices);
-  let start = bad ?? sample();
+  let start = badStart ?? sample();
   if (start === null) return null;
   // a walk says nothing about other behaviours of its length
   const verdictOf = (found: Violation): Verdict => {
@@ -76,6 +78,7 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
   const walkerFrom = (from: Stepped): GuidedWalker | null =>
     from?.kind === "path" ? new GuidedWalker(stepper, from, () => budget.look(0)) : null;
   let walker = walkerFrom(start); // null until an initial state has no error
+  // the coverage when the last error was found, which keeps the work of minimization out of the counts
   let coverageAtError: Omit<Coverage, "walks"> | undefined;
   const coverage: Simulation["coverage"] = () =>
     coverageAtError ?? {
@@ -84,7 +87,7 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
       untaken: stepper.untaken(),
       ...(walker === null ? {} : { guided: { cells: walker.archive.discovered, isGrowing: walker.isGrowing } }),
     };
-  const conclude = async (found: Violation): Promise<Verdict> => {
+  const minimized = async (found: Violation): Promise<Verdict> => {
     coverageAtError = coverage();
     if (walker === null) return verdictOf(found);
     if (found.path !== null) walker.close(found.path);
@@ -97,6 +100,7 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
     const last = verdictOf(minimizer.best);
     return last.kind === verdict.kind ? last : verdict;
   };
+  // whether the error was already reported; if so, no walk restarts from it again
   const isKnown = (found: Violation): boolean => {
     const verdict = verdictOf(found); // its trace is shorter than the path if Next fails on the way
     if (!isCounterexample(verdict) || !known.has(causeOf(verdict))) return false;
@@ -104,10 +108,18 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
     return true;
   };
   const walk: Simulation["walk"] = (length) => {
-    if (coverageAtError !== undefined) [stepper.generated, coverageAtError] = [coverageAtError.generated, undefined];
-    if (walker === null && known.size > 0) walker = walkerFrom((start = sample()));
+    if (coverageAtError !== undefined) {
+      stepper.generated = coverageAtError.generated;
+      coverageAtError = undefined;
+    }
+    // the last initial state had an error, which has been reported, so another one is sampled
+    if (walker === null && known.size > 0) {
+      start = sample();
+      walker = walkerFrom(start);
+    }
     const found = walker === null ? start : walker.walk(length);
-    return found?.kind !== "violation" || (known.size > 0 && isKnown(found)) ? null : conclude(found);
+    if (found?.kind !== "violation") return null;
+    return known.size > 0 && isKnown(found) ? null : minimized(found);
   };
   return { walk, isGrowing: () => walker?.isGrowing ?? false, coverage };
 }

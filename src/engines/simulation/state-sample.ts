@@ -11,13 +11,15 @@ import { isResumable } from "./is-resumable.ts";
 import { toolsFor } from "./simulate.ts";
 import { Stepper } from "./stepper.ts";
 
-/** Distinct reachable states within the constraints: those of the cross-check's walks, and then those of guided search
- *  where it applies. They are the same in every run. */
+/** A growing sample of distinct reachable states within the constraints, from which lemmas are mined. It starts with
+ *  the states of the cross-check's walks, and grows by guided search if the spec allows that. Seeds are fixed, so the
+ *  sample is the same in every run. */
 export class StateSample {
   readonly states: State[] = [];
   readonly #problem: Problem;
   readonly #seen = new StateMap<true>();
   #walker: GuidedWalker | null = null;
+  /** The number of walks since the last new state; Infinity if no further walk is possible. */
   #idleWalks = 0;
 
   constructor(problem: Problem) {
@@ -34,15 +36,15 @@ export class StateSample {
   /** Takes walks for about so many work seconds, or until the sample has `maxStates`. */
   grow(seconds: number, maxStates: number): void {
     const limit = seconds * ticksPerSecond;
-    for (let left = limit; left > 0 && this.states.length < maxStates && !this.isExhausted; ) {
+    for (let ticksLeft = limit; ticksLeft > 0 && this.states.length < maxStates && !this.isExhausted; ) {
       this.#idleWalks++;
       const { result, ticks } = metered(limit, () => this.#walk());
       if (result !== true) this.#idleWalks = Infinity;
-      left -= ticks;
+      ticksLeft -= ticks;
     }
   }
 
-  /** Returns false if there is no initial state to start from. */
+  /** Takes one walk. Returns false if there is no initial state to start from. */
   #walk(): boolean {
     if (this.#walker === null) {
       const tools = toolsFor(this.#problem, { seed: 1, now: () => 0 }, silentReporter, [], { walks: 0 });
@@ -55,6 +57,7 @@ export class StateSample {
     return true;
   }
 
+  /** Adds the state if it is new. It serves as the stepper's `Goal`, where null means "no error". */
   #add(state: State): null {
     if (this.#seen.get(state) !== undefined) return null;
     this.#seen.set(state, true);

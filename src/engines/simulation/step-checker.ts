@@ -12,24 +12,30 @@ import type { Path } from "./path.ts";
 /** Evaluates the constraints and properties on the last step of a path, in the order of `Expander`. Precondition: the
  *  prefix has passed, so a state predicate is skipped if none of its variables has changed. */
 export class StepChecker {
-  /** For each property that the last `check` evaluated: a hash of how often each test in it was true and false, in powers
-   *  of two, like AFL's hit counts. A new signature often means that one more premise of the property holds. */
+  /** The signature of each property that the last `check` evaluated. A signature is a hash of how often each test in
+   *  the property was true and false, rounded to powers of two like AFL's hit counts. A new signature often means that
+   *  one more premise of the property holds. */
   signatures: (readonly [property: number, hash: number])[] = [];
   readonly #tools: SearchTools;
   readonly #evaluator: Evaluator;
+  /** The constraints, then the properties. `reads` lists a check's variables, or is null if it can never be skipped. */
   readonly #checks: readonly { readonly check: Check; readonly reads: readonly number[] | null }[];
+  /** The hit counts of the current check: at `2 * test` for false, and at `2 * test + 1` for true. */
   readonly #hits: number[] = [];
+  /** The indices of the hit counts that are not zero. */
   readonly #touched: number[] = [];
 
   constructor(tools: SearchTools) {
     const { problem } = tools;
     this.#tools = tools;
-    this.#evaluator = tools.evaluatorFor(problem.program, { onTest: this.#count });
+    this.#evaluator = tools.evaluatorFor(problem.program, { onTest: this.#countHit });
     this.#checks = (["restriction", "required"] as const)
-      .flatMap((role) => (["state", "initial state", "step"] as const).flatMap((on) => checksOf(problem, role, on)))
+      .flatMap((role) =>
+        (["state", "initial state", "step"] as const).flatMap((about) => checksOf(problem, role, about)),
+      )
       .map((check) => {
-        const isOfState = check.about === "state" && !readsLevel(problem.program, check.expr);
-        return { check, reads: isOfState ? [...mentionedVariables(problem.program, check.expr)] : null };
+        const dependsOnlyOnState = check.about === "state" && !readsLevel(problem.program, check.expr);
+        return { check, reads: dependsOnlyOnState ? [...mentionedVariables(problem.program, check.expr)] : null };
       });
   }
 
@@ -55,19 +61,20 @@ export class StepChecker {
     return isWithin;
   }
 
-  readonly #count = (test: number, truth: boolean): boolean => {
+  readonly #countHit = (test: number, truth: boolean): boolean => {
     const outcome = 2 * test + (truth ? 1 : 0);
     while (this.#hits.length <= outcome) this.#hits.push(0);
     if (this.#hits[outcome]++ === 0) this.#touched.push(outcome);
     return truth;
   };
 
+  /** Returns the signature of the hit counts, and resets them. `clz32` rounds a count to a power of two. */
   #takeSignature(): number {
-    let sum = 0;
+    let signature = 0;
     for (let outcome = this.#touched.pop(); outcome !== undefined; outcome = this.#touched.pop()) {
-      sum ^= mix(outcome, Math.clz32(this.#hits[outcome]));
+      signature ^= mix(outcome, Math.clz32(this.#hits[outcome]));
       this.#hits[outcome] = 0;
     }
-    return sum;
+    return signature;
   }
 }

@@ -1,3 +1,4 @@
+// The successor function of guided search and of trace minimization.
 import { invariant } from "../../base/invariant.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { EvaluationError, type Evaluator, StepSampler } from "../../eval/explicit/index.ts";
@@ -28,7 +29,9 @@ export class Stepper {
   generated = 0;
   readonly #init: Expr;
   readonly #evaluator: Evaluator;
+  /** Whether stuttering steps can be ignored. They matter only to a spec that reads `TLCGet("level")`. */
   readonly #skipsStuttering: boolean;
+  /** 1 for each action label that has produced a successor. */
   readonly #taken: number[] = [];
   readonly #goal: Goal | undefined;
 
@@ -37,7 +40,7 @@ export class Stepper {
     invariant(init !== null && next !== null, "a walk has Init and Next");
     const split = splitActions(program, next);
     this.tools = tools;
-    this.sampler = new StepSampler(Math.imul(seed, 0x9e3779b1));
+    this.sampler = new StepSampler(Math.imul(seed, 0x9e3779b1)); // spreads consecutive seeds
     this.checker = new StepChecker(tools);
     this.replayer = new Replayer(tools, init, next);
     this.actions = split.actions;
@@ -54,8 +57,9 @@ export class Stepper {
     return untakenBy(this.tools.problem, counts, 0);
   }
 
-  /** Takes the action with random choices. Their default limit is heavy-tailed: every order of magnitude gets the same
-   *  share of the work, so a wide disabled action is cheap and a rarely satisfied guard is still reached. */
+  /** Takes the action with random choices, of which at most `limit` are tried. The default limit is heavy-tailed: every
+   *  order of magnitude gets the same share of the work. So a wide disabled action is cheap, and a rarely satisfied
+   *  guard is still reached. */
   random(path: Path | null, action: number, limit?: number): Stepped {
     const { minChoices, maxChoices } = tuning.guided;
     this.sampler.begin(limit ?? Math.floor(maxChoices / (1 + this.sampler.below(maxChoices / minChoices))));
@@ -98,6 +102,8 @@ export class Stepper {
     return isDeadlock ? { kind: "violation", path, claim: { kind: "deadlock" } } : null;
   }
 
+  /** Evaluates the action, or Init if `prefix` is null, with the sampler as the caller has prepared it. Returns the
+   *  first new state that `isWanted` accepts and that satisfies the constraints, or the first error. */
   #extend(prefix: Path | null, action: number, isWanted?: (state: State) => boolean): Stepped {
     const { sampler, tools } = this;
     const depth = prefix === null ? 0 : prefix.depth + 1;
@@ -113,7 +119,8 @@ export class Stepper {
       const path: Path = { kind: "path", state: values.slice(), prefix, depth, action, choices: sampler.recorded() };
       const checked = this.checker.check(path);
       tools.facts.level = depth;
-      if (checked === false || (checked === true && isWanted === undefined && this.#stutters(path))) return;
+      if (checked === false) return; // outside the constraints
+      if (checked === true && isWanted === undefined && this.#stutters(path)) return;
       result = checked === true ? (this.#goal?.(path) ?? path) : { kind: "violation", path, claim: checked };
       accepted ||= 1;
       sampler.stop();
@@ -134,6 +141,7 @@ export class Stepper {
     return this.#skipsStuttering && prefix !== null && equalStates(state, prefix.state);
   }
 
+  /** Returns the evaluation error of a step, if the original Init or Next has it too. */
   #failure(path: Path | null, step: Step): Violation | null {
     const diagnostic = this.replayer.errorOf(path, step)?.diagnostic;
     if (diagnostic === undefined) return null;

@@ -1,3 +1,5 @@
+// Checks temporal properties during simulation. A finite walk is turned into lassos (infinite behaviours that end in a
+// loop), on which the formulas are evaluated.
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { StateMap } from "../../core/value/state-map.ts";
@@ -8,8 +10,9 @@ import { confirmLasso } from "../../eval/lasso/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { State } from "../../search/expander.ts";
 
-/** Returns a test of the temporal properties on three lassos of a walk: its longest cycle, and stuttering in its last
- *  state and in a random one. The test returns null if none is both fair and a violation. */
+/** Returns a test of the temporal properties on three lassos of a walk: stuttering in a random state, its longest
+ *  cycle, and stuttering in its last state. The test returns null if none is both fair and a violation. It calls
+ *  `labelled`, for the walk as a trace with action labels, only to report one. */
 export function lassoTest(
   problem: Problem,
   seed: number,
@@ -21,22 +24,12 @@ export function lassoTest(
   return (walk, labelled) => {
     const stuttering = (loop: number): Lasso => ({ states: walk.slice(0, loop + 1), loop });
     try {
-      for (const lasso of [
-        stuttering(Math.floor(random() * walk.length)),
-        longestCycle(walk),
-        stuttering(walk.length - 1),
-      ]) {
+      const lassos = [stuttering(Math.floor(random() * walk.length)), longestCycle(walk), stuttering(walk.length - 1)];
+      for (const lasso of lassos) {
         if (!problem.fairness.every((condition) => satisfies(lasso, condition))) continue;
         const property = problem.liveness.find(({ expr }) => !satisfies(lasso, expr));
         if (property === undefined) continue;
-        const [{ variables, states }, end] = [labelled(), lasso.states.length];
-        const back = lasso.loop === end - 1 ? null : states[end].action;
-        return confirmLasso(
-          problem,
-          property,
-          { variables, states: states.slice(0, end), loop: lasso.loop, back },
-          seed,
-        );
+        return confirmLasso(problem, property, traceOf(lasso, labelled()), seed);
       }
       return null;
     } catch (error) {
@@ -47,14 +40,21 @@ export function lassoTest(
   };
 }
 
+/** Cuts the walk's trace to the lasso. `back` is the action that closes the loop, or null for stuttering. */
+function traceOf(lasso: Lasso, { variables, states }: Trace): Trace {
+  const end = lasso.states.length;
+  const back = lasso.loop === end - 1 ? null : states[end].action;
+  return { variables, states: states.slice(0, end), loop: lasso.loop, back };
+}
+
 /** Returns the lasso with the longest cycle in a walk; if no state repeats, stuttering in the first state. */
 function longestCycle(walk: readonly State[]): Lasso {
-  const firsts = new StateMap<number>();
+  const firstVisits = new StateMap<number>();
   let [loop, end] = [0, 1];
   walk.forEach((state, i) => {
-    const first = firsts.get(state);
-    if (first === undefined) firsts.set(state, i);
-    else if (i - first > end - loop) [loop, end] = [first, i];
+    const firstVisit = firstVisits.get(state);
+    if (firstVisit === undefined) firstVisits.set(state, i);
+    else if (i - firstVisit > end - loop) [loop, end] = [firstVisit, i];
   });
   return { states: walk.slice(0, end), loop };
 }

@@ -1,3 +1,6 @@
+// Translates the invariant that Z3's Spacer has found from SMT-LIB back to TLA+. The invariant is the definition of the
+// predicate `reachable`, whose parameters are the cells: the integer and Boolean parts of the state. Negations are
+// pushed inwards on the way, so most functions take a formula together with its sign.
 import type { Expr } from "../../core/ir/ir.ts";
 import { call, chain, conditional, implication, junction, literal } from "../../core/ir/build.ts";
 import type { Cell } from "../../transforms/integers/cells.ts";
@@ -8,6 +11,7 @@ type SExpr = string | readonly SExpr[];
 /** A formula without `let`, whose leaves are cells, numerals and Booleans. */
 type Tree = Cell | { readonly operator: string; readonly operands: readonly Tree[] };
 
+/** Thrown for an operator that has no translation. */
 class Untranslatable extends Error {}
 
 /** Returns the conjuncts of `reachable` in a model of Z3, without those that use unknown operators. */
@@ -16,8 +20,9 @@ export function solutionConjuncts(model: string, cells: readonly Cell[]): readon
     .flat()
     .find((e) => e[0] === "define-fun" && e[1] === "reachable");
   if (definition === undefined) return [];
-  const parameters = new Map([...definition[2]].map((parameter, i) => [parameter[0], cells[i]]));
-  return operandsOf("and", expand(definition[4], parameters), true).flatMap(([conjunct, sign]) => {
+  const [, , declarations, , body] = definition; // (define-fun reachable (declarations) Bool body)
+  const parameters = new Map([...declarations].map(([name], i) => [name, cells[i]]));
+  return operandsOf("and", expand(body, parameters), true).flatMap(([conjunct, sign]) => {
     try {
       return [clauseOf(conjunct, sign)];
     } catch (error) {
@@ -27,6 +32,7 @@ export function solutionConjuncts(model: string, cells: readonly Cell[]): readon
   });
 }
 
+/** Parses a sequence of S-expressions. */
 function parse(text: string): readonly SExpr[] {
   const open: SExpr[][] = [[]];
   for (const [token] of text.matchAll(/[()]|[^\s()]+/g)) {
@@ -39,11 +45,12 @@ function parse(text: string): readonly SExpr[] {
   return open[0] ?? [];
 }
 
+/** Substitutes the bound names, and eliminates `let`. */
 function expand(e: SExpr, bound: ReadonlyMap<SExpr, Tree>): Tree {
   if (typeof e === "string") return bound.get(e) ?? { operator: e, operands: [] };
   const [head, ...rest] = e;
   if (head !== "let") return { operator: String(head), operands: rest.map((x) => expand(x, bound)) };
-  const definitions = [...rest[0]].map((one) => [one[0], expand(one[1], bound)] as const);
+  const definitions = [...rest[0]].map(([name, value]) => [name, expand(value, bound)] as const);
   return expand(rest[1], new Map([...bound, ...definitions]));
 }
 
@@ -57,11 +64,12 @@ function operandsOf(junction: "and" | "or", e: Tree, sign: boolean): readonly Si
   return isSame ? e.operands.flatMap((x) => operandsOf(junction, x, sign)) : [[e, sign]];
 }
 
-/** A clause reads best as an implication, with the Boolean cells among its premises. */
+/** Translates a clause to an implication, which reads best with the Boolean cells among its premises. */
 function clauseOf(e: Tree, sign: boolean): Expr {
-  const rank = ([x, s]: Signed): number => ("expr" in x ? Number(s) : 2);
+  // negated Boolean cells come first, then positive ones, then all other literals
+  const rank = ([formula, isPositive]: Signed): number => ("expr" in formula ? Number(isPositive) : 2);
   const literals = operandsOf("or", e, sign).toSorted((a, b) => rank(a) - rank(b));
-  const premises = literals.slice(0, -1).map(([x, s]) => formulaOf(x, !s));
+  const premises = literals.slice(0, -1).map(([formula, isPositive]) => formulaOf(formula, !isPositive));
   return implication(premises, formulaOf(...literals[literals.length - 1]));
 }
 
@@ -74,13 +82,13 @@ const relations: ReadonlyMap<string, readonly [Relation, Relation]> = new Map([
   ["=", ["=", "#"]],
 ]);
 
-const isNumber = (e: Tree): boolean =>
-  "expr" in e
-    ? e.sort === "Int"
-    : e.operator === "ite"
-      ? isNumber(e.operands[1])
-      : /^(\d+|[-+*]|mod|div)$/.test(e.operator);
+function isNumber(e: Tree): boolean {
+  if ("expr" in e) return e.sort === "Int";
+  if (e.operator === "ite") return isNumber(e.operands[1]);
+  return /^(\d+|[-+*]|mod|div)$/.test(e.operator);
+}
 
+/** Translates a formula, or its negation if `sign` is false. */
 function formulaOf(e: Tree, sign: boolean): Expr {
   if ("expr" in e) {
     const { expr } = e;
@@ -99,16 +107,20 @@ function formulaOf(e: Tree, sign: boolean): Expr {
   const relation = relations.get(operator)?.[sign ? 0 : 1];
   if (relation === undefined || operands.length !== 2) throw new Untranslatable();
   if (!isNumber(a)) return call("<=>", formulaOf(a, true), formulaOf(b, sign));
-  const sum = [...linear(a, 1n), ...linear(b, -1n)];
-  // Spacer negates its cubes, so that `x <= 10` arrives as `x < 11`
-  const shift = relation === "<" ? 1n : relation === ">" ? -1n : 0n;
-  const constant = sum.reduce((total, [term, k]) => (term === null ? total + k : total), 0n);
-  const terms = sum.filter(([term]) => term !== null);
-  return constant * shift < 0n
-    ? comparison([...terms, [null, constant + shift]], relation === "<" ? "\\leq" : "\\geq")
-    : comparison([...terms, [null, constant]], relation);
+  return comparisonWithZero([...linear(a, 1n), ...linear(b, -1n)], relation);
 }
 
+/** Translates a comparison of a sum with 0. Spacer negates its cubes, so `x <= 10` arrives as `x < 11`. A strict
+ *  comparison is therefore made non-strict if that moves its constant towards 0. */
+function comparisonWithZero(sum: Linear, relation: Relation): Expr {
+  const constant = sum.reduce((total, [term, coefficient]) => (term === null ? total + coefficient : total), 0n);
+  const terms = sum.filter(([term]) => term !== null);
+  if (relation === "<" && constant < 0n) return comparison([...terms, [null, constant + 1n]], "\\leq");
+  if (relation === ">" && constant > 0n) return comparison([...terms, [null, constant - 1n]], "\\geq");
+  return comparison([...terms, [null, constant]], relation);
+}
+
+/** Translates `factor` times an integer term to a sum. A nonlinear part becomes one of its terms. */
 function linear(e: Tree, factor: bigint): Linear {
   if ("expr" in e) return [[e.expr, factor]];
   const { operator, operands } = e;
@@ -120,10 +132,9 @@ function linear(e: Tree, factor: bigint): Linear {
   if (operator === "mod" || operator === "div")
     return [[call(operator === "mod" ? "%" : "\\div", termOf(a), termOf(b)), factor]];
   if (operator !== "*") throw new Untranslatable();
-  const [[term, k], more] = linear(a, 1n);
-  return term === null && more === undefined && c === undefined
-    ? linear(b, factor * k)
-    : [[chain("*", operands.map(termOf)), factor]];
+  const [[term, coefficient], secondSummand] = linear(a, 1n);
+  const isConstantMultiple = term === null && secondSummand === undefined && c === undefined;
+  return isConstantMultiple ? linear(b, factor * coefficient) : [[chain("*", operands.map(termOf)), factor]];
 }
 
 const termOf = (e: Tree): Expr => sumOf(linear(e, 1n));

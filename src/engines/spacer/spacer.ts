@@ -4,12 +4,13 @@ import { quantifiedSolver } from "../../solver/index.ts";
 import type { Cell } from "../../transforms/integers/cells.ts";
 import { solutionConjuncts } from "./solution-conjuncts.ts";
 
-/** Without inlining and slicing, the solution is a quantifier-free formula over all arguments. Global guidance
- *  (Krishnan et al., CAV'20) keeps Spacer from enumerating the values of a counter. */
+/** Z3's options. Without inlining and slicing, the solution is a quantifier-free formula over all arguments. Global
+ *  guidance (Krishnan et al., CAV'20) keeps Spacer from enumerating the values of a counter. */
 const settings = ["xform.inline_linear false", "xform.inline_eager false", "xform.slice false", "spacer.global true"];
 
-/** Solves Horn clauses over these cells with Z3's Spacer (Komuravelli, Gurfinkel, Chaki, CAV'14). Returns the conjuncts
- *  of the invariant, which are not validated; null if there is none, or Spacer finds none. */
+/** Solves Horn clauses with Z3's Spacer (Komuravelli, Gurfinkel, Chaki, CAV'14). `cells` are the parts of the state
+ *  that the clauses' predicate takes as arguments. Returns the conjuncts of the invariant, which are not validated;
+ *  null if there is none, or Spacer finds none. */
 export async function spacer(
   clauses: readonly string[],
   cells: readonly Cell[],
