@@ -1,3 +1,4 @@
+// The default solver for formulas with integers: a portfolio of bit-blasting and Z3.
 import { tuning } from "../runtime/index.ts";
 import { blastingSolver } from "./blasting-solver.ts";
 import { takeTurns } from "./portfolio.ts";
@@ -8,32 +9,38 @@ import { FALSE, type Term, type TermTable } from "./term/term-table.ts";
 import { z3Solver } from "./threads.node.ts";
 
 export interface ArithmeticOptions extends Pick<SatOptions, "isProving"> {
+  /** The limit of Z3's memory. */
   readonly megabytes?: number;
 }
 
-/** Decides terms with integers by several solvers that take turns, starting with the last winner. Up to
- *  `maxBlastedBits` these are bit-blasting and Z3, so easy problems never load Z3. For wider variables they are Z3 and
- *  two propositional approximations, with exact bit-blasting as the last resort. */
+/** Decides terms with integers by several solvers that take turns, starting with the last winner.
+ *  - If no variable needs more than `maxBlastedBits`, they are exact bit-blasting and Z3, so easy problems never load
+ *    Z3.
+ *  - Otherwise they are Z3 and two propositional approximations (see `Precision`), with exact bit-blasting as the last
+ *    resort. */
 export class ArithmeticSolver implements Solver {
   readonly #table: TermTable;
-  readonly #bits: Solver;
+  readonly #exactBits: Solver;
   readonly #z3: Solver;
   readonly #approximations: readonly Solver[];
+  /** The solver that answered last, and so gets the first turn. */
   #leader: Solver;
+  /** Whether any answer has come from Z3, which the report must then name. */
   #trustsZ3 = false;
 
   constructor(table: TermTable, options: ArithmeticOptions) {
     this.#table = table;
-    this.#bits = blastingSolver(table, "exact", options.isProving);
+    this.#exactBits = blastingSolver(table, "exact", options.isProving);
     this.#z3 = lazyZ3(table, options);
     this.#approximations = [blastingSolver(table, "skeleton", options.isProving), blastingSolver(table, "small")];
-    this.#leader = this.#isWide ? this.#z3 : this.#bits;
+    this.#leader = this.#isWide ? this.#z3 : this.#exactBits;
   }
 
   get name(): string {
-    return (this.#trustsZ3 || this.#isWide ? this.#z3 : this.#bits).name;
+    return (this.#trustsZ3 || this.#isWide ? this.#z3 : this.#exactBits).name;
   }
 
+  /** Whether the next check starts in another thread. */
   get isApart(): boolean {
     return this.#leader === this.#z3;
   }
@@ -43,23 +50,23 @@ export class ArithmeticSolver implements Solver {
   }
 
   get #all(): readonly Solver[] {
-    return [this.#bits, this.#z3, ...this.#approximations];
+    return [this.#exactBits, this.#z3, ...this.#approximations];
   }
 
-  assert(t: Term): void {
-    for (const solver of this.#all) solver.assert(t);
+  assert(term: Term): void {
+    for (const solver of this.#all) solver.assert(term);
   }
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
-    const solvers = this.#isWide ? [this.#z3, ...this.#approximations] : [this.#bits, this.#z3];
+    const solvers = this.#isWide ? [this.#z3, ...this.#approximations] : [this.#exactBits, this.#z3];
     solvers.sort((a, b) => Number(b === this.#leader) - Number(a === this.#leader));
     const { winner, answer } = await takeTurns(solvers, assumptions, limits, this.#z3);
     this.#leader = winner ?? this.#leader;
     this.#trustsZ3 ||= winner === this.#z3;
     const gaveUp = answer.kind === "unknown" && answer.reason === "incomplete" && answer.detail !== budgetSpent.detail;
     if (!gaveUp || !this.#isWide || this.#table.integers.width === Infinity) return answer;
-    return this.#bits.check(assumptions, limits);
+    return this.#exactBits.check(assumptions, limits);
   }
 
   statistics(): Readonly<Record<string, number>> {
@@ -78,7 +85,7 @@ function lazyZ3(table: TermTable, options: ArithmeticOptions): Solver {
   let z3: Solver | undefined;
   return {
     name: "z3-wasm",
-    assert: (t) => void pending.push(t),
+    assert: (term) => void pending.push(term),
     async check(assumptions, limits) {
       try {
         z3 ??= await z3Solver(table, options);
@@ -86,7 +93,7 @@ function lazyZ3(table: TermTable, options: ArithmeticOptions): Solver {
         if (!(error instanceof SolverUnavailable) || table.integers.width === Infinity) throw error;
         return { kind: "unknown", reason: "incomplete", detail: error.message };
       }
-      for (const t of pending.splice(0)) z3.assert(t);
+      for (const term of pending.splice(0)) z3.assert(term);
       return z3.check(assumptions, limits);
     },
     statistics: () => z3?.statistics() ?? {},

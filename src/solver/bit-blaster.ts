@@ -1,3 +1,5 @@
+// Bit-blasting: translates integer terms to bit vectors, so that a SAT solver can decide them. A `Term` is a node of
+// the term table times two, plus one if it is negated.
 import { BitsEncoding, type BitVector } from "../../encodings/bits/index.ts";
 import type { Assignment, Range } from "../../encodings/integer-encoding.ts";
 import { absurd, invariant } from "../base/invariant.ts";
@@ -9,11 +11,10 @@ import { intersection, point } from "./term/interval.ts";
 import { Unsupported } from "../../encodings/unsupported.ts";
 import { tuning } from "../runtime/index.ts";
 
-/**
- * "exact": each vector is as wide as its range, which must be finite. "small": an under-approximation that keeps only
- * the values nearest to 0, so only "sat" carries over. "skeleton": an over-approximation in which comparisons are free
- * variables, so only "unsat" carries over.
- */
+/** How faithfully integers are translated.
+ *  - "exact": each vector is as wide as its range, which must be finite.
+ *  - "small": an under-approximation that keeps only the values nearest to 0, so only "sat" carries over.
+ *  - "skeleton": an over-approximation in which comparisons are free variables, so only "unsat" carries over. */
 export type Precision = "exact" | "small" | "skeleton";
 
 /** Translates terms with integers into propositional terms of another table. Throws `Unsupported` for an unbounded
@@ -25,6 +26,7 @@ export class BitBlaster {
   readonly #source: TermTable;
   readonly #precision: Precision;
   readonly #bits = new BitsEncoding(this.target);
+  /** The translation of each source node. Node 0 is TRUE. */
   readonly #nodes = new Map<number, Term>([[0, TRUE]]);
   readonly #vectors = new Map<IntegerTerm, BitVector>();
 
@@ -33,9 +35,10 @@ export class BitBlaster {
     this.#source = source;
   }
 
+  /** Returns the translations of the terms. Nodes that earlier calls have translated are reused. */
   blast(roots: readonly Term[]): readonly Term[] {
     for (const node of cone(this.#source, roots, (n) => this.#nodes.has(n))) this.#nodes.set(node, this.#gate(node));
-    return roots.map((t) => this.#literal(t));
+    return roots.map((term) => this.#literal(term));
   }
 
   /** Converts a model of the target table to one of the source. Untranslated variables are false or 0. */
@@ -50,12 +53,13 @@ export class BitBlaster {
     });
   }
 
-  #literal(t: Term): Term {
-    const positive = this.#nodes.get(t >> 1);
+  #literal(term: Term): Term {
+    const positive = this.#nodes.get(term >> 1);
     invariant(positive !== undefined, "arguments are translated before their gate");
-    return (t & 1) === 0 ? positive : not(positive);
+    return (term & 1) === 0 ? positive : not(positive);
   }
 
+  /** Translates one Boolean node, whose arguments are already translated. */
   #gate(node: number): Term {
     const source = this.#source;
     const kind = source.kind(node);
@@ -78,22 +82,23 @@ export class BitBlaster {
     const known = this.#vectors.get(root);
     if (known !== undefined) return known;
     const missing = new Set([root]);
-    for (const i of missing) {
-      const node = this.#source.integers.node(i);
+    for (const term of missing) {
+      const node = this.#source.integers.node(term);
       if ("a" in node) for (const argument of [node.a, node.b]) if (!this.#vectors.has(argument)) missing.add(argument);
     }
-    for (const i of [...missing].sort((a, b) => a - b)) this.#vectors.set(i, this.#operation(i));
+    for (const term of [...missing].sort((a, b) => a - b)) this.#vectors.set(term, this.#operation(term));
     return this.#vector(root);
   }
 
-  #operation(i: IntegerTerm): BitVector {
+  /** Translates one integer node, whose arguments are already translated. */
+  #operation(term: IntegerTerm): BitVector {
     const { integers } = this.#source;
-    const node = integers.node(i);
+    const node = integers.node(term);
     switch (node.kind) {
       case "constant":
         return this.#bits.constant(node.value);
       case "variable": {
-        const range = integers.range(i);
+        const range = integers.range(term);
         const { value, side } = this.#bits.fresh(node.name, this.#precision === "small" ? nearZero(range) : range);
         this.sides.push(side);
         return value;
@@ -116,6 +121,7 @@ export class BitBlaster {
   }
 }
 
+/** Returns the few values of a range that are nearest to 0. */
 function nearZero({ low, high }: Range): Range {
   const radius = BigInt(tuning.integers.smallRadius);
   const centre = low !== null && low > 0n ? low : high !== null && high < 0n ? high : 0n;

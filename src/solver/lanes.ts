@@ -1,3 +1,4 @@
+// A solver pool ("lanes") for batches of independent queries, such as the obligations of an induction.
 import { tuning, workwatch } from "../runtime/index.ts";
 import type { Term } from "./term/term-table.ts";
 import { Slots } from "../base/slots.ts";
@@ -28,8 +29,9 @@ interface PooledSolver {
 export class Lanes {
   readonly #first: Solver;
   readonly #options: LanesOptions;
+  /** The additional solvers, which start on demand and receive the assertions lazily. */
   readonly #others: PooledSolver[] = [];
-  readonly #worked = workwatch();
+  readonly #workSeconds = workwatch();
   #witness: PooledSolver | undefined;
   readonly #asserted: Term[] = [];
 
@@ -44,6 +46,7 @@ export class Lanes {
     return names.find((name) => name !== "talus-sat") ?? this.#first.name;
   }
 
+  /** The total solving time of the pool. */
   get seconds(): number {
     return [this.#first, ...this.#others.map(({ solver }) => solver)].reduce(
       (sum, solver) => sum + (solver.statistics().seconds ?? 0),
@@ -51,21 +54,23 @@ export class Lanes {
     );
   }
 
-  assert(t: Term): void {
-    this.#asserted.push(t);
-    this.#first.assert(t);
+  assert(term: Term): void {
+    this.#asserted.push(term);
+    this.#first.assert(term);
   }
 
   check(assumptions: readonly Term[], limits: CheckLimits): Promise<Answer> {
     return this.#first.check(assumptions, limits);
   }
 
-  /** Calls `answer` with each query and a solver for it. */
+  /** Calls `answer` with each query and a solver for it. The first solver works alone until starting threads is worth
+   *  it. */
   async each<Q>(queries: readonly Q[], answer: QueryRunner<Q>): Promise<void> {
     const { size, secondsAlone } = this.#options;
-    const from = this.#others.length > 0 ? 0 : Math.max(secondsAlone, this.#worked() + tuning.solvers.poolStart);
+    const parallelFrom =
+      this.#others.length > 0 ? 0 : Math.max(secondsAlone, this.#workSeconds() + tuning.solvers.poolStart);
     for (const [i, query] of queries.entries()) {
-      if (size > 1 && i + 1 < queries.length && this.#worked() >= from)
+      if (size > 1 && i + 1 < queries.length && this.#workSeconds() >= parallelFrom)
         return this.#distribute(queries.slice(i), answer);
       await answer(query, this.#first, {});
     }
@@ -73,25 +78,26 @@ export class Lanes {
 
   /** The solvers work in parallel, but this thread serves them in a fixed rotation, one reply at a time. So timing
    *  affects neither their queries, nor the lemmas that they see, nor the work that is charged. */
-  async #distribute<Q>(open: Q[], answer: QueryRunner<Q>): Promise<void> {
-    const turn = new Slots(1);
+  async #distribute<Q>(pending: Q[], answer: QueryRunner<Q>): Promise<void> {
+    const baton = new Slots(1);
     const passTurn = (): Promise<void> => {
-      turn.release();
-      return turn.take();
+      baton.release();
+      return baton.take();
     };
     // a solver that runs in this thread would keep it from serving the others
-    const own = this.#first.isApart === true ? 1 : 0;
-    const workers = Array.from({ length: Math.min(open.length, this.#options.size) }, async (_, i) => {
-      await turn.take();
+    const firstCount = this.#first.isApart === true ? 1 : 0;
+    const workers = Array.from({ length: Math.min(pending.length, this.#options.size) }, async (_, i) => {
+      await baton.take();
       try {
-        const solver = i < own ? this.#first : await this.#other(i - own);
-        for (let query = open.shift(); query !== undefined; query = open.shift())
+        const solver = i < firstCount ? this.#first : await this.#other(i - firstCount);
+        for (let query = pending.shift(); query !== undefined; query = pending.shift())
           await answer(query, solver, { passTurn });
       } finally {
-        open.length = 0; // after an error, the other solvers take no new work
-        turn.release();
+        pending.length = 0; // after an error, the other solvers take no new work
+        baton.release();
       }
     });
+    // all solvers must be idle before the first error is thrown
     await Promise.allSettled(workers);
     await Promise.all(workers);
   }
@@ -111,7 +117,7 @@ export class Lanes {
 
   /** Sends a solver the assertions that it has not received yet, and returns it. */
   #synchronized(pooled: PooledSolver): Solver {
-    for (const t of this.#asserted.slice(pooled.known)) pooled.solver.assert(t);
+    for (const term of this.#asserted.slice(pooled.known)) pooled.solver.assert(term);
     pooled.known = this.#asserted.length;
     return pooled.solver;
   }

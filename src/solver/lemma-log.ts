@@ -9,6 +9,7 @@ export interface Lemma<Literal> {
 
 /** A lemma in the log. */
 interface Entry extends Lemma<Term> {
+  /** The identity of the solver that learned it, which need not read it back. */
   readonly by: object;
   /** How many assertions it relies on. */
   readonly assertions: number;
@@ -19,6 +20,7 @@ interface Entry extends Lemma<Term> {
  *  `Feasibility` does. */
 export class LemmaLog {
   #entries: Entry[] = [];
+  /** The number of entries that were dropped from the front. Positions count them too, so they stay valid. */
   #dropped = 0;
   readonly #maxSize: number;
 
@@ -27,6 +29,7 @@ export class LemmaLog {
     this.#maxSize = maxSize;
   }
 
+  /** Appends a lemma that the solver `by` has learned from its first `assertions` assertions. */
   add({ glue, literals }: Lemma<Term>, by: object, assertions: number): void {
     this.#entries.push({ glue, literals, by, assertions });
     if (this.#entries.length <= this.#maxSize) return;

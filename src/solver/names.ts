@@ -1,3 +1,4 @@
+// The names of the solvers, as options and reports use them.
 /** Solvers that are programs on PATH. */
 const programNames = ["z3-native", "cvc5", "cadical", "kissat", "minisat"] as const;
 

@@ -1,3 +1,4 @@
+// Starts the solvers that run in worker threads under Node.js.
 import type { TermTable } from "./term/term-table.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
 import { recordingUnsat } from "./record-unsat.ts";
@@ -11,7 +12,7 @@ import { defaultMegabytes } from "./z3-api.ts";
 import { z3Module } from "./z3-module.ts";
 
 export interface Z3Options {
-  /** Limit of Z3's memory; default 1800. */
+  /** The limit of Z3's memory, in megabytes; default 1800. */
   readonly megabytes?: number;
   /** Replaces the default script of the thread. */
   readonly worker?: URL;

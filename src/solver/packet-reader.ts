@@ -1,3 +1,6 @@
+// The receiving side of term packets. A packet is a list of instructions, each an opcode and its operands, and each
+// defines the next term. An operand is a reference: the number of an earlier term times two, plus one if it is negated.
+// A `Term` encodes its node and its sign in the same way.
 import { invariant } from "../base/invariant.ts";
 import { not, type Term, TermTable, TRUE } from "./term/term-table.ts";
 import { op } from "./thread-protocol.ts";
@@ -11,18 +14,19 @@ export class PacketReader {
   readonly variables: Term[] = [];
   /** The terms, indexed by their numbers in the packets. */
   readonly #terms: Term[] = [TRUE];
+  /** The inverse of `#terms`: for each node of the table, the reference of its positive term. */
   readonly #references = new Map<number, number>();
 
   /** Returns the term for a reference in a packet. */
   term(reference: number): Term {
-    const t = this.#terms[reference >> 1];
-    return (reference & 1) === 0 ? t : not(t);
+    const term = this.#terms[reference >> 1];
+    return (reference & 1) === 0 ? term : not(term);
   }
 
   /** Returns the reference of a term, or null if no packet has defined it. */
-  reference(t: Term): number | null {
-    const found = this.#references.get(t >> 1);
-    return found === undefined ? null : found ^ (t & 1);
+  reference(term: Term): number | null {
+    const found = this.#references.get(term >> 1);
+    return found === undefined ? null : found ^ (term & 1);
   }
 
   /** Adds the terms of the next packet. */
@@ -38,6 +42,7 @@ export class PacketReader {
     }
   }
 
+  /** Builds the term of one instruction. The first operand of `and` is its number of conjuncts. */
   #build(code: number, references: readonly number[]): Term {
     const { table } = this;
     if (code === op.variable) {
@@ -45,7 +50,7 @@ export class PacketReader {
       this.variables.push(variable);
       return variable;
     }
-    if (code === op.and) return table.all(references.slice(1).map((r) => this.term(r)));
+    if (code === op.and) return table.all(references.slice(1).map((reference) => this.term(reference)));
     const [a, b, c] = references;
     return code === op.xor
       ? table.xor(this.term(a), this.term(b))

@@ -1,3 +1,5 @@
+// An independent checker for the "unsat" answers of the SAT solver. A `Term` serves as a literal: it is a node of the
+// term table times two, plus one if it is negated.
 import { spend, ticks } from "../runtime/index.ts";
 import { growInt32, growInt8 } from "../base/grow.ts";
 import { invariant } from "../base/invariant.ts";
@@ -10,16 +12,19 @@ export class ProofChecker {
   readonly #table: TermTable;
   /** The value of each term: 1 true, -1 false, 0 unassigned. */
   #values = new Int8Array(2048);
-  #isDefined = new Int8Array(1024); // for each node
+  #isDefined = new Int8Array(1024); // 1 for each node whose clauses have been added
   /** For each term, the clauses to visit when it becomes false. */
   readonly #watches: number[][] = [];
   /** The clause arena. A clause is its number of terms (0 once it is deleted) followed by the terms. The first two are
    *  watched. */
   #words = new Int32Array(4096);
+  /** The used length of the arena. Offset 0 stands for no clause. */
   #size = 1;
-  readonly #derived = new Map<number, number[]>(); // by the sum of the terms
+  readonly #derived = new Map<number, number[]>(); // the offsets of derived clauses, hashed by the sum of their terms
+  /** The terms that are true, in the order of their assignment. */
   readonly #trail: Term[] = [];
   #propagated = 0; // length of the part of the trail that has been propagated
+  /** Whether the assertions are contradictory, so that every clause follows. */
   #isRefuted = false;
 
   constructor(table: TermTable) {
@@ -29,57 +34,60 @@ export class ProofChecker {
   }
 
   /** Asserts the term permanently. */
-  assert(t: Term): void {
-    this.define(t);
-    this.#add([t]);
+  assert(term: Term): void {
+    this.define(term);
+    this.#add([term]);
   }
 
-  /** Adds the definitions of all nodes below the term. */
-  define(t: Term): void {
+  /** Adds the Tseitin clauses that define all gates below the term. */
+  define(term: Term): void {
     this.#reserve();
     const table = this.#table;
-    const stack = [t >> 1];
+    const stack = [term >> 1];
     for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
       if (this.#isDefined[node] === 1) continue;
       this.#isDefined[node] = 1;
       const kind = table.kind(node);
       if (kind !== nodeKind.and && kind !== nodeKind.xor && kind !== nodeKind.ite) continue;
-      const v = (node * 2) as Term; // the positive literal of a node
+      const gate = (node * 2) as Term; // the positive literal of a node
       const [a, b] = [table.first(node), table.second(node)];
       stack.push(a >> 1, b >> 1);
       if (kind === nodeKind.and) {
-        this.#add([not(v), a]);
-        this.#add([not(v), b]);
-        this.#add([v, not(a), not(b)]);
+        this.#add([not(gate), a]);
+        this.#add([not(gate), b]);
+        this.#add([gate, not(a), not(b)]);
         continue;
       }
+      // `a xor b` is `IF a THEN ~b ELSE b`
       const [then, otherwise] = kind === nodeKind.xor ? [not(b), b] : [b, table.third(node)];
-      this.#add([not(v), not(a), then]);
-      this.#add([v, not(a), not(then)]);
-      this.#add([not(v), a, otherwise]);
-      this.#add([v, a, not(otherwise)]);
+      this.#add([not(gate), not(a), then]);
+      this.#add([gate, not(a), not(then)]);
+      this.#add([not(gate), a, otherwise]);
+      this.#add([gate, a, not(otherwise)]);
       if (kind === nodeKind.xor) continue;
       stack.push(otherwise >> 1);
-      this.#add([not(v), then, otherwise]); // these two are redundant, but propagation needs them
-      this.#add([v, not(then), not(otherwise)]);
+      this.#add([not(gate), then, otherwise]); // these two are redundant, but propagation needs them
+      this.#add([gate, not(then), not(otherwise)]);
     }
   }
 
   /** Adds a clause of the solver. Throws `InternalError` if its negation does not propagate to a contradiction. */
   derive(clause: readonly Term[]): void {
     invariant(this.implies(clause), "every clause that the solver learns follows from those before");
-    const at = this.#add(clause);
-    if (at === 0) return;
+    const offset = this.#add(clause);
+    if (offset === 0) return;
     const key = sum(clause);
     const known = this.#derived.get(key);
-    if (known === undefined) this.#derived.set(key, [at]);
-    else known.push(at);
+    if (known === undefined) this.#derived.set(key, [offset]);
+    else known.push(offset);
   }
 
   /** Deletes a derived clause. Ignores clauses that were not derived. */
   delete(clause: readonly Term[]): void {
     const known = this.#derived.get(sum(clause)) ?? [];
-    const i = known.findIndex((at) => this.#words[at] === clause.length && this.#termsOf(at).every(isIn(clause)));
+    const i = known.findIndex(
+      (offset) => this.#words[offset] === clause.length && this.#termsOf(offset).every(isIn(clause)),
+    );
     if (i < 0) return;
     this.#words[known[i]] = 0;
     known.splice(i, 1);
@@ -88,14 +96,14 @@ export class ProofChecker {
   /** Whether unit propagation refutes the negation of the clause. */
   implies(clause: readonly Term[]): boolean {
     if (this.#isRefuted) return true;
-    const fixed = this.#trail.length;
-    const isImplied = clause.some((t) => !this.#assign(not(t))) || !this.#propagate();
-    while (this.#trail.length > fixed) {
-      const t = this.#trail.pop() ?? TRUE;
-      this.#values[t] = 0;
-      this.#values[not(t)] = 0;
+    const permanentCount = this.#trail.length;
+    const isImplied = clause.some((term) => !this.#assign(not(term))) || !this.#propagate();
+    while (this.#trail.length > permanentCount) {
+      const term = this.#trail.pop() ?? TRUE;
+      this.#values[term] = 0;
+      this.#values[not(term)] = 0;
     }
-    this.#propagated = fixed;
+    this.#propagated = permanentCount;
     return isImplied;
   }
 
@@ -103,29 +111,29 @@ export class ProofChecker {
   #add(clause: readonly Term[]): number {
     spend(ticks.clause);
     const values = this.#values;
-    if (this.#isRefuted || clause.some((t) => values[t] > 0)) return 0;
-    const open = clause.filter((t) => values[t] === 0);
-    if (open.length < 2) {
-      this.#isRefuted = open.length === 0 || !this.#assign(open[0]) || !this.#propagate();
+    if (this.#isRefuted || clause.some((term) => values[term] > 0)) return 0;
+    const unassigned = clause.filter((term) => values[term] === 0);
+    if (unassigned.length < 2) {
+      this.#isRefuted = unassigned.length === 0 || !this.#assign(unassigned[0]) || !this.#propagate();
       return 0;
     }
-    const at = this.#size;
+    const offset = this.#size;
     this.#size += clause.length + 1;
     this.#words = growInt32(this.#words, this.#size);
-    this.#words[at] = clause.length;
+    this.#words[offset] = clause.length;
     // assignments at this point are permanent, so the watched terms must be unassigned
-    this.#words.set([...open, ...clause.filter((t) => values[t] !== 0)], at + 1);
-    this.#watches[open[0]].push(at);
-    this.#watches[open[1]].push(at);
-    return at;
+    this.#words.set([...unassigned, ...clause.filter((term) => values[term] !== 0)], offset + 1);
+    this.#watches[unassigned[0]].push(offset);
+    this.#watches[unassigned[1]].push(offset);
+    return offset;
   }
 
   /** Makes the term true. Returns false if it is already false. */
-  #assign(t: Term): boolean {
-    if (this.#values[t] !== 0) return this.#values[t] > 0;
-    this.#values[t] = 1;
-    this.#values[not(t)] = -1;
-    this.#trail.push(t);
+  #assign(term: Term): boolean {
+    if (this.#values[term] !== 0) return this.#values[term] > 0;
+    this.#values[term] = 1;
+    this.#values[not(term)] = -1;
+    this.#trail.push(term);
     return true;
   }
 
@@ -140,23 +148,24 @@ export class ProofChecker {
       let kept = 0;
       let isConsistent = true;
       for (let i = 0; i < watches.length; i++) {
-        const at = watches[i];
-        const size = words[at];
+        const offset = watches[i];
+        const size = words[offset];
         if (size === 0) continue;
-        const other = (words[at + 1] ^ words[at + 2] ^ falsified) as Term; // the other watched term
+        const other = (words[offset + 1] ^ words[offset + 2] ^ falsified) as Term; // the other watched term
         if (isConsistent && values[other] <= 0) {
-          let next = at + 3;
-          while (next <= at + size && values[words[next]] < 0) next++;
-          if (next <= at + size) {
-            this.#watches[words[next]].push(at);
-            words[at + 1] = other;
-            words[at + 2] = words[next];
+          // look for a term that is not false, to watch instead
+          let next = offset + 3;
+          while (next <= offset + size && values[words[next]] < 0) next++;
+          if (next <= offset + size) {
+            this.#watches[words[next]].push(offset);
+            words[offset + 1] = other;
+            words[offset + 2] = words[next];
             words[next] = falsified;
             continue;
           }
           isConsistent = this.#assign(other);
         }
-        watches[kept++] = at;
+        watches[kept++] = offset;
       }
       watches.length = kept;
       if (!isConsistent) return false;
@@ -164,10 +173,11 @@ export class ProofChecker {
     return true;
   }
 
-  #termsOf(at: number): readonly number[] {
-    return [...this.#words.subarray(at + 1, at + 1 + this.#words[at])];
+  #termsOf(offset: number): readonly number[] {
+    return [...this.#words.subarray(offset + 1, offset + 1 + this.#words[offset])];
   }
 
+  /** Grows the arrays to the current size of the term table. */
   #reserve(): void {
     const { size } = this.#table;
     while (this.#watches.length < 2 * size) this.#watches.push([]);
@@ -176,9 +186,9 @@ export class ProofChecker {
   }
 }
 
-const sum = (terms: readonly number[]): number => terms.reduce((s, t) => s + t, 0);
+const sum = (terms: readonly number[]): number => terms.reduce((s, term) => s + term, 0);
 
 const isIn =
   (clause: readonly number[]) =>
-  (t: number): boolean =>
-    clause.includes(t);
+  (term: number): boolean =>
+    clause.includes(term);

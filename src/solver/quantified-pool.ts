@@ -11,7 +11,7 @@ export class QuantifiedPool {
   readonly #solvers: QuantifiedSolver[] = [];
   readonly #worked = workwatch();
 
-  /** `secondsAlone`: work seconds before a second thread starts. */
+  /** `size` is the maximum number of solvers. The first works alone for `secondsAlone` of counted work. */
   constructor(signal: AbortSignal, size: number, secondsAlone: number) {
     this.#signal = signal;
     this.#size = size;
@@ -20,20 +20,22 @@ export class QuantifiedPool {
 
   /** Calls `run` with each task and a solver that is reserved for it meanwhile. Calls of `each` must not overlap. */
   async each<T>(tasks: readonly T[], run: (task: T, solver: QuantifiedSolver) => Promise<void>): Promise<void> {
-    const open = [...tasks];
+    const pending = [...tasks];
     const serve = async (index: number, shouldContinue: () => boolean = () => true): Promise<void> => {
       try {
-        while (open.length > 0 && shouldContinue()) {
-          const [task] = open.splice(0, 1);
+        while (pending.length > 0 && shouldContinue()) {
+          const [task] = pending.splice(0, 1);
           await run(task, (this.#solvers[index] ??= await quantifiedSolver(this.#signal)));
         }
       } catch (error) {
-        open.length = 0;
+        pending.length = 0; // the other solvers take no new tasks
         throw error;
       }
     };
+    // easy batches are finished before a second thread would have started
     await serve(0, () => this.#worked() < this.#secondsAlone);
-    const workers = Array.from({ length: Math.min(this.#size, open.length) }, (_, index) => serve(index));
+    const workers = Array.from({ length: Math.min(this.#size, pending.length) }, (_, index) => serve(index));
+    // all solvers must be idle before the first error is thrown
     await Promise.allSettled(workers);
     await Promise.all(workers);
   }

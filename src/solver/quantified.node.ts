@@ -1,3 +1,5 @@
+// Z3 as a `QuantifiedSolver` under Node.js. Effort is limited by Z3's deterministic step count (`rlimit`) and not by
+// time, so the answers do not depend on the load of the machine.
 import { setMaxListeners } from "node:events";
 import { checkpoint, spend, ticks, ticksPerSecond, tuning } from "../runtime/index.ts";
 import { InternalError } from "../base/invariant.ts";
@@ -7,6 +9,7 @@ import { recordRefuted } from "./record-unsat.ts";
 import { Slices } from "./slices.ts";
 import { SolverThread } from "./solver-thread.ts";
 
+/** The counted work of one step of Z3. */
 const secondsPerStep = ticks.z3QuantifiedStep / ticksPerSecond;
 
 /** Starts Z3 for quantified formulas in its own thread, which runs until `signal` is aborted or the solver is disposed
@@ -30,7 +33,8 @@ export async function quantifiedSolver(signal: AbortSignal, options: Z3Options =
     thread = new SolverThread("Z3", start());
     return "";
   };
-  /** Returns Z3's answer with the output that follows it. Each slice starts from scratch. */
+  /** Returns Z3's answer with the output that follows it. It runs the script with a growing step limit, each time from
+   *  scratch, until Z3 decides it, gives up, or has had `maxSeconds`. */
   const solve = async (lines: readonly string[], slices: Slices, maxSeconds: number): Promise<string> => {
     for (let index = 0; !signal.aborted; index++) {
       spend(ticks.z3Context);
@@ -43,6 +47,7 @@ export async function quantifiedSolver(signal: AbortSignal, options: Z3Options =
     }
     return "";
   };
+  // with infinite growth, a query gets one short attempt and then its whole budget
   const twoSlices = new Slices(Infinity);
   return {
     async refutes(lines, maxSeconds = tuning.z3.quantifiedQuery) {

@@ -30,22 +30,24 @@ export function recordingUnsat(solver: Solver, table: TermTable): Solver {
   const path = pathOf(() => `incremental-${crypto.randomUUID()}`);
   if (path === null) return solver;
   const text = new SmtLibText(table);
+  // the assertions since the last recorded query
   const unwritten: Term[] = [];
-  let definitions: number | null = null;
+  // the number of definition lines that are written; null before the header is
+  let writtenLines: number | null = null;
   const record = (core: readonly Term[]): void => {
     const [asserted, assumed] = [unwritten.splice(0), core].map((terms) =>
-      terms.map((t) => `(assert ${text.term(t)})\n`).join(""),
+      terms.map((term) => `(assert ${text.term(term)})\n`).join(""),
     );
-    const defined = `${definitions === null ? header : ""}${text.lines.slice(definitions ?? 0).join("")}`;
-    definitions = text.lines.length;
+    const defined = `${writtenLines === null ? header : ""}${text.lines.slice(writtenLines ?? 0).join("")}`;
+    writtenLines = text.lines.length;
     appendFileSync(path, `${defined}${asserted}(push 1)\n${assumed}(check-sat)\n(pop 1)\n`);
   };
   return {
     name: solver.name,
     isApart: solver.isApart,
-    assert(t) {
-      unwritten.push(t);
-      solver.assert(t);
+    assert(term) {
+      unwritten.push(term);
+      solver.assert(term);
     },
     async check(assumptions, limits) {
       const answer = await solver.check(assumptions, limits);

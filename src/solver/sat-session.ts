@@ -7,11 +7,13 @@ import { satSolver } from "./sat-solver.ts";
 import type { Answer, Solver } from "./solver.ts";
 import type { CheckReply, CheckRequest, CheckResult, SatStart } from "./thread-protocol.ts";
 
-/** The server side of a SAT solver thread: a solver with its own term table, which is built from packets. */
+/** The server side of a SAT solver thread: a solver with its own term table, which is built from the client's packets.
+ *  Requests and replies name terms by their references in those packets; see `PacketReader`. */
 export class SatSession {
   readonly #terms = new PacketReader();
   readonly #log = new LemmaLog(); // shared with the solver
   readonly #solver: Solver;
+  /** How far the log has been sent to the client. */
   #position = 0;
 
   constructor({ isProving }: SatStart) {
@@ -33,26 +35,28 @@ export class SatSession {
     return {
       ...this.#result(answer, assumed),
       counts: this.#solver.statistics(),
-      lemmas: this.#learned(),
+      lemmas: this.#newLemmas(),
       workSeconds: worked(),
     };
   }
 
   /** Returns the newly learned clauses whose terms all have a reference. */
-  #learned(): Int32Array {
+  #newLemmas(): Int32Array {
     const { lemmas, place } = this.#log.since(this.#position, this, Infinity);
     this.#position = place;
     const exported = lemmas.flatMap(({ glue, literals }): readonly Lemma<number>[] => {
-      const references = literals.flatMap((t) => this.#terms.reference(t) ?? []);
+      const references = literals.flatMap((term) => this.#terms.reference(term) ?? []);
       return references.length === literals.length ? [{ glue, literals: references }] : [];
     });
     return flatLemmas(exported);
   }
 
+  /** Converts an answer to plain data: a model lists the value of each variable, and a core the indices of its
+   *  assumptions. */
   #result(answer: Answer, assumed: readonly Term[]): CheckResult {
     switch (answer.kind) {
       case "sat": {
-        const booleans = Uint8Array.from(this.#terms.variables, (t) => (answer.model.truth(t) ? 1 : 0));
+        const booleans = Uint8Array.from(this.#terms.variables, (term) => (answer.model.truth(term) ? 1 : 0));
         return { kind: "sat", booleans, integers: [] };
       }
       case "unsat": {

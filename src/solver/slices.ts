@@ -6,28 +6,30 @@ import { checkpoint, every, spendSeconds, tuning } from "../runtime/index.ts";
 export class Slices {
   readonly #isCheckpointDue = every();
   readonly #growth: number;
+  /** The work seconds that were charged but are not used yet. */
   #credit = 0;
 
-  /** `growth`: the ratio of two consecutive slices. */
+  /** `growth` is the ratio of the lengths of two consecutive slices. */
   constructor(growth: number = tuning.z3.growth) {
     this.#growth = growth;
   }
 
-  /** Returns the work seconds for slice number `index` of a query, counted from 0; at most `left`. */
-  async begin(index: number, left: number, signal: AbortSignal | undefined): Promise<number> {
-    const seconds = Math.min(left, tuning.z3.firstSlice * this.#growth ** index);
-    if (index > 0) this.#pay(seconds);
+  /** Returns the work seconds for slice number `index` of a query, counted from 0; at most `secondsLeft`. */
+  async begin(index: number, secondsLeft: number, signal: AbortSignal | undefined): Promise<number> {
+    const seconds = Math.min(secondsLeft, tuning.z3.firstSlice * this.#growth ** index);
+    if (index > 0) this.#ensureCredit(seconds);
     if (this.#isCheckpointDue()) await checkpoint(signal);
     return seconds;
   }
 
   /** Records that the slice took `seconds` of work. */
   end(seconds: number): void {
-    this.#pay(seconds);
+    this.#ensureCredit(seconds);
     this.#credit -= seconds;
   }
 
-  #pay(seconds: number): void {
+  /** Charges as much as is needed for the credit to cover these seconds. */
+  #ensureCredit(seconds: number): void {
     spendSeconds(Math.max(0, seconds - this.#credit));
     this.#credit = Math.max(this.#credit, seconds);
   }

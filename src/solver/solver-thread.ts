@@ -23,7 +23,9 @@ export interface ThreadPort {
  */
 export class SolverThread {
   readonly #port: ThreadPort;
+  /** Resolves the pending request. */
   #settle: (reply: ThreadReply | NoReply) => void = () => {};
+  /** The reason why the thread was stopped; undefined while it runs. */
   #stopped: NoReply | undefined;
 
   constructor(name: string, port: ThreadPort) {
@@ -35,7 +37,8 @@ export class SolverThread {
     port.unref();
   }
 
-  /** Waits for the first of: the reply, the end of the thread, the request's time limit, the abort. */
+  /** Sends a request and returns its reply. Returns a `NoReply` instead if the thread ends, the request's time limit
+   *  passes, or `signal` is aborted first. */
   async send(request: ThreadRequest, signal: AbortSignal | undefined): Promise<ThreadReply | NoReply> {
     const abort = (): void => this.stop();
     if (signal?.aborted === true) abort();

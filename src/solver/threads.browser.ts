@@ -1,3 +1,4 @@
+// The browser's replacement for threads.node.ts.
 import type { Solver } from "./solver.ts";
 import { SolverUnavailable } from "./solver-unavailable.ts";
 

@@ -2,22 +2,26 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { role, type Role } from "../cnf.ts";
 import { type Limits, type Options, Sat, type SatAnswer } from "../sat/index.ts";
 
+/** The mark of a variable that is always awake. It exceeds every query number, and is still a small integer for V8. */
 const permanent = 2 ** 30 - 1;
 
 /** A SAT solver for a circuit, which searches only the cone of influence of its assertions and of the current query.
- *  The gates of other queries, and those that only lemmas use, are dormant.
+ *  The variables in that cone are awake. The others, the gates of other queries and those that only lemmas use, are
+ *  dormant: the solver does not decide them.
+ *
  *  A model is right for the inputs of the circuit, since the cone contains the definitions of all its gates. */
 export class ConeSat {
   /** The underlying solver. Variables, original clauses and `solve` must go through this class instead. */
   readonly sat: Sat;
   readonly #minVariables: number;
-  /** For each variable: the variables that must be awake whenever it is, and the number of the last query that needed
-   *  it. */
+  /** For each variable, the variables that must be awake whenever it is. */
   readonly #needed: number[][] = [[]];
+  /** For each variable, the number of the last query that needed it, or `permanent`. */
   readonly #marks: number[] = [permanent];
   #query = 1;
   /** The variables that may be awake without being permanent. */
   #awake: number[] = [];
+  /** Whether the circuit has grown large enough for variables to be dormant. */
   #isRestricted = false;
 
   /** With fewer than `minVariables`, it searches the whole circuit. */
@@ -35,6 +39,8 @@ export class ConeSat {
     return variable;
   }
 
+  /** Adds a clause. An assertion keeps its variables awake. A definition starts with its gate, which needs the other
+   *  variables. */
   addClause(literals: readonly number[], as: Role): void {
     this.sat.addClause(literals);
     if (this.#minVariables === Infinity) return;
@@ -53,12 +59,14 @@ export class ConeSat {
         if (Math.abs(literal) !== variable) this.#needed[variable].push(Math.abs(literal));
   }
 
+  /** Wakes the cone of the assumptions, puts the rest of the last query's cone to sleep, and solves. */
   solve(assumptions: readonly number[], limits: Limits): SatAnswer {
     if (limits.resumes !== true && this.sat.variables >= this.#minVariables) {
-      const before = this.#awake;
+      const previouslyAwake = this.#awake;
       this.#isRestricted = true;
       this.#awake = this.#wake(assumptions, ++this.#query);
-      for (const variable of before) if (this.#marks[variable] < this.#query) this.sat.setDormant(variable, true);
+      for (const variable of previouslyAwake)
+        if (this.#marks[variable] < this.#query) this.sat.setDormant(variable, true);
     }
     return this.sat.solve(assumptions, limits);
   }

@@ -1,3 +1,5 @@
+// The helper threads of a `SatTeam`, and the clock that makes their cooperation deterministic. Work is counted in
+// ticks.
 import { type Budget, spend, ticks, ticksPerSecond, tuning, workwatch } from "../../runtime/index.ts";
 import type { HelperPort, Job, JobResult, StartHelper } from "./job.ts";
 
@@ -10,7 +12,7 @@ export interface HelpersOptions {
   readonly isEager?: boolean | undefined;
 }
 
-/** A running job. Its times are on the clock of NOTE(helper clock). */
+/** A running job. Its result is taken at `due`; both times are on the clock of NOTE(helper clock). */
 interface Running {
   readonly start: number;
   readonly due: number;
@@ -36,8 +38,8 @@ export class Helpers {
   #starting: Promise<readonly (HelperPort | null)[]> | undefined;
   #helpers: readonly Helper[] = [];
   #isStopped = false;
-  #solvers = 0;
-  /** Ticks of the helpers that the caller did not wait for. */
+  #solverCount = 0;
+  /** The ticks that the helpers spent while the caller was working too. */
   #overlapped = 0;
 
   constructor(options: HelpersOptions) {
@@ -70,7 +72,7 @@ export class Helpers {
 
   /** Returns an id for a new solver. */
   register(): number {
-    return ++this.#solvers;
+    return ++this.#solverCount;
   }
 
   /** Delivers the result of helper `index` if it is due. Returns whether the helper is free for a job. */
@@ -101,6 +103,7 @@ export class Helpers {
     spend(ticks.job);
   }
 
+  /** Ends all threads. The solvers continue without help. */
   stop(): void {
     if (this.#isStopped) return;
     this.#isStopped = true;
@@ -110,6 +113,7 @@ export class Helpers {
     });
   }
 
+  /** Reads the clock of NOTE(helper clock). */
   #now(): number {
     return Math.round(this.#worked() * ticksPerSecond) - this.#overlapped;
   }

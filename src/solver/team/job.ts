@@ -1,13 +1,17 @@
+// The messages between a `SatTeam` and its helper threads. Literals are signed variable numbers, as in DIMACS.
 import type { Role } from "../cnf.ts";
 
-/** In `Job.clauses`, the kind of a learned clause is this plus its glue; that of an original clause is its `Role`. */
+/** In `Job.clauses`, the kind of an original clause is its `Role`, from 0 to 2. The kind of a learned clause is this
+ *  number plus its glue. */
 export const learnedKind: number = (2 satisfies Role) + 1;
 
 /** A slice of work for a helper's copy of one solver. */
 export interface Job {
+  /** The id of the solver whose copy is meant. */
   readonly solver: number;
-  /** See `ConeSat`. */
+  /** The size from which the copy searches only the cone of a query; see `ConeSat`. */
   readonly minVariables: number;
+  /** The number of variables that the copy must have. */
   readonly variables: number;
   /** The clauses that are new to the copy: for each, its kind, its number of literals, and the literals. */
   readonly clauses: Int32Array;
@@ -27,9 +31,9 @@ export type Finding =
 
 /** The result of a job, which depends only on the jobs that the helper has had. */
 export interface JobResult {
-  /** For a prefix of the queries. */
+  /** The answers to the first queries, as many as the work allowed. */
   readonly findings: readonly Finding[];
-  /** See `flatLemmas`. */
+  /** The learned clauses, in the format of `flatLemmas`. */
   readonly lemmas: Int32Array;
   readonly conflicts: number;
   readonly ticks: number;

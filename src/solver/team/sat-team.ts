@@ -1,3 +1,5 @@
+// Parallel SAT solving for the bounded search. The "caller" is the thread of the search, and the "helpers" are further
+// threads (see helpers.ts). Literals are signed variable numbers, as in DIMACS.
 import { ticks, ticksSpent, tuning } from "../../runtime/index.ts";
 import type { Role } from "../cnf.ts";
 import { lemmasIn } from "../lemma-log.ts";
@@ -26,6 +28,7 @@ interface Current {
   readonly start: number;
   /** The conflicts of the helpers on it. */
   conflicts: number;
+  /** A model that a helper has found, and that the caller has not followed yet. */
   model: Int8Array | null;
 }
 
@@ -33,13 +36,15 @@ interface Current {
 interface Backlog {
   /** See `Job.clauses`. */
   readonly clauses: number[];
+  /** The number of clauses in `clauses`. */
   count: number;
   queries: readonly Expected[];
 }
 
 /** A SAT solver of which each helper has a copy. The caller solves its queries as it would alone. Meanwhile the helpers
- *  solve the expected ones, from the last backwards, or else the branches of the current one that the caller has not
- *  entered (guiding paths). All share their learned clauses.
+ *  solve the queries that it has announced (`expect`), from the last backwards. If there are none, they solve the
+ *  branches of the current query that the caller has not entered (guiding paths). All share their learned clauses.
+ *
  *  A copy has only clauses of this solver, and none is ever retracted, so all that a helper learns holds here. */
 export class SatTeam {
   readonly #options: TeamOptions;
@@ -138,6 +143,8 @@ export class SatTeam {
     return this.#core ?? this.#cone.sat.core();
   }
 
+  /** Solves in short slices, and takes the helpers' results in between. A helper's model is not returned as it is: the
+   *  caller follows it, and so finds a model of its own at once. */
   #solveTogether(assumptions: readonly number[], limits: Limits): SatAnswer {
     const { sat } = this.#cone;
     const key = assumptions.join();
@@ -162,6 +169,7 @@ export class SatTeam {
     }
   }
 
+  /** Gives a free helper its new clauses, and announced queries or else branches of the current one. */
   #assignJob(helpers: Helpers, index: number): void {
     const backlog = this.#backlogs[index];
     const expected = this.#nextExpected(backlog);
@@ -181,13 +189,13 @@ export class SatTeam {
     const setup = helpers.isEager ? 0 : backlog.count * ticks.clause;
     backlog.clauses.length = backlog.count = 0;
     const { queries: sources } = backlog;
-    const findings = this.#answers;
+    const answersAtPost = this.#answers;
     helpers.post(index, job, setup, (result) => {
       this.#learn(result, backlog);
       if (current !== null) {
         current.conflicts += result.conflicts;
         for (const found of result.findings) if (found.kind === "sat") current.model = found.model;
-      } else if (findings === this.#answers) this.#record(sources, queries, result.findings);
+      } else if (answersAtPost === this.#answers) this.#record(sources, queries, result.findings);
     });
   }
 
@@ -218,6 +226,7 @@ export class SatTeam {
     return [...branches.slice(index), assumptions];
   }
 
+  /** Stores the answers to announced queries, and reports their models. */
   #record(sources: readonly Expected[], queries: readonly (readonly number[])[], findings: readonly Finding[]): void {
     for (const [i, found] of findings.entries()) {
       this.#answers.set(queries[i].join(), found);
@@ -227,6 +236,7 @@ export class SatTeam {
     }
   }
 
+  /** Shares the clauses that a helper has learned. The negation of an unsat core is one more, with glue 1. */
   #learn({ lemmas, findings }: JobResult, from: Backlog): void {
     this.#publish(lemmas, from);
     for (const found of findings)
@@ -242,6 +252,7 @@ export class SatTeam {
     }
   }
 
+  /** Queues a learned clause for all helpers but the one that it came from. */
   #share(literals: readonly number[], glue: number, from: Backlog | null = null): void {
     for (const backlog of this.#backlogs)
       if (backlog !== from && backlog.clauses.length < tuning.team.maxBacklog)

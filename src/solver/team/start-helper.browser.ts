@@ -1,4 +1,5 @@
 import type { StartHelper } from "./job.ts";
 
-/** A page cannot wait for a thread without shared memory. */
+/** The browser's replacement for start-helper.node.ts. There are no helper threads, because a page cannot wait for a
+ *  thread without shared memory. */
 export const startHelper: StartHelper | undefined = undefined;

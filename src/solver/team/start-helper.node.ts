@@ -1,3 +1,5 @@
+// Starts a helper thread of a `SatTeam` under Node.js. The solver is synchronous, so it waits for a result with
+// `Atomics.wait` on a shared flag, and then reads the message without the event loop.
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import { tuning } from "../../runtime/index.ts";
 import { heapForHelper } from "../../runtime/memory.node.ts";

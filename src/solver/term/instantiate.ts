@@ -5,12 +5,13 @@ import { replace } from "./replace.ts";
 import { FALSE, nodeKind, type Term, type TermTable, TRUE } from "./term-table.ts";
 import type { Age } from "./younger.ts";
 
-/** Returns `root` with each variable that is younger than `age` replaced by its value in `model`. The result implies
- *  that `root` is satisfiable in those variables. */
+/** Returns `root` with each variable that was created after `age` replaced by its value in `model`. The result is a
+ *  condition on the older variables, under which `root` is satisfiable in the newer ones. */
 export function instantiate(table: TermTable, root: Term, age: Age, model: Assignment): Term {
   const booleans = new Map<number, Term>();
+  // `node * 2` is the positive term of a node
   for (const node of cone(table, [root], (n) => n < age.nodes))
-    if (table.kind(node) === nodeKind.variable) booleans.set(node, model.truth((node * 2) as Term) ? TRUE : FALSE); // its positive literal
+    if (table.kind(node) === nodeKind.variable) booleans.set(node, model.truth((node * 2) as Term) ? TRUE : FALSE);
   const integers = new Map<IntegerTerm, IntegerTerm>();
   for (let variable = 0; variable < table.integers.variables; variable++) {
     const term = table.integers.variableTerm(variable);
