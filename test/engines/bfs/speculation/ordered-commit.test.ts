@@ -1,8 +1,13 @@
 // Under a VIEW, real threads give the results of one. The VIEW is unsound on purpose: `hidden` records the path, and
 // decides the successors and the errors.
 import { expect, test } from "vitest";
+import { explore as search } from "../../../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../../../src/eval/verdict/report.ts";
 import { explore } from "../../../../src/portfolio/commands/explore.ts";
+import { problemOf } from "../../../fuzz/problem-of.ts";
 import { modelOfLines, nodes } from "../../../soundness/model-of-lines.ts";
+import { localHelpers } from "../local-helpers.ts";
+import { plainOptions } from "../plain-options.ts";
 import { resultOf, scratchFolder } from "../stored-search.ts";
 
 const r = String.raw;
@@ -50,4 +55,23 @@ test("threads spill, and resume from checkpoints within levels, with the results
   const resumed = await explore(spec, { ...options, ...threads, resume: true });
   expect(resumed.stats.spilledFingerprints).toBeGreaterThan(0);
   expect(resultOf(resumed)).toEqual(resultOf(await explore(spec, { continue: true, workers: 1 })));
+});
+
+test("a violation in a candidate that is dropped is no error, and leaves the learned steps intact", async () => {
+  const lines = [
+    "---- MODULE Spec ----",
+    "EXTENDS Integers",
+    "VARIABLES x, isBad",
+    r`Init == x = 0 /\ isBad = FALSE`,
+    r`Step == \E k \in 1..5 : x' = (5 * x + k) % 500 /\ UNCHANGED isBad`,
+    r`Trip == x % 7 = 3 /\ x' = (5 * x + 5) % 500 /\ isBad' = TRUE`,
+    r`Next == Step \/ Trip`,
+    "View == x",
+    "Good == ~isBad",
+    "====",
+  ];
+  const problem = problemOf(lines.join("\n"), "INIT Init NEXT Next VIEW View INVARIANT Good");
+  const options = { ...plainOptions, ...threads, learning: "eager", startHelper: localHelpers(problem) } as const;
+  const { verdict, details } = await search(problem, options, silentReporter);
+  expect([verdict.kind, details.search]).toMatchObject(["holds", { generated: 2572, distinct: 500, isShared: true }]);
 });
