@@ -103,6 +103,8 @@ export const tuning = {
      * The minimum per process: its overhead and about 512 to work in. With less, fewer models are checked at a time.
      */
     perProcess: 700,
+    /** The resident memory of one thread of the explicit search, with a large spec and no states yet. */
+    perSearchThread: 100,
     /** The smallest heap in which a worker can load the checker and a spec. */
     minHeap: 48,
     /** V8 collects a larger heap too slowly. */

@@ -18,7 +18,7 @@ import { judge, refusalsOf } from "../run/judge.ts";
 import { defaultMegabytes, startExploreHelper } from "../run/machine.node.ts";
 import { begin, defaultLength, type Run } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
-import { workersFor } from "../run/workers.ts";
+import { maxSearchThreads, workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
 
 /** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. */
@@ -54,7 +54,7 @@ async function searchWithStorage(
   run: Run,
 ): Promise<Checked> {
   const { memoryMegabytes = defaultMegabytes() } = options;
-  const workers = workersFor(options.workers, memoryMegabytes);
+  const workers = searchThreads(options, memoryMegabytes, run);
   const bytes = (share: number): number => Math.floor(share * memoryMegabytes * 2 ** 20);
   const { growing, converging } = tuning.check.statesShare;
   const grant = options.eagerThreads === true ? undefined : threadGrant();
@@ -101,6 +101,14 @@ async function searchWithStorage(
   const graph = await drawnGraph(problem, qualified.verdict);
   const graphWarnings = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
   return answer({ ...qualified, warnings: [...qualified.warnings, ...graphWarnings] }, { search, graph });
+}
+
+/** Returns the threads of the search, with a note if the memory allows fewer than requested. */
+function searchThreads(options: Options, megabytes: number, run: Run): number {
+  const [wanted, max] = [workersFor(options.workers, megabytes), maxSearchThreads(megabytes)];
+  if (wanted <= max) return wanted;
+  run.reporter.note(`A memory budget of ${megabytes} MB limits the explicit search to ${max} threads, not ${wanted}.`);
+  return max;
 }
 
 /**

@@ -1,8 +1,9 @@
 import fs from "node:fs";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { headline } from "../../../src/answer/index.ts";
 import { DiskFolder } from "../../../src/engines/bfs/disk/disk-folder.node.ts";
 import { FingerprintSet } from "../../../src/engines/bfs/fingerprint-set.ts";
+import { Helpers } from "../../../src/engines/bfs/helpers.ts";
 import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { intercept, noSpace, resultOf, scratchFolder, shift } from "./stored-search.ts";
@@ -24,6 +25,16 @@ test.each([
   expect(Math.min(spilled.stats.spilledStates, spilled.stats.spilledFingerprints)).toBeGreaterThan(10_000);
   expect(notes).toEqual([expect.stringContaining(`Spilling states to ${spillFolder}`)]);
   expect(fs.readdirSync(spillFolder)).toEqual([]);
+});
+
+test("a small memory budget limits the threads, with a note", async () => {
+  const start = vi.spyOn(Helpers.prototype, "start");
+  onTestFinished(() => start.mockRestore());
+  const notes: string[] = [];
+  const options = { workers: 8, memoryMegabytes: 64, eagerThreads: true };
+  const { stats } = await explore(shift(100), { ...options, onNote: (text) => notes.push(text) });
+  expect([stats.distinct, start.mock.calls.length]).toEqual([100, 1]);
+  expect(notes).toEqual(["A memory budget of 64 MB limits the explicit search to 2 threads, not 8."]);
 });
 
 test("a full disk is unknown, and leaves no files", async () => {
