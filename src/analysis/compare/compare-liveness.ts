@@ -1,4 +1,6 @@
-// Compares the engines on temporal properties, and cross-checks each lasso that one of them finds.
+// The liveness part of `talus compare`. It runs both engines on the temporal properties, and cross-checks each lasso
+// that one of them finds. A `Point` is a row of the comparison table, a party is a checker, and an `Opinion` is one
+// checker's result on one property.
 import type { Budget } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -38,33 +40,34 @@ export const noLiveness: LivenessComparison = { opinions: [], points: [], judge:
 /** The largest state space that is searched without a bound. */
 const maxStates = 50_000;
 
+/** The fractions of the time that go to testing whether the state space is small, and to each run of an engine. */
+const timeShares = { sizeProbe: 0.2, engineRun: 0.4 };
+
 /** Checks the temporal properties with both engines. The bounded search looks for lassos within the bound. The explicit
  *  search covers the whole state graph if it is small, and otherwise stops at the bound. */
 export async function compareLiveness(problem: Problem, settings: LivenessSettings): Promise<LivenessComparison> {
   const names = livenessNames(problem);
   if (names.length === 0) return noLiveness;
   const { options, share, engines } = settings;
-  const budget = share(0.2);
+  const budget = share(timeShares.sizeProbe);
   const expired = (): boolean => budget.spent() !== null;
   const finite = engines.enumerate(restrictTo(problem, []), { depth: Infinity, states: maxStates, expired }).complete;
-  const opinions = [
-    await opinionsOf("check", names, async (properties) => {
-      const limited = { ...options, maxErrors: 1, budget: share(0.4) };
-      return runEngine(
-        async () => allVerdicts(await engines.check(restrictTo(problem, properties), limited, silentReporter)),
-        properties,
-      );
-    }),
-    await opinionsOf("explore", names, async (properties) => {
-      const { seed, length } = options;
-      const depth = finite ? null : length;
-      const exploreOptions = { budget: share(0.4), depth, workers: 1, seed, now: () => 0 };
-      return runEngine(() => engines.liveness(restrictTo(problem, properties), exploreOptions, () => {}), properties);
-    }),
-  ];
+  const bounded = await opinionsOf("check", names, async (properties) => {
+    const limited = { ...options, maxErrors: 1, budget: share(timeShares.engineRun) };
+    return runEngine(
+      async () => allVerdicts(await engines.check(restrictTo(problem, properties), limited, silentReporter)),
+      properties,
+    );
+  });
+  const explicit = await opinionsOf("explore", names, async (properties) => {
+    const { seed, length } = options;
+    const depth = finite ? null : length;
+    const exploreOptions = { budget: share(timeShares.engineRun), depth, workers: 1, seed, now: () => 0 };
+    return runEngine(() => engines.liveness(restrictTo(problem, properties), exploreOptions, () => {}), properties);
+  });
   const judge = (result: Opinions): Promise<readonly Point[]> => counterexamplePoints(problem, result, settings);
-  const points = [...(await judge(opinions[0])), ...(await judge(opinions[1]))];
-  return { opinions, points, judge, finite };
+  const points = [...(await judge(bounded)), ...(await judge(explicit))];
+  return { opinions: [bounded, explicit], points, judge, finite };
 }
 
 function livenessNames(problem: Problem): readonly string[] {
@@ -124,11 +127,10 @@ async function counterexamplePoint(
   const answer = needsAcceptance ? await engines.accepts(problem, walk, acceptance()) : null;
   const kinds = [validity.kind, ...(answer === null ? [] : [answer.kind])];
   const words = { accepted: "accepted", refused: "refused", unknown: "cannot tell" };
-  const notes = [
-    ...(validity.kind === "accepted" ? [] : [validity.reason]),
-    ...(answer?.kind === "refused" ? [`check does not reach state ${answer.state + 1}`] : []),
-    ...(answer?.kind === "unknown" ? [`check: ${answer.reason}`] : []),
-  ];
+  const notes: string[] = [];
+  if (validity.kind !== "accepted") notes.push(validity.reason);
+  if (answer?.kind === "refused") notes.push(`check does not reach state ${answer.state + 1}`);
+  if (answer?.kind === "unknown") notes.push(`check: ${answer.reason}`);
   return {
     what: `${name}: the behaviour of ${party}`,
     said: {
@@ -136,14 +138,21 @@ async function counterexamplePoint(
       ...(answer === null ? {} : { check: words[answer.kind] }),
       [party]: "found",
     },
-    agree: kinds.includes("refused") ? false : kinds.includes("unknown") ? null : true,
+    agree: agreementOf(kinds),
     note: notes.length === 0 ? null : notes.join("; "),
   };
 }
 
+/** One rejection is a disagreement. Otherwise one undecided test leaves the point open (null). */
+function agreementOf(kinds: readonly Validity["kind"][]): Point["agree"] {
+  if (kinds.includes("refused")) return false;
+  return kinds.includes("unknown") ? null : true;
+}
+
 type Validity = { readonly kind: "accepted" } | { readonly kind: "refused" | "unknown"; readonly reason: string };
 
-/** Evaluates the spec and the property on a lasso, to confirm that it is a behaviour and violates the property. */
+/** Evaluates the spec and the property on a lasso, to confirm that it is a behaviour and violates the property. Several
+ *  formulas may share the property's name, and it is enough to violate one. */
 function validateLasso(problem: Problem, name: string, trace: Trace, seed: number): Validity {
   const parts = problem.liveness
     .filter((property) => property.name === name)

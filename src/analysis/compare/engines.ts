@@ -4,14 +4,20 @@ import { acceptsTrace } from "./accepts.ts";
 import { enumerate } from "./enumerate.ts";
 import { symbolicLayers } from "../../eval/unrolling/symbolic-states.ts";
 
-/** The engines that are compared. Tests substitute faulty ones. */
+/** The engines that `talus compare` runs against each other. They are passed as a parameter so that tests can
+ *  substitute faulty ones. */
 export interface Engines {
+  /** Bounded model checking. */
   readonly check: typeof checkBounded;
+  /** Explicit breadth-first search. */
   readonly explore: typeof explore;
   /** The liveness checker of `explore`. */
   readonly liveness: typeof checkLiveness;
+  /** A simple enumeration of the states, which serves as the reference. */
   readonly enumerate: typeof enumerate;
+  /** Tests whether the symbolic encoding admits a given trace. */
   readonly accepts: typeof acceptsTrace;
+  /** Enumerates the states of the symbolic encoding, depth by depth. */
   readonly layers: typeof symbolicLayers;
 }
 

@@ -8,6 +8,7 @@ import { type Point, refusedPoint } from "./point.ts";
 
 /** The checkers' results on one problem. */
 export interface CheckerResults {
+  /** The result of each checker. */
   readonly parties: readonly Party[];
   /** All errors at the least depth that has one. */
   readonly findings: readonly Finding[];
@@ -23,33 +24,38 @@ export async function furtherPoints(
 ): Promise<readonly Point[]> {
   const points: Point[] = [];
   const removed: string[] = [];
-  let found = nearest(findings);
-  for (let rest = withoutFailedChecks(problem, found); rest !== null; rest = withoutFailedChecks(rest, found)) {
-    removed.push(
-      ...found.map(({ wrong }) => ("property" in wrong && wrong.property !== null ? wrong.property : faultText(wrong))),
-    );
+  let failures = nearest(findings);
+  let remaining = withoutFailedChecks(problem, failures);
+  while (remaining !== null) {
+    removed.push(...failures.map(nameOf));
     const what = `apart from ${removed.join(", ")}`;
     try {
-      const answers = await runCheckers(rest);
-      points.push({ what, ...mergePoints(partyPoints(answers.parties)) });
-      found = nearest(answers.findings);
+      const results = await runCheckers(remaining);
+      points.push({ what, ...mergePoints(partyPoints(results.parties)) });
+      failures = nearest(results.findings);
     } catch (error) {
       if (!(error instanceof ReplayRefused)) throw error;
       return [...points, refusedPoint(what, error)];
     }
+    remaining = withoutFailedChecks(remaining, failures);
   }
   return points;
 }
 
+/** Returns the name of the failed check, or a description of an error that belongs to no check. */
+function nameOf({ wrong: fault }: Finding): string {
+  return "property" in fault && fault.property !== null ? fault.property : faultText(fault);
+}
+
 /** Removes the failed checks from a problem. Null if none failed, if a failure is not a removable check (such as an
  *  assertion), or if no check would remain. */
-function withoutFailedChecks(problem: Problem, found: readonly Finding[]): Problem | null {
+function withoutFailedChecks(problem: Problem, failures: readonly Finding[]): Problem | null {
   const names = new Set<string>();
   let { checkDeadlock } = problem;
-  for (const { wrong } of found) {
-    if (wrong.kind === "deadlock") checkDeadlock = false;
-    else if (wrong.kind === "assert" || wrong.property === null) return null;
-    else names.add(wrong.property);
+  for (const { wrong: fault } of failures) {
+    if (fault.kind === "deadlock") checkDeadlock = false;
+    else if (fault.kind === "assert" || fault.property === null) return null;
+    else names.add(fault.property);
   }
   const checks = problem.checks.filter(({ role, name }) => role !== "required" || !names.has(name));
   const isReduced = checks.length < problem.checks.length || checkDeadlock !== problem.checkDeadlock;

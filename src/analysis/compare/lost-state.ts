@@ -15,7 +15,7 @@ export interface LostState {
   readonly depth: number | null;
 }
 
-/** Formats it as in `the enumeration has the state x = 7 /\ y = {1} after 3 steps, and explore does not`. */
+/** Describes a lost state: `the enumeration has the state x = 7 /\ y = {1} after 3 steps, and explore does not`. */
 export function lostStateText({ foundBy, missedBy, variables, values, depth }: LostState): string {
   const name = (party: PartyName): string => (party === "enumeration" ? "the enumeration" : party);
   const state = variables.map((variable, i) => `${variable} = ${printValue(values[i])}`).join(" /\\ ");
@@ -29,7 +29,7 @@ export interface Listed {
   readonly depth: number;
 }
 
-/** Returns a shallowest state that is not among `others`; null if all are. */
+/** Returns a shallowest element of `states` that is not among `others`; null if there is no such state. */
 export function firstOnlyIn(states: readonly Listed[], others: readonly Listed[]): Listed | null {
   const known = new StateMap<true>();
   for (const { values } of others) known.set(values, true);

@@ -1,4 +1,5 @@
-// Each checker's result ("opinion") on each temporal property, and the rows of the comparison table that they yield.
+// Compares the checkers ("parties") on temporal properties. Each checker has a result, its "opinion", on each property.
+// The opinions on one property make one row of the comparison table, a `Point`.
 import type { Trace } from "../../core/trace/trace.ts";
 import { walkOf } from "../../eval/lasso/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
@@ -11,7 +12,8 @@ export type Opinion =
   | { readonly kind: "violated"; readonly trace: Trace | null }
   /** It holds for all behaviours if `steps` is null, and otherwise for lassos of up to that many steps. */
   | { readonly kind: "holds"; readonly steps: number | null }
-  /** `spent`: a limit ended the search, so checking the properties one by one would not help. */
+  /** The checker could not decide. `spent` means that a limit ended the search, so checking the properties one by one
+   *  would not help. */
   | { readonly kind: "open"; readonly reason: string; readonly spent?: boolean };
 
 /** One checker's result on each property, by name. */
@@ -82,6 +84,7 @@ interface PartyOpinion {
   readonly opinion: Opinion;
 }
 
+/** Decides whether the checkers agree on one property. `agree` is null if their results are not enough to tell. */
 function agreementOn(name: string, results: readonly PartyOpinion[]): Pick<Point, "agree" | "note"> {
   for (const a of results)
     for (const b of results)
@@ -94,6 +97,7 @@ function agreementOn(name: string, results: readonly PartyOpinion[]): Pick<Point
   const violated = results.filter(({ opinion }) => opinion.kind === "violated");
   if (results.length > 1 && violated.length !== 1) return { agree: true, note: null };
   if (violated.length === 0) return { agree: null, note: `only ${results[0].party} has a result` };
+  // The only counterexample is not known to lie within the others' bounds, so they neither confirm nor contradict it.
   const [{ party, opinion }] = violated;
   const steps = stepsOf(opinion);
   const lengthNote = steps > 0 ? `, which takes ${steps} ${steps === 1 ? "step" : "steps"}` : "";

@@ -1,4 +1,5 @@
-// Finds a state on which two checkers disagree, and a path to it.
+// When two checkers of `talus compare` reach different sets of states, this file finds a "lost" state, which only one
+// of them reaches, and a path to it that the user can replay.
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/index.ts";
@@ -17,14 +18,15 @@ export interface Asked {
     problem: Problem,
     onState?: (values: readonly Value[], steps: number) => void,
   ) => Promise<ExploreResult>;
+  /** The result of the reference enumeration. */
   readonly enumeration: Enumeration;
 }
 
 /** Returns a shallowest state that only one of `explore` and the reference enumeration has, if their counts differ.
  *  This repeats the search. */
 export async function lostByExplore(problem: Problem, party: Party, checkers: Asked): Promise<LostState | null> {
-  const { distinct, open } = party;
-  if (distinct === null || open !== null || distinct.found === distinct.expected) return null;
+  const { distinct: counts, open: undecidedReason } = party;
+  if (counts === null || undecidedReason !== null || counts.found === counts.expected) return null;
   const found: Listed[] = [];
   await checkers.explore(problem, (values, depth) => found.push({ values: values.slice(), depth }));
   const { states } = checkers.enumeration;
@@ -53,12 +55,11 @@ export async function wayTo(problem: Problem, lost: LostState, checkers: Asked):
   if (foundBy === "TLC") return stateAlone(lost);
   const reachability = reachabilityProblem(problem, values);
   try {
-    const report = await (foundBy === "check"
-      ? checkers.check(reachability, depth ?? 0)
-      : checkers.explore(reachability));
-    const { verdict } = report;
+    const { verdict } =
+      foundBy === "check" ? await checkers.check(reachability, depth ?? 0) : await checkers.explore(reachability);
     return verdict.kind === "violated" ? verdict.trace : stateAlone(lost);
   } catch (error) {
+    // A path to a state that is not really reachable fails the replay, but it still shows where the engine went wrong.
     if (error instanceof ReplayRefused) return error.trace;
     throw error;
   }

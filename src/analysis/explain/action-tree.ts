@@ -1,3 +1,6 @@
+// The static half of step naming (name-steps.ts). A step's label is the first definition below Next, which is often
+// only a wrapper. For each label, this file builds a decision tree that finds the innermost named action of a step.
+// A `Part` is a subexpression together with its scope (`frames`); `close` turns it into a self-contained expression.
 import { close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
 import { children } from "../../core/ir/children.ts";
 import type { Binding, Definition, DefId, Expr, LocalDefinition, Program, VariableId } from "../../core/ir/ir.ts";
@@ -21,6 +24,7 @@ export type ActionTree =
       readonly test: Expr;
       readonly tree: ActionTree;
     }
+  /** A named action. `tree` leads to the actions inside it, if there are any. */
   | {
       readonly kind: "action";
       readonly name: string;
@@ -32,6 +36,7 @@ export type ActionTree =
 /** The number of slots; variables that are bound deeper than this end the tree. */
 export const slotCount = 24;
 
+/** Returns the variable id of a slot. The slots follow the program's own variables. */
 export function slotOf({ variables }: Program, index: number): VariableId {
   return (variables.length + index) as VariableId; // ids are branded numbers
 }
@@ -47,6 +52,7 @@ interface Position {
   readonly isAlternative: boolean;
   /** No other conjunct changes a variable. */
   readonly isOnlyChange: boolean;
+  /** The number of slots that the enclosing bound variables and the label's arguments occupy. */
   readonly usedSlots: number;
   /**
    * The step's label, as long as only disjunctions and \E lie between its definition and the subexpression. An action
@@ -65,10 +71,11 @@ export class ActionTrees {
   constructor(program: Program, next: Expr) {
     this.#program = program;
     this.#next = next;
-    const bodies = [next];
+    const bodies = [next]; // a worklist: it grows during the loop
     for (const body of bodies) {
       const parts = reachable(body, (e) => (e.kind === "enabled" ? [] : children(e)));
-      for (const id of new Set([...parts].flatMap((e) => (e.kind === "apply" ? [e.definition] : [])))) {
+      const callees = new Set([...parts].flatMap((e) => (e.kind === "apply" ? [e.definition] : [])));
+      for (const id of callees) {
         if (!this.#callers.has(id)) bodies.push(program.definitions[id].body);
         this.#callers.set(id, (this.#callers.get(id) ?? 0) + 1);
       }
@@ -109,20 +116,17 @@ export class ActionTrees {
         return this.#conjunction(expr.items, frames, position);
       case "or": {
         const inside = { ...position, isAlternative: position.isAlternative || expr.items.length > 1 };
-        return this.#branches(
-          expr.items.map((item) => [item, item]),
-          frames,
-          inside,
-        );
+        const alternatives = expr.items.map((item) => ({ test: item, action: item }));
+        return this.#branches(alternatives, frames, inside);
       }
       case "if":
       case "case": {
-        const branches = subactions(expr).map((item): [Expr, Expr] => [branchCondition(expr, item), item]);
+        const branches = subactions(expr).map((action) => ({ test: branchCondition(expr, action), action }));
         return this.#branches(branches, frames, { ...position, isTopLevel: false, label: null, isAlternative: true });
       }
       case "box-action":
       case "angle-action":
-        return this.#branches([[expr.action, expr.action]], frames, position);
+        return this.#branches([{ test: expr.action, action: expr.action }], frames, position);
       case "exists":
         return this.#choice(expr.bindings, expr.body, frames, position);
       case "apply":
@@ -135,12 +139,12 @@ export class ActionTrees {
   }
 
   #branches(
-    alternatives: readonly (readonly [test: Expr, action: Expr])[],
+    alternatives: readonly { readonly test: Expr; readonly action: Expr }[],
     frames: readonly Frame[],
     position: Position,
   ): ActionTree | null {
-    const branches = alternatives.flatMap(([test, expr]) => {
-      const tree = this.#tree({ expr, frames }, position);
+    const branches = alternatives.flatMap(({ test, action }) => {
+      const tree = this.#tree({ expr: action, frames }, position);
       return tree === null ? [] : [{ test: close({ expr: test, frames }), tree }];
     });
     return branches.length === 0 ? null : { kind: "branches", branches };
@@ -160,6 +164,7 @@ export class ActionTrees {
     return trees.length === 1 ? trees[0] : null;
   }
 
+  /** Builds the tree of `\E bindings : body`, with one slot and one "choice" node for each bound variable. */
   #choice(bindings: readonly Binding[], body: Expr, frames: readonly Frame[], position: Position): ActionTree | null {
     if (bindings.length === 0) return this.#tree({ expr: body, frames }, position);
     if (position.usedSlots === slotCount) return null;
@@ -184,6 +189,7 @@ export class ActionTrees {
     };
   }
 
+  /** Builds an "action" node for an operator application. It omits the arguments that are operators or actions. */
   #application(
     expr: Extract<Expr, { kind: "apply" }>,
     frames: readonly Frame[],
@@ -213,7 +219,8 @@ export class ActionTrees {
     const assigned = assignedVariables(this.#program, body);
     if (!mayChange(assigned)) return false;
     const isShared = this.#callers.get(id) !== 1;
-    if (assigned.size > Math.max(1, this.#program.variables.length / 2)) return isAlternative || !isShared;
+    const assignsMostVariables = assigned.size > Math.max(1, this.#program.variables.length / 2);
+    if (assignsMostVariables) return isAlternative || !isShared;
     return isAlternative && !isShared && (isOnlyChange || kind === "or" || kind === "exists");
   }
 
@@ -227,6 +234,7 @@ export class ActionTrees {
   }
 }
 
+/** Returns a local definition that makes a parameter or a bound variable read its value from a slot. */
 function slotDefinition(
   { id, name }: Pick<LocalDefinition, "id" | "name">,
   variable: VariableId,

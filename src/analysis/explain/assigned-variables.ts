@@ -4,7 +4,14 @@ import type { Expr, Program, VariableId } from "../../core/ir/ir.ts";
 /** The variables whose next value an action determines on some path; true for those that it may change. */
 export type AssignedVariables = ReadonlyMap<VariableId, boolean>;
 
-/** Collects `x' = e`, `x' \in S` and UNCHANGED from the text of an action. Recursive operators assign nothing. */
+/** The operators that determine a primed variable on their left side. */
+const assignmentOperators = ["=", "\\in", "\\subseteq"];
+
+/** In the IR, constants have level 0, state functions level 1 and actions level 2. */
+const actionLevel = 2;
+
+/** Collects `x' = e`, `x' \in S` and UNCHANGED from the text of an action, without evaluating it. It looks through
+ *  definitions (`unfold`), except recursive ones. A `Part` is an expression together with its scope. */
 export function assignedVariables(program: Program, action: Part): AssignedVariables {
   const found = new Map<VariableId, boolean>();
   const assign = (target: Part, changes: boolean): void => {
@@ -15,15 +22,15 @@ export function assignedVariables(program: Program, action: Part): AssignedVaria
   const visit = (part: Part): void => {
     const { expr, frames } = part;
     if (expr.kind === "unchanged") return assign({ expr: expr.body, frames }, false);
-    if (expr.kind === "builtin" && ["=", "\\in", "\\subseteq"].includes(expr.operator)) {
+    if (expr.kind === "builtin" && assignmentOperators.includes(expr.operator)) {
       const [left] = expr.arguments;
       const target = left.kind === "lambda" ? null : unfoldFully(program, { expr: left, frames });
       if (target?.expr.kind === "prime") assign({ expr: target.expr.body, frames: target.frames }, true);
       return;
     }
-    const isConstant =
-      expr.kind === "apply" && expr.arguments.length === 0 && program.definitions[expr.definition].level < 2;
-    const unfolded = isConstant ? null : unfold(program, part);
+    const cannotAssign =
+      expr.kind === "apply" && expr.arguments.length === 0 && program.definitions[expr.definition].level < actionLevel;
+    const unfolded = cannotAssign ? null : unfold(program, part);
     if (unfolded !== null) return visit(unfolded);
     for (const inner of subactions(expr)) visit({ expr: inner, frames });
   };

@@ -12,7 +12,7 @@ import { propertyOf, type Why, whyOf } from "./why.ts";
 
 /** The part of a counterexample to induction that a reader needs for the next lemma. */
 export interface BriefExplanation {
-  /** Null if finding it takes too long. */
+  /** Why the last state or step is an error. Null if finding that out takes too long. */
   readonly why: Why | null;
   /** The variables that the violated conjunct mentions, that the guards of the steps read, or that flow into the
    *  violation. All variables if that is not known. */
@@ -21,27 +21,30 @@ export interface BriefExplanation {
 
 /** Explains the end of a short counterexample within `tuning.budgets.pageExplanation`, with the explicit evaluator. */
 export function explainBriefly(problem: Problem, verdict: Counterexample, sources: Sources): BriefExplanation {
-  const within = <T>(run: () => T): T | null =>
+  const withinBudget = <T>(run: () => T): T | null =>
     metered(tuning.budgets.pageExplanation * ticksPerSecond, run).result ?? null;
-  const why = within(() => whyOf(problem, verdict, sources));
-  const relevant = why?.kind === "property" ? within(() => relevantVariables(problem, verdict, why, sources)) : null;
+  const why = withinBudget(() => whyOf(problem, verdict, sources));
+  const relevant =
+    why?.kind === "property" ? withinBudget(() => relevantVariables(problem, verdict, why, sources)) : null;
   const { variables } = verdict.trace;
-  return { why, variables: relevant?.size ? variables.filter((_, v) => relevant.has(v)) : variables };
+  if (relevant === null || relevant.size === 0) return { why, variables };
+  return { why, variables: variables.filter((_, index) => relevant.has(index)) };
 }
 
+/** Returns the indices of the variables that `BriefExplanation.variables` describes. */
 function relevantVariables(problem: Problem, verdict: Counterexample, why: Why, sources: Sources): ReadonlySet<number> {
   const { program, next } = problem;
   const { states } = verdict.trace;
   const conjunct = propertyOf(problem, verdict)?.property;
-  const guards = states.slice(1).flatMap(({ values, action }, i) => {
+  const guardReads = states.slice(1).flatMap(({ values, action }, i) => {
     if (next === null) return [];
     const scene = makeScene(program, sources, states[i].values, values, i + 1);
-    const { part, sets } = takenAction(scene, next, action);
-    return [...sets.flatMap((set) => readsOf(scene, set)), ...guardsOf(scene, part)];
+    const { part: taken, sets: quantifiedSets } = takenAction(scene, next, action);
+    return [...quantifiedSets.flatMap((set) => readsOf(scene, set)), ...guardsOf(scene, taken)];
   });
-  const flow = flowOf(problem, verdict.trace, why.reads).flatMap(({ places }) => places);
+  const dataFlow = flowOf(problem, verdict.trace, why.reads).flatMap(({ places }) => places);
   return new Set([
     ...(conjunct === undefined ? [] : mentionedVariables(program, conjunct.expr)),
-    ...[...guards, ...flow].map(({ variable }) => variable),
+    ...[...guardReads, ...dataFlow].map(({ variable }) => variable),
   ]);
 }

@@ -1,3 +1,6 @@
+// Dynamic backward slicing of a counterexample. flow.ts finds the data dependences of the failure; this file adds the
+// control dependences, through the guards of the steps. A `TracePlace` is a location, such as `log[s2].offset`,
+// together with its value in one state.
 import { metered, ticksPerSecond } from "../../runtime/index.ts";
 import { remember } from "../../base/remember.ts";
 import type { Expr, Problem, VariableId } from "../../core/ir/ir.ts";
@@ -34,10 +37,11 @@ export interface Slice {
   readonly from: number;
 }
 
+/** A location whose value the slice needs, and whose write has not been found yet. */
 type NeededPlace = TracePlace & Pick<Write, "readBy">;
 
 /** Extends the data flow by the guards of its steps: a step that writes what such a guard reads joins the slice, with
- *  its own guards. A step that changes no wanted location is not evaluated. Stops after `workSeconds`. */
+ *  its own guards. A step that changes no needed location is not evaluated. Stops after `workSeconds`. */
 export function followGuards(problem: Problem, trace: Trace, flow: Flow, workSeconds: number): Slice {
   const { next } = problem;
   const steps: SliceStep[] = [];
@@ -47,10 +51,10 @@ export function followGuards(problem: Problem, trace: Trace, flow: Flow, workSec
     let needed: readonly NeededPlace[] = [];
     for (; from > 0; from--) {
       const before = trace.states[from - 1].values;
-      const fresh = new Set(flow[from].fresh.map(({ text }) => text));
+      const writtenInFlow = new Set(flow[from].fresh.map(({ text }) => text));
       const isWritten = ({ variable, path, value, text }: NeededPlace): boolean => {
         const old = valueAt(before[variable], path);
-        return fresh.has(text) || old === undefined || !equalValues(old, value);
+        return writtenInFlow.has(text) || old === undefined || !equalValues(old, value);
       };
       const all = distinct([...needed, ...flow[from].places.map((place) => ({ ...place, readBy: null }))]);
       const written = all.filter(isWritten);
@@ -65,6 +69,7 @@ export function followGuards(problem: Problem, trace: Trace, flow: Flow, workSec
   return { steps: steps.reverse(), from };
 }
 
+/** Evaluates the step to `state`, to find the reads of its guards and the origins of the `written` locations. */
 function sliceStep(
   problem: Problem,
   next: Expr,
@@ -76,8 +81,9 @@ function sliceStep(
   const scene = makeScene(problem.program, new Map(), trace.states[state - 1].values, values, state);
   const { part, sets } = takenAction(scene, next, action);
   const assignment = remember((variable: VariableId) => assignmentOf(scene, part, variable));
-  const places = (reads: readonly Read[]): readonly TracePlace[] =>
+  const unprimedPlaces = (reads: readonly Read[]): readonly TracePlace[] =>
     distinct(reads.filter(({ primed }) => !primed).map((read) => placeOf(read, trace, false)));
+  // A value that is computed from `y'` has the origins of `y'`. `visiting` stops at circular assignments.
   const originsOf = (
     { variable, path }: Pick<Read, "variable" | "path">,
     visiting: readonly VariableId[],
@@ -87,8 +93,8 @@ function sliceStep(
   };
   return {
     state,
-    guards: places([...sets.flatMap((set) => readsOf(scene, set)), ...guardsOf(scene, part)]),
-    writes: written.map((place) => ({ ...place, origins: places(originsOf(place, [])) })),
+    guards: unprimedPlaces([...sets.flatMap((set) => readsOf(scene, set)), ...guardsOf(scene, part)]),
+    writes: written.map((place) => ({ ...place, origins: unprimedPlaces(originsOf(place, [])) })),
   };
 }
 

@@ -29,6 +29,7 @@ export function nameSteps(problem: Problem | null, trace: Trace, shown: Trace = 
   };
 }
 
+/** Returns the cached namer of a problem; null if it has no Next. */
 const namerOf = remember(
   ({ program, next }: Problem) => next && new StepNamer(program, next),
   new WeakMap<Problem, StepNamer | null>(),
@@ -42,6 +43,8 @@ interface Step {
   readonly witnesses: () => readonly Value[];
 }
 
+/** Names steps by walking the decision trees of action-tree.ts. The trees keep bound variables in "slots": extra state
+ *  variables that this class appends to the program and to both states of a step. */
 class StepNamer {
   readonly #program: Program;
   readonly #trees: ActionTrees;
@@ -89,11 +92,13 @@ class StepNamer {
   #treeOf(label: ActionLabel): ActionTree | null {
     const trees = this.#treeCache.get(label.name) ?? new Map<number, ActionTree | null>();
     this.#treeCache.set(label.name, trees);
+    // Packs the source offset and the number of arguments into one number.
     const key = label.span.start * (slotCount + 1) + label.arguments.length;
     if (!trees.has(key)) trees.set(key, this.#trees.of(label));
     return trees.get(key) ?? null;
   }
 
+  /** Returns the evaluator for the program with the slots, which is created on first use. */
   #evaluator(): Levelled {
     if (this.#levelled !== null) return this.#levelled;
     const { variables } = this.#program;
@@ -107,31 +112,15 @@ class StepNamer {
     return this.#levelled;
   }
 
+  /** Returns the label of the innermost action in `tree` that the step takes; null if it takes none of them. */
   #walk(tree: ActionTree, step: Step): ActionLabel | null {
     switch (tree.kind) {
       case "branches": {
         const taken = tree.branches.find(({ test }) => this.#value(test, step) === true);
         return taken === undefined ? null : this.#walk(taken.tree, step);
       }
-      case "choice": {
-        if (tree.given !== null) {
-          step.before[tree.slot] = step.before[tree.given];
-          step.after[tree.slot] = step.before[tree.given];
-          const holds = this.#value(tree.member, step) === true && this.#value(tree.test, step) === true;
-          return holds ? this.#walk(tree.tree, step) : null;
-        }
-        const set = this.#tooLarge.has(tree.set) ? null : this.#value(tree.set, step);
-        const elements = typeof set === "object" && set?.kind === "set" ? set.elements : null;
-        if (elements === null || elements.length > tuning.integers.maxNarrow) this.#tooLarge.add(tree.set);
-        const isWide = this.#tooLarge.has(tree.set);
-        for (const element of isWide || elements === null ? step.witnesses() : elements) {
-          step.before[tree.slot] = element;
-          step.after[tree.slot] = element;
-          if (isWide && this.#value(tree.member, step) !== true) continue;
-          if (this.#value(tree.test, step) === true) return this.#walk(tree.tree, step);
-        }
-        return null;
-      }
+      case "choice":
+        return this.#choose(tree, step) ? this.#walk(tree.tree, step) : null;
       case "action": {
         const inner = tree.tree && this.#walk(tree.tree, step);
         if (inner !== null) return inner;
@@ -144,6 +133,30 @@ class StepNamer {
     }
   }
 
+  /** Puts a value that satisfies the choice's test into its slot, and returns whether there is one. */
+  #choose(choice: Extract<ActionTree, { kind: "choice" }>, step: Step): boolean {
+    const fillSlot = (value: Value): void => {
+      step.before[choice.slot] = value;
+      step.after[choice.slot] = value;
+    };
+    const holds = (expr: Expr): boolean => this.#value(expr, step) === true;
+    if (choice.given !== null) {
+      fillSlot(step.before[choice.given]);
+      return holds(choice.member) && holds(choice.test);
+    }
+    const set = this.#tooLarge.has(choice.set) ? null : this.#value(choice.set, step);
+    const elements = typeof set === "object" && set?.kind === "set" ? set.elements : null;
+    if (elements === null || elements.length > tuning.integers.maxNarrow) this.#tooLarge.add(choice.set);
+    // Instead of enumerating a large set, try the values that occur in the step, and test their membership.
+    const isLarge = this.#tooLarge.has(choice.set);
+    for (const element of isLarge || elements === null ? step.witnesses() : elements) {
+      fillSlot(element);
+      if (isLarge && !holds(choice.member)) continue;
+      if (holds(choice.test)) return true;
+    }
+    return false;
+  }
+
   /**
    * Evaluates an expression over a step; null if it is undefined. Witnesses cost more than most tests, so they are
    * collected only for an expression that has needed them before.
@@ -151,9 +164,9 @@ class StepNamer {
   #value(expr: Expr, step: Step): Value | null {
     const { evaluator } = this.#evaluator();
     const { before, after } = step;
-    const isWide = this.#tooLarge.has(expr);
+    const needsWitnesses = this.#tooLarge.has(expr);
     try {
-      if (isWide) return evaluator.step(expr, before, after, step.witnesses());
+      if (needsWitnesses) return evaluator.step(expr, before, after, step.witnesses());
       if (this.#cheap.has(expr)) return evaluator.step(expr, before, after);
       const { result } = metered(tuning.budgets.stepChoice * ticksPerSecond, () => evaluator.step(expr, before, after));
       if (result !== undefined) {
@@ -162,7 +175,7 @@ class StepNamer {
       }
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
-      if (isWide || !isUnlistable(error.diagnostic)) return null;
+      if (needsWitnesses || !isUnlistable(error.diagnostic)) return null;
     }
     this.#tooLarge.add(expr);
     return this.#value(expr, step);

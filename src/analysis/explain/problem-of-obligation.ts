@@ -2,8 +2,8 @@ import type { Obligation } from "../../certificate/induction/obligation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 
-/** Returns the problem against which a counterexample to induction is explained. It violates a conjunct of the candidate,
- *  which is not among the checks of the model. */
+/** Returns the problem against which a counterexample to induction is explained. Such a counterexample violates a
+ *  conjunct of the candidate invariant, which is not among the model's checks, so the conjunct replaces them. */
 export function problemOfObligation(
   problem: Problem,
   { conjunct }: Pick<Obligation, "conjunct">,

@@ -1,3 +1,6 @@
+// Detects stale reads (lost updates, check-then-act, ABA) in a counterexample, for its explanation. The input is the
+// backward slice of follow-guards.ts: the reads and writes of each step that the failure depends on. A `TracePlace` is
+// a location together with its value in one state.
 import { placeText, type Trace } from "../../core/trace/index.ts";
 import { equalValues, printValue, type Value, valueAt } from "../../core/value/index.ts";
 import { actorOf, movesSingleCounter } from "./actor.ts";
@@ -9,10 +12,13 @@ import type { Read } from "./reads.ts";
 /** A process reads a location, another one overwrites it, and the first then acts on what it read. Steps are given by
  *  the index of the state that they lead to. */
 export interface Race {
-  /** `charges[k1]`. */
+  /** The location, such as `charges[k1]`. */
   readonly place: string;
+  /** The step that reads it. */
   readonly read: number;
+  /** The value that is read. */
   readonly value: Value;
+  /** The step that overwrites it. */
   readonly write: number;
   /** Null if the write removes the location. */
   readonly written: Value | null;
@@ -24,8 +30,11 @@ export interface Race {
   readonly through: string;
 }
 
-/** Only the last `maxSteps` steps of the slice are searched, and `maxRaces` races are kept. */
-const [maxSteps, maxRaces] = [200, 3];
+/** The number of steps at the end of the slice that are searched. */
+const maxSteps = 200;
+
+/** The number of races that are reported. */
+const maxRaces = 3;
 
 /** Finds the races among the steps of a slice. Reads that decide a value come before those of guards alone, and late
  *  uses before early ones. `failing` are the reads of an action that cannot be evaluated in the last state. */
@@ -52,40 +61,25 @@ export function racesOf(trace: Trace, slice: Slice, failing: readonly Read[]): r
  *  result of the read, through the `later` steps until the reading process uses one after the overwrite. */
 function raceOf(trace: Trace, reader: SliceStep, place: TracePlace, later: readonly SliceStep[]): Race | null {
   const { states, variables } = trace;
-  const valueIn = (state: number): Value | null => valueAt(states[state].values[place.variable], place.path) ?? null;
-  const hasReadValue = (state: number): boolean => {
-    const value = valueIn(state);
-    return value !== null && equalValues(value, place.value);
-  };
-  let write = reader.state;
-  while (write < states.length && hasReadValue(write)) write++;
-  if (write === reader.state || write === states.length) return null;
-  if (movesSingleCounter(trace, reader.state) && movesSingleCounter(trace, write)) return null;
+  const write = overwriteByOther(trace, reader, place);
+  if (write === null) return null;
   const actor = actorOf(trace, reader.state);
   let carriers = dependents(reader, [place]);
-  const isByReader = (state: number): boolean => actorOf(trace, state) === actor;
-  // Without a known process, a step that changes the reader's results is taken to be its own.
-  const changesResult = ({ variable, path }: TracePlace): boolean =>
-    !equalValues(
-      valueAt(states[write - 1].values[variable], path) ?? false,
-      valueAt(states[write].values[variable], path) ?? false,
-    );
-  if (isByReader(write) && (actor !== null || reader.writes.some(changesResult))) return null;
   for (const step of later) {
     const reads = [...step.guards, ...step.writes.flatMap(({ origins }) => origins)];
-    const isReader = step.state !== write && (step.state === states.length || isByReader(step.state));
+    const isReader = step.state !== write && (step.state === states.length || actorOf(trace, step.state) === actor);
     const used = isReader ? carriers.find((carrier) => touches(reads, carrier)) : undefined;
     if (used !== undefined && step.state > write) {
-      const isRestored = hasReadValue(step.state - 1);
+      const isRestored = hasValue(trace, step.state - 1, place);
       if (!isRestored && touches(step.guards, place)) return null; // the process validates its read, and notices
       let restore = step.state - 1;
-      while (isRestored && hasReadValue(restore - 1)) restore--;
+      while (isRestored && hasValue(trace, restore - 1, place)) restore--;
       return {
         place: placeText(variables[place.variable], place.path),
         read: reader.state,
         value: place.value,
         write,
-        written: valueIn(write),
+        written: valueIn(trace, write, place),
         restore: isRestored ? restore : null,
         use: step.state,
         through: used.text,
@@ -98,6 +92,32 @@ function raceOf(trace: Trace, reader: SliceStep, place: TracePlace, later: reado
     if (carriers.length === 0) return null;
   }
   return null;
+}
+
+/** Returns the first step that changes `place` after `reader` has read it. Null if there is no such step, or if it
+ *  belongs to the reading process. */
+function overwriteByOther(trace: Trace, reader: SliceStep, place: TracePlace): number | null {
+  let write = reader.state;
+  while (write < trace.states.length && hasValue(trace, write, place)) write++;
+  if (write === reader.state || write === trace.states.length) return null;
+  if (movesSingleCounter(trace, reader.state) && movesSingleCounter(trace, write)) return null;
+  const actor = actorOf(trace, reader.state);
+  if (actorOf(trace, write) !== actor) return write;
+  // Without a known process, a step that changes the reader's results is taken to be its own.
+  const isChanged = (result: TracePlace): boolean =>
+    !equalValues(valueIn(trace, write - 1, result) ?? false, valueIn(trace, write, result) ?? false);
+  return actor !== null || reader.writes.some(isChanged) ? null : write;
+}
+
+/** Returns the value of a location in a state of the trace; null if the location does not exist there. */
+function valueIn({ states }: Trace, state: number, { variable, path }: TracePlace): Value | null {
+  return valueAt(states[state].values[variable], path) ?? null;
+}
+
+/** Whether the location has the value `place.value` in a state of the trace. */
+function hasValue(trace: Trace, state: number, place: TracePlace): boolean {
+  const value = valueIn(trace, state, place);
+  return value !== null && equalValues(value, place.value);
 }
 
 /** Whether a step writes only under the key of its process; without a known process, only one location. */

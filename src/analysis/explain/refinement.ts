@@ -1,3 +1,6 @@
+// Explains a refinement violation: a step of the concrete spec that no action of the abstract spec allows. It scores
+// every abstract action by its distance from holding, and reports the failing conjuncts of the nearest one.
+// A `Scene` is the step under evaluation, and a `Part` is a subexpression together with its scope (`frames`).
 import type { Span } from "../../base/span.ts";
 import { type Part, unfold, unfoldFully } from "../../frontend/config/part.ts";
 import type { Expr } from "../../core/ir/ir.ts";
@@ -39,7 +42,8 @@ export function refinementOf(scene: Scene, property: Part, concrete: string): Re
     candidates.push({ ...distanceOf(scene, part), name: label.name, action: labelText(label) }),
   );
   const hasSameName = ({ name }: { readonly name: string }): number => Number(lastName(name) === lastName(concrete));
-  const [nearest] = candidates.sort((a, b) => a.cost - b.cost || hasSameName(b) - hasSameName(a));
+  candidates.sort((a, b) => a.cost - b.cost || hasSameName(b) - hasSameName(a));
+  const [nearest] = candidates;
   return {
     module,
     variables: componentsOf(scene, { expr: expr.subscript, frames }).map((part) => ({
@@ -53,11 +57,13 @@ export function refinementOf(scene: Scene, property: Part, concrete: string): Re
   };
 }
 
+/** Returns `Read` for `L!Read`. */
 const lastName = (name: string): string => name.slice(name.lastIndexOf("!") + 1);
 const primed = ({ expr, frames }: Part): Part => ({ expr: { kind: "prime", body: expr, span: expr.span }, frames });
 
 type Box = Extract<Expr, { kind: "box-action" | "angle-action" }>;
 
+/** Descends through false conjuncts to the `[A]_v` that fails; null if there is none. */
 function failingBox(scene: Scene, part: Part): (Part & { readonly expr: Box }) | null {
   const { expr, frames } = unfoldFully(scene.program, part);
   if (expr.kind === "box-action") return { expr, frames };
@@ -69,9 +75,8 @@ function failingBox(scene: Scene, part: Part): (Part & { readonly expr: Box }) |
 function conjunctsOf(scene: Scene, { expr, frames }: Part): readonly Part[] | null {
   if (expr.kind === "and") return expr.items.map((item) => ({ expr: item, frames }));
   if (expr.kind !== "forall") return null;
-  return (
-    instancesOf(scene, expr.bindings, frames, maxInstances)?.map((i) => ({ expr: expr.body, frames: i.frames })) ?? null
-  );
+  const instances = instancesOf(scene, expr.bindings, frames, maxInstances);
+  return instances?.map((instance) => ({ expr: expr.body, frames: instance.frames })) ?? null;
 }
 
 /** Returns the instantiated module that defines an action or its first alternative. */
@@ -79,7 +84,9 @@ function instanceOf(scene: Scene, part: Part): string | null {
   const { expr, frames } = part;
   const module = expr.kind === "apply" ? scene.program.definitions[expr.definition].instance?.module : undefined;
   if (module !== undefined && !isOfLibrary(scene, expr)) return module;
-  const inner = expr.kind === "or" ? expr.items[0] : expr.kind === "exists" ? expr.body : undefined;
+  let inner: Expr | undefined;
+  if (expr.kind === "or") inner = expr.items[0];
+  if (expr.kind === "exists") inner = expr.body;
   const unfolded = inner === undefined ? unfold(scene.program, part) : { expr: inner, frames };
   return unfolded && instanceOf(scene, unfolded);
 }
@@ -112,6 +119,7 @@ interface Distance {
 /** A false guard or a wrong new value counts as closer than a disagreement about which variables change. */
 const costs = { condition: 1, missingChange: 2, forbiddenChange: 3 };
 
+/** A conjunction costs the sum of its conjuncts. A disjunction or `\E` costs as much as its nearest alternative. */
 function distanceOf(scene: Scene, part: Part): Distance {
   if (evaluate(scene, part) === true) return { cost: 0, failing: [] };
   const { expr, frames } = part;
@@ -135,16 +143,16 @@ function distanceOf(scene: Scene, part: Part): Distance {
     const truth = evaluate(scene, { expr: expr.condition, frames });
     if (typeof truth === "boolean") return inner(truth ? expr.then : expr.else);
   }
-  if (expr.kind === "unchanged")
-    return {
-      cost: costs.forbiddenChange * Math.max(1, changedIn(scene, { expr: expr.body, frames }).length),
-      failing: [part],
-    };
+  if (expr.kind === "unchanged") {
+    const changed = changedIn(scene, { expr: expr.body, frames });
+    return { cost: costs.forbiddenChange * Math.max(1, changed.length), failing: [part] };
+  }
   const unfolded = isOfLibrary(scene, expr) ? null : unfold(scene.program, part);
   if (unfolded !== null) return distanceOf(scene, unfolded);
   return { cost: costOfLeaf(scene, part), failing: [part] };
 }
 
+/** Returns the cost of a false atomic formula. Only `x' = e` can disagree with the step about whether `x` changes. */
 function costOfLeaf(scene: Scene, { expr, frames }: Part): number {
   if (expr.kind !== "builtin" || expr.operator !== "=") return costs.condition;
   const [left, right] = expr.arguments;
@@ -155,9 +163,11 @@ function costOfLeaf(scene: Scene, { expr, frames }: Part): number {
   return isUnchanged ? costs.forbiddenChange : costs.condition;
 }
 
+/** Returns the variables of a subscript that the step changes. */
 function changedIn(scene: Scene, subscript: Part): readonly Part[] {
   return componentsOf(scene, subscript).filter((part) => {
-    const [before, after] = [valueOrNull(scene, part), valueOrNull(scene, primed(part))];
+    const before = valueOrNull(scene, part);
+    const after = valueOrNull(scene, primed(part));
     return before !== null && after !== null && !equalValues(before, after);
   });
 }

@@ -1,3 +1,6 @@
+// A trace-validation spec in TLC's style takes one step for each line of a log, and has a property that uses
+// TLCGet("queue") to fail when the search ends early. Such a violation says little by itself, so this file finds the
+// line that could not be matched, and the actions that came closest to matching it.
 import { type Part, unfold } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import { EvaluationError } from "../../eval/explicit/index.ts";
@@ -14,8 +17,8 @@ import { visitChoices } from "./visit-choices.ts";
 /** Explains why a trace-validation spec has stopped before the end of its log. */
 export interface SearchEnd {
   /**
-   * The number of states in the queue at that point. 0: no step is possible. More: the property demands a shorter
-   * queue.
+   * The number of states in the queue at that point. If it is 0, no step is possible. Otherwise the property demands
+   * a shorter queue.
    */
   readonly queue: number;
   /**
@@ -68,8 +71,8 @@ function nearestActions(scene: Scene, next: Expr): readonly DisabledAction[] {
   visitChoices(scene, { expr: next, frames: [] }, { name: "Next", arguments: [], sets: [] }, (part, label) => {
     found.push({ part, label, passed: guardsPassed(scene, part) });
   });
-  const nearest = furthest(found.map(({ passed }) => passed));
-  const closest = found.filter(({ passed }) => compare(passed, nearest) === 0);
+  const best = furthest(found.map(({ passed }) => passed));
+  const closest = found.filter(({ passed }) => compare(passed, best) === 0);
   const names = [...new Set(closest.map(({ label }) => label.name))];
   if (names.length > maxActions) return [];
   return names.flatMap((name) => {
@@ -79,6 +82,8 @@ function nearestActions(scene: Scene, next: Expr): readonly DisabledAction[] {
   });
 }
 
+/** Evaluates the conjuncts of an action in order, up to the first false guard. Primed conjuncts are not guards, but a
+ *  named action among them is searched in their place. */
 function guardsPassed(scene: Scene, { expr, frames }: Part): GuardCounts {
   const items = expr.kind === "and" ? expr.items : [expr];
   let passed = 0;
@@ -103,11 +108,13 @@ function furthest(all: readonly GuardCounts[]): GuardCounts {
   return all.reduce((a, b) => (compare(b, a) > 0 ? b : a), []);
 }
 
+/** Compares lexicographically; the result is positive if `a` gets further than `b`. */
 function compare(a: GuardCounts, b: GuardCounts): number {
-  const at = a.findIndex((count, i) => count !== b[i]);
-  return at < 0 ? a.length - b.length : a[at] - (b[at] ?? -1);
+  const firstDifference = a.findIndex((count, i) => count !== b[i]);
+  return firstDifference < 0 ? a.length - b.length : a[firstDifference] - (b[firstDifference] ?? -1);
 }
 
+/** Searches the property for `l <= Len(Log)` or `l > Len(Log)`, and returns `Log[l]`. */
 function nextLogLine(scene: Scene, property: Expr): SearchEnd["next"] {
   for (const e of reachable(property, (part) => evaluatedParts(part, scene.program))) {
     if (e.kind !== "builtin" || !["\\leq", ">"].includes(e.operator)) continue;
@@ -133,7 +140,6 @@ function elementAt(scene: Scene, log: Expr, position: Argument): SearchEnd["next
   if (sequence === null || sequence instanceof EvaluationError || typeof index !== "number") return null;
   if (typeof sequence !== "object" || sequence.kind !== "tuple") return null;
   const value = sequence.elements[index - 1];
-  return value === undefined
-    ? null
-    : { text: `${sourceText({ expr: log, frames: [] }, scene.sources)}[${index}]`, value };
+  if (value === undefined) return null;
+  return { text: `${sourceText({ expr: log, frames: [] }, scene.sources)}[${index}]`, value };
 }

@@ -1,3 +1,6 @@
+// Explains a liveness counterexample as starvation: which process waits for which goal, and since when. It first finds
+// the eventuality that fails (`obligationIn`), and then narrows its goal to one predicate (`describe`).
+// A `Part` is a subexpression together with its scope, and a `Scene` is a state in which parts are evaluated.
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { close, type Part, unfoldFully } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
@@ -34,6 +37,7 @@ interface Obligation {
   readonly bound: readonly Value[];
 }
 
+/** The maximum number of instances that are examined for one quantifier. */
 const maxInstances = 200;
 
 /** Evaluating a formula is quadratic in the length of the lasso, and that work is not counted. */
@@ -86,19 +90,23 @@ class Lasso {
     if (expr.kind === "builtin" && expr.operator === "=>") {
       const [left, right] = expr.arguments.filter((operand) => operand.kind !== "lambda");
       const inner = this.obligationIn(at(right), always, bound);
+      // Under `[]`, `P => <>Q` means `P ~> Q`.
       return inner && always ? { ...inner, trigger: inner.trigger ?? at(left) } : inner;
     }
     if (expr.kind !== "temporal") return null;
     const [first, second] = expr.arguments;
     if (expr.operator === "always") return this.obligationIn(at(first), true, bound);
     if (expr.operator !== "leads-to" && expr.operator !== "eventually") return null;
-    const [trigger, goal] = expr.operator === "leads-to" ? [at(first), at(second)] : [null, at(first)];
+    const isLeadsTo = expr.operator === "leads-to";
+    const trigger = isLeadsTo ? at(first) : null;
+    const goal = at(isLeadsTo ? second : first);
     const inner = unfoldFully(this.#problem.program, goal);
     if (inner.expr.kind !== "temporal") return { trigger, goal, recurs: false, bound };
     const stable: Part = { expr: inner.expr.arguments[0], frames: inner.frames };
     return inner.expr.operator === "always" ? { trigger, goal: stable, recurs: true, bound } : null;
   }
 
+  /** Returns the operands of a conjunction, or the instances of `\A` with their bound values. */
   #conjuncts({ expr, frames }: Part): readonly (Part & { readonly bound: readonly Value[] })[] {
     if (expr.kind === "and") return expr.items.map((item) => ({ expr: item, frames, bound: [] }));
     if (expr.kind !== "forall") return [];
@@ -135,17 +143,21 @@ class Lasso {
     if (since === undefined) return null;
     const truth = this.#predicate(goal);
     while (!recurs && since > 0 && truth(since - 1) === false) since--;
-    const isTriggered = trigger && !recurs ? this.#predicate(trigger) : null;
-    const start =
-      isTriggered && [...this.#trace.states.keys()].slice(since).find((state) => isTriggered(state) === true);
+    const triggeredAt = trigger !== null && !recurs ? this.#firstTrue(trigger, since) : undefined;
     const { sources } = this.#scene;
     return {
       ...this.#processOf(goal, bound),
-      trigger: trigger === null || typeof start !== "number" ? null : sourceText(trigger, sources),
+      trigger: trigger === null || triggeredAt === undefined ? null : sourceText(trigger, sources),
       goal: sourceText(goal, sources),
-      since: start ?? since,
+      since: triggeredAt ?? since,
       recurs,
     };
+  }
+
+  /** Returns the first state, from `start` on, in which a predicate holds. */
+  #firstTrue(predicate: Part, start: number): number | undefined {
+    const truth = this.#predicate(predicate);
+    return [...this.#trace.states.keys()].slice(start).find((state) => truth(state) === true);
   }
 
   /**
@@ -156,16 +168,17 @@ class Lasso {
     const named = nameSteps(this.#problem, this.#trace);
     const labels = [...named.states.map(({ action }) => action), named.back ?? null];
     const actors = labels.map((_, i) => (i === 0 ? null : actorOf(named, i)));
-    const fair = this.#problem.fairness.flatMap((expr) => this.#boundIn({ expr, frames: [] }));
-    const keys = new Set(readsOf(this.#scene, goal).flatMap(({ path }) => path.slice(0, 1).map(printValue)));
-    const indexed = [...keys].filter((key) => actors.includes(key));
-    const known = new Set([...indexed, ...[...processIds(named), ...fair].map(printValue)]);
-    const process =
-      [...bound.map(printValue), ...(keys.size === 1 ? keys : [])].find((item) => known.has(item)) ?? null;
+    const withFairness = this.#problem.fairness.flatMap((expr) => this.#boundIn({ expr, frames: [] }));
+    const goalKeys = new Set(readsOf(this.#scene, goal).flatMap(({ path }) => path.slice(0, 1).map(printValue)));
+    const actingKeys = [...goalKeys].filter((key) => actors.includes(key));
+    const processes = new Set([...actingKeys, ...[...processIds(named), ...withFairness].map(printValue)]);
+    const candidates = [...bound.map(printValue), ...(goalKeys.size === 1 ? goalKeys : [])];
+    const process = candidates.find((candidate) => processes.has(candidate)) ?? null;
     const processSteps = labels.filter((_, i) => i > this.#loop && process !== null && actors[i] === process);
     return { process, actions: [...new Set(processSteps.flatMap((label) => label?.name ?? []))] };
   }
 
+  /** Returns the values of the outermost bound variables in a conjunction, as in `\A p \in Procs : WF_vars(A(p))`. */
   #boundIn(part: Part): readonly Value[] {
     const conjuncts = this.#conjuncts(unfoldFully(this.#problem.program, part));
     return conjuncts.flatMap((item) => (item.bound.length > 0 ? item.bound.slice(0, 1) : this.#boundIn(item)));

@@ -5,23 +5,26 @@ import { evaluate, type Scene } from "./scene.ts";
 import { speaksOfNext } from "./speaks-of-next.ts";
 
 /**
- * Like `visitActions`, but also splits disjunctions under a shared guard: `P /\ (A \/ B)` has the actions `P /\ A` and
- * `P /\ B`, unless `P` is false.
+ * Calls `visit` for each alternative of an action, in the state `scene`. It splits disjunctions and `\E` as
+ * `visitActions` does, and also those under a shared guard: `P /\ (A \/ B)` has the alternatives `P /\ A` and `P /\ B`,
+ * unless `P` is false.
  */
 export function visitChoices(scene: Scene, part: Part, label: Label, visit: (part: Part, label: Label) => void): void {
-  visitActions(scene, part, label, (action, named) => {
+  visitActions(scene, part, label, (action, actionLabel) => {
     const { expr, frames } = action;
-    const items = expr.kind === "and" ? expr.items : [];
-    const at = items.findIndex((item) => isChoice(scene, { expr: item, frames }));
-    const guardsMayHold = items.slice(0, at).every((e) => isPossible(scene, { expr: e, frames }));
-    if (at < 0 || !guardsMayHold) return visit(action, named);
-    visitChoices(scene, { expr: items[at], frames }, named, ({ expr: chosen, frames: scope }, inner) => {
-      const conjuncts = items.toSpliced(at, 1, ...(chosen.kind === "and" ? chosen.items : [chosen]));
+    const conjuncts = expr.kind === "and" ? expr.items : [];
+    const choiceIndex = conjuncts.findIndex((conjunct) => isChoice(scene, { expr: conjunct, frames }));
+    const guards = conjuncts.slice(0, choiceIndex);
+    const guardsMayHold = guards.every((guard) => isPossible(scene, { expr: guard, frames }));
+    if (choiceIndex < 0 || !guardsMayHold) return visit(action, actionLabel);
+    visitChoices(scene, { expr: conjuncts[choiceIndex], frames }, actionLabel, (chosen, chosenLabel) => {
+      // Put the chosen alternative in the place of the choice, in a scope that covers both.
+      const chosenConjuncts = chosen.expr.kind === "and" ? chosen.expr.items : [chosen.expr];
       const combined: Part = {
-        expr: { kind: "and", items: conjuncts, span: expr.span },
-        frames: [...new Set([...frames, ...scope])],
+        expr: { kind: "and", items: conjuncts.toSpliced(choiceIndex, 1, ...chosenConjuncts), span: expr.span },
+        frames: [...new Set([...frames, ...chosen.frames])],
       };
-      visit(combined, inner);
+      visit(combined, chosenLabel);
     });
   });
 }

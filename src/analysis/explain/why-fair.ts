@@ -1,3 +1,5 @@
+// Answers the usual question about a liveness counterexample: why does fairness not force the missing step?
+// A `Scene` is a state or a step in which formulas are evaluated, and a `Part` is a subexpression with its scope.
 import { type Part, unfold } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
@@ -31,7 +33,8 @@ export type WhyFair =
   | { readonly kind: "idle"; readonly actions: readonly IdleAction[] }
   /** Each action with a fairness condition is taken in the loop. */
   | { readonly kind: "taken" }
-  /** The spec has no fairness condition; `remedy` is one that excludes stopping while a step is possible. */
+  /** The spec has no fairness condition. `stops` says that the loop is a single stuttering state, and `remedy` is a
+   *  condition to suggest. */
   | { readonly kind: "no fairness"; readonly stops: boolean; readonly remedy: string }
   /** The behaviour ends in a state with only stuttering steps, so no fairness condition could exclude it. */
   | { readonly kind: "no step"; readonly state: number }
@@ -59,20 +62,22 @@ export function whyFair(
   const steps = scenes.map((scene, i) =>
     makeScene(program, sources, scene.values, scenes[(i + 1) % scenes.length].values, loop + i + 1),
   );
-  const idle = conditions.flatMap((c) => {
-    if (c === null || isTaken(c, steps)) return [];
-    const action = idleAction(c, scenes, loop, withParts);
-    return [action && starving !== null ? { ...action, starves: isOfProcess(scenes[0], c.action, starving) } : action];
+  const idle = conditions.flatMap((condition) => {
+    if (condition === null || isTaken(condition, steps)) return [];
+    const action = idleAction(condition, scenes, loop, withParts);
+    if (action === null || starving === null) return [action];
+    return [{ ...action, starves: isOfProcess(scenes[0], condition.action, starving) }];
   });
-  const known = idle.filter((action) => action !== null);
-  const actions = known.toSorted((a, b) => rank(a) - rank(b));
+  const actions = idle.filter((action) => action !== null).sort((a, b) => rank(a) - rank(b));
   if (actions.length < idle.length) return { kind: "unknown" };
   return actions.length === 0 ? { kind: "taken" } : { kind: "idle", actions };
 }
 
+/** The sort key: actions of the starving process come first, and then those that strong fairness would force. */
 const rank = ({ starves, stronger }: IdleAction): number => (starves === true ? 0 : 2) + (stronger === null ? 1 : 0);
 
-/** Whether an action has the process as its first argument, or else as its outermost bound variable, or reads only its `pc`. */
+/** Whether an action belongs to a process. The first of these that exists decides: the action's first argument, its
+ *  outermost bound variable, or the keys at which it reads `pc`. */
 function isOfProcess(scene: Scene, action: Part, process: string): boolean {
   const { expr, frames } = action;
   const [first] = expr.kind === "apply" ? applied(scene, expr, frames).arguments : [];
@@ -85,6 +90,7 @@ function isOfProcess(scene: Scene, action: Part, process: string): boolean {
   return keys.length > 0 && keys.every((key) => printValue(key) === process);
 }
 
+/** Explains a lasso of a spec without fairness. `scenes` are the states of the loop, and `last` is its last index. */
 function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], last: number): WhyFair {
   const stops = scenes.length === 1;
   if (next === null) return { kind: "unknown" };
@@ -92,11 +98,13 @@ function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], l
   if (moves === null) return { kind: "unknown" };
   if (!moves) return { kind: "no step", state: last };
   const name = sourceText({ expr: next, frames: [] }, scenes[0].sources);
-  const action = stops ? (/^[\w!]+$/.test(name) ? name : "Next") : "A";
+  const nextName = /^[\w!]+$/.test(name) ? name : "Next";
+  const action = stops ? nextName : "A"; // "A" is a placeholder: fairness of Next would not exclude a real loop
   return { kind: "no fairness", stops, remedy: `WF_${allVariables(program)}(${action})` };
 }
 
-/** Whether some step leads to a different state; true if Next cannot be evaluated, and null if the budget ends first. */
+/** Whether some step leads to a different state; true if Next cannot be evaluated, and null if the budget ends
+ *  first. */
 function canChange(scene: Scene, next: Expr): boolean | null {
   const { span } = next;
   const elements = scene.program.variables.map(({ id }): Expr => ({ kind: "variable", variable: id, span }));
@@ -118,6 +126,7 @@ function allVariables({ definitions, variables }: Program): string {
   return named?.name ?? (names.length === 1 ? names[0] : `<<${names.join(", ")}>>`);
 }
 
+/** One conjunct `WF_subscript(action)` or `SF_subscript(action)`. */
 interface Condition {
   readonly strong: boolean;
   readonly subscript: Part;
@@ -135,12 +144,12 @@ const maxInstances = 1000;
 function conditionsIn(scene: Scene, part: Part): readonly (Condition | null)[] {
   const { expr, frames } = part;
   if (expr.kind === "and") return expr.items.flatMap((item) => conditionsIn(scene, { expr: item, frames }));
-  if (expr.kind === "forall")
+  if (expr.kind === "forall") {
+    const instances = instancesOf(scene, expr.bindings, frames, maxInstances);
     return (
-      instancesOf(scene, expr.bindings, frames, maxInstances)?.flatMap((i) =>
-        conditionsIn(scene, { expr: expr.body, frames: i.frames }),
-      ) ?? [null]
+      instances?.flatMap((instance) => conditionsIn(scene, { expr: expr.body, frames: instance.frames })) ?? [null]
     );
+  }
   if (expr.kind === "temporal" && (expr.operator === "weak-fairness" || expr.operator === "strong-fairness")) {
     const [subscript, action, possible] = expr.arguments;
     const step: Expr = { kind: "angle-action", action, subscript, span: expr.span };
@@ -166,20 +175,20 @@ function idleAction(
   withParts: boolean,
 ): IdleAction | null {
   const { strong, subscript, action, possible } = condition;
-  const at = scenes.findIndex((scene) => evaluate(scene, possible) === false);
-  if (at < 0) return null;
-  const scene = scenes[at];
+  const disabledAt = scenes.findIndex((scene) => evaluate(scene, possible) === false);
+  if (disabledAt < 0) return null;
+  const scene = scenes[disabledAt];
   const text = sourceText(action, scene.sources);
-  const name = `F_${sourceText(subscript, scene.sources)}(${text})`;
-  const isPossible = !strong && scenes.some((s) => evaluate(s, possible) === true);
+  const operands = `_${sourceText(subscript, scene.sources)}(${text})`;
+  const strongWouldForce = !strong && scenes.some((other) => evaluate(other, possible) === true);
   const { expr, frames } = action;
   const hasStep = evaluate(scene, { expr: { kind: "enabled", body: expr, span: expr.span }, frames }) === true;
   return {
-    condition: `${strong ? "S" : "W"}${name}`,
+    condition: `${strong ? "SF" : "WF"}${operands}`,
     action: text,
     because: hasStep ? "no change" : "disabled",
-    state: loop + at,
-    stronger: isPossible ? `S${name}` : null,
+    state: loop + disabledAt,
+    stronger: strongWouldForce ? `SF${operands}` : null,
     parts: hasStep || !withParts ? [] : disabledActions(scene, action),
   };
 }

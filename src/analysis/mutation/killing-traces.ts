@@ -1,4 +1,6 @@
-// Replays counterexamples on mutants, to reuse them and to find all properties that kill a mutant.
+// Replays counterexamples during mutation testing. A mutant is "killed" by a counterexample to one of the spec's
+// properties. Replaying is cheaper than searching, so it is used to try known counterexamples on other mutants, and to
+// find every property that one counterexample violates.
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { createLevelled, replay } from "../../eval/explicit/index.ts";
@@ -16,16 +18,16 @@ function behaviourTest(mutant: Problem): (trace: Trace) => boolean {
       : judgeLasso(mutant, evaluator, trace, atLevel).kind === "accepted";
 }
 
-/** Returns a test of whether a counterexample of another mutant is one of this problem too. Properties that read
- *  ENABLED differ between mutants, so they are evaluated again. */
+/** Returns a test of whether another mutant's counterexample is also a counterexample of `problem`. Usually it only
+ *  needs to be a behaviour, but a property that reads ENABLED depends on Next, and is evaluated again. */
 export function counterexampleTest(problem: Problem): (verdict: Verdict | null) => boolean {
-  const allows = behaviourTest(problem);
-  const isDependent = readsEnabled(problem);
+  const isBehaviour = behaviourTest(problem);
+  const propertiesDependOnNext = readsEnabled(problem);
   return (verdict) => {
-    if (verdict?.kind !== "violated" || !allows(verdict.trace)) return false;
+    if (verdict?.kind !== "violated" || !isBehaviour(verdict.trace)) return false;
     const isSame = ({ property, diagnostic }: Violation): boolean =>
       property === verdict.property && diagnostic === null;
-    return !isDependent || replayTrace(problem, verdict.trace).violations.some(isSame);
+    return !propertiesDependOnNext || replayTrace(problem, verdict.trace).violations.some(isSame);
   };
 }
 

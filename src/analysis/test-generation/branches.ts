@@ -5,8 +5,8 @@ import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import type { Goal } from "./goal.ts";
 import { valueBranches } from "./value-branches.ts";
 
-/** A branch of an action, with a program in which it is disabled. A step covers the branch if that program lacks it.
- *  Branches share a goal if an action uses one value in several conjuncts. */
+/** A branch of an action, with a program in which it is disabled. A step covers the branch if that step is impossible
+ *  in the program `without` it. Branches share a goal if an action uses one value in several conjuncts. */
 export interface Branch {
   readonly goal: Goal;
   readonly without: Program;
@@ -18,6 +18,7 @@ type Replace = (part: Expr, added?: readonly Definition[]) => Program;
 
 /** The context of a subexpression of Next. */
 interface Position {
+  /** The name of the innermost action around it; null in Next itself. */
   readonly action: string | null;
   /** The operators between the action and this subexpression. */
   readonly enclosing: readonly DefId[];
@@ -34,10 +35,14 @@ export function branchesOf(program: Program, next: Expr): readonly Branch[] {
   return finder.found;
 }
 
+/** In the IR, constants have level 0, state functions level 1 and actions level 2. */
+const actionLevel = 2;
+
 class BranchFinder {
   readonly found: Branch[] = [];
   readonly #program: Program;
-  readonly #actions = new Set<DefId>();
+  readonly #visitedActions = new Set<DefId>();
+  /** The keys of the actions that can label a step. */
   readonly #named: ReadonlySet<string>;
   readonly #valueBranches: ReturnType<typeof valueBranches>;
   readonly #valueGoals = new Map<string, Goal>();
@@ -49,6 +54,7 @@ class BranchFinder {
   }
 
   walk(e: Expr, at: Position): void {
+    // `rebuild` returns `e` with another expression in the place of one child.
     const childPosition = (rebuild: (part: Expr) => Expr): Position => ({
       ...at,
       isConjunct: at.isConjunct || e.kind === "and",
@@ -56,6 +62,7 @@ class BranchFinder {
     });
     const visitOperands = (elements: readonly Expr[], isAfter = false): void =>
       this.#values({ kind: "tuple", elements, span: e.span }, e, at, isAfter);
+    const visitArm = (arm: Expr, rebuild: (part: Expr) => Expr): void => this.#branch(arm, childPosition(rebuild));
     switch (e.kind) {
       case "and":
       case "or":
@@ -67,26 +74,14 @@ class BranchFinder {
         return;
       case "if":
         visitOperands([e.condition]);
-        this.#branch(
-          e.then,
-          childPosition((part) => ({ ...e, then: part })),
-        );
-        return this.#branch(
-          e.else,
-          childPosition((part) => ({ ...e, else: part })),
-        );
+        visitArm(e.then, (part) => ({ ...e, then: part }));
+        visitArm(e.else, (part) => ({ ...e, else: part }));
+        return;
       case "case":
         visitOperands([{ kind: "or", items: e.arms.map(({ guard }) => guard), span: e.span }]);
         for (const [i, arm] of e.arms.entries())
-          this.#branch(
-            arm.value,
-            childPosition((value) => ({ ...e, arms: e.arms.with(i, { ...arm, value }) })),
-          );
-        if (e.other !== null)
-          this.#branch(
-            e.other,
-            childPosition((other) => ({ ...e, other })),
-          );
+          visitArm(arm.value, (value) => ({ ...e, arms: e.arms.with(i, { ...arm, value }) }));
+        if (e.other !== null) visitArm(e.other, (other) => ({ ...e, other }));
         return;
       case "exists":
       case "let":
@@ -106,6 +101,7 @@ class BranchFinder {
     }
   }
 
+  /** Records a disjunct or an arm as a branch, which is disabled by replacing it with FALSE, and walks into it. */
   #branch(part: Expr, at: Position): void {
     if (at.action !== null && !isAction(this.#program, part))
       this.found.push({
@@ -115,7 +111,9 @@ class BranchFinder {
     this.walk(part, at);
   }
 
-  /** Forbids each branch of `value` by a test of its path condition, before or after the `formula` that contains it. */
+  /** Records the IF and CASE arms inside `value`, a part of `formula`. Such an arm cannot be replaced by FALSE, so it
+   *  is disabled by a test of its path condition. With `isAfter`, the test follows the formula; otherwise it precedes
+   *  it. */
   #values(value: Expr, formula: Expr, { action, replace }: Position, isAfter: boolean): void {
     if (action === null) return;
     for (const { arm, condition, definitions } of this.#valueBranches(value)) {
@@ -137,13 +135,14 @@ class BranchFinder {
     }
   }
 
+  /** Walks into a definition. An action is walked once, and changed in place; any other operator at each call. */
   #apply(e: Extract<Expr, { kind: "apply" }>, at: Position): void {
     const { definitions } = this.#program;
     const definition = definitions[e.definition];
     const { id, level, name, body } = definition;
-    if (level === 2) {
-      if (this.#actions.has(id)) return;
-      this.#actions.add(id);
+    if (level === actionLevel) {
+      if (this.#visitedActions.has(id)) return;
+      this.#visitedActions.add(id);
       const replace: Replace = (part, added = []) => ({
         ...this.#program,
         definitions: [...definitions.with(id, { ...definition, body: part }), ...added],
@@ -152,8 +151,8 @@ class BranchFinder {
       if (this.#named.has(keyOf(goal))) this.found.push({ goal, without: replace(booleanAt(false, body)) });
       return this.walk(body, { action: name, enclosing: [], isConjunct: false, replace });
     }
-    if (at.enclosing.includes(id)) return;
-    // a copy, because other actions apply the operator as well
+    if (at.enclosing.includes(id)) return; // a recursive call
+    // Change a copy, because other actions apply the operator as well.
     const replace: Replace = (part, added = []) => {
       const copy = (definitions.length + added.length) as DefId; // ids are indices
       return at.replace({ ...e, definition: copy }, [...added, { ...definition, id: copy, body: part }]);
@@ -168,5 +167,5 @@ const booleanAt = (value: boolean, { span }: Expr): Expr => ({ kind: "literal", 
 function isAction(program: Program, e: Expr): boolean {
   if (e.kind === "exists") return isAction(program, e.body);
   if (e.kind === "and" || e.kind === "or") return e.items.length === 1 && isAction(program, e.items[0]);
-  return e.kind === "apply" && program.definitions[e.definition].level === 2;
+  return e.kind === "apply" && program.definitions[e.definition].level === actionLevel;
 }

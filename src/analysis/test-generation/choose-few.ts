@@ -16,18 +16,26 @@ export function chooseFew(
 ): readonly Choice[] {
   const uncovered = new Set(found.keys());
   const chosen: Choice[] = [];
-  for (const [goal, steps] of [...found].sort(([, a], [, b]) => b.length - a.length)) {
+  const longestFirst = [...found].sort(([, a], [, b]) => b.length - a.length);
+  for (const [goal, steps] of longestFirst) {
     if (!uncovered.delete(goal)) continue;
     const covers = coveredBy(steps);
-    for (const one of covers) uncovered.delete(one);
+    for (const covered of covers) uncovered.delete(covered);
     chosen.push({ steps, covers });
   }
-  const count = new Map<Goal, number>();
-  for (const { covers } of chosen) for (const goal of covers) count.set(goal, (count.get(goal) ?? 0) + 1);
-  const needed = chosen.filter(({ covers }) => {
-    const isRedundant = covers.every((goal) => (count.get(goal) ?? 0) > 1);
-    if (isRedundant) for (const goal of covers) count.set(goal, (count.get(goal) ?? 0) - 1);
-    return !isRedundant;
-  });
-  return needed.reverse();
+  return withoutRedundant(chosen).reverse();
+}
+
+/** Drops, in order, each behaviour whose goals are all covered by the behaviours that remain. */
+function withoutRedundant(chosen: readonly Choice[]): Choice[] {
+  const timesCovered = new Map<Goal, number>();
+  const count = (goal: Goal): number => timesCovered.get(goal) ?? 0;
+  for (const { covers } of chosen) for (const goal of covers) timesCovered.set(goal, count(goal) + 1);
+  const needed: Choice[] = [];
+  for (const choice of chosen) {
+    const isRedundant = choice.covers.every((goal) => count(goal) > 1);
+    if (isRedundant) for (const goal of choice.covers) timesCovered.set(goal, count(goal) - 1);
+    else needed.push(choice);
+  }
+  return needed;
 }

@@ -22,7 +22,9 @@ export interface CoverOptions {
 }
 
 export interface CoverReport {
+  /** The generated tests, shortest first. */
   readonly behaviours: readonly TestBehaviour[];
+  /** The goals that no behaviour covers. */
   readonly missing: readonly Missing[];
   /**
    * The limit that ended the search with goals left. Null if all reachable states were explored, so that the missing
@@ -31,6 +33,7 @@ export interface CoverReport {
   readonly cut: "length" | "states" | Limit | null;
   /** A missing branch may still be possible, because its condition could not be evaluated. */
   readonly isUndecided: boolean;
+  /** The number of distinct states that were found. */
   readonly states: number;
   /** The depth up to which all behaviours were explored. */
   readonly depth: number;
@@ -68,6 +71,7 @@ export async function cover(problem: WithNext, options: CoverOptions, reporter: 
   };
 }
 
+/** The error callback of the search: any evaluation error ends it. */
 const throwError: Tell = (_, error) => {
   throw error;
 };
@@ -77,17 +81,20 @@ async function search(
   problem: WithNext,
   tracker: CoverageTracker,
   options: CoverOptions,
-  { step }: Reporter,
+  reporter: Reporter,
 ): Promise<Pick<CoverReport, "cut" | "depth"> & { readonly states: readonly StateNode[] }> {
-  const [elapsed, budget] = [stopwatch(), options.budget.child()];
+  const elapsed = stopwatch();
+  const budget = options.budget.child();
   const states: StateNode[] = [];
-  let [depth, generated] = [0, 0];
+  let depth = 0;
+  let generated = 0;
+  // Each round has the successors (`arrivals`) of one `source` state. Without a source, they are the initial states.
   for (const { source, arrivals } of traverseGraph(problem, throwError)) {
     const from = source === null ? null : states[source.index];
     if (source !== null && from !== null) {
       if (tracker.isDone) break;
       const counts = { generated, distinct: states.length, queue: states.length - source.index };
-      if (from.depth > depth) step({ depth, done: true, seconds: elapsed(), terms: 0, states: counts });
+      if (from.depth > depth) reporter.step({ depth, done: true, seconds: elapsed(), terms: 0, states: counts });
       depth = from.depth;
       if (depth === options.length) return { cut: "length", states, depth };
       if (states.length > options.maxStates) return { cut: "states", states, depth };
@@ -95,14 +102,7 @@ async function search(
     for (const { values, action, index, status } of arrivals) {
       generated++;
       if (status === "excluded") continue;
-      if (status === "new")
-        states.push({
-          values,
-          depth: from === null ? 0 : depth + 1,
-          parent: null,
-          before: new Map(),
-          after: new Map(),
-        });
+      if (status === "new") states.push(newNode(values, from === null ? 0 : depth + 1));
       if (from === null || action === null) continue;
       const to = states[index];
       const edge: Edge = { from, action, to };
@@ -119,4 +119,8 @@ async function search(
     }
   }
   return { cut: null, states, depth };
+}
+
+function newNode(values: StateNode["values"], depth: number): StateNode {
+  return { values, depth, parent: null, before: new Map(), after: new Map() };
 }

@@ -6,14 +6,18 @@ import { type Branch, branchesOf } from "./branches.ts";
 import type { CoverGoal, Goal } from "./goal.ts";
 import { type StateNode, stepsTo, type Edge } from "./state-graph.ts";
 
-/** Tracks the coverage goals, and a shortest behaviour for each goal that is covered so far. */
+/** Tracks the coverage goals during the search of cover.ts, and a shortest behaviour for each goal that is covered so
+ *  far. An action or a pair is covered by the labels of steps. A branch is covered by a step that is impossible in a
+ *  copy of the program without that branch. */
 export class CoverageTracker {
   readonly goals: Goal[];
+  /** The shortest known behaviour for each covered goal. */
   readonly found = new Map<Goal, readonly Edge[]>();
   /** Branches whose path condition failed to evaluate in some state, so that a covering step may have been missed. */
   readonly undecided = new Set<Goal>();
   readonly #criterion: CoverGoal;
-  readonly #byKey = new Map<string, Goal>();
+  readonly #goalsByKey = new Map<string, Goal>();
+  /** Each branch, with an evaluator for the program without it. */
   readonly #branches: readonly (Branch & { readonly levelled: Levelled })[];
   readonly #next: Expr;
   /** The names of the actions that can label a step. */
@@ -21,16 +25,16 @@ export class CoverageTracker {
   /** For each branch, caches the successors of the last state in the program without that branch. */
   readonly #remaining = new Map<Levelled, { readonly from: StateNode; readonly steps: readonly Successor[] }>();
 
-  constructor({ program }: Problem, next: Expr, kind: CoverGoal) {
-    this.#criterion = kind;
+  constructor({ program }: Problem, next: Expr, criterion: CoverGoal) {
+    this.#criterion = criterion;
     this.#next = next;
-    const branches = kind === "branches" ? branchesOf(program, next) : [];
+    const branches = criterion === "branches" ? branchesOf(program, next) : [];
     this.#branches = branches.map((branch) => ({ ...branch, levelled: createLevelled(branch.without) }));
     this.goals = [...new Set(branches.map(({ goal }) => goal))];
     const actions = namedActions(program, next);
     this.#actionNames = new Set(actions.map(({ name }) => name));
-    for (const second of kind === "branches" ? [] : actions)
-      for (const first of kind === "pairs" ? actions : [null]) this.#goalOf(first, second);
+    if (criterion === "actions") for (const action of actions) this.#goalOf(null, action);
+    if (criterion === "pairs") for (const second of actions) for (const first of actions) this.#goalOf(first, second);
   }
 
   get isDone(): boolean {
@@ -49,6 +53,7 @@ export class CoverageTracker {
     return [...new Set(steps.flatMap((edge, i) => this.#goalsAt(edge, steps[i - 1] ?? null, () => true)))];
   }
 
+  /** Records one step or two consecutive ones, for each goal that they reach by a shorter behaviour than before. */
   #record(steps: readonly Edge[]): void {
     const length = steps[0].from.depth + steps.length;
     const isBetter = (goal: Goal): boolean => length < (this.found.get(goal)?.length ?? Infinity);
@@ -89,13 +94,14 @@ export class CoverageTracker {
     return !remaining.steps.some((step) => step.action.name === action.name && sameState(step.values, to.values));
   }
 
-  /** Returns the goal for an action or a pair. It adds one for an action whose name is known only from a step. */
-  #goalOf(first: Edge["action"] | null | Named, second: Named): Goal {
+  /** Returns the goal for the action `second`, or for a pair if `first` is given. It creates a goal that is missing,
+   *  since some actions are known only from the label of a step. */
+  #goalOf(first: Named | null, second: Named): Goal {
     const key = `${first === null ? "" : keyOf(first)} ${keyOf(second)}`;
-    const known = this.#byKey.get(key);
+    const known = this.#goalsByKey.get(key);
     if (known !== undefined) return known;
     const goal = { name: second.name, after: first?.name ?? null, span: second.span };
-    this.#byKey.set(key, goal);
+    this.#goalsByKey.set(key, goal);
     this.goals.push(goal);
     return goal;
   }

@@ -1,4 +1,6 @@
-// Finds the IF and CASE arms inside the values of an action, and the path condition of each.
+// Finds the IF and CASE arms inside the values of an action, for branch coverage (branches.ts). For each arm it builds
+// the path condition: a copy of the expression that yields, instead of its value, whether evaluation reaches the arm.
+// In `x' = IF c THEN a ELSE b`, the path condition of `a` is equivalent to `c`.
 import { children } from "../../core/ir/children.ts";
 import type { Argument, DefId, Definition, Expr, LocalDefinition, LocalId, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
@@ -25,11 +27,13 @@ export function valueBranches(program: Program, next: Expr): (value: Expr) => re
     });
 }
 
+/** The definitions that names refer to: those of the program, and every LET definition that Next can reach. */
 interface Scope {
   readonly program: Program;
   readonly locals: ReadonlyMap<LocalId, LocalDefinition>;
 }
 
+/** Returns the arms of every IF and CASE that evaluating `value` may reach. */
 function armsBelow(scope: Scope, value: Argument): readonly Expr[] {
   return [...reachable(value, (e) => partsOf(scope, e))].flatMap((e) => {
     if (e.kind === "if") return [e.then, e.else];
@@ -37,13 +41,14 @@ function armsBelow(scope: Scope, value: Argument): readonly Expr[] {
   });
 }
 
+/** Returns the subexpressions and definition bodies of `e` that are searched for arms. */
 function partsOf({ program, locals }: Scope, e: Argument): readonly Argument[] {
   switch (e.kind) {
     case "apply": {
       const { level, body, span } = program.definitions[e.definition];
-      return span.file.startsWith("<") || (level === 0 && e.arguments.length === 0)
-        ? e.arguments
-        : [...e.arguments, body];
+      const isStandard = span.file.startsWith("<");
+      const isConstant = level === 0 && e.arguments.length === 0;
+      return isStandard || isConstant ? e.arguments : [...e.arguments, body];
     }
     case "local":
     case "apply-local": {
@@ -76,6 +81,7 @@ class PathCondition {
   readonly #arm: Expr;
   readonly #falseLiteral: Expr;
   readonly #copies = new Map<DefId, DefId>();
+  /** The LET definitions whose conditions are under construction; this detects recursion. */
   readonly #openLocals = new Set<LocalId>();
 
   constructor(scope: Scope, arm: Expr) {
@@ -97,6 +103,7 @@ class PathCondition {
     const conditionsOf = (parts: readonly Argument[]): readonly Expr[] => parts.map((part) => this.within(part));
     const armCondition = (arm: Expr): Expr =>
       arm === this.#arm ? { kind: "literal", value: true, span } : this.within(arm);
+    // The arm is reached while the condition is evaluated, or in the branch that the condition selects.
     const choice = (condition: Expr, then: Expr, otherwise: Expr): Expr => ({
       kind: "or",
       items: [this.within(condition), { kind: "if", condition, then, else: otherwise, span }],
@@ -112,6 +119,7 @@ class PathCondition {
             armCondition(e.other ?? this.#falseLiteral),
           ),
         ];
+      // `/\`, `\/` and `=>` short-circuit, so a later operand counts only if the earlier ones do not decide.
       case "and":
         return [e.items.reduceRight((rest, item) => choice(item, rest, this.#falseLiteral), this.#falseLiteral)];
       case "or":
@@ -153,7 +161,8 @@ class PathCondition {
     }
   }
 
-  /** Binds `@` for the new value of an EXCEPT. */
+  /** Returns the path condition within the new value of the `i`th update of an EXCEPT, with `@` bound to the old
+   *  one. */
   #update(e: Extract<Expr, { kind: "except" }>, i: number): Expr {
     const { path, at, value, span } = e.updates[i];
     const base = i === 0 ? e.base : { ...e, updates: e.updates.slice(0, i) };

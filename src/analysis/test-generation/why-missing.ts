@@ -17,11 +17,12 @@ export function whyMissing(
   states: readonly StateNode[],
 ): DisabledAction | null {
   const candidates = after === null ? states : states.filter(({ before }) => before.has(after));
-  const sample = candidates.filter((_, i) => i % Math.ceil(candidates.length / maxStates) === 0);
-  const reasons = sample.flatMap(({ values, depth }) =>
-    disabledActions(makeScene(program, sources, values, null, depth + 1), { expr: next, frames: [] }, (label) => {
-      return label.name === name;
-    }),
-  );
-  return reasons.length === 0 ? null : reasons.reduce((a, b) => (b.passed > a.passed ? b : a));
+  const stride = Math.ceil(candidates.length / maxStates);
+  const sample = candidates.filter((_, i) => i % stride === 0);
+  const reasons = sample.flatMap(({ values, depth }) => {
+    const scene = makeScene(program, sources, values, null, depth + 1);
+    return disabledActions(scene, { expr: next, frames: [] }, (label) => label.name === name);
+  });
+  if (reasons.length === 0) return null;
+  return reasons.reduce((best, reason) => (reason.passed > best.passed ? reason : best));
 }

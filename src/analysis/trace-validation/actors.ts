@@ -1,3 +1,6 @@
+// A log line may name the process that took its step, but TLA+ has no processes. This file decides which argument of an
+// action stands for the process: for a line of `n1` and the action `Send(from, to)`, either `from` or `to` must be
+// `n1`, and it must be the same parameter on every such line.
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Json, keyText, textOf } from "../../core/log/index.ts";
 import type { ActionLabel } from "../../core/trace/index.ts";
@@ -12,6 +15,7 @@ export interface ActorChoice {
   readonly key: string;
 }
 
+/** The choice at the start of a behaviour, which rules out no parameter. */
 export const noChoice: ActorChoice = { parameters: new Map(), key: "" };
 
 /** For each action, the parameters (`n`) or fields (`m.dest`) that may be the process. With none, any process
@@ -24,7 +28,8 @@ export class Actors {
   /** The actions of matched lines that have no possible actor or several, with those parameters. */
   readonly unclear = new Map<string, readonly string[]>();
   readonly #problem: Problem;
-  readonly #userActors: readonly (readonly [string, readonly string[]])[];
+  readonly #userActors: readonly (readonly [action: string, parameters: readonly string[]])[];
+  /** Computed on first use. */
   #sets: ProcessSets | undefined;
 
   constructor(problem: Problem, stated: StatedActors) {
@@ -51,7 +56,7 @@ export class Actors {
     return { parameters, key: [...parameters].map(String).sort().join(" ") };
   }
 
-  /** Records a step that matches a line. */
+  /** Adds the action of a matched line to `unclear`, unless it has exactly one possible actor. */
   record(process: Json, action: ActionLabel, state: readonly Value[]): void {
     if (process === null || this.unclear.has(action.name) || this.#statedFor(action) !== undefined) return;
     const possible = this.#possibleActors(process, action, state);
@@ -80,27 +85,34 @@ export class Actors {
     return names.includes("self") ? ["self"] : names;
   }
 
+  /** Returns the sets that contain the process, and so may be sets of processes: constant sets of the spec, and the
+   *  domains of the functions in `state`. */
   #setsWith(process: Json, state: readonly Value[]): readonly ReadonlySet<string>[] {
     this.#sets ??= processSets(this.#problem);
     const name = textOf(process);
     const domains = this.#sets.domains.filter((set) => set.has(name));
     const constant = this.#sets.all.filter((set) => set.has(name));
-    // a small number also lies in ranges of data, and in the domain of every sequence
-    if (/^-?\d+$/.test(name) && constant.length > 0) return domains.length > 0 ? domains : constant;
-    const current = state
+    // A small number also lies in ranges of data and in the domain of every sequence, so trust the narrowest evidence.
+    if (integerPattern.test(name) && constant.length > 0) return domains.length > 0 ? domains : constant;
+    const stateDomains = state
       .map((value) => (typeof value === "object" && isFunction(value) ? domainList(value) : []))
       .filter((keys) => keys.some((key) => isProcess(key, process)));
-    return [...constant, ...current.map((keys) => new Set(keys.map(keyText)))];
+    return [...constant, ...stateDomains.map((keys) => new Set(keys.map(keyText)))];
   }
 }
 
+const integerPattern = /^-?\d+$/;
+
+/** Returns the value of a parameter (`n`) or of one of its fields (`m.dest`). */
 function argumentAt(action: ActionLabel, path: string): Value | undefined {
   const [parameter, ...fields] = path.split(".");
   const argument = action.arguments.find(({ name }) => name === parameter);
   return argument && valueAt(argument.value, fields);
 }
 
+/** Whether a value has the type of the logged process. A log writes a model value as a string. */
 function hasSameType(value: Value, process: Json): boolean {
-  if (typeof value === "number") return /^-?\d+$/.test(textOf(process));
-  return (typeof value === "object" && value.kind === "model" ? "string" : typeof value) === typeof process;
+  if (typeof value === "number") return integerPattern.test(textOf(process));
+  const isModelValue = typeof value === "object" && value.kind === "model";
+  return (isModelValue ? "string" : typeof value) === typeof process;
 }

@@ -1,3 +1,5 @@
+// Matches one log line against a step of the spec: its action, its arguments and the values of its variables. A
+// "misfit" is a location whose value differs from the logged one. Whatever a line leaves out matches anything.
 import { ownValue } from "../../base/own-value.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { actionsOf, isList, type Json, type LogLine, type Misfit, misfitsOf, textOf } from "../../core/log/index.ts";
@@ -20,9 +22,9 @@ export function misfitsOfState(problem: Problem, values: readonly Value[], line:
     if (logged === undefined) return [];
     const value = values[variable];
     const entry = entryOfProcess(value, line.process);
-    const place = entry === null || sequenceVariables(problem).has(variable) ? null : entry;
-    const misfits = place === null ? misfitsOf(value, logged) : misfitsOf(place.value, logged, [place.key]);
-    return misfits.map((m) => ({ ...m, variable, name }));
+    const isComparedWhole = entry === null || sequenceVariables(problem).has(variable);
+    const misfits = isComparedWhole ? misfitsOf(value, logged) : misfitsOf(entry.value, logged, [entry.key]);
+    return misfits.map((misfit) => ({ ...misfit, variable, name }));
   });
 }
 
@@ -37,14 +39,15 @@ export function isNamed(line: Pick<LogLine, "action">, { name }: Pick<ActionLabe
   return names.length === 0 || names.includes(name) || names.includes(name.slice(name.lastIndexOf("!") + 1));
 }
 
-function fitsArguments(logged: Json, { arguments: given }: ActionLabel): boolean {
+/** A line may give the arguments as a list by position, as an object by name, or as a scalar for the first one. */
+function fitsArguments(logged: Json, { arguments: actual }: ActionLabel): boolean {
+  const fits = (value: Value, item: Json): boolean => misfitsOf(value, item).length === 0;
   if (logged === null) return true;
-  if (isList(logged))
-    return logged.length <= given.length && logged.every((item, i) => misfitsOf(given[i].value, item).length === 0);
-  if (typeof logged !== "object") return given.length > 0 && misfitsOf(given[0].value, logged).length === 0;
+  if (isList(logged)) return logged.length <= actual.length && logged.every((item, i) => fits(actual[i].value, item));
+  if (typeof logged !== "object") return actual.length > 0 && fits(actual[0].value, logged);
   return Object.entries(logged).every(([name, item]) => {
-    const argument = given.find((g) => g.name === name);
-    return argument !== undefined && misfitsOf(argument.value, item).length === 0;
+    const argument = actual.find((candidate) => candidate.name === name);
+    return argument !== undefined && fits(argument.value, item);
   });
 }
 

@@ -1,3 +1,6 @@
+// Validates the separate logs of several processes. Their lines have no total order, so this is a backtracking search
+// over interleavings, restricted by the lines' clocks. The `Follower` validates one line at a time; the search saves
+// and restores its snapshots.
 import { type Clock, isBefore, type LogLine } from "../../core/log/index.ts";
 import { StateMap } from "../../core/value/state-map.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -7,6 +10,7 @@ import { type LineStream, LogBuffer } from "./log-buffer.ts";
 
 /** The result of validating several logs. */
 export interface InterleavingResult {
+  /** The length of the longest prefix of an interleaving that matches the spec. */
   readonly lines: number;
   /** The result for the line after the first `lines`: "accepted" at the end of the logs, null if the search was
    *  stopped. */
@@ -50,14 +54,11 @@ export async function followInterleaved(
   const frontier = new Frontier(follower, logs, breadthFirst);
   let furthest: Furthest = { lines: 0, snapshot: follower.snapshot, refused: [] };
   let inconclusive: LineAnswer | null = null;
-  let [reached, isPartial] = [0, false];
-  if (
-    await frontier.expand(
-      logs.map(() => 0),
-      0,
-    )
-  )
-    return { lines: 0, answer: { kind: "accepted" }, isPartial };
+  let reached = 0; // the length of the longest matching prefix
+  let isPartial = false;
+  const noneTaken = logs.map(() => 0);
+  const areAllEmpty = await frontier.expand(noneTaken, 0);
+  if (areAllEmpty) return { lines: 0, answer: { kind: "accepted" }, isPartial };
   for (let attempt = frontier.take(); attempt !== undefined; attempt = frontier.take()) {
     if (await pause(reached)) return { lines: reached, answer: null, isPartial };
     const { taken, lines, snapshot, log, line } = attempt;
@@ -65,8 +66,8 @@ export async function followInterleaved(
     const answer = follower.consume(line);
     if (answer.kind === "accepted") {
       reached = Math.max(reached, lines + 1);
-      if (await frontier.expand(taken.with(log, taken[log] + 1), lines + 1))
-        return { lines: reached, answer, isPartial };
+      const haveAllEnded = await frontier.expand(taken.with(log, taken[log] + 1), lines + 1);
+      if (haveAllEnded) return { lines: reached, answer, isPartial };
       if (frontier.dropBefore(reached - window)) isPartial = true;
       continue;
     }
@@ -84,8 +85,9 @@ class Frontier {
   readonly #logs: readonly LogBuffer[];
   readonly #breadthFirst: boolean;
   readonly #open: Attempt[] = [];
-  /** By the number of lines, then by the positions in the logs. */
+  /** The visited states, by the number of lines and then by the positions in the logs. */
   readonly #seen = new Map<number, Map<string, StateMap<true>>>();
+  /** The entries of `#seen` for up to this many lines have been deleted. */
   #freed = 0;
 
   constructor(follower: Follower, logs: readonly LineStream[], breadthFirst: boolean) {
@@ -140,6 +142,7 @@ class Frontier {
     return true;
   }
 
+  /** Drops the follower's states that were already visited at these positions, and returns whether any remain. */
   #keepNew(taken: readonly number[], lines: number): boolean {
     const key = taken.join();
     const level = this.#seen.get(lines) ?? new Map<string, StateMap<true>>();

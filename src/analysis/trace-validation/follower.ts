@@ -1,3 +1,6 @@
+// The core of trace validation. A log rarely determines the whole state, so the `Follower` tracks the set of all states
+// that match the lines so far, the "candidates", as a subset construction does. A line is rejected when that set would
+// become empty.
 import { createLevelled, EvaluationError, type Levelled, truthOf } from "../../eval/explicit/index.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
@@ -58,6 +61,9 @@ interface Enumerator {
   readonly levelled: Levelled;
 }
 
+/** With unlogged steps, the beam after a line is this many times narrower than the beam between lines. */
+const beamNarrowing = 50;
+
 /** Validates a log line by line, keeping every state that matches so far. Constraints are ignored, since they do not
  *  bind a real run. Each line costs the successors of all current states. */
 export class Follower {
@@ -72,7 +78,9 @@ export class Follower {
   #candidates: readonly Candidate[] | null = null;
   /** The candidates that still have their predecessors, by level. */
   readonly #kept = new Map<number, (readonly Candidate[])[]>();
+  /** The number of lines that have been accepted. */
   #level = 0;
+  /** The first evaluation error during the current line. */
   #error: Diagnostic | null = null;
 
   /** Precondition: `problem` has Init and Next. */
@@ -120,10 +128,12 @@ export class Follower {
     const found = (line.action === null || isInitial ? start : [])
       .filter((c) => misfitsOfState(this.#problem, c.values, line).length === 0 && addNew(matched, c))
       .map((c) => (isFirst ? { ...c, line } : c));
-    if (this.#options.width < Infinity && !isInitial) return this.#beamStep(line, start, found);
+    if (isInitial) return this.#conclude(line, start, found);
+    if (this.#options.width < Infinity) return this.#beamStep(line, start, found);
+    // Search breadth-first: layer k has the states after k unlogged steps, and the line may follow any layer.
     const layers = [start];
     const seen = new StateMap<true>();
-    for (let left = this.#options.unlogged; !isInitial; left--) {
+    for (let left = this.#options.unlogged; ; left--) {
       const later: Candidate[] = [];
       // an unlogged step may be of any action
       const enumerator = left === 0 ? this.#enumeratorFor(line) : this.#fullNext;
@@ -139,7 +149,7 @@ export class Follower {
       if (later.length === 0) break;
       layers.push(later);
     }
-    return found.some(isSafe) ? this.#advance(found) : this.#failure(line, layers.flat(), found);
+    return this.#conclude(line, layers.flat(), found);
   }
 
   /** Returns to the start, for a new run. */
@@ -175,6 +185,11 @@ export class Follower {
     };
   }
 
+  /** Accepts the line if one of the states `found` after it satisfies the invariants. `tried` are the states before. */
+  #conclude(line: LogLine, tried: readonly Candidate[], found: readonly Candidate[]): LineOutcome {
+    return found.some(isSafe) ? this.#advance(found) : this.#failure(line, tried, found);
+  }
+
   /** Beam search: expands only the nearest states, and stops at the first layer with a match. `withoutStep` are the
    *  states that match without a step. */
   #beamStep(line: LogLine, start: readonly Candidate[], withoutStep: readonly Candidate[]): LineOutcome {
@@ -189,7 +204,7 @@ export class Follower {
       const steps = layer.flatMap((c) =>
         this.#successors(c, enumerator).flatMap((step) => this.#match(step, line) ?? []),
       );
-      const found = nearest([...withoutStep, ...steps], unlogged === 0 ? width : Math.ceil(width / 50));
+      const found = nearest([...withoutStep, ...steps], unlogged === 0 ? width : Math.ceil(width / beamNarrowing));
       if (found.length > 0) return this.#advance(found);
       if (left === 0) return { kind: "too many", states: layer.length };
       layer = nearest(
@@ -213,7 +228,7 @@ export class Follower {
   #withInvariants(candidate: Candidate): Candidate {
     if (!isSafe(candidate)) return candidate;
     const { evaluator, atLevel } = this.#fullNext.levelled;
-    atLevel(this.#level + (candidate.before === null ? 1 : 2));
+    atLevel(this.#level + (candidate.before === null ? 1 : 2)); // TLCGet("level") is 1 in an initial state
     for (const check of this.#invariants) {
       const truth = truthOf(evaluator, check, candidate.values, null);
       if (truth !== true)
@@ -229,16 +244,22 @@ export class Follower {
       if (violation?.error)
         return { kind: "error", subject: `the invariant ${violation.name}`, diagnostic: violation.error };
     if (violating.length > 0) return { kind: "violated", states: violating };
-    const steps = line.process === null ? [] : states.flatMap((c) => this.#successors(c, this.#enumeratorFor(line)));
+    if (this.#hasUnknownProcess(line, states)) return { kind: "unknown process", name: textOf(line.process) };
+    return { kind: "refused", states };
+  }
+
+  /** Whether the line's action is enabled in one of `states` and needs a process, but the spec lacks the line's one. */
+  #hasUnknownProcess(line: LogLine, states: readonly Candidate[]): boolean {
+    if (line.process === null) return false;
+    const steps = states.flatMap((state) => this.#successors(state, this.#enumeratorFor(line)));
     const named = steps.flatMap(({ values, action }) =>
       action !== null && isNamed(line, action) ? [{ values, action }] : [],
     );
     const isArgument = named.some(({ action }) => action.arguments.some(({ value }) => isProcess(value, line.process)));
-    if (!isArgument && named.some(({ values, action }) => this.#actors.isUnknown(line.process, action, values)))
-      return { kind: "unknown process", name: textOf(line.process) };
-    return { kind: "refused", states };
+    return !isArgument && named.some(({ values, action }) => this.#actors.isUnknown(line.process, action, values));
   }
 
+  /** Moves on to the next line. It unlinks old candidates from their predecessors, so that memory stays bounded. */
   #advance(candidates: readonly Candidate[]): LineOutcome {
     this.#candidates = candidates;
     const kept = this.#kept.get(++this.#level) ?? [];
@@ -293,6 +314,7 @@ export class Follower {
   }
 }
 
+/** Whether no invariant is violated on the path to a candidate. */
 const isSafe = ({ violation }: Candidate): boolean => violation === null;
 
 const falseLiteral: Expr = { kind: "literal", value: false, span: { file: "", start: 0, end: 0 } };

@@ -12,8 +12,10 @@ export type LineStream = AsyncIterator<TimedLine, void> | Iterator<TimedLine, vo
 /** A sliding window over a log: lines are read on demand, and kept until they are released. */
 export class LogBuffer {
   readonly #stream: LineStream;
-  /** `nextClock`: the first clock from this line on, once it is read. */
+  /** The lines in the window, by position. `nextClock` is the first clock at or after a line, once one has been
+   *  read. */
   readonly #lines = new Map<number, { readonly timed: TimedLine; nextClock: Clock | null }>();
+  /** The window has the positions from `#start` up to, but not including, `#end`. */
   #start = 0;
   #end = 0;
 
@@ -40,10 +42,12 @@ export class LogBuffer {
     while (this.#start < Math.min(index, this.#end)) this.#lines.delete(this.#start++);
   }
 
+  /** Appends the next line to the window; false at the end of the log. */
   async #read(): Promise<boolean> {
     const { done, value: timed } = await this.#stream.next();
     if (done) return false;
     this.#lines.set(this.#end, { timed, nextClock: null });
+    // Pass the line's clock back to the lines before it that have none.
     for (let i = this.#end++; timed.clock !== null; i--) {
       const entry = this.#lines.get(i);
       if (entry?.nextClock !== null) break;

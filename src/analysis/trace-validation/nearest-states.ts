@@ -6,10 +6,10 @@ import { hashOf, StateMap } from "../../core/value/state-map.ts";
 import { isNamed } from "./fits.ts";
 import { addNew, type Candidate } from "./candidate.ts";
 
-/** Returns up to `width` distinct states, ranked by their relevance to a line. An unlogged step usually matters for the
- *  next line because it concerns the same process, round or key. So a state's distance is the number of arguments of
- *  its unlogged steps that differ from the line's: compared by parameter name if the line's action has that parameter,
- *  and otherwise with every value that the line mentions. */
+/** The ranking of the beam search in trace validation: returns the `width` distinct states that are most likely to lead
+ *  to the line. An unlogged step usually matters for the next line because it concerns the same process, round or key.
+ *  So a state's distance is the number of arguments of its unlogged steps that differ from the line's. An argument is
+ *  compared by name if the line's action has that parameter, and otherwise with every value in the line. */
 export function nearestStates(
   program: Program,
   line: LogLine,
@@ -30,8 +30,8 @@ export function nearestStates(
     return distance;
   };
   const sorted = states
-    .map((state) => ({ state, distance: distanceOf(state), order: hashOf(state.values) }))
-    .sort((a, b) => a.distance - b.distance || a.order - b.order);
+    .map((state) => ({ state, distance: distanceOf(state), tieBreaker: hashOf(state.values) }))
+    .sort((a, b) => a.distance - b.distance || a.tieBreaker - b.tieBreaker);
   const seen = new StateMap<true>();
   return sorted.map(({ state }) => state).filter((state) => seen.size < width && addNew(seen, state));
 }
@@ -40,15 +40,14 @@ export function nearestStates(
 export function argumentsOf({ definitions }: Program, line: LogLine): ReadonlyMap<string, string> {
   const logged = line.arguments;
   if (isObject(logged)) return new Map(Object.entries(logged).map(([name, item]) => [name, String(item)]));
-  const action = definitions.find((d) => line.action !== null && isNamed(line, d));
-  return new Map(
-    isList(logged)
-      ? logged.flatMap((item, i) => {
-          const parameter = action?.parameters.at(i);
-          return parameter === undefined ? [] : [[parameter.name, String(item)] as const];
-        })
-      : [],
-  );
+  const byName = new Map<string, string>();
+  if (!isList(logged)) return byName;
+  const action = definitions.find((definition) => line.action !== null && isNamed(line, definition));
+  for (const [i, item] of logged.entries()) {
+    const parameter = action?.parameters.at(i);
+    if (parameter !== undefined) byName.set(parameter.name, String(item));
+  }
+  return byName;
 }
 
 /** Returns every key and scalar in these JSON values, as text. */

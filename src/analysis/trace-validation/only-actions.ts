@@ -1,8 +1,9 @@
 import { noSpan } from "../../base/span.ts";
 import type { DefId, Definition, Expr, Program } from "../../core/ir/ir.ts";
 
-/** Prunes the disjuncts of Next that cannot lead to a wanted action, so that its steps are cheaper to enumerate. Steps
- *  keep their labels. */
+/** Prunes the disjuncts of Next that cannot lead to a wanted action, so that trace validation enumerates only the steps
+ *  that a log line may name. Steps keep their labels. Pruned definitions are appended to the program as copies. If no
+ *  disjunct would remain, the program and Next are returned unchanged. */
 export function onlyActions(
   program: Program,
   next: Expr,
@@ -18,6 +19,7 @@ export function onlyActions(
         return items.length === 0 ? null : { ...e, items };
       }
       case "and": {
+        // A conjunction of several formulas ends the search for a label, so nothing inside it can name the step.
         const [only, ...others] = e.items;
         const inside = others.length === 0 ? prune(only) : null;
         return inside === null ? null : { ...e, items: [inside] };
@@ -39,9 +41,9 @@ export function onlyActions(
         const copy = copies.get(e.definition) ?? null;
         return copy === null ? null : { ...e, definition: copy };
       }
-      // the evaluator may name a step after a definition inside these
+      // The evaluator may name a step after a definition inside the following forms, so they are kept whole.
       case "if":
-        return e.span === noSpan ? e : null;
+        return e.span === noSpan ? e : null; // only an IF that Talus has generated
       case "builtin":
         return e.operator === "\\cdot" ? e : null;
       case "box-action":

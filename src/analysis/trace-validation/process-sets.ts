@@ -9,11 +9,13 @@ import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
 export interface ProcessSets {
   /** The domains of the functions that Init builds. */
   readonly domains: readonly ReadonlySet<string>[];
-  /** Every constant set that Init and Next write out or quantify over, and the values passed to each action parameter. */
+  /** Every constant set that Init and Next write out or quantify over, and the values passed to each action
+   *  parameter. */
   readonly all: readonly ReadonlySet<string>[];
 }
 
-/** TLA+ has no types, so two values count as processes of one kind if one of these sets contains both. */
+/** Collects the constant sets of a spec that may be sets of processes. TLA+ has no types, so actors.ts treats two
+ *  values as processes of one kind if one of these sets contains both. */
 export function processSets({ program, init, next }: Problem): ProcessSets {
   const evaluator = createEvaluator(program);
   const partsOf = (root: Expr | null): readonly Argument[] =>
@@ -31,9 +33,28 @@ export function processSets({ program, init, next }: Problem): ProcessSets {
   const parts = [...partsOf(init), ...partsOf(next)];
   const bindings = parts.flatMap((e) => ("bindings" in e ? e.bindings : []));
   const ranges = new Map(bindings.map(({ variable, set }) => [variable.id, elementsOf(set)]));
+  const passed = valuesOfParameters(program, parts, ranges, elementsOf);
+  const written = parts.filter((e) => e.kind === "literal" || e.kind === "set").map(elementsOf);
+  const domains = partsOf(init).flatMap((e) => (e.kind === "function" ? e.bindings : []));
+  const all = [...ranges.values(), ...passed.values(), ...written];
+  return {
+    domains: domains.map(({ variable }) => new Set(ranges.get(variable.id))),
+    all: all.filter((elements) => elements.length > 0).map((elements) => new Set(elements)),
+  };
+}
+
+/** Returns, for each parameter of an action, the values that the calls among `parts` pass to it. `ranges` has the
+ *  values of the bound variables. */
+function valuesOfParameters(
+  program: Program,
+  parts: readonly Argument[],
+  ranges: ReadonlyMap<LocalId, readonly string[]>,
+  elementsOf: (set: Argument) => readonly string[],
+): ReadonlyMap<LocalId, readonly string[]> {
   const passed = new Map<LocalId, readonly string[]>();
   for (const e of parts) {
-    if (e.kind !== "apply" || program.definitions[e.definition].level !== 2) continue;
+    const isActionCall = e.kind === "apply" && program.definitions[e.definition].level === 2;
+    if (!isActionCall) continue;
     for (const [i, argument] of e.arguments.entries()) {
       if (argument.kind === "lambda") continue;
       const { id } = program.definitions[e.definition].parameters[i];
@@ -44,15 +65,11 @@ export function processSets({ program, init, next }: Problem): ProcessSets {
       passed.set(id, [...new Set([...(passed.get(id) ?? []), ...values])]);
     }
   }
-  const written = parts.filter((e) => e.kind === "literal" || e.kind === "set").map(elementsOf);
-  const domains = partsOf(init).flatMap((e) => (e.kind === "function" ? e.bindings : []));
-  return {
-    domains: domains.map(({ variable }) => new Set(ranges.get(variable.id))),
-    all: [...ranges.values(), ...passed.values(), ...written].flatMap((set) => (set.length > 0 ? [new Set(set)] : [])),
-  };
+  return passed;
 }
 
-/** Leaves out power sets and function sets, which are too large to enumerate. */
+/** Whether `e` is a constant that is built from literals and `simpleOperators`. That excludes power sets and function
+ *  sets, which may be too large to enumerate. */
 function isSimpleConstant(program: Program, e: Argument): boolean {
   if (e.kind === "apply") {
     const { parameters, recursive, body } = program.definitions[e.definition];

@@ -1,4 +1,6 @@
-// Explains why a line of a log is rejected.
+// Explains why trace validation rejects a line of a log (a "refusal"). It looks for the closest miss: a step with the
+// right action and arguments but other values, then one with other arguments, and last the guard that disables the
+// action.
 import { nearest } from "../../base/nearest.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -40,6 +42,9 @@ export interface Since {
 /** The maximum number of states whose successors are examined. */
 const maxStates = 200;
 
+/** The maximum number of states in which the guards of a disabled action are examined. */
+const maxDisabledStates = 10;
+
 /** The context in which a line was tried. `level` is the number of lines before it. */
 export interface FollowContext {
   readonly problem: Problem;
@@ -68,27 +73,38 @@ export function refusalOf(
       fitsLabel(line, c.action) &&
       actors.choose(c.actors, line.process, c.action, c.values) !== null,
   );
-  if (exact.length > 0) {
-    const withMisfits = exact.map((to) => ({ to, misfits: misfitsOfState(problem, to.values, line) }));
-    const { to, misfits } = withMisfits.reduce((a, b) => (b.misfits.length < a.misfits.length ? b : a));
-    const since = misfits
-      .flatMap((p) => (p.value === null ? [] : lastChange(problem, to, p.variable, p.path)))
-      .filter(({ candidate }) => candidate !== to);
-    return { line, reason: { kind: "values", action: to.action, misfits }, instead, since };
-  }
+  if (exact.length > 0) return { ...wrongValues(problem, line, exact), line, instead };
   if (named.length > 0) {
-    const possible = [...new Set(named.flatMap((c) => (c.action === null ? [] : [actionText(c.action)])))];
+    const possible = actionTexts(named);
     return { line, reason: { kind: "arguments", possible }, instead, since: [] };
   }
   const disabled = nearestDisabled(context, line, states);
   if (disabled === null) return { line, reason: { kind: "no step" }, instead, since: [] };
   const { action, from } = disabled;
-  const since = action.reads.flatMap((r) => (r.primed ? [] : lastChange(problem, from, r.variable, r.path)));
+  const since = action.reads.flatMap(({ primed, variable, path }) =>
+    primed ? [] : lastChange(problem, from, variable, path),
+  );
   return { line, reason: { kind: "disabled", action }, instead, since };
 }
 
+/** Explains the line by the step whose values differ least from it. All `steps` have its action and arguments. */
+function wrongValues(problem: Problem, line: LogLine, steps: readonly Candidate[]): Pick<Refusal, "reason" | "since"> {
+  const withMisfits = steps.map((to) => ({ to, misfits: misfitsOfState(problem, to.values, line) }));
+  const { to, misfits } = withMisfits.reduce((a, b) => (b.misfits.length < a.misfits.length ? b : a));
+  const since = misfits
+    .flatMap(({ value, variable, path }) => (value === null ? [] : lastChange(problem, to, variable, path)))
+    .filter(({ candidate }) => candidate !== to);
+  return { reason: { kind: "values", action: to.action, misfits }, since };
+}
+
+/** Returns the distinct labels of these steps, such as `Send(n1, n2)`. */
+function actionTexts(steps: readonly Candidate[]): readonly string[] {
+  return [...new Set(steps.flatMap(({ action }) => (action === null ? [] : [actionText(action)])))];
+}
+
+/** Returns the reason if the spec has no action with a name that the line gives; otherwise null. */
 function unknownAction({ program }: Problem, line: LogLine): Refusal["reason"] | null {
-  const names = program.definitions.filter((d) => d.level === 2).map((d) => d.name);
+  const names = program.definitions.filter((d) => d.level === 2).map((d) => d.name); // level 2: actions
   const isKnown = (name: string): boolean =>
     name === "Init" || names.some((n) => isNamed({ action: name }, { name: n }));
   const logged = actionsOf(line);
@@ -106,7 +122,7 @@ function refusalOfInit(problem: Problem, line: LogLine, states: readonly Candida
 function alternativeSteps(problem: Problem, line: LogLine, steps: readonly Candidate[]): readonly string[] {
   if (line.action === null || Object.keys(line.values).length === 0) return [];
   const fitting = steps.filter((c) => misfitsOfState(problem, c.values, line).length === 0);
-  return [...new Set(fitting.flatMap((c) => (c.action === null ? [] : [actionText(c.action)])))].slice(0, 3);
+  return actionTexts(fitting).slice(0, 3);
 }
 
 interface NearestDisabled {
@@ -131,16 +147,13 @@ function nearestDisabled(
   const matchesArguments = (args: readonly string[]): boolean =>
     args.every((text, i) => isText(text, given.get(parameters.at(i)?.name ?? "") ?? text));
   const disabledWith = (wanted: (args: readonly string[]) => boolean): readonly NearestDisabled[] =>
-    states.slice(0, 10).flatMap((from) => {
+    states.slice(0, maxDisabledStates).flatMap((from) => {
       const scene = makeScene(program, sources, from.values, null, level + 1);
       const isWanted = (label: Label): boolean => isNamed(line, label) && wanted(label.arguments);
       return disabledActions(scene, { expr: next, frames: [] }, isWanted).map((action) => ({ action, from }));
     });
-  for (const wanted of [
-    (args: readonly string[]) => matchesProcess(args) && matchesArguments(args),
-    matchesProcess,
-    () => true,
-  ]) {
+  const matchesBoth = (args: readonly string[]): boolean => matchesProcess(args) && matchesArguments(args);
+  for (const wanted of [matchesBoth, matchesProcess, () => true]) {
     const found = disabledWith(wanted);
     if (found.length > 0) return found.reduce((a, b) => (b.action.passed > a.action.passed ? b : a));
   }

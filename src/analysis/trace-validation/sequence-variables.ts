@@ -1,5 +1,5 @@
 import type { BuiltinName } from "../../core/ir/builtins.ts";
-import type { Argument, LocalId, Problem, VariableId } from "../../core/ir/ir.ts";
+import type { Argument, LocalId, Problem, Program, VariableId } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 
 const sequenceOperators: readonly BuiltinName[] = ["Append", "Head", "Len", "SelectSeq", "SubSeq", "Tail"];
@@ -18,15 +18,8 @@ export function sequenceVariables(problem: Problem): ReadonlySet<VariableId> {
 function findSequences({ program, init, next, checks }: Problem): ReadonlySet<VariableId> {
   const roots = [init, next, ...checks.map(({ expr }) => expr)].filter((root) => root !== null);
   const parts = roots.flatMap((root) => [...reachable(root, (e) => evaluatedParts(e, program))]);
-  const boundTo = new Map<LocalId, Argument[]>();
-  const bind = (id: LocalId, e: Argument): unknown => boundTo.get(id)?.push(e) ?? boundTo.set(id, [e]);
-  const locals = new Map(parts.flatMap((e) => (e.kind === "let" ? e.definitions : [])).map((d) => [d.id, d]));
-  for (const { id, body } of locals.values()) bind(id, body);
-  for (const e of parts) {
-    if (e.kind !== "apply" && e.kind !== "apply-local") continue;
-    const definition = e.kind === "apply" ? program.definitions[e.definition] : locals.get(e.id);
-    definition?.parameters.forEach(({ id }, i) => bind(id, e.arguments[i]));
-  }
+  const boundTo = bindingsIn(program, parts);
+  // The expressions that `e` directly stands for.
   const aliases = (e: Argument): readonly Argument[] => {
     if (e.kind === "prime") return [e.body];
     if (e.kind === "local") return boundTo.get(e.id) ?? [];
@@ -36,6 +29,26 @@ function findSequences({ program, init, next, checks }: Problem): ReadonlySet<Va
   return new Set(used.flatMap((e) => (e.kind === "variable" ? [e.variable] : [])));
 }
 
+/** Maps each LET definition among `parts` to its body, and each parameter to all the arguments that are passed to
+ *  it. */
+function bindingsIn(program: Program, parts: readonly Argument[]): ReadonlyMap<LocalId, readonly Argument[]> {
+  const boundTo = new Map<LocalId, Argument[]>();
+  const bind = (id: LocalId, e: Argument): void => {
+    const known = boundTo.get(id);
+    if (known === undefined) boundTo.set(id, [e]);
+    else known.push(e);
+  };
+  const locals = new Map(parts.flatMap((e) => (e.kind === "let" ? e.definitions : [])).map((d) => [d.id, d]));
+  for (const { id, body } of locals.values()) bind(id, body);
+  for (const e of parts) {
+    if (e.kind !== "apply" && e.kind !== "apply-local") continue;
+    const definition = e.kind === "apply" ? program.definitions[e.definition] : locals.get(e.id);
+    definition?.parameters.forEach(({ id }, i) => bind(id, e.arguments[i]));
+  }
+  return boundTo;
+}
+
+/** Returns the operands that `e` treats as sequences: `s` in `s \o t`, `s \in Seq(S)`, `Len(s)` or `s' = Tail(t)`. */
 function usedAsSequences(e: Argument): readonly Argument[] {
   if (e.kind !== "builtin") return [];
   const [first, second] = e.arguments;
