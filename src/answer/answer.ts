@@ -1,4 +1,5 @@
-// The types of the answers of all commands.
+// The answers of all commands, as plain data. `Answer`, at the end of the file, is their union. Every command that
+// checks a model returns a `Checked`; whatever is specific to one command is an optional field of its `Details`.
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { LostState, Point } from "../analysis/compare/index.ts";
 import type { SearchStatistics } from "../search/counters.ts";
@@ -52,6 +53,7 @@ export type CommandName =
   | "mcp"
   | "lsp";
 
+/** The fields of every answer. */
 interface Common {
   readonly command: CommandName;
   readonly model: Model;
@@ -118,7 +120,7 @@ export interface Details {
   readonly starvation?: Starvation;
   /** For a violated property that reads TLCGet("queue"): why the spec cannot follow its log any further. */
   readonly end?: SearchEnd;
-  /** Explains the first counterexample. */
+  /** Explains the first counterexample, or gives the reason why it has no explanation. */
   readonly explanation?: Explanation | { readonly refused: string };
   /** From `mutate`. The rest of the answer is about the original. */
   readonly mutation?: MutationReport;
@@ -136,6 +138,7 @@ export interface Details {
 export interface StateGraph {
   /** All distinct states, with the `initial` ones first. This is a list, not a behaviour. */
   readonly states: Trace;
+  /** The number of initial states. */
   readonly initial: number;
   readonly edges: readonly GraphEdge[];
   /** The indices of the counterexample's states, in order; empty if there is none. */
@@ -146,6 +149,7 @@ export interface StateGraph {
   readonly places?: GraphPlaces;
 }
 
+/** A step between two states of a `StateGraph`, which are given by their indices. */
 export interface GraphEdge {
   readonly from: number;
   readonly to: number;
@@ -194,17 +198,23 @@ export interface EngineSummary {
   readonly failure: "memory" | "nesting" | "bug" | null;
 }
 
+/** The explanation of a counterexample. */
 export interface Explanation {
+  /** The failing subformulas, and the steps that caused them. */
   readonly explained: Explained;
+  /** The nondeterministic choices that force the error. */
   readonly choices: ChoicesResult;
   /** How to reproduce it: the path of the trace file, or the bound of the search. */
   readonly from: { readonly trace: string } | { readonly length: number };
 }
 
+/** The result of `induct`. */
 export interface Induction {
+  /** The formula that is checked for being an inductive invariant. */
   readonly candidate: NamedExpr;
   /** The names and expressions whose conjunction is the candidate. */
   readonly parts: readonly string[];
+  /** The properties that the candidate has to imply. */
   readonly safety: readonly NamedExpr[];
   /** The k of k-induction: the number of consecutive states in which the candidate is assumed. */
   readonly length: number;
@@ -229,7 +239,8 @@ export interface Learned {
   readonly conjuncts: readonly string[];
   /** The lemmas given by option that are not among them. */
   readonly unproved: readonly string[];
-  /** A step from a state of these conjuncts and of all invariants that violates `property`, with its values in TLA+. */
+  /** A counterexample to induction: a step that violates `property`, although it starts in a state that satisfies these
+   *  conjuncts and all invariants. Its values are TLA+ text. */
   readonly blocked: {
     readonly property: string;
     readonly action: string;
@@ -266,8 +277,9 @@ export interface LogSummary {
   readonly skipped: number;
   /** Lines without a clock, if several logs are merged. */
   readonly unordered: number;
-  /** Names of fields. */
+  /** The names of the fields that were compared with the spec. */
   readonly compared: readonly string[];
+  /** The names of the fields that were not used. */
   readonly ignored: readonly string[];
   readonly invariants: readonly string[];
   readonly uncheckedProperties: readonly string[];
@@ -301,8 +313,10 @@ export interface Covered extends Common {
 export interface Compared extends Common {
   readonly kind: "compared";
   readonly verdict: "agree" | "disagree" | "unknown";
+  /** The bound on the number of steps. */
   readonly length: number;
   readonly solver: string;
+  /** The rows of the comparison table. */
   readonly points: readonly Point[];
   /** The counterexamples, and the path to `lost`. `name` identifies the checker in file names. */
   readonly artefacts: readonly { readonly name: string; readonly finding: string; readonly trace: Trace }[];

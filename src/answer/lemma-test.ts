@@ -2,7 +2,8 @@ import type { NamedExpr } from "../core/ir/ir.ts";
 import type { Counterexample, Restriction } from "../eval/verdict/verdict.ts";
 import type { EngineName } from "./engine-names.ts";
 
-/** The result of testing a conjunct with a failed obligation on reachable states. */
+/** When `induct` cannot prove a conjunct ("lemma") of its candidate, it searches the reachable states for a violation.
+ *  The result tells the user whether the lemma is false, or merely needs other lemmas to be inductive. */
 export type LemmaTest = FalseLemma | UnrefutedLemma | UntestedLemma;
 
 /** The lemma is false, or cannot be evaluated, at the end of a replayed behaviour from Init. */
@@ -16,16 +17,19 @@ interface FalseLemma {
   readonly invariants?: readonly string[];
 }
 
-/** "true": a complete search found no violation. Otherwise there is none within `depth` steps (-1: not even the initial
- *  states were covered), in the `states` of a breadth-first search or a sample, or on the `walks`. */
+/** No violation was found. The status is "true" if the search was complete, and otherwise "unrefuted". */
 export interface UnrefutedLemma {
   readonly status: "true" | "unrefuted";
   readonly lemma: NamedExpr;
+  /** No behaviour of up to this many steps violates it; -1 if not even the initial states were covered. */
   readonly depth: number;
   /** The search that has covered `depth`. */
   readonly engine?: EngineName | undefined;
+  /** The number of states in which it holds, from a breadth-first search or a sample. */
   readonly states: number;
+  /** The number of random walks on which it holds. */
   readonly walks: number;
+  /** The constraints and views that restricted the search. */
   readonly within: readonly Restriction[];
 }
 

@@ -1,3 +1,5 @@
+// The result of mutation testing. A mutant is the spec with one small change. It is "killed" if it violates a property,
+// and it "survives" if all properties hold. An "open" mutant is one that is undecided or pending.
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { ListedMutation } from "../frontend/mutation/list-mutations.ts";
 
@@ -62,6 +64,7 @@ export function outcomeOfMutation(report: MutationReport): "passed" | "failed" |
   const score = mutationScore(report);
   if (score === null) return "unknown";
   if (score >= threshold) return "passed";
-  const atBest = withStatus(report, "killed", "undecided", "pending").length;
-  return 100 * atBest < threshold * (atBest + withStatus(report, "survived").length) ? "failed" : "unknown";
+  const killedAtBest = withStatus(report, "killed", "undecided", "pending").length;
+  const scored = killedAtBest + withStatus(report, "survived").length;
+  return 100 * killedAtBest < threshold * scored ? "failed" : "unknown";
 }

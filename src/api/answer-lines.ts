@@ -9,7 +9,7 @@ export interface LineReply {
   readonly reason?: string;
   /** The line states neither an action nor a variable. */
   readonly skipped?: true;
-  /** Fields that are ignored for the first time. */
+  /** The fields that the validation ignores. Each is listed only with the first line that has it. */
   readonly ignored?: readonly string[];
   readonly warnings?: readonly string[];
 }
@@ -19,18 +19,18 @@ export interface LineReply {
  * for an empty one. A rejected line leaves the run unchanged, and a line with the action "Init" starts a new run.
  */
 export function answerLines(run: LiveRun): (text: string) => LineReply | null {
-  const reported = new Set<string>();
+  const reportedFields = new Set<string>();
   let line = 0;
   return (text) => {
     line++;
     if (text.trim() === "") return null;
-    const read = readJson(text.trim());
-    const step = read === null ? { problem: "is not JSON" } : run.reader.read(read.json, "", line);
+    const parsed = readJson(text.trim());
+    const step = parsed === null ? { problem: "is not JSON" } : run.reader.read(parsed.json, "", line);
     if (step !== null && "problem" in step) return { line, accepted: false, reason: `the line ${step.problem}` };
     if (step?.action === "Init") run.follower.restart();
     const answer = run.accepts(step);
-    const ignored = run.reader.ignored().filter((field) => !reported.has(field));
-    for (const field of ignored) reported.add(field);
+    const ignored = run.reader.ignored().filter((field) => !reportedFields.has(field));
+    for (const field of ignored) reportedFields.add(field);
     return {
       line,
       accepted: answer.accepted,

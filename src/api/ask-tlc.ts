@@ -1,3 +1,5 @@
+// The additional TLC runs of `talus compare`: one for the temporal properties, and one that dumps TLC's states when
+// their number differs from ours. An `Opinion` is one checker's result on one temporal property.
 import {
   type Enumeration,
   firstOnlyIn,
@@ -19,6 +21,7 @@ import {
 } from "../analysis/tlc/index.ts";
 import type { Trace } from "../core/trace/index.ts";
 
+/** Runs TLC on a generated model. */
 export type RunTlc = (tlcModel: TlcModel) => Promise<TlcAnswer>;
 
 /** The parts of a model that every TLC run receives. */
@@ -47,11 +50,11 @@ export function opinionsOfTlc(
   });
 }
 
+/** Parses TLC's counterexample; null if one of its states cannot be read. */
 function traceOf({ states, loop }: TlcLasso, variables: readonly string[]): Trace | null {
-  const read = states.map((text) => readState(text, variables));
-  const known = read.filter((values) => values !== null);
-  if (known.length < read.length) return null;
-  return { variables, states: known.map((values) => ({ values, action: null })), loop };
+  const parsed = states.map((text) => readState(text, variables)).filter((values) => values !== null);
+  if (parsed.length < states.length) return null;
+  return { variables, states: parsed.map((values) => ({ values, action: null })), loop };
 }
 
 /**
@@ -59,25 +62,24 @@ function traceOf({ states, loop }: TlcLasso, variables: readonly string[]): Trac
  * has. This runs TLC again.
  */
 export async function lostByTlc(
-  { distinct, open }: Party,
+  { distinct: counts, open: undecidedReason }: Party,
   problem: Problem,
   enumeration: Enumeration | null,
   bounded: TlcModel,
   run: RunTlc,
 ): Promise<LostState | null> {
-  if (enumeration === null || open !== null || distinct === null || distinct.found === distinct.expected) return null;
+  if (enumeration === null || undecidedReason !== null) return null;
+  if (counts === null || counts.found === counts.expected) return null;
   const file = "states.dump";
   const answer = await run({ ...bounded, arguments: [...bounded.arguments, "-dump", file], result: file });
   const variables = problem.program.variables.map((v) => v.name);
   const dumped = answer.kind === "ran" && answer.result !== null ? readDump(answer.result, variables) : null;
   if (dumped === null) return null;
-  // TLC dumps states outside the constraints, too
+  // TLC also dumps the states outside the constraints, so test against all states that the enumeration has seen.
   const surplus = dumped.find((values) => !enumeration.knows(values));
   if (surplus !== undefined)
     return { foundBy: "TLC", missedBy: "enumeration", variables, values: surplus, depth: null };
-  const missing = firstOnlyIn(
-    enumeration.states,
-    dumped.map((values) => ({ values, depth: 0 })),
-  );
+  const tlcStates = dumped.map((values) => ({ values, depth: 0 })); // a dump has no depths
+  const missing = firstOnlyIn(enumeration.states, tlcStates);
   return missing === null ? null : { foundBy: "enumeration", missedBy: "TLC", variables, ...missing };
 }

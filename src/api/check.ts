@@ -31,6 +31,7 @@ export async function check(model: Model, options: CheckOptions = {}): Promise<C
   return pastUndefined(model, options, (checkOptions) => checkWithTlcSemantics(model, checkOptions));
 }
 
+/** Does the work of `check`, except that an undefined value is always an error, as in TLC. */
 async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promise<Checked> {
   const run = begin(options);
   const { view } = options;
@@ -44,20 +45,23 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
     answer.verdict.kind === "error" ? answer : { ...answer, warnings: [...answer.warnings, ...warnings] };
   const engineOptions: Options = {
     ...options,
-    onDraft: options.onDraft && ((partial, left) => options.onDraft?.(withWarnings(partial), left)),
+    onDraft: options.onDraft && ((partial, timeLeft) => options.onDraft?.(withWarnings(partial), timeLeft)),
   };
-  const [copy, bound] = [copyOf(model), boundOf(options)];
+  const copy = copyOf(model); // for the workers; null if the model cannot be sent to another thread
+  const bound = boundOf(options);
   const explained = async (answer: Checked): Promise<Checked> => {
     // The bounded search explains its own counterexample.
     if (options.explain !== true || answer.details.explanation !== undefined) return answer;
     const { withExplanation } = await import("../portfolio/commands/bounded.ts");
     return withExplanation(answer, problem, options, run);
   };
-  if ((names.length === 1 && options.elsewhere === undefined) || problem.init === null || copy === null) {
+  const isSingleLocalEngine = names.length === 1 && options.elsewhere === undefined;
+  if (isSingleLocalEngine || problem.init === null || copy === null) {
+    // No portfolio is needed, or none is possible: run the first engine on this thread.
     const answer = infinityAsLimit(await engines[names[0]](model, { ...engineOptions, bound }));
     return explained(withWarnings(reportBound({ ...answer, command: "check" }, bound)));
   }
-  // the engine that reads the view may start too late to reject it
+  // Validate the view now, because the engine that reads it may start too late to reject it.
   const viewErrors = model.lowered === null ? [] : resolve(model.lowered, "view", view ?? null).diagnostics;
   if (viewErrors.length > 0) return refused("check", model, [...posed.diagnostics, ...viewErrors], run);
   return explained(withWarnings(await runCheck({ model, posed, problem, run, copy }, names, engineOptions)));

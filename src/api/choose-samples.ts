@@ -3,23 +3,25 @@ import type { DefId, Expr, Program } from "../core/ir/ir.ts";
 import { reachableDefinitions } from "../frontend/lower/missing-constants.ts";
 import type { Value } from "../core/value/value.ts";
 
+/** A value for each constant. */
 type Values = ReadonlyMap<DefId, Value>;
 
 /** The maximum number of combinations to try for one ASSUME. */
 const maxTries = 200;
 
 /**
- * Chooses one sample for each constant: the first, unless an ASSUME needs another. An ASSUME is skipped if no
- * combination tried satisfies it, or if it mentions a constant without samples.
+ * Chooses the values of the constants for `talus init`. Each constant gets the first of its `samples`, unless an ASSUME
+ * needs another. The ASSUMEs are satisfied greedily, in order. One is skipped if no combination that is tried satisfies
+ * it, or if it mentions a constant without samples.
  */
 export function chooseSamples(program: Program, samples: ReadonlyMap<DefId, readonly Value[]>): Values {
-  const known = [...samples].filter(([, values]) => values.length > 0);
-  let chosen: Values = new Map(known.map(([id, values]) => [id, values[0]]));
+  const sampled = [...samples].filter(([, values]) => values.length > 0);
+  let chosen: Values = new Map(sampled.map(([id, values]) => [id, values[0]]));
   const satisfied: Expr[] = [];
   for (const { expr } of program.assumptions) {
     const reached = reachableDefinitions(program.definitions, [expr]);
     if ([...samples].some(([id, values]) => values.length === 0 && reached.has(id))) continue;
-    const mentioned = known.filter(([id]) => reached.has(id));
+    const mentioned = sampled.filter(([id]) => reached.has(id));
     for (const values of combinations(mentioned)) {
       const tried = new Map([...chosen, ...values]);
       if (!areTrue(program, tried, [...satisfied, expr])) continue;
@@ -40,6 +42,7 @@ function* combinations(samples: readonly (readonly [DefId, readonly Value[]])[])
   for (let i = 0; i < maxLength; i++)
     yield new Map(samples.map(([id, values]) => [id, values[Math.min(i, values.length - 1)]]));
   const count = samples.reduce((product, [, values]) => product * values.length, 1);
+  // Then count through the combinations: each number has one digit for each constant, in mixed radix.
   for (let number = 1; number < Math.min(count, maxTries); number++) {
     let rest = number;
     const values = new Map<DefId, Value>();
@@ -51,6 +54,7 @@ function* combinations(samples: readonly (readonly [DefId, readonly Value[]])[])
   }
 }
 
+/** Whether all formulas are true when the constants have these values. An evaluation error counts as false. */
 function areTrue(program: Program, values: Values, formulas: readonly Expr[]): boolean {
   const definitions = program.definitions.map((d) => {
     const value = values.get(d.id);

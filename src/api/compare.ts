@@ -25,6 +25,12 @@ export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed"
 /** The maximum number of states in the reference enumeration; larger models are for `explore`. */
 const enumeratedStates = 300_000;
 
+/** The share of the time limit that Talus's own engines get if TLC runs after them. */
+const engineShareBeforeTlc = 0.6;
+
+/** The share of the remaining time that one run of TLC may take. */
+const tlcRunShare = 0.5;
+
 /** Compares the results of the symbolic and explicit engines on one model, and those of TLC if `tlc` is given. Tests
  *  substitute their own `engines`. */
 export async function compare(
@@ -47,7 +53,7 @@ export async function compare(
         seed,
         solver,
         encoding,
-        budget: run.budget.child({ timeShare: tlc === "" ? 1 : 0.6 }),
+        budget: run.budget.child({ timeShare: tlc === "" ? 1 : engineShareBeforeTlc }),
         states: enumeratedStates,
         now: run.now,
       },
@@ -57,16 +63,18 @@ export async function compare(
   } catch (error) {
     return refused("compare", model, [...diagnostics, unusableSolver(solver, error)], run);
   }
-  const part = await tlcPart(model, problem, { length, tlc }, comparison, run);
-  const { names: refusals } = refusalsOf({ ...problem, liveness: [] });
+  const ofTlc = await tlcPart(model, problem, { length, tlc }, comparison, run);
+  const { names: unsupportedChecks } = refusalsOf({ ...problem, liveness: [] });
+  // The rows of the comparison table.
   const points = [
-    ...pointsOf(comparison, part),
-    ...refusals.map((name) => ({ what: name, said: {}, agree: null, note: "compare does not check it" })),
+    ...pointsOf(comparison, ofTlc),
+    ...unsupportedChecks.map((name) => ({ what: name, said: {}, agree: null, note: "compare does not check it" })),
   ];
   const verdict = conclusion(points);
-  const state = comparison.lost ?? part.party?.lost ?? null;
-  const lost = state === null ? null : { state, way: await comparison.wayTo(state) };
-  const opinions = [...comparison.liveness.opinions, ...(part.opinions === null ? [] : [part.opinions])];
+  // A "lost" state is one that only one of two checkers reaches.
+  const lostState = comparison.lost ?? ofTlc.party?.lost ?? null;
+  const lost = lostState === null ? null : { state: lostState, way: await comparison.wayTo(lostState) };
+  const livenessResults = [...comparison.liveness.opinions, ...(ofTlc.opinions === null ? [] : [ofTlc.opinions])];
   const { config, lowered } = model;
   const vacuous = verdict === "agree" && lowered !== null ? nothingToCheck(lowered, config, problem) : [];
   return {
@@ -79,12 +87,12 @@ export async function compare(
     points,
     artefacts: [
       ...comparison.artefacts,
-      ...behavioursIn(opinions),
+      ...behavioursIn(livenessResults),
       ...(lost === null ? [] : [{ name: "difference", finding: lostStateText(lost.state), trace: lost.way }]),
     ],
     lost,
     within: constraintsOf(problem),
-    notes: part.notes,
+    notes: ofTlc.notes,
     warnings: [...diagnostics, ...vacuous],
     stats: run.measured(comparison.stats),
   };
@@ -101,8 +109,8 @@ async function tlcPart(
   if (tlc === "") return withoutTlc("TLC was not run: pass --tlc tla2tools.jar, or set TLA2TOOLS_JAR.");
   run.reporter.note("Running TLC.");
   const milliseconds = (): number | null => {
-    const left = run.budget.deadline.left();
-    return left === null ? null : Math.max(1, left * 500);
+    const secondsLeft = run.budget.deadline.left();
+    return secondsLeft === null ? null : Math.max(1, secondsLeft * (1000 * tlcRunShare));
   };
   return compareWithTlc(model, problem, length, comparison, {
     jar: tlc,

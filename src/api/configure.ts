@@ -1,3 +1,5 @@
+// `talus init`: drafts a configuration from the text of a spec, and then tests the draft on the initial states, so that
+// the invariants that would fail at once are commented out.
 import { tuning } from "../runtime/index.ts";
 import { fileName } from "../base/path.ts";
 import { noSpan, type Span } from "../base/span.ts";
@@ -51,18 +53,22 @@ export async function configure(given: Model, options: ConfigureOptions = {}): P
     return answer(model, null, model.diagnostics);
   const constants = [...samplesOf(lowered), ...unboundedChoices(lowered)];
   const names = customaryNames(lowered, root, config);
-  const behaviour = [names.specification, names.init, names.next].flatMap((name): Expr[] => {
+  const behaviourFormulas = [names.specification, names.init, names.next].flatMap((name): Expr[] => {
     const found = name === null ? null : lowered.find(name);
     return found === null ? [] : [{ kind: "apply", definition: found.id, arguments: [], span: found.span }];
   });
-  const candidates = propertyCandidates(lowered, behaviour);
-  const { draft, unfit } = await testDraft({ spec: fileName(files.spec), constants, names, candidates }, model, run);
+  const candidates = propertyCandidates(lowered, behaviourFormulas);
+  const { draft, violatedAssume } = await testDraft(
+    { spec: fileName(files.spec), constants, names, candidates },
+    model,
+    run,
+  );
   const missing = constants.filter((c) => c.value === null).map((c) => c.name);
   return answer(model, draftConfig(draft), [
     ...model.diagnostics,
     ...valueWarningsOfSpec(lowered, model.sources),
     ...(missing.length === 0 ? [] : [runDiagnostic("W714", { names: missing }, noSpan)]),
-    ...(unfit === null ? [] : [runDiagnostic("W720", {}, unfit)]),
+    ...(violatedAssume === null ? [] : [runDiagnostic("W720", {}, violatedAssume)]),
   ]);
 }
 
@@ -87,20 +93,21 @@ function samplesOf({ program, unassignedConstants, names }: Lowered): readonly C
  * Returns entries for definitions such as `None == CHOOSE v : v \notin Value`, which must be replaced by a model value.
  */
 function unboundedChoices({ program }: Lowered): readonly Constant[] {
-  const entries = program.definitions.flatMap((item) =>
-    item.span.file.startsWith("<") ? [] : (modelValueEntry(item) ?? []),
-  );
+  const entries = program.definitions.flatMap((definition) => {
+    const isStandard = definition.span.file.startsWith("<");
+    return isStandard ? [] : (modelValueEntry(definition) ?? []);
+  });
   return [...new Map(entries.map((entry) => [`${entry.name} ${entry.value}`, entry])).values()];
 }
 
 interface DraftTest {
   readonly draft: Draft;
   /** The ASSUME that the sample values violate. */
-  readonly unfit: Span | null;
+  readonly violatedAssume: Span | null;
 }
 
 /** Marks as doubtful the invariants that cannot be evaluated in an initial state, and the undeclared ones that are
- *  false there: those usually describe a goal. */
+ *  false there: those usually describe a goal. Each check finds one such invariant, so it repeats until none fails. */
 async function testDraft(draft: Draft, model: Model, run: Run): Promise<DraftTest> {
   const invariants = draft.candidates.filter(({ kind, doubt }) => kind === "invariant" && doubt === null);
   const drafted = withConfig(model, draftConfig({ ...draft, candidates: invariants }));
@@ -110,11 +117,11 @@ async function testDraft(draft: Draft, model: Model, run: Run): Promise<DraftTes
     signal: run.budget.child({ workSeconds: tuning.budgets.configure }).signal,
     timeoutSeconds: run.budget.deadline.left() ?? undefined,
   });
-  if (verdict.kind === "assumption") return { draft, unfit: verdict.diagnostic.span };
+  if (verdict.kind === "assumption") return { draft, violatedAssume: verdict.diagnostic.span };
   const isFalse = verdict.kind === "violated";
   const property = isFalse || verdict.kind === "evaluation-error" ? verdict.property : enumeratingInvariant(problem);
   const failed = invariants.find(({ name }) => name === property);
-  if (failed === undefined || (isFalse && failed.isDeclared)) return { draft, unfit: null };
+  if (failed === undefined || (isFalse && failed.isDeclared)) return { draft, violatedAssume: null };
   const doubt = isFalse ? "is false in an initial state" : "cannot be evaluated";
   const candidates = draft.candidates.map((item) => (item === failed ? { ...item, doubt } : item));
   return testDraft({ ...draft, candidates }, model, run);

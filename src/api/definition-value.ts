@@ -9,5 +9,6 @@ export function definitionValue(
   { level, parameters, body }: Definition,
   maxEvaluations: number,
 ): Value | null {
-  return level > 0 || parameters.length > 0 ? null : constantValues(program, maxEvaluations)(body);
+  const isConstant = level === 0 && parameters.length === 0;
+  return isConstant ? constantValues(program, maxEvaluations)(body) : null;
 }

@@ -10,16 +10,17 @@ import type { OptionsOf } from "./options.ts";
 
 export type DfsOptions = OptionsOf<"length">;
 
-/** Runs a depth-first search. Traces are minimized, but are not always shortest. */
+/** Runs a depth-first search of up to `length` steps. Traces are minimized, but are not always shortest. If the model
+ *  has checks that this search does not support, such as temporal properties, a success is reported as `unknown`. */
 export async function dfs(model: Model, options: DfsOptions = {}): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("dfs", model, diagnostics, run);
   const { length = 100 } = options;
   const report = await run.engine(problem.program, async (common) => {
-    const budget = common.budget.child();
+    const minimizationBudget = common.budget.child();
     const found = await searchDepthFirst(problem, { ...common, length }, run.reporter);
-    return minimizeReport(problem, found, budget, "dfs");
+    return minimizeReport(problem, found, minimizationBudget, "dfs");
   });
   return checked("dfs", model, problem, judge(report, refusalsOf(problem)), diagnostics, run);
 }

@@ -6,7 +6,9 @@ export interface Draft {
   /** The file of the spec. */
   readonly spec: string;
   readonly constants: readonly Constant[];
+  /** The behaviour spec, or Init and Next, as found by their customary names. */
   readonly names: CustomaryNames;
+  /** The definitions that look like invariants or properties. One with a `doubt` is written as a comment. */
   readonly candidates: readonly Candidate[];
 }
 
@@ -26,7 +28,7 @@ export function draftConfig({ spec, constants, names, candidates }: Draft): stri
   );
   const listed = (kind: Candidate["kind"]): readonly string[] =>
     candidates
-      .filter((one) => one.kind === kind)
+      .filter((candidate) => candidate.kind === kind)
       .map(({ name, doubt }) => (doubt === null ? name : `\\* ${name} \\* ${doubt}`));
   return [
     `\\* A model of ${spec}, written by talus init.`,

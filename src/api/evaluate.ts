@@ -34,12 +34,14 @@ interface Result {
   readonly diagnostics: readonly Diagnostic[];
 }
 
+/** Evaluates the definition that the model has for the expression `text`. `print` receives the output of `Print`. */
 function valueOf({ lowered, diagnostics }: Model, text: string, print: (text: string) => void): Result {
   const definition = lowered?.find(text) ?? null;
   if (lowered === null || definition === null || hasErrors(diagnostics)) return { value: null, diagnostics };
   const { program } = lowered;
   const { body, level, span } = definition;
-  const errors = level > 0 ? [runDiagnostic("E712", {}, span)] : missingConstants(lowered, [body]);
+  const isConstant = level === 0;
+  const errors = isConstant ? missingConstants(lowered, [body]) : [runDiagnostic("E712", {}, span)];
   if (errors.length > 0) return { value: null, diagnostics: [...diagnostics, ...errors] };
   try {
     return { value: createEvaluator(program, { print }).constant(body), diagnostics };

@@ -11,7 +11,8 @@ import { problemOfObligation } from "../analysis/explain/problem-of-obligation.t
 /** Returns the answer of any command with an explanation of its counterexample, if it has one. Nothing is searched
  *  again. The answer goes to `onDraft` first, so that it survives whatever the explanation costs. */
 export function explainAnswer(answer: Checked, options: Options): Promise<Checked> {
-  return withValueOrderOf(answer.model, () => addExplanation(answer, options)); // it may be any model of a sweep
+  // The answer may be about any model of a sweep, and each has its own model values.
+  return withValueOrderOf(answer.model, () => addExplanation(answer, options));
 }
 
 async function addExplanation(answer: Checked, options: Options): Promise<Checked> {
@@ -21,7 +22,8 @@ async function addExplanation(answer: Checked, options: Options): Promise<Checke
   options.onDraft?.(answer, run.budget.millisecondsLeft());
   const { induction } = answer.details;
   if (induction === undefined) return withExplanation(answer, problem, options, run);
-  const failed = induction.obligations.find((one) => one.answer === "fails");
+  // A counterexample to induction is explained against the conjunct that it violates.
+  const failed = induction.obligations.find((obligation) => obligation.answer === "fails");
   if (failed === undefined || verdict.kind !== "violated") return answer;
   const explanation: Details["explanation"] = {
     explained: inLanguageOf(answer.model, () =>

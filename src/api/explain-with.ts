@@ -14,20 +14,23 @@ import type { Options } from "./options.ts";
 
 export type ExplainOptions = Pick<Options, Exclude<keyof CheckOptions, "explain" | "profile"> | "trace">;
 
-/** Explains a saved trace, or the counterexample that `search` finds. */
+/** Implements `explain`: explains the saved trace `options.trace`, or else the counterexample that `search` finds. The
+ *  search is a parameter because the browser has its own `check`. */
 export async function explainWith(
   search: (model: Model, options: CheckOptions) => Promise<Checked>,
   model: Model,
   options: ExplainOptions,
 ): Promise<Checked | Replayed> {
   if (options.trace !== undefined) return explainSaved(model, options.trace, options);
-  const onDraft: CheckOptions["onDraft"] = (answer, left) => options.onDraft?.(asExplainAnswer(answer), left);
+  const onDraft: CheckOptions["onDraft"] = (partial, timeLeft) => options.onDraft?.(asExplainAnswer(partial), timeLeft);
   return asExplainAnswer(await search(model, { ...options, explain: true, onDraft }));
 }
 
 /** An explanation refers to the variables, so the trace is shown without an ALIAS. */
 const asExplainAnswer = (answer: Checked): Checked => ({ ...answer, command: "explain", shown: (trace) => trace });
 
+/** Replays a trace file to find the error that it shows, and explains that error. A trace that is not a behaviour
+ *  ("refused"), or that has no error ("fine"), gets the answer of `replay`. */
 async function explainSaved(given: Model, path: string, options: ExplainOptions): Promise<Checked | Replayed> {
   const run = begin(options);
   const { model, saved, diagnostics } = await openTrace(given, path, options);

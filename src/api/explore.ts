@@ -1,6 +1,6 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { explore as run } from "../portfolio/commands/explore.ts";
+import { explore as runExplore } from "../portfolio/commands/explore.ts";
 import type { OptionsOf } from "./options.ts";
 
 export type ExploreOptions = OptionsOf<
@@ -26,8 +26,8 @@ export type ExploreOptions = OptionsOf<
   | "onDraft"
 >;
 
-/** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. With one worker, the order
- *  of the search is always the same. */
+/** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. With one worker, the
+ *  order of the search is always the same. */
 export function explore(model: Model, options: ExploreOptions = {}): Promise<Checked> {
-  return run(model, options);
+  return runExplore(model, options);
 }

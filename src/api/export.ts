@@ -33,19 +33,16 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   if (problem === null) return refused("export", model, diagnostics, run);
   if (problem.init === null || problem.next === null)
     return refused("export", model, [...diagnostics, runDiagnostic("E706", {}, noSpan)], run);
-  const temporal = new Map(problem.liveness.map(({ name, span }) => [name, runDiagnostic("W764", { name }, span)]));
+  const livenessWarnings = new Map(
+    problem.liveness.map(({ name, span }) => [name, runDiagnostic("W764", { name }, span)]),
+  );
   const answer = (verdict: Verdict, solver: string, terms: number, details: Details = {}): Checked => {
-    const report = { ...bareResult(verdict), depth: -1, engine: "export", solver };
-    return checked(
-      "export",
-      model,
-      problem,
-      { ...report, stats: { solverSeconds: 0, terms } },
-      [...diagnostics, ...temporal.values()],
-      run,
-      details,
-    );
+    const stats = { solverSeconds: 0, terms };
+    const report = { ...bareResult(verdict), depth: -1, engine: "export", solver, stats };
+    return checked("export", model, problem, report, [...diagnostics, ...livenessWarnings.values()], run, details);
   };
+  // A successful export has checked no step, so its verdict claims nothing.
+  const exported: Verdict = { kind: "holds", depth: -1, complete: false };
   const failure = checkAssumptions(problem) ?? (await initialFailure(problem, run));
   if (failure !== null) return answer(failure, "none", 0);
   const machine = createMachine(problem.program, "bits");
@@ -56,19 +53,17 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
     run.reporter.step({ depth: 0, unit: "frame", seconds, terms, phase: `inferring finite domains, round ${round}` });
     return run.budget.spent() !== null;
   });
-  const { size } = machine.m.terms;
+  const { size: termCount } = machine.m.terms;
   const unknown = (reason: "interrupted" | "timeout" | "incomplete", detail: string): Checked =>
-    answer({ kind: "unknown", depth: -1, reason, detail }, "talus-sat", size);
+    answer({ kind: "unknown", depth: -1, reason, detail }, "talus-sat", termCount);
   if (built.kind === "stopped") return unknown(run.budget.spent() ?? "timeout", "");
   if (built.kind === "unbounded") {
-    const horn = options.format === "smtlib" ? await withIntegers(model, problem, run) : null;
+    const horn = options.format === "smtlib" ? await hornClausesOf(model, problem, run) : null;
     if (horn === null || typeof horn === "string") return unknown("incomplete", horn ?? built.reason);
-    return answer({ kind: "holds", depth: -1, complete: false }, "z3-wasm", 0, { horn });
+    return answer(exported, "z3-wasm", 0, { horn });
   }
   const circuit = circuitOf(problem.program, built.system);
-  return answer({ kind: "holds", depth: -1, complete: false }, "talus-sat", size, {
-    exported: { circuit, format: options.format ?? "aiger" },
-  });
+  return answer(exported, "talus-sat", termCount, { exported: { circuit, format: options.format ?? "aiger" } });
 }
 
 /** Returns the verdict if Init cannot be evaluated or a property of initial states fails; otherwise null. */
@@ -84,7 +79,7 @@ async function initialFailure(problem: Problem, run: Run): Promise<Verdict | nul
 /**
  * Exports Horn clauses. Returns null if the integers are narrow, and a string if there is no exact system, saying why.
  */
-async function withIntegers(
+async function hornClausesOf(
   model: Model,
   problem: Problem,
   run: Run,

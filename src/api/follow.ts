@@ -26,13 +26,13 @@ export function follow(model: Model, options: LiveOptions = {}): Following {
       accepts: () => rejected(`the model is invalid: ${run.error}`),
       behaviour: () => ({ variables: [], states: [] }),
     };
-  let count = 0;
+  let acceptedSteps = 0;
   return {
     accepts(step) {
-      const line = run.reader.fields.read(step, { file: "", line: count + 1 });
+      const line = run.reader.fields.read(step, { file: "", line: acceptedSteps + 1 });
       if (line !== null && "problem" in line) return rejected(`the step ${line.problem}`);
       const answer = run.accepts(line);
-      if (answer.accepted) count++;
+      if (answer.accepted) acceptedSteps++;
       return answer;
     },
     behaviour: () => run.follower.behaviour(),

@@ -1,3 +1,5 @@
+// `talus induct`. It resolves the options to a `Task` (`taskOf`), decides the proof obligations (`decide`), and then
+// either reports the proof (`answerOf`) or collects advice on how to strengthen the candidate (`adviceFor`).
 import { tuning } from "../runtime/index.ts";
 import type { Checked, Induction } from "../answer/index.ts";
 import { noSpan, type Span } from "../base/span.ts";
@@ -77,12 +79,14 @@ export type Decided = Pick<Induction, "obligations" | "empty"> & Pick<InductRepo
 /** The input of an induction: the problem, the candidate, and the safety properties that it has to imply. */
 interface Task {
   readonly problem: Problem;
+  /** The predicate that constrains the constants, as Apalache's `--cinit` does. */
   readonly constantInit: NamedExpr | null;
   readonly candidate: NamedExpr;
   /** The candidate without derived types. */
   readonly written: NamedExpr;
   /** Whether `candidate` is equivalent to `written`. */
   readonly isEquivalent: boolean;
+  /** The type annotations of the variables. */
   readonly annotations: Types;
   readonly safety: readonly NamedExpr[];
   readonly view: NamedExpr | null;
@@ -94,20 +98,20 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
   return inductIn(begin(options), given, options);
 }
 
-/** If all obligations hold with the help of kept results, they are decided again without. */
+/** Implements `induct` within a run that has already begun. A proof never rests on the cache of earlier runs
+ *  (`keptResults`): if all obligations hold with its help, they are decided again without it. */
 async function inductIn(run: Run, given: Model, options: InductOptions): Promise<Checked> {
-  const { model, task, diagnostics: found } = posedInduction(given, options);
-  if (task === null) return refused("induct", model, found, run);
-  const { problem, constantInit, candidate, safety } = task;
+  const { model, task, diagnostics: taskDiagnostics } = posedInduction(given, options);
+  if (task === null) return refused("induct", model, taskDiagnostics, run);
+  const { problem, candidate, safety } = task;
   const kept = options.keptResults;
   const cache = new ResultCache(problem, kept);
-  const { wrong, unchecked } = await decideAssumptions(problem, run.budget, cache);
-  const diagnostics = [...found, ...unchecked.map(({ name, span }) => runDiagnostic("W777", { name }, span))];
+  const { wrong: assumptionFailure, unchecked } = await decideAssumptions(problem, run.budget, cache);
+  const diagnostics = [...taskDiagnostics, ...unchecked.map(({ name, span }) => runDiagnostic("W777", { name }, span))];
   const { candidate: parts, length = 1 } = options;
   const stated = { candidate, parts, safety, length, uncheckedAssumptions: unchecked.map(({ name }) => name) };
-  const base = { depth: wrong === null ? 0 : -1, engine: "induction" };
-  if (wrong !== null) {
-    const report = { ...bareResult(wrong), ...base, solver: "none" };
+  if (assumptionFailure !== null) {
+    const report = { ...bareResult(assumptionFailure), depth: -1, engine: "induction", solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
   const onDecided = draftListener(model, problem, stated, options, run);
@@ -117,32 +121,37 @@ async function inductIn(run: Run, given: Model, options: InductOptions): Promise
     run.reporter.note("All obligations hold. Checking them again without the cache.");
     return inductIn(run, model, { ...options, keptResults: { ...kept, entries: new Map() } });
   }
-  const { empty, stats, solver } = decided;
   const obligations = withHypothesis(decided.obligations, stated);
   const advice = options.share === undefined ? await adviceFor(model, task, obligations, run, cache) : { missing: [] };
   const unneeded = unneededIn(task, length, obligations);
-  const induction: Induction = { ...stated, obligations, empty, ...advice, unneeded };
+  const induction: Induction = { ...stated, obligations, empty: decided.empty, ...advice, unneeded };
+  return answerOf({ model, task, diagnostics, run }, induction, decided);
+}
+
+/** Builds the answer from the decided obligations. A proof is generalized to other sizes of the constants if possible,
+ *  and it is cross-checked on concrete states. */
+async function answerOf(
+  { model, task, diagnostics, run }: { model: Model; task: Task; diagnostics: readonly Diagnostic[]; run: Run },
+  induction: Induction,
+  { empty: vacuityWarnings, stats, solver }: Decided,
+): Promise<Checked> {
+  const { problem, constantInit, candidate, safety, isEquivalent } = task;
+  const { length, uncheckedAssumptions = [] } = induction;
   const verdict = verdictOf(induction, problem);
   const isProved = verdict.kind === "proved";
-  const isGeneral = isProved && constantInit === null && length === 1 && task.isEquivalent && unchecked.length === 0;
-  const anySize = isGeneral ? await anySizeOf(task, run) : undefined;
-  const sized = anySize === undefined ? verdict : { ...verdict, anySize };
+  const mayGeneralize =
+    isProved && constantInit === null && length === 1 && isEquivalent && uncheckedAssumptions.length === 0;
+  const anySize = mayGeneralize ? await anySizeOf(task, run) : undefined;
+  const withSizes = anySize === undefined ? verdict : { ...verdict, anySize };
   const theorem = anySize === undefined ? null : theoremOf(model, problem, candidate.name, safety, anySize);
-  const report = { ...bareResult(sized), ...base, warnings: isProved ? empty : [], stats, solver };
-  // the candidate need not hold after a step outside an ACTION_CONSTRAINT
-  const claimed = checksOf(problem, "restriction", "step").length > 0 ? safety : [candidate, ...safety];
-  return checked(
-    "induct",
-    model,
-    problem,
-    crossChecked(problem, report, run, withOnlyInvariants(problem, claimed)),
-    diagnostics,
-    run,
-    {
-      induction,
-      ...(theorem === null ? {} : { theorem }),
-    },
-  );
+  const warnings = isProved ? vacuityWarnings : [];
+  const report = { ...bareResult(withSizes), depth: 0, engine: "induction", warnings, stats, solver };
+  // The candidate need not hold after a step outside an ACTION_CONSTRAINT.
+  const hasActionConstraint = checksOf(problem, "restriction", "step").length > 0;
+  const claimed = hasActionConstraint ? safety : [candidate, ...safety];
+  const confirmed = crossChecked(problem, report, run, withOnlyInvariants(problem, claimed));
+  const details = { induction, ...(theorem === null ? {} : { theorem }) };
+  return checked("induct", model, problem, confirmed, diagnostics, run, details);
 }
 
 /** Returns the help with an unfinished proof: missing types, the tests of failing lemmas, and new lemmas. */
@@ -201,6 +210,7 @@ function draftListener(
   const { solver = "auto", onDraft } = options;
   if (onDraft === undefined) return undefined;
   const conjunct = { ...stated.candidate, name: "..." };
+  // A placeholder for the obligations that are still open. It keeps the verdict from being "proved".
   const rest: Obligation = { kind: "safety", conjunct, action: null, steps: 0, ...undecided, reason: unfinished };
   return (known) => {
     const obligations = [...withHypothesis(known, stated), rest];
@@ -253,7 +263,7 @@ async function decide(
         run.reporter,
       ),
     );
-    return { ...report, obligations: revised(report.obligations), empty: vacuityWarnings(report, problem) };
+    return { ...report, obligations: revised(report.obligations), empty: vacuityWarningsOf(report, problem) };
   } catch (error) {
     return unusableSolver(solver, error);
   }
@@ -280,7 +290,7 @@ function withOnlyInvariants(problem: Problem, invariants: readonly NamedExpr[]):
   return { ...problem, checkDeadlock: false, checks: [...checksOf(problem, "restriction"), ...required] };
 }
 
-function vacuityWarnings({ hasInitialState, impossible }: InductReport, problem: Problem): readonly Diagnostic[] {
+function vacuityWarningsOf({ hasInitialState, impossible }: InductReport, problem: Problem): readonly Diagnostic[] {
   return hasInitialState
     ? untakenFindings(impossible.map(({ name, defined }) => ({ name, span: defined, steps: null })))
     : [noStates(problem, "initial")];
@@ -311,9 +321,9 @@ function verdictOf({ candidate, safety, obligations }: Induction, problem: Probl
   return { kind: "proved", invariant: candidate.name, properties, within: constraintsOf(problem) };
 }
 
-function unknown(o: Obligation): Verdict {
-  const reason = isSpent(o.reason) ? o.reason : "incomplete";
-  const detail = o.reason ?? "an obligation was not decided";
+function unknown(obligation: Obligation): Verdict {
+  const reason = isSpent(obligation.reason) ? obligation.reason : "incomplete";
+  const detail = obligation.reason ?? "an obligation was not decided";
   return { kind: "unknown", depth: -1, reason, detail };
 }
 
@@ -341,18 +351,11 @@ function taskOf(
     ...statePredicateErrors("--inv", options.candidate, candidates.problem),
     ...statePredicateErrors("--safety", options.safety ?? [], safety?.problem ?? null),
   ];
-  const diagnostics = [...new Map(all.map((d) => [JSON.stringify(d), d])).values()];
-  const wanted = candidates.problem === null ? [] : namedIn(candidates.problem, options.candidate);
-  if (wanted.length === 0 || hasErrors(diagnostics)) return { task: null, diagnostics };
-  const [first, ...others] = wanted;
-  const written: NamedExpr =
-    others.length === 0
-      ? first
-      : {
-          name: wanted.map((p) => asOperand(p.name)).join(" /\\ "),
-          expr: { kind: "and", items: wanted.map((p) => p.expr), span: first.span },
-          span: first.span,
-        };
+  const diagnostics = [...new Map(all.map((d) => [JSON.stringify(d), d])).values()]; // without duplicates
+  const conjuncts = candidates.problem === null ? [] : namedIn(candidates.problem, options.candidate);
+  if (conjuncts.length === 0 || hasErrors(diagnostics)) return { task: null, diagnostics };
+  const written = conjunctionOf(conjuncts);
+  // By default, the candidate has to imply the other invariants of the configuration.
   const goals =
     safety?.problem == null
       ? checksOf(problem, "required", "state").filter((p) => !options.candidate.includes(p.name))
@@ -371,6 +374,17 @@ function taskOf(
     view: view.expr ?? problem.view,
   };
   return { task, diagnostics };
+}
+
+/** Returns the conjunction of one or more predicates, named like `TypeOK /\ Lemma`. */
+function conjunctionOf(conjuncts: readonly NamedExpr[]): NamedExpr {
+  if (conjuncts.length === 1) return conjuncts[0];
+  const { span } = conjuncts[0];
+  return {
+    name: conjuncts.map(({ name }) => asOperand(name)).join(" /\\ "),
+    expr: { kind: "and", items: conjuncts.map(({ expr }) => expr), span },
+    span,
+  };
 }
 
 /** Returns E730 for each name that is not a state predicate, which `namedIn` would silently drop. */

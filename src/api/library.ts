@@ -1,11 +1,12 @@
-// The functions of the library. A program may hold many models, so each call uses the model values of its model.
+// The functions that the npm package exports. The order of model values is global state, but a program may hold many
+// models. So each function here first selects the order of its own model, and then calls its namesake in the API.
 import type { Answer } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import * as api from "./index.ts";
 import * as report from "./report/index.ts";
 
-/** Wraps a function of a model or an answer so that it runs with that model's model values. */
+/** Wraps a function whose first argument is a model or an answer, so that it runs with that model's value order. */
 function inValueOrder<Subject extends Model | Answer, Rest extends unknown[], Result>(
   command: (subject: Subject, ...rest: Rest) => Result,
 ): (subject: Subject, ...rest: Rest) => Result {

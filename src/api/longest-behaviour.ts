@@ -21,18 +21,17 @@ export async function longestBehaviour(model: Model, length: number, options: Op
   const request = { ...model.request, invariants: [], properties: [], deadlock: false };
   const { problem } = pose({ ...model, request }, { undefinedValues: options.undefinedValues });
   let longest: Trace = { variables: [], states: [] };
-  for (const walk of problem === null || generated ? [] : sampleBehaviours(problem, length).walks)
-    if (walk.states.length > longest.states.length) longest = walk;
-  // the values of Gen are inferred from the invariants too
-  const kept = generated ? (model.request.invariants ?? []) : [];
+  const walks = problem === null || generated ? [] : sampleBehaviours(problem, length).walks;
+  for (const walk of walks) if (walk.states.length > longest.states.length) longest = walk;
+  // Keep the invariants if the spec uses Gen, because its values are inferred from them too.
+  const keptInvariants = generated ? (model.request.invariants ?? []) : [];
+  // Bisect: a longest behaviour has at least `longest.states.length` states, and at most `maxStates`.
   let maxStates = length + 1;
-  for (
-    let states = maxStates;
-    longest.states.length < maxStates;
-    states = (longest.states.length + maxStates + 1) >> 1
-  ) {
+  let states = maxStates;
+  while (longest.states.length < maxStates) {
+    // A counterexample to this invariant is a behaviour of exactly `states` states.
     const isShorter = `${levelText} # ${states}`;
-    const query = readModel({ ...request, invariants: [isShorter, ...kept] }, model.host);
+    const query = readModel({ ...request, invariants: [isShorter, ...keptInvariants] }, model.host);
     const { verdict } = await pastUndefined(
       query,
       { ...options, length: states - 1, findVacuous: false },
@@ -40,12 +39,15 @@ export async function longestBehaviour(model: Model, length: number, options: Op
     );
     if (verdict.kind === "violated" && verdict.property === isShorter) longest = verdict.trace;
     else if (verdict.kind === "holds" && verdict.except === undefined) maxStates = states - 1;
-    else if (verdict.kind !== "holds" && verdict.kind !== "unknown") return verdict;
-    else {
-      const cause = verdict.kind === "holds" ? `not searched: ${verdict.except}` : verdict.detail;
-      const detail = `could not decide whether any behaviour has ${states - 1} steps (${cause})`;
-      return { kind: "unknown", depth: -1, reason: verdict.kind === "holds" ? "incomplete" : verdict.reason, detail };
-    }
+    else if (verdict.kind === "holds") return undecided(states - 1, "incomplete", `not searched: ${verdict.except}`);
+    else if (verdict.kind === "unknown") return undecided(states - 1, verdict.reason, verdict.detail);
+    else return verdict;
+    states = (longest.states.length + maxStates + 1) >> 1;
   }
   return longest;
+}
+
+function undecided(steps: number, reason: Extract<Verdict, { kind: "unknown" }>["reason"], cause: string): Verdict {
+  const detail = `could not decide whether any behaviour has ${steps} steps (${cause})`;
+  return { kind: "unknown", depth: -1, reason, detail };
 }

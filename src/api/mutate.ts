@@ -42,11 +42,11 @@ export async function mutateWith(
   if (problem === null) return refused("mutate", model, diagnostics, run);
   const mutants = mutantsOf(model);
   if (options.mutant !== undefined) return checkOne(model, mutants, options);
-  // with a time limit of its own, `check` would use all of it
+  // Pass the time limit as a signal: with a limit of its own, `check` would use all of it.
   const signal = linkedSignal(run.budget.signal, timeoutSignal(run.budget.deadline.left()));
   const withoutListeners = { timeoutSeconds: undefined, onDraft: undefined, onProgress: undefined };
   run.reporter.note("Checking the original.");
-  // the effort of the original sets the budget of every mutant
+  // The effort of the original sets the budget of every mutant.
   const limited: Options = { ...options, ...withoutListeners, signal, waitsForSearch: false, diskMegabytes: 0 };
   const original = await check(model, limited);
   if (exitCodeOf(original) !== 0) {
@@ -65,21 +65,19 @@ export async function mutateWith(
   });
   const elapsed = stopwatch();
   const onResult = (): void => {
-    const depth = mutants.filter(({ status }) => status !== "pending").length;
+    const decided = mutants.filter(({ status }) => status !== "pending").length;
     const count = (status: MutantStatus): string => `${mutants.filter((m) => m.status === status).length} ${status}`;
-    const phase = `${depth} of ${mutants.length} mutants: ${count("killed")}, ${count("survived")}, ${count("undecided")}`;
-    run.reporter.step({ unit: "mutant", depth, phase, seconds: elapsed(), terms: 0 });
-    if (depth % Math.ceil(mutants.length / tuning.mutation.drafts) === 0)
-      options.onDraft?.(answer(), run.budget.millisecondsLeft());
+    const counts = `${count("killed")}, ${count("survived")}, ${count("undecided")}`;
+    const phase = `${decided} of ${mutants.length} mutants: ${counts}`;
+    run.reporter.step({ unit: "mutant", depth: decided, phase, seconds: elapsed(), terms: 0 });
+    const mutantsPerDraft = Math.ceil(mutants.length / tuning.mutation.drafts);
+    if (decided % mutantsPerDraft === 0) options.onDraft?.(answer(), run.budget.millisecondsLeft());
   };
   run.reporter.note(`Checking ${mutants.length} ${mutants.length === 1 ? "mutant" : "mutants"}.`);
   onResult();
   const maySkip = skipsStates(original.verdict);
-  await checkInRounds(
-    { model, mutants, checkers, maySkip, signal, onResult },
-    original,
-    run.budget.deadline.left() !== null,
-  );
+  const hasTimeLimit = run.budget.deadline.left() !== null;
+  await checkInRounds({ model, mutants, checkers, maySkip, signal, onResult }, original, hasTimeLimit);
   const missed = bugOfOriginal(problem, mutants);
   if (missed === undefined) return answer();
   run.reporter.note("The trace of a mutant is a behaviour of the original, so the original does not pass.");
@@ -124,6 +122,7 @@ async function checkOne(model: Model, mutants: readonly Mutant[], options: Mutat
   return shown(await check(mutantModel(model, mutant), { ...options, onDraft }));
 }
 
+/** The state that all rounds share. */
 interface Campaign {
   readonly model: Model;
   /** Updated in place. */
@@ -135,8 +134,9 @@ interface Campaign {
   readonly onResult: () => void;
 }
 
-/** Dropped guards come second, since the trace of a weakened guard kills them too. Undecided mutants are then retried
- *  on a larger budget: once, or until the time limit. */
+/** Checks the mutants in rounds. Those that drop a guard wait for the second round, since the trace of a weakened guard
+ *  kills them too. Undecided mutants are then retried on a larger budget: once, or until the time limit. The engine
+ *  that completed the original leads for each mutant, with twice the time that it took. */
 async function checkInRounds(campaign: Campaign, original: Checked, hasTimeLimit: boolean): Promise<void> {
   const { minBudget, growth, maxRetries } = tuning.mutation;
   const winner = original.details.engines?.find(({ verdict }) => verdict && strengthOf(verdict) === "complete");
@@ -148,7 +148,8 @@ async function checkInRounds(campaign: Campaign, original: Checked, hasTimeLimit
     await checkRound(campaign, ({ status }) => status === "undecided", lead, budget * growth ** retry);
 }
 
-/** Only the traces of earlier rounds are tried, so no result depends on which checker finishes first. */
+/** Checks the mutants that are due. It first tries the known counterexamples on each, but only those of earlier rounds,
+ *  so that no result depends on which checker finishes first. */
 async function checkRound(
   { model, mutants, checkers, maySkip, signal, onResult }: Campaign,
   isDue: (mutant: Mutant) => boolean,
@@ -170,7 +171,7 @@ async function checkRound(
     const decided = withResult(mutant, problem, result, maySkip);
     return signal.aborted && decided.status === "undecided" ? mutant : decided;
   };
-  const queue = mutants.filter(isDue).values();
+  const queue = mutants.filter(isDue).values(); // one iterator, which all checkers share
   const drain = async (checker: MutantChecker): Promise<void> => {
     for (const mutant of queue) {
       await checkpoint(signal);

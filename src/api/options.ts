@@ -6,7 +6,7 @@ export type { Options, PlainOptions } from "../portfolio/options.ts";
 /** The options of every command. */
 export type RunOptions = Pick<Options, "timeoutSeconds" | "signal" | "onProgress" | "onNote" | "poll" | "crossCheck">;
 
-/** The library's type for the options of one command: these, and those of every command. */
+/** The library's type for the options of one command: those called `Name`, in addition to the `RunOptions`. */
 export type OptionsOf<Name extends keyof Options> = Pick<Options, keyof RunOptions | Name>;
 
 /** The options of the bounded search, which is all that `check` runs in a browser. */

@@ -12,13 +12,9 @@ import type { RunOptions } from "./options.ts";
 export async function parse(model: Model, options: RunOptions = {}): Promise<Parsed> {
   const run = begin(options);
   const { lowered, config, request } = model;
-  // the warnings that need only the text of the next-state relation
-  const nextWarnings =
-    lowered === null
-      ? []
-      : assemble(lowered, config, overridesOf(request)).diagnostics.filter(
-          (d) => d.code === "W308" || d.code === "W309",
-        );
+  // Of the diagnostics about the assembled model, keep those that need only the text of the next-state relation.
+  const assembled = lowered === null ? [] : assemble(lowered, config, overridesOf(request)).diagnostics;
+  const nextWarnings = assembled.filter(({ code }) => code === "W308" || code === "W309");
   const valueWarnings =
     lowered === null || hasErrors(model.diagnostics)
       ? []
@@ -40,23 +36,24 @@ const levelNames = ["constant", "state", "action", "temporal"] as const;
 function summarize({ lowered, modules, sources }: Model): Summary {
   if (lowered === null) return { ...emptySummary, modules };
   const { program } = lowered;
-  const shown = lowered.names
+  const isStandard = ({ span }: Definition): boolean => span.file.startsWith("<");
+  const ownDefinitions = lowered.names
     .map((name) => lowered.find(name))
-    .filter((d): d is Definition => d !== null && !d.span.file.startsWith("<"));
+    .filter((definition): definition is Definition => definition !== null && !isStandard(definition));
   const lineOf = ({ span }: Definition): number => {
     const text = sources.get(span.file);
     return text === undefined ? 0 : positionOf(text, span.start).line;
   };
   return {
     modules,
-    variables: program.variables.map((v) => v.name),
-    definitions: shown.map((d) => ({
-      name: d.name,
-      parameters: d.parameters.map((p) => p.name),
-      level: levelNames[d.level],
-      file: d.span.file,
-      line: lineOf(d),
+    variables: program.variables.map(({ name }) => name),
+    definitions: ownDefinitions.map((definition) => ({
+      name: definition.name,
+      parameters: definition.parameters.map(({ name }) => name),
+      level: levelNames[definition.level],
+      file: definition.span.file,
+      line: lineOf(definition),
     })),
-    assumptions: program.assumptions.map((a) => a.name),
+    assumptions: program.assumptions.map(({ name }) => name),
   };
 }

@@ -26,13 +26,13 @@ export function problemOfTrace(
       (part): Check => ({ ...part, expr: withGreatestWitness(program, part.expr), role: "required", about: "state" }),
     );
   const init = assumedBy({ candidate: task.candidate, constantInit: task.constantInit ?? undefined }).expr;
-  const checking = (checks: readonly Check[]): Problem => ({
+  const withChecks = (checks: readonly Check[]): Problem => ({
     ...task.problem,
     init,
     checks: [...checksOf(task.problem, "restriction"), ...checks],
     checkDeadlock: false,
   });
-  const recorded = checking(conjuncts.filter(({ name }) => name === conjunct).slice(0, 1));
-  const problem = replayTrace(recorded, trace).violations.length > 0 ? recorded : checking(conjuncts);
-  return { model, problem, diagnostics };
+  const onlyRecorded = withChecks(conjuncts.filter(({ name }) => name === conjunct).slice(0, 1));
+  const isStillViolated = replayTrace(onlyRecorded, trace).violations.length > 0;
+  return { model, problem: isStillViolated ? onlyRecorded : withChecks(conjuncts), diagnostics };
 }

@@ -1,6 +1,6 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { prove as run } from "../portfolio/commands/prove.ts";
+import { prove as runProve } from "../portfolio/commands/prove.ts";
 import type { OptionsOf } from "./options.ts";
 
 export type ProveOptions = OptionsOf<
@@ -10,5 +10,5 @@ export type ProveOptions = OptionsOf<
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
 export function prove(model: Model, options: ProveOptions = {}): Promise<Checked> {
-  return run(model, options);
+  return runProve(model, options);
 }

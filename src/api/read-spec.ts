@@ -13,28 +13,31 @@ export interface ReadSpec {
   readonly options: Options;
 }
 
+/** What the spec is read for. */
 interface Purpose {
   readonly command?: CommandName;
   readonly options?: Options;
-  /** Default: `readModel`. */
+  /** Reads the TLA+ model. Default: `readModel`. */
   readonly read?: (request: ModelRequest, host: FileHost) => Model;
 }
 
 /** Commands whose operands or results are TLA+ text about the spec. */
 const onlyForTla: readonly (CommandName | undefined)[] = ["init", "eval", "parse"];
 
-/** Reads a spec in TLA+ or Quint. For a `.qnt` file it runs Quint's compiler, and a `.json` file is that compiler's output.
- *  The formulas of `options` are then in Quint, and are returned as names of the model. */
+/** Reads a spec in TLA+ or Quint. For a `.qnt` file it runs Quint's compiler, and a `.json` file is that compiler's
+ *  output. The formulas of `options` are then in Quint, and are returned as names of the model. */
 export async function readSpec(request: ModelRequest, host: FileHost, purpose: Purpose = {}): Promise<ReadSpec> {
   const { command, options = {}, read = readModel } = purpose;
   const rejected = (...diagnostics: Model["diagnostics"]): ReadSpec => ({
     model: unreadModel(request, diagnostics),
     options,
   });
-  if (!isQuintSpec(request.spec) || request.translation !== undefined)
-    return request.main === undefined
-      ? { model: read(request, host), options }
-      : rejected(modelDiagnostic("E796", undefined, noSpan));
+  const isTla = !isQuintSpec(request.spec) || request.translation !== undefined;
+  if (isTla) {
+    // Only a Quint spec has a main module to choose.
+    if (request.main !== undefined) return rejected(modelDiagnostic("E796", undefined, noSpan));
+    return { model: read(request, host), options };
+  }
   const { quintDiagnostic, translateSpec } = await import("../frontend/quint/index.ts");
   if (onlyForTla.includes(command)) return rejected(quintDiagnostic("E793", { feature: `talus ${command}` }, noSpan));
   const { candidate, safety, view } = options;
@@ -45,8 +48,8 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
     return rejected(...translated.conflicts);
   const nameOf = (text: string): string => translated.names.get(text) ?? text;
   const renamed = { candidate: candidate?.map(nameOf), safety: safety?.map(nameOf), view: view && nameOf(view) };
-  const given = Object.entries(renamed).filter(([, value]) => value !== undefined);
+  const renamedOptions = Object.fromEntries(Object.entries(renamed).filter(([, value]) => value !== undefined));
   const model = read(translated.request, translated.host);
   const diagnostics = [...translated.warnings, ...model.diagnostics];
-  return { model: Object.assign(model, { diagnostics }), options: { ...options, ...Object.fromEntries(given) } };
+  return { model: Object.assign(model, { diagnostics }), options: { ...options, ...renamedOptions } };
 }

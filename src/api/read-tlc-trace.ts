@@ -6,8 +6,9 @@ import { fromItf, type Trace } from "../core/trace/index.ts";
 import { resolveTlcJson } from "../eval/replay/resolve-tlc-json.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 
-/** Reads a trace in TLC's JSON, which loses the kinds of values. They come from the field `itf` that Talus adds, unless
- *  the states were edited since, and otherwise from the spec. E709, E759. */
+/** Reads a trace in TLC's JSON format. That format is ambiguous: it writes sets and tuples alike, for example. The
+ *  exact values come from the field `itf` that Talus adds, unless the states were edited since. Otherwise they are
+ *  inferred from the spec. Returns E709 if a variable is missing, and E759 if the trace cannot be read. */
 export function readTlcTrace(
   path: string,
   file: Readonly<Record<string, unknown>>,
@@ -26,6 +27,7 @@ export function readTlcTrace(
   return typeof resolved === "string" ? runDiagnostic("E759", { path, reason: resolved }, noSpan) : resolved;
 }
 
+/** Whether the exact trace still has the states and the loop of the JSON one. */
 function agrees({ variables, states, loop }: Trace, json: TlcJsonTrace): boolean {
   if (loop !== json.loop || states.length !== json.states.length) return false;
   return states.every(({ values }, i) =>

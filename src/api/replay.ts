@@ -35,7 +35,7 @@ export async function replay(given: Model, options: ReplayOptions): Promise<Repl
 interface Saved {
   readonly problem: Problem;
   readonly trace: Trace;
-  /** For `confirmGenerated`. */
+  /** The problem in which `Gen` is an error wherever it offers only some values; see `confirmGenerated`. */
   readonly strict?: Posed["strict"];
 }
 
@@ -46,14 +46,15 @@ export async function openTrace(
   path: string,
   { undefinedValues }: OptionsOf<"undefinedValues">,
 ): Promise<{ readonly model: Model; readonly saved: Saved | null; readonly diagnostics: readonly Diagnostic[] }> {
-  const can = { generators: true, undefinedValues };
-  const { problem, diagnostics, strict } = pose(model, can);
+  const abilities = { generators: true, undefinedValues };
+  const { problem, diagnostics, strict } = pose(model, abilities);
   if (problem === null) return { model, saved: null, diagnostics };
   const { trace, found } = readFittingTrace(path, model, problem);
+  // Only a counterexample to induction has a `hypothesis`.
   if (trace?.hypothesis === undefined || model.request.init !== undefined) {
-    // the trace may come from Apalache, whose `Gen` makes other strings and keys
+    // The trace may come from Apalache, whose `Gen` makes other strings and keys. If so, let `Gen` offer those too.
     const needsMore = trace !== null && strict !== null && !accepts(problem, trace);
-    const wider = needsMore ? pose(model, { ...can, generatedValues: stringsAndKeys(trace) }).problem : null;
+    const wider = needsMore ? pose(model, { ...abilities, generatedValues: stringsAndKeys(trace) }).problem : null;
     const saved = trace && {
       problem: withDrawsOf(wider ?? problem, trace),
       trace: { ...trace, hypothesis: undefined },
@@ -75,6 +76,7 @@ function withDrawsOf(problem: Problem, trace: Trace): Problem {
 
 const accepts = (problem: Problem, trace: Trace): boolean => replayTrace(problem, trace).kind === "accepted";
 
+/** Builds the answer for a replayed trace. */
 export function replayed(
   command: CommandName,
   model: Model,
@@ -106,6 +108,7 @@ function readFittingTrace(
   return { trace: fitted.trace, found: [...extra, ...missing] };
 }
 
+/** Parses a trace file in TLC's JSON or in ITF. The variables of a Quint trace get their names in the TLA+ model. */
 function readTrace(path: string, { host, lowered, sources, quint }: Model, problem: Problem): Trace | Diagnostic {
   const text = host.read(path);
   if (text === null)
@@ -118,6 +121,7 @@ function readTrace(path: string, { host, lowered, sources, quint }: Model, probl
     return runDiagnostic("E708", { path, problem: `is not JSON: ${reason}` }, noSpan);
   }
   if (isJsonObject(json) && "counterexample" in json) return readTlcTrace(path, json, problem);
+  // If an ALIAS was applied, Talus has stored the original trace in the metadata.
   const unaliased = isJsonObject(json) && isJsonObject(json["#meta"]) ? json["#meta"]["unaliased"] : undefined;
   const { modelValues, variables } = problem.program;
   const annotated = lowered === null || quint !== undefined ? [] : annotatedTypes(lowered, sources).types;

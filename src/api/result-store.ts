@@ -1,7 +1,7 @@
 import { tuning } from "../runtime/tuning.ts";
 
-/** The results of `induct` that a long-lived client keeps; see `KeptResults`. Invariant: keys and texts together have at
- *  most `maxCharacters`. The oldest are dropped first. */
+/** A cache for the results of `induct`, which a long-lived client keeps between runs; see `KeptResults`. Invariant:
+ *  keys and texts together have at most `maxCharacters`. The oldest entries are dropped first. */
 export class ResultStore {
   readonly #entries = new Map<string, string>();
   readonly #maxCharacters: number;
@@ -17,7 +17,7 @@ export class ResultStore {
 
   add(key: string, text: string): void {
     this.#delete(key);
-    // one large sample must not displace all proofs
+    // A single large entry, such as a sample of states, must not displace all the proofs.
     if (key.length + text.length > this.#maxCharacters / 2) return;
     this.#entries.set(key, text);
     this.#characters += key.length + text.length;

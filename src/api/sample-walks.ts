@@ -28,9 +28,9 @@ import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Options } from "../portfolio/options.ts";
 
-/** With `continue`, the next walk follows a violation. */
+/** With the option `continue`, a violation does not end the run: the next walk starts. */
 export interface SampleOptions extends Options {
-  /** Both may be infinite. */
+  /** The number of walks, and the maximum number of steps of each. Both may be infinite. */
   readonly walks: number;
   readonly length: number;
   /** TLCGet("config").mode. */
@@ -41,8 +41,8 @@ export interface SampleOptions extends Options {
 
 export interface Sampled {
   readonly answer: Checked;
-  /** Whether the walks found no error until their number, the time limit or TLCSet("exit", TRUE) ended them. The
-   *  verdict is `unknown` then, since walks are not a proof. */
+  /** Whether no walk found an error before the run ended, whether by their number, the time limit or
+   *  TLCSet("exit", TRUE). The verdict is then `unknown`, since walks are not a proof. */
   readonly isClean: boolean;
   readonly actions: readonly ActionCount[];
 }
@@ -54,28 +54,29 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const { problem: posed, diagnostics } = pose(model, { checks: ["POSTCONDITION"] });
   if (posed === null) return { answer: refused("simulate", model, diagnostics, run), isClean: false, actions: [] };
   const { seed = 1, mode } = options;
-  // smoke tests start in arbitrary states, and rely on TLC's simulation mode to skip these
+  // TLC's simulation mode skips the properties of initial states. Smoke tests rely on that: they start anywhere.
   const skipped = checksOf(posed, "required", "initial state");
   const problem = { ...posed, checks: posed.checks.filter((check) => !skipped.includes(check)) };
   const spans = new Map(skipped.map(({ name, span }) => [name, span]));
   const warnings: Diagnostic[] = [...spans].map(([name, span]) => runDiagnostic("W762", { name }, span));
   const counts: WalkCounts = { walks: 0, longest: 0, violations: [] };
   const tools = toolsFor(problem, { seed, now: run.now }, run.reporter, warnings, counts);
-  const [depth, traces] = [options.length, options.walks].map((n) => (Number.isSafeInteger(n) ? n : -1));
-  tools.facts.simulation = { mode, depth, traces, taken: () => counts.walks };
+  const orUnlimited = (limit: number): number => (Number.isSafeInteger(limit) ? limit : -1); // as in TLCGet("config")
+  const depth = orUnlimited(options.length);
+  tools.facts.simulation = { mode, depth, traces: orUnlimited(options.walks), taken: () => counts.walks };
   const budget = run.budget.child();
   const walker = new RandomWalker(tools, randomFrom(seed), () => budget.look(0), true);
-  const { names } = refusalsOf({ ...problem, liveness: [], postcondition: null });
+  const { names: unsupported } = refusalsOf({ ...problem, liveness: [], postcondition: null });
   const found =
     checkAssumptions(problem, tools.evaluator) ??
     (await firstError(walker, tools, budget, counts, options)) ??
-    (names.length > 0 ? unknown(`random walks do not check ${names.join(", ")}`) : postcondition(tools));
+    (unsupported.length > 0 ? unknown(`random walks do not check ${unsupported.join(", ")}`) : postcondition(tools));
   const { generated, actions } = walker.expander.counts;
   const { violations, ...totals } = counts;
   const failures = found === null ? violations : [...violations, found];
   const isClean = failures.length === 0;
-  const miss = unknown(`no error in ${counts.walks} random walks (this is not a proof)`);
-  const verdicts: readonly Verdict[] = isClean ? [{ ...miss, cause: "walks" }] : failures;
+  const noError = unknown(`no error in ${counts.walks} random walks (this is not a proof)`);
+  const verdicts: readonly Verdict[] = isClean ? [{ ...noError, cause: "walks" }] : failures;
   const stats = { solverSeconds: 0, terms: 0, generated, walks: counts.walks };
   const report = {
     ...splitVerdicts(verdicts),
@@ -108,6 +109,8 @@ const unknown = (detail: string): Extract<Verdict, { kind: "unknown" }> => ({
 /** A walk says nothing about other behaviours of its length. */
 const withoutDepth = (verdict: Verdict): Verdict => (verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict);
 
+/** Takes walks until one ends the run with an error, and returns that; null if they are all used up. Violations that
+ *  the option `continue` passes over are added to `counts`. */
 async function firstError(
   walker: RandomWalker,
   tools: SearchTools,
@@ -143,6 +146,7 @@ async function firstError(
     return null;
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;
+    // The time limit is the normal end of a simulation, provided that it has taken any step.
     return error.limit === "timeout" && counts.walks + walker.steps > 0 ? null : error.verdict(-1);
   }
 }

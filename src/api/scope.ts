@@ -9,18 +9,22 @@ import { forInduction, listObligations } from "../portfolio/obligations/list-obl
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Options } from "./options.ts";
 
-/** The obligations of a run, and the restrictions on its progress. A supervisor reports it if it kills the run. */
+/** What a run sets out to check. The run sends this to its supervising process at the start, so that the supervisor can
+ *  still give an accurate `unknown` if it has to kill the run. */
 export interface Scope {
+  /** The properties and other checks of the run. */
   readonly obligations: readonly Obligation[];
+  /** The constraints and views that restrict any depth that the run reports. */
   readonly within: readonly Restriction[];
+  /** The hidden input, such as randomness, that makes an explicit search only a sample; null if there is none. */
   readonly sampled: string | null;
 }
 
-const checking: readonly CommandName[] = ["check", "prove", "induct", "explore", "simulate", "dfs", "explain"];
+const checkingCommands: readonly CommandName[] = ["check", "prove", "induct", "explore", "simulate", "dfs", "explain"];
 
-/** Null for a command without obligations, and for a model with errors. */
+/** Returns the scope of a command; null if the command has no obligations, or the model has errors. */
 export function scopeOf(command: CommandName, model: Model, options: Options): Scope | null {
-  const problem = checking.includes(command) ? pose(model, { traceInvariants: true }).problem : null;
+  const problem = checkingCommands.includes(command) ? pose(model, { traceInvariants: true }).problem : null;
   if (problem === null) return null;
   const listed = listObligations(command, model, problem);
   const parts = options.candidate ?? [];

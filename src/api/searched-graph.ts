@@ -7,28 +7,32 @@ import { StateIdentity } from "../search/state-identity.ts";
 import { type Arrival, traverseGraph } from "../search/traverse-graph.ts";
 import { symmetryGroup } from "../transforms/symmetry/symmetry.ts";
 
-/** `from`: the fingerprint of the source, or null for an initial state. */
+/** A step of the state graph. `from` is the fingerprint of its source, or null for an initial state. */
 export type Edge = Arrival & { readonly from: bigint | null; readonly depth: number };
 
-/** Yields the states and steps that `explore` has found under VIEW and SYMMETRY, by a second traversal.
- *  Precondition: it finds the same states. Throws if their number differs after a complete search. */
+/** Yields the states and steps that `explore` has found under VIEW and SYMMETRY. The search keeps only fingerprints, so
+ *  this traverses the graph again, and stops after as many states as the search has found. Precondition: it finds the
+ *  same states. Throws if their number differs after a complete search. */
 export function* searchedGraph({ problem, warnings, details: { search } }: Checked, seed: number): Generator<Edge> {
   if (problem === null || search === undefined || (search.distinct === 0 && !search.whole)) return;
-  const symmetry = warnings.some(({ code }) => code === "W607") ? [] : symmetryGroup(problem).elements;
-  // the search has checked the symmetry, so this evaluator does not
+  const usedSymmetry = !warnings.some(({ code }) => code === "W607");
+  const symmetry = usedSymmetry ? symmetryGroup(problem).elements : [];
+  // The search has checked the symmetry, so this evaluator does not.
   const { evaluator, facts } = searchTools(problem, { mode: "bfs", shared: new SharedSearch(1), seed });
   const identity = new StateIdentity(evaluator, problem.view, symmetry);
   const atLevel = (level: number): void => void (facts.level = level);
   let count = 0;
   try {
-    evaluator.assumption(); // sets the registers
+    evaluator.assumption(); // the assumptions may initialize registers with TLCSet
     for (const { source, depth, arrivals } of traverseGraph(problem, undefined, { evaluator, atLevel }, identity))
       for (const arrival of arrivals) {
         spend(ticks.state);
-        if (arrival.status === "new" && ++count > search.distinct) return search.whole ? mismatch() : undefined;
+        if (arrival.status === "new") count++;
+        if (count > search.distinct) return search.whole ? mismatch() : undefined;
         yield { ...arrival, from: source?.fingerprint ?? null, depth };
       }
   } catch (error) {
+    // The search has reported this error already, and the graph ends here.
     if (!(error instanceof EvaluationError)) throw error;
   }
   if (search.whole && count !== search.distinct) mismatch();

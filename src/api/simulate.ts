@@ -1,6 +1,6 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { simulate as run } from "../portfolio/commands/simulate.ts";
+import { simulate as runSimulate } from "../portfolio/commands/simulate.ts";
 import type { OptionsOf } from "./options.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
 
@@ -22,10 +22,11 @@ export type SimulateOptions = OptionsOf<
 /** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, and
  *  `details.coverage` says how much the walks have seen. The same seed and number of workers take the same walks. */
 export function simulate(model: Model, options: SimulateOptions = {}): Promise<Checked> {
-  return run(model, options);
+  return runSimulate(model, options);
 }
 
-/** Whether walks gave up on a model that a symbolic search may decide, such as one with a set that cannot be enumerated. */
+/** Whether walks gave up on a model that a symbolic search may decide, such as one with a set that cannot be
+ *  enumerated. */
 export function isUnsupportedByWalks({ verdict }: Checked): boolean {
   if (verdict.kind === "evaluation-error") return isUnlistable(verdict.diagnostic);
   return verdict.kind === "unknown" && verdict.reason === "incomplete";

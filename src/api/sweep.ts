@@ -1,3 +1,5 @@
+// A sweep runs one command on several instances of a model, one for each combination of values for its constants, and
+// reports the worst result.
 import type { Checked } from "../answer/index.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readIndependentModel } from "../frontend/model/read-model.ts";
@@ -8,7 +10,7 @@ import { allUnchecked, mergeObligations } from "../eval/verdict/obligation.ts";
 import { requireObligations } from "../portfolio/obligations/require-obligations.ts";
 import type { Options } from "./options.ts";
 
-/** One assignment of values to constants, as in `ModelRequest`. */
+/** One assignment of values to constants, as entries such as `N=3`; see `ModelRequest.constants`. */
 export type Combination = readonly string[];
 
 /** An answer about the model with these constants. */
@@ -26,8 +28,8 @@ export function withConstants(request: ModelRequest, constants: Combination): Mo
   return all.length === 0 ? request : { ...request, constants: all };
 }
 
-/** Runs `command` on the model with each combination of constants, `atOnce` at a time. They share the time limit
- *  equally. */
+/** Runs `command` on the model with each combination of constants, `atOnce` at a time. Each gets an equal share of the
+ *  time that remains when it starts. */
 export async function sweep<O extends Options>(
   model: Model,
   combinations: readonly Combination[],
@@ -36,24 +38,25 @@ export async function sweep<O extends Options>(
   atOnce = 1,
 ): Promise<Checked> {
   const run = begin(options);
-  const known = new Map<number, Checked>();
+  const latest = new Map<number, Checked>(); // the partial or final answer of each combination that has one
   const joined = (): Checked => {
-    const [anyAnswer] = known.values();
+    const [anyAnswer] = latest.values();
     const open = unfinished(anyAnswer);
-    const answer = joinSweep(combinations.map((constants, i) => ({ constants, answer: known.get(i) ?? open })));
+    const answer = joinSweep(combinations.map((constants, i) => ({ constants, answer: latest.get(i) ?? open })));
     return { ...answer, stats: run.measured(answer.stats) };
   };
-  const queue = combinations.entries();
+  const queue = combinations.entries(); // one iterator, which all calls of `work` share
   const work = async (): Promise<void> => {
     for (const [i, constants] of queue) {
-      const item = readIndependentModel(withConstants(model.request, constants), model.host);
-      const left = run.budget.deadline.left();
-      const limit = left === null ? {} : { timeoutSeconds: left / Math.ceil((combinations.length - i) / atOnce) };
+      const instance = readIndependentModel(withConstants(model.request, constants), model.host);
+      const secondsLeft = run.budget.deadline.left();
+      const roundsLeft = Math.ceil((combinations.length - i) / atOnce);
+      const limit = secondsLeft === null ? {} : { timeoutSeconds: secondsLeft / roundsLeft };
       const onDraft = (answer: Checked): void => {
-        known.set(i, answer);
+        latest.set(i, answer);
         options.onDraft?.(joined(), run.budget.millisecondsLeft());
       };
-      onDraft(await withValueOrderOf(item, () => command(item, { ...options, ...limit, onDraft })));
+      onDraft(await withValueOrderOf(instance, () => command(instance, { ...options, ...limit, onDraft })));
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));
@@ -76,13 +79,20 @@ function unfinished(other: Checked): Checked {
 
 const worstFirst: readonly Strength[] = ["violated", "unknown", "bounded", "complete"];
 
-/** Returns the worst answer of a sweep, with all verdicts in `details.sweep`. */
-export function joinSweep(answers: readonly Swept[]): Checked {
+/** Selects the worst answer: by strength, then one with an error beyond its bound. Among `unknown` verdicts it takes
+ *  the shallowest, since its depth must hold for the others too. */
+function worstOf(answers: readonly Swept[]): Checked {
   const rank = ({ answer }: Swept): number => worstFirst.indexOf(strengthOf(answer.verdict));
   const isClean = ({ answer }: Swept): number => Number(answer.details.beyond === undefined);
-  // the depth of an `unknown` must hold for the other unknown combinations too; errors come before them all
+  // A depth is at least -1, so an invalid model comes before every `unknown`.
   const reach = ({ answer: { verdict } }: Swept): number => (verdict.kind === "unknown" ? verdict.depth : -2);
-  const [{ answer }] = [...answers].sort((a, b) => rank(a) - rank(b) || isClean(a) - isClean(b) || reach(a) - reach(b));
+  const [worst] = answers.toSorted((a, b) => rank(a) - rank(b) || isClean(a) - isClean(b) || reach(a) - reach(b));
+  return worst.answer;
+}
+
+/** Returns the worst answer of a sweep, with all verdicts in `details.sweep`. */
+export function joinSweep(answers: readonly Swept[]): Checked {
+  const answer = worstOf(answers);
   const swept = answers.map(({ constants, answer: { verdict, depth, obligations } }) => ({
     constants,
     verdict,
@@ -97,11 +107,12 @@ export function joinSweep(answers: readonly Swept[]): Checked {
     swept.map((item) => item.obligations ?? uncheckedObligations),
     "weakest",
   );
-  const longer = answers.flatMap(({ constants, answer: { warnings } }) =>
+  // An error beyond the bound (W731) is reported for every combination that has one.
+  const beyondWarnings = answers.flatMap(({ constants, answer: { warnings } }) =>
     warnings
       .filter(({ code }) => code === "W731")
       .map((item) => ({ ...item, message: `with ${constants.join(", ")}, ${item.message}` })),
   );
-  const warnings = [...answer.warnings.filter(({ code }) => code !== "W731"), ...longer];
+  const warnings = [...answer.warnings.filter(({ code }) => code !== "W731"), ...beyondWarnings];
   return requireObligations({ ...answer, obligations, warnings, details: { ...answer.details, sweep: swept } });
 }

@@ -12,9 +12,10 @@ import type { Model } from "../frontend/model/index.ts";
 import type { Run } from "../portfolio/run/options.ts";
 import { tuning } from "../runtime/index.ts";
 
-/** Tells false lemmas from weak ones, in the order of the obligations. Only conjuncts with a failed obligation are
- *  tested: if any conjunct is false in a reachable state, the first one to become false fails an obligation.
- *  As in the induction, only the safety properties must hold after a step outside an ACTION_CONSTRAINT. */
+/** After a failed induction, searches the reachable states to tell the false conjuncts ("lemmas") of the candidate from
+ *  those that are only too weak. The results are in the order of the obligations. Only conjuncts with a failed
+ *  obligation are tested: if any conjunct is false in a reachable state, the first one to become false fails an
+ *  obligation. */
 export async function testFailingLemmas(
   model: Model,
   problem: Problem,
@@ -27,17 +28,22 @@ export async function testFailingLemmas(
   const tests = new Map<string, LemmaTest>();
   for (const { kind, conjunct: lemma, counterexamples } of obligations) {
     const verdict = counterexamples.at(0);
-    // the others are about Init, Next or a constraint, which cannot be evaluated
+    // Skip the failures in which Init, Next or a constraint cannot be evaluated: they say nothing about the lemma.
     if (verdict === undefined || !isCounterexample(verdict) || !("property" in verdict)) continue;
     if (verdict.property !== lemma.name) continue;
     lemmas.set(lemma.name, lemma);
+    // A failure in an initial state already shows that the lemma is false.
     if (kind === "initiation" && !tests.has(lemma.name))
       tests.set(lemma.name, { lemma, status: "false", counterexample: verdict });
   }
   const open = [...lemmas.values()].filter(({ name }) => !tests.has(name));
   const { minWork, maxWork } = tuning.counterexamplesToInduction.test;
-  const workSeconds = Math.min(maxWork, Math.max(minWork, run.measured({}).workSeconds / 3));
-  const ofSafety = new Set(safety.flatMap((one) => splitConjuncts(problem.program, one)).map(({ name }) => name));
+  const spentSoFar = run.measured({}).workSeconds;
+  const workSeconds = Math.min(maxWork, Math.max(minWork, spentSoFar / 3));
+  // As in the induction, only the safety properties must hold after a step outside an ACTION_CONSTRAINT. The other
+  // lemmas are tested within it (`isWithin`).
+  const safetyConjuncts = safety.flatMap((property) => splitConjuncts(problem.program, property));
+  const ofSafety = new Set(safetyConjuncts.map(({ name }) => name));
   const hasActionConstraint = checksOf(problem, "restriction", "step").length > 0;
   for (const [isWithin, group] of groupBy(open, ({ name }) => hasActionConstraint && !ofSafety.has(name))) {
     const { testNewLemmas } = await import("../portfolio/test-new-lemmas.ts");

@@ -27,6 +27,7 @@ export async function tests(model: Model, options: TestsOptions = {}): Promise<C
       cover({ ...problem, init, next }, { ...common, goal, length, maxStates, sources }, run.reporter),
     );
     const stats = run.measured({ distinct: report.states });
+    // If the search may have missed steps, an uncovered goal is not known to be unreachable. `sampled` says why.
     const undecided = report.isUndecided ? "a branch condition that cannot be evaluated on its own" : null;
     const sampled = report.missing.length === 0 ? null : (hiddenInput(problem) ?? undecided);
     return {

@@ -41,8 +41,9 @@ export async function trace(model: Model, options: TraceOptions): Promise<Follow
   }
 }
 
-/** A field such as `clock` is ambiguous if the spec has a variable of that name. The log passes if it fits with either
- *  meaning, and W771 gives the result of each. */
+/** A field such as `clock` is ambiguous if the spec has a variable of that name (a "clash"): it may have its reserved
+ *  role, or hold the variable's value. The log passes if it fits with either meaning, and W771 gives the result of
+ *  each. */
 async function tryBothMeanings(
   task: LogTask,
   options: Options,
@@ -52,17 +53,19 @@ async function tryBothMeanings(
     const fields = { ...options.fields, ...Object.fromEntries(names.map((name) => [name, "variable" as const])) };
     return (await validateLogs(task, { ...options, fields })).answer;
   };
-  // numbers that run backwards are not time stamps
+  // Numbers that run backwards (W774) are not time stamps, so that result does not count.
   const isBackward = reserved.clashes.has("clock") && reserved.answer.warnings.some(({ code }) => code === "W774");
   const answers = isBackward ? [] : [reserved.answer];
   const clashes: Diagnostic[] = [];
   for (const [field, role] of reserved.clashes) {
     const answer = await asVariables([field]);
     answers.push(answer);
-    const other = role === "ignore" ? "a comment" : `the line's ${role}`;
-    const outcome = `As the variable, ${outcomeOf(answer)}. As ${other}, ${isBackward ? "the clock runs backwards" : outcomeOf(reserved.answer)}`;
+    const reservedMeaning = role === "ignore" ? "a comment" : `the line's ${role}`;
+    const reservedOutcome = isBackward ? "the clock runs backwards" : outcomeOf(reserved.answer);
+    const outcome = `As the variable, ${outcomeOf(answer)}. As ${reservedMeaning}, ${reservedOutcome}`;
     clashes.push(runDiagnostic("W771", { field, role, outcome }, noSpan));
   }
+  // As a last attempt, read all the ambiguous fields as variables.
   if (clashes.length > 1 && !answers.some(isAccepted)) answers.push(await asVariables([...reserved.clashes.keys()]));
   return {
     answer: answers.findLast(isAccepted) ?? answers.find(({ kind }) => kind === "followed") ?? answers[0],

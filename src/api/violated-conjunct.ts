@@ -3,8 +3,9 @@ import { createEvaluator, truthOf } from "../eval/explicit/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 
-/** Returns the index of the first violated conjunct among the conjuncts of all state invariants, or of all action
- *  properties, except the `skipped` ones. For any other property, returns the number of these conjuncts. */
+/** Returns the number by which `talus apalache` names a violation, as Apalache does: the index of the first violated
+ *  conjunct among the conjuncts of all state invariants, or of all action properties, except the `skipped` ones. For
+ *  any other property, it returns the number of these conjuncts. */
 export function violatedConjunct(
   { of, property, trace }: Extract<Verdict, { kind: "violated" }>,
   model: Model,
@@ -24,7 +25,7 @@ export function violatedConjunct(
   return violated === undefined ? conjuncts.length : conjuncts.indexOf(violated);
 }
 
-/** Unlike `splitConjuncts`, this also distributes universal quantifiers. */
+/** Splits a formula into conjuncts, through definitions. Unlike `splitConjuncts`, it also distributes `\A`. */
 function split(program: Program, e: Expr): readonly Expr[] {
   if (e.kind === "and") return e.items.flatMap((item) => split(program, item));
   if (e.kind === "forall") return split(program, e.body).map((body) => ({ ...e, body }));

@@ -15,7 +15,8 @@ import { actionText, type Trace, type TraceState, undeclaredModelValues } from "
 import { StateMap } from "../core/value/state-map.ts";
 import type { Value } from "../core/value/value.ts";
 
-/** Queries for exploring alternatives to a trace of a model. */
+/** The queries with which a user explores alternatives to a trace, for example on its HTML page: which other steps are
+ *  possible, whether the error is still reachable after them, and what an expression's value is in each state. */
 export interface WhatIf {
   readonly problem: Problem;
   /**
@@ -50,13 +51,11 @@ export function whatIf(model: Model): WhatIf | null {
         before === null ? state : nameSteps(problem, { variables, states: [before, state] }).states[1],
       ),
     complete: async (path, goal, length, seconds) => {
-      const shown = verdictOfTrace(problem, goal);
-      if (shown.kind !== "error") return unknown("this trace shows no violation");
-      const remaining = problemFrom(problem, path, shown.verdict);
-      const { verdict } = await checkBounded(remaining, searchOptions(length, seconds), {
-        step: () => {},
-        note: () => {},
-      });
+      const outcome = verdictOfTrace(problem, goal);
+      if (outcome.kind !== "error") return unknown("this trace shows no violation");
+      const remaining = problemFrom(problem, path, outcome.verdict);
+      const silent = { step: () => {}, note: () => {} };
+      const { verdict } = await checkBounded(remaining, searchOptions(length, seconds), silent);
       return isCounterexample(verdict) ? confirmGenerated(withPrefix(path, verdict), strict) : verdict;
     },
     values: (expression, trace) => valuesOf(model, expression, trace),
@@ -129,7 +128,8 @@ function valuesOf(given: Model, expression: string, trace: Trace): ReturnType<Wh
   const last = states.length - 1;
   return states.map(({ values }, i) => {
     try {
-      if (definition.level < 2) return evaluator.state(definition.body, values);
+      const isAction = definition.level >= 2;
+      if (!isAction) return evaluator.state(definition.body, values);
       return i === last
         ? { error: "there is no next state" }
         : evaluator.step(definition.body, values, states[i + 1].values);
@@ -141,7 +141,8 @@ function valuesOf(given: Model, expression: string, trace: Trace): ReturnType<Wh
 }
 
 /**
- * Returns a model that also declares the trace's model values, so that an expression such as `log[s1]` can use them.
+ * Returns the request and the host of a module that extends the spec and declares the trace's model values, so that an
+ * expression such as `log[s1]` can use them.
  */
 function withModelValues({ request, name, files, lowered, host }: Model, trace: Trace): [ModelRequest, FileHost] {
   const names = undeclaredModelValues(trace, new Set(lowered?.names ?? []));

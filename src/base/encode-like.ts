@@ -3,28 +3,35 @@
  *  Throws if a new line has a character whose bytes cannot be determined. */
 export function encodeLike(old: Buffer, text: string): Buffer {
   const bytes = old.toString("latin1"); // one character for each byte
-  const mark = /^(?:\xff\xfe|\xfe\xff|\xef\xbb\xbf)/.exec(bytes)?.[0] ?? "";
-  if (mark.length === 2) {
-    const isBigEndian = mark === "\xfe\xff";
+  const byteOrderMark = /^(?:\xff\xfe|\xfe\xff|\xef\xbb\xbf)/.exec(bytes)?.[0] ?? "";
+  const isUtf16 = byteOrderMark.length === 2;
+  if (isUtf16) {
+    const isBigEndian = byteOrderMark === "\xfe\xff";
     const before = new TextDecoder(isBigEndian ? "utf-16be" : "utf-16le").decode(old);
-    const encoded = Buffer.from(`\ufeff${splice(before, text, String, String)}`, "utf16le");
+    const encoded = Buffer.from(`\ufeff${splice(before, text, unchanged, unchanged)}`, "utf16le");
     return isBigEndian ? encoded.swap16() : encoded;
   }
-  const body = bytes.slice(mark.length);
-  return Buffer.from(mark + splice(body, text, fromUtf8, encoderOf(body)), "latin1");
+  const body = bytes.slice(byteOrderMark.length);
+  return Buffer.from(byteOrderMark + splice(body, text, fromUtf8, encoderOf(body)), "latin1");
 }
 
+/** Converts between text and bytes, where the bytes are held in a string with one character for each. */
 type Convert = (text: string) => string;
 
+const unchanged: Convert = (text) => text;
 const fromUtf8: Convert = (bytes) => Buffer.from(bytes, "latin1").toString("utf8");
 const toUtf8: Convert = (text) => Buffer.from(text, "utf8").toString("latin1");
 
 /** Replaces the lines of `old` from the first to the last one that differs from `text`. */
 function splice(old: string, text: string, decode: Convert, encode: Convert): string {
-  const [before, after] = [old.split(/(?<=\n)/), text.replaceAll("\r\n", "\n").split(/(?<=\n)/)];
+  const linesOf = (whole: string): readonly string[] => whole.split(/(?<=\n)/); // each keeps its line end
+  const before = linesOf(old);
+  const after = linesOf(text.replaceAll("\r\n", "\n"));
   const isSame = (at: number): boolean => decode(before.at(at) ?? "").replace("\r\n", "\n") === after.at(at);
   const common = Math.min(before.length, after.length);
-  let [head, tail] = [0, 0];
+  // Count the lines that are unchanged at the start and at the end.
+  let head = 0;
+  let tail = 0;
   while (head < common && isSame(head)) head++;
   while (head + tail < common && isSame(-1 - tail)) tail++;
   const lineEnd = /\r?\n/.exec(old)?.[0] ?? "\n";

@@ -10,10 +10,23 @@ function printable(text: string): string {
   return text.replace(/(?![\t\n])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, unicodeEscape);
 }
 
+/** Matches the characters that Markdown would read as markup. */
+const markdownSyntax = new RegExp(
+  [
+    /[\\`*[\]<>&|~$]/, // special anywhere
+    /(?<![a-z0-9])_|_(?![a-z0-9])/, // an underscore, except inside a word
+    /^[#+=-]|(?<=^\d+)[.)]/, // the start of a heading or a list
+    /:(?=\/\/)|(?<=www)\./, // a part of an automatic link
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "gi",
+);
+
 /** Returns one line of GitHub-flavoured Markdown that renders as `text` in a paragraph, list item or table cell. */
 export function escapeMarkdown(text: string): string {
   return printable(text)
-    .replace(/[\\`*[\]<>&|~$]|(?<![a-z0-9])_|_(?![a-z0-9])|^[#+=-]|(?<=^\d+)[.)]|:(?=\/\/)|(?<=www)\./gi, "\\$&")
+    .replace(markdownSyntax, "\\$&")
     .replace(/^\s|\s$/g, reference)
     .replaceAll("\n", "<br>");
 }

@@ -30,7 +30,7 @@ export const thisSystem: System = {
   read: (path) => fs.readFileSync(path, "utf8"),
   run: (program, args) => {
     const env = { ...process.env, LC_ALL: "C", TZ: "UTC" };
-    const { execFileSync } = process.getBuiltinModule("node:child_process"); // most runs start no program
+    const { execFileSync } = process.getBuiltinModule("node:child_process"); // loaded late: most runs start no program
     return execFileSync(program, args, { env, encoding: "utf8", stdio: "pipe", windowsHide: true, timeout: 10_000 });
   },
   kill: (pid, signal) => process.kill(pid, signal),
@@ -41,6 +41,7 @@ export const thisSystem: System = {
   processors: availableParallelism,
 };
 
+/** Returns the result of a call, or null if it throws. */
 function attempt<T>(call: () => T): T | null {
   try {
     return call();
@@ -75,20 +76,24 @@ export function treeOptions({ platform }: System = thisSystem): { detached: bool
 
 /** Kills a child that was started with `treeOptions`, and its descendants. Does nothing if they have ended. */
 export function killTree(pid: number, system: System = thisSystem): void {
-  if (system.platform !== "win32") attempt(() => system.kill(-pid, "SIGKILL"));
-  else if (attempt(() => system.run(windowsTool("taskkill.exe", system), ["/pid", `${pid}`, "/t", "/f"])) === null)
-    attempt(() => system.kill(pid, "SIGKILL"));
+  if (system.platform !== "win32") {
+    attempt(() => system.kill(-pid, "SIGKILL")); // a negative id means the process group
+    return;
+  }
+  const output = attempt(() => system.run(windowsTool("taskkill.exe", system), ["/pid", `${pid}`, "/t", "/f"]));
+  if (output === null) attempt(() => system.kill(pid, "SIGKILL"));
 }
 
-/** Returns the arguments of `spawn` for a command that the user has named. On Windows, npm installs commands as scripts,
- *  which need a shell, and Node quotes nothing for it. */
+/** Returns the arguments of `spawn` for a command that the user has named. On Windows, npm installs commands as
+ *  scripts, which need a shell, and Node quotes nothing for it. */
 export function commandLine(
   program: string,
   args: readonly string[],
   { platform }: System = thisSystem,
 ): { readonly program: string; readonly args: readonly string[]; readonly shell: boolean } {
   if (platform !== "win32" || /\.exe$/i.test(program)) return { program, args, shell: false };
-  // a script that is called by a quoted bare name cannot find its own folder
+  // Quote only where necessary: a script that is called by a quoted bare name cannot find its own folder. Inside the
+  // quotes, a quote is doubled, and so are the backslashes before a quote or at the end.
   const quoted = (word: string): string =>
     /^[\w.:\\/@+-]+$/.test(word) ? word : `"${word.replace(/(\\*)("|$)/g, "$1$1$2$2")}"`;
   return { program: [program, ...args].map(quoted).join(" "), args: [], shell: true };
@@ -107,14 +112,16 @@ export function startTimeOf(pid: number, system: System = thisSystem): string | 
     return status.startsWith("Z") ? null : status.replace(/^\S+\s*/, "");
   }
   const status = attempt(() => system.read(`/proc/${pid}/stat`)) ?? "";
+  // After the command's name in parentheses, the first field is the state ("Z": zombie), and the 20th the start time.
   const { 0: state, 19: startTime = "" } = status.replace(/^.*\) /s, "").split(" ");
   return state === "Z" ? null : startTime;
 }
 
+/** The longest pause between two attempts to rename, in milliseconds. */
 const maxRenamePause = 640;
 
-/** Renames a file over another. Windows refuses that while a reader or a virus scanner has either open, so it is retried
- *  there for about a second. */
+/** Renames a file over another. Windows refuses that while a reader or a virus scanner has either open, so it is
+ *  retried there for about a second. */
 export function replaceFile(from: string, to: string, system: System = thisSystem): void {
   for (let pause = 10; ; pause *= 2) {
     try {
@@ -127,7 +134,7 @@ export function replaceFile(from: string, to: string, system: System = thisSyste
   }
 }
 
-/** Returns the user's name, or the id where there is none, as under `docker run --user 1234`. */
+/** Returns the user's name, or the id if the user has no name, as under `docker run --user 1234`. */
 export function userName(system: System = thisSystem): string {
   return attempt(system.userName) ?? String(system.userId() ?? "user");
 }
@@ -141,6 +148,7 @@ export function processors(system: System = thisSystem): number {
 function processorQuotas(system: System): readonly number[] {
   const read = (path: string): string => attempt(() => system.read(path))?.trim() ?? "";
   const quotas: number[] = [];
+  // Each line is `id:controllers:path`. Version 2 lists no controllers; of version 1, only the one with `cpu` matters.
   for (const [, controllers, group] of read("/proc/self/cgroup").matchAll(/^\d+:(|(?:.*,)?cpu(?:,.*)?):(\/.*)$/gm)) {
     const parts = group.split("/").filter((part) => part !== "");
     for (let depth = parts.length; depth >= 0; depth--) {

@@ -9,6 +9,7 @@ export class Slots {
     this.#free = size;
   }
 
+  /** Resolves as soon as the caller holds a slot. */
   take(): Promise<void> {
     if (this.#free > 0) {
       this.#free--;
@@ -17,6 +18,7 @@ export class Slots {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
+  /** Frees a slot, or hands it to the caller that has waited longest. */
   release(): void {
     const next = this.#waiting.shift();
     if (next === undefined) this.#free++;

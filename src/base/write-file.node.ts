@@ -24,11 +24,12 @@ export function writeAtomically(path: string, content: string | Uint8Array | Ite
   const replaced = old?.isSymbolicLink() ? undefined : old;
   if (replaced !== undefined) requireRegular(replaced);
   const temporary = join(dirname(path), `.talus-${crypto.randomUUID()}.tmp`);
+  // A replacement stays private until it has the permissions of the old file.
   const file = openSync(temporary, "wx", replaced === undefined ? 0o666 : 0o600);
   try {
     try {
-      for (const chunk of typeof content === "string" || content instanceof Uint8Array ? [content] : content)
-        writeFileSync(file, chunk);
+      const chunks = typeof content === "string" || content instanceof Uint8Array ? [content] : content;
+      for (const chunk of chunks) writeFileSync(file, chunk);
       if (replaced !== undefined) copyPermissions(file, replaced);
       fsyncSync(file);
     } finally {
@@ -56,7 +57,9 @@ function requireRegular(status: Stats): void {
 }
 
 function copyPermissions(file: number, { uid, gid, mode }: Stats): void {
-  for (const change of [() => fchownSync(file, -1, gid), () => fchownSync(file, uid, -1), () => fchmodSync(file, mode)])
+  // Each change is tried separately, since some may be allowed and others not. -1 leaves an id unchanged.
+  const changes = [() => fchownSync(file, -1, gid), () => fchownSync(file, uid, -1), () => fchmodSync(file, mode)];
+  for (const change of changes)
     try {
       change();
     } catch {

@@ -1,13 +1,24 @@
+/** Splits off a query string, but only one that holds credentials: any other `?` may be part of a password. */
+const credentialsQuery = /^(.*?)(\?(?:[^@]*&)?(?:username|password)=.*)$/s;
+
+/** Matches `redis://USER:PASSWORD@SERVER`. The server is whatever follows the last `@`. */
+const addressParts = /^(rediss?:\/\/)(?:([^:]*)(?::(.*))?@)?([^@]+)$/s;
+
+/** The path of an address is empty, or the number of a database. */
+const databasePath = /^\/?\d*\/?$/;
+
+/** Matches an address that may hold a password: it has `user@`, `password=`, or a "port" that is not a number. */
+const mayHoldPassword = /.@|password=|:\/\/[^[]*:\d*[^\d/]/;
+
 /** Parses the address of a Redis server; null if it is not one. The password may contain `/`, `#`, `?`, `%` and `@`
  *  unencoded, or be the parameter `password`. `defaultPassword` applies if the address has none. */
 export function parseAddress(text: string, defaultPassword: string = ""): URL | null {
-  const [, front = text, query = ""] = /^(.*?)(\?(?:[^@]*&)?(?:username|password)=.*)$/s.exec(text) ?? [];
-  const [, scheme, user = "", password = "", server] =
-    /^(rediss?:\/\/)(?:([^:]*)(?::(.*))?@)?([^@]+)$/s.exec(front) ?? [];
+  const [, beforeQuery = text, query = ""] = credentialsQuery.exec(text) ?? [];
+  const [, scheme, user = "", password = "", server] = addressParts.exec(beforeQuery) ?? [];
   const withoutUser = `${scheme}${server}${query.replaceAll("#", "%23")}`;
   if (scheme === undefined || !URL.canParse(withoutUser)) return null;
   const url = new URL(withoutUser);
-  if (url.hostname === "" || !/^\/?\d*\/?$/.test(url.pathname)) return null;
+  if (url.hostname === "" || !databasePath.test(url.pathname)) return null;
   url.username = encodeURIComponent(decoded(user) || url.searchParams.get("username") || "");
   url.password = encodeURIComponent(decoded(password) || url.searchParams.get("password") || defaultPassword);
   return url;
@@ -32,11 +43,12 @@ export function addressRedactor(argv: readonly string[]): (text: string) => stri
   const addresses = argv.flatMap((word, i) => {
     const isAddress = argv[0] === "worker" || argv[i - 1] === "--cluster";
     const address = /(?<=^--cluster=).*|rediss?:\/.*/is.exec(word)?.[0] ?? (isAddress ? word : "");
-    return /.@|password=|:\/\/[^[]*:\d*[^\d/]/.test(address) ? [address] : [];
+    return mayHoldPassword.test(address) ? [address] : [];
   });
   const redact = (text: string, address: string): string => {
-    const shown = (): string => shownUrl(address);
-    return text.replaceAll(JSON.stringify(address).slice(1, -1), shown).replaceAll(address, shown);
+    const shown = (): string => shownUrl(address); // a function, so that `$` is not special in the replacement
+    const jsonEscaped = JSON.stringify(address).slice(1, -1);
+    return text.replaceAll(jsonEscaped, shown).replaceAll(address, shown);
   };
   return (text) => addresses.reduce(redact, text);
 }

@@ -4,7 +4,9 @@ import { tuning } from "../../runtime/tuning.ts";
  *  successful one; both are reported once. */
 export class Availability {
   readonly #note: (text: string) => void;
+  /** The callers of `whenUnavailable` that wait for the next outage. */
   readonly #waiting: ((reason: string) => void)[] = [];
+  /** The number of polls that have failed in a row. */
   #failures = 0;
   #outage: string | null = null;
 
@@ -22,12 +24,14 @@ export class Availability {
     return new Promise((resolve) => (this.#outage === null ? this.#waiting.push(resolve) : resolve(this.#outage)));
   }
 
+  /** Records a successful poll. */
   succeed(): void {
     if (this.#outage !== null) this.#note("The queue is available again.");
     this.#failures = 0;
     this.#outage = null;
   }
 
+  /** Records a failed poll. */
   fail(reason: string): void {
     if (++this.#failures !== tuning.queue.failedPolls) return;
     this.#outage = reason;

@@ -24,20 +24,20 @@ export async function checkOnCluster(model: Model, options: CheckOptions, url: s
   return leaveQueue(check(model, { ...options, elsewhere: whenReady(starting) }), joining, url, deadline);
 }
 
-/** Returns a starter that defers each engine until `starting` resolves. If that gives null, the engine reports a
- *  failure. */
+/** Returns a starter that defers each remote engine until `starting` resolves, so that the local engines need not wait
+ *  for the connection. If there is no queue (null), the remote engine ends at once, with a failure. */
 function whenReady(starting: Promise<StartEngine | null>): StartEngine {
   return (engine, options, emit, awaited) => {
-    let isOver = false;
-    let end = async (): Promise<void> => {};
+    let isStopped = false;
+    let stopEngine = async (): Promise<void> => {};
     void starting.then((start) => {
-      if (isOver) return;
+      if (isStopped) return;
       if (start === null) emit({ kind: "failure", failure: "memory", message: "" });
-      else end = start(engine, options, emit, awaited);
+      else stopEngine = start(engine, options, emit, awaited);
     });
     return async () => {
-      isOver = true;
-      await end();
+      isStopped = true;
+      await stopEngine();
     };
   };
 }

@@ -1,4 +1,4 @@
-// Connects to the Redis server of a queue, names its keys, and words its errors.
+// Connects to the Redis server of a job queue, names the keys that Talus uses there, and translates its errors.
 import { isIP } from "node:net";
 import type { Redis } from "ioredis";
 import { within } from "../../runtime/within.ts";
@@ -12,6 +12,7 @@ export const queueName = `jobs-${buildId}`;
 /** The prefix of all our keys, since the server may be shared. */
 export const prefix = "talus";
 export const keys = {
+  /** The bundle of a model's source files. */
   texts: (hash: string) => `${prefix}:texts:${hash}`,
   /** A heartbeat: the key exists while a client waits for the run's jobs. */
   run: (run: string) => `${prefix}:run:${run}`,
@@ -40,6 +41,7 @@ async function packages() {
   }
 }
 
+/** A connected client, together with the exports of the optional packages. */
 export type Connection = Awaited<ReturnType<typeof packages>> & { readonly redis: Redis };
 
 /** Connects to a Redis or Valkey server at `redis://user:password@host:port`, or `rediss:` for TLS. An established
@@ -53,8 +55,8 @@ export async function connect(url: string): Promise<Connection> {
     );
   const loaded = await packages();
   let wasReady = false;
-  let reason = "";
-  // a server name must not be an IP address
+  let lastError = ""; // more specific than the error with which `connect` rejects
+  // TLS does not allow an IP address as the server name.
   const hasServerName = address.protocol === "rediss:" && isIP(address.hostname.replace(/^\[|\]$/g, "")) === 0;
   const redis = new loaded.Redis(address.href, {
     ...(hasServerName ? { tls: { servername: address.hostname } } : {}),
@@ -64,7 +66,7 @@ export async function connect(url: string): Promise<Connection> {
     retryStrategy: (times) => (wasReady ? Math.min(100 * times, 2_000) : null),
   });
   redis.on("error", (error: Error) => {
-    reason = error.message;
+    lastError = error.message;
   });
   try {
     const info = await replyTo(redis.connect().then(() => redis.info("server"))); // BullMQ spins if INFO is refused
@@ -72,7 +74,7 @@ export async function connect(url: string): Promise<Connection> {
     if (mode !== undefined) throw new NoQueue(`the server runs in ${mode} mode, but Talus needs a standalone server`);
   } catch (error) {
     redis.disconnect();
-    throw new NoQueue(reasonOf(reason === "" ? error : reason));
+    throw new NoQueue(reasonOf(lastError === "" ? error : lastError));
   }
   wasReady = true;
   return { ...loaded, redis };
@@ -114,11 +116,11 @@ export function reasonOf(error: unknown): string {
 
 /** Runs a graceful shutdown, but waits only three seconds for it, since a dead server never replies. */
 export function shutDown(close: () => Promise<unknown>): Promise<void> {
-  const left = close().then(
+  const closing = close().then(
     () => {},
-    () => {},
+    () => {}, // errors no longer matter
   );
-  return within(3_000, left, undefined);
+  return within(3_000, closing, undefined);
 }
 
 /** Seconds since 1970 by the server's clock, which all machines share. */

@@ -21,15 +21,18 @@ export async function inductOnCluster(model: Model, options: InductOptions, url:
   const deadline = deadlineIn(options.timeoutSeconds ?? null);
   const bundle = bundleOf(model, [], options);
   const joining = joinOrReason(url, bundle, (text) => options.onNote?.(text));
-  const ended = new AbortController();
-  const signal = AbortSignal.any([ended.signal, ...(options.signal === undefined ? [] : [options.signal])]);
+  const loserCancellation = new AbortController();
+  const signal = AbortSignal.any([loserCancellation.signal, ...(options.signal === undefined ? [] : [options.signal])]);
   const local = induct(model, { ...options, signal });
   const remote = joining.then((queue) =>
     queue instanceof NoQueue || signal.aborted
       ? null
       : inductByJobs(model, options, bundle.hash, queue, signal, deadline.left),
   );
-  const first = Promise.race([local, remote.then((answer) => answer ?? local)]).finally(() => ended.abort());
+  // Without a remote verdict, wait for the local one.
+  const first = Promise.race([local, remote.then((answer) => answer ?? local)]).finally(() =>
+    loserCancellation.abort(),
+  );
   return leaveQueue(first, joining, url, deadline);
 }
 
@@ -37,10 +40,10 @@ export async function inductOnCluster(model: Model, options: InductOptions, url:
 async function inductByJobs(
   model: Model,
   options: InductOptions,
-  bundle: string,
+  bundleHash: string,
   queued: Queued,
   signal: AbortSignal,
-  left: TimeLeft,
+  timeLeft: TimeLeft,
 ): Promise<Checked | null> {
   const { encoding } = options;
   const jobOptions = {
@@ -48,12 +51,11 @@ async function inductByJobs(
     timeoutSeconds: firstAttemptSeconds,
     ...(encoding === undefined ? {} : { encoding }),
   };
-  const job = newJob({ bundle, request: model.request, engine: "induction", options: jobOptions });
+  const job = newJob({ bundle: bundleHash, request: model.request, engine: "induction", options: jobOptions });
   const split = splitterOf(model);
   const runPart = (part: Job): Promise<PlainAnswer> => queued.run(part, signal);
-  const answer = await runParts(spread(job, split, queued.places), (part) =>
-    runUntilDecided(part, runPart, split, signal, left),
-  );
+  const parts = spread(job, split, queued.places); // about one for each worker slot
+  const answer = await runParts(parts, (part) => runUntilDecided(part, runPart, split, signal, timeLeft));
   const concluded = await concludeInduction(model, [{ job, answer }], options);
   return concluded?.verdict.kind === "unknown" ? null : concluded;
 }

@@ -29,6 +29,7 @@ import { renewExpiry } from "./renew-expiry.ts";
 
 /** A job whose answer has not arrived yet. */
 interface Pending {
+  /** The job as JSON, kept so that it can be posted again. */
   readonly text: string;
   readonly answer: Promise<PlainAnswer>;
   readonly settle: (answer: PlainAnswer) => void;
@@ -99,15 +100,18 @@ export async function joinOrReason(
 
 /** Returns the total number of slots of the live workers of this build. Throws `NoQueue` if no such worker exists. */
 async function countSlots({ redis }: Connection): Promise<number> {
-  const seen = await redis.zrangebyscore(keys.workers, (await serverTime(redis)) - heartbeatTimeout, "+inf");
-  const workers = seen.map((text) => text.split(" "));
-  const sameBuild = workers.filter(([, talus]) => talus === buildId);
-  if (sameBuild.length > 0) return sameBuild.reduce((sum, [, , places]) => sum + Number(places), 0);
+  const entries = await redis.zrangebyscore(keys.workers, (await serverTime(redis)) - heartbeatTimeout, "+inf");
+  const workers = entries.map((entry) => {
+    const [host, build, slots] = entry.split(" "); // as written by work.ts
+    return { host, build, slots: Number(slots) };
+  });
+  const sameBuild = workers.filter(({ build }) => build === buildId);
+  if (sameBuild.length > 0) return sameBuild.reduce((sum, { slots }) => sum + slots, 0);
   const [other] = workers;
   throw new NoQueue(
     other === undefined
-      ? `no worker is connected (talus worker ${"redis://HOST"} starts one)`
-      : `the workers run a different version: ${other[0]} has ${other[1]}, and this is ${buildId}`,
+      ? "no worker is connected (talus worker redis://HOST starts one)"
+      : `the workers run a different version: ${other.host} has ${other.build}, and this is ${buildId}`,
   );
 }
 
@@ -116,6 +120,7 @@ class PendingJobs {
   readonly availability: Availability;
   readonly #connection: Connection;
   readonly #bundle: Bundle;
+  /** The id of the run, which prefixes the ids of its jobs. */
   readonly #run: string;
   readonly #note: (text: string) => void;
   readonly #pending = new Map<string, Pending>();
@@ -144,6 +149,7 @@ class PendingJobs {
     await this.#heartbeat();
   }
 
+  /** Posts a job, and resolves with its answer. Equal jobs share one entry in the queue. */
   run(job: Job, signal: AbortSignal): Promise<PlainAnswer> {
     const id = `${this.#run}-${idOf(job)}`;
     const known = this.#pending.get(id);
@@ -160,6 +166,7 @@ class PendingJobs {
     return answer.finally(() => signal.removeEventListener("abort", withdraw));
   }
 
+  /** Settles all pending jobs as interrupted, tells the workers to stop them, and disconnects. */
   async end(): Promise<void> {
     this.#isOver = true;
     this.#cancelPoll();

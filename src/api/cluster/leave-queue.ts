@@ -18,11 +18,16 @@ export async function leaveQueue(
   { left }: Pick<Deadline, "left">,
 ): Promise<Checked> {
   await Promise.allSettled([answering]);
-  const queue = await within(timerMilliseconds((left() ?? Infinity) * 1000), joining, new NoQueue(noReply));
+  // The connection may still be under way. Wait for it, but not beyond the time limit of the run.
+  const waitMilliseconds = timerMilliseconds((left() ?? Infinity) * 1000);
+  const queue = await within(waitMilliseconds, joining, new NoQueue(noReply));
   if (queue instanceof NoQueue) return withLocalWarning(await answering, url, queue.message);
-  const reason = queue.outage();
+  const outage = queue.outage();
   await queue.end();
   const answer = await answering;
-  if (reason === null) return answer;
-  return { ...answer, warnings: [...answer.warnings, jobDiagnostic("W756", { url: shownUrl(url), reason }, noSpan)] };
+  if (outage === null) return answer;
+  return {
+    ...answer,
+    warnings: [...answer.warnings, jobDiagnostic("W756", { url: shownUrl(url), reason: outage }, noSpan)],
+  };
 }

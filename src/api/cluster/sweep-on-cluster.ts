@@ -29,15 +29,16 @@ export async function sweepOnCluster(
   const run = begin(options);
   const bundle = bundleOf(model, combinations);
   const joined = await joinOrReason(url, bundle, (text) => options.onNote?.(text));
-  const rest = { ...options, timeoutSeconds: run.budget.deadline.left() ?? undefined };
+  const remainingOptions = { ...options, timeoutSeconds: run.budget.deadline.left() ?? undefined };
   if (joined instanceof NoQueue)
-    return withLocalWarning(await sweep(model, combinations, rest, check), url, joined.message);
+    return withLocalWarning(await sweep(model, combinations, remainingOptions, check), url, joined.message);
   const concurrency = Math.min(combinations.length, Math.max(1, Math.floor(joined.places / minSlotsPerCheck)));
+  // Each of the concurrent checks gets an equal share of the worker slots.
   const runner: Runner = { ...joined, places: Math.ceil(joined.places / concurrency) };
   const localSlots = new Slots(1);
   const checkCombination = async (instance: Model, checkOptions: CheckOptions): Promise<Checked> => {
     const { left } = deadlineIn(checkOptions.timeoutSeconds ?? null);
-    const turn = localSlots.take();
+    const turn = localSlots.take(); // the remote engines start at once, and the local ones wait for this
     try {
       return await check(instance, {
         ...checkOptions,
@@ -49,7 +50,7 @@ export async function sweepOnCluster(
     }
   };
   return leaveQueue(
-    sweep(model, combinations, rest, checkCombination, concurrency),
+    sweep(model, combinations, remainingOptions, checkCombination, concurrency),
     Promise.resolve(joined),
     url,
     run.budget.deadline,

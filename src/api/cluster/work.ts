@@ -32,13 +32,13 @@ import { renewExpiry } from "./renew-expiry.ts";
 export interface WorkOptions {
   /** The number of jobs to run in parallel. */
   readonly slots: number;
+  /** Runs one job. */
   readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<PlainAnswer>;
   /** Stops the worker; running jobs go back to the queue. */
   readonly signal: AbortSignal;
-  /**
-   * `onReady` is called once the worker waits for jobs, and `onAnswered` with each answer that a client still wants.
-   */
+  /** Called once the worker waits for jobs. */
   readonly onReady?: () => void;
+  /** Called with each answer that a client still wants. */
   readonly onAnswered?: (job: Job, answer: PlainAnswer) => void;
   /** Called when the server becomes unavailable, and when it is back. */
   readonly onNote?: (text: string) => void;
@@ -52,7 +52,7 @@ export interface WorkOptions {
  * executed except the spec.
  */
 export async function work(url: string, options: WorkOptions): Promise<void> {
-  const denied = new AbortController();
+  const denied = new AbortController(); // aborted by an error from which the worker cannot recover
   const signal = AbortSignal.any([options.signal, denied.signal]);
   const stopped = signal.aborted ? Promise.resolve(null) : once(signal, "abort").then(() => null);
   const connection = await Promise.race([connect(url), stopped]);
@@ -61,7 +61,7 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
   const active: Active = new Map();
   const worker = consumerOf(connection, active, { ...options, signal });
   const listener = redis.duplicate();
-  // after any other error, the connection recovers by itself or the job goes to another worker
+  // After any other error, the connection recovers by itself or the job goes to another worker.
   const onError = (error: unknown): void => {
     if (isDenial(error)) denied.abort(error);
   };
@@ -69,9 +69,11 @@ export async function work(url: string, options: WorkOptions): Promise<void> {
   for (const event of ["completed", "failed"] as const)
     worker.on(event, () => void renewExpiry(connection, []).catch(onError));
   listener.on("error", onError);
-  listener.on("message", (_, name: string) => {
-    for (const [id, cancellation] of active) if (id.startsWith(name)) cancellation.abort();
+  // A message is the id of a cancelled job, or of a cancelled run, which prefixes the ids of its jobs.
+  listener.on("message", (_, cancelled: string) => {
+    for (const [id, cancellation] of active) if (id.startsWith(cancelled)) cancellation.abort();
   });
+  // This worker's entry in the set of workers; join-queue.ts parses it.
   const self = `${hostname()} ${buildId} ${options.slots} ${randomUUID()}`;
   const start = async (): Promise<void> => {
     await Promise.all([listener.subscribe(keys.ended), worker.waitUntilReady()]);
@@ -118,6 +120,9 @@ async function heartbeat(connection: Connection, self: string, active: Active): 
   for (const [id, cancellation] of active) if ((await redis.exists(keys.run(runOf(id)))) === 0) cancellation.abort();
 }
 
+/** The cache of source bundles is cleared when it grows beyond this size. */
+const maxCachedBundles = 8;
+
 /** Returns BullMQ's consumer of the queue, not yet running. */
 function consumerOf(connection: Connection, active: Active, options: WorkOptions): Worker<string, string> {
   const { slots, signal, lockMilliseconds = 15_000 } = options;
@@ -126,13 +131,13 @@ function consumerOf(connection: Connection, active: Active, options: WorkOptions
   const bundleOf = async (hash: string): Promise<Bundle> => {
     const known = bundles.get(hash) ?? bundleWith((await redis.get(keys.texts(hash))) ?? "", hash);
     if (known === null) throw new Error("the server no longer has the model's source files");
-    if (bundles.size > 8) bundles.clear();
+    if (bundles.size > maxCachedBundles) bundles.clear();
     bundles.set(hash, known);
     return known;
   };
   const requeue = async (queued: QueuedJob, token: string | undefined): Promise<never> => {
     await queued.moveToWait(token);
-    throw new WaitingError();
+    throw new WaitingError(); // tells BullMQ that the job has neither finished nor failed
   };
   return new QueueConsumer<string, string>(
     queueName,

@@ -27,6 +27,7 @@ export function admitAnswer(
 ): Admitted {
   const isAccepted = build === buildId || acceptOtherBuilds;
   const isTrusted = isAccepted || (build === null && job.build === undefined);
+  // A replay that can neither confirm nor refute the error is tolerated only from a trusted build.
   const failure = replayAnswer(model, job, answer).find(({ undecided }) => !undecided || !isTrusted);
   if (failure !== undefined)
     return {
@@ -45,8 +46,9 @@ function errorsOf(answer: PlainAnswer): PlainAnswer {
   if (strengthOf(answer.verdict) !== "violated") return unanswered("incomplete", reason);
   const { induction } = answer.details;
   if (induction === undefined) return { ...answer, details: { isShortest: false } };
-  const obligations = induction.obligations.map((o) =>
-    o.answer === "holds" || o.size !== undefined ? { ...o, answer: "unknown" as const, size: undefined, reason } : o,
-  );
+  const obligations = induction.obligations.map((obligation) => {
+    const claimsToHold = obligation.answer === "holds" || obligation.size !== undefined;
+    return claimsToHold ? { ...obligation, answer: "unknown" as const, size: undefined, reason } : obligation;
+  });
   return { ...answer, details: { induction: { ...induction, obligations } } };
 }

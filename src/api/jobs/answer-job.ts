@@ -31,11 +31,13 @@ export async function answerJob(
 export async function runEngine({ engine, options }: Job, model: Model, listeners: Options = {}): Promise<Checked> {
   const common = { ...options, ...listeners, workers: 1, diskMegabytes: 0 }; // one thread for each job
   const { workSeconds } = options;
-  if (engine !== "induction" && workSeconds !== undefined) {
+  const isMutant = workSeconds !== undefined; // only the jobs of mutation testing have a work budget
+  if (engine !== "induction" && isMutant) {
     const { checkMutant } = await import("../../portfolio/mutant-portfolio.ts");
     return checkMutant(model, { ...common, lead: engine, workSeconds });
   }
   if (engine !== "induction") return engines[engine](model, common);
+  // The job decides the obligations whose number is `rest` modulo `of`.
   const { rest = 0, of = 1 } = options;
   return (await import("../induct.ts")).induct(model, {
     ...common,

@@ -1,3 +1,4 @@
+// The text form in which a job's answer travels through a file or a queue.
 import { revived, type PlainAnswer } from "../../portfolio/result.ts";
 import { isObject } from "../suite/read-expectations.ts";
 import { plainJson } from "./plain-json.ts";
@@ -12,7 +13,7 @@ export function answerToText(answer: PlainAnswer): string {
   });
 }
 
-/** The fields that merging reads, for each kind of verdict, with their types. */
+/** For each kind of verdict, the fields that merging reads, each with the result of `typeof`. */
 const verdictFields: Readonly<Record<Verdict["kind"], Readonly<Record<string, string>>>> = {
   holds: { depth: "number", complete: "boolean" },
   proved: { invariant: "string", properties: "object" },
@@ -41,16 +42,14 @@ function isAnswer({ verdict, others, warnings, stats }: Readonly<Record<string, 
 /** Parses the output of `answerToText`; null for any other text. */
 export function answerIn(text: string): PlainAnswer | null {
   try {
-    const read: unknown = JSON.parse(text, (_, value: unknown) => {
+    const parsed: unknown = JSON.parse(text, (_, value: unknown) => {
       if (!isObject(value)) return value;
       if (typeof value["$integer"] === "string") return BigInt(value["$integer"]);
-      // written by `answerToText`
-      if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]);
+      if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]); // a list of entries
       return value;
     });
-    return isObject(read) && read["kind"] === "checked" && isAnswer(read)
-      ? revived(read as unknown as PlainAnswer)
-      : null;
+    if (!isObject(parsed) || parsed["kind"] !== "checked" || !isAnswer(parsed)) return null;
+    return revived(parsed as unknown as PlainAnswer); // the fields that merging reads were validated
   } catch {
     return null;
   }

@@ -14,6 +14,7 @@ import { readDataFiles } from "./read-data-files.ts";
 
 /** The source files of a model, packed so that a machine without them can read it. */
 export interface Bundle {
+  /** The hash of `text`, by which jobs refer to the bundle. */
   readonly hash: string;
   /** A JSON object from path to content. Null marks a file that was looked up and does not exist. */
   readonly text: string;
@@ -24,13 +25,14 @@ export interface Bundle {
 export function bundleOf(model: Model, combinations: readonly Combination[] = [], induction?: Induction): Bundle {
   const requests = combinations.map((constants) => withConstants(model.request, constants));
   const invariants = induction && [...induction.candidate, ...(induction.safety ?? [])];
-  if (invariants !== undefined) requests.push(...[model.request, ...requests].map((item) => ({ ...item, invariants })));
-  // all of them read through the model's host, which keeps the texts
-  for (const item of [model, ...requests.map((request) => readModel(request, model.host))]) {
-    const { problem } = pose(item, checkAbilities);
+  if (invariants !== undefined)
+    requests.push(...[model.request, ...requests].map((request) => ({ ...request, invariants })));
+  // Every variant reads through the model's host, which records each file in `model.texts`.
+  for (const variant of [model, ...requests.map((request) => readModel(request, model.host))]) {
+    const { problem } = pose(variant, checkAbilities);
     if (problem !== null) readDataFiles(problem);
   }
-  // absent Java overrides are left out, so that they do not change the hash
+  // Absent Java overrides are left out, so that they do not change the hash.
   const texts = [...model.texts]
     .filter(([path, text]) => text !== null || !isJavaFile(path))
     .sort(([a], [b]) => (a < b ? -1 : 1));
@@ -61,7 +63,8 @@ export function bundleHost({ text }: Bundle): { readonly host: FileHost; readonl
       list: (directory) =>
         [...texts.keys()].filter((path) => texts.get(path) !== null && directoryOf(path) === directory).map(fileName),
       read: (path) => {
-        // a certificate may extend a standard module that the spec does not; no file can replace one
+        // A certificate may extend a standard module that the spec does not use. No file can replace such a module,
+        // so it is not a missing input.
         const isStandard = isAlwaysBuiltIn(/(\w+)\.tla$/.exec(path)?.[1] ?? "");
         if (!texts.has(path) && !isStandard && !isJavaFile(path)) firstMissing ??= `the file "${path}"`;
         const found = texts.get(path);

@@ -4,7 +4,9 @@ import { inductionOf } from "./job.ts";
 import { type Answered, joinAnswers } from "./join-answers.ts";
 import type { Options } from "../options.ts";
 
-/** Returns the verdict of `induct` for the obligations that these jobs have decided; null if no job has an answer. */
+/** Returns the answer of `induct` for the obligations that these jobs have decided; null if no job has an answer. It
+ *  passes the merged obligations to `induct`, which derives the verdict without deciding them again. All jobs belong to
+ *  one induction, so the first supplies its options. */
 export async function concludeInduction(
   model: Model,
   jobs: readonly Answered[],
@@ -13,7 +15,7 @@ export async function concludeInduction(
   const [{ job }] = jobs;
   const { solver, stats, details } = joinAnswers(jobs);
   if (details.induction === undefined) return null;
-  const { obligations, empty } = details.induction;
+  const { obligations, empty } = details.induction; // `empty` has the vacuity warnings
   const counts = { solverSeconds: stats.solverSeconds, terms: stats.terms };
   const { induct } = await import("../induct.ts");
   return induct(model, {

@@ -17,24 +17,27 @@ import {
 import { hasTimedOut } from "./join-answers.ts";
 import { smallerJobs, splitterOf, withTwiceTheTime } from "./split-job.ts";
 
-/** Subdivides the folder's timed-out jobs, and returns the new job files and the updated `run.json`. A job that cannot
- *  be split is repeated with twice the time. Returns no files if no job timed out. */
+/** Implements `talus split --continue`. Subdivides the folder's timed-out jobs, and returns the new job files and the
+ *  updated `run.json`. A job that cannot be split is repeated with twice the time. Returns no files if no job timed
+ *  out. */
 export function continueRun(read: ReadFile): readonly OutFile[] | Diagnostic {
   const run = readRun(read);
   if ("code" in run) return run;
   const bundle = readBundle(run.bundle, read);
   if ("code" in bundle) return bundle;
+  // One splitter for each combination of constants. It reads its model only if one of its jobs has timed out.
   const splitters = run.combinations.map((constants) => {
     let split: ((job: Job) => readonly Job[]) | undefined;
     return (job: Job): readonly Job[] =>
       (split ??= splitterOf(readModel(withConstants(run.request, constants), bundleHost(bundle).host)))(job);
   });
-  const taken = new Set(run.jobs.map(({ of }) => of));
-  const added = run.jobs.flatMap(({ job, combination }, i): readonly ListedJob[] => {
-    const stored = taken.has(i) ? null : readAnswer(jobFile(i + 1), job, read);
+  const subdivided = new Set(run.jobs.map(({ of: parent }) => parent));
+  const added = run.jobs.flatMap(({ job, combination }, index): readonly ListedJob[] => {
+    const stored = subdivided.has(index) ? null : readAnswer(jobFile(index + 1), job, read);
     if (stored === null || !hasTimedOut(stored.answer)) return [];
     const parts = smallerJobs(job, splitters[combination]);
-    return (parts.length === 0 ? [withTwiceTheTime(job)] : parts).map((part) => ({ job: part, combination, of: i }));
+    const replacements = parts.length === 0 ? [withTwiceTheTime(job)] : parts;
+    return replacements.map((replacement) => ({ job: replacement, combination, of: index }));
   });
   if (added.length === 0) return [];
   return [

@@ -1,7 +1,8 @@
 import { isDisagreement } from "../../certificate/cross-check/disagreement.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 
-/** Returns the message of the cross-check if it has refuted a job's result, which is stored as `unknown`; else null. */
+/** If the concrete cross-check refutes a job's result, the job stores `unknown` with the cross-check's message. Returns
+ *  that message, which reports a bug in Talus; null for any other answer. */
 export function disagreementIn({ verdict }: PlainAnswer): string | null {
   return verdict.kind === "unknown" && isDisagreement(verdict.detail) ? verdict.detail : null;
 }

@@ -1,4 +1,10 @@
 // The files of a job folder: their names, and how they are written and read.
+//
+//   run.json              the manifest: the original request and the list of jobs
+//   job-N.json            one job, numbered from 1
+//   texts-HASH.json       the bundle of the model's source files
+//   answer-of-job-N.json  the answer, once the job has run
+//   error-found-HASH      the name of a job that has found an error
 import type { OutFile } from "../report/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { noSpan } from "../../base/span.ts";
@@ -62,14 +68,16 @@ export function readRun(read: ReadFile): SplitRun | Diagnostic {
   const run = jsonIn(text);
   const unsupported = unsupportedFormat("jobs", run);
   if (unsupported !== null) return fileError(runFile, unsupported);
-  const request = isObject(run) ? requestOf(run["request"]) : null;
-  const combinations = isObject(run) ? combinationsIn(run["combinations"]) : null;
-  const listed = isObject(run) && Array.isArray(run["jobs"]) ? run["jobs"] : [];
-  const jobs = listed.flatMap((item, i) => listedJob(item, i, combinations?.length ?? 0) ?? []);
-  if (!isObject(run) || request === null || combinations === null || typeof run["bundle"] !== "string")
-    return fileError(runFile, "is not a list of jobs");
+  const malformed = fileError(runFile, "is not a list of jobs");
+  if (!isObject(run)) return malformed;
+  const { bundle } = run;
+  const request = requestOf(run["request"]);
+  const combinations = combinationsIn(run["combinations"]);
+  if (request === null || combinations === null || typeof bundle !== "string") return malformed;
+  const listed = Array.isArray(run["jobs"]) ? run["jobs"] : [];
+  const jobs = listed.flatMap((item, i) => listedJob(item, i, combinations.length) ?? []);
   if (jobs.length < listed.length) return fileError(runFile, "is not a list of jobs for this version of Talus");
-  return { request, bundle: run["bundle"], combinations, jobs };
+  return { request, bundle, combinations, jobs };
 }
 
 function combinationsIn(value: unknown): readonly Combination[] | null {
@@ -143,7 +151,7 @@ export function readAnswer(name: string, job: Job, read: ReadFile): StoredAnswer
 /** Whether this build has found an error in another job of the folder. The stop file alone is not enough, since an
  *  earlier run may have left it. */
 export function isStopped(name: string, job: Job, read: ReadFile): boolean {
-  const finder = read(stopFileOf(job))?.trim();
+  const finder = read(stopFileOf(job))?.trim(); // the file of the job that found the error
   if (finder === undefined || finder === name) return false;
   const other = jobOf(jsonIn(read(finder) ?? ""));
   const stored = other?.bundle === job.bundle ? readAnswer(finder, other, read) : null;

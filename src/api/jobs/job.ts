@@ -23,7 +23,7 @@ export interface Job {
   readonly options: JobOptions;
 }
 
-/** The options that a job can have. None names a program or a file. */
+/** The options that a job can have. None names a program or a file, so a job cannot make a worker run or read one. */
 export type JobOptions = Pick<
   PlainOptions,
   | "length"
@@ -75,6 +75,7 @@ export function inductionOf({ candidate = [], safety, length }: Partial<Inductio
   return { candidate, ...(safety === undefined ? {} : { safety }), ...(length === undefined ? {} : { length }) };
 }
 
+/** The JSON type of a field; "strings" is an array of strings. */
 type Kind = "string" | "number" | "boolean" | "strings";
 
 const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {

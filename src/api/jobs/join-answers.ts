@@ -1,3 +1,5 @@
+// Combines the answers of the parts of a split job into an answer for the whole job. An error in any part is an error
+// of the whole, but a success is only as strong as that of the weakest part.
 import { joinCoverage } from "../../eval/verdict/coverage.ts";
 import type { Details } from "../../answer/answer.ts";
 import type { Verdict, Restriction } from "../../eval/verdict/verdict.ts";
@@ -19,9 +21,10 @@ export interface Answered {
  *  complete if every part is, or reaches the least depth of any part. Precondition: `parts` are all the parts that
  *  `splitterOf` made of one job, each with an answer, which may be `unknown`. */
 export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
-  const [{ job, answer: only }, ...others] = parts;
+  const [{ job, answer: firstAnswer }] = parts;
   if (job.engine === "induction") return joinObligations(parts.map(({ answer }) => answer));
-  if (others.length === 0 && job.request.first === undefined) return only;
+  const isUnsplit = parts.length === 1 && job.request.first === undefined;
+  if (isUnsplit) return firstAnswer;
   const answers = parts.map((part) => liftPartAnswer(part.job, part.answer));
   const violated = answers
     .filter(({ verdict }) => strengthOf(verdict) === "violated")
@@ -35,7 +38,7 @@ export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
   const warnings = answers.flatMap((answer) => answer.warnings.filter(({ code }) => modelWarningCodes.has(code)));
   const beyond = answers.flatMap(({ details }) => details.beyond ?? []).at(0);
   return {
-    ...only,
+    ...firstAnswer,
     verdict,
     depth,
     others: [],
@@ -93,28 +96,42 @@ function joinVerdicts(verdicts: readonly Verdict[]): Verdict {
   const within = restrictionsIn(verdicts);
   const restriction = within.length === 0 ? {} : { within };
   const depth = Math.min(...verdicts.map(reach));
+  const verdict = joinUnknown(verdicts, depth) ?? joinProofs(verdicts, depth) ?? joinSearches(verdicts, depth);
+  return { ...verdict, ...restriction };
+}
+
+type VerdictOf<Kind> = Extract<Verdict, { kind: Kind }>;
+
+/** Returns `unknown` if any part is undecided; otherwise null. `depth` is the least depth of all parts. */
+function joinUnknown(verdicts: readonly Verdict[], depth: number): VerdictOf<"unknown"> | null {
   const partlyDecided = verdicts.find((verdict) => verdict.kind === "unknown" && verdict.otherwise !== undefined);
   const unknown = partlyDecided ?? verdicts.find((verdict) => strengthOf(verdict) === "unknown");
-  if (unknown !== undefined) {
-    const open = unknown.kind === "unknown" ? unknown : { reason: "incomplete" as const, detail: refusalIn(unknown) };
-    const otherwise = partlyDecided === undefined || depth < 0 ? {} : { otherwise: "no error up to depth" as const };
-    return { kind: "unknown", depth, reason: open.reason, detail: open.detail, ...otherwise, ...restriction };
-  }
-  const temporal = [...new Set(verdicts.flatMap((verdict) => ("temporal" in verdict ? (verdict.temporal ?? []) : [])))];
+  if (unknown === undefined) return null;
+  const open = unknown.kind === "unknown" ? unknown : { reason: "incomplete" as const, detail: refusalIn(unknown) };
+  const otherwise = partlyDecided === undefined || depth < 0 ? {} : { otherwise: "no error up to depth" as const };
+  return { kind: "unknown", depth, reason: open.reason, detail: open.detail, ...otherwise };
+}
+
+/** Returns "proved" if every part is proved; otherwise null. A complete result whose proof depends on something
+ *  (`restsOn`) is also "proved", since no other verdict can state that. */
+function joinProofs(verdicts: readonly Verdict[], depth: number): VerdictOf<"proved"> | null {
   const proofs = verdicts.flatMap((verdict) => (verdict.kind === "proved" ? [verdict] : []));
   const byStateGraph = [...new Set(proofs.flatMap((proof) => proof.byStateGraph ?? []))];
   const restsOn = proofs.find((proof) => proof.restsOn !== undefined)?.restsOn;
-  // only a "proved" verdict has the field `restsOn`
-  if (proofs.length === verdicts.length || (restsOn !== undefined && depth === Infinity))
-    return {
-      kind: "proved",
-      invariant: proofs.map(({ invariant }) => invariant).join("\n"),
-      properties: proofs.flatMap(({ properties }) => properties),
-      ...(restsOn === undefined ? {} : { restsOn }),
-      ...(temporal.length === 0 ? {} : { temporal }),
-      ...(byStateGraph.length === 0 ? {} : { byStateGraph }),
-      ...restriction,
-    };
+  const isProved = proofs.length === verdicts.length || (restsOn !== undefined && depth === Infinity);
+  if (!isProved) return null;
+  return {
+    kind: "proved",
+    invariant: proofs.map(({ invariant }) => invariant).join("\n"),
+    properties: proofs.flatMap(({ properties }) => properties),
+    ...(restsOn === undefined ? {} : { restsOn }),
+    ...temporalPropertiesOf(verdicts),
+    ...(byStateGraph.length === 0 ? {} : { byStateGraph }),
+  };
+}
+
+/** Returns "holds", for all behaviours if `depth` is infinite. It keeps the caveats of every part. */
+function joinSearches(verdicts: readonly Verdict[], depth: number): VerdictOf<"holds"> {
   const searched = verdicts.flatMap((verdict) => (verdict.kind === "holds" ? [verdict] : []));
   const sampled = searched.find((verdict) => verdict.sampled !== undefined)?.sampled;
   const except = searched.find((verdict) => verdict.except !== undefined)?.except;
@@ -123,13 +140,19 @@ function joinVerdicts(verdicts: readonly Verdict[]): Verdict {
     kind: "holds",
     complete,
     depth: complete ? Math.max(...searched.map((verdict) => verdict.depth)) : depth,
-    ...(temporal.length === 0 ? {} : { temporal }),
+    ...temporalPropertiesOf(verdicts),
     ...(except === undefined ? {} : { except }),
     ...(sampled === undefined ? {} : { sampled }),
-    ...restriction,
   };
 }
 
+/** Returns the field `temporal` with the temporal properties that any part has checked, unless there are none. */
+function temporalPropertiesOf(verdicts: readonly Verdict[]): { readonly temporal?: readonly string[] } {
+  const temporal = [...new Set(verdicts.flatMap((verdict) => ("temporal" in verdict ? (verdict.temporal ?? []) : [])))];
+  return temporal.length === 0 ? {} : { temporal };
+}
+
+/** Returns why an engine has rejected the model. */
 function refusalIn(verdict: Verdict): string {
   const first = verdict.kind === "error" ? verdict.diagnostics.find((d) => d.severity === "error") : undefined;
   return first?.message ?? "the engine does not support this model";

@@ -1,3 +1,6 @@
+// `talus merge`: reads the answers in a job folder, and combines them into the answer that `check` or `induct` would
+// give. The jobs form a forest, since a timed-out job may have been subdivided. Each tree is merged bottom-up, and then
+// the roots are merged for each combination of constants.
 import { type Checked, engineNames } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { InternalError } from "../../base/invariant.ts";
@@ -41,13 +44,13 @@ export function modelOfRun(read: ReadFile): Model {
  *  counterexample. */
 export async function mergeRun(model: Model, read: ReadFile, options: Options = {}): Promise<Checked> {
   const run = begin(options);
-  const listed = readRun(read);
-  if ("code" in listed) return mergeJobs(model, [], run);
+  const manifest = readRun(read);
+  if ("code" in manifest) return mergeJobs(model, [], run);
   const missingAnswer = unanswered("incomplete", "a job has no result");
-  const models = listed.combinations.map((constants) =>
+  const models = manifest.combinations.map((constants) =>
     constants.length === 0 ? model : readIndependentModel(withConstants(model.request, constants), model.host),
   );
-  const admitted = listed.jobs.map(({ job, combination }, i) => {
+  const admitted = manifest.jobs.map(({ job, combination }, i) => {
     const name = jobFile(i + 1);
     return withValueOrderOf(models[combination], () => {
       const stored = readAnswer(name, job, read);
@@ -55,30 +58,33 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
     });
   });
   const answers = admitted.map((item) => item?.answer ?? null);
-  const mergedAnswer = (i: number, instance: Model): PlainAnswer => {
-    const own = withObligations(answers[i] ?? missingAnswer, listed.jobs[i].job, instance);
-    const parts = listed.jobs.flatMap(({ job, of }, part) =>
-      of === i ? [{ job, answer: mergedAnswer(part, instance) }] : [],
+  // Returns the answer of job `index`, strengthened by those of the jobs into which it was subdivided.
+  const mergedAnswer = (index: number, instance: Model): PlainAnswer => {
+    const own = withObligations(answers[index] ?? missingAnswer, manifest.jobs[index].job, instance);
+    const parts = manifest.jobs.flatMap(({ job, of: parent }, part) =>
+      parent === index ? [{ job, answer: mergedAnswer(part, instance) }] : [],
     );
     return parts.length === 0 ? own : strongerOf(own, joinAnswers(parts));
   };
-  const merging = listed.combinations.map(async (constants, combination): Promise<Swept> => {
-    const own = models[combination];
-    const jobs = listed.jobs.flatMap((item, i) =>
-      item.combination === combination && item.of === null ? [{ job: item.job, answer: mergedAnswer(i, own) }] : [],
-    );
-    return { constants, answer: await withValueOrderOf(own, () => mergeJobs(own, jobs, run)) };
+  const merging = manifest.combinations.map(async (constants, combination): Promise<Swept> => {
+    const instance = models[combination];
+    const roots = manifest.jobs.flatMap((entry, i) => {
+      const isRoot = entry.combination === combination && entry.of === null;
+      return isRoot ? [{ job: entry.job, answer: mergedAnswer(i, instance) }] : [];
+    });
+    return { constants, answer: await withValueOrderOf(instance, () => mergeJobs(instance, roots, run)) };
   });
   const merged = await Promise.all(merging);
-  const answer = merged.length === 1 && merged[0].constants.length === 0 ? merged[0].answer : joinSweep(merged);
+  const isSweep = merged.length !== 1 || merged[0].constants.length > 0;
+  const answer = isSweep ? joinSweep(merged) : merged[0].answer;
   const refuted = answers.flatMap((item) => disagreementIn(item ?? missingAnswer) ?? []).at(0);
   if (refuted !== undefined && !isCounterexample(answer.verdict)) throw new InternalError(refuted);
-  const isOpen = merged.some(({ answer: { verdict } }) => ["bounded", "unknown"].includes(strengthOf(verdict)));
+  const isIncomplete = merged.some(({ answer: { verdict } }) => ["bounded", "unknown"].includes(strengthOf(verdict)));
   const trustWarnings = new Map(
     admitted.flatMap((item) => item?.warning ?? []).map((warning) => [warning.message, warning]),
   );
-  const open = isOpen ? openJobs(listed.jobs, answers) : [];
-  return { ...answer, warnings: [...answer.warnings, ...trustWarnings.values(), ...open] };
+  const jobWarnings = isIncomplete ? openJobs(manifest.jobs, answers) : [];
+  return { ...answer, warnings: [...answer.warnings, ...trustWarnings.values(), ...jobWarnings] };
 }
 
 /** Adds the job's obligations to its answer. They are derived here and not read from the file, so that a missing answer
@@ -97,20 +103,21 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
   const decided = induction.length === 0 ? null : await concludeInduction(model, induction);
   if (decided !== null) return decided;
   const posed = pose(model, checkAbilities);
-  const states = engineNames.flatMap((engine) => {
+  // Present each engine's merged answer as an attempt of the portfolio, so that the same code draws the conclusion.
+  const attempts = engineNames.flatMap((engine) => {
     const own = jobs.filter(({ job }) => job.engine === engine);
     if (own.length === 0) return [];
     const event = { kind: "answer", answer: joinAnswers(own) } as const;
     return [afterEvent(newAttempt(engine, posed.problem !== null && hidesStates(posed.problem)), event, 0)];
   });
-  return reportBound(conclude(model, posed, states, run), jobs.at(0)?.job.options.bound);
+  return reportBound(conclude(model, posed, attempts, run), jobs.at(0)?.job.options.bound);
 }
 
 /** Warns of the jobs that have no answer (W750) or timed out (W752), unless they have been subdivided. */
 function openJobs(jobs: readonly ListedJob[], answers: readonly (PlainAnswer | null)[]): readonly Diagnostic[] {
-  const split = new Set(jobs.map(({ of }) => of));
+  const subdivided = new Set(jobs.map(({ of: parent }) => parent));
   const find = (code: "W750" | "W752", isOpen: (answer: PlainAnswer | null) => boolean): readonly Diagnostic[] => {
-    const names = answers.flatMap((answer, i) => (!split.has(i) && isOpen(answer) ? [jobFile(i + 1)] : []));
+    const names = answers.flatMap((answer, i) => (!subdivided.has(i) && isOpen(answer) ? [jobFile(i + 1)] : []));
     return names.length === 0 ? [] : [jobDiagnostic(code, { names: names.slice(0, 5), count: names.length }, noSpan)];
   };
   return [

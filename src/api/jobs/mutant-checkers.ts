@@ -21,21 +21,19 @@ export type MutantChecker = (
 export function mutantCheckers(model: Model, options: Options, remote: Runner | null): readonly MutantChecker[] {
   const { seed = 1, crossCheck = true, workers = processors(), memoryMegabytes = defaultMegabytes() } = options;
   const bundle = bundleOf(model);
-  const checkersOf = ({ places, run }: Runner, extraOptions: Partial<JobOptions>): readonly MutantChecker[] =>
-    Array.from({ length: places }, () => ({ request, lead, workSeconds }, signal) => {
-      const jobOptions = {
-        seed,
-        crossCheck,
-        workSeconds,
-        timeoutSeconds: tuning.queue.unlimitedSeconds,
-        ...extraOptions,
-      };
+  const checkersOf = ({ places, run }: Runner, extraOptions: Partial<JobOptions>): readonly MutantChecker[] => {
+    const checker: MutantChecker = ({ request, lead, workSeconds }, signal) => {
+      // Counted work limits a mutant, not time, so that the result does not depend on the machine's load.
+      const timeoutSeconds = tuning.queue.unlimitedSeconds;
+      const jobOptions = { seed, crossCheck, workSeconds, timeoutSeconds, ...extraOptions };
       return run(newJob({ bundle: bundle.hash, request, engine: lead, options: jobOptions }), signal);
-    });
-  const places = Math.min(workers, processesWithin(memoryMegabytes));
-  const local: Runner = { places, run: (job, signal) => runJob(job, bundle, signal).then(revived) };
+    };
+    return Array.from({ length: places }, () => checker);
+  };
+  const processes = Math.min(workers, processesWithin(memoryMegabytes));
+  const local: Runner = { places: processes, run: (job, signal) => runJob(job, bundle, signal).then(revived) };
   return [
-    ...checkersOf(local, { memoryMegabytes: Math.floor(memoryMegabytes / places) }),
+    ...checkersOf(local, { memoryMegabytes: Math.floor(memoryMegabytes / processes) }),
     ...(remote === null ? [] : checkersOf(remote, {})),
   ];
 }

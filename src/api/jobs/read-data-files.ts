@@ -1,3 +1,5 @@
+// A job runs on a machine without the user's files, so its bundle must contain every data file that the spec reads, for
+// example with `JsonDeserialize`. This file finds them by evaluating those calls in advance.
 import { sampleOf } from "../../certificate/cross-check/index.ts";
 import { children } from "../../core/ir/children.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
@@ -17,29 +19,32 @@ export function readDataFiles(problem: Problem): void {
   const { program, init, next, checks, liveness, fairness, view, alias, symmetry, postcondition } = problem;
   const named = [...program.assumptions, ...checks, ...liveness, view, alias, symmetry, postcondition];
   const valueOf = constantEvaluator(program);
-  const done = new Set<Argument>();
-  let isComplete = true;
+  const visited = new Set<Argument>(); // only closed expressions: any other may read new files in another scope
+  let foundAllReads = true;
   const visit = (e: Argument, scope: Scope): void => {
-    if (!leadsToRead(program, e) || done.has(e)) return;
-    if (freeLocals(e).size === 0) done.add(e);
-    if (e.kind === "builtin" && isRead(e) && valueOf(e, scope) === null) isComplete = false;
+    if (!leadsToRead(program, e) || visited.has(e)) return;
+    if (freeLocals(e).size === 0) visited.add(e);
+    if (e.kind === "builtin" && isRead(e) && valueOf(e, scope) === null) foundAllReads = false;
     if (e.kind === "apply") {
       const { parameters, body, recursive } = program.definitions[e.definition];
+      // Bind each parameter to its argument, as a LET would.
       const passed = e.arguments.flatMap((argument, i): Scope => {
         if (argument.kind === "lambda") return [];
         return [{ ...parameters[i], parameters: [], body: argument, recursive: false, span: e.span }];
       });
-      const isNested = recursive && scope.some((outer) => "id" in outer && parameters.some((p) => p.id === outer.id));
-      if (isNested || (recursive && passed.length < parameters.length)) isComplete = false;
+      const isRecursiveCall =
+        recursive && scope.some((outer) => "id" in outer && parameters.some(({ id }) => id === outer.id));
+      if (isRecursiveCall || (recursive && passed.length < parameters.length)) foundAllReads = false;
       else visit(body, [...scope, ...passed]);
     }
-    const taken = e.kind === "if" && freeLocals(e.condition).size === 0 ? valueOf(e.condition, []) : null;
-    const parts = e.kind === "if" && taken !== null ? [taken ? e.then : e.else] : children(e);
+    // If the condition of an IF is constant, only the branch that is taken may read a file.
+    const condition = e.kind === "if" && freeLocals(e.condition).size === 0 ? valueOf(e.condition, []) : null;
+    const parts = e.kind === "if" && condition !== null ? [condition ? e.then : e.else] : children(e);
     for (const part of parts) visit(part, [...scope, ...bindersOf(e)]);
   };
   for (const root of [init, next, ...fairness, ...named.map((formula) => formula?.expr ?? null)])
     if (root !== null) visit(root, []);
-  if (!isComplete) evaluateOnWalks(problem);
+  if (!foundAllReads) evaluateOnWalks(problem);
 }
 
 /** Evaluates the assumptions, and Init, Next and the checks on a few random walks, with bounded effort. */
@@ -53,6 +58,7 @@ function evaluateOnWalks(problem: Problem): void {
         probe.truth(check, i + 1, values, check.about === "step" ? (states[i + 1]?.values ?? values) : null);
 }
 
+/** Whether `e` calls an operator that reads a file. In the IR, that is `OutsideValue` with the operator's name. */
 function isRead(e: Argument): boolean {
   if (e.kind !== "builtin" || e.operator !== "OutsideValue") return false;
   const [name] = e.arguments;
@@ -64,7 +70,8 @@ const dependsOnState = reaches((e) => e.kind === "variable");
 
 function bindersOf(e: Argument): Scope {
   if (e.kind === "let") return e.definitions;
-  return e.kind === "filter" ? [e.binding] : "bindings" in e ? e.bindings : [];
+  if (e.kind === "filter") return [e.binding];
+  return "bindings" in e ? e.bindings : [];
 }
 
 /** Returns a function that evaluates an expression for all values of its bound variables; null unless it is
@@ -83,6 +90,8 @@ function constantEvaluator(program: Program): (e: Expr, scope: Scope) => Value |
   };
 }
 
+/** Wraps `body` in a binder if it uses the bound name: a LET for a definition, and `{body : x \in S}` for a
+ *  variable. */
 function bindIfUsed(body: Expr, binder: Scope[number]): Expr {
   const { span } = body;
   const bound: Expr =

@@ -1,3 +1,5 @@
+// An answer in a job folder may be stale, damaged or from another build, so `merge` replays its counterexamples before
+// it reports them. A "claim" (`Wrong`) is an error that the end of a trace is expected to show.
 import { taskOfInduction } from "../induct.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../../core/ir/ir.ts";
@@ -35,6 +37,7 @@ export function replayAnswer(
     );
   const errors = [verdict, ...others, details.beyond ?? []].flat().filter((item) => strengthOf(item) === "violated");
   if (errors.length === 0) return [];
+  // Replay against the whole model, without the job's restriction of the first steps.
   const { problem } = pose({ ...model, request: { ...job.request, first: [] } }, checkAbilities);
   return problem === null ? [invalidModel] : errors.flatMap((item) => replayVerdict(problem, item) ?? []);
 }
@@ -61,6 +64,7 @@ function replayInduction(model: Model, job: Job, isInitial: boolean, verdict: Ve
   return failure !== null && verdict.kind !== "violated" ? { ...failure, undecided: true } : failure;
 }
 
+/** Returns the claims that Init or Next (null), or one of the checks, cannot be evaluated. */
 function evaluationErrors(checks: readonly Check[]): readonly Wrong[] {
   return [null, ...checks].map((check) => ({ kind: "evaluation-error", check }));
 }
@@ -77,6 +81,7 @@ function replayClaims(problem: Problem, verdict: Counterexample, claims: readonl
   if (trace === null) return { reason: "its states do not have the spec's variables", undecided: false };
   const failure = (reason: string, undecided: boolean): ReplayFailure => ({
     reason,
+    // The replay cannot reproduce a hidden input, such as randomness, or the search queue that TLCGet reads.
     undecided: undecided || hiddenInput(problem, true) !== null || "queue" in verdict,
   });
   if (verdict.kind === "violated" && trace.loop !== undefined) {
@@ -87,6 +92,7 @@ function replayClaims(problem: Problem, verdict: Counterexample, claims: readonl
   }
   const { evaluator, atLevel } = createLevelled(problem.program, { deadlock: problem.checkDeadlock });
   checkAssumptions(problem, evaluator); // they may set registers
+  // Without a claim, only the steps are replayed.
   const [steps, ...ends] = [null, ...claims].map((claim) => replay(problem, evaluator, trace, claim, atLevel));
   if (!steps.ok) return failure(steps.reason, steps.undecided);
   if (ends.some(({ ok }) => ok)) return null;
@@ -102,6 +108,7 @@ function fitToProblem({ program }: Problem, trace: Trace): Trace | null {
   if (states.length === 0) return trace;
   if (states.some(({ values }) => values.length !== variables.length)) return null;
   if (!program.variables.some(({ name }) => name === historyVariable)) return fitTrace(program, trace).trace;
+  // In each state, the history variable holds the sequence of the states so far, as records.
   const records = states.map(({ values }) => makeRecord(variables.map((name, v) => [name, values[v]] as const)));
   return fitTrace(program, {
     ...trace,

@@ -9,6 +9,7 @@ import type { CutReason } from "../../runtime/supervised-messages.ts";
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 10;
 
+/** The detail of the `unknown` verdict, for each reason why the process was ended early. */
 const cutDetails: Readonly<Record<CutReason, string>> = {
   timeout: "",
   interrupted: "",
@@ -19,6 +20,7 @@ const cutDetails: Readonly<Record<CutReason, string>> = {
 /** Runs a job in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus. */
 export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Promise<PlainAnswer> {
   const { timeoutSeconds, memoryMegabytes: megabytes = null } = job.options;
+  // A cancelled job has nothing to save, so the same signal requests the graceful stop (`soon`) and the kill (`now`).
   const limits = { megabytes, timeoutSeconds: timeoutSeconds + graceSeconds, soon: signal, now: signal };
   try {
     const ending = await supervise<never, PlainAnswer>("job-worker", { job, bundle }, { ...limits, onEvent: () => {} });

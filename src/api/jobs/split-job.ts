@@ -29,14 +29,15 @@ export function splitterOf(model: Model): (job: Job) => readonly Job[] {
 /** Splits a job breadth-first until there are `count` parts, or none can be split. An explicit search is not split,
  *  since its parts would visit mostly the same states. */
 export function spread(job: Job, split: (job: Job) => readonly Job[], count: number): readonly Job[] {
-  const jobs: Job[] = [];
+  const unsplittable: Job[] = [];
   const open = [job];
-  while (open.length > 0 && jobs.length + open.length < count && job.engine !== "explore") {
+  while (open.length > 0 && unsplittable.length + open.length < count && job.engine !== "explore") {
     const [first] = open.splice(0, 1);
     const parts = split(first);
-    (parts.length === 0 ? jobs : open).push(...(parts.length === 0 ? [first] : parts));
+    if (parts.length === 0) unsplittable.push(first);
+    else open.push(...parts);
   }
-  return [...jobs, ...open];
+  return [...unsplittable, ...open];
 }
 
 /** Splits a timed-out job, and gives each part twice the time. Returns no parts if the job cannot be split. */
@@ -68,12 +69,14 @@ function byInvariant(job: Job, invariants: readonly string[]): readonly Job[] {
   ];
 }
 
-/** Splits an induction job in two, which take alternate obligations. */
+/** Splits an induction job in two. A job has the obligations whose number is `rest` modulo `of`, so doubling the
+ *  modulus gives each half every other one. */
 function halvesOf(job: Job): readonly Job[] {
   const { rest = 0, of = 1 } = job.options;
   return [rest, rest + of].map((half) => ({ ...job, options: { ...job.options, rest: half, of: 2 * of } }));
 }
 
+/** Returns a job for each action of Next, which fixes that action for the first step that the job leaves open. */
 function byAction(job: Job, problem: Problem): readonly Job[] {
   const { first = [] } = job.request;
   const { program, next } = problem;
@@ -105,7 +108,7 @@ function hasEffects({ program, init, next, checks }: Problem): boolean {
  *  representatives. The model then has no error if no part has one. */
 function canSplitByAction({ engine, request }: Job, problem: Problem): boolean {
   // a new field of `Problem` is a type error until it is classified here
-  const blocks: Readonly<Record<keyof Problem, boolean>> = {
+  const preventsSplit: Readonly<Record<keyof Problem, boolean>> = {
     program: false,
     init: false,
     next: false,
@@ -119,5 +122,5 @@ function canSplitByAction({ engine, request }: Job, problem: Problem): boolean {
     periodic: false,
     checkDeadlock: false,
   };
-  return !Object.values(blocks).includes(true) && !hasEffects(problem);
+  return !Object.values(preventsSplit).includes(true) && !hasEffects(problem);
 }

@@ -26,15 +26,15 @@ export function splitRun(
 ): readonly OutFile[] {
   const bundle = bundleOf(model, combinations, inductionIn(options));
   const { request } = model;
-  const all = combinations.length === 0 ? [[]] : combinations;
-  const jobs = all.flatMap((constants, combination) => {
+  const allCombinations = combinations.length === 0 ? [[]] : combinations; // without a sweep, one empty combination
+  const jobs = allCombinations.flatMap((constants, combination) => {
     const instance = constants.length === 0 ? model : readModel(withConstants(request, constants), model.host);
     return jobsOf(instance, bundle, options).map((job): ListedJob => ({ job, combination, of: null }));
   });
   return [
     ...jobs.map(({ job }, i) => fileOfJob(i + 1, job)),
     fileOfBundle(bundle),
-    fileOfRun({ request, bundle: bundle.hash, combinations: all, jobs }),
+    fileOfRun({ request, bundle: bundle.hash, combinations: allCombinations, jobs }),
   ];
 }
 
@@ -44,6 +44,7 @@ export function diagnoseSplit(model: Model, options: Options): readonly Diagnost
   return induction === undefined ? diagnose(model) : findingsOfInduction(model, induction);
 }
 
+/** Returns the induction that the options describe; undefined without a `candidate`. */
 function inductionIn(options: Options): Induction | undefined {
   return options.candidate && inductionOf({ ...options, length: Math.max(1, options.length ?? 1) });
 }
@@ -62,11 +63,12 @@ function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] 
   return engines.flatMap((engine): readonly Job[] => {
     const jobOptions = { ...optionsFor(optionsOf(engine, { ...options, seed }, 1), timeoutSeconds), ...memory };
     const job = newJob({ bundle: bundle.hash, request, engine, options: jobOptions });
-    return engine === "walks"
-      ? Array.from({ length: parts }, (_, i) => ({
-          ...job,
-          options: { ...jobOptions, walks: walksPerJob, seed: seed + i },
-        }))
-      : spread(job, split, parts);
+    if (engine !== "walks") return spread(job, split, parts);
+    // Random walks are not split: each part has a seed of its own.
+    const withSeed = (partSeed: number): Job => ({
+      ...job,
+      options: { ...jobOptions, walks: walksPerJob, seed: partSeed },
+    });
+    return Array.from({ length: parts }, (_, i) => withSeed(seed + i));
   });
 }

@@ -1,3 +1,5 @@
+// Lets the portfolio of `check` run an engine as jobs. The engine's work is split into about one job for each worker
+// slot, and the merged answer is reported as if one engine had produced it.
 import { setMaxListeners } from "node:events";
 import type { Model } from "../../frontend/model/index.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
@@ -39,6 +41,7 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
     const signal = AbortSignal.any([errorFound.signal, ended.signal]);
     setMaxListeners(0, signal); // every job listens
     let isReported = false;
+    // Reports the engine's final event, at most once.
     const end = (event: LastEvent): void => {
       if (isReported || ended.signal.aborted) return;
       isReported = true;
@@ -46,10 +49,11 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
     };
     const finish = (answer: PlainAnswer): void => end({ kind: "answer", answer });
     const runPart = async (job: Job): Promise<PlainAnswer> => {
-      const given = await runner.run(job, signal);
-      const message = disagreementIn(given);
+      const partAnswer = await runner.run(job, signal);
+      const message = disagreementIn(partAnswer);
       if (message !== null) end({ kind: "failure", failure: "bug", message });
-      const answer = job.request === model.request ? given : liftPartAnswer(job, given);
+      const isWholeModel = job.request === model.request;
+      const answer = isWholeModel ? partAnswer : liftPartAnswer(job, partAnswer);
       if (strengthOf(answer.verdict) === "violated") {
         finish(answer);
         errorFound.abort();
@@ -62,7 +66,7 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
         ? runWalks(job, runner.places, runPart, signal)
         : runParts(spread(job, split, runner.places), (part) => runUntilDecided(part, runPart, split, signal, left));
     void merged.then(finish);
-    // an outage matters only once the local engines have finished; until then the queue may recover
+    // An outage matters only once the local engines have finished (`awaited`). Until then, the queue may recover.
     void awaited?.then(() => runner.whenUnavailable?.().then((reason) => finish(unanswered("incomplete", reason))));
     return async () => ended.abort();
   };
@@ -82,7 +86,7 @@ export async function runUntilDecided(
   const answer = await runPart(job);
   if (signal.aborted || !hasTimedOut(answer)) return answer;
   const obligations = answer.details.induction?.obligations.filter(({ reason }) => reason !== leftToOthers);
-  const parts = obligations?.length === 1 ? [] : smallerJobs(job, split);
+  const parts = obligations?.length === 1 ? [] : smallerJobs(job, split); // a single obligation cannot be split
   if (parts.length > 0)
     return strongerOf(answer, await runParts(parts, (part) => runUntilDecided(part, runPart, split, signal, left)));
   const timeoutSeconds = (left() ?? tuning.queue.unlimitedSeconds) * tuning.queue.lastJobShare;

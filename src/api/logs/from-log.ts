@@ -7,8 +7,10 @@ import { createEvaluator, EvaluationError, type Evaluator } from "../../eval/exp
 /** The integers that replace fractions, by their path in the line. */
 type Rounded = ReadonlyMap<string, bigint>;
 
-/** Applies the spec's operator `FromLog(line)`. TLA+ has neither null nor fractions, so they pass through it as opaque
- *  values. A fraction that it computes with is truncated, as by `ndJsonDeserialize`, unless the clock depends on it. */
+/** Applies the spec's operator `FromLog(line)`, which translates a logger's record to a line for trace validation.
+ *  TLA+ has neither null nor fractions, so they pass through the operator as opaque values. If it computes with a
+ *  fraction, that fraction is truncated, as by `ndJsonDeserialize`. This is an error if the line's clock depends on
+ *  it. */
 export class FromLog {
   /** The paths of the fractions that were truncated. */
   readonly truncated = new Set<string>();
@@ -35,17 +37,25 @@ export class FromLog {
   apply(json: Json): Json | Error {
     if (!this.#isConstant) return new Error("cannot be translated, because FromLog reads a variable");
     const exact = this.#evaluate(json, new Map());
-    if (!(exact instanceof Error)) return exact;
+    return exact instanceof Error ? this.#applyTruncated(json) : exact;
+  }
+
+  /** Translates a line with as few of its fractions truncated as possible. */
+  #applyTruncated(json: Json): Json | Error {
     let rounded: Rounded = new Map(
       leavesOf(json).flatMap(([path, leaf]) => (isFraction(leaf) ? [[path, truncate(leaf)] as const] : [])),
     );
     let result = this.#evaluate(json, rounded);
     if (result instanceof Error) return result;
+    // Starting with all fractions truncated, restore each one that the operator does not compute with.
     for (const path of [...rounded.keys()]) {
       const fewer: Rounded = new Map([...rounded].filter(([other]) => other !== path));
       const better = this.#evaluate(json, fewer);
-      if (!(better instanceof Error)) [rounded, result] = [fewer, better];
+      if (better instanceof Error) continue;
+      rounded = fewer;
+      result = better;
     }
+    // The clock depends on a truncated number if adding 1 to that number changes it.
     for (const [path, whole] of rounded) {
       const shifted = this.#clockOf(this.#evaluate(json, new Map(rounded).set(path, whole + 1n)));
       const clock = this.#clockOf(result);
@@ -58,6 +68,7 @@ export class FromLog {
     return result;
   }
 
+  /** Returns the clock fields of a translated line as text, for comparison; null if the translation failed. */
   #clockOf(line: Json | Error): string | null {
     return line instanceof Error || !isObject(line)
       ? null
@@ -71,15 +82,15 @@ export class FromLog {
       if (!(error instanceof EvaluationError)) throw error;
       const { message } = error.diagnostic;
       const nulls = leavesOf(json).flatMap(([path, leaf]) => (leaf === null ? [`'${path}'`] : []));
-      return new Error(
-        `fails in FromLog: ${message}${message.includes(nullName) ? ` (null: ${nulls.join(", ")})` : ""}`,
-      );
+      const hint = message.includes(nullName) ? ` (null: ${nulls.join(", ")})` : "";
+      return new Error(`fails in FromLog: ${message}${hint}`);
     }
   }
 }
 
 const pathTo = (path: string, key: string | number): string => (path === "" ? `${key}` : `${path}.${key}`);
 
+/** Converts JSON to a TLA+ value. A fraction becomes an opaque record, unless `rounded` has an integer for its path. */
 function toValue(json: Json, path: string, rounded: Rounded): Value {
   if (json === null) return modelValue(nullName);
   const number = numberText(json);
@@ -92,7 +103,8 @@ function toValue(json: Json, path: string, rounded: Rounded): Value {
   return makeRecord(Object.entries(json).map(([key, item]) => [key, toValue(item, pathTo(path, key), rounded)]));
 }
 
-function leavesOf(json: Json, path = ""): readonly (readonly [string, Json])[] {
+/** Returns the scalars in a JSON value, each with a path such as `event.time`. */
+function leavesOf(json: Json, path = ""): readonly (readonly [path: string, leaf: Json])[] {
   if (json === null || typeof json !== "object" || numberText(json) !== null) return [[path, json]];
   return Object.entries(json).flatMap(([key, item]) => leavesOf(item, pathTo(path, key)));
 }
@@ -101,6 +113,7 @@ function isFraction(json: Json): boolean {
   return !Number.isInteger(json) && !/^-?\d+(\.0*)?$/.test(numberText(json) ?? "0");
 }
 
+/** Returns the integer part of a number. Plain decimals are cut as text, so that long ones lose no digits. */
 function truncate(json: Json): bigint {
   const text = numberText(json) ?? "0";
   const finite = Math.max(-Number.MAX_VALUE, Math.min(Number(text), Number.MAX_VALUE));

@@ -49,8 +49,11 @@ export function startLiveRun(
 
 /** Validates steps one at a time, as a running implementation reports them. */
 export class LiveRun {
+  /** Turns the logger's records into lines. */
   readonly reader: StepReader;
+  /** Tracks the states of the spec that match the lines so far. */
   readonly follower: Follower;
+  /** The warnings that have been given, so that none is repeated. */
   readonly #warned = new Set<string>();
 
   constructor(model: Model, problem: Problem, options: LiveOptions) {
@@ -61,6 +64,7 @@ export class LiveRun {
   /** Consumes a line if the spec allows it. Null stands for a skipped line. */
   accepts(line: LogLine | null): Accepted {
     const answer: Accepted = line === null ? { accepted: true } : this.#take(line);
+    // A clash is a field, such as `action`, that has a special role and is also the name of a variable.
     const clashes = [...this.reader.fields.clashes].map(([field, role]) =>
       runDiagnostic("W771", { field, role, outcome: "It is not compared with the variable" }, noSpan),
     );

@@ -33,7 +33,7 @@ export function logFile(host: FileHost, path: string): LogFile {
         yield text;
       } catch (error) {
         if (!(error instanceof Error)) throw error;
-        const isGzip = "code" in error && String(error.code).startsWith("Z_");
+        const isGzip = "code" in error && String(error.code).startsWith("Z_"); // the error codes of zlib
         const reason = isGzip ? `the gzip data is damaged (${error.message})` : error.message;
         throw new LogError(runDiagnostic("E715", { path, reason }, noSpan));
       }

@@ -6,7 +6,8 @@ import { reachable } from "../../core/ir/reachable.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import type { Options } from "../options.ts";
 
-/** Returns E770 for each variable, action or parameter that the options name and the spec lacks. */
+/** Validates the options of trace validation against the spec. Returns E770 for each variable that `--field` names, and
+ *  each action or parameter that `--actor` names, if the spec lacks it. */
 export function checkLogOptions(program: Program, { fields = {}, actors = {} }: Options): readonly Diagnostic[] {
   const fieldProblems = Object.entries(fields)
     .filter(([field, role]) => role === "variable" && !program.variables.some(({ name }) => name === field))
@@ -15,6 +16,7 @@ export function checkLogOptions(program: Program, { fields = {}, actors = {} }: 
     const definitions = program.definitions.filter((definition) => isNamed({ action }, definition));
     if (definitions.length === 0) return [`the spec has no action '${action}'`];
     const names = definitions.flatMap(argumentNames);
+    // A path is a parameter (`n`) or one of its fields (`m.dest`). Only the parameter can be validated here.
     return paths
       .filter((path) => !names.includes(path.split(".")[0]))
       .map((path) => `${action} has no parameter '${path}'`);
@@ -23,7 +25,7 @@ export function checkLogOptions(program: Program, { fields = {}, actors = {} }: 
   return problems.map((problem) => runDiagnostic("E770", problem, noSpan));
 }
 
-/** The steps of an action without parameters are labelled with its bound variables. */
+/** Returns the names of the arguments in an action's labels: its parameters or, without any, its `\E` variables. */
 function argumentNames({ parameters, body }: Definition): readonly string[] {
   if (parameters.length > 0) return parameters.map(({ name }) => name);
   return [...reachable(body)].flatMap((e) =>

@@ -15,11 +15,13 @@ import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import { LogError, type LogFile } from "./log-file.ts";
 import type { StepReader } from "./step-reader.ts";
 
+/** A line that has a clock. */
 interface Stamped extends TimedLine {
   readonly clock: Clock;
 }
 
-/** One pass over the logs. It validates their clocks, and counts the lines that it skips. */
+/** One pass of trace validation over the logs. It reads their lines, validates their clocks, and counts the lines that
+ *  it skips. Several logs are "merged": their lines are interleaved by their clocks. */
 export class LogPass {
   readonly warnings: Diagnostic[] = [];
   skipped = 0;
@@ -37,14 +39,17 @@ export class LogPass {
 
   /** Streams the lines of a log. Throws `LogError`, also at the end of a log that had nothing to check. */
   async *lines({ path, chunks }: LogFile): AsyncGenerator<TimedLine, void> {
-    let [entries, banner, isChecked] = [0, 0, false];
+    let entries = 0;
+    let bannerLines = 0; // lines of text before the first record
+    let hasCheckableLine = false;
     let previous: Stamped | null = null;
     const warn = (what: string): void => void this.warnings.push(runDiagnostic("W770", { path, what }, noSpan));
     for await (const entry of readLog(chunks())) {
       entries++;
       if (entry.kind === "error") throw malformed(path, entry.line, entry.problem);
-      if (entry.kind === "banner") banner++;
-      else if (banner > 0 && banner === entries - 1) warn(`${countLines(banner)} of text before line ${entry.line}`);
+      if (entry.kind === "banner") bannerLines++;
+      const endsBanner = entry.kind !== "banner" && bannerLines > 0 && bannerLines === entries - 1;
+      if (endsBanner) warn(`${countLines(bannerLines)} of text before line ${entry.line}`);
       if (entry.kind === "torn") warn(`the incomplete last record on line ${entry.line}`);
       const line = "json" in entry ? this.#reader.read(entry.json, path, entry.line, entry.kind === "state") : null;
       if (line === null) {
@@ -52,7 +57,7 @@ export class LogPass {
         continue;
       }
       if ("problem" in line) throw malformed(path, entry.line, line.problem);
-      isChecked ||= isCheckable(line);
+      hasCheckableLine ||= isCheckable(line);
       if (line.clock === null) {
         if (this.#isMerged) this.unordered++;
         yield { line, clock: null };
@@ -62,10 +67,12 @@ export class LogPass {
       }
     }
     if (entries === 0) throw malformed(path, 0, "the log is empty");
-    if (banner === entries) throw malformed(path, 0, "no line is JSON");
-    if (!isChecked) throw new LogError(nothingChecked(path, entries, this.#reader));
+    if (bannerLines === entries) throw malformed(path, 0, "no line is JSON");
+    if (!hasCheckableLine) throw new LogError(nothingChecked(path, entries, this.#reader));
   }
 
+  /** Parses a line's clock, and validates it against the `previous` clock of its log. The first clock of a log is
+   *  validated against the first ones of the other logs. Throws `LogError` (E771). */
   #stamp(line: LogLine, previous: Stamped | null): Stamped {
     const unordered = (problem: string): LogError =>
       new LogError(
@@ -95,7 +102,8 @@ export class LogPass {
 /** Returns E716 for a log of `count` lines, none of which states an action or a variable. */
 export function nothingChecked(path: string, count: number, reader: StepReader): Diagnostic {
   const ignored = reader.ignored().join(", ");
-  const problem = `no line names an action or a variable (${countLines(count)} skipped${ignored && `; ignored fields: ${ignored}`})`;
+  const ignoredNote = ignored === "" ? "" : `; ignored fields: ${ignored}`;
+  const problem = `no line names an action or a variable (${countLines(count)} skipped${ignoredNote})`;
   return runDiagnostic("E716", { path, line: 0, problem }, noSpan);
 }
 

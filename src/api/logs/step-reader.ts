@@ -8,10 +8,14 @@ import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import { FromLog } from "./from-log.ts";
 import type { Options } from "../options.ts";
 
-/** Turns the records of a logger into lines: applies the spec's `FromLog`, if any, then the roles of the fields. */
+/** Turns the records of a logger into the lines that trace validation checks. It first applies the spec's operator
+ *  `FromLog`, if there is one. Then it interprets each field by its role: action, arguments, process, clock or
+ *  variable. */
 export class StepReader {
+  /** Interprets the fields, and records which of them were compared or ignored. */
   readonly fields: LineReader;
   readonly #fromLog: FromLog | null;
+  /** The fields to which the options assign a special role. Some line must have each of them. */
   readonly #required: readonly string[];
   /** False if steps may precede the first line: unlogged ones, or those of another log. */
   readonly #startsAtInit: boolean;
@@ -31,13 +35,15 @@ export class StepReader {
     this.#fromLog = operator?.parameters.length === 1 ? new FromLog(program, operator, needsClock ? clocks : []) : null;
   }
 
-  /** See `LineReader.read`. */
+  /** Returns the line for a record, a `problem` if it is malformed, or null if it is not a step. `isState` says that
+   *  the record is a state of a trace file. */
   read(record: Json, file: string, line: number, isState = false): ReturnType<LineReader["read"]> {
     const json = this.#fromLog === null ? record : this.#fromLog.apply(record);
     if (json instanceof Error) return { problem: json.message };
     const logged = isObject(record) ? Object.keys(record) : [];
+    // `FromLog` cannot have read a field whose name it never mentions.
     for (const field of logged) if (this.#fromLog?.mentioned.has(field) === false) this.fields.ignore(field);
-    if (isList(json) && json.length === 0) return null;
+    if (isList(json) && json.length === 0) return null; // `FromLog` returns `<<>>` to skip a record
     const mayIgnore = (field: string): boolean => logged.includes(field);
     const source = { file, line, mayIgnore, isState: isState && this.#fromLog === null };
     const read = this.fields.read(json, source);

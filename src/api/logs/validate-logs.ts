@@ -21,6 +21,7 @@ import { LogPass } from "./log-pass.ts";
 import { StepReader } from "./step-reader.ts";
 import type { Options } from "../options.ts";
 
+/** The input of `talus trace`. */
 export interface LogTask {
   readonly model: Model;
   readonly problem: Problem;
@@ -30,15 +31,20 @@ export interface LogTask {
 
 export interface Validation {
   readonly answer: Followed | Checked;
-  /** See `LineReader.clashes`. */
+  /** The fields that have a special role, such as `action`, and are also the name of a variable. */
   readonly clashes: ReadonlyMap<string, FieldRole>;
 }
 
-/** Validates the logs under one assignment of roles to their fields. */
+/** The limits of the cheap attempts: beam searches of some `width`, and a full search of at `most` some states. */
+const cheapLimits: Readonly<Record<"withUnloggedSteps" | "withoutUnloggedSteps", readonly FollowOptions[]>> = {
+  withUnloggedSteps: [{ width: 300 }],
+  withoutUnloggedSteps: [{ most: 5_000 }, { width: 1_000 }],
+};
+
+/** Validates the logs under one assignment of roles to their fields. It tries cheap searches first: most logs are
+ *  valid, and a subset of the states usually shows it. The full search runs only if these are inconclusive. */
 export async function validateLogs(task: LogTask, options: Options): Promise<Validation> {
-  // try cheap searches first: most logs are valid, and even for a sparse log a subset of the states usually shows it
-  const limits: readonly FollowOptions[] = options.unlogged ? [{ width: 300 }] : [{ most: 5_000 }, { width: 1_000 }];
-  for (const limit of limits) {
+  for (const limit of options.unlogged ? cheapLimits.withUnloggedSteps : cheapLimits.withoutUnloggedSteps) {
     const found = await validateOnce(task, { ...options, ...limit });
     const { answer } = found;
     if (answer.kind === "checked" || answer.result.kind !== "unknown" || limitOf(task.run) !== null) return found;
@@ -46,6 +52,7 @@ export async function validateLogs(task: LogTask, options: Options): Promise<Val
   return validateOnce(task, options);
 }
 
+/** Reads and validates the logs once. `order` applies only if there are several logs to interleave. */
 async function validateOnce(
   task: LogTask,
   options: Options & FollowOptions,
@@ -67,8 +74,9 @@ async function validateOnce(
     const missing = last?.kind === "accepted" ? reader.missingField() : null;
     if (missing !== null) throw new LogError(missing);
     if (last !== null && last.kind !== "accepted" && isMerged) {
-      // a bad clock further on may be the real cause
+      // Read the logs to their ends, since an invalid clock further on may be the real cause. That throws `LogError`.
       for (const log of logs) for await (const _ of log) if (await pause(lines)) break;
+      // The search has dropped some interleavings, so repeat it without a window.
       if (found.isPartial) return await validateOnce(task, options, { breadthFirst: pass.unordered === 0 });
     }
     const answer: Followed = {
@@ -91,6 +99,7 @@ async function validateOnce(
   }
 }
 
+/** Receives the number of matched lines, and returns whether to stop. */
 type Pause = (lines: number) => Promise<boolean>;
 
 async function followOne(follower: Follower, log: AsyncIterable<TimedLine>, pause: Pause): Promise<InterleavingResult> {
@@ -141,6 +150,7 @@ function resultOf(found: LineAnswer): Followed["result"] {
   }
 }
 
+/** Returns why the run has to stop; null if it may go on. */
 function limitOf(run: Run): string | null {
   if (run.budget.signal.aborted) return "interrupted";
   return run.budget.deadline.expired() ? "the time limit was reached" : null;

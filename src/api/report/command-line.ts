@@ -6,29 +6,20 @@ export type GivenOption = readonly [name: string, value: string | null];
 
 /** The options that make a command read the same model. */
 export function optionsOfRequest(request: ModelRequest): readonly GivenOption[] {
-  const {
-    config,
-    libraries = [],
-    constants = [],
-    init,
-    next,
-    invariants,
-    properties,
-    constantInit,
-    deadlock,
-  } = request;
-  const named = (name: string, value: string | undefined): readonly GivenOption[] =>
+  const { libraries = [], constants = [], translatedOptions = [], deadlock } = request;
+  const option = (name: string, value: string | undefined): readonly GivenOption[] =>
     value === undefined ? [] : [[name, value]];
   return [
-    ...named("config", config),
-    ...libraries.flatMap((library) => named("library", library)),
-    ...constants.flatMap((constant) => named("const", constant)),
-    ...(request.translatedOptions ?? []).flatMap((one) => named(one.split("=")[0], one.slice(one.indexOf("=") + 1))),
-    ...named("init", init),
-    ...named("next", next),
-    ...named("inv", invariants?.join(",")),
-    ...named("temporal", properties?.join(",")),
-    ...named("cinit", constantInit),
+    ...option("config", request.config),
+    ...libraries.flatMap((library) => option("library", library)),
+    ...constants.flatMap((constant) => option("const", constant)),
+    // These are stored as `name=value`.
+    ...translatedOptions.flatMap((text) => option(text.split("=")[0], text.slice(text.indexOf("=") + 1))),
+    ...option("init", request.init),
+    ...option("next", request.next),
+    ...option("inv", request.invariants?.join(",")),
+    ...option("temporal", request.properties?.join(",")),
+    ...option("cinit", request.constantInit),
     ...(deadlock === false ? [["no-deadlock", null] as const] : []),
     ...(deadlock === true && request.translation !== undefined ? [["check-deadlock", null] as const] : []),
   ];
@@ -40,6 +31,7 @@ export function commandLine(command: CommandName, files: readonly string[], opti
   return ["talus", command, ...files, ...words].map(quote).join(" ");
 }
 
+/** Quotes a word for a POSIX shell, unless all its characters are safe. */
 function quote(word: string): string {
   return /^[\w./,:@%+=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -11,20 +11,21 @@ import { explainObligation } from "./explain-obligation.ts";
 import { lemmaSentence } from "./lemma-sentence.ts";
 import type { Report } from "./report.ts";
 
-/** The fields `counterexamplesToInduction` and `lemmaTests` of a report; none if no obligation fails. */
+/** Returns the fields `counterexamplesToInduction` and `lemmaTests` of the JSON report of `induct`. Both are absent if
+ *  no obligation fails. A failure of initiation is an ordinary counterexample, and is not listed here. */
 export function counterexamplesJson(answer: Checked, induction: Induction): Partial<Report> {
   const { problem, model } = answer;
   const { obligations, candidate, lemmaTests = [] } = induction;
-  if (problem === null || !obligations.some((o) => o.answer === "fails")) return {};
+  if (problem === null || !obligations.some((obligation) => obligation.answer === "fails")) return {};
   const counterexamplesToInduction = obligations
-    .filter((o) => o.kind !== "initiation")
-    .flatMap((o) =>
-      o.counterexamples.filter(isCounterexample).map((verdict) => {
-        const { why, variables } = explainObligation(problem, o.conjunct, verdict, model.sources);
+    .filter((obligation) => obligation.kind !== "initiation")
+    .flatMap((obligation) =>
+      obligation.counterexamples.filter(isCounterexample).map((verdict) => {
+        const { why, variables } = explainObligation(problem, obligation.conjunct, verdict, model.sources);
         const action = nameSteps(problem, verdict.trace).states.at(-1)?.action ?? null;
         return {
-          obligation: describe(o, candidate.name),
-          conjunct: o.conjunct.name,
+          obligation: describe(obligation, candidate.name),
+          conjunct: obligation.conjunct.name,
           action: action && actionText(action),
           variables,
           why: why && whyJson(why, model.sources),
@@ -40,7 +41,7 @@ function lemmaTestJson(test: LemmaTest, answer: Checked): unknown {
   if (test.status === "false") return { ...common, trace: traceJson(test.counterexample, answer) };
   if (test.status === "untested") return { ...common, trace: traceJson(test.error, answer) };
   const { depth, states, walks, within } = test;
-  return { ...common, depth, states, walks, within: within.map((one) => restrictionText([one])) };
+  return { ...common, depth, states, walks, within: within.map((restriction) => restrictionText([restriction])) };
 }
 
 function traceJson(verdict: Counterexample, { shown, model }: Checked): ItfTrace {

@@ -7,10 +7,12 @@ import { problemOfObligation } from "../../analysis/explain/problem-of-obligatio
 
 type Explanation = ReturnType<typeof explainBriefly>;
 
-/** Each partial result of a run has its own verdicts, but they share the states. */
+/** The cache is keyed by a trace's states, because each partial result of a run has its own verdict objects but shares
+ *  the states. */
 const explanations = new WeakMap<Trace["states"], Explanation>();
 
-/** Explains a counterexample to a conjunct, once for all formats and partial results. */
+/** Explains a counterexample to induction for one conjunct. The result is cached, since every output format and every
+ *  partial result needs it. */
 export function explainObligation(
   problem: Problem,
   conjunct: NamedExpr,

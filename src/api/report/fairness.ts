@@ -1,3 +1,4 @@
+// The sentences that explain a liveness counterexample. The terminal output and the JSON report both use them.
 import { absurd } from "../../base/invariant.ts";
 import type { IdleAction, Starvation, WhyFair } from "../../analysis/explain/index.ts";
 
@@ -32,19 +33,22 @@ export function fairnessSentences(fair: WhyFair): readonly string[] {
 }
 
 /** Returns sentences that say which goal a lasso misses, and which process starves. */
-export function starvationSentences({ process, trigger, goal, since, recurs, actions }: Starvation): readonly string[] {
-  const state = `state ${since + 1}`;
-  const missed = recurs
-    ? `${goal} is false in ${state}, which the loop repeats forever.`
-    : trigger !== null
-      ? `${trigger} holds in ${state}, but ${goal} never holds from then on.`
-      : `${goal} never holds${since === 0 ? "" : ` from ${state} on`}.`;
+export function starvationSentences(starvation: Starvation): readonly string[] {
+  const { process, recurs, actions } = starvation;
+  const missed = missedGoalSentence(starvation);
   if (process === null) return [missed];
   const steps = actions.length === 0 ? "takes no step" : `keeps taking ${actions.join(", ")}`;
   return [`Process ${process} ${recurs ? "never settles" : "starves"}: ${missed}`, `In the loop, ${process} ${steps}.`];
 }
 
-/** `WF_vars(Receive) allows this behaviour: Receive is disabled in state 3.` */
+function missedGoalSentence({ trigger, goal, since, recurs }: Starvation): string {
+  const state = `state ${since + 1}`;
+  if (recurs) return `${goal} is false in ${state}, which the loop repeats forever.`;
+  if (trigger !== null) return `${trigger} holds in ${state}, but ${goal} never holds from then on.`;
+  return `${goal} never holds${since === 0 ? "" : ` from ${state} on`}.`;
+}
+
+/** Returns a sentence such as `WF_vars(Receive) allows this behaviour: Receive is disabled in state 3.` */
 export function idleSentence({ condition, action, because, state, stronger }: IdleAction): string {
   const reason = because === "disabled" ? "is disabled" : "only stutters";
   const remedy = stronger === null ? "" : ` ${stronger} would exclude it.`;

@@ -5,7 +5,7 @@ import { logOfTrace } from "../../core/log/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { type Model, textInScope, writtenExpressions } from "../../frontend/model/index.ts";
 import { printTrace, toItf } from "../../core/trace/index.ts";
-import type { Answer, Checked, Compared, Covered, Induction } from "../../answer/answer.ts";
+import type { Answer, Checked, Compared, Covered, Induction, Written } from "../../answer/answer.ts";
 import { falseLemmas } from "../../answer/lemma-test.ts";
 import { makesFormulas } from "./profile-json.ts";
 import { exportFiles } from "./export-files.ts";
@@ -21,48 +21,73 @@ import { strykerReport } from "./mutation-json.ts";
 export function filesOf(answer: Answer, started: Date, finished: Date): readonly OutFile[] {
   const own = resultFiles(answer, started, finished);
   const { request, files, sources } = answer.model;
-  // written modules extend the root module, which for a Toolbox model or a Quint spec exists in memory only
+  // The written modules extend the root module. For a Toolbox model or a Quint spec, it exists only in memory, so it
+  // has to be written too.
   const root = { name: fileName(files.spec), text: sources.get(files.spec) ?? "" };
   const isInMemory = request.config?.endsWith(".launch") === true || answer.model.quint !== undefined;
   const needsRoot = isInMemory && own.some(({ name }) => name.endsWith(".tla"));
   return needsRoot ? [...own.filter(({ name }) => name !== root.name), root] : own;
 }
 
+type Times = Pick<TraceFileContext, "started" | "finished">;
+
 function resultFiles(answer: Answer, started: Date, finished: Date): readonly OutFile[] {
-  if (answer.kind === "compared") return comparisonFiles(answer);
-  if (answer.kind === "written" && answer.model.quint !== undefined)
-    return Object.values(answer.model.files).map((path) => ({
-      name: fileName(path),
-      text: answer.model.sources.get(path) ?? "",
-    }));
-  if (answer.kind === "written")
-    return isNew(answer) ? [{ name: fileName(answer.path), text: answer.text ?? "", isUserFile: true }] : [];
-  if (answer.kind === "covered") return testFiles(answer);
-  if (answer.kind !== "checked") return pageFiles(answer);
+  switch (answer.kind) {
+    case "compared":
+      return comparisonFiles(answer);
+    case "written":
+      return writtenFiles(answer);
+    case "covered":
+      return testFiles(answer);
+    case "checked":
+      return checkedFiles(answer, { started, finished });
+    default:
+      return pageFiles(answer);
+  }
+}
+
+/** Returns the result of `init` or `translate`. The translation of a Quint spec consists of the model's own files. */
+function writtenFiles(answer: Written): readonly OutFile[] {
+  const { quint, files, sources } = answer.model;
+  if (quint !== undefined)
+    return Object.values(files).map((path) => ({ name: fileName(path), text: sources.get(path) ?? "" }));
+  return isNew(answer) ? [{ name: fileName(answer.path), text: answer.text ?? "", isUserFile: true }] : [];
+}
+
+function checkedFiles(answer: Checked, times: Times): readonly OutFile[] {
   const { details, model } = answer;
-  if (details.mutation !== undefined)
-    return [
-      { name: `${model.name}_mutation.json`, text: `${JSON.stringify(strykerReport(details.mutation, model))}\n` },
-    ];
-  const { certificate, theorem, liveness = [], induction, explanation, exported, profile } = details;
-  const times = { started, finished };
+  const { mutation, induction, exported, horn, profile } = details;
+  if (mutation !== undefined)
+    return [{ name: `${model.name}_mutation.json`, text: `${JSON.stringify(strykerReport(mutation, model))}\n` }];
   return [
-    ...[...(certificate === undefined ? [] : [certificate]), ...liveness].flatMap(({ module, text, config }) => [
+    ...certificateFiles(details),
+    ...(induction === undefined ? counterexamples(answer, times) : inductionFiles(answer, induction, times)),
+    ...recordFiles(answer, times.started),
+    ...(exported === undefined ? [] : exportFiles(model.name, exported)),
+    ...(horn === undefined ? [] : [{ name: `${model.name}.smt2`, text: horn.text }]),
+    ...(profile === undefined ? [] : profileFiles(profile, model)),
+    ...pageFiles(answer),
+  ];
+}
+
+/** Returns a module and a configuration for each certificate, and the module for TLAPS. */
+function certificateFiles({ certificate, liveness = [], theorem }: Checked["details"]): readonly OutFile[] {
+  const certificates = certificate === undefined ? liveness : [certificate, ...liveness];
+  return [
+    ...certificates.flatMap(({ module, text, config }) => [
       { name: `${module}.tla`, text },
       { name: `${module}.cfg`, text: config },
     ]),
     ...(theorem === undefined ? [] : [{ name: `${theorem.module}.tla`, text: theorem.text }]),
-    ...(induction === undefined ? counterexamples(answer, times) : inductionFiles(answer, induction, times)),
-    ...(explanation === undefined || "refused" in explanation || induction !== undefined
-      ? []
-      : [
-          { name: `${model.name}_Record1.md`, text: inLanguageOf(model, () => recordOf(answer, explanation, started)) },
-        ]),
-    ...(exported === undefined ? [] : exportFiles(model.name, exported)),
-    ...(details.horn === undefined ? [] : [{ name: `${model.name}.smt2`, text: details.horn.text }]),
-    ...(profile === undefined ? [] : profileFiles(profile, model)),
-    ...pageFiles(answer),
   ];
+}
+
+/** Returns the explanation of the counterexample as Markdown. A counterexample to induction gets no such file. */
+function recordFiles(answer: Checked, date: Date): readonly OutFile[] {
+  const { model } = answer;
+  const { explanation, induction } = answer.details;
+  if (explanation === undefined || "refused" in explanation || induction !== undefined) return [];
+  return [{ name: `${model.name}_Record1.md`, text: inLanguageOf(model, () => recordOf(answer, explanation, date)) }];
 }
 
 /** Returns flame graphs for a browser's profiler: one by time, and one by term count if the run built formulas. */
@@ -72,8 +97,6 @@ export function profileFiles(profile: Profile, { name, sources, algorithms }: Mo
   return [{ name: `${name}_Terms.cpuprofile`, text: cpuProfile(profile.root, "terms", sources, algorithms) }, time];
 }
 
-type Times = Pick<TraceFileContext, "started" | "finished">;
-
 function counterexamples(answer: Checked, times: Times): readonly OutFile[] {
   const { command, verdict, others, shown, details } = answer;
   // `explain` explains only the first counterexample
@@ -81,6 +104,7 @@ function counterexamples(answer: Checked, times: Times): readonly OutFile[] {
   return traceFiles(verdicts, shown, contextOf(answer, answer.problem?.init ?? null, times));
 }
 
+/** Collects what the trace files need to know about the model, to write a module that reproduces a trace. */
 function contextOf({ model, problem }: Checked, init: Expr | null, times: Times): TraceFileContext {
   const { definitions, names, nameOf, config } = writtenExpressions(model);
   const invariants = model.request.invariants ?? config?.invariants.map((name) => name.text) ?? [];
@@ -117,12 +141,13 @@ function inductionFiles(answer: Checked, induction: Induction, times: Times): re
   const { name } = answer.model;
   const context = contextOf(answer, answer.problem?.init ?? null, times);
   const invariants = parts.map(context.nameOf);
-  const found = obligations.flatMap((o) =>
-    o.counterexamples.map((verdict) => ({
+  const found = obligations.flatMap((obligation) =>
+    obligation.counterexamples.map((verdict) => ({
       verdict,
-      init: o.kind === "initiation" ? context.init : invariants.join(" /\\ "),
+      init: obligation.kind === "initiation" ? context.init : invariants.join(" /\\ "),
     })),
   );
+  // Each counterexample to induction (CTI) is written as trace 1, and then renamed.
   const inductive = found.flatMap(({ verdict, init }, i) =>
     traceFiles([verdict], answer.shown, { ...context, invariants, init }).map((file) => ({
       ...file,
@@ -131,11 +156,11 @@ function inductionFiles(answer: Checked, induction: Induction, times: Times): re
     })),
   );
   const behaviours = falseLemmas(lemmaTests).map(({ counterexample }) => counterexample);
-  const violated = [...invariants, ...safety.map((one) => context.nameOf(one.name))];
+  const violated = [...invariants, ...safety.map((property) => context.nameOf(property.name))];
   return [...inductive, ...traceFiles(behaviours, answer.shown, { ...context, invariants: violated })];
 }
 
-/** Each behaviour as ITF, and as a log that `talus trace` reads. */
+/** Returns each generated behaviour as ITF, and as a log that `talus trace` reads. */
 function testFiles({ model, report }: Covered): readonly OutFile[] {
   return report.behaviours.flatMap(({ trace }, i) => {
     const name = `${model.name}_Test${i + 1}`;

@@ -6,5 +6,6 @@ export function fillPage(page: object): string | null {
   const template = pageTemplate();
   if (template === null) return null;
   const json = JSON.stringify(page).replaceAll("<", "\\u003c");
+  // The replacements are functions, so that `$` has no special meaning in them.
   return template.html.replace(">PAGE<", () => `>${json}<`).replace(">ENGINE<", () => `>${template.engine}<`);
 }

@@ -11,6 +11,7 @@ import { escapeDot } from "../../base/escape.ts";
 export interface GraphPage extends Omit<StateGraph, "states" | "places"> {
   readonly version: string;
   readonly spec: string;
+  /** The headline of the verdict. */
   readonly finding: string;
   readonly states: PackedTrace;
   readonly places: GraphPlaces;
@@ -19,13 +20,13 @@ export interface GraphPage extends Omit<StateGraph, "states" | "places"> {
 /** Returns the state graph as a Graphviz file, and also as an HTML page if it is small enough to draw. */
 export function graphFiles({ model, verdict, details: { graph } }: Checked): readonly OutFile[] {
   if (graph === undefined) return [];
-  const { states, places, ...others } = graph;
+  const { states, places, ...topology } = graph;
   const finding = headline(verdict);
   const page: GraphPage | undefined = places && {
     version,
     spec: model.name,
     finding,
-    ...others,
+    ...topology,
     places,
     states: packTrace(states),
   };
@@ -39,17 +40,17 @@ export function graphFiles({ model, verdict, details: { graph } }: Checked): rea
 /** Returns the graph in Graphviz's DOT language. Initial states are bold, and the path to the error is red. */
 export function toDot(name: string, { states: { variables, states }, initial, edges, path }: StateGraph): string {
   const quoted = (text: string): string => `"${escapeDot(text)}"`;
-  const steps = new Set(path.slice(1).map((to, i) => `${path[i]} ${to}`));
+  const edgesOnPath = new Set(path.slice(1).map((to, i) => `${path[i]} ${to}`));
   const nodes = states.map(({ values }, i) => {
-    const lines = variables.map((variable, v) => `${variable} = ${printValue(values[v])}\n`).join("");
-    const style = `${i < initial ? ", style=bold" : ""}${path.includes(i) ? ", color=red" : ""}`;
-    return `  ${i + 1} [label=${quoted(lines)}${style}];`;
+    const label = variables.map((variable, v) => `${variable} = ${printValue(values[v])}\n`).join("");
+    const bold = i < initial ? ", style=bold" : "";
+    const color = path.includes(i) ? ", color=red" : "";
+    return `  ${i + 1} [label=${quoted(label)}${bold}${color}];`;
   });
-  const lines = edges.map(({ from, to, label }) => {
-    const color = steps.has(`${from} ${to}`) ? ", color=red" : "";
+  const arrows = edges.map(({ from, to, label }) => {
+    const color = edgesOnPath.has(`${from} ${to}`) ? ", color=red" : "";
     return `  ${from + 1} -> ${to + 1} [label=${quoted(label)}${color}];`;
   });
-  return [`digraph ${quoted(name)} {`, "  node [shape=box, fontname=monospace];", ...nodes, ...lines, "}", ""].join(
-    "\n",
-  );
+  const header = [`digraph ${quoted(name)} {`, "  node [shape=box, fontname=monospace];"];
+  return [...header, ...nodes, ...arrows, "}", ""].join("\n");
 }

@@ -1,7 +1,8 @@
 import { headline, steps, within } from "../../answer/headline.ts";
-import type { LemmaTest } from "../../answer/lemma-test.ts";
+import type { LemmaTest, UnrefutedLemma } from "../../answer/lemma-test.ts";
 
-/** Says whether a failing lemma is false or only too weak, and how much was searched to find out. */
+/** For a lemma that `induct` could not prove, says whether it is false or only too weak, and how much was searched to
+ *  find out. */
 export function lemmaSentence(test: LemmaTest): string {
   const { name } = test.lemma;
   switch (test.status) {
@@ -16,17 +17,18 @@ export function lemmaSentence(test: LemmaTest): string {
       return `${name} holds in every reachable state${within(test)}: strengthen the candidate.`;
     case "untested":
       return `${name} was not tested, because the spec has a reachable error. ${headline(test.error)}`;
-    case "unrefuted": {
-      const { depth, states, walks } = test;
-      const count = (n: number, noun: string): string => `${n.toLocaleString("en-US")} ${noun}${n === 1 ? "" : "s"}`;
-      const covered = [
-        ...(depth < 0 ? [] : [depth === 0 ? "in the initial states" : `up to ${steps(depth)}`]),
-        ...(states <= 1 ? [] : [`in ${count(states, "reachable state")}`]),
-        ...(walks === 0 ? [] : [`on ${count(walks, "random walk")}`]),
-      ];
-      return covered.length === 0
-        ? `${name} may be false or weak: a short search covered no reachable state.`
-        : `${name} may only be weak: it holds ${new Intl.ListFormat("en-GB").format(covered)}${within(test)}.`;
-    }
+    case "unrefuted":
+      return unrefutedSentence(test);
   }
+}
+
+function unrefutedSentence(test: UnrefutedLemma): string {
+  const { lemma, depth, states, walks } = test;
+  const count = (n: number, noun: string): string => `${n.toLocaleString("en-US")} ${noun}${n === 1 ? "" : "s"}`;
+  const covered: string[] = [];
+  if (depth >= 0) covered.push(depth === 0 ? "in the initial states" : `up to ${steps(depth)}`);
+  if (states > 1) covered.push(`in ${count(states, "reachable state")}`);
+  if (walks !== 0) covered.push(`on ${count(walks, "random walk")}`);
+  if (covered.length === 0) return `${lemma.name} may be false or weak: a short search covered no reachable state.`;
+  return `${lemma.name} may only be weak: it holds ${new Intl.ListFormat("en-GB").format(covered)}${within(test)}.`;
 }

@@ -1,3 +1,5 @@
+// The two JSON forms of a mutation report: a field of Talus's own report, and a file in the schema of the mutation
+// testing tool Stryker, which existing viewers can display.
 import { headline } from "../../answer/headline.ts";
 import {
   idleProperties,
@@ -15,7 +17,7 @@ import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { version } from "./version.ts";
 
-/** The field `mutation` of a JSON report. */
+/** Returns the field `mutation` of a JSON report. */
 export function mutationJson(report: MutationReport, model: Model): unknown {
   const { sources, request } = model;
   return {
@@ -33,7 +35,8 @@ export function mutationJson(report: MutationReport, model: Model): unknown {
   };
 }
 
-/** The fairness of a PlusCal algorithm is written only in its translation. */
+/** Maps a span in generated text back to the PlusCal algorithm. Fairness, for example, exists only in the
+ *  translation. */
 const inSource = (span: Span, { algorithms }: Model): Span =>
   span.file.startsWith("<") ? inAlgorithm(span, algorithms) : span;
 
@@ -48,7 +51,10 @@ const strykerStatus: Readonly<Record<MutantStatus, string>> = {
   pending: "Pending",
 };
 
-/** The report in Stryker's mutation testing schema, with the properties as tests. */
+/** Stryker's viewers colour a score by these percentages, unless the user gives a threshold. */
+const defaultThresholds = { low: 60, high: 80 };
+
+/** Returns the report in Stryker's schema. The properties play the role of its tests. */
 export function strykerReport({ mutants, properties, threshold }: MutationReport, model: Model): unknown {
   const placed = mutants.map((mutant) => ({ ...mutant, span: inSource(mutant.span, model) }));
   const files = [...new Set(placed.map(({ span }) => span.file))].map((file) => {
@@ -57,11 +63,11 @@ export function strykerReport({ mutants, properties, threshold }: MutationReport
     return [file, { language: "tla", source, mutants: own }];
   });
   const tests = [...new Set([...properties, ...mutants.flatMap(({ killedBy }) => killedBy)])];
-  const low = Math.ceil(threshold ?? 60);
+  const low = Math.ceil(threshold ?? defaultThresholds.low);
   return {
     schemaVersion: "2",
     framework: { name: "Talus", version },
-    thresholds: { low, high: Math.max(low, 80) },
+    thresholds: { low, high: Math.max(low, defaultThresholds.high) },
     files: Object.fromEntries(files),
     testFiles: { [model.files.config ?? model.files.spec]: { tests: tests.map((name) => ({ id: name, name })) } },
   };

@@ -4,7 +4,7 @@ import type { Written } from "../../answer/answer.ts";
 export interface OutFile {
   readonly name: string;
   readonly text: string;
-  /** "latin1": `text` holds bytes, one a character. Default: UTF-8. */
+  /** With "latin1", the file is binary, and each character of `text` is one byte. Default: UTF-8. */
   readonly encoding?: "latin1";
   /** The user maintains this file: keep its encoding and line ends, and follow a symbolic link. */
   readonly isUserFile?: true;

@@ -22,13 +22,14 @@ function readTemplate(): PageTemplate | null {
     fileURLToPath(new URL(`./${name}`, import.meta.url)),
   );
   if (!existsSync(page)) return null;
-  const { deflateRawSync } = process.getBuiltinModule("node:zlib"); // most runs write no page
+  const { deflateRawSync } = process.getBuiltinModule("node:zlib"); // loaded late, since most runs write no page
   return { html: readFileSync(page, "utf8"), engine: deflateRawSync(asScript(engine)).toString("base64") };
 }
 
 /** Converts the bundle from an ES module to a classic script, because pages opened from disk cannot load modules. */
 function asScript(path: string): string {
-  const [head, exported, ...rest] = readFileSync(path, "utf8").split(/\bexport\{([^{}]*)\};/);
-  invariant(exported !== undefined && rest.length === 1, "the bundle for browsers exports once");
-  return `(()=>{"use strict";${head}${rest[0]}\n})()`;
+  // Cut out the one `export{...};` statement, and wrap the code around it in a function.
+  const [before, exportList, ...after] = readFileSync(path, "utf8").split(/\bexport\{([^{}]*)\};/);
+  invariant(exportList !== undefined && after.length === 1, "the bundle for browsers exports once");
+  return `(()=>{"use strict";${before}${after[0]}\n})()`;
 }

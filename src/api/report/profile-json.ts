@@ -4,7 +4,8 @@ import type { Model } from "../../frontend/model/index.ts";
 /** The maximum number of rows in the report. */
 const maxRows = 100;
 
-/** Returns the most expensive expressions: by term count if the run built formulas, otherwise by time. */
+/** Returns the most expensive expressions: by term count if the run built formulas, otherwise by time. `terms` and
+ *  `seconds` are an expression's own cost; `allTerms` and `allSeconds` include its subexpressions. */
 export function profileJson(
   profile: Profile,
   { sources, algorithms }: Pick<Model, "sources" | "algorithms">,

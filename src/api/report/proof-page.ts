@@ -12,10 +12,12 @@ import { version } from "./version.ts";
 export interface ProofPage {
   readonly version: string;
   readonly spec: string;
+  /** The headline: the first line of the terminal output. */
   readonly finding: string;
   /** The rest of the terminal output, after the headline in `finding`. */
   readonly text: string;
   readonly table: ProofTable<ProofCell>;
+  /** The lemmas that the proof does not need. */
   readonly unneeded: readonly string[];
   readonly counterexamples: readonly TracePage[];
 }
@@ -37,12 +39,15 @@ export function proofFiles(answer: Checked, counterexamples: readonly TracePage[
 }
 
 function proofPage(answer: Checked, induction: Induction, counterexamples: readonly TracePage[]): ProofPage {
-  const owners = induction.obligations.flatMap((o) => o.counterexamples.filter(isCounterexample).map(() => o));
-  const cellOf = (o: Obligation): ProofCell => {
-    const { reason, size, support, isCached } = o;
-    const counterexample = owners.includes(o) ? owners.indexOf(o) : null;
-    const text = describe(o, induction.candidate.name);
-    return { text, status: statusOf(o), reason, size, support, isCached, counterexample };
+  // For each counterexample page, the obligation that it belongs to.
+  const owners = induction.obligations.flatMap((obligation) =>
+    obligation.counterexamples.filter(isCounterexample).map(() => obligation),
+  );
+  const cellOf = (obligation: Obligation): ProofCell => {
+    const { reason, size, support, isCached } = obligation;
+    const counterexample = owners.includes(obligation) ? owners.indexOf(obligation) : null;
+    const text = describe(obligation, induction.candidate.name);
+    return { text, status: statusOf(obligation), reason, size, support, isCached, counterexample };
   };
   const { columns, rows, others } = proofTable(induction);
   const [finding, ...rest] = toText(answer, { color: false, width: 120 }).split("\n");

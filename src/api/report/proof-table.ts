@@ -12,17 +12,26 @@ export interface ProofTable<Cell> {
   readonly others: readonly Cell[];
 }
 
-/** Arranges the obligations, in their order. */
+/** Arranges the obligations in a table, with a row for each lemma and a column for each action. Rows and columns keep
+ *  the order in which they first occur. */
 export function proofTable({ obligations }: Induction): ProofTable<Obligation> {
-  const listed = obligations.filter((o) => o.reason !== unfinished);
-  const isOther = (o: Obligation): boolean =>
-    o.kind === "safety" || o.isPlaceholder === true || o.conjunct.name.endsWith(" can be evaluated");
-  const inTable = listed.filter((o) => !isOther(o));
-  const actionOf = (o: Obligation): string | null => (o.kind === "initiation" ? null : (o.action ?? "Next"));
+  const listed = obligations.filter(({ reason }) => reason !== unfinished);
+  const inTable = listed.filter((obligation) => !isOutsideTable(obligation));
   const actions = [...new Set([null, ...inTable.map(actionOf)])];
-  const rows = [...new Set(inTable.map((o) => o.conjunct.name))].map((lemma) => {
-    const ofLemma = inTable.filter((o) => o.conjunct.name === lemma);
-    return { lemma, cells: actions.map((action) => ofLemma.filter((o) => actionOf(o) === action)) };
+  const lemmas = [...new Set(inTable.map(({ conjunct }) => conjunct.name))];
+  const rows = lemmas.map((lemma) => {
+    const ofLemma = inTable.filter(({ conjunct }) => conjunct.name === lemma);
+    return { lemma, cells: actions.map((action) => ofLemma.filter((obligation) => actionOf(obligation) === action)) };
   });
-  return { columns: actions.map((action) => action ?? "Init"), rows, others: listed.filter(isOther) };
+  return { columns: actions.map((action) => action ?? "Init"), rows, others: listed.filter(isOutsideTable) };
+}
+
+/** Whether an obligation is about something other than a lemma under Init or an action. */
+function isOutsideTable({ kind, isPlaceholder, conjunct }: Obligation): boolean {
+  return kind === "safety" || isPlaceholder === true || conjunct.name.endsWith(" can be evaluated");
+}
+
+/** Returns the action of an obligation's column; null for Init. */
+function actionOf({ kind, action }: Obligation): string | null {
+  return kind === "initiation" ? null : (action ?? "Next");
 }

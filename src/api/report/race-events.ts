@@ -11,17 +11,9 @@ export interface RaceEvent {
   readonly text: string;
 }
 
-/** The steps of a race in their order, in the words that both the terminal and the page use. */
-export function raceEvents({
-  place,
-  read,
-  value,
-  write,
-  written,
-  restore,
-  use,
-  through,
-}: RaceJson): readonly RaceEvent[] {
+/** Describes the steps of a race (a stale read) in their order, for both the terminal and the HTML page. */
+export function raceEvents(race: RaceJson): readonly RaceEvent[] {
+  const { place, read, value, write, written, restore, use, through } = race;
   return [
     { state: read, verb: "reads", text: `${place} = ${value}` },
     { state: write, verb: "writes", text: written === null ? `a value without ${place}` : `${place} = ${written}` },

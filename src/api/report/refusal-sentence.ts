@@ -5,16 +5,22 @@ import { actionsOf, isList, isObject, type Json, type LogLine, textOf } from "..
 /** The maximum width of a value in a sentence, in columns. */
 const width = 60;
 
+/** The maximum number of enabled steps that a sentence lists. */
+const maxEnabled = 3;
+
 /** Explains why the spec rejects a line of a log, in one sentence that follows "line 23 cannot happen: ". */
 export function refusalSentence(refusal: Refusal): string {
-  const { line, reason } = refusal;
-  const given = isObject(line.arguments) ? Object.values(line.arguments) : [line.arguments].flat();
-  const possible = reason.kind === "arguments" ? reason.possible.join(" ") : "";
-  // no hint if the spec's own arguments include quoted numbers
-  const quotedNumber = possible === "" || /"-?\d+"/.test(possible) ? undefined : given.find(isQuotedNumber);
-  const cause =
-    quotedNumber === undefined ? "" : `; the log has the string ${argumentText(quotedNumber)}, not a number`;
-  return reasonText(refusal) + cause;
+  return reasonText(refusal) + quotedNumberHint(refusal);
+}
+
+/** Points out a common cause of rejected arguments: the log has `"1"` where the spec has `1`. There is no hint if the
+ *  spec's own arguments include quoted numbers. */
+function quotedNumberHint({ line, reason }: Refusal): string {
+  const enabled = reason.kind === "arguments" ? reason.possible.join(" ") : "";
+  if (enabled === "" || /"-?\d+"/.test(enabled)) return "";
+  const logged = isObject(line.arguments) ? Object.values(line.arguments) : [line.arguments].flat();
+  const quotedNumber = logged.find(isQuotedNumber);
+  return quotedNumber === undefined ? "" : `; the log has the string ${argumentText(quotedNumber)}, not a number`;
 }
 
 const isQuotedNumber = (json: Json): boolean => typeof json === "string" && /^-?\d+$/.test(json);
@@ -37,8 +43,11 @@ function reasonText({ line, reason }: Refusal): string {
       const when = reason.action === null ? "in the initial state" : `after ${actionText(reason.action)}`;
       return `${when} ${actual}; the log says ${first.said}${others}`;
     }
-    case "arguments":
-      return `${step} is not enabled; enabled actions: ${reason.possible.slice(0, 3).join(", ")}${reason.possible.length > 3 ? ` and ${reason.possible.length - 3} more` : ""}`;
+    case "arguments": {
+      const { possible } = reason;
+      const more = possible.length > maxEnabled ? ` and ${possible.length - maxEnabled} more` : "";
+      return `${step} is not enabled; enabled actions: ${possible.slice(0, maxEnabled).join(", ")}${more}`;
+    }
     case "invariant":
       return `every behaviour that matches the log up to ${step} violates the invariant ${reason.names.join(" or ")}`;
     case "disabled":
@@ -48,7 +57,7 @@ function reasonText({ line, reason }: Refusal): string {
   }
 }
 
-/** The step as the line names it: `Send(n1, n2)`, `Send of n1`. */
+/** Returns the step as the line names it: `Send(n1, n2)`, or `Send of n1` if it gives only the process. */
 function stepText(line: LogLine): string {
   const name = actionsOf(line).join(" or ");
   if (name === "") return "this step";

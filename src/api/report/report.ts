@@ -29,10 +29,13 @@ export interface Report {
   readonly property: string | null;
   readonly engine: string | null;
   readonly solver: string | null;
-  /** In the Informal Trace Format. */
+  /** The counterexample or behaviour, in the Informal Trace Format (ITF); null without one. */
   readonly trace: unknown;
+  /** True if the explicit evaluator has replayed the trace. */
   readonly replayed: true | null;
+  /** The violated conjunct, the error message, or why the verdict is "unknown". */
   readonly reason: string | null;
+  /** The inductive invariant of a proof. */
   readonly invariant: string | null;
   /** Whether the verdict covers all reachable states. */
   readonly complete: boolean;

@@ -1,4 +1,5 @@
-// Converts each kind of answer to the JSON report of `--json`.
+// Converts each kind of answer to the JSON report of `--json`, which docs/report.schema.json describes. Each function
+// named `...Fields` returns some fields of the report. An optional field is absent, rather than undefined.
 import { absurd } from "../../base/invariant.ts";
 import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
@@ -71,7 +72,7 @@ function checkedFields(answer: Checked): Partial<Report> {
   const trusted = trustedProgram(verdict, solver);
   const proof = [verdict, ...others].find((v) => v.kind === "proved");
   return {
-    verdict: verdict.kind === "assert" ? "violated" : verdict.kind,
+    verdict: verdictName(verdict),
     depth: Math.max(0, found === null ? depth : found.states.length - 1),
     property: propertyOf(verdict),
     engine,
@@ -134,13 +135,20 @@ function searchFields(answer: Checked): Partial<Report> {
 
 function counterexampleJson(found: Counterexample, { shown, model }: Checked): unknown {
   return {
-    verdict: found.kind === "assert" ? "violated" : found.kind,
+    verdict: verdictName(found),
     depth: found.trace.states.length - 1,
     property: propertyOf(found),
     reason: reasonOf(found),
     trace: toItf(shown(found.trace), { source: model.request.spec, description: headline(found) }, model),
   };
 }
+
+/** The report has no verdict of its own for a failed Assert. */
+function verdictName({ kind }: Verdict): Report["verdict"] {
+  return kind === "assert" ? "violated" : kind;
+}
+
+const roundToMilliseconds = (seconds: number): number => Math.round(seconds * 1000) / 1000;
 
 /** Whether the verdict covers all reachable states. */
 function isComplete(verdict: Verdict): boolean {
@@ -199,7 +207,7 @@ function reasonOf(verdict: Verdict): string | null {
 
 /** A candidate that is not inductive may be an invariant all the same; the report names the obligation. */
 function notInductive({ candidate, obligations }: Induction): Partial<Report> {
-  const failed = obligations.find((o) => o.answer === "fails");
+  const failed = obligations.find((obligation) => obligation.answer === "fails");
   return failed === undefined
     ? {}
     : {
@@ -232,16 +240,12 @@ function detailFields({ details, model }: Checked): Partial<Report> {
   };
 }
 
-function sweptJson({
-  constants,
-  verdict,
-  depth,
-  obligations,
-}: NonNullable<Checked["details"]["sweep"]>[number]): unknown {
+function sweptJson(combination: NonNullable<Checked["details"]["sweep"]>[number]): unknown {
+  const { constants, verdict, depth, obligations } = combination;
   const trace = traceOf(verdict);
   return {
     constants,
-    verdict: verdict.kind === "assert" ? "violated" : verdict.kind,
+    verdict: verdictName(verdict),
     complete: isComplete(verdict),
     depth: Math.max(0, trace === null ? depth : trace.states.length - 1),
     property: propertyOf(verdict),
@@ -250,13 +254,8 @@ function sweptJson({
   };
 }
 
-function coverageJson({
-  walks,
-  generated,
-  longest,
-  untaken,
-  guided,
-}: NonNullable<Checked["details"]["coverage"]>): unknown {
+function coverageJson(coverage: NonNullable<Checked["details"]["coverage"]>): unknown {
+  const { walks, generated, longest, untaken, guided } = coverage;
   const growth = { cells: guided?.cells ?? null, growing: guided?.isGrowing ?? null };
   return { walks, generated, depth: longest, neverTaken: untaken.map(({ name }) => name), ...growth };
 }
@@ -264,10 +263,10 @@ function coverageJson({
 function engineJson({ engine, verdict, depth, seconds, states, walks, failure }: EngineSummary): unknown {
   return {
     engine,
-    verdict: verdict === null ? null : verdict.kind === "assert" ? "violated" : verdict.kind,
+    verdict: verdict && verdictName(verdict),
     complete: verdict !== null && isComplete(verdict),
     depth: Math.max(0, depth),
-    seconds: Math.round(seconds * 1000) / 1000,
+    seconds: roundToMilliseconds(seconds),
     ...states,
     ...(walks === null ? {} : { walks }),
     reason: failure ?? (verdict === null ? null : reasonOf(verdict)),
@@ -276,20 +275,20 @@ function engineJson({ engine, verdict, depth, seconds, states, walks, failure }:
 
 function obligationsJson({ candidate, obligations }: Induction): readonly unknown[] {
   return obligations
-    .filter((o) => o.reason !== unfinished)
-    .map((o) => ({
-      obligation: describe(o, candidate.name),
-      kind: o.kind,
-      conjunct: o.conjunct.name,
-      action: o.action,
-      answer: o.answer,
-      status: statusOf(o),
-      ...(o.size === undefined ? {} : { size: o.size }),
-      ...(o.support === undefined ? {} : { support: o.support }),
-      ...(o.isCached === true ? { cached: true } : {}),
-      seconds: Math.round(o.seconds * 1000) / 1000,
-      counterexamples: o.counterexamples.length,
-      reason: o.reason,
+    .filter((obligation) => obligation.reason !== unfinished)
+    .map((obligation) => ({
+      obligation: describe(obligation, candidate.name),
+      kind: obligation.kind,
+      conjunct: obligation.conjunct.name,
+      action: obligation.action,
+      answer: obligation.answer,
+      status: statusOf(obligation),
+      ...(obligation.size === undefined ? {} : { size: obligation.size }),
+      ...(obligation.support === undefined ? {} : { support: obligation.support }),
+      ...(obligation.isCached === true ? { cached: true } : {}),
+      seconds: roundToMilliseconds(obligation.seconds),
+      counterexamples: obligation.counterexamples.length,
+      reason: obligation.reason,
     }));
 }
 
@@ -336,13 +335,14 @@ function failingJson({ span, diagnostic, detail, within }: FailingConjunct, sour
 
 function followedFields({ result, lines, summary, trace, model }: Followed): Partial<Report> {
   const refusal = result.kind === "refused" ? result.refusal : null;
+  const unknownReason = result.kind === "unknown" ? result.reason : null;
   return {
     verdict: result.kind === "refused" ? "rejected" : result.kind,
     depth: Math.max(0, trace.states.length - 1),
     engine: "explicit",
     trace: trace.states.length === 0 ? null : toItf(trace, { source: model.request.spec }, model),
     replayed: trace.states.length === 0 ? null : true,
-    reason: refusal === null ? (result.kind === "unknown" ? result.reason : null) : refusalSentence(refusal),
+    reason: refusal === null ? unknownReason : refusalSentence(refusal),
     lines,
     log: summary,
     ...(refusal?.reason.kind === "invariant" ? { verdict: "violated", property: refusal.reason.names[0] } : {}),
@@ -386,7 +386,7 @@ function comparedFields({ verdict, length, solver, points, within }: Compared): 
   };
 }
 
-/** `value` in the form of the Informal Trace Format, `text` as TLA+. */
+/** The report has the result twice: `value` in the Informal Trace Format, and `text` as TLA+. */
 function evaluatedFields({ model, value, warnings }: Evaluated): Partial<Report> {
   const isLimit = warnings.some((d) => d.limit === true);
   if (value === null)

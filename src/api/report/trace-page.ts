@@ -37,7 +37,7 @@ export interface TracePage {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** `variable[keys[0]][keys[1]]...`; keys are TLA+ text. */
+/** A part of a variable, `variable[keys[0]][keys[1]]...`. The variable is an index, and the keys are TLA+ text. */
 export interface PagePlace {
   readonly variable: number;
   readonly keys: readonly string[];
@@ -55,7 +55,7 @@ export function pageOfCounterexample(
 ): TracePage {
   const named = packTrace(nameSteps(problem, verdict.trace));
   const page = { ...pageOf(model, verdict.trace, headline(verdict), shown), trace: named, fails: true };
-  // a trace invariant refers to an auxiliary variable that the trace does not have
+  // A trace invariant refers to an auxiliary variable that the trace does not have, so it cannot be explained.
   if (!isCounterexample(verdict) || verdict.trace.variables.length < problem.program.variables.length) return page;
   const { why, flow, guards } =
     explained ?? explainSoon(problem, verdict, model.sources, tuning.budgets.pageExplanation);
@@ -63,7 +63,7 @@ export function pageOfCounterexample(
     all.map((place) => ({
       variable: place.variable,
       keys: place.path.map(printValue),
-      fresh: fresh.some((f) => f.text === place.text),
+      fresh: fresh.some(({ text }) => text === place.text),
     })),
   );
   const enabling = (guards?.enabling ?? []).map(({ state, inputs }) => ({ state, decides: inputs.length > 0 }));
@@ -76,7 +76,7 @@ export function pageOfCounterexample(
   };
 }
 
-/** The page of any trace of the model. */
+/** Returns the page of any trace of the model, without an explanation. `shown` applies the ALIAS. */
 export function pageOfTrace(
   model: Model,
   trace: Trace,
@@ -92,7 +92,7 @@ function pageOf(model: Model, trace: Trace, finding: string, shown: (trace: Trac
     spec: model.name,
     finding,
     locals: byProcess(trace, model.algorithms)
-      .slice(1)
+      .slice(1) // the first group has the global variables
       .map(({ declared }) => declared),
     fails: false,
     why: null,

@@ -1,3 +1,4 @@
+// The messages between `talus test` and the worker process that checks one of its models (a "case").
 import type { EngineName } from "../../answer/index.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
@@ -9,7 +10,9 @@ export interface CaseRequest {
   readonly request: ModelRequest;
   /** Null means `explore`, followed by `bounded` if that does not finish. */
   readonly engine: EngineName | null;
+  /** The bound on the number of steps; null for the engine's default. */
   readonly length: number | null;
+  /** The number of random walks; null for the engine's default. */
   readonly walks: number | null;
   /** The limit applies to each engine separately. */
   readonly timeoutSeconds: number;

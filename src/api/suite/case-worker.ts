@@ -1,6 +1,9 @@
+// The entry point of the worker process that checks one model of `talus test`. It emits intermediate results, which the
+// supervisor uses if time or memory runs out later.
 import type { Checked, EngineName } from "../../answer/index.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
+import type { Model } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { engines } from "../../portfolio/commands/engines.ts";
 import { proveAgain } from "../../portfolio/proof/prove-again.ts";
@@ -9,8 +12,6 @@ import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";
 import { serveSupervisor } from "../../runtime/serve-supervisor.node.ts";
 
-// Entry of the supervised worker of one model: reads it and runs an engine. It emits the result to use if time or memory
-// runs out later.
 serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) => {
   const host = diskHost();
   const environment = new WatchedEnvironment();
@@ -19,36 +20,44 @@ serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) 
   const { earlier, timeoutSeconds } = caseRequest;
   const certificate = earlier?.certificate ?? null;
   if (certificate !== null && (await proveAgain(model, certificate, { timeoutSeconds }))) return "confirmed";
-  const runEngine = (engine: EngineName): Promise<Checked> =>
-    engines[engine](model, {
-      timeoutSeconds: caseRequest.timeoutSeconds,
-      memoryMegabytes: caseRequest.memoryMegabytes,
-      diskMegabytes: 0,
-      onDraft: (partial) => {
-        if (isCounterexample(partial.verdict))
-          emit({ found: foundOf(partial), engine, inputs: null, certificate: null });
-      },
-      uniform: true, // recorded expectations assume uniform walks and unminimized traces
-      minimize: "none",
-      workers: 1, // one thread for each model
-      ...(caseRequest.length === null
-        ? {}
-        : { length: caseRequest.length, walkLength: caseRequest.length, bound: caseRequest.length, looksBeyond: true }),
-      ...(caseRequest.walks === null ? {} : { walks: caseRequest.walks }),
-    });
+  const runEngine = (engine: EngineName): Promise<Checked> => runOneEngine(engine, model, caseRequest, emit);
   let engine = caseRequest.engine ?? "explore";
   let answer = await runEngine(engine);
   if (caseRequest.engine === null && answer.verdict.kind === "unknown") {
     const bounded = await runEngine("bounded");
-    if (bounded.verdict.kind !== "unknown") [engine, answer] = ["bounded", bounded];
+    if (bounded.verdict.kind !== "unknown") {
+      engine = "bounded";
+      answer = bounded;
+    }
   }
   const run = {
     found: foundOf(answer),
     engine,
-    // the certificate does not cover temporal properties
+    // The certificate does not cover temporal properties, so it cannot confirm such a model later.
     certificate: answer.problem?.liveness.length === 0 ? (answer.details.certificate ?? null) : null,
   };
-  emit({ ...run, inputs: null });
+  emit({ ...run, inputs: null }); // counting the states may still run out of time
   const found = await withSize(run.found, answer);
   return { ...run, found, inputs: inputsOf(model.texts, environment) };
 });
+
+function runOneEngine(
+  engine: EngineName,
+  model: Model,
+  { timeoutSeconds, memoryMegabytes, length, walks }: CaseRequest,
+  emit: (run: CaseRun) => void,
+): Promise<Checked> {
+  return engines[engine](model, {
+    timeoutSeconds,
+    memoryMegabytes,
+    diskMegabytes: 0,
+    onDraft: (partial) => {
+      if (isCounterexample(partial.verdict)) emit({ found: foundOf(partial), engine, inputs: null, certificate: null });
+    },
+    uniform: true, // recorded expectations assume uniform walks and unminimized traces
+    minimize: "none",
+    workers: 1, // one thread for each model
+    ...(length === null ? {} : { length, walkLength: length, bound: length, looksBeyond: true }),
+    ...(walks === null ? {} : { walks }),
+  });
+}

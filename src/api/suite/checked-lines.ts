@@ -1,3 +1,6 @@
+// `talus test` records what each model checks, as the list `checked` in `talus.json`. A later run compares the lists,
+// so that removing an invariant or shrinking a constant fails the test. The lines are stored, so their text must not
+// change.
 import type { Span } from "../../base/span.ts";
 import type { Config } from "../../frontend/config/config.ts";
 import { constantValues } from "../../eval/problem/constant-values.ts";
@@ -35,6 +38,7 @@ export function checkedLines({ config, lowered, request }: Model): readonly Chec
       section,
       names.map(({ text, span }) => ({ text: isTrue(text) ? `${text} (always TRUE)` : text, span })),
     );
+  const checksDeadlock = request.deadlock ?? config?.checkDeadlock ?? true;
   return [
     ...list("SPECIFICATION", [config?.specification]),
     ...list("INIT", [config?.init]),
@@ -48,7 +52,7 @@ export function checkedLines({ config, lowered, request }: Model): readonly Chec
     ...required("PROPERTY", config?.properties),
     ...required("POSTCONDITION", config?.postconditions),
     ...required("_POSSIBLE", config?.possible),
-    ...((request.deadlock ?? config?.checkDeadlock ?? true) ? [{ text: "CHECK_DEADLOCK TRUE", span: null }] : []),
+    ...(checksDeadlock ? [{ text: "CHECK_DEADLOCK TRUE", span: null }] : []),
   ];
 }
 
@@ -79,12 +83,15 @@ function constantLines(
   ].sort(byText);
 }
 
-const byText = (a: CheckedLine, b: CheckedLine): number => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0);
+function byText(a: CheckedLine, b: CheckedLine): number {
+  if (a.text === b.text) return 0;
+  return a.text < b.text ? -1 : 1;
+}
 
 /** Prints a value. A long one is truncated, and followed by its hash so that a change still shows. */
 export function shortText(value: Value): string {
   const text = printValue(value);
-  return text.length <= maxValueLength
-    ? text
-    : `${text.slice(0, maxValueLength)}... (${(legacyHash(value) >>> 0).toString(16)})`;
+  if (text.length <= maxValueLength) return text;
+  const hash = (legacyHash(value) >>> 0).toString(16); // unsigned
+  return `${text.slice(0, maxValueLength)}... (${hash})`;
 }

@@ -7,14 +7,24 @@ import { sameExpression } from "../../core/ir/same-expression.ts";
 /** Null means that the value may depend on the behaviour. */
 type Truth = boolean | null;
 
+// The connectives of Kleene's three-valued logic.
 const not = (truth: Truth): Truth => (truth === null ? null : !truth);
-const or = (truths: readonly Truth[]): Truth => (truths.includes(true) ? true : truths.includes(null) ? null : false);
+const and = (truths: readonly Truth[]): Truth => not(or(truths.map(not)));
+function or(truths: readonly Truth[]): Truth {
+  if (truths.includes(true)) return true;
+  return truths.includes(null) ? null : false;
+}
+
+/** Whether two expressions are syntactically equal, with the same free variables. */
 const same = (a: Argument, b: Argument): boolean =>
   sameExpression(a, b, new Map([...freeLocals(a).keys()].map((id) => [id, id])));
+
+/** Whether `a` is `~b`. */
 const negates = (a: Expr, b: Expr): boolean => a.kind === "builtin" && a.operator === "~" && same(a.arguments[0], b);
 
-/** Returns the truth value that a formula has in every behaviour, as far as three-valued constant folding shows it:
- *  `TRUE \/ P`, `[]<>TRUE`, `[][TRUE]_x`, `FALSE ~> P`, `P => P`, `\A x \in {} : P`. Any other form is null. */
+/** Returns a function that gives the truth value of a formula in every behaviour, as far as three-valued constant
+ *  folding shows it: `TRUE \/ P`, `[]<>TRUE`, `[][TRUE]_x`, `FALSE ~> P`, `P => P`, `\A x \in {} : P`. Any other form
+ *  gives null. `talus test` uses it to notice a property that has been made trivially true. */
 export function constantTruth(program: Program): (e: Argument) => Truth {
   const valueOf = constantValues(program);
   const locals = new Map<LocalId, Expr>();
@@ -28,7 +38,7 @@ export function constantTruth(program: Program): (e: Argument) => Truth {
       case "or":
         return e.items.some((a) => e.items.some((b) => negates(a, b))) || or(e.items.map(truth));
       case "and":
-        return not(or(e.items.map(truth).map(not)));
+        return and(e.items.map(truth));
       case "if": {
         const condition = truth(e.condition);
         if (condition !== null) return truth(condition ? e.then : e.else);
@@ -38,8 +48,10 @@ export function constantTruth(program: Program): (e: Argument) => Truth {
       case "exists": {
         const ifEmpty = e.kind === "forall";
         if (truth(e.body) === ifEmpty) return ifEmpty;
+        // With this constant body, the quantifier has the value `ifEmpty` exactly if one of its sets is empty.
         const bySets = valueOf({ ...e, body: { kind: "literal", value: !ifEmpty, span: e.span } });
-        return bySets === ifEmpty ? ifEmpty : bySets === null ? null : truth(e.body);
+        if (bySets === ifEmpty) return ifEmpty;
+        return bySets === null ? null : truth(e.body);
       }
       case "apply": {
         const { recursive, body } = program.definitions[e.definition];
@@ -56,6 +68,7 @@ export function constantTruth(program: Program): (e: Argument) => Truth {
       case "prime":
         return truth(e.body);
       case "box-action":
+        // With a constant subscript, every step is a stuttering step.
         return truth(e.action) === true || valueOf(e.subscript) !== null ? true : null;
       case "builtin":
         if (e.operator === "~") return not(truth(e.arguments[0]));

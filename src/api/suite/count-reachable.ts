@@ -10,12 +10,13 @@ import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import type { Reachable } from "./found.ts";
 
+/** The count stops at whichever of these limits it reaches first. */
 const maxStates = 10_000;
 const maxEvaluations = 5_000_000;
 
-/** Counts the first reachable states breadth-first, ignoring invariants, VIEW and SYMMETRY. The budget is counted, so the
- *  result is the same on every machine. A spec with random choices is not counted. `warnings` are
- *  those of the search, such as W606. */
+/** Measures the size of a model for `talus test`: counts its first reachable states breadth-first, ignoring invariants,
+ *  VIEW and SYMMETRY. The limits are counts, not times, so the result is the same on every machine. A spec with random
+ *  choices is not counted. `warnings` are those of the search, such as W606. */
 export async function countReachable(
   problem: Problem,
 ): Promise<Reachable & { readonly warnings: readonly Diagnostic[] }> {
@@ -28,15 +29,18 @@ export async function countReachable(
   const evaluated = [init, next, ...checks.map(({ expr }) => expr)];
   if (evaluated.some((e) => e === null || isRandom(e))) return { within: [], complete: false, warnings: [] };
   const ignored = { view: null, symmetry: null, postcondition: null, checkDeadlock: false };
-  const within: number[] = [];
+  const within: number[] = []; // the number of distinct states within 0, 1, 2... steps
   let states = 0;
   try {
     const { warnings, ...result } = await explore(
       { ...problem, ...ignored, checks, program: { ...program, assumptions: [] } },
       {
-        ...{ depth: null, workers: 1, seed: 1, now: () => 0 },
+        depth: null,
+        workers: 1,
+        seed: 1,
+        now: () => 0,
         budget: new Budget(),
-        profiler: new EvaluationCount(maxEvaluations),
+        profiler: new EvaluationCount(maxEvaluations), // throws `Spent` at the limit
         onState: (_, steps) => {
           within[steps] = ++states;
           if (states > maxStates) throw new Spent();

@@ -1,4 +1,5 @@
-// Compares the result of a model with its entry in `talus.json`.
+// Compares the result of a model (`Found`) with its entry in `talus.json` (`Expectation`). The comparison is one-sided:
+// a model may check more than before, or have more states, but it fails if it checks less.
 import { ownValue } from "../../base/own-value.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
@@ -29,7 +30,8 @@ const sections: Readonly<Record<string, { readonly lost: boolean; readonly gaine
   CHECK_DEADLOCK: { lost: true, gained: false },
 };
 
-/** Whether the run ended as `unknown`, and the expectation does not accept that as a partial result. */
+/** Whether the run ended as `unknown`, and the expectation does not accept that as a partial result. `isCut` means that
+ *  a limit ended the run. */
 export function isUndecided({ verdict = "holds", partial = false }: Expectation, found: Found): boolean {
   return found.verdict === "unknown" && !(partial && verdict === "holds" && found.isCut);
 }
@@ -37,7 +39,7 @@ export function isUndecided({ verdict = "holds", partial = false }: Expectation,
 /** Returns every mismatch with the expectation; none if the run meets it. */
 export function differences(expected: Expectation, found: Found): readonly Difference[] {
   const { verdict = "holds", property } = expected;
-  const place = found.places[""] ?? null;
+  const place = found.places[""] ?? null; // the location of the error
   if (isUndecided(expected, found)) return [{ message: `no verdict: ${found.headline}`, place }];
   const changed = (message: string): readonly Difference[] => [{ message, place }];
   const smaller = sizeDifferences(expected, found).flatMap(changed);
@@ -66,13 +68,14 @@ export function statesWithin({ states, reachable }: Found, steps: number | "all"
   return steps === "all" ? total : (reachable.within[steps] ?? total);
 }
 
-/** The reasons for holding vacuously that the entry does not accept. `"states": 0` accepts a model without states. */
+/** Returns the reasons for holding vacuously that the entry does not accept. `"states": 0` accepts a model without
+ *  states. */
 export function newlyVacuous({ vacuous = [], states }: Expectation, found: Found): readonly string[] {
   const accepted = states === 0 ? [...vacuous, vacuities.W601, vacuities.W602] : vacuous;
   return (found.vacuous ?? []).filter((reason) => !accepted.includes(reason));
 }
 
-/** Signs that the model has fewer behaviours than its entry records. */
+/** Returns the signs that the model has fewer behaviours than its entry records. */
 function sizeDifferences(expected: Expectation, found: Found): readonly string[] {
   const { checked, vacuous, states = 0, reachable, bounds = [] } = expected;
   const fewer = (what: string, steps: number | "all", before: number): readonly string[] => {
@@ -83,18 +86,22 @@ function sizeDifferences(expected: Expectation, found: Found): readonly string[]
       : [];
   };
   const isRecorded = checked !== undefined || vacuous !== undefined;
-  const gained = found.bounds?.filter((line) => !bounds.includes(line)) ?? [];
   return [
     ...(isRecorded ? newlyVacuous(expected, found) : []).map((reason) => `the model holds vacuously: ${reason}`),
     ...fewer("were checked", "all", states),
     ...(reachable === undefined ? [] : fewer("are reachable", reachable.steps, reachable.states)),
-    ...bounds.flatMap((line) => {
-      const current = gained.find((other) => sectionOf(other) === sectionOf(line));
-      return current === undefined || found.bounds?.includes(line) === true
-        ? []
-        : [`changed: ${current}, previously ${line}`];
-    }),
+    ...changedBounds(bounds, found.bounds ?? []),
   ];
+}
+
+/** Describes each line `Name == ...` of the recorded bounds whose name now has another definition. */
+function changedBounds(recorded: readonly string[], current: readonly string[]): readonly string[] {
+  const gained = current.filter((line) => !recorded.includes(line));
+  const lost = recorded.filter((line) => !current.includes(line));
+  return lost.flatMap((line) => {
+    const replacement = gained.find((other) => sectionOf(other) === sectionOf(line));
+    return replacement === undefined ? [] : [`changed: ${replacement}, previously ${line}`];
+  });
 }
 
 function verdictWords(verdict: string, property: string | undefined): string {
@@ -103,6 +110,7 @@ function verdictWords(verdict: string, property: string | undefined): string {
     : `Expected: ${verdict}${property === undefined ? "" : ` (${property})`}.`;
 }
 
+/** A counterexample must keep its length. Without an error, the search must be at least as deep as before. */
 function stepDifferences({ steps, verdict = "holds" }: Expectation, found: Found): readonly string[] {
   if (steps === undefined || found.steps === steps || found.steps === null) return [];
   const current = found.steps === "all" ? "all steps" : plural(found.steps, "step");
@@ -120,6 +128,7 @@ function untakenDifferences({ actions = [] }: Expectation, found: Found): readon
     .map((name) => ({ message: `the action ${name} is no longer taken`, place: ownValue(places, name) ?? null }));
 }
 
+/** Compares the lines of `checked` by the rules in `sections`. A replaced line is reported once, as a change. */
 function checkedDifferences({ checked }: Expectation, found: Found): readonly Difference[] {
   if (checked === undefined) return [];
   const lost = checked.filter((line) => !found.checked.includes(line));
@@ -139,6 +148,7 @@ function checkedDifferences({ checked }: Expectation, found: Found): readonly Di
   return [...changes, ...additions];
 }
 
+/** Returns the first word of a line. */
 const sectionOf = (line: string): string => line.split(" ", 1)[0];
 
 /** Returns the key that pairs an old line with its replacement: the section, plus the name for constants and checks. */

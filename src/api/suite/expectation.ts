@@ -12,7 +12,7 @@ export interface Expectation {
   readonly length?: number;
   /** The number of walks, for the engine "walks". */
   readonly walks?: number;
-  /** Seconds. */
+  /** The time limit, in seconds. */
   readonly timeout?: number;
   /** Accepts a run that reaches its limit without finding an error. */
   readonly partial?: boolean;
@@ -21,6 +21,7 @@ export interface Expectation {
   /** A comment, which Talus ignores. */
   readonly note?: string;
   readonly verdict?: Exclude<FoundVerdict, "unknown">;
+  /** The property that has to be violated. */
   readonly property?: string;
   /** The length of the counterexample. For "holds", the minimum depth that must be checked, or "all". */
   readonly steps?: number | "all";
@@ -44,13 +45,22 @@ export interface FieldKind {
   readonly accepts: (value: unknown) => boolean;
 }
 
-const text: FieldKind = { words: "a string", accepts: (v) => typeof v === "string" && v !== "" };
-const texts: FieldKind = { words: "a list of strings", accepts: (v) => Array.isArray(v) && v.every(text.accepts) };
-const count: FieldKind = { words: "a non-negative integer", accepts: (v) => Number.isSafeInteger(v) && Number(v) >= 0 };
-const steps: FieldKind = { words: 'a non-negative integer or "all"', accepts: (v) => v === "all" || count.accepts(v) };
+const text: FieldKind = { words: "a string", accepts: (value) => typeof value === "string" && value !== "" };
+const texts: FieldKind = {
+  words: "a list of strings",
+  accepts: (value) => Array.isArray(value) && value.every(text.accepts),
+};
+const count: FieldKind = {
+  words: "a non-negative integer",
+  accepts: (value) => Number.isSafeInteger(value) && Number(value) >= 0,
+};
+const steps: FieldKind = {
+  words: 'a non-negative integer or "all"',
+  accepts: (value) => value === "all" || count.accepts(value),
+};
 const oneOf = (choices: readonly string[]): FieldKind => ({
   words: `one of ${choices.join(", ")}`,
-  accepts: (v) => choices.some((choice) => choice === v),
+  accepts: (value) => choices.some((choice) => choice === value),
 });
 
 /** The fields of an expectation, in the order in which they are written. */

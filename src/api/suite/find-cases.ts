@@ -1,3 +1,5 @@
+// Discovers the models of `talus test`. A model (a "case") is a configuration with its root module. It comes from an
+// entry in a `talus.json`, from a `manifest.json` in the format of the TLA+ Examples, or from a plain `.cfg` file.
 import { isAbsolute, posix } from "node:path";
 import { noSpan, type Span } from "../../base/span.ts";
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
@@ -13,7 +15,7 @@ import { readManifest } from "./read-manifest.ts";
 export interface Case {
   /** Path of its configuration. */
   readonly config: string;
-  /** Path of its root module; null where no module fits the name of the configuration. */
+  /** Path of its root module; null if no module fits the name of the configuration. */
   readonly spec: string | null;
   /** Null if neither `talus.json` nor a manifest has an entry for it. */
   readonly expected: Expectation | null;
@@ -44,19 +46,13 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
   if (missing.length > 0)
     return { ...nothing, diagnostics: missing.map((path) => suiteDiagnostic("E746", { path }, noSpan)) };
   const ancestors = given.flatMap(foldersAround);
-  const files = new Set(
-    given
-      .flatMap((path) =>
-        kindOf(path) === "folder" ? filesBelow(path, { deep: true }) : filesBelow(folderOf(path), { deep: false }),
-      )
-      .filter((path) => /\.(?:tla|cfg|json)$/.test(path))
-      .map((path) => canonical(path)),
-  );
+  const files = relevantFiles(given);
   const read = (path: string): string => {
     const text = host.read(path) ?? "";
     sources.set(path, text);
     return text;
   };
+  // Returns the files of this name below or above the given paths.
   const named = (name: string): readonly string[] => {
     const above = ancestors.map((folder) => posix.join(folder, name)).filter((path) => kindOf(path) === "file");
     return [...new Set([...files, ...above])].filter((path) => posix.basename(path) === name).sort();
@@ -76,9 +72,10 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
       return original === null ? [] : [[config, leftOut(config, `it is a copy of ${original}`)] as const];
     }),
   );
-  const orphans = [...files]
-    .filter((config) => config.endsWith(".cfg") && !configs.includes(config) && isSelected({ config, spec: null }))
-    .filter((config) => !hasModules(config, files) && /^\s*(?:SPECIFICATION|INIT)\s+\w/m.test(host.read(config) ?? ""));
+  const unselectedConfigs = [...files].filter(
+    (config) => config.endsWith(".cfg") && !configs.includes(config) && isSelected({ config, spec: null }),
+  );
+  const orphans = unselectedConfigs.filter((config) => !hasModules(config, files) && isTlaConfig(config, host));
   const warnings = [
     ...given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : [])),
     ...orphans.map((config) => leftOut(config, 'its folder has no module; name one as "spec" in talus.json')),
@@ -91,6 +88,19 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
     diagnostics: found,
     warnings,
   };
+}
+
+/** Returns the modules, configurations and JSON files below the given folders, and next to the given files. */
+function relevantFiles(given: readonly string[]): ReadonlySet<string> {
+  const all = given.flatMap((path) =>
+    kindOf(path) === "folder" ? filesBelow(path, { deep: true }) : filesBelow(folderOf(path), { deep: false }),
+  );
+  return new Set(all.filter((path) => /\.(?:tla|cfg|json)$/.test(path)).map((path) => canonical(path)));
+}
+
+/** Whether a `.cfg` file looks like the configuration of a TLA+ model. */
+function isTlaConfig(config: string, host: FileHost): boolean {
+  return /^\s*(?:SPECIFICATION|INIT)\s+\w/m.test(host.read(config) ?? "");
 }
 
 /** Merges the models of `talus.json`, of manifests and of plain files, in that order of precedence. */
@@ -115,37 +125,33 @@ function mergeCases(
           : canonical(posix.join(folderOf(path), expected.spec));
       cases.set(config, { config, spec, expected, span, seconds: null });
     }
-  const folders: string[] = [];
+  const manifestFolders: string[] = [];
   for (const path of manifests) {
     const models = readManifest(path, read(path), files);
     if (models === null) continue;
-    if (files.has(path)) folders.push(folderOf(path)); // a manifest above the given paths hides none of their models
+    // A manifest above the given paths hides none of their models.
+    if (files.has(path)) manifestFolders.push(folderOf(path));
     for (const { config, spec, expected, seconds } of models) {
       const existing = cases.get(config);
-      const { verdict = "holds", skip } = existing?.expected ?? {};
-      if (
-        existing?.span != null &&
-        skip === undefined &&
-        expected.verdict !== undefined &&
-        verdict !== expected.verdict
-      )
-        diagnostics.push(
-          suiteDiagnostic("E745", { model: config }, existing.span, [
-            {
-              message: `this manifest expects "${expected.verdict}"`,
-              span: { file: path, start: 0, end: 0 },
-            },
-          ]),
-        );
+      diagnostics.push(...contradictions(existing, expected, path));
       cases.set(config, { config, spec, expected, span: null, ...existing, seconds });
     }
   }
-  const isListed = (path: string): boolean => folders.some((folder) => contains(folder, path));
+  const isListed = (path: string): boolean => manifestFolders.some((folder) => contains(folder, path));
   for (const config of files) {
     if (!config.endsWith(".cfg") || cases.has(config) || isListed(config) || !hasModules(config, files)) continue;
     cases.set(config, { config, spec: moduleOf(config, files), expected: null, span: null, seconds: null });
   }
   return { cases: [...cases.values()], diagnostics };
+}
+
+/** Returns E745 if a model's entry in `talus.json` expects another verdict than the manifest at `path`. */
+function contradictions(existing: Case | undefined, ofManifest: Expectation, path: string): readonly Diagnostic[] {
+  if (existing?.span == null || ofManifest.verdict === undefined) return [];
+  const { verdict = "holds", skip } = existing.expected ?? {};
+  if (skip !== undefined || verdict === ofManifest.verdict) return [];
+  const related = { message: `this manifest expects "${ofManifest.verdict}"`, span: { file: path, start: 0, end: 0 } };
+  return [suiteDiagnostic("E745", { model: existing.config }, existing.span, [related])];
 }
 
 /** Whether a `.cfg` file has a module in its folder. Other tools use that extension too. */

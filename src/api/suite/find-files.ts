@@ -5,7 +5,7 @@ import { isAbsolute, posix, relative, resolve } from "node:path";
 /** Whether to search this entry for models: any folder except hidden ones and `node_modules`. */
 export const isSearched = (entry: Dirent): boolean => entry.isDirectory() && !/^(?:\.|node_modules$)/.test(entry.name);
 
-/** Names of folders that tools usually write. */
+/** Whether a folder with this name is usually written by a tool. */
 export const isToolFolder = (name: string): boolean => /^(?:\..*|node_modules|states|dist|build|target)$/.test(name);
 
 /**
@@ -34,7 +34,8 @@ export function entriesOf(folder: string): readonly Dirent[] {
 /** Returns whether a path is a file or a folder; null if it does not exist. */
 export function kindOf(path: string): "file" | "folder" | null {
   const found = statSync(path === "" ? "." : path, { throwIfNoEntry: false });
-  return found === undefined ? null : found.isDirectory() ? "folder" : "file";
+  if (found === undefined) return null;
+  return found.isDirectory() ? "folder" : "file";
 }
 
 /** Returns the ancestors of a path as `canonical` paths, from its parent up to the root. */

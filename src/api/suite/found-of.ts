@@ -9,12 +9,13 @@ import { checkedLines } from "./checked-lines.ts";
 import { countReachable } from "./count-reachable.ts";
 import { type Found, foundVerdicts, type Place, vacuities } from "./found.ts";
 
-/** Converts an answer to the form that expectations are compared with. */
+/** Reduces the answer for one model of `talus test` to a `Found`, which is cached and compared with the expectation. */
 export function foundOf(answer: Checked): Found {
   const { model, verdict, details } = answer;
   const report = toJson(answer);
-  const known = foundVerdicts.find((one) => one === report.verdict) ?? "holds"; // also "proved"
-  const isHolding = known === "holds";
+  // "proved" is the only verdict of a check that is not listed, and it counts as "holds".
+  const verdictName = foundVerdicts.find((name) => name === report.verdict) ?? "holds";
+  const isHolding = verdictName === "holds";
   const lines = checkedLines(model);
   const actions = actionsOf(answer);
   const places = new Map<string, Place>();
@@ -26,20 +27,15 @@ export function foundOf(answer: Checked): Found {
   for (const { name, span } of actions ?? []) addPlace(name, span);
   for (const { text, span } of lines) addPlace(text, span);
   addPlace("", placeOf(answer));
+  const isExhaustive = isHolding && (report.complete || details.search?.whole === true);
+  const depth = isHolding || "trace" in verdict ? report.depth : null;
+  const takenNames = actions?.filter(({ isTaken }) => isTaken).map(({ name }) => name);
   return {
-    verdict: known,
+    verdict: verdictName,
     property: report.property,
-    steps:
-      isHolding && (report.complete || details.search?.whole === true)
-        ? "all"
-        : isHolding || "trace" in verdict
-          ? report.depth
-          : null,
+    steps: isExhaustive ? "all" : depth,
     states: isHolding && details.search?.whole === true ? details.search.distinct : null,
-    actions:
-      actions === null || !isHolding
-        ? null
-        : [...new Set(actions.filter(({ isTaken }) => isTaken).map(({ name }) => name))].sort(),
+    actions: isHolding && takenNames !== undefined ? [...new Set(takenNames)].sort() : null,
     checked: lines.map(({ text }) => text),
     vacuous: vacuitiesIn(answer.warnings),
     impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue),
@@ -64,19 +60,21 @@ function vacuitiesIn(warnings: readonly Diagnostic[]): readonly string[] {
     .slice(0, 1);
 }
 
+interface ActionUse {
+  readonly name: string;
+  readonly span: Span;
+  readonly isTaken: boolean;
+}
+
 /** Returns the actions of Next, and whether each was taken; null if that is not known. The explicit search counts all
  *  actions, including those that `namedActions` cannot name before they are taken. */
-function actionsOf({
-  problem,
-  warnings,
-  details: { search, untaken },
-}: Checked): readonly { readonly name: string; readonly span: Span; readonly isTaken: boolean }[] | null {
+function actionsOf({ problem, warnings, details: { search, untaken } }: Checked): readonly ActionUse[] | null {
   if (problem === null || problem.next === null) return null;
   const { program, init, next } = problem;
   const isUntaken = (name: string): boolean => untaken?.some((action) => action.name === name) === true;
   const named = namedActions(program, next).map(({ name, span }) => ({ name, span, isTaken: !isUntaken(name) }));
-  if (warnings.some(({ code }) => code === "W601" || code === "W602"))
-    return named.map((action) => ({ ...action, isTaken: false }));
+  const hasNoStates = warnings.some(({ code }) => code === "W601" || code === "W602");
+  if (hasNoStates) return named.map((action) => ({ ...action, isTaken: false }));
   if (search === undefined) return untaken === undefined ? null : named;
   const initial = new Set(["Init", ...(init === null ? [] : namedActions(program, init)).map(({ name }) => name)]);
   const counted = search.actions.filter(({ name }) => !initial.has(name));

@@ -9,7 +9,7 @@ export interface Found {
   readonly steps: number | "all" | null;
   /** The number of distinct states; null if the search did not finish. */
   readonly states: number | null;
-  /** Actions that were taken, by name; null where that is not known. */
+  /** The names of the actions that were taken; null if that is not known. */
   readonly actions: readonly string[] | null;
   /** The checks of the model, as lines of `checkedLines`. */
   readonly checked: readonly string[];
@@ -23,7 +23,7 @@ export interface Found {
   readonly bounds?: readonly string[];
   /** The verdict as a sentence. */
   readonly headline: string;
-  /** The counterexample, or the errors of the model; empty where there are none. */
+  /** The counterexample, or the errors of the model, as text; empty if there are none. */
   readonly text: string;
   /** Whether an "unknown" is due to a limit, or to a run that only took walks. */
   readonly isCut: boolean;

@@ -10,7 +10,8 @@ export function githubAnnotations({ models }: Suite): string {
     .flatMap(({ config, differences }) =>
       differences.map(({ message, place }) => {
         const { file, line } = place ?? { file: config, line: 1 };
-        return `::error file=${property(file)},line=${line},title=${property(config)}::${escapeGithubCommand(message, "message")}\n`;
+        const properties = `file=${property(file)},line=${line},title=${property(config)}`;
+        return `::error ${properties}::${escapeGithubCommand(message, "message")}\n`;
       }),
     )
     .join("");

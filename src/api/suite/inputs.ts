@@ -1,3 +1,4 @@
+// Records the files that a run has read, so that `talus test` can reuse its result as long as none of them changes.
 import type { FileHost } from "../../frontend/module/loaded.ts";
 
 /** The content hash of each file that a run looked up, by path; null for a file that did not exist. */
@@ -17,8 +18,9 @@ export function areUnchanged(inputs: Inputs, host: FileHost): boolean {
   });
 }
 
+/** Returns the first 128 bits of the SHA-256 hash, in hexadecimal. */
 export function hashOf(text: string): string {
-  const { createHash } = process.getBuiltinModule("node:crypto"); // most runs hash nothing
+  const { createHash } = process.getBuiltinModule("node:crypto"); // loaded late, since most runs hash nothing
   return createHash("sha256").update(text).digest("hex").slice(0, 32);
 }
 

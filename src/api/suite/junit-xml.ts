@@ -8,7 +8,8 @@ export function junitXml({ models }: Suite): string {
   const counts = (list: readonly Tested[]): string => {
     const countOf = (status: Tested["status"]): number => list.filter((model) => model.status === status).length;
     const seconds = list.reduce((sum, model) => sum + model.seconds, 0).toFixed(3);
-    return `tests="${list.length}" failures="${countOf("failed")}" errors="${countOf("unknown")}" skipped="${countOf("skipped")}" time="${seconds}"`;
+    const results = `failures="${countOf("failed")}" errors="${countOf("unknown")}" skipped="${countOf("skipped")}"`;
+    return `tests="${list.length}" ${results} time="${seconds}"`;
   };
   const suites = folders.flatMap((folder) => {
     const inFolder = models.filter((model) => folderName(model) === folder);
@@ -27,12 +28,14 @@ export function junitXml({ models }: Suite): string {
   ].join("\n");
 }
 
+/** Returns the folder of a model's configuration; "." for the working directory. */
 const folderName = ({ config }: Tested): string => config.replace(/\/?[^/]*$/, "") || ".";
 
 function testCase(model: Tested): string {
   const { config, status, found, differences, seconds } = model;
   const name = config.replace(/^.*\//, "");
-  const head = `    <testcase classname="${escapeXml(folderName(model))}" name="${escapeXml(name)}" file="${escapeXml(config)}" time="${seconds.toFixed(3)}"`;
+  const identity = `classname="${escapeXml(folderName(model))}" name="${escapeXml(name)}" file="${escapeXml(config)}"`;
+  const head = `    <testcase ${identity} time="${seconds.toFixed(3)}"`;
   const messages = differences.map(({ message }) => message);
   const body = escapeXml([...messages, found.text].filter((text) => text !== "").join("\n"));
   switch (status) {

@@ -1,3 +1,5 @@
+// `talus test` must not skip a model silently. This file finds the models that its search leaves out, in hidden
+// folders, behind symbolic links or as copies in build folders, and warns about them (W740).
 import { accessSync, constants } from "node:fs";
 import { posix } from "node:path";
 import { noSpan } from "../../base/span.ts";
@@ -35,6 +37,7 @@ export function leftOutFolders(folder: string, checked: ReadonlySet<string>): re
   });
 }
 
+/** Searches below `root`, breadth-first, for a folder with a module and a configuration that is not `checked`. */
 function hasOtherModels(root: string, checked: ReadonlySet<string>): boolean {
   const folders = [root];
   for (let i = 0; i < Math.min(folders.length, maxFolders); i++) {
@@ -49,7 +52,10 @@ function hasOtherModels(root: string, checked: ReadonlySet<string>): boolean {
 /** Returns the configuration of which `config` is an unchanged copy in a build folder, with its modules; null if it is
  *  not a copy. A copy is skipped because it lacks its original's expectations. */
 export function originalOf(config: string, configs: readonly string[], host: FileHost): string | null {
-  const own = filesBelow(folderOf(config), { deep: false }).filter((file) => file === config || file.endsWith(".tla"));
+  const modelFiles = filesBelow(folderOf(config), { deep: false }).filter(
+    (file) => file === config || file.endsWith(".tla"),
+  );
+  // Counts the build folders, such as `dist` or `target`, on the path to a file.
   const toolFolders = (path: string): number =>
     posix
       .resolve(folderOf(path))
@@ -58,6 +64,6 @@ export function originalOf(config: string, configs: readonly string[], host: Fil
   const isOriginal = (other: string): boolean =>
     posix.basename(other) === posix.basename(config) &&
     toolFolders(other) < toolFolders(config) &&
-    own.every((file) => host.read(file) === host.read(posix.join(folderOf(other), posix.basename(file))));
+    modelFiles.every((file) => host.read(file) === host.read(posix.join(folderOf(other), posix.basename(file))));
   return configs.find(isOriginal) ?? null;
 }

@@ -25,46 +25,48 @@ export function readExpectations(
   const models = new Map<string, { readonly expected: Expectation; readonly span: Span }>();
   const result = (...diagnostics: readonly Diagnostic[]) => ({ expectations: { path, text, models }, diagnostics });
   const start: Span = { file: path, start: 0, end: 0 };
-  let read: unknown;
+  let json: unknown;
   try {
-    read = JSON.parse(text);
+    json = JSON.parse(text);
   } catch (error) {
     return result(syntaxError(path, text, error));
   }
-  const reason = unsupportedFormat("expectations", read);
+  const reason = unsupportedFormat("expectations", json);
   if (reason !== null) return result(suiteDiagnostic("E749", { reason }, start));
-  const listed = isObject(read) ? read["models"] : null;
+  const listed = isObject(json) ? json["models"] : null;
   if (!isObject(listed))
     return result(suiteDiagnostic("E742", { field: "models", words: "an object with an entry for each model" }, start));
   const diagnostics: Diagnostic[] = [];
   for (const [name, entry] of Object.entries(listed)) {
+    // JSON.parse silently keeps the last of two equal keys, so look for a duplicate in the text.
     const [span = start, duplicate] = keysIn(text, path, name);
     const model = canonical(posix.join(folderOf(path), name));
     if (duplicate !== undefined)
       diagnostics.push(suiteDiagnostic("E745", { model }, duplicate, [{ message: "here", span }]));
     const errors = validateEntry(name, entry, span);
     diagnostics.push(...errors);
-    if (errors.length === 0) models.set(model, { expected: entry as Expectation, span }); // validated by `findingsOf`
+    if (errors.length === 0) models.set(model, { expected: entry as Expectation, span }); // validated above
   }
   return result(...diagnostics);
 }
 
 /**
  * Returns E741 at the first syntax error. JSON.parse, which threw `original`, gives a position for only some errors.
+ * For the others, the text is parsed again with Momoa. An unexpected end is reported at the end of the text.
  */
 function syntaxError(file: string, text: string, original: unknown): Diagnostic {
   const message = original instanceof Error ? original.message : String(original);
-  const [, known = message, position] = /^(.*?)(?: in JSON)? at position (\d+)/.exec(message) ?? [];
+  const [, description = message, position] = /^(.*?)(?: in JSON)? at position (\d+)/.exec(message) ?? [];
   const at = (reason: string, start: number): Diagnostic =>
     suiteDiagnostic("E741", { reason }, { file, start, end: Math.min(start + 1, text.length) });
-  if (position !== undefined) return at(known, Number(position));
+  if (position !== undefined) return at(description, Number(position));
   try {
     if (!message.startsWith("Unexpected end")) parse(text);
   } catch (error) {
     if (error instanceof Error && "offset" in error)
       return at(error.message.replace(/(?: found)?\.? \(\d+:\d+\)$/, ""), Number(error.offset));
   }
-  return at(known, text.trimEnd().length);
+  return at(description, text.trimEnd().length);
 }
 
 function validateEntry(name: string, entry: unknown, span: Span): readonly Diagnostic[] {

@@ -12,6 +12,7 @@ export interface ManifestModel {
   readonly seconds: number | null;
 }
 
+/** The verdict for each `result` of a manifest. */
 const verdicts: Readonly<Record<string, Expectation["verdict"]>> = {
   success: "holds",
   "safety failure": "violated",
@@ -33,6 +34,7 @@ export function readManifest(path: string, text: string, files: ReadonlySet<stri
   const manifest = jsonIn(text);
   if (!isObject(manifest) || !Array.isArray(manifest["modules"])) return null;
   const folder = folderOf(path);
+  // Drops leading folders from a path until the rest names a file below the manifest's own folder.
   const resolvePath = (name: unknown): string | null => {
     const parts = typeof name === "string" ? name.split("/") : [];
     const candidates = parts.map((_, i) => canonical(posix.join(folder, ...parts.slice(i))));
@@ -45,11 +47,12 @@ export function readManifest(path: string, text: string, files: ReadonlySet<stri
       const config = resolvePath(model["path"]);
       if (spec === null || config === null) return [];
       const seconds = secondsOf(model["runtime"]);
-      return [{ config, spec, expected: { ...expectedOf(model, seconds) }, seconds }];
+      return [{ config, spec, expected: expectedOf(model, seconds), seconds }];
     });
   });
 }
 
+/** Translates a manifest's entry to an expectation. Its `mode` is "exhaustive search", "symbolic", or a simulation. */
 function expectedOf(model: Readonly<Record<string, unknown>>, seconds: number | null): Expectation {
   const { mode, result, distinctStates } = model;
   if (result === "unknown") return { skip: "its manifest has no expected result" };

@@ -1,3 +1,4 @@
+// `talus test --update`: writes the results of a run into `talus.json`, as the expectations of later runs.
 import { posix } from "node:path";
 import { type Expectation, fields } from "./expectation.ts";
 import { contains, folderOf } from "./find-files.ts";
@@ -38,10 +39,11 @@ export function recordedFiles({ models, expectations }: Suite): readonly Recorde
   });
 }
 
+/** Returns the file at `path` with the entries of these models. `before` is its text; null if it does not exist. */
 function recordedFile(path: string, before: string | null, recordable: readonly Tested[]): RecordedFile {
-  const read: unknown = JSON.parse(before ?? "{}");
-  const whole = isObject(read) ? read : {};
-  const models = new Map(Object.entries(isObject(whole["models"]) ? whole["models"] : {}));
+  const parsed: unknown = JSON.parse(before ?? "{}");
+  const content = isObject(parsed) ? parsed : {};
+  const models = new Map(Object.entries(isObject(content["models"]) ? content["models"] : {}));
   const changed: string[] = [];
   for (const model of recordable) {
     const name = posix.relative(folderOf(path), model.config);
@@ -50,19 +52,16 @@ function recordedFile(path: string, before: string | null, recordable: readonly 
     models.set(name, entry);
   }
   const sorted = Object.fromEntries([...models].sort(([a], [b]) => (a < b ? -1 : 1)));
-  return {
-    path,
-    text: `${JSON.stringify({ formatVersion: formatVersions.expectations, ...whole, models: sorted }, null, 2)}\n`,
-    changed,
-  };
+  const updated = { formatVersion: formatVersions.expectations, ...content, models: sorted };
+  return { path, text: `${JSON.stringify(updated, null, 2)}\n`, changed };
 }
 
 /** Returns the entry that records this run, with its fields in their canonical order. */
 function recordOf({ spec, span, expected, engine, found }: Tested, path: string): Expectation {
-  const isNamed = spec !== null && span === null && expected !== null; // listed in a manifest
+  const isFromManifest = spec !== null && span === null && expected !== null;
   const { partial, timeout, skip, note, length, walks } = expected ?? {};
   const entry: Expectation = {
-    spec: isNamed ? posix.relative(folderOf(path), spec) : expected?.spec,
+    spec: isFromManifest ? posix.relative(folderOf(path), spec) : expected?.spec,
     engine: engine === "explore" ? undefined : engine,
     ...{ length, walks, timeout, partial, skip, note },
     ...expectationOf(found),
@@ -79,7 +78,7 @@ function recordOf({ spec, span, expected, engine, found }: Tested, path: string)
 export function expectationOf(recordable: Found): Expectation {
   const { verdict, property, steps, states, actions, checked, bounds = [], vacuous = [] } = recordable;
   const { within = [], complete = false } = recordable.reachable ?? {};
-  const last = within.length - 1;
+  const lastDepth = within.length - 1;
   return {
     verdict: verdict === "unknown" ? undefined : verdict, // an accepted partial run
     property: property ?? undefined,
@@ -87,7 +86,7 @@ export function expectationOf(recordable: Found): Expectation {
     states: states ?? undefined,
     actions: actions === null || actions.length === 0 ? undefined : actions,
     checked: checked.length === 0 ? undefined : checked,
-    reachable: last < 0 ? undefined : { steps: complete ? "all" : last, states: within[last] },
+    reachable: lastDepth < 0 ? undefined : { steps: complete ? "all" : lastDepth, states: within[lastDepth] },
     bounds: complete || bounds.length === 0 ? undefined : bounds,
     vacuous: vacuous.length === 0 ? undefined : vacuous,
   };

@@ -8,14 +8,15 @@ import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts"
 
 /** The last run of a model. */
 interface CacheEntry {
+  /** Its duration, by which the next run is scheduled. */
   readonly seconds: number;
-  /** The cache key, the time limit in seconds and the result; null if the result cannot be reused. */
+  /** The result (`run`), its cache key (`question`) and its time limit in seconds; null if it cannot be reused. */
   readonly answered: { readonly question: string; readonly limit: number; readonly run: CaseRun } | null;
 }
 
 /** The cache of `talus test`: earlier results, by the path of the configuration. */
 export class ResultCache {
-  readonly #entries: Map<string, CacheEntry>;
+  readonly #entries = new Map<string, CacheEntry>();
   readonly #build: string;
 
   /** `text` is the output of `toText`, or null for an empty cache; a malformed text counts as empty. If another build
@@ -23,19 +24,15 @@ export class ResultCache {
    *  build. */
   constructor(text: string | null, code: string) {
     this.#build = `${version} ${hashOf(code)}`;
-    const stored = text === null ? null : jsonIn(text);
-    const read = unsupportedFormat("results", stored) === null ? stored : null;
-    const results = isObject(read) && isObject(read["results"]) ? Object.entries(read["results"]) : [];
-    const isTrusted =
-      isObject(read) && read["talus"] === this.#build && read["hash"] === hashOf(json(read["results"] ?? null));
-    this.#entries = new Map(
-      results.flatMap(([config, known]) => {
-        if (!isObject(known) || typeof known["seconds"] !== "number") return [];
-        const { seconds } = known;
-        const answered = isTrusted ? (known["answered"] as CacheEntry["answered"]) : null; // its hash matched
-        return [[config, { seconds, answered }] as const];
-      }),
-    );
+    const parsed = text === null ? null : jsonIn(text);
+    const stored = unsupportedFormat("results", parsed) === null && isObject(parsed) ? parsed : {};
+    const results = isObject(stored["results"]) ? Object.entries(stored["results"]) : [];
+    const isTrusted = stored["talus"] === this.#build && stored["hash"] === hashOf(json(stored["results"] ?? null));
+    for (const [config, entry] of results) {
+      if (!isObject(entry) || typeof entry["seconds"] !== "number") continue;
+      const answered = isTrusted ? (entry["answered"] as CacheEntry["answered"]) : null; // its hash matched
+      this.#entries.set(config, { seconds: entry["seconds"], answered });
+    }
   }
 
   /** Returns the duration of a model's last run; null for a new model. */
@@ -71,7 +68,8 @@ export class ResultCache {
   /** Serializes all results as one JSON object. */
   toText(): string {
     const results = Object.fromEntries([...this.#entries].sort(([a], [b]) => (a < b ? -1 : 1)));
-    return `${json({ formatVersion: formatVersions.results, talus: this.#build, hash: hashOf(json(results)), results })}\n`;
+    const hash = hashOf(json(results));
+    return `${json({ formatVersion: formatVersions.results, talus: this.#build, hash, results })}\n`;
   }
 }
 

@@ -7,6 +7,7 @@ import { nothingFound } from "./found.ts";
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 20;
 
+/** The headline for each reason why the process was ended early. */
 const causes: Readonly<Record<CutReason, string>> = {
   timeout: "The time limit was reached.",
   interrupted: "Interrupted.",
@@ -15,7 +16,7 @@ const causes: Readonly<Record<CutReason, string>> = {
 };
 
 /** Checks one model in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that
- *  the other models still run. Returns `order.earlier` if its certificate is still valid. */
+ *  the other models still run. Returns `caseRequest.earlier` if its certificate is still valid. */
 export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Promise<CaseRun> {
   const unknownRun = (why: string, isCut: boolean): CaseRun => ({
     found: nothingFound(why, isCut),
@@ -23,13 +24,13 @@ export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Pr
     inputs: null,
     certificate: null,
   });
-  let partial: CaseRun | undefined;
+  // The time limit applies to each attempt. A second one is the fallback engine, or follows an invalid certificate.
+  const attempts = caseRequest.engine === null || caseRequest.earlier !== null ? 2 : 1;
+  let partial: CaseRun | undefined; // the last result that the worker has emitted
   try {
     const ending = await supervise<CaseRun, CaseResult>("case-worker", caseRequest, {
       megabytes: caseRequest.memoryMegabytes,
-      timeoutSeconds:
-        caseRequest.timeoutSeconds * (caseRequest.engine === null || caseRequest.earlier !== null ? 2 : 1) +
-        graceSeconds,
+      timeoutSeconds: caseRequest.timeoutSeconds * attempts + graceSeconds,
       soon: signal,
       now: signal,
       onEvent: (run) => {

@@ -20,9 +20,10 @@ export function suiteJson(suite: Suite): Report {
   const warnings = [...diagnostics, ...allWarnings(suite)].map((d) => diagnosticToJson(d, sources));
   if (diagnostics.length > 0) return { ...errorReport("test", diagnostics[0].message), warnings };
   const code = exitCodeOfSuite(suite);
+  const failureVerdict = code === exitCodes.unknown.code ? "unknown" : "rejected";
   return {
     ...reportOf("test", ""),
-    verdict: code === 0 ? "accepted" : code === exitCodes.unknown.code ? "unknown" : "rejected",
+    verdict: code === 0 ? "accepted" : failureVerdict,
     reason: code === 0 ? null : countsText(models),
     warnings,
     models: models.map(({ config, spec, status, engine, found, differences, seconds, isKnown }) => ({

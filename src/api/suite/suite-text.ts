@@ -16,11 +16,11 @@ export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions)
   const shown = brief ? models.filter(failsRun) : models;
   const width = (textOf: (model: Tested) => string): number =>
     Math.max(0, ...shown.map((model) => textOf(model).length));
-  const [names, results] = [width(({ config }) => config), width(({ found }) => resultWords(found))];
+  const nameWidth = width(({ config }) => config);
+  const resultWidth = width(({ found }) => resultWords(found));
   const rows = shown.map((model) => {
-    const { status, config, found, seconds, isKnown } = model;
-    const time = status === "skipped" ? "" : isKnown ? "known" : `${seconds.toFixed(1)} s`;
-    const row = `${config.padEnd(names)}  ${resultWords(found).padEnd(results)}  ${time.padStart(7)}`;
+    const { status, config, found } = model;
+    const row = `${config.padEnd(nameWidth)}  ${resultWords(found).padEnd(resultWidth)}  ${timeText(model).padStart(7)}`;
     return `${marks(paint)[status](status.padEnd(7))}  ${row}`.trimEnd();
   });
   const details = models.filter(failsRun).map((model) => detailsOf(model, paint));
@@ -28,9 +28,16 @@ export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions)
   return `${parts.join("\n\n")}\n`;
 }
 
+/** Returns the column with the duration; "known" stands for a cached result. */
+function timeText({ status, seconds, isKnown }: Tested): string {
+  if (status === "skipped") return "";
+  return isKnown ? "known" : `${seconds.toFixed(1)} s`;
+}
+
 /** Whether a model failed or is undecided, either of which fails the run. */
 export const failsRun = ({ status }: Tested): boolean => status === "failed" || status === "unknown";
 
+/** The colour of each status. */
 const marks = (paint: Paint): Readonly<Record<Tested["status"], (text: string) => string>> => ({
   passed: paint.good,
   failed: paint.error,
@@ -44,9 +51,8 @@ export function resultWords({ verdict, property, steps, states, headline, text }
   switch (verdict) {
     case "holds":
       if (states !== null) return `no error in ${states.toLocaleString("en")} ${states === 1 ? "state" : "states"}`;
-      return steps === "all"
-        ? "no error"
-        : `no error up to ${plural(steps ?? 0, "step")}${text === "" ? "" : `. ${text}`}`;
+      if (steps === "all") return "no error";
+      return `no error up to ${plural(steps ?? 0, "step")}${text === "" ? "" : `. ${text}`}`;
     case "violated":
       return `${property ?? "an Assert"} violated ${after}`;
     case "deadlock":
@@ -62,6 +68,7 @@ export function resultWords({ verdict, property, steps, states, headline, text }
   }
 }
 
+/** Describes a failure: its differences, the counterexample if the verdict is unexpected, and hints. */
 function detailsOf(model: Tested, paint: Paint): string {
   const { status, config, differences, found } = model;
   const lines = differences.map(({ message, place }) => {

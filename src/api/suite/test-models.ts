@@ -45,19 +45,23 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
     tested.push(model);
     options.onTested?.(model, cases.length);
   };
+  // Finish the models that are skipped or cached, and collect the others. A cached proof still runs, to validate its
+  // certificate.
   const toRun: (Case & { readonly caseRequest: CaseRequest })[] = [];
   for (const testCase of cases) {
     const caseRequest = requestFor(testCase, options, workers);
-    if (caseRequest === null) finish(withoutRun(testCase));
-    else {
-      const run = cache.find(testCase.config, caseRequest, host);
-      const compared = run === null ? null : compareWithExpectation(testCase, run);
-      if (compared === null || compared.status === "unknown") toRun.push({ ...testCase, caseRequest });
-      else if (run?.certificate != null) toRun.push({ ...testCase, caseRequest: { ...caseRequest, earlier: run } });
-      else finish({ ...compared, seconds: cache.secondsOf(testCase.config) ?? 0, isKnown: true });
+    if (caseRequest === null) {
+      finish(withoutRun(testCase));
+      continue;
     }
+    const cached = cache.find(testCase.config, caseRequest, host);
+    const compared = cached === null ? null : compareWithExpectation(testCase, cached);
+    if (compared === null || compared.status === "unknown") toRun.push({ ...testCase, caseRequest });
+    else if (cached?.certificate != null) toRun.push({ ...testCase, caseRequest: { ...caseRequest, earlier: cached } });
+    else finish({ ...compared, seconds: cache.secondsOf(testCase.config) ?? 0, isKnown: true });
   }
   const expectedSeconds = ({ config, seconds }: Case): number => cache.secondsOf(config) ?? seconds ?? Infinity;
+  // All workers share this iterator. `|| 0` is for two unknown durations, whose difference is NaN.
   const queue = toRun.sort((a, b) => Math.sign(expectedSeconds(b) - expectedSeconds(a)) || 0).values();
   const runQueue = async (): Promise<void> => {
     for (const { caseRequest, ...testCase } of queue) {
@@ -73,6 +77,7 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
     }
   };
   await Promise.all(Array.from({ length: workers }, runQueue));
+  // The warnings about comparisons quote the spec, so its text has to be among the sources.
   const warned = new Set(tested.flatMap(({ found }) => found.impossibleTests ?? []).flatMap(filesOfDiagnostic));
   const sources = new Map([...[...warned].map((file) => [file, host.read(file) ?? ""] as const), ...files.sources]);
   return { ...files, sources, models: tested.sort((a, b) => (a.config < b.config ? -1 : 1)) };
@@ -93,6 +98,7 @@ function requestFor({ config, spec, expected }: Case, options: TestOptions, work
   };
 }
 
+/** Returns the outcome of a model that is not run: skipped on purpose, or failed because a file is missing. */
 function withoutRun(testCase: Case): Tested {
   const skip = testCase.expected?.skip;
   const why =
@@ -108,17 +114,19 @@ function withoutRun(testCase: Case): Tested {
 }
 
 const filesOfDiagnostic = ({ span, related = [] }: Diagnostic): readonly string[] =>
-  [span, ...related.map((testCase) => testCase.span)].map(({ file }) => file);
+  [span, ...related.map((note) => note.span)].map(({ file }) => file);
 
 function compareWithExpectation(testCase: Case, { found, engine }: CaseRun): Omit<Tested, "seconds" | "isKnown"> {
-  const list: readonly Difference[] = differences(testCase.expected ?? {}, found);
-  const status = list.length === 0 ? "passed" : isUndecided(testCase.expected ?? {}, found) ? "unknown" : "failed";
+  const expected = testCase.expected ?? {};
+  const mismatches: readonly Difference[] = differences(expected, found);
+  const failure = isUndecided(expected, found) ? "unknown" : "failed";
+  const status = mismatches.length === 0 ? "passed" : failure;
   return {
     ...testCase,
     status,
     found,
     engine,
-    differences: list,
+    differences: mismatches,
     warnings: status === "passed" ? warningsOf(testCase, found) : [],
   };
 }

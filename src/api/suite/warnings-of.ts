@@ -6,15 +6,18 @@ import type { Case } from "./find-cases.ts";
 import type { Found } from "./found.ts";
 import { expectationOf } from "./record.ts";
 
-/** Warnings about a model that has passed: it is vacuous (W741), its entry lacks its size (W742), or a part of its
- *  entry could not be compared (W743). Comparisons that are never true come first. */
+/** Returns the warnings about a model that has passed `talus test`: it is vacuous (W741), its entry in `talus.json`
+ *  lacks its size (W742), or a part of that entry could not be compared (W743). The warnings about comparisons in the
+ *  spec that are never true come first. */
 export function warningsOf({ config: model, expected, span }: Case, found: Found): readonly Diagnostic[] {
   const { checked, states, reachable, bounds, actions } = expected ?? {};
   const at = span ?? noSpan;
   const current = expectationOf(found);
-  const lacksSize =
-    (states ?? reachable ?? bounds) === undefined && (current.reachable ?? current.bounds) !== undefined;
+  const isSizeRecorded = (states ?? reachable ?? bounds) !== undefined;
+  const isSizeMeasured = (current.reachable ?? current.bounds) !== undefined;
+  const lacksSize = isSizeMeasured && !isSizeRecorded;
   const isFinished = found.verdict === "holds"; // a partial run is not expected to know everything
+  // For each field of the entry, whether it is recorded although this run did not measure it.
   const uncompared = {
     states: isFinished && states !== undefined && statesWithin(found, "all") === null,
     actions: isFinished && actions !== undefined && found.actions === null,

@@ -10,41 +10,32 @@ import { traceText } from "./trace-text.ts";
 export function comparisonText(answer: Compared, style: Style): string {
   const paint = paintFor(style.color);
   const { points, notes, lost, model } = answer;
-  const first = firstDifference(points);
+  const difference = firstDifference(points);
+  const hasPath = lost !== null && lost.way.states.length !== 1;
   return [
     sentence(answer, paint),
-    ...(first === null ? [] : [`First difference: ${first}.`]),
+    ...(difference === null ? [] : [`First difference: ${difference}.`]),
     "",
     ...compareTable(points, style.width, paint),
-    ...notes.flatMap((note, i) => (i === 0 ? ["", note] : [note])),
-    ...(lost === null || lost.way.states.length === 1
-      ? []
-      : ["", "A path to that state:", "", traceText(lost.way, style, model).trimEnd()]),
+    ...(notes.length === 0 ? [] : ["", ...notes]),
+    ...(hasPath ? ["", "A path to that state:", "", traceText(lost.way, style, model).trimEnd()] : []),
     "",
   ].join("\n");
 }
 
-/** Describes the first difference: by a note if any differing point has one, otherwise by each checker's result. */
+/** Describes the first difference. A "point" is a row of the comparison table; those with a note come first. */
 function firstDifference(points: Compared["points"]): string | null {
-  const differing = points.filter((p) => p.agree === false);
+  const differing = points.filter(({ agree }) => agree === false);
   if (differing.length === 0) return null;
-  const [first] = [...differing.filter((p) => p.note !== null), ...differing];
-  return (
-    first.note ??
-    `${first.what}: ${Object.entries(first.said)
-      .map((entry) => entry.join(" says "))
-      .join(", ")}`
-  );
+  const { note, what, said } = differing.find((point) => point.note !== null) ?? differing[0];
+  const results = Object.entries(said).map(([checker, result]) => `${checker} says ${result}`);
+  return note ?? `${what}: ${results.join(", ")}`;
 }
 
 function sentence(answer: Compared, paint: Paint): string {
-  const {
-    verdict,
-    points,
-    length,
-    model: { name },
-  } = answer;
-  const disagreements = points.filter((p) => p.agree === false).length;
+  const { verdict, points, length } = answer;
+  const { name } = answer.model;
+  const disagreements = points.filter(({ agree }) => agree === false).length;
   switch (verdict) {
     case "agree":
       return paint.good(`The checkers agree on ${name} up to ${steps(length)}${within(answer)}.`);
@@ -54,7 +45,7 @@ function sentence(answer: Compared, paint: Paint): string {
       );
     case "unknown":
       return paint.warning(
-        points.some((p) => p.agree === true)
+        points.some(({ agree }) => agree === true)
           ? `Unknown: the checkers agree on ${name} wherever both have a result; some points are undecided.`
           : `Unknown: no two results for ${name} could be compared.`,
       );

@@ -12,16 +12,22 @@ import { layoutOf, whyLines } from "./explain-text.ts";
 import type { Style } from "./style.ts";
 import { displayedTrace, traceText } from "./trace-text.ts";
 
-/** Whether each failing lemma is false or weak, a behaviour for each false one, and the counterexamples to induction of
- *  the others. Those of a false lemma are shown only with `full`: no strengthening removes them all. */
+/** The maximum length of a conjunct whose text is quoted. */
+const maxConjunctLength = 300;
+
+/** Returns the part of `induct`'s output that follows the obligations. It says whether each failing lemma is false or
+ *  weak, and shows a behaviour for each false one and the counterexamples to induction of the others. Those of a false
+ *  lemma are shown only on request, since no strengthening removes them all. */
 export function counterexamplesLines(answer: Checked, induction: Induction, style: Style): readonly string[] {
   const { obligations, candidate, lemmaTests = [] } = induction;
   const paint = paintFor(style.color);
   const refuted = falseLemmas(lemmaTests);
-  const isWanted = (o: Obligation): boolean =>
-    style.full === true || (answer.details.explanation !== undefined && o.counterexamples.includes(answer.verdict));
-  const isShown = (o: Obligation): boolean =>
-    !refuted.some(({ lemma }) => lemma.name === o.conjunct.name) || (isWanted(o) && o.kind !== "initiation");
+  const isRequested = (obligation: Obligation): boolean =>
+    style.full === true ||
+    (answer.details.explanation !== undefined && obligation.counterexamples.includes(answer.verdict));
+  const isShown = (obligation: Obligation): boolean =>
+    !refuted.some(({ lemma }) => lemma.name === obligation.conjunct.name) ||
+    (isRequested(obligation) && obligation.kind !== "initiation");
   const sentence = (test: LemmaTest): string =>
     (test.status === "false" ? paint.error : paint.warning)(lemmaSentence(test));
   return [
@@ -31,17 +37,20 @@ export function counterexamplesLines(answer: Checked, induction: Induction, styl
       paint.strong(`Behaviour that violates ${lemma.name}`),
       ...bodyLines(answer, lemma, counterexample, style),
     ]),
-    ...obligations.filter(isShown).flatMap((o) =>
-      o.counterexamples.flatMap((verdict, i, { length }) => {
-        const kind = o.kind === "initiation" ? "Counterexample" : "Counterexample to induction";
-        const title = `${kind}${length > 1 ? ` ${i + 1}` : ""} for ${describe(o, candidate.name)}`;
-        const body = isCounterexample(verdict)
-          ? bodyLines(answer, o.conjunct, verdict, style)
-          : [`  ${headline(verdict)}`];
-        return ["", paint.strong(title), ...body];
-      }),
-    ),
+    ...obligations.filter(isShown).flatMap((obligation) => obligationLines(answer, obligation, candidate.name, style)),
   ];
+}
+
+/** Shows the counterexamples of one obligation, each under a title. */
+function obligationLines(answer: Checked, obligation: Obligation, candidate: string, style: Style): readonly string[] {
+  const { counterexamples, conjunct } = obligation;
+  const kind = obligation.kind === "initiation" ? "Counterexample" : "Counterexample to induction";
+  return counterexamples.flatMap((verdict, i) => {
+    const number = counterexamples.length > 1 ? ` ${i + 1}` : "";
+    const title = `${kind}${number} for ${describe(obligation, candidate)}`;
+    const body = isCounterexample(verdict) ? bodyLines(answer, conjunct, verdict, style) : [`  ${headline(verdict)}`];
+    return ["", paintFor(style.color).strong(title), ...body];
+  });
 }
 
 /** Shows one counterexample: the violated claim, the states, and the failing subformulas with their witnesses. */
@@ -53,8 +62,10 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
     problem === null || verdict.kind !== "violated"
       ? { why: null, variables: all }
       : explainObligation(problem, conjunct, verdict, model.sources);
-  const isWhole = hypothesis === undefined || style.full === true || problem?.alias !== null;
-  const hidden = isWhole ? [] : all.filter((name) => !variables.includes(name));
+  // A counterexample to induction (one with a `hypothesis`) has arbitrary values, so hide the irrelevant variables.
+  const showsAll = hypothesis === undefined || style.full === true || problem?.alias !== null;
+  const hidden = showsAll ? [] : all.filter((name) => !variables.includes(name));
+  const isExplainedLater = answer.details.explanation !== undefined && verdict === answer.verdict; // by `--explain`
   const claim =
     verdict.kind === "violated"
       ? `In the last state ${conjunct.name} is false${textOf(conjunct, model.sources)}`
@@ -63,10 +74,9 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
     `  ${claim}`,
     ...(hypothesis === undefined ? [] : [`  ${assumedSentence(hypothesis)}`]),
     "",
-    traceText(without(displayedTrace(answer, verdict.trace, style), hidden), style, model).trimEnd(),
+    traceText(withoutVariables(displayedTrace(answer, verdict.trace, style), hidden), style, model).trimEnd(),
     ...(hidden.length === 0 ? [] : ["", paint.faint(`Not read here: ${hidden.join(", ")} (--full shows them).`)]),
-    // `--explain` prints this further down, in more detail
-    ...(why === null || (answer.details.explanation !== undefined && verdict === answer.verdict)
+    ...(why === null || isExplainedLater
       ? []
       : [
           "",
@@ -76,15 +86,15 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
   ];
 }
 
-function without(trace: Trace, hidden: readonly string[]): Trace {
+function withoutVariables(trace: Trace, hidden: readonly string[]): Trace {
   const isKept = (_: unknown, v: number): boolean => !hidden.includes(trace.variables[v]);
   const states = trace.states.map((state) => ({ ...state, values: state.values.filter(isKept) }));
   return { ...trace, variables: trace.variables.filter(isKept), states };
 }
 
-/** The text of a conjunct, on one line. */
+/** Returns the end of the sentence about a conjunct: its text on one line, or only a full stop if that is too long. */
 function textOf(conjunct: NamedExpr, sources: Sources): string {
   const { file, start, end } = conjunct.expr.span;
   const text = sources.get(file)?.slice(start, end).replaceAll(/\s+/g, " ") ?? "";
-  return text === "" || text.length > 300 ? "." : `: ${text}`;
+  return text === "" || text.length > maxConjunctLength ? "." : `: ${text}`;
 }

@@ -15,33 +15,35 @@ const names: Readonly<Record<EngineName, string>> = {
   chained: "chained layers",
 };
 
-/** Returns a line with the result of each engine. A complete answer lists only the engine that gave it, and a
- *  counterexample only whether there may be a shorter one. */
+const failureTexts = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
+
+/** Returns the lines below the verdict of `check`, one with the result of each engine. A complete answer lists only the
+ *  engine that gave it. For a counterexample, the text only says whether a shorter one may exist. */
 export function enginesText(
   all: readonly EngineSummary[],
   { verdict, others, details: { isShortest, beyond, coverage } }: Checked,
   { color, brief = false }: Style & { readonly brief?: boolean },
 ): string {
-  const hasLonger = beyond !== undefined;
-  const winner = all.find(
-    (summary) => summary.verdict?.kind === (others.find(isComplete) ?? verdict).kind && isComplete(summary.verdict),
-  );
+  const hasErrorBeyond = beyond !== undefined;
+  const decisive = others.find(isComplete) ?? verdict;
+  const winner = all.find((summary) => summary.verdict?.kind === decisive.kind && isComplete(summary.verdict));
   const engines =
     isComplete(verdict) && winner !== undefined ? [winner] : all.filter((summary) => isShown(summary, all));
   const { faint } = paintFor(color);
   if (isShortest === true) return "";
   if (isShortest === false) {
-    const depth = Math.max(-1, ...engines.filter(isExhaustive).map((e) => e.depth));
+    const depth = Math.max(-1, ...engines.filter(isExhaustive).map((summary) => summary.depth));
     const known = depth < 0 ? "" : `; there is none within ${steps(depth)}`;
     return `${faint(`A shorter counterexample may exist${known}.`)}\n`;
   }
   if (brief) return "";
   const width = Math.max(...engines.map(({ engine }) => names[engine].length));
-  const covered = ({ engine }: EngineSummary): string =>
-    engine === "walks" && coverage !== undefined && !hasLonger ? coverageText(coverage) : "";
-  return engines
-    .map((e) => `${faint(`  ${names[e.engine].padEnd(width)}  ${engineResult(e, hasLonger)}${covered(e)}`)}\n`)
-    .join("");
+  const lineOf = (summary: EngineSummary): string => {
+    const showsCoverage = summary.engine === "walks" && coverage !== undefined && !hasErrorBeyond;
+    const result = engineResult(summary, hasErrorBeyond) + (showsCoverage ? coverageText(coverage) : "");
+    return `${faint(`  ${names[summary.engine].padEnd(width)}  ${result}`)}\n`;
+  };
+  return engines.map(lineOf).join("");
 }
 
 /** Chained layers start late, and say nothing about the model unless they have found an error. */
@@ -65,10 +67,11 @@ function isExhaustive({ verdict }: EngineSummary): boolean {
   return verdict.sampled === undefined && verdict.within?.some(({ kind }) => kind === "VIEW") !== true;
 }
 
-function engineResult({ engine, verdict, depth, states, walks, failure }: EngineSummary, hasLonger: boolean): string {
+/** Says how far one engine got. `hasErrorBeyond` means that the run has found an error beyond its bound. */
+function engineResult(summary: EngineSummary, hasErrorBeyond: boolean): string {
+  const { engine, verdict, depth, states, walks, failure } = summary;
   const upTo = depth < 0 ? "no depth completed" : `no error up to ${steps(depth)}`;
-  const unfinished = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
-  const end = failure === null ? "" : `; ${unfinished[failure]}`;
+  const end = failure === null ? "" : `; ${failureTexts[failure]}`;
   switch (engine) {
     case "bounded":
       return isComplete(verdict) ? `all behaviours end or repeat within ${steps(depth)}` : `${upTo}${end}`;
@@ -77,15 +80,17 @@ function engineResult({ engine, verdict, depth, states, walks, failure }: Engine
         return `${formatCount(states?.distinct ?? 0)} states, not exhaustive${end}`;
       if (isComplete(verdict) && states !== null) return `all ${formatCount(states.distinct)} reachable states`;
       return states === null ? `${upTo}${end}` : `${formatCount(states.distinct)} states, ${upTo}${end}`;
-    case "walks":
-      return states === null
-        ? `no walk finished${end}`
-        : `${walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `}${formatCount(states.generated)} states${hasLonger ? "" : ", no error"}${end}`;
+    case "walks": {
+      if (states === null) return `no walk finished${end}`;
+      const count = walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `;
+      return `${count}${formatCount(states.generated)} states${hasErrorBeyond ? "" : ", no error"}${end}`;
+    }
     case "chained":
       return `no error found${end}`;
     case "proof":
       if (verdict?.kind === "unknown" && verdict.otherwise === "no error") return `safety only${end}`;
       if (verdict?.kind === "proved") return "an inductive invariant";
-      return isComplete(verdict) ? "all reachable states" : `${verdict === null ? "not finished" : "none found"}${end}`;
+      if (isComplete(verdict)) return "all reachable states";
+      return `${verdict === null ? "not finished" : "none found"}${end}`;
   }
 }

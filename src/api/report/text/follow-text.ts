@@ -6,7 +6,12 @@ import { refusalSentence } from "../refusal-sentence.ts";
 import { disabledLines, layoutOf } from "./explain-text.ts";
 import type { Style } from "./style.ts";
 
-/** Says whether the spec allows a log. If not, explains the first rejected line and cites the related earlier lines. */
+/** The maximum numbers of differing values, and of earlier steps, that are listed for a rejected line. */
+const maxMisfits = 8;
+const maxEarlierSteps = 6;
+
+/** Returns the output of `talus trace`, which says whether the spec allows a log. If not, it explains the first
+ *  rejected line and cites the related earlier lines. */
 export function followText(answer: Followed, style: Style): readonly string[] {
   const { result, summary } = answer;
   const verdict = verdictLines(answer, style);
@@ -32,8 +37,8 @@ function verdictLines({ model, lines, result, trace }: Followed, style: Style): 
   const count = `${lines} ${lines === 1 ? "line" : "lines"}`;
   switch (result.kind) {
     case "accepted": {
-      const silent = trace.states.length - 1 - lines;
-      const more = silent > 0 ? `, with ${silent} unlogged ${silent === 1 ? "step" : "steps"}` : "";
+      const unlogged = trace.states.length - 1 - lines;
+      const more = unlogged > 0 ? `, with ${unlogged} unlogged ${unlogged === 1 ? "step" : "steps"}` : "";
       return [paint.good(`${model.name} allows this log: ${count}${more}.`)];
     }
     case "unknown":
@@ -53,6 +58,8 @@ function verdictLines({ model, lines, result, trace }: Followed, style: Style): 
   }
 }
 
+/** Gives the details of a rejection: the false guards or differing values, the steps that set those values, and other
+ *  steps that would match the line. */
 function reasonLines(
   { reason, instead, since }: Refusal,
   style: Style,
@@ -60,22 +67,24 @@ function reasonLines(
 ): string[] {
   const layout = layoutOf(style.color, style.width, sources);
   const disabled = reason.kind === "disabled" ? ["", ...disabledLines(reason.action, layout, new Set())] : [];
-  const more =
+  const misfits =
     reason.kind === "values" && reason.misfits.length > 1
-      ? ["", ...reason.misfits.slice(0, 8).map((m) => misfitLine(m, style.width))]
+      ? ["", ...reason.misfits.slice(0, maxMisfits).map((misfit) => misfitLine(misfit, style.width))]
       : [];
-  const history = since.slice(0, 6).map(({ text, candidate: { line, action } }) => {
+  const history = since.slice(0, maxEarlierSteps).map(({ text, candidate: { line, action } }) => {
     const step = action === null ? "" : `: ${actionText(action)}`;
     return `  ${text} since ${line === null ? "an unlogged step" : `line ${line.line}`}${step}`;
   });
   return [
     ...disabled,
-    ...more,
+    ...misfits,
     ...(history.length === 0 ? [] : ["", ...new Set(history)]),
     ...(instead.length === 0 ? [] : ["", `  ${instead.join(" or ")} would produce the values of this line.`]),
   ];
 }
 
+/** Describes one value of the spec that differs from the logged one. */
 function misfitLine({ name, path, value, said }: StateMisfit, width: number): string {
-  return `  ${placeText(name, path)} is ${value === null ? "absent" : shorten(value, Math.max(20, width - 40))}; the log says ${said}`;
+  const actual = value === null ? "absent" : shorten(value, Math.max(20, width - 40));
+  return `  ${placeText(name, path)} is ${actual}; the log says ${said}`;
 }

@@ -9,7 +9,8 @@ import { sizesLines } from "./sizes-lines.ts";
 import type { Style } from "./style.ts";
 import { suggestionLines } from "./suggestion-lines.ts";
 
-/** Whether the candidate is inductive, its obligations, and a counterexample for each that fails. */
+/** Returns the output of `induct`: whether the candidate is inductive, its obligations, a counterexample for each that
+ *  fails, and suggestions. */
 export function inductionText(answer: Checked, induction: Induction, style: Style): string {
   const paint = paintFor(style.color);
   return [
@@ -25,7 +26,7 @@ export function inductionText(answer: Checked, induction: Induction, style: Styl
   ].join("\n");
 }
 
-/** A definition of the missing types, ready to paste. */
+/** Returns a definition with the types that the candidate lacks, ready to paste. */
 function missingLines({ missing }: Induction): readonly string[] {
   if (missing.length === 0) return [];
   return [
@@ -38,21 +39,15 @@ function missingLines({ missing }: Induction): readonly string[] {
 }
 
 function sentence({ verdict }: Checked, induction: Induction, paint: Paint): string {
-  const {
-    candidate: { name },
-    safety,
-    length,
-    obligations,
-  } = induction;
+  const { safety, length, obligations } = induction;
+  const { name } = induction.candidate;
   const kind = length === 1 ? "an inductive invariant" : `an invariant by induction over ${length} states`;
-  const failed = obligations.filter((o) => o.answer === "fails").length;
-  if (failed > 0)
-    return paint.error(
-      `${name} is not ${kind}: ${failed} of ${obligations.filter((o) => o.reason !== unfinished).length} obligations fail.`,
-    );
+  const failed = obligations.filter(({ answer }) => answer === "fails").length;
+  const total = obligations.filter(({ reason }) => reason !== unfinished).length;
+  if (failed > 0) return paint.error(`${name} is not ${kind}: ${failed} of ${total} obligations fail.`);
   const open = firstOpen(obligations);
   if (open !== undefined) return paint.warning(`Unknown: ${open.reason ?? "an obligation was not decided"}.`);
-  const implied = safety.length === 0 ? "" : ` and implies ${safety.map((s) => s.name).join(", ")}`;
+  const implied = safety.length === 0 ? "" : ` and implies ${safety.map((property) => property.name).join(", ")}`;
   const limits = verdict.kind === "proved" ? within(verdict) : "";
   return paint.good(`${name} is ${kind}${limits}${implied}: it holds in every reachable state${limits}.`);
 }

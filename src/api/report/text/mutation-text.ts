@@ -24,23 +24,32 @@ export function mutationText(original: Checked, report: MutationReport, style: S
     ({ id, description, span }) =>
       `${paint.error(`Mutant ${id} survived`)}: ${description}\n${renderPlace(span, model.sources, style)}`,
   );
-  const killers = new Set(report.mutants.flatMap(({ killedBy }) => killedBy));
-  const groups: readonly (readonly [string, readonly Mutant[]])[] = [
-    ["Undecided", withStatus(report, "undecided")],
-    ["Equivalent (at most stuttering steps change)", withStatus(report, "equivalent")],
-    ...[...killers].map(
-      (name) => [`Killed by ${name}`, report.mutants.filter((m) => m.killedBy.includes(name))] as const,
-    ),
-    ["Deadlock", withStatus(report, "deadlock")],
-    ["Evaluation error", withStatus(report, "evaluation-error")],
-  ];
-  const lists = groups
-    .filter(([, mutants]) => mutants.length > 0 && style.brief !== true)
-    .map(([title, mutants]) => [paint.strong(`${title}:`), ...mutants.map((m) => row(m, model, style))].join("\n"));
+  const lists = groupsOf(report)
+    .filter(({ mutants }) => mutants.length > 0 && style.brief !== true)
+    .map(({ title, mutants }) => {
+      const rows = mutants.map((mutant) => row(mutant, model, style));
+      return [paint.strong(`${title}:`), ...rows].join("\n");
+    });
   const totals = [`Original: ${headline(original.verdict)}`, ...summary(report)].join("\n");
   return `${[...survivors, ...lists, totals].join("\n\n")}\n`;
 }
 
+/** Groups the mutants that did not survive. A mutant is listed under each property that kills it. */
+function groupsOf(report: MutationReport): readonly { readonly title: string; readonly mutants: readonly Mutant[] }[] {
+  const killers = new Set(report.mutants.flatMap(({ killedBy }) => killedBy));
+  return [
+    { title: "Undecided", mutants: withStatus(report, "undecided") },
+    { title: "Equivalent (at most stuttering steps change)", mutants: withStatus(report, "equivalent") },
+    ...[...killers].map((name) => ({
+      title: `Killed by ${name}`,
+      mutants: report.mutants.filter(({ killedBy }) => killedBy.includes(name)),
+    })),
+    { title: "Deadlock", mutants: withStatus(report, "deadlock") },
+    { title: "Evaluation error", mutants: withStatus(report, "evaluation-error") },
+  ];
+}
+
+/** Describes a mutant on one line. An undecided one gets a second line, which says how far its search got. */
 function row(
   { id, span, description, status, verdict }: Mutant,
   { sources, algorithms }: Model,
@@ -53,6 +62,7 @@ function row(
   return `${line.length > width ? `${line.slice(0, width - 3)}...` : line}${covered}`;
 }
 
+/** The words for a status in the totals, where they differ from its name. */
 const labels: Readonly<Record<string, string>> = {
   deadlock: "with a deadlock",
   "evaluation-error": "with an evaluation error",
@@ -80,7 +90,7 @@ function summary(report: MutationReport): readonly string[] {
   ];
 }
 
-/** The score, or why there is none. */
+/** Returns the mutation score, or the reasons why it cannot be computed. */
 function scoreLines(report: MutationReport): readonly string[] {
   const open = withStatus(report, "undecided", "pending");
   const score = mutationScore(report);

@@ -1,8 +1,8 @@
 import { absurd } from "../../../base/invariant.ts";
 import type { Obligation } from "../../../eval/verdict/obligation.ts";
 
-/** One line with all obligations, grouped by result, the worst first: `Checks: Safe: violated; TypeOK, no deadlock:
- *  proved.` Empty where there are none. */
+/** Returns one line that lists every check of a run (an "obligation"), grouped by result with the worst first:
+ *  `Checks: Safe: violated; TypeOK, no deadlock: proved.` It is empty if there are no checks. */
 export function obligationsText(obligations: readonly Obligation[]): string {
   const groups = new Map<string, readonly Obligation[]>();
   for (const obligation of obligations.toSorted((a, b) => rankOf(a) - rankOf(b))) {
@@ -14,8 +14,9 @@ export function obligationsText(obligations: readonly Obligation[]): string {
 }
 
 /** Ranks the worst result first. An unchecked obligation that the command does not require comes last. */
-const rankOf = ({ required, result }: Obligation): number =>
-  ["violated", required ? "unchecked" : "", "holds", "proved", "unchecked"].indexOf(result.status);
+function rankOf({ required, result }: Obligation): number {
+  return { violated: 0, unchecked: required ? 1 : 4, holds: 2, proved: 3 }[result.status];
+}
 
 /** Returns the names in a group. Several assumptions are shown as a count, since most have no name. A name that also
  *  occurs in another group is followed by its kind. */

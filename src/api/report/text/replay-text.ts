@@ -1,6 +1,6 @@
-import { paintFor, renderDiagnostic, renderPlace, type Sources } from "../../../core/diagnostic/index.ts";
+import { type Paint, paintFor, renderDiagnostic, renderPlace, type Sources } from "../../../core/diagnostic/index.ts";
 import type { Explanation, FailingConjunct, Violation } from "../../../eval/replay/index.ts";
-import { unrolled } from "../../../core/trace/index.ts";
+import { type Trace, unrolled } from "../../../core/trace/index.ts";
 import type { Replayed } from "../../../answer/answer.ts";
 import { assumedSentence, steps } from "../../../answer/headline.ts";
 import type { Style } from "./style.ts";
@@ -8,56 +8,68 @@ import { traceText } from "./trace-text.ts";
 
 type SourcedStyle = Style & { readonly sources: Sources };
 
-/** Whether the trace is a behaviour of the spec, why not, and which properties it violates. */
-export function replayText({ replay, trace, model }: Replayed, style: Style): string {
-  const { name: spec, sources } = model;
-  const context = { ...style, sources };
-  const paint = paintFor(context.color);
+/** The maximum number of failing conjuncts that are shown after the first. */
+const maxFurtherConjuncts = 4;
+
+/** Returns the output of `replay`: whether the trace is a behaviour of the spec, why not, and which properties it
+ *  violates. A trace with a `hypothesis` is a counterexample to induction, which starts in a state of the candidate. */
+export function replayText(answer: Replayed, style: Style): string {
+  const { replay, trace, model } = answer;
+  const context = { ...style, sources: model.sources };
   const violations = violationLines(replay.violations, context, trace.hypothesis !== undefined);
-  const loopNote =
-    trace.loop === undefined
-      ? ""
-      : trace.loop === trace.states.length - 1
-        ? ", then stuttering"
-        : `, then looping back to state ${trace.loop + 1}`;
-  const count = `${trace.states.length} ${trace.states.length === 1 ? "state" : "states"}, ${steps(trace.states.length - 1)}${loopNote}`;
+  return [...resultLines(answer, context), ...violations].join("\n");
+}
+
+function resultLines(answer: Replayed, context: SourcedStyle): readonly string[] {
+  const { replay, model } = answer;
+  const paint = paintFor(context.color);
   switch (replay.kind) {
     case "accepted":
-      if (trace.hypothesis !== undefined) {
-        const head =
-          replay.violations.length === 0
-            ? `${spec} allows this trace, and it violates no conjunct of the candidate: ${count}.`
-            : `${spec} allows this counterexample to induction: ${count}.`;
-        return [paint.good(head), assumedSentence(trace.hypothesis), ...violations].join("\n");
-      }
-      return [paint.good(`${spec} allows this trace: ${count}.`), ...violations].join("\n");
+      return acceptedLines(answer, paint);
     case "undecided":
-      return [
-        paint.warning(`Unknown: could not decide whether ${spec} allows this trace: ${replay.reason}.`),
-        ...violations,
-      ].join("\n");
-    case "rejected": {
-      const shown = unrolled(trace).states.slice(Math.max(0, replay.state - 1), replay.state + 1);
-      const hypothesis = replay.state <= 1 ? trace.hypothesis : undefined;
-      const reason =
-        hypothesis !== undefined && replay.state === 0 ? "its first state violates the candidate" : replay.reason;
-      const subject = trace.hypothesis === undefined ? "trace" : "counterexample to induction";
-      const states =
-        shown.length === 0
-          ? []
-          : [
-              "",
-              traceText({ variables: trace.variables, states: shown, hypothesis }, context, model).trimEnd(),
-              ...(replay.state > 1 ? [paint.faint(`State 1 here is state ${replay.state} of the trace.`)] : []),
-            ];
-      return [
-        paint.error(`${spec} does not allow this ${subject}: ${reason}.`),
-        ...explanationLines(replay.explanation, context),
-        ...states,
-        ...violations,
-      ].join("\n");
-    }
+      return [paint.warning(`Unknown: could not decide whether ${model.name} allows this trace: ${replay.reason}.`)];
+    case "rejected":
+      return rejectedLines(answer, replay, context);
   }
+}
+
+function acceptedLines({ replay, trace, model: { name: spec } }: Replayed, paint: Paint): readonly string[] {
+  const size = sizeText(trace);
+  if (trace.hypothesis === undefined) return [paint.good(`${spec} allows this trace: ${size}.`)];
+  const head =
+    replay.violations.length === 0
+      ? `${spec} allows this trace, and it violates no conjunct of the candidate: ${size}.`
+      : `${spec} allows this counterexample to induction: ${size}.`;
+  return [paint.good(head), assumedSentence(trace.hypothesis)];
+}
+
+/** Returns a text such as `4 states, 3 steps, then looping back to state 2`. */
+function sizeText({ states: { length }, loop }: Trace): string {
+  const size = `${length} ${length === 1 ? "state" : "states"}, ${steps(length - 1)}`;
+  if (loop === undefined) return size;
+  return loop === length - 1 ? `${size}, then stuttering` : `${size}, then looping back to state ${loop + 1}`;
+}
+
+/** Gives the reason of a rejection, and shows the rejected state with its predecessor. */
+function rejectedLines(
+  { trace, model }: Replayed,
+  rejection: Extract<Replayed["replay"], { kind: "rejected" }>,
+  context: SourcedStyle,
+): readonly string[] {
+  const { state } = rejection;
+  const paint = paintFor(context.color);
+  const shown = unrolled(trace).states.slice(Math.max(0, state - 1), state + 1);
+  const hypothesis = state <= 1 ? trace.hypothesis : undefined; // it describes the first state only
+  const reason = hypothesis !== undefined && state === 0 ? "its first state violates the candidate" : rejection.reason;
+  const subject = trace.hypothesis === undefined ? "trace" : "counterexample to induction";
+  const lines = [
+    paint.error(`${model.name} does not allow this ${subject}: ${reason}.`),
+    ...explanationLines(rejection.explanation, context),
+  ];
+  if (shown.length === 0) return lines;
+  lines.push("", traceText({ variables: trace.variables, states: shown, hypothesis }, context, model).trimEnd());
+  if (state > 1) lines.push(paint.faint(`State 1 here is state ${state} of the trace.`));
+  return lines;
 }
 
 /** Shows the location of each failing conjunct, and its values in these states. */
@@ -66,11 +78,13 @@ function explanationLines(explanation: Explanation | null, context: SourcedStyle
   const { failing, passed, cut } = explanation;
   const [first, ...rest] = failing;
   const within = first.within.length === 0 ? "" : ` in ${first.within.join(", ")}`;
-  const nearest = `Nearest${within}: ${passed} ${passed === 1 ? "conjunct holds" : "conjuncts hold"}, then ${rest.length === 0 ? "this one fails" : `this one fails, and ${rest.length} more`}${cut ? " (the search was truncated)" : ""}:`;
+  const holding = `${passed} ${passed === 1 ? "conjunct holds" : "conjuncts hold"}`;
+  const more = rest.length === 0 ? "" : `, and ${rest.length} more`;
+  const truncated = cut ? " (the search was truncated)" : "";
   return [
-    nearest,
+    `Nearest${within}: ${holding}, then this one fails${more}${truncated}:`,
     ...conjunctLines(first, context),
-    ...rest.slice(0, 4).flatMap((f) => ["  Also:", ...conjunctLines(f, context)]),
+    ...rest.slice(0, maxFurtherConjuncts).flatMap((conjunct) => ["  Also:", ...conjunctLines(conjunct, context)]),
   ];
 }
 
@@ -82,23 +96,19 @@ function conjunctLines(failing: FailingConjunct, context: SourcedStyle): readonl
   return [place, ...(failing.detail === "" ? [] : [`  ${failing.detail}`])];
 }
 
-/** One paragraph for each property: in which states it is violated, and what fails in the first of them. */
+/** Returns a paragraph for each property: in which states it is violated, and what fails in the first of them. */
 function violationLines(
   violations: readonly Violation[],
   context: SourcedStyle,
-  isAssumed: boolean,
+  isInduction: boolean,
 ): readonly string[] {
   const paint = paintFor(context.color);
   return [...new Set(violations.map((v) => v.property))].flatMap((property) => {
     const ofProperty = violations.filter((v) => v.property === property);
     const [first] = ofProperty;
-    const subject = isAssumed ? "Conjunct" : first.of === "invariant" ? "Invariant" : "Property";
-    const where =
-      first.of === "liveness"
-        ? "by the behaviour as a whole"
-        : first.of === "action-property"
-          ? `by step ${ofProperty.map((v) => v.state).join(", ")}`
-          : `in state ${ofProperty.map((v) => v.state + 1).join(", ")}`;
+    const kind = first.of === "invariant" ? "Invariant" : "Property";
+    const subject = isInduction ? "Conjunct" : kind;
+    const where = whereText(ofProperty);
     if (first.diagnostic?.limit === true)
       return [
         "",
@@ -110,4 +120,12 @@ function violationLines(
         : `${subject} ${property} cannot be evaluated ${where}.`;
     return ["", paint.error(head), ...first.explanation.failing.slice(0, 1).flatMap((f) => conjunctLines(f, context))];
   });
+}
+
+/** Says where the violations of one property occur. */
+function whereText(violations: readonly Violation[]): string {
+  const [{ of: kind }] = violations;
+  if (kind === "liveness") return "by the behaviour as a whole";
+  if (kind === "action-property") return `by step ${violations.map(({ state }) => state).join(", ")}`;
+  return `in state ${violations.map(({ state }) => state + 1).join(", ")}`;
 }

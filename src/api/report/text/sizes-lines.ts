@@ -8,14 +8,13 @@ export function sizesLines(proof: Extract<Verdict, { kind: "proved" }>): readonl
   if (anySize === undefined || anySize.sets.length === 0) return trust;
   const subject = temporalOf(proof).length === 0 ? "This also holds" : "The invariants also hold";
   const quorums = anySize.quorums.map((name) => `any ${name} whose sets intersect as these do`);
-  return [
-    `${subject} for ${[`any number of elements in ${list(anySize.sets)}`, ...quorums].join(", and ")}, as long as no set is empty.`,
-    ...trust,
-  ];
+  const generalizations = [`any number of elements in ${list(anySize.sets)}`, ...quorums].join(", and ");
+  return [`${subject} for ${generalizations}, as long as no set is empty.`, ...trust];
 }
 
 const firstOrderLine =
   "The certificate was validated for smaller sets only; at the configured size the proof rests on the first-order encoding and Z3.";
 
+/** Joins names as in `A, B and C`. */
 const list = (names: readonly string[]): string =>
   names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}`;

@@ -1,7 +1,8 @@
 import type { Suggestions } from "../../../answer/answer.ts";
 import { formatCount } from "../../../base/format-count.ts";
 
-/** The conjectures of `induct` as definitions that can be pasted, each group under the obligations that it addresses. */
+/** Shows the lemmas that `induct` conjectures, as definitions that can be pasted. A comment names the counterexamples
+ *  that a lemma excludes; consecutive lemmas with the same comment share it. */
 export function suggestionLines(suggestions: Suggestions | undefined): readonly string[] {
   if (suggestions === undefined) return [];
   const { sampledStates, lemmas } = suggestions;

@@ -4,7 +4,7 @@ import type { Style } from "./style.ts";
 
 const levelNames = ["constant", "state", "action", "temporal"] as const;
 
-/** Lists the spec's variables, and its definitions by level. With `brief`, gives only the counts. */
+/** Returns the output of `parse`: the spec's variables, and its definitions by level. With `brief`, only the counts. */
 export function summaryText({ model: { name }, summary }: Parsed, style: Style, brief: boolean): string {
   const paint = paintFor(style.color);
   const { modules, variables, definitions } = summary;
@@ -17,10 +17,10 @@ export function summaryText({ model: { name }, summary }: Parsed, style: Style, 
   if (brief) return head;
   const declared = variables.length === 0 ? "" : `\n${paint.strong("Variables")}  ${variables.join(", ")}\n`;
   const levels = levelNames.map((level) => {
-    const atLevel = definitions.filter((d) => d.level === level);
-    const lines = atLevel.map((d) => {
-      const parameters = d.parameters.length === 0 ? "" : `(${d.parameters.join(", ")})`;
-      return `  ${d.name}${parameters}  ${paint.faint(`${d.file}:${d.line}`)}\n`;
+    const atLevel = definitions.filter((definition) => definition.level === level);
+    const lines = atLevel.map((definition) => {
+      const parameters = definition.parameters.length === 0 ? "" : `(${definition.parameters.join(", ")})`;
+      return `  ${definition.name}${parameters}  ${paint.faint(`${definition.file}:${definition.line}`)}\n`;
     });
     return lines.length === 0 ? "" : `\n${paint.strong(`Definitions at ${level} level`)}\n${lines.join("")}`;
   });

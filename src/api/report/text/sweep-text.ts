@@ -1,5 +1,5 @@
 import { paintFor } from "../../../core/diagnostic/index.ts";
-import { isCounterexample } from "../../../eval/verdict/verdict.ts";
+import { isCounterexample, type Verdict } from "../../../eval/verdict/verdict.ts";
 import type { Details } from "../../../answer/answer.ts";
 import { headline } from "../../../answer/headline.ts";
 import type { Style } from "./style.ts";
@@ -11,11 +11,15 @@ export function sweepText(sweep: NonNullable<Details["sweep"]>, { color }: Style
   const names = sweep.map(({ constants }) => constants.join(", "));
   const width = Math.max(...names.map((name) => name.length));
   const lines = sweep.map(({ verdict }, i) => {
-    const isDecided = candidate !== null && (verdict.kind === "proved" || isCounterexample(verdict));
-    const not = verdict.kind === "proved" ? "" : "not ";
-    const text = isDecided ? `${candidate} is ${not}an inductive invariant.` : headline(verdict);
+    const text = verdictSentence(verdict, candidate);
     const trust = "restsOn" in verdict ? " The proof rests on the first-order encoding and Z3." : "";
     return `${names[i].padEnd(width)}  ${isCounterexample(verdict) ? paint.error(text) : text}${trust}\n`;
   });
   return lines.join("");
+}
+
+function verdictSentence(verdict: Verdict, candidate: string | null): string {
+  if (candidate === null) return headline(verdict);
+  if (verdict.kind === "proved") return `${candidate} is an inductive invariant.`;
+  return isCounterexample(verdict) ? `${candidate} is not an inductive invariant.` : headline(verdict);
 }

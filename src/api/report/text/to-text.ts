@@ -1,9 +1,8 @@
 // Chooses the text of each kind of answer, and assembles it from the other files of this folder.
 import { absurd } from "../../../base/invariant.ts";
 import { countErrors, paintFor } from "../../../core/diagnostic/index.ts";
-import { isCounterexample } from "../../../eval/verdict/verdict.ts";
-import type { Verdict } from "../../../eval/verdict/verdict.ts";
-import type { Answer, Checked, Written } from "../../../answer/answer.ts";
+import { isCounterexample, type Verdict } from "../../../eval/verdict/verdict.ts";
+import type { Answer, Checked, Explanation, Written } from "../../../answer/answer.ts";
 import { exportFiles } from "../export-files.ts";
 import { isNew } from "../out-file.ts";
 import { headline } from "../../../answer/headline.ts";
@@ -33,7 +32,7 @@ import { mutationText } from "./mutation-text.ts";
 export interface TextOptions extends Style {
   /** Show only the essentials. */
   readonly brief?: boolean;
-  /** How often each action was taken. */
+  /** Show how often each action was taken. */
   readonly coverage?: boolean;
   /** Print an explanation as a Markdown record with this date. */
   readonly markdown?: { readonly date: Date };
@@ -48,12 +47,11 @@ export function toText(answer: Answer, options: TextOptions): string {
 
 function answerText(answer: Answer, options: TextOptions): string {
   const errors = countErrors(answer.warnings);
-  if (
+  const hasNoResult =
     answer.kind === "parsed"
       ? errors > 0
-      : answer.kind === "checked" && answer.problem === null && answer.verdict.kind === "error"
-  )
-    return refusalText(answer, errors, options);
+      : answer.kind === "checked" && answer.problem === null && answer.verdict.kind === "error";
+  if (hasNoResult) return refusalText(answer, errors, options);
   switch (answer.kind) {
     case "checked":
       return checkedText(answer, options);
@@ -84,6 +82,7 @@ function translationText(answer: Written): string {
     : `The translation in ${answer.path} is up to date.\n`;
 }
 
+/** Returns the line for a model that has errors. */
 function refusalText({ command, model: { name } }: Answer, errors: number, { color }: Style): string {
   const count = paintFor(color).error(`${errors} ${errors === 1 ? "error" : "errors"}`);
   return command === "parse" ? `${count} in ${name}.\n` : `${count} in ${name}; nothing was checked.\n`;
@@ -98,50 +97,60 @@ function checkedText(answer: Checked, options: TextOptions): string {
   return `${mainText(answer, options)}${checks}${profile}`;
 }
 
+/** Returns the verdict and its evidence. The details that an answer has determine the form. */
 function mainText(answer: Checked, options: TextOptions): string {
   const { command, details, model, problem, verdict } = answer;
-  const { sweep, ...others } = details;
-  if (sweep !== undefined) {
-    const text = sweepText(sweep, options, details.induction?.candidate.name ?? null);
-    if (verdict.kind === "holds" && details.completion !== undefined)
-      return `${paintFor(options.color).warning("Incomplete. Some models were checked only up to a bound.")}\n${text}`;
-    return isCounterexample(verdict) ? `${text}\n${mainText({ ...answer, details: others }, options)}` : text;
-  }
-  const { induction, exported, explanation, search, walks } = details;
+  const { sweep, induction, exported, explanation } = details;
+  if (sweep !== undefined) return sweptText(answer, sweep, options);
   if (induction !== undefined && explanation === undefined) return inductionText(answer, induction, options);
   if (exported !== undefined) return exportText(answer, exported, options);
   if (details.horn !== undefined)
     return options.files === true ? `Horn clauses over ${details.horn.cells} cells.\n` : details.horn.text;
-  if (explanation !== undefined && !("refused" in explanation) && command === "explain") {
-    if (options.markdown !== undefined) return recordOf(answer, explanation, options.markdown.date);
-    const head = paintFor(options.color).error(headline(verdict));
-    const { explained } = explanation;
-    const path =
-      options.full === true
-        ? traceText(explained.verdict.trace, options, model).trimEnd()
-        : pathText(explained, options, model.sources);
-    return `${[head, path, explanationText(explanation, options, model.sources)].join("\n\n")}\n`;
-  }
+  if (explanation !== undefined && !("refused" in explanation) && command === "explain")
+    return explainCommandText(answer, explanation, options);
   const text = induction === undefined ? verdictsText(answer, options) : inductionText(answer, induction, options);
   if (explanation !== undefined && isCounterexample(verdict))
     return "refused" in explanation
       ? `${text}\nNot explained: ${explanation.refused}.\n`
       : `${text}\n${explanationText(explanation, options, model.sources)}\n`;
-  if (problem?.init === null) return text;
-  if (details.engines !== undefined) return `${text}${enginesText(details.engines, answer, options)}`;
+  return problem?.init === null ? text : `${text}${searchSummary(answer, options)}`;
+}
+
+/** Returns a line for each combination of constants, followed by the counterexample if there is one. */
+function sweptText(answer: Checked, sweep: NonNullable<Checked["details"]["sweep"]>, options: TextOptions): string {
+  const { verdict } = answer;
+  const { sweep: _, ...details } = answer.details;
+  const text = sweepText(sweep, options, details.induction?.candidate.name ?? null);
+  if (verdict.kind === "holds" && details.completion !== undefined)
+    return `${paintFor(options.color).warning("Incomplete. Some models were checked only up to a bound.")}\n${text}`;
+  return isCounterexample(verdict) ? `${text}\n${mainText({ ...answer, details }, options)}` : text;
+}
+
+/** Returns the output of `talus explain`, which by default shows only the relevant steps of the trace. */
+function explainCommandText(answer: Checked, explanation: Explanation, options: TextOptions): string {
+  if (options.markdown !== undefined) return recordOf(answer, explanation, options.markdown.date);
+  const { model, verdict } = answer;
+  const head = paintFor(options.color).error(headline(verdict));
+  const { explained } = explanation;
+  const path =
+    options.full === true
+      ? traceText(explained.verdict.trace, options, model).trimEnd()
+      : pathText(explained, options, model.sources);
+  return `${[head, path, explanationText(explanation, options, model.sources)].join("\n\n")}\n`;
+}
+
+/** Returns the text below the verdict: the results of the engines, the counts of a search, or the proof. */
+function searchSummary(answer: Checked, options: TextOptions): string {
+  const { model, verdict, others } = answer;
+  const { engines, search, walks, coverage, learned, liveness = [] } = answer.details;
+  if (engines !== undefined) return enginesText(engines, answer, options);
   if (search !== undefined) {
-    const lines = stateReport(search, {
-      coverage: options.coverage === true,
-      whole: search.whole,
-      sources: model.sources,
-    });
-    return `${text}\n${lines.join("\n")}\n`;
+    const reportOptions = { coverage: options.coverage === true, whole: search.whole, sources: model.sources };
+    return `\n${stateReport(search, reportOptions).join("\n")}\n`;
   }
-  if (walks !== undefined) return `${text}\n${walksText(walks, details.coverage, isCounterexample(verdict))}\n`;
-  const proof = [verdict, ...answer.others].find((v) => v.kind === "proved");
-  return proof === undefined
-    ? `${text}${learnedText(details.learned, answer)}`
-    : `${text}${proofText(proof, details.liveness ?? [], options)}`;
+  if (walks !== undefined) return `\n${walksText(walks, coverage, isCounterexample(verdict))}\n`;
+  const proof = [verdict, ...others].find((v) => v.kind === "proved");
+  return proof === undefined ? learnedText(learned, answer) : proofText(proof, liveness, options);
 }
 
 /** The maximum length, in lines, of a certificate that is printed. */

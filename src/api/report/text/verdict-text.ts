@@ -20,7 +20,7 @@ import { displayedTrace, lastStepText, traceText } from "./trace-text.ts";
 /** Formats the verdicts of an answer, each with its reason and counterexample. A bounded `holds` is omitted next to an
  *  `unknown` or `proved` verdict, which already says how far the search got. */
 export function verdictsText(answer: Checked, style: Style): string {
-  // a portfolio's `unknown` already states what was proved; a second headline would read as a success
+  // A portfolio's `unknown` already states what was proved, and a second headline would read as a success.
   const isOpen = answer.verdict.kind === "unknown" && answer.details.engines !== undefined;
   const verdicts = [answer.verdict, ...answer.others.filter((v) => !isOpen || v.kind !== "proved")];
   const printed = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved")
@@ -32,26 +32,37 @@ export function verdictsText(answer: Checked, style: Style): string {
 function verdictText(verdict: Verdict, index: number, answer: Checked, style: Style): string {
   const paint = paintFor(style.color);
   const trace = traceOf(verdict);
-  const { end, starvation } = answer.details;
-  const title = index > 0 && trace !== null ? `Counterexample ${index + 1}: ` : "";
+  const isFirst = index === 0; // the details of an answer are about its first verdict
+  const title = !isFirst && trace !== null ? `Counterexample ${index + 1}: ` : "";
+  const color = answer.details.completion === undefined ? colorOf(verdict, paint) : paint.warning;
   const lines = [
-    `${title}${(answer.details.completion === undefined ? colorOf(verdict, paint) : paint.warning)(sentence(verdict, answer))}`,
-    ...(index === 0 ? beyondLines(answer, paint) : []),
+    `${title}${color(sentence(verdict, answer))}`,
+    ...(isFirst ? beyondLines(answer, paint) : []),
     ...reasonLines(verdict, answer.model.sources, style),
-    ...(index === 0 && starvation?.process != null ? starvationSentences(starvation).map((line) => `  ${line}`) : []),
-    ...(index === 0 && answer.details.fair !== undefined
-      ? fairnessSentences(answer.details.fair).map((line) => `  ${line}`)
-      : []),
-    ...(index === 0 && end !== undefined ? searchEndLines(end, style, answer.model.sources) : []),
-    ...(index === 0 ? trustLines(trustedProgram(verdict, answer.solver)) : []),
+    ...(isFirst ? detailLines(answer, style) : []),
+    ...(isFirst ? trustLines(trustedProgram(verdict, answer.solver)) : []),
   ];
   if (trace === null) return `${lines.join("\n")}\n`;
   const { length } = trace.states;
-  const states = `${length} ${length === 1 ? "state" : "states"}, ${steps(length - 1)}; replayed by the explicit evaluator.`;
-  const isLong = index === 0 && end !== undefined && length > 1 && style.full !== true;
-  const shown = (isLong ? lastStepText : traceText)(displayedTrace(answer, trace, style), style, answer.model);
-  const more = isLong ? " --full shows all of them." : "";
-  return `${lines.join("\n")}\n\n${shown}\n${paint.faint(states + more)}\n`;
+  const size = `${length} ${length === 1 ? "state" : "states"}, ${steps(length - 1)}`;
+  // The trace of a trace-validation spec is as long as its log, and only its end is of interest.
+  const showsOnlyEnd = isFirst && answer.details.end !== undefined && length > 1 && style.full !== true;
+  const format = showsOnlyEnd ? lastStepText : traceText;
+  const shown = format(displayedTrace(answer, trace, style), style, answer.model);
+  const footer = `${size}; replayed by the explicit evaluator.${showsOnlyEnd ? " --full shows all of them." : ""}`;
+  return `${lines.join("\n")}\n\n${shown}\n${paint.faint(footer)}\n`;
+}
+
+/** Explains a violated temporal property: the process that starves, why fairness allows it, or where a log ends. */
+function detailLines({ details: { starvation, fair, end }, model }: Checked, style: Style): readonly string[] {
+  const sentences = [
+    ...(starvation?.process != null ? starvationSentences(starvation) : []),
+    ...(fair === undefined ? [] : fairnessSentences(fair)),
+  ];
+  return [
+    ...sentences.map((line) => `  ${line}`),
+    ...(end === undefined ? [] : searchEndLines(end, style, model.sources)),
+  ];
 }
 
 /** An error beyond the bound is printed directly below the verdict, so that nobody reads only the success. */
