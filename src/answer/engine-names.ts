@@ -1,12 +1,13 @@
 /**
- * The engines that `check` runs in parallel. "explore", "walks" and "proof" have a command of their own: `explore`,
- * `simulate` and `prove`.
+ * The engines that `check` runs in parallel: bounded model checking, explicit breadth-first search, random walks, the
+ * search for an inductive invariant, and the bounded search in chained layers. "explore", "walks" and "proof" have a
+ * command of their own: `explore`, `simulate` and `prove`.
  */
 export const engineNames = ["bounded", "explore", "walks", "proof", "chained"] as const;
 
 export type EngineName = (typeof engineNames)[number];
 
-/** The strategies that `prove` runs in parallel. */
+/** The strategies that `prove` runs in parallel; `portfolio/strategies.ts` defines them. */
 export const proofEngineNames = [
   "ic3",
   "guards",

@@ -4,7 +4,8 @@ import type { ActionCount } from "../search/counters.ts";
 
 export { type ActionCount, outDegree } from "../search/counters.ts";
 
-/** Returns the counts of a search, followed by zero counts for the actions that it never took. */
+/** Returns the per-action counts of a search, followed by zero counts for the actions that it never took, so that a
+ *  coverage report lists every action of Next. */
 export function withUntakenActions(
   { program, next }: Problem,
   counted: readonly ActionCount[],

@@ -1,9 +1,10 @@
 import { printValue } from "../../core/value/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 
-/** A trace without the constants that `--cinit` chose (the search treats them as variables), and the lines that give
- *  them their values in a module and its configuration. */
+/** With `--cinit`, the search chooses the values of some constants, and treats them as variables of the trace. A module
+ *  that reproduces the trace has to turn them back into constants. */
 export interface ChosenConstants {
+  /** The trace without these constants. */
   readonly trace: Trace;
   /** Definitions for the module, such as `Chosen_N == 3`. */
   readonly definitions: readonly string[];

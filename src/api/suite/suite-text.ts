@@ -20,7 +20,8 @@ export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions)
   const resultWidth = width(({ found }) => resultWords(found));
   const rows = shown.map((model) => {
     const { status, config, found } = model;
-    const row = `${config.padEnd(nameWidth)}  ${resultWords(found).padEnd(resultWidth)}  ${timeText(model).padStart(7)}`;
+    const result = resultWords(found).padEnd(resultWidth);
+    const row = `${config.padEnd(nameWidth)}  ${result}  ${timeText(model).padStart(7)}`;
     return `${marks(paint)[status](status.padEnd(7))}  ${row}`.trimEnd();
   });
   const details = models.filter(failsRun).map((model) => detailsOf(model, paint));

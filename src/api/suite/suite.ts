@@ -9,13 +9,16 @@ import type { Expectations } from "./read-expectations.ts";
 export interface Tested extends Case {
   /** "passed" and "failed" compare with the expectation; "unknown" is undecided; "skipped" has `skip` in its entry. */
   readonly status: "passed" | "failed" | "unknown" | "skipped";
+  /** The result of the run. */
   readonly found: Found;
   readonly engine: EngineName;
+  /** The mismatches between the result and the expectation. */
   readonly differences: readonly Difference[];
   /** Warnings about a model that has passed. */
   readonly warnings?: readonly Diagnostic[];
-  /** The duration of the run, or of the original run if the result is cached (`isKnown`). */
+  /** The duration of the run, or of the original run if the result is cached. */
   readonly seconds: number;
+  /** Whether the result comes from the cache. */
   readonly isKnown: boolean;
 }
 

@@ -4,6 +4,7 @@ export interface Style {
   readonly color: boolean;
   /** The width in columns. A longer value is truncated if it is shown in full elsewhere. */
   readonly width: number;
-  /** Every variable in every state of a trace. Default: the first state, then what each step changes. */
+  /** Whether to show every variable in every state of a trace. Default: the first state, then what each step
+   *  changes. */
   readonly full?: boolean;
 }

@@ -23,5 +23,6 @@ export function coverageText({ longest, untaken, guided }: Coverage): string {
   return `; reached depth ${longest}${growth}${names}`;
 }
 
+/** Says whether the guided search was still finding new kinds of states when it ended. */
 const growthText = ({ isGrowing }: NonNullable<Coverage["guided"]>): string =>
   isGrowing ? "was still growing" : "had levelled off";
