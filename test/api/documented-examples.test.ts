@@ -10,7 +10,8 @@ import { afterAll, expect, inject, test } from "vitest";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const page = readFileSync(`${root}docs/library.md`, "utf8");
 
-/** Each example with its heading and its expected output, which is the comment after each `console.log`. */
+/** Each example with its expected output, which is the comment after each `console.log`. It is named after its first
+ *  line with `await`. */
 const examples = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code], i) => ({
   name: `${i + 1}: ${code.split("\n").find((line) => line.includes("await")) ?? ""}`,
   code,

@@ -17,9 +17,10 @@ function expectNotices(path: string, packages: readonly string[]): void {
   expect(missing).toEqual([]);
 }
 
+/** The packages that every bundle of the checker contains. */
 const engine = ["chevrotain", "lru-cache"];
 
-test.each([
+test.each<[file: string, packages: string[]]>([
   ["browser.js", engine],
   ["trace-page.html", [...engine, "preact"]],
   ["licenses.txt", [...engine, "preact", "yargs", "z3-solver"]],

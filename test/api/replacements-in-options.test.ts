@@ -17,7 +17,8 @@ const spec = [
 const config = "INIT Init NEXT Next CONSTANT Limit <- Two INVARIANT TypeOK";
 const workers = 1;
 
-test.each<[string, (model: Model, used: string) => Promise<Checked>]>([
+// Each row runs a command with `used` as the value of one option. W340 warns that a replacement has no effect.
+test.each<[option: string, run: (model: Model, used: string) => Promise<Checked>]>([
   ["induct --inv", (model, used) => induct(model, { candidate: ["TypeOK", used], workers })],
   ["induct --safety", (model, used) => induct(model, { candidate: ["TypeOK"], safety: [used], workers })],
   ["induct --view", (model, used) => induct(model, { candidate: ["TypeOK"], view: used, workers })],
@@ -27,5 +28,7 @@ test.each<[string, (model: Model, used: string) => Promise<Checked>]>([
 ])("a replacement that only %s uses has an effect", async (_, run) => {
   const warns = async (used: string): Promise<boolean> =>
     (await run(modelOfLines(spec, config), used)).warnings.some(({ code }) => code === "W340");
-  expect([await warns("Low"), await warns("x <= Limit"), await warns("x < 2")]).toEqual([false, false, true]);
+  expect(await warns("Low")).toBe(false); // uses Limit through a definition
+  expect(await warns("x <= Limit")).toBe(false);
+  expect(await warns("x < 2")).toBe(true); // nothing uses Limit
 });

@@ -1,3 +1,4 @@
+// A counterexample is also written as a module, Spec_Trace1.tla. Checking that module must reproduce the violation.
 import { expect, test } from "vitest";
 import { filesOf } from "../../src/api/report/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";

@@ -25,12 +25,15 @@ const spec = [
 ];
 const config = "CONSTANT Server = {s1, s2, s3}\nINIT Init\nNEXT Next\n";
 
+/** A valid log: s1 stands for election, gets the vote of s2, and wins. */
 const good = [
   '{"action": "Stand", "process": "s1", "term": 1}',
   '{"action": "Grant", "process": "s2", "term": 1, "role": "follower"}',
   '{"action": "Win", "arguments": ["s1"], "role": {"s1": "leader", "s3": "follower"}}',
 ];
 
+/** Validates a log, and returns the exit code, the errors and the output. `more` are further definitions for the
+ *  spec. */
 async function outcome(lines: readonly string[], unlogged = 0, more: readonly string[] = []): Promise<string> {
   const files = {
     "Vote.tla": [...spec, ...more, "===="].join("\n"),
@@ -96,6 +99,7 @@ test("a sparse log is validated with a subset of the states that match it", asyn
     "Next == \\E p \\in 1..8 : Up(p)",
     "====",
   ].join("\n");
+  // The lines do not say which counter goes up, so hundreds of thousands of states match the first twenty.
   const log = `${'{"action": "Up"}\n'.repeat(20)}{"count": {"3": 2, "8": 1}}\n`;
   const model = readModel({ spec: "Counters.tla" }, memoryHost({ "Counters.tla": counters, "run.ndjson": log }));
   const answer = await trace(model, { logs: ["run.ndjson"] });

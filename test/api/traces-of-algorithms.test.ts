@@ -1,4 +1,4 @@
-// Traces of PlusCal algorithms.
+// A trace of a PlusCal algorithm is shown in the algorithm's terms: by process, and with its source locations.
 import { expect, test } from "vitest";
 import { type Checked, explore, memoryHost, readModel, toJson, toText, translate } from "../../src/index.ts";
 import type { ItfTrace } from "../../src/core/trace/index.ts";
@@ -64,6 +64,7 @@ async function locations(text: string): Promise<unknown> {
 
 test("a step has locations in the algorithm and in the translation", async () => {
   const step = { index: 1, action: "Pay(1)", place: "M.tla:19:3" };
+  // If the file has no translation, Talus generates one in memory. After `translate`, it is part of the file.
   expect(await locations(algorithm)).toEqual({ ...step, translation: "<translation of M.tla>:44:14" });
   const model = await readModel({ spec: "M.tla" }, memoryHost({ "M.tla": algorithm }));
   const { text } = await translate(model);

@@ -11,6 +11,7 @@ async function check(text: string, force = false): Promise<string> {
   return answer.text ?? answer.warnings.map(({ code }) => code).join(" ");
 }
 
+// The text of a module before and after its translation, and the translation itself.
 const before = `---- MODULE Count ----
 EXTENDS Naturals
 (* --algorithm count
@@ -41,11 +42,12 @@ Spec == Init /\\ [][Next]_vars
 Termination == <>(pc = "Done")
 
 \\* END TRANSLATION`;
-// the first checksum is the one that pcal.trans computes
+/** The checksums after the BEGIN marker. The first is the one that pcal.trans computes. */
 const sums = '(chksum(pcal) = "c54dd09b" /\\ chksum(tla) = "4c0ead07")';
+/** Returns the whole file, with `head` after the BEGIN marker. */
 const translated = (head: string): string => `${before}\n\\* BEGIN TRANSLATION ${head}\n${translation}${after}`;
 
-test.each<[string, string, string]>([
+test.each<[name: string, file: string, expected: string]>([
   ["without translation markers", before + after, translated(sums)],
   ["with translation markers", `${before}\n\\* BEGIN TRANSLATION\n\\* END TRANSLATION${after}`, translated(sums)],
   ["with only the BEGIN marker", `${before}\n\\* BEGIN TRANSLATION${after}`, translated(sums)],
@@ -56,7 +58,7 @@ test.each<[string, string, string]>([
     translated("(chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)").replace("x' = x + 1", "x' = x"),
     translated("(chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)"),
   ],
-  ["with a mistake", `${before.replace(":=", "=")}${after}`, "E158"],
+  ["with a syntax error", `${before.replace(":=", "=")}${after}`, "E158"],
   ["that needs labels", `${before.replace("x + 1;", "x + 1; x := 2;")}${after}`, "E148"],
   ["that is not there", "---- MODULE Count ----\n====\n", "E718"],
 ])("an algorithm %s", async (_, text, expected) => expect(await check(text)).toBe(expected));

@@ -13,29 +13,34 @@ import {
   markdownCode,
 } from "../../src/base/escape.ts";
 
+// Random texts are built from fragments and characters that are special in at least one of the formats.
 const markup = "<a> <!-- ]]> &lt; &#65; ``` :: ##[ %0A 1. --- [a](b) \\N \\l ~~ ** http://a.example".split(" ");
 const unit = fc.constantFrom(...markup, ..."\\`*_[]<>&|~$#+=-!:,%\"'a1ä😀 \t\n\r\0\uffff\u00a0", "    ", "\ud800");
 
+/** Tests a property on random texts. */
 function check(property: (text: string) => void): void {
   fc.assert(fc.property(fc.string({ unit, minLength: 1 }), property), { numRuns: 300 });
 }
 
-/** The text that a reader should see. */
+/** Returns the text that a reader should see: unprintable characters appear as `\uXXXX`. */
 const shown = (text: string): string =>
   text.replace(/[\r\0\uffff\ud800]/gu, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, "0")}`);
 
 const markdown = new MarkdownIt({ html: true });
 const html = markdown.utils.escapeHtml;
 
-test.each(["TEXT", "- **Name**: TEXT", "| a | b |\n|---|---|\n| TEXT | c |"])("Markdown: %j", (frame) => {
-  const expected = markdown.render(frame);
-  check((text) => {
-    const rendered = markdown.render(frame.replace("TEXT", () => escapeMarkdown(text)));
-    expect(rendered.replaceAll("<br>", "\n")).toBe(expected.replace("TEXT", () => html(shown(text))));
-  });
-});
+test.each(["TEXT", "- **Name**: TEXT", "| a | b |\n|---|---|\n| TEXT | c |"])(
+  "Markdown shows the text in %j",
+  (frame) => {
+    const expected = markdown.render(frame);
+    check((text) => {
+      const rendered = markdown.render(frame.replace("TEXT", () => escapeMarkdown(text)));
+      expect(rendered.replaceAll("<br>", "\n")).toBe(expected.replace("TEXT", () => html(shown(text))));
+    });
+  },
+);
 
-test("Markdown code", () => {
+test("no text can end a Markdown code block or span", () => {
   check((text) => {
     expect(markdown.parse(markdownBlock(text), {}).map(({ type }) => type)).toEqual(["fence"]);
     const spans = markdown.parse(markdownCode(text), {})[1].children?.map((t) => [t.type, t.content.trim()]);
@@ -43,7 +48,7 @@ test("Markdown code", () => {
   });
 });
 
-test("XML", () => {
+test("an XML parser reads the text back, from an attribute and from an element", () => {
   check((text) => {
     const read: string[] = [];
     const parser = new SaxesParser();
@@ -54,7 +59,7 @@ test("XML", () => {
   });
 });
 
-test("DOT", () => {
+test("a DOT label has only valid escapes, and unescapes to the text", () => {
   check((text) => {
     const label = escapeDot(text);
     expect(label).toMatch(/^(?:[^"\\&\n]|\\["\\l]|&amp;)*$/);
@@ -62,7 +67,7 @@ test("DOT", () => {
   });
 });
 
-test("GitHub's log", () => {
+test("GitHub's log gets no workflow command, and JSON keeps its meaning", () => {
   check((text) => {
     const lines = escapeGithubLog(text).split(/[\r\n]/);
     expect(lines.filter((line) => line.trimStart().startsWith("::") || line.includes("##["))).toEqual([]);
@@ -70,7 +75,7 @@ test("GitHub's log", () => {
   });
 });
 
-test.each(["message", "property"] as const)("the %s of a GitHub command", (part) => {
+test.each(["message", "property"] as const)("the %s of a GitHub command has no separator, and decodes", (part) => {
   check((text) => {
     expect(escapeGithubCommand(text, part)).not.toMatch(part === "message" ? /[\r\n]/ : /[\r\n:,]/);
     expect(decodeURIComponent(escapeGithubCommand(text, part))).toBe(text);

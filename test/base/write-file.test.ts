@@ -19,7 +19,7 @@ end algorithm; *)
 ====
 `;
 
-test.each<[string, (text: string) => Buffer]>([
+test.each<[encoding: string, encode: (text: string) => Buffer]>([
   ["Latin-1", (text) => Buffer.from(text, "latin1")],
   ["Latin-1 with CRLF", (text) => Buffer.from(text.replaceAll("\n", "\r\n"), "latin1")],
   ["UTF-8 with a byte-order mark", (text) => Buffer.from(`\ufeff${text}`)],
@@ -27,7 +27,8 @@ test.each<[string, (text: string) => Buffer]>([
   ["UTF-16BE", (text) => Buffer.from(`\ufeff${text}`, "utf16le").swap16()],
 ])("translate preserves %s, the mode and a symbolic link", async (_, encode) => {
   const folder = temporaryFolder();
-  const [spec, target] = [join(folder, "Alg.tla"), join(folder, "target")];
+  const spec = join(folder, "Alg.tla");
+  const target = join(folder, "target");
   writeFileSync(target, encode(algorithm));
   chmodSync(target, 0o640);
   symlinkSync("target", spec);
@@ -35,6 +36,7 @@ test.each<[string, (text: string) => Buffer]>([
   expect(writeFiles(folder, filesOf(answer, new Date(), new Date()))).toBeNull();
   const [translation = ""] = /\\\* BEGIN.*END TRANSLATION\n/s.exec(answer.text?.replaceAll("\r", "") ?? "") ?? [];
   expect(translation).toContain("x' = ");
+  // In Latin-1, the "ö" was read as U+FFFD, but the file must get its original byte.
   const expected = algorithm.replace("*)\n", `*)\n${translation.replace("\ufffd", "ö")}`);
   expect(readFileSync(target)).toEqual(encode(expected));
   expect(lstatSync(target).mode & 0o777).toBe(0o640);
@@ -46,7 +48,7 @@ test("unchanged lines keep their line ends, and new ones follow the first", () =
 });
 
 test("a word with two possible spellings is refused", () => {
-  const old = Buffer.from("Bär Bör\n", "latin1");
+  const old = Buffer.from("Bär Bör\n", "latin1"); // both words are read as "B\ufffdr"
   expect(() => encodeLike(old, `${old}B\ufffdr\n`)).toThrow("convert the file to UTF-8");
 });
 

@@ -34,8 +34,11 @@ function modelOf(config: string): Model {
   );
 }
 
+// Two configurations without an error. The constraint of the second one hides the states x = 5 and x = 7.
 const holding = "INVARIANT Low";
 const bounded = "INVARIANT Low\nCONSTRAINT NotFive";
+
+/** The result of a faulty engine that reports success without searching. */
 const holds: Verdict = { kind: "holds", depth: 5, complete: false };
 const immediateSuccess = { ...bareResult(holds), depth: 5, engine: "", solver: "" };
 
@@ -59,7 +62,7 @@ const layers =
       ),
     }));
 
-test.each<readonly [string, string, Partial<Engines>, string]>([
+test.each<readonly [name: string, config: string, faulty: Partial<Engines>, firstDifference: string]>([
   [
     "check misses a state",
     holding,
@@ -85,13 +88,13 @@ test.each<readonly [string, string, Partial<Engines>, string]>([
     "explore has the state x = 5 after 2 steps, and the enumeration does not",
   ],
   [
-    "check says at once that all is well",
+    "check reports success without searching",
     "INVARIANTS Low Small",
     { check: async () => immediateSuccess },
     "check finds nothing, the enumeration finds invariant Small",
   ],
   [
-    "check misses what is wrong only after something else",
+    "check misses an error that another error hides",
     "INVARIANTS Small NotSeven",
     {
       check: (problem, ...rest) =>
@@ -114,7 +117,7 @@ test.each<readonly [string, string, Partial<Engines>, string]>([
     "explore says that Rests is violated, and check that it is not",
   ],
   [
-    "explore has a counterexample that is wrong",
+    "explore reports a lasso that is not a behaviour",
     "PROPERTY Returns",
     {
       liveness: async () => [
@@ -170,7 +173,7 @@ test("a path leads to the missing state", async () => {
 const unknown: Verdict = { kind: "unknown", depth: -1, reason: "timeout", detail: "" };
 const noAnswer = { ...immediateSuccess, verdict: unknown, depth: -1 };
 
-test.each<readonly [string, Partial<Engines>, string]>([
+test.each<readonly [name: string, undecided: Partial<Engines>, headline: string]>([
   [
     "no engine has an answer",
     {
@@ -192,8 +195,12 @@ test.each<readonly [string, Partial<Engines>, string]>([
     { liveness: async () => [unknown] },
     "Unknown: the checkers agree on Spec wherever both have a result; some points are undecided.",
   ],
-])("%s: the result is unknown, not an agreement", async (_, silent, sentence) => {
-  const answer = await compare(modelOf(`${holding}\nPROPERTY Returns`), { length: 5 }, { ...realEngines, ...silent });
+])("%s: the result is unknown, not an agreement", async (_, undecided, sentence) => {
+  const answer = await compare(
+    modelOf(`${holding}\nPROPERTY Returns`),
+    { length: 5 },
+    { ...realEngines, ...undecided },
+  );
   expect(answer).toMatchObject({ kind: "compared", verdict: "unknown" });
   expect(toText(answer, { color: false, width: 200 })).toContain(`${sentence}\n`);
 });

@@ -18,6 +18,7 @@ export const specs: Files = Object.fromEntries(
   readdirSync(folder).map((name) => [name, readFileSync(new URL(name, folder), "utf8")]),
 );
 
+/** A behaviour, with the model that it belongs to. */
 export interface Scripted {
   readonly model: Checked["model"];
   readonly problem: Problem;
@@ -25,7 +26,7 @@ export interface Scripted {
 }
 
 /** Builds a behaviour from the first initial state. For each word of `script`, it takes the first step whose label,
- *  without spaces, starts with that word. */
+ *  without spaces, starts with that word. `loop` makes it a lasso that returns to the state with that index. */
 export function scripted(files: Files, spec: string, script: string, loop?: number): Scripted {
   const model = readModel({ spec }, memoryHost(files));
   const stepper = whatIf(model);
@@ -49,9 +50,11 @@ export function explained({ model, problem, trace }: Scripted): Explained {
   return explainCounterexample(problem, evaluated.verdict, model.sources);
 }
 
-/** Returns the unindented lines of the section whose title starts with `title`; none if there is no such section. */
+/** Explains a behaviour as text, and returns the lines of the section whose title starts with `title`, with their
+ *  spacing normalized. The list is empty if there is no such section. */
 export function section(behaviour: Scripted, title: string): readonly string[] {
   const layout = layoutOf(false, 120, behaviour.model.sources);
   const all = sections(explained(behaviour), { kind: "unknown", reason: "" }, layout);
-  return all.find((one) => one.title.startsWith(title))?.lines.map((line) => line.trim().replaceAll(/ +/g, " ")) ?? [];
+  const lines = all.find((candidate) => candidate.title.startsWith(title))?.lines ?? [];
+  return lines.map((line) => line.trim().replaceAll(/ +/g, " "));
 }

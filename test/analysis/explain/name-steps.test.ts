@@ -18,6 +18,7 @@ LOCAL Grant(i) == votes' = votes \cup {i} /\ UNCHANGED <<net, term>>
 Receive(i) == IF term = 0 THEN Grant(i) ELSE Raise(i)
 ====`;
 
+/** Returns the files of a module M that instantiates Base as B, and has these definitions. */
 function files(definitions: string, config = ""): Readonly<Record<string, string>> {
   const text = String.raw`---- MODULE M ----
 EXTENDS Naturals
@@ -32,21 +33,23 @@ ${definitions}
 const labels = ({ states }: Trace): string =>
   states.flatMap(({ action }) => (action === null ? [] : actionText(action))).join(" ");
 
+/** A Next whose steps are all labelled `Any(i)`, which hides the actions inside. */
 const wrapper = String.raw`Any(i) == \/ (\E j \in 1..2 : B!Ask(i, j)) /\ UNCHANGED n
           \/ B!Ping(i) /\ UNCHANGED n
 Next == \E i \in 1..2 : Any(i)`;
 
-test.each<readonly string[]>([
-  ["an action behind a wrapper, but not its helper", wrapper, "Any(2) Any(1)", "Ask(2, 1) Ask(1, 2)"],
+// `script` gives the steps by their original labels, and `names` are the labels that they should get.
+test.each<[name: string, definitions: string, script: string, names: string, config?: string]>([
+  ["an action behind a wrapper is named, but not its helper", wrapper, "Any(2) Any(1)", "Ask(2, 1) Ask(1, 2)"],
   [
-    "a step that other actions and arguments allow too",
+    "a step keeps its own action and argument, although others allow it too",
     String.raw`Idle(i) == term' = 0 * i /\ UNCHANGED <<net, votes>>  Stay == term' = 0 /\ UNCHANGED <<net, votes, n>>
 Next == Stay \/ \E i \in 1..2 : Idle(i) /\ n' = n`,
     "Next(2)",
     "Idle(2)",
   ],
   [
-    "a counting wrapper",
+    "a wrapper that counts the steps is looked through",
     String.raw`MCPing(i) == n < 2 /\ B!Ping(i) /\ n' = n + 1  Next == MCPing(1)`,
     "MCPing",
     "Ping(1)",
@@ -89,25 +92,25 @@ Next == Stay \/ \E i \in 1..2 : Idle(i) /\ n' = n`,
     "B!Ping(1)",
   ],
   [
-    "one component of several",
+    "an action on one component names the step if the others are UNCHANGED",
     String.raw`Tick == n' = n + 1  Next == (Tick /\ UNCHANGED <<net, term, votes>>) \/ (FALSE /\ B!Ping(1) /\ n' = n)`,
     "Next",
     "Tick",
   ],
   [
-    "a helper that makes a part of the changes",
+    "a helper that makes only some of the changes does not name the step",
     String.raw`Tick == n' = n + 1  Go == Tick /\ term' = 1 /\ UNCHANGED <<net, votes>>  Next == Go`,
     "Go",
     "Go",
   ],
   [
-    "a name for UNCHANGED",
+    "a definition that only says UNCHANGED does not name the step",
     String.raw`Rest == UNCHANGED <<net, term, votes>>  Go == n' = 1 /\ Rest  Next == Go`,
     "Go",
     "Go",
   ],
   [
-    "two actions at once",
+    "a conjunction of two actions keeps the outer name",
     String.raw`Also == term' = term /\ votes' = votes /\ net' = {<<1, 1>>}  Next == B!Ping(1) /\ Also /\ n' = n`,
     "Next",
     "Next",
@@ -138,6 +141,7 @@ test("the text shows the inner action, and the JSON adds it to the released labe
 test("all steps of a long trace are named, without compiling for each", () => {
   const { problem, trace } = scripted(files(wrapper), "M.tla", "Any(2) Any(2)");
   const long = { ...trace, states: [...trace.states, ...Array(20_000).fill(trace.states[2])] };
+  // The budget of 0.2 seconds of counted work is too small to compile an expression for each step.
   const { result } = metered(ticksPerSecond / 5, () => nameSteps(problem, long));
   expect(new Set(result?.states.map(({ action }) => action?.name))).toEqual(new Set([undefined, "Ask"]));
 });

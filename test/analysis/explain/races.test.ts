@@ -1,15 +1,17 @@
-// Explanations show stale reads and races between processes.
+// Explanations show stale reads and races between processes. Each behaviour is given as a script with the start of each
+// step's label. The explanations number the states from 1, and a step has the number of the state that it leads to.
 import { expect, test } from "vitest";
 import { explained, scripted, section, specs } from "./explained.ts";
 
+/** Two workers both check that payment k1 is not yet charged, and then both charge it. */
 const doubleCharge = "Send(k1) Send(k1) Accept(w1 LockTimeout(k1) Check(w1) Accept(w2 Check(w2) Charge(w1) Charge(w2)";
 
 test("the stale reads of a double charge are in the data flow, with the write between read and use", () => {
   const behaviour = scripted(specs, "Payments.tla", doubleCharge);
   const flow = section(behaviour, "Data flow").join("\n");
-  for (const [step, worker, use] of [
-    [6, "w1", 9],
-    [8, "w2", 10],
+  for (const { step, worker, use } of [
+    { step: 6, worker: "w1", use: 9 },
+    { step: 8, worker: "w2", use: 10 },
   ])
     expect(flow).toContain(
       `${step} Check(${worker}) Payments.tla:68\nworker[${worker}].pc = "charge" (needed by step ${use})\n` +
@@ -22,11 +24,9 @@ test("the stale reads of a double charge are in the data flow, with the write be
   ]);
 });
 
-test("a step that no guard or value depends on stays out", () => {
-  const script = doubleCharge.replace("Charge(w1)", "Send(k2) Charge(w1)");
-  const { guards } = explained(
-    scripted(specs, "Payments.tla", script.replace("Check(w2) Send(k2)", "Send(k2) Check(w2)")),
-  );
+test("a step that no guard or value depends on is not an enabling step", () => {
+  const script = doubleCharge.replace("Check(w2)", "Send(k2) Check(w2)"); // step 8 is irrelevant
+  const { guards } = explained(scripted(specs, "Payments.tla", script));
   expect(guards.enabling.map(({ state }) => state + 1)).toEqual([2, 3, 6, 9]);
 });
 
@@ -61,9 +61,10 @@ Next == \E p \in 1..2 : Read(p) \/ Write(p) \/ Bump(p) \/ Retry(p) \/ Test(p) \/
 Fine == done < 2 \/ x = 100
 ====`;
 
-test.each([
+// A race is written as "location: read write use", with the numbers of these three steps.
+test.each<[name: string, script: string, races: string[]]>([
   ["a lost update", "Read(1) Read(2) Write(1) Write(2)", ["x: 3 4 5"]],
-  ["a test, a pause and an action", "Test(1) Wait(1) Bump(2) Act(1)", ["x: 2 4 5"]],
+  ["a check-then-act with a step in between", "Test(1) Wait(1) Bump(2) Act(1)", ["x: 2 4 5"]],
   ["no interleaving", "Read(1) Write(1) Read(2) Write(2)", []],
   ["a process's own write", "Test(1) Wait(1) Bump(1) Act(1)", []],
   ["a read that is validated", "Read(1) Bump(2) Retry(1)", []],
@@ -72,18 +73,17 @@ test.each([
   const outer =
     "---- MODULE MC ----\nVARIABLES x, t, at, done\nC == INSTANCE Counter\nInit == C!Init Next == C!Next Fine == C!Fine\n====";
   const files = { "Counter.tla": counter, "Counter.cfg": config, "MC.tla": outer, "MC.cfg": config };
-  for (const behaviour of [
-    scripted(files, "Counter.tla", script),
-    scripted(files, "MC.tla", script.replaceAll(/\S+/g, "C!$&")),
-  ]) {
+  const direct = scripted(files, "Counter.tla", script);
+  const instantiated = scripted(files, "MC.tla", script.replaceAll(/\S+/g, "C!$&"));
+  for (const behaviour of [direct, instantiated]) {
     const { races } = explained(behaviour).guards;
-    expect(races.map(({ place, read, write, use }) => `${place}: ${read + 1} ${write + 1} ${use + 1}`)).toEqual(
-      expected,
-    );
+    const found = races.map(({ place, read, write, use }) => `${place}: ${read + 1} ${write + 1} ${use + 1}`);
+    expect(found).toEqual(expected);
   }
 });
 
-test.each([
+// Write moves `pc`, so it belongs to the reading process. Interrupt does not, so it races with the read.
+test.each<[script: string, races: number]>([
   ["Read(1) Write(7) Use(1)", 0],
   ["Read(1) Interrupt(7) Use(1)", 1],
 ])("the steps that move a single program counter are one process: %s", (script, count) => {

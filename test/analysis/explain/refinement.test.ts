@@ -1,9 +1,10 @@
-// Explanations of a failed refinement.
+// The explanation of a failed refinement shows the abstract state, and the abstract action that comes closest.
 import { expect, test } from "vitest";
 import { explain } from "../../../src/api/explain.ts";
 import { toJson } from "../../../src/api/report/index.ts";
 import { scripted, section, specs } from "./explained.ts";
 
+/** A behaviour of specs/Chain.tla in which a client reads a value that the abstract log has not committed. */
 const staleRead = "Write Forward(1) Apply(2) Ack(1) Read(c1,1)";
 
 test("a failed refinement shows the abstract state and the nearest action", () => {
@@ -49,7 +50,8 @@ Spec == [][Up \/ \E k \in 1..2 : Set(k)]_<<u, v>>
 Inline == [][\E k \in 1..2 : k > 1 /\ Set(k)]_<<u, v>>
 ====`;
 
-test.each([
+// Each row gives the only step of a concrete spec, a property that it violates, and some lines of the explanation.
+test.each<[name: string, next: string, property: string, lines: string[]]>([
   ["a false guard", "x' = 1 /\\ y' = 0", "I!Spec", ["Nearest action: I!Up", "fails u < 0 A.tla:4"]],
   [
     "two changes at once",
@@ -61,7 +63,7 @@ test.each([
   ["a mapping to a tuple", "x' = 0 /\\ y' = 9", "K!Spec", ["v = <<0, 0>> (before)", "v = <<0, 9>> (after)"]],
   ["an action without a name", "x' = 0 /\\ y' = 1", "I!Inline", ["v = 0 (before)", "v = 1 (after)"]],
   ["no instance", "x' = 1 /\\ y' = 0", "[][x' = 5]_x", ["fails x' = 5 M.tla:9"]],
-])("%s", (_, next, property, lines) => {
+])("a refinement is explained for %s", (_, next, property, lines) => {
   const text = `---- MODULE M ----
 EXTENDS Naturals
 VARIABLES x, y
@@ -72,8 +74,10 @@ Init == x = 0 /\\ y = 0
 Next == ${next}
 P == ${property}
 ====`;
+  // K maps `v` to a tuple, so its abstract action has to assign one.
+  const abstractSpec = property === "K!Spec" ? abstract.replace("v' = k", "v' = <<k, k>>") : abstract;
   const files = {
-    "A.tla": abstract.replace("v' = k", property === "K!Spec" ? "v' = <<k, k>>" : "$&"),
+    "A.tla": abstractSpec,
     "M.tla": text,
     "M.cfg": "INIT Init\nNEXT Next\nPROPERTY P",
   };

@@ -5,6 +5,7 @@ import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { explore } from "../../../src/api/index.ts";
 
+/** The start of a trace spec; each test appends its own Next. `l` is the index of the next line of the log. */
 const spec = `---- MODULE Follow ----
 EXTENDS Naturals, Sequences, TLC
 VARIABLES l, x
@@ -24,7 +25,7 @@ async function explainMismatch(actions: string, head = spec): Promise<string> {
   const model = readModel({ spec: "Follow.tla" }, memoryHost({ "Follow.tla": text, "Follow.cfg": config }));
   const answer = await explore(model);
   const end = answer.details.end;
-  if (end === undefined) throw new Error("the log is not followed to its end");
+  if (end === undefined) throw new Error("expected an explanation of where the search ended");
   return `\n${searchEndLines(end, { color: false, width: 100 }, model.sources).join("\n")}\n`;
 }
 

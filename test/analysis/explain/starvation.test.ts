@@ -16,7 +16,7 @@ Spec == Init /\ [][Next]_vars /\ WF_vars(Never) /\ \A p \in P : WF_vars(Leave(p)
 Served(p) == at[p] = "wait" ~> at[p] = "in"
 ====`;
 
-/** "b" waits while "a" goes round. */
+/** Returns a lasso in which "b" waits forever while "a" asks, enters and leaves. `property` is checked on it. */
 function lasso(property: string) {
   const text = `---- MODULE M ----\nEXTENDS Lock\nI == INSTANCE Lock\nLive == ${property}\n====`;
   const files = { "Lock.tla": lock, "M.tla": text, "M.cfg": "SPECIFICATION Spec\nPROPERTY Live" };
@@ -27,7 +27,7 @@ const waits = 'Process "b" starves: at["b"] = "wait" holds in state 2, but at["b
 const idle = 'In the loop, "b" takes no step.';
 const never = 'Process "b" starves: at["b"] = "in" never holds.';
 
-test.each([
+test.each<[property: string, explanation: string[]]>([
   ["\\A p \\in P : Served(p)", [waits, idle]],
   ["\\A p \\in P : I!Served(p)", [waits, idle]],
   ['Served("a") /\\ Served("b")', [waits, idle]],
@@ -43,12 +43,12 @@ test.each([
     ],
   ],
   ["<>[]lock", ["lock is false in state 2, which the loop repeats forever."]],
-  ['SF_vars(Enter("b"))', []],
-])("the lasso of %s", (property, lines) => {
+  ['SF_vars(Enter("b"))', []], // a fairness condition has no single goal
+])("the lasso that violates %s is explained", (property, lines) => {
   expect(section(lasso(property), "Failure")).toEqual(lines);
 });
 
-test.each([
+test.each<[property: string, explanation: string[]]>([
   ["\\A n \\in {1} : <>(y = n)", ["y = 1 never holds."]],
   ["\\A n \\in {1} : <>(f[n] = 1)", ["Process 1 starves: f[1] = 1 never holds.", "In the loop, 1 keeps taking Set."]],
 ])("the argument of an action is a process only if the goal is indexed by it: %s", (property, lines) => {

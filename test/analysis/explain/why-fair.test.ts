@@ -4,6 +4,8 @@ import { fairnessSentences } from "../../../src/api/report/fairness.ts";
 import { explainCounterexample, verdictOfTrace } from "../../../src/analysis/explain/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
+// The definitions from None to Other are specifications with different fairness. The Next of Vast has too many choices
+// to enumerate.
 const text = `---- MODULE Doors ----
 EXTENDS Integers
 VARIABLES open, count
@@ -44,7 +46,7 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     ],
   ],
   ["Stuck", [0], 0, ["No step changes state 1, so fairness conditions cannot exclude this behaviour."]],
-  ["VastStuck", [0], 0, []],
+  ["VastStuck", [0], 0, []], // the budget ends before it is known that no step changes the state
   [
     "VastMoving",
     [0],
@@ -74,12 +76,12 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     0,
     ["The fairness conditions allow this behaviour: it takes each of their actions infinitely often."],
   ],
-  ["Other", [0], 0, []],
+  ["Other", [0], 0, []], // its fairness is neither WF nor SF
 ])("why %s allows the loop of %j back to %i", (specification, open, loop, sentences) => {
   const problem = problemOf(text, `SPECIFICATION ${specification}\nPROPERTY Passed\nCHECK_DEADLOCK FALSE\n`);
   const states = open.map((door) => ({ values: [door, 0], action: null }));
-  const judged = verdictOfTrace(problem, { variables: ["open", "count"], states, loop });
-  if (judged.kind !== "error") throw new Error(`the trace violates Passed, but is ${judged.kind}`);
-  const { why } = explainCounterexample(problem, judged.verdict, new Map([["Doors.tla", text]]));
+  const outcome = verdictOfTrace(problem, { variables: ["open", "count"], states, loop });
+  if (outcome.kind !== "error") throw new Error(`expected a violation of Passed, but the trace is ${outcome.kind}`);
+  const { why } = explainCounterexample(problem, outcome.verdict, new Map([["Doors.tla", text]]));
   expect(why.kind === "fair" ? fairnessSentences(why.fair) : why.kind).toEqual(sentences);
 });

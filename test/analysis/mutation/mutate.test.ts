@@ -18,30 +18,38 @@ function modelOf(body: string, config: string, head = "VARIABLE x\nInit == x = 0
 
 const plain = "INIT Init NEXT Next CHECK_DEADLOCK FALSE";
 
+/** The exit codes that these tests expect. */
+const exit = { ok: 0, deadlock: 11, invariant: 12, property: 13, unknown: 20, belowThreshold: 21, usage: 64 };
+
+/** Returns a checker that checks mutants in this thread, instead of in a worker process. */
 const inThread =
   (model: Model): MutantChecker =>
   ({ request, ...budget }, signal) =>
     checkMutant({ ...model, request }, { ...budget, signal });
 
+/** Runs mutation testing with one checker. */
 const run = (model: Model, options: MutateOptions = {}, checker = inThread(model)) =>
   mutateWith(model, { workers: 1, ...options }, [checker]);
 
+/** Lists the mutants as "description: source text". */
 const listed = (model: Model, mutants = mutantsOf(model)) =>
   mutants.map((m) => `${m.description}: ${model.sources.get(m.span.file)?.slice(m.span.start, m.span.end)}`);
 
+/** Runs mutation testing, and returns each mutant's status with the properties that kill it. */
 async function results(model: Model) {
   const mutants = (await run(model)).details.mutation?.mutants ?? [];
   const names = listed(model);
   return Object.fromEntries(mutants.map((m, i) => [names[i], [m.status, ...m.killedBy].join(" ")]));
 }
 
+/** A model with four mutants, whose results are in the test "is killed, survives, or is equivalent". */
 const counter = modelOf(
   "Next == x # 7 /\\ x < 3 /\\ x' = x + 1\nSmall == x <= 3\nNatural == x >= 0",
   `${plain} INVARIANTS Small Natural`,
 );
 
 describe("the list of mutants", () => {
-  test.each([
+  test.each<[next: string, mutants: string[]]>([
     ["LET Step == x' = 1 IN Step /\\ x = 0", ["leave x unchanged: x' = 1", "drop the guard: x = 0"]],
     ["LET ok == x < 1 IN Assert(x = 0 => ~ok, 0) /\\ x' = x", []],
     ["Check(x < 1) /\\ x' = x", []],
@@ -116,23 +124,23 @@ describe("a mutant", () => {
 
   test("is re-run by its number", async () => {
     expect((await run(counter, { mutant: 2 })).verdict).toMatchObject({ kind: "violated", property: "Small" });
-    expect(exitCodeOf(await run(counter, { mutant: 5 }))).toBe(64);
+    expect(exitCodeOf(await run(counter, { mutant: 5 }))).toBe(exit.usage);
   });
 });
 
 describe("a run", () => {
   test("stops if the original fails", async () => {
     const answer = await run(modelOf("Next == x' = 1\nZero == x = 0", `${plain} INVARIANT Zero`));
-    expect([exitCodeOf(answer), answer.details.mutation]).toEqual([12, undefined]);
+    expect([exitCodeOf(answer), answer.details.mutation]).toEqual([exit.invariant, undefined]);
   });
 
   test("reuses traces, leads with the survivors, and writes Stryker's schema", async () => {
     const answer = await run(counter, { threshold: 67 });
-    expect(answer.details.mutation?.mutants[1].traceOf).toBe(3);
+    expect(answer.details.mutation?.mutants[1].traceOf).toBe(3); // the weakened guard's trace kills the dropped one
     expect(toText(answer, { color: false, width: 100, full: false })).toMatch(
       /^Mutant 4 survived.*killed nothing: Natural\.\nMutation score: 66 %\.\nThe threshold of 67 % is not met/s,
     );
-    expect(exitCodeOf(answer)).toBe(21);
+    expect(exitCodeOf(answer)).toBe(exit.belowThreshold);
     const schema = createRequire(import.meta.url)("mutation-testing-report-schema/mutation-testing-report-schema.json");
     const validate = new Ajv({ strict: false, validateFormats: false }).compile(schema);
     const report = JSON.parse(filesOf(answer, new Date(), new Date())[0].text);
@@ -145,14 +153,14 @@ describe("a run", () => {
     const { verdict } = await explore(modelOf(body, `${plain} INVARIANT Small`));
     const shallow = { workers: 1, length: 2, engines: ["explore"] };
     const answer = await run(modelOf(body, `${plain} INVARIANT Small`), shallow, async () => bareResult(verdict));
-    expect([exitCodeOf(answer), answer.details.mutation]).toEqual([12, undefined]);
+    expect([exitCodeOf(answer), answer.details.mutation]).toEqual([exit.invariant, undefined]);
   });
 
   test("keeps its results when it is interrupted", async () => {
     const stop = new AbortController();
     const answer = await run(counter, { signal: stop.signal, onProgress: ({ depth }) => depth === 1 && stop.abort() });
     expect(answer.details.mutation?.mutants.map((m) => m.status)).toEqual(["pending", "pending", "killed", "pending"]);
-    expect(exitCodeOf(answer)).toBe(20);
+    expect(exitCodeOf(answer)).toBe(exit.unknown);
   });
 
   test("does not count a search that a VIEW cut short as survival", async () => {
@@ -167,7 +175,7 @@ describe("a run", () => {
     const bounded = async () => bareResult({ kind: "holds", depth: 9, complete: false });
     const answer = await run(counter, { threshold: 50 }, bounded);
     expect(toText(answer, { color: false, width: 100, full: false })).toMatch(/up to 9 steps.*4 undecided/s);
-    expect(exitCodeOf(answer)).toBe(20);
+    expect(exitCodeOf(answer)).toBe(exit.unknown);
   });
 });
 
@@ -206,10 +214,10 @@ describe("stuttering steps and ENABLED", () => {
     expect((await results(model))[dropped]).toBe(result);
   });
 
-  test.each([
-    ["x \\subseteq {1}", "FALSE", 0],
-    ["x = {} => ENABLED Send", "FALSE", 13],
-    ["x \\subseteq {1}", "TRUE", 11],
+  test.each<[invariant: string, checkDeadlock: string, exitCode: number]>([
+    ["x \\subseteq {1}", "FALSE", exit.ok],
+    ["x = {} => ENABLED Send", "FALSE", exit.property],
+    ["x \\subseteq {1}", "TRUE", exit.deadlock],
   ])("%s with CHECK_DEADLOCK %s: comparing the steps ends with %i", async (invariant, deadlock, code) => {
     const body = `${send.replace(" \\/ UNCHANGED x", "")}\nInv == ${invariant}`;
     const config = `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK ${deadlock}`;
@@ -254,15 +262,18 @@ test.each([1, Infinity])("a run that decides only the mutants after the first %d
   const text = toText(answer, { color: false, width: 100 });
   expect(text).toContain(`not decided:\n  ${open.length}: ${detail}`);
   expect(text).not.toMatch(/Mutation score|killed nothing/);
-  expect(exitCodeOf(answer)).toBe(count === 1 ? 21 : 20);
+  // With one undecided mutant, another one survives, which already misses the threshold of 100 %.
+  expect(exitCodeOf(answer)).toBe(count === 1 ? exit.belowThreshold : exit.unknown);
 });
 
 describe("equivalence under a temporal property", () => {
   const config = "SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE";
   const specOf = (actions: string, fairness: string): string =>
     `${actions}\nFair(A) == WF_x(A)\nSpec == Init /\\ [][Next]_x /\\ ${fairness}\nLive == <>(x >= 0)`;
+  /** Three forms of a fairness condition for Set(1). */
   const forms = ["WF_x(Set(1))", "Fair(Set(1))", "\\A <<n, m>> \\in {<<1, 2>>} : Fair(Set(n)) /\\ SF_x(Set(m - 1))"];
 
+  /** Whether the mutant that drops the first guard is found to be equivalent to the original. */
   async function isEquivalent(body: string): Promise<boolean | undefined> {
     const model = modelOf(body, config);
     const [dropped] = mutantsOf(model).filter(({ operator }) => operator === "drop-guard");

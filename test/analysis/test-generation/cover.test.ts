@@ -17,14 +17,15 @@ Next == (\\E n \\in 1..2 : Take(n)) \\/ Drop \\/ Break
 ====
 `;
 
-/** Returns the actions of each generated behaviour, then each missed goal with the conjunct that disables it. */
+/** Returns the actions of each generated behaviour, then each missed goal with the conjunct that disables it. A missed
+ *  goal starts with "never" if it is unreachable, and otherwise with the limit that ended the search. */
 async function check(options: TestsOptions): Promise<readonly string[]> {
   const answer = await tests(readModel({ spec: "Lock.tla" }, memoryHost({ "Lock.tla": lock })), options);
-  if (answer.kind === "checked") throw new Error("the model is right");
+  if (answer.kind === "checked") throw new Error("expected a model without errors");
   const { behaviours, missing, cut } = answer.report;
   return [
     ...behaviours.map(({ trace }) =>
-      trace.states.flatMap(({ action }) => (action && actionText(action)) || []).join(" "),
+      trace.states.flatMap(({ action }) => (action === null ? [] : [actionText(action)])).join(" "),
     ),
     ...missing.map(({ name, after, span, why }) => {
       const goal = options.goal === "branches" ? lock.slice(span.start, span.end) : name;
@@ -34,7 +35,7 @@ async function check(options: TestsOptions): Promise<readonly string[]> {
   ];
 }
 
-test.each<[string, TestsOptions, readonly string[]]>([
+test.each<[name: string, options: TestsOptions, expected: readonly string[]]>([
   ["each action", {}, ["Take(1) Drop", "never Break: count = 7"]],
   [
     "each pair",
@@ -55,6 +56,10 @@ test.each<[string, TestsOptions, readonly string[]]>([
     { goal: "branches" },
     ["Take(1) Drop Take(1) Drop Take(1)", "never count > 8", "never count = 7 /\\ UNCHANGED <<owner, count>>"],
   ],
-  ["within a bound", { goal: "actions", depth: 1 }, ["Take(1)", "length Drop: owner # 0", "length Break: count = 7"]],
-  ["within some states", { states: 1 }, ["Take(1)", "states Drop: owner # 0", "states Break: count = 7"]],
-])("%s", async (_, options, expected) => expect(await check(options)).toEqual(expected));
+  [
+    "each action within one step",
+    { goal: "actions", depth: 1 },
+    ["Take(1)", "length Drop: owner # 0", "length Break: count = 7"],
+  ],
+  ["each action within one state", { states: 1 }, ["Take(1)", "states Drop: owner # 0", "states Break: count = 7"]],
+])("tests are generated for %s", async (_, options, expected) => expect(await check(options)).toEqual(expected));

@@ -28,7 +28,8 @@ Next == Step
   ].join(", ");
 }
 
-test.each([
+// For example, "2, never 7" means that one test of 2 steps is generated, and that the arm `7` is unreachable.
+test.each<[conjunct: string, expected: string]>([
   ["x' = IF n > 0 THEN x ELSE x + 1", "2"],
   ["x' = IF n = 2 THEN 0 ELSE 0", "3"],
   ["x' = 1 + (IF n' = 2 THEN (IF n = 0 THEN 7 ELSE 8) ELSE 9)", "2, never 7"],
@@ -45,4 +46,4 @@ test.each([
   ["x' = IF n > 0 /\\ (IF 4 \\div n = 2 THEN TRUE ELSE FALSE) THEN 7 ELSE 8", "3"],
   ["x' = (IF n = 1 THEN 7 ELSE 8) /\\ n = 0", "1, never 7"],
   ["x' = [i \\in Nat |-> IF i = 1 THEN 7 ELSE 8][n]", "1, undecided 7, undecided 8"],
-])("%s", async (conjunct, expected) => expect(await check(conjunct)).toBe(expected));
+])("the branches of %s", async (conjunct, expected) => expect(await check(conjunct)).toBe(expected));

@@ -2,6 +2,10 @@
 import { expect, test } from "vitest";
 import { validate } from "./validate.ts";
 
+const accepted = "0";
+const rejected = "21";
+
+/** Validates one log against the body of a module, and returns the exit code. */
 const exitCode = async (body: string, log: readonly unknown[] | string, fields = {}): Promise<string> =>
   (await validate(`INSTANCE Sequences\n${body}`, [log], { fields })).outcome.split(" ")[0];
 
@@ -19,11 +23,13 @@ Add(n) == x' = x + n
 Do(A) == A
 With(A(_)) == A(10)
 Next == Add(1) \\/ ${disjunct}`;
-  expect(await exitCode(body, [{ action: "Add", x: 10 }])).toBe("0");
-  expect(await exitCode(body, [{ action: "Add", x: 11 }])).toBe("21");
+  expect(await exitCode(body, [{ action: "Add", x: 10 }])).toBe(accepted);
+  expect(await exitCode(body, [{ action: "Add", x: 11 }])).toBe(rejected);
 });
 
-test.each([
+// The processes 1 and 2 are also indices of `q`. A line must still give the whole sequence, not the element at its
+// process.
+test.each<[put: string, finalSequence: number[]]>([
   ["q' = Append(q, p)", [2, 1]],
   ["q' = <<p>> \\o q", [1, 2]],
   ["q' = Push(q, p)", [2, 1]],
@@ -39,8 +45,8 @@ Next == \\E p \\in 1..2 : Put(p)`;
     { action: "Put", process: 2, q: [2] },
     { action: "Put", process: 1, q },
   ];
-  expect(await exitCode(body, log(last))).toBe("0");
-  expect(await exitCode(body, log(last[0]))).toBe("21");
+  expect(await exitCode(body, log(last))).toBe(accepted);
+  expect(await exitCode(body, log(last[0]))).toBe(rejected);
 });
 
 test("a numbered process selects its own sequence from a function of processes", async () => {
@@ -48,14 +54,14 @@ test("a numbered process selects its own sequence from a function of processes",
 Init == q = [p \\in 1..2 |-> <<>>]
 Put(p) == q' = [q EXCEPT ![p] = Append(q[p], 7)]
 Next == \\E p \\in 1..2 : Put(p)`;
-  expect(await exitCode(body, [{ action: "Put", process: 2, q: [7] }])).toBe("0");
-  expect(await exitCode(body, [{ action: "Put", process: 2, q: [] }])).toBe("21");
+  expect(await exitCode(body, [{ action: "Put", process: 2, q: [7] }])).toBe(accepted);
+  expect(await exitCode(body, [{ action: "Put", process: 2, q: [] }])).toBe(rejected);
 });
 
 test.each(["constructor", "toString", "valueOf", "__proto__"])("a variable may be called %s", async (name) => {
   const body = `VARIABLES ${name}, x\nInit == ${name} = 0 /\\ x = 0\nNext == x' = x + 1 /\\ UNCHANGED ${name}`;
   const fields = { [name]: "variable" };
-  expect(await exitCode(body, '{"x":1}')).toBe("0");
-  expect(await exitCode(body, `{"x":1,"${name}":0}`, fields)).toBe("0");
-  expect(await exitCode(body, `{"x":1,"${name}":5}`, fields)).toBe("21");
+  expect(await exitCode(body, '{"x":1}')).toBe(accepted);
+  expect(await exitCode(body, `{"x":1,"${name}":0}`, fields)).toBe(accepted);
+  expect(await exitCode(body, `{"x":1,"${name}":5}`, fields)).toBe(rejected);
 });

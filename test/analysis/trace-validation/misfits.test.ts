@@ -1,4 +1,4 @@
-// Matching a TLA+ value against the JSON of a log. Each row has the value, the JSON and the mismatches.
+// Matching a TLA+ value against the JSON of a log. A "misfit" is a part of the value that differs from the logged one.
 import { expect, test } from "vitest";
 import { jsonOf, misfitsOf } from "../../../src/core/log/index.ts";
 import { placeText } from "../../../src/core/trace/index.ts";
@@ -23,16 +23,17 @@ const message = makeRecord([
 ]);
 const messages = makeSet([message, makeRecord([["from", s2]])]);
 
-test.each<[Value, string, readonly string[]]>([
+// The value is called `v`, and each misfit is written as "location: actual value, logged value".
+test.each<[value: Value, logged: string, misfits: readonly string[]]>([
   [3, "3", []],
   [3, "4", ["v: 3, 4"]],
   [3, '"3"', ['v: 3, the string "3", not a number']],
   [2n ** 60n, '{"#bigint": "1152921504606846976"}', []],
-  [true, "null", []],
+  [true, "null", []], // null matches anything
   ["a", '"a"', []],
   [s1, '"s1"', []],
   [s1, '"s2"', ["v: s1, s2"]],
-  [terms, '{"s2": 2}', []],
+  [terms, '{"s2": 2}', []], // an object may leave out keys
   [terms, '{"s1": 2, "s2": 3}', ["v[s1]: 1, 2", "v[s2]: 2, 3"]],
   [terms, '{"s3": 1}', ["v.s3: nothing, 1"]],
   [terms, '{"#map": [["s1", 1]]}', ['v: (s1 :> 1 @@ s2 :> 2), {"#map":[["s1",1]]}']],
@@ -54,9 +55,9 @@ test.each<[Value, string, readonly string[]]>([
     ['v: {[from |-> s2], [from |-> s1, log |-> <<1, {s1, s2}>>]}, [{"from":"s1"},{"from":"s1"}]'],
   ],
 ])("%s is logged as %s", (value, logged, expected) => {
-  const found = misfitsOf(value, JSON.parse(logged)).map(
-    (m) => `${placeText("v", m.path)}: ${m.value === null ? "nothing" : printValue(m.value)}, ${m.said}`,
-  );
+  const found = misfitsOf(value, JSON.parse(logged)).map(({ path, value: actual, said }) => {
+    return `${placeText("v", path)}: ${actual === null ? "nothing" : printValue(actual)}, ${said}`;
+  });
   expect(found).toEqual(expected);
 });
 

@@ -14,6 +14,8 @@ Next == \\E n \\in Node : Take(n) \\/ Drop(n) \\/ \\E to \\in Node : Pass(n, to)
 
 const nodes = ["a", "b", "c"];
 
+const exitCodes = { accepted: 0, rejected: 21, invalid: 64 };
+
 interface State {
   readonly holder: readonly string[];
   readonly count: number;
@@ -24,6 +26,7 @@ interface Step extends State {
   readonly arguments: readonly string[];
 }
 
+/** A log line. It may leave out any field of its step, and its clock is a vector clock. */
 interface Line extends Partial<Step> {
   readonly process: string;
   readonly clock: readonly number[];
@@ -41,36 +44,38 @@ function stepsFrom({ holder: [n], count }: State): readonly Step[] {
   return [{ action: "Drop", arguments: [n], holder: [], count }, ...passes];
 }
 
+/** Whether the clock of `a` is at most that of `b` in every component. */
 const isAtMost = (a: Line, b: Line): boolean => a.clock.every((time, i) => time <= b.clock[i]);
+
+const happensBefore = (a: Line, b: Line): boolean => isAtMost(a, b) && !isAtMost(b, a);
+
+/** Whether the step has the line's process, and the value of every field that the line gives. */
+function matches(line: Line, step: Step, actor: number): boolean {
+  const fields = ["action", "arguments", "holder", "count"] as const;
+  const process = step.arguments[step.action === "Pass" ? actor : 0];
+  return process === line.process && fields.every((field) => `${line[field] ?? step[field]}` === `${step[field]}`);
+}
 
 /** Tries every interleaving with every step. `actor`: the index of the argument of Pass that is the process. */
 function fits(logs: readonly (readonly Line[])[], state: State, actor: number): boolean {
   if (logs.flat().length === 0) return true;
   return logs.some(([line, ...rest], i) => {
     if (line === undefined) return false;
-    if (
-      logs
-        .with(i, [])
-        .flat()
-        .some((other) => isAtMost(other, line) && !isAtMost(line, other))
-    )
-      return false;
-    return stepsFrom(state).some(
-      (step) =>
-        (["action", "arguments", "holder", "count"] as const).every((f) => `${line[f] ?? step[f]}` === `${step[f]}`) &&
-        step.arguments[step.action === "Pass" ? actor : 0] === line.process &&
-        fits(logs.with(i, rest), step, actor),
-    );
+    const otherLines = logs.with(i, []).flat();
+    if (otherLines.some((other) => happensBefore(other, line))) return false;
+    return stepsFrom(state).some((step) => matches(line, step, actor) && fits(logs.with(i, rest), step, actor));
   });
 }
 
+/** Returns the expected exit code. `actors` are the arguments of Pass that may be its process. */
 function oracle(logs: readonly (readonly Line[])[], actors: readonly number[]): number {
-  if (logs.length > 1 && logs.some((log) => log.slice(1).some((line, i) => !isAtMost(log[i], line)))) return 64;
-  return actors.some((actor) => fits(logs, initial, actor)) ? 0 : 21;
+  const runsBackwards = (log: readonly Line[]): boolean => log.slice(1).some((line, i) => !isAtMost(log[i], line));
+  if (logs.length > 1 && logs.some(runsBackwards)) return exitCodes.invalid;
+  return actors.some((actor) => fits(logs, initial, actor)) ? exitCodes.accepted : exitCodes.rejected;
 }
 
-/** The number of components of a clock, and how it is written. */
-const formats: readonly (readonly [number, (clock: readonly number[]) => string])[] = [
+/** The clock formats. Some differ only in digits that a floating-point number would lose. */
+const formats: readonly (readonly [components: number, write: (clock: readonly number[]) => string])[] = [
   [1, ([t]) => `${t}`],
   [1, ([t]) => `1772359200.0000000${10 + t}`],
   [1, ([t]) => `17723592000000000${10 + t}`],
@@ -79,13 +84,17 @@ const formats: readonly (readonly [number, (clock: readonly number[]) => string]
   [2, ([p, q]) => JSON.stringify({ p: p || undefined, q })],
 ];
 
+/** Picks a random element. */
 type Choose = <T>(options: readonly T[]) => T;
 
+/** Returns the log of a random behaviour, with ascending clocks and some fields left out. */
 function validLines(choose: Choose, components: number): readonly Line[] {
-  let [state, clock] = [initial, Array<number>(components).fill(0)];
+  let state = initial;
+  let clock = Array<number>(components).fill(0);
   return Array.from({ length: choose([3, 5, 7]) }, () => {
     const step = choose(stepsFrom(state));
-    [state, clock] = [step, clock.map((time) => time + choose([0, 1, 2]))];
+    state = step;
+    clock = clock.map((time) => time + choose([0, 1, 2]));
     const hidden = ["arguments", "holder", "count"]
       .filter(() => choose([true, false]))
       .map((field) => [field, undefined]);
@@ -93,6 +102,7 @@ function validLines(choose: Choose, components: number): readonly Line[] {
   });
 }
 
+/** Changes one field of a line at random. The line may still be valid. */
 function mutate(line: Line, choose: Choose): Line {
   const change = choose<Partial<Line>>([
     { action: choose(["Take", "Pass", "Drop"]), arguments: undefined },
@@ -111,10 +121,10 @@ test("a log with one changed field has the verdict of a brute-force search", asy
     const choose: Choose = (options) => options[generate(fc.nat, { max: options.length - 1 })];
     const [components, write] = choose(formats);
     const valid = validLines(choose, components);
-    const groups = choose([["abc"], ["a", "bc"], nodes]);
+    const groups = choose([["abc"], ["a", "bc"], nodes]); // the nodes of each group share a log
     const split = (lines: readonly Line[]): readonly (readonly Line[])[] =>
       groups.map((group) => lines.filter((_, i) => group.includes(valid[i].process))).filter((log) => log.length > 0);
-    expect(oracle(split(valid), [0])).toBe(0);
+    expect(oracle(split(valid), [0])).toBe(exitCodes.accepted);
     const target = choose(valid);
     const logs = split(valid.map((line) => (line === target ? mutate(line, choose) : line)));
     const texts = logs.map((log) =>
@@ -122,7 +132,7 @@ test("a log with one changed field has the verdict of a brute-force search", asy
         .map(({ clock, ...rest }) => `{"level":30,"clock":${write(clock)},${JSON.stringify(rest).slice(1)}`)
         .join("\n"),
     );
-    const isStated = choose([true, false]);
+    const isStated = choose([true, false]); // whether the options say which argument of Pass is the process
     const { outcome } = await validate(
       spec + choose(["", "\nFromLog(e) == e"]),
       texts,
@@ -133,5 +143,5 @@ test("a log with one changed field has the verdict of a brute-force search", asy
     verdicts.add(expected);
   });
   await fc.assert(property, { numRuns: isNightly ? 3000 : 250 });
-  expect(verdicts).toEqual(new Set([0, 21, 64]));
+  expect(verdicts).toEqual(new Set(Object.values(exitCodes)));
 });

@@ -5,6 +5,7 @@ import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 
+/** A spec body for most tests: the processes "a" and "b" enter and leave a room that holds one of them. */
 export const door = `VARIABLE inside
 Init == inside = {}
 Enter(p) == inside = {} /\\ inside' = {p}
@@ -12,12 +13,14 @@ Leave(p) == p \\in inside /\\ inside' = {}
 Next == \\E p \\in {"a", "b"} : Enter(p) \\/ Leave(p)
 `;
 
-/** A text, or the values of its lines. */
+/** The text of a log, or its lines as values that are written as JSON. */
 export type Log = string | readonly unknown[];
 
+/** The options of `trace`, and additional text for the configuration. */
 export type Settings = Partial<TraceOptions> & { readonly config?: string };
 
-/** Validates logs against the body of a module. `outcome` is the exit code with the codes of the diagnostics. */
+/** Validates logs, named log1, log2..., against the body of a module. `outcome` is the exit code followed by the codes
+ *  of the diagnostics, as in "0 W770". `text` has their messages and the output. */
 export async function validate(body: string, logs: readonly Log[], { config = "", ...options }: Settings = {}) {
   const texts = logs.map((log) => (typeof log === "string" ? log : log.map((line) => JSON.stringify(line)).join("\n")));
   const files = Object.fromEntries(texts.map((text, i) => [`log${i + 1}`, text]));

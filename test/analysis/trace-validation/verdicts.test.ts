@@ -4,6 +4,11 @@ import { follow } from "../../../src/api/index.ts";
 import { tuning } from "../../../src/runtime/index.ts";
 import { door, type Log, type Settings, validate } from "./validate.ts";
 
+/**
+ * Validates the logs against a spec, and expects an outcome and a part of the output. The outcome is the exit code,
+ * followed by the codes of any diagnostics. The exit codes are 0 (accepted), 10 (false assumption), 12 (violated
+ * invariant), 20 (unknown), 21 (rejected) and 64 (invalid input).
+ */
 async function check(
   body: string,
   logs: readonly Log[],
@@ -20,16 +25,18 @@ async function check(
 const steps = (text: string): readonly object[] =>
   text.split(", ").map((step) => ({ action: step.split(" ")[0], process: step.split(" ")[1] }));
 
-/** The logs of a and b, who each enter and leave; the clocks are JSON texts. */
+/** Returns the logs of a and b, who each enter and leave. The four clocks are JSON texts: two for a, then two for b. */
 const visits = (...clocks: readonly string[]): readonly Log[] =>
   ["a", "b"].map((p, i) =>
     ["Enter", "Leave"].map((a, j) => `{"action":"${a}","process":"${p}","clock":${clocks[2 * i + j]}}`).join("\n"),
   );
 
+/** Returns the door spec with a FromLog that computes the clock by this expression. */
 const translated = (clock: string): string =>
   `${door}FromLog(e) == [action |-> e.action, process |-> e.process, clock |-> ${clock}]`;
 
 describe("clocks", () => {
+  /** Returns four ascending clocks, with 1 to 4 in place of the `#`. */
   const counting = (pattern: string): readonly string[] => ["1", "2", "3", "4"].map((n) => pattern.replace("#", n));
   test.each([
     counting('"2026-03-01T10:00:0#.000Z"'),
@@ -46,12 +53,12 @@ describe("clocks", () => {
     ['{"a":1}', '{"a":1,"b":1}', '{"a":2,"b":1}', '{"b":2,"a":2}'],
   ])("%s orders lines, also through FromLog", async (t1, t2, t3, t4) => {
     for (const spec of [door, translated("e.clock")]) {
-      await check(spec, visits(t1, t3, t2, t4), "21", "Enter of b is not enabled");
-      await check(spec, visits(t3, t4, t1, t2), "0");
+      await check(spec, visits(t1, t3, t2, t4), "21", "Enter of b is not enabled"); // the visits overlap
+      await check(spec, visits(t3, t4, t1, t2), "0"); // b has left before a enters
     }
   });
 
-  test.each([
+  test.each<[clockOfA: string, clockOfB: string, message: string]>([
     ['"noon"', "1", "not a number"],
     ["true", "1", "not a number"],
     ['"2026-02-30T10:00:00Z"', "1", "not a number"],
@@ -68,12 +75,12 @@ describe("clocks", () => {
     await check(door, [log("a", 1, 3), log("b", null, 4)], "0", "1 without a clock");
   });
 
-  test("a backward clock", async () => {
+  test("a clock that runs backwards is an error among several logs, and a warning in a single one", async () => {
     await check(door, visits("1", "9", "5", "4"), "64 E771", "runs backwards from 5 on line 1");
     await check(door, visits("2", "1").slice(0, 1), "0 W774");
   });
 
-  test("arithmetic on a fraction", async () => {
+  test("FromLog may compute with a fraction, unless the clock depends on it", async () => {
     const logs = visits("1.1", "1.3", "1.2", "1.4");
     await check(translated("e.clock * 1000"), logs, "64 E716", "loses the fraction of its clock");
     const loaded = logs.map((log) => String(log).replaceAll("{", '{"load":0.5,'));
@@ -84,6 +91,7 @@ describe("clocks", () => {
     const spec = `VARIABLES x, n\nInit == x = 0 /\\ n = 0\nSet(v) == n = 0 /\\ x' = v /\\ n' = n
 Wait == n' = n + 1 /\\ x' = x\nNext == Set(1) \\/ Set(2) \\/ Wait`;
     const at = (time: number, line: object): object => (hasClocks ? { ...line, clock: time } : line);
+    // The wrong order of the two Set lines shows only after more lines than the search backtracks at first.
     const waits = Array.from({ length: tuning.logs.backtrackLines + 99 }, () => at(1, { action: "Wait" }));
     const logs = (x: number): readonly Log[] => [
       [at(0, { action: "Set", x: 1 }), ...waits, at(2, { action: "Wait", x })],
@@ -99,7 +107,7 @@ describe("process", () => {
 Pass(n, to) == has[n] /\\ n # to /\\ has' = [has EXCEPT ![n] = FALSE, ![to] = TRUE]
 Next == \\E n, to \\in Node : Pass(n, to)`;
 
-  test.each([
+  test.each<[clients: string, first: unknown, second: unknown, stranger: unknown]>([
     ["{a, b}", "a", "b", "z"],
     ["{1, 2}", 1, 2, 9],
     ["{1, 2}", "1", "2", "9"],
@@ -147,18 +155,21 @@ describe("a variable with a reserved name", () => {
   ];
 
   test.each([
+    // the name of the variable, and the role that a field of that name has
     ["clock", "clock"],
     ["process", "process"],
     ["_x", "ignore"],
-  ] as const)("%s", async (name, role) => {
-    const [spec, wrong, actors] = [counter(name), ticks(name, 1, 7), { Tick: [] }];
+  ] as const)("%s is tried with both meanings, unless the options choose one", async (name, role) => {
+    const spec = counter(name);
+    const wrong = ticks(name, 1, 7);
+    const actors = { Tick: [] };
     await check(spec, ticks(name, 1, 2), "0 W771", "As the variable, the log is accepted");
     await check(spec, wrong, "0 W771", `line 2 is rejected: after Tick ${name} is 2; the log says 7`, { actors });
     await check(spec, wrong, "21", "the log says 7", { fields: { [name]: "variable" } });
     await check(spec, wrong, "0", "", { fields: { [name]: role }, actors });
   });
 
-  test("that fits neither meaning", () =>
+  test("rejects a log that fits neither meaning", () =>
     check(counter("clock"), ticks("clock", 77, 3), "21 W771", "clock is 1; the log says 77"));
 
   test("is the variable in a trace", () =>
@@ -199,7 +210,7 @@ describe("fields and skipped lines", () => {
   test("a skipped message does not stand for a step", () =>
     check(door, [[{ msg: "up" }, { action: "Leave" }]], "21", "1 skipped"));
 
-  test.each(["insde", "Inside", "inside.a", "proces"])("%s is a near miss", async (field) => {
+  test.each(["insde", "Inside", "inside.a", "proces"])("the misspelled field %s is an error", async (field) => {
     const log = [{ action: "Enter", [field]: 1 }];
     await check(door, [log], "64 E716", "did you mean");
     await check(door, [log], "0", `Ignored: ${field}`, { fields: { [field]: "ignore" } });
@@ -232,10 +243,10 @@ describe("the configuration", () => {
     await check(`${door}Inv == inside # {}`, [steps("Init")], "12", "", { config });
   });
 
-  test("an invariant that cannot be evaluated", () =>
+  test("an invariant that cannot be evaluated gives unknown", () =>
     check(`${door}Inv == inside[1]`, [steps("Enter a")], "20", "invariant Inv cannot be evaluated", { config }));
 
-  test("a false ASSUME", async () => {
+  test("a false ASSUME is reported by trace and by follow", async () => {
     const { answer, outcome, text } = await validate(`${door}ASSUME Small == 2 < 1`, [steps("Enter a")]);
     expect([outcome, text]).toEqual(["10", expect.stringContaining("Small")]);
     expect(follow(answer.model).accepts({ action: "Enter" })).toMatchObject({

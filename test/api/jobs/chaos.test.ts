@@ -16,7 +16,7 @@ const seeds = Array.from({ length: isNightly ? 20 : 1 }, (_, i) => i + 1);
 const jobCount = isNightly ? 1_000 : 300;
 const workerCount = 6;
 
-/** Returns a seeded generator of random numbers below 1. */
+/** Returns a seeded generator of random numbers below 1 (Park and Miller's). */
 function seededRandom(seed: number): () => number {
   let state = seed;
   return () => {
@@ -47,6 +47,7 @@ async function buildWorker(): Promise<string> {
   return outfile;
 }
 
+/** Every worker process that was started, so that the test can kill them all at its end. */
 const started: ChildProcess[] = [];
 
 /** Starts a worker process, and waits until it takes jobs. */
@@ -87,11 +88,12 @@ test.skipIf(!hasRedis).each(seeds)(
     );
     const expected = jobs.map((job): Answered => ({ job, answer: lightAnswer(job) }));
     const file = await buildWorker();
-    const server = await startRedis([], seed % 2 === 0);
+    const server = await startRedis([], seed % 2 === 0); // with an odd seed, the restart loses all data
     const workers = await Promise.all(Array.from({ length: workerCount }, () => startWorker(file, server.url)));
     const queue = await joinQueue(server.url, bundle, () => {});
     let isOver = false;
     let killed = 0;
+    // Replaces a random worker about twice a second, and restarts the server once.
     const injectFaults = async (): Promise<void> => {
       for (let round = 1; !isOver; round++) {
         await pause(200 + 600 * random());

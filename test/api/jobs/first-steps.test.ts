@@ -15,15 +15,17 @@ import { isNightly } from "../../nightly.ts";
 const runs = isNightly ? 500 : 30;
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nCONSTANTS P = {p1, p2}\n N = N\n";
 const depth = 3;
+const maxStates = 2000;
 
 /** Summarizes the union of the searches at each depth, up to the first evaluation error: all states so far, and whether
  *  there was an error or a deadlock. */
 function summarize(searches: readonly (readonly Layer[])[], checksDeadlock: boolean): readonly string[] {
   const summaries = Array.from({ length: depth + 1 }, (_, k) => {
     const layers = searches.flatMap((search) => search.slice(0, k + 1));
-    const states = layers.flatMap((l) => l.states.map((values) => values.map((v) => printValue(v)).join(" | ")));
-    const fails = layers.some((l) => l.fails);
-    return `${[...new Set(states)].sort().join("; ")}${fails ? " fails" : checksDeadlock && layers.some((l) => l.deadlocks) ? " deadlocks" : ""}`;
+    const states = layers.flatMap((layer) => layer.states.map((values) => values.map(printValue).join(" | ")));
+    const text = [...new Set(states)].sort().join("; ");
+    if (layers.some((layer) => layer.fails)) return `${text} fails`;
+    return checksDeadlock && layers.some((layer) => layer.deadlocks) ? `${text} deadlocks` : text;
   });
   const failing = summaries.findIndex((line) => line.endsWith(" fails"));
   return failing < 0 ? summaries : summaries.slice(0, failing + 1);
@@ -32,10 +34,8 @@ function summarize(searches: readonly (readonly Layer[])[], checksDeadlock: bool
 /** Splits a problem into one part for each sequence of `steps` first actions. */
 function parts(problem: Problem, steps: number): readonly Problem[] {
   const actions = problem.next === null ? [] : splitNext(problem.program, problem.next).map(({ name }) => name);
-  const sequences = Array.from({ length: steps }).reduce<readonly (readonly string[])[]>(
-    (before) => before.flatMap((first) => actions.map((action) => [...first, action])),
-    [[]],
-  );
+  let sequences: readonly (readonly string[])[] = [[]];
+  for (let i = 0; i < steps; i++) sequences = sequences.flatMap((first) => actions.map((action) => [...first, action]));
   return sequences.map((first) => startingWith(problem, first));
 }
 
@@ -50,20 +50,13 @@ test.each([
     await fc.assert(
       fc.asyncProperty(arbitrary, async (spec) => {
         const problem = problemOf(spec, `${config}CHECK_DEADLOCK ${checkDeadlock ? "TRUE" : "FALSE"}\n`);
-        const whole = summarize([explicitLayers(problem, depth, 2000)], checkDeadlock);
+        const whole = summarize([explicitLayers(problem, depth, maxStates)], checkDeadlock);
         for (const steps of [1, 2]) {
-          const subproblems = parts(problem, steps);
-          expect(
-            summarize(
-              subproblems.map((part) => explicitLayers(part, depth, 2000)),
-              checkDeadlock,
-            ),
-            spec,
-          ).toEqual(whole);
-          if (steps > 1) continue;
-          const symbolic = await Promise.all(subproblems.map((part) => symbolicLayers(part, depth, 2000)));
-          expect(summarize(symbolic, checkDeadlock), spec).toEqual(whole);
+          const explicit = parts(problem, steps).map((part) => explicitLayers(part, depth, maxStates));
+          expect(summarize(explicit, checkDeadlock), spec).toEqual(whole);
         }
+        const symbolic = await Promise.all(parts(problem, 1).map((part) => symbolicLayers(part, depth, maxStates)));
+        expect(summarize(symbolic, checkDeadlock), spec).toEqual(whole);
       }),
       { numRuns: runs },
     );

@@ -1,7 +1,7 @@
 import { Slots } from "../../../src/base/slots.ts";
 import { type Bundle, runJob, type Runner, unanswered } from "../../../src/api/jobs/index.ts";
 
-/** Returns a runner that runs the jobs of one bundle in local threads, in order and at most `places` at a time. */
+/** Returns a runner that runs the jobs of one bundle on this machine, in order and at most `places` at a time. */
 export function localRunner(bundle: Bundle, places: number): Runner {
   const slots = new Slots(places);
   return {

@@ -1,4 +1,4 @@
-// Jobs that run in local threads.
+// Jobs that run on this machine, without a queue.
 import { expect, test } from "vitest";
 import { bundleOf, jobStarter, newJob, runJob } from "../../../src/api/jobs/index.ts";
 import { localRunner } from "./local-runner.ts";
@@ -10,6 +10,7 @@ import type { Result } from "../../../src/eval/verdict/result.ts";
 
 const signal = new AbortController().signal;
 
+/** Runs one engine as jobs, two at a time, and returns their merged result. */
 function runAsJobs(request: ModelRequest, engine: "bounded" | "walks"): Promise<Result> {
   const model = readModel(request, diskHost());
   const bundle = bundleOf(model);
@@ -19,15 +20,14 @@ function runAsJobs(request: ModelRequest, engine: "bounded" | "walks"): Promise<
   });
 }
 
-test("jobs in threads have the verdict of a single search", async () => {
-  const buggy = await runAsJobs(
-    { spec: "specs/small/Counter.tla", config: "specs/small/Counter_Short.cfg" },
-    "bounded",
-  );
+test("an engine that runs as jobs has the verdict of a single search", async () => {
+  const correctModel = { spec: "specs/small/Counter.tla" };
+  const buggyModel = { ...correctModel, config: "specs/small/Counter_Short.cfg" };
+  const buggy = await runAsJobs(buggyModel, "bounded");
   expect(buggy.verdict).toMatchObject({ kind: "violated", property: "Short" });
-  const correct = await runAsJobs({ spec: "specs/small/Counter.tla" }, "bounded");
+  const correct = await runAsJobs(correctModel, "bounded");
   expect(correct.verdict).toMatchObject({ kind: "holds", depth: 5, complete: false });
-  const walks = await runAsJobs({ spec: "specs/small/Counter.tla", config: "specs/small/Counter_Short.cfg" }, "walks");
+  const walks = await runAsJobs(buggyModel, "walks");
   expect(walks.verdict.kind).toBe("violated");
 });
 
@@ -44,6 +44,7 @@ Next == UNCHANGED x
     const job = newJob({ bundle: bundle.hash, request: { spec: "M.tla" }, engine: "explore", options });
     return (await runJob(job, bundle, signal)).verdict;
   };
+  // The name depends on the search, so the file is not packed in advance.
   expect(await verdictOf('JsonDeserialize(IF TLCGet("distinct") # 77 THEN "package.json" ELSE "")')).toMatchObject({
     kind: "unknown",
     detail: 'the spec reads the file "package.json", which jobs cannot access',

@@ -1,3 +1,4 @@
+// Mutation testing on a cluster, with a real Redis server and one worker.
 import { expect, test } from "vitest";
 import { work } from "../../../src/api/cluster/work.ts";
 import { runJob } from "../../../src/api/jobs/run-job.ts";
@@ -16,13 +17,14 @@ Spec == Init /\\ [][Next \\/ inside' = {}]_inside
 ====`;
 
 test.skipIf(!hasRedis)("this machine and the workers of a queue share the mutants", async ({ onTestFinished }) => {
-  const [server, end] = [await startRedis(), new AbortController()];
+  const server = await startRedis();
+  const end = new AbortController();
   onTestFinished(() => {
     end.abort();
     server.stop();
   });
-  let remote = 0;
-  const answer: typeof runJob = (...job) => runJob(...job).finally(() => remote++);
+  let remoteJobs = 0;
+  const answer: typeof runJob = (...job) => runJob(...job).finally(() => remoteJobs++);
   await new Promise<void>((onReady, reject) => {
     work(server.url, { slots: 1, answer, signal: end.signal, onReady }).catch(reject);
   });
@@ -36,5 +38,5 @@ test.skipIf(!hasRedis)("this machine and the workers of a queue share the mutant
     killedNothing: ["TypeOK"],
     mutants: [{ status: "killed", killedBy: ["Mutex"] }, { status: "survived" }, { status: "survived" }],
   });
-  expect(remote).toBe(1);
+  expect(remoteJobs).toBe(1);
 });

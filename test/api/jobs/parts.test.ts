@@ -22,13 +22,15 @@ import { runEngine } from "../../../src/api/jobs/answer-job.ts";
 import { engines } from "../../../src/portfolio/commands/engines.ts";
 import { strengthOf } from "../../../src/portfolio/rank.ts";
 
+/** An entry of `expect.json`, with the number of distinct states of its model. */
 interface Row {
   readonly spec: string;
   readonly config: string;
   readonly distinct: number | null;
 }
 
-const rows = ["small", "classics"].flatMap((folder) =>
+/** The small models among our specs. */
+const requests = ["small", "classics"].flatMap((folder) =>
   (JSON.parse(readFileSync(`specs/${folder}/expect.json`, "utf8")) as readonly Row[]) // our own file
     .filter(({ distinct }) => distinct !== null && distinct < 2_000)
     .map(
@@ -38,6 +40,7 @@ const rows = ["small", "classics"].flatMap((folder) =>
 
 const viaJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
+/** Runs a job in this thread, and passes its answer through the text form, which must preserve the verdict. */
 async function runAndSend(job: Job, given = readModel(job.request, diskHost())): Promise<Answered> {
   const { model, problem, shown, ...answer } = await runEngine(job, given);
   const sent = answerIn(answerToText(answer));
@@ -47,18 +50,19 @@ async function runAndSend(job: Job, given = readModel(job.request, diskHost())):
 
 /** Returns the strength of a verdict, with the length of its counterexample, or "all" for a bounded success. */
 function summarize({ answer: { verdict } }: Answered): string {
-  const steps = "trace" in verdict ? verdict.trace.states.length : strengthOf(verdict) === "bounded" ? "all" : "";
-  return `${strengthOf(verdict)} ${steps}`;
+  const strength = strengthOf(verdict);
+  if ("trace" in verdict) return `${strength} ${verdict.trace.states.length}`;
+  return `${strength} ${strength === "bounded" ? "all" : ""}`;
 }
 
-test.each(rows)("the parts of $config together have the verdict of the whole", async (request) => {
+test.each(requests)("the parts of $config together have the verdict of the whole", async (request) => {
   const model = readModel(request, diskHost());
   const split = splitterOf(model);
   let parts = 0;
   for (const engine of ["bounded", "explore"] as const) {
     const options = { timeoutSeconds: 60, length: 5, besideOthers: true };
     const whole = newJob({ bundle: "", request, engine, options });
-    const jobs = engine === "explore" ? split(whole) : spread(whole, split, 12);
+    const jobs = engine === "explore" ? split(whole) : spread(whole, split, 12); // `spread` does not split `explore`
     parts += jobs.length;
     if (jobs.length === 0) continue;
     const answers = await Promise.all(jobs.map((job) => runAndSend(job)));
@@ -82,6 +86,7 @@ Next == Some \\/ None
     return verdict.kind;
   };
   expect(await verdictOf(whole)).toBe("holds");
+  // To restrict the first step, a part evaluates `x' = 3` on a step of None, and cannot compare 3 with "none".
   const parts = splitterOf(model)(whole);
   expect(await Promise.all(parts.map(verdictOf))).toContain("evaluation-error");
   const answers = await Promise.all(parts.map((job) => runAndSend(job, { ...model, request: job.request })));

@@ -26,8 +26,11 @@ const model = readModel({ spec: "M.tla" }, memoryHost({ "M.tla": spec }));
 const bundle = bundleOf(model);
 const job = newJob({ bundle: bundle.hash, request: model.request, engine: "proof", options: { timeoutSeconds: 20 } });
 const never = new AbortController().signal;
+
+/** The fake answer of the workers in these tests. */
 const answer = async (): Promise<PlainAnswer> => unanswered("incomplete", "answered");
 
+/** Returns the text of the bug report that Talus writes if it crashes with this address on its command line. */
 function bugReportOf(url: string): string {
   const { message } = reportBug(new Error(`at ${url}`), ["check", "M.tla", "--cluster", url]);
   const [, file = ""] = /the file (.*)\.$/m.exec(message) ?? [];
@@ -48,21 +51,17 @@ test.each([..."/#%@?:"])("a password with %s is read and never shown", (characte
     expect(shownUrl(invalid) + bugReportOf(invalid)).not.toMatch(/madeup|sesame/);
 });
 
-test.each([3600, 35 * 86_400, null])("a job that cannot be split gets the run's time: %s", async (left) => {
+test.each([3600, 35 * 86_400, null])("a job that cannot be split gets the run's time: %s", async (secondsLeft) => {
   const limits: number[] = [];
-  const ask = async ({ options }: Job): Promise<PlainAnswer> => {
+  const timeOut = async ({ options }: Job): Promise<PlainAnswer> => {
     limits.push(options.timeoutSeconds);
     return unanswered("timeout", "");
   };
-  await runUntilDecided(
-    job,
-    ask,
-    () => [],
-    never,
-    () => left,
-  );
+  const noParts = (): readonly Job[] => [];
+  await runUntilDecided(job, timeOut, noParts, never, () => secondsLeft);
   expect(limits).toHaveLength(2);
-  expect(limits[1] / (left ?? 1e9)).toBeCloseTo(1, 1);
+  const unlimited = 1e9; // the limit of a job in a run without one
+  expect(limits[1] / (secondsLeft ?? unlimited)).toBeCloseTo(1, 1);
 });
 
 test("rediss:// sends the server name", async () => {
@@ -81,6 +80,7 @@ test("rediss:// sends the server name", async () => {
 });
 
 describe.skipIf(!hasRedis)("a real server", () => {
+  /** The permissions that the guide recommends. */
   const rights = /^ACL SETUSER talus on >PASSWORD (.*)$/m.exec(readFileSync("docs/guide/queue.md", "utf8"))?.[1] ?? "";
   const password = "made/up#%@sesame";
 
@@ -108,7 +108,7 @@ describe.skipIf(!hasRedis)("a real server", () => {
     });
   }
 
-  test.each([
+  test.each<[acl: string, settings: string[], reason: RegExp]>([
     [`${rights} -info`, [], /lacks a permission.*'info'/],
     ["~* resetchannels +@all", [], /lacks a permission.*channel/],
     [`${rights} -@scripting`, [], /lacks a permission.*'eval/],
@@ -126,17 +126,10 @@ describe.skipIf(!hasRedis)("a real server", () => {
       cwd: folder,
       stdio: "pipe",
     });
-    const [port, cert, key] = [await freePort(), join(folder, "cert"), join(folder, "key")];
-    await start(rights, [
-      "--tls-port",
-      `${port}`,
-      "--tls-cert-file",
-      cert,
-      "--tls-key-file",
-      key,
-      "--tls-auth-clients",
-      "no",
-    ]);
+    const port = await freePort();
+    const cert = join(folder, "cert");
+    const certificateSettings = ["--tls-cert-file", cert, "--tls-key-file", join(folder, "key")];
+    await start(rights, ["--tls-port", `${port}`, ...certificateSettings, "--tls-auth-clients", "no"]);
     const url = `rediss://talus@127.0.0.1:${port}`;
     await expect(connect(url)).rejects.toThrow(/certificate.*NODE_EXTRA_CA_CERTS/);
     const environment = { TALUS_REDIS_PASSWORD: password, NODE_EXTRA_CA_CERTS: cert };
@@ -155,6 +148,7 @@ describe.skipIf(!hasRedis)("a real server", () => {
     const stopFirst = await startWorker(login);
     const queue = await joinQueue(login, bundle, (note) => notes.push(note), 50);
     await stopFirst();
+    // Without a worker, a job stays in the queue, and a check ends with its local result.
     const waiting = queue.run(job, never);
     const alone = await check(model, {
       engines: ["explore"],
@@ -164,18 +158,20 @@ describe.skipIf(!hasRedis)("a real server", () => {
     expect(alone.verdict.kind).toBe("unknown");
     expect(notes).toEqual([expect.stringContaining("unavailable: no worker is connected")]);
     const { redis } = await connect(url);
-    const permanent = (): Promise<unknown> =>
+    // Returns a key without an expiry, or null if every key has one.
+    const permanentKey = (): Promise<unknown> =>
       redis.eval(
         "for _, k in ipairs(redis.call('keys', '*')) do if redis.call('ttl', k) == -1 then return k end end",
         0,
       );
-    expect(await permanent()).toBeNull();
+    expect(await permanentKey()).toBeNull();
+    // A new worker answers the job that was waiting.
     const stopSecond = await startWorker(login);
     expect((await waiting).verdict).toMatchObject({ detail: "answered" });
     expect(await redis.ttl(keys.workers)).toBeGreaterThan(0);
     await queue.end();
     await stopSecond();
-    expect(await permanent()).toBeNull();
+    expect(await permanentKey()).toBeNull();
     redis.disconnect();
   });
 

@@ -46,6 +46,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     return end;
   }
 
+  /** Tries to join the queue, and returns why that failed, or "" if it succeeded. */
   const joinError = async (url: string): Promise<string> => {
     const bundle: Bundle = { hash: "", text: "" };
     return joinQueue(url, bundle, () => {}).then(
@@ -73,7 +74,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
   test("workers of another version are reported", async () => {
     const { redis } = await connect(server.url);
     const [now] = await redis.time();
-    await redis.zadd(keys.workers, Number(now), "host 0.0.1 4 id");
+    await redis.zadd(keys.workers, Number(now), "host 0.0.1 4 id"); // host, build, slots and id of a fake worker
     expect(await joinError(server.url)).toMatch(/^the workers run a different version: host has 0\.0\.1, and this is /);
     await redis.del(keys.workers);
     redis.disconnect();
@@ -91,33 +92,28 @@ describe.skipIf(!hasRedis)("a queue", () => {
 
   test("workers on other machines answer a check, a sweep and an induction", async () => {
     const directory = (await talus.run(["parse", "Count.tla"], { "Count.tla": spec })).directory;
-    const end = join(directory, "end");
+    const end = join(directory, "end"); // creating this file stops the worker
     const remote = talus.run(["worker", server.url, "--workers", "1"], {}, { interruptOnFile: end });
     const { redis } = await connect(server.url);
     while ((await redis.zcard(keys.workers)) === 0) await new Promise((resolve) => setTimeout(resolve, 50));
     redis.disconnect();
+
     const answered = await talus.run([...check, "--cluster", server.url], {}, { directory });
     expect(answered.stdout).toMatch(violation);
     expect(answered.stderr).not.toContain("W751");
+
     const sweep = ["--sweep", "Most=2,Most=4", "--cluster", server.url];
     const swept = await talus.run([...check, ...sweep], {}, { directory });
     expect(swept.stdout).toMatch(/^Most=2 +Invariant Small is violated after 2 steps\..*\nMost=4 .* after 4 steps/);
-    const induct = [
-      "induct",
-      "Count.tla",
-      "--const",
-      "Most=4",
-      "--inv",
-      "n \\in 0..9,n < 9",
-      "-q",
-      "--cluster",
-      server.url,
-    ];
+
+    const candidate = ["--inv", "n \\in 0..9,n < 9"];
+    const induct = ["induct", "Count.tla", "--const", "Most=4", ...candidate, "-q", "--cluster", server.url];
     const induced = await talus.run(induct, {}, { directory });
     expect(induced.stdout).toMatch(/is not an inductive invariant: 1 of 6 obligations fail/);
     const sizes = await talus.run([...induct, "--sweep", "Most=2,Most=4"], {}, { directory });
     expect(sizes.stdout).toMatch(/^Most=2 +\(n .* is not an inductive invariant\.\nMost=4/);
     expect(swept.stderr + induced.stderr).not.toContain("W751");
+
     writeFileSync(end, "");
     expect((await remote).code).toBe(0);
   });
@@ -126,7 +122,9 @@ describe.skipIf(!hasRedis)("a queue", () => {
     const request = { spec: "specs/small/Counter.tla", config: "specs/small/Counter_Short.cfg" };
     const model = readModel(request, diskHost());
     const bundle = bundleOf(model);
-    let [started, ended] = [0, 0];
+    // Two workers with four slots each take eight jobs. The last one finds an error; the others wait to be cancelled.
+    let started = 0;
+    let ended = 0;
     const violated: PlainAnswer = {
       ...unanswered("timeout", ""),
       verdict: {

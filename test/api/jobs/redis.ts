@@ -26,9 +26,9 @@ export interface Server {
 export async function startRedis(settings: readonly string[] = [], persists = false): Promise<Server> {
   const port = await freePort();
   const folder = mkdtempSync(join(tmpdir(), "talus-redis-"));
-  const words = ["--port", `${port}`, "--bind", "127.0.0.1", "--dir", folder, "--save", ""];
+  const baseArguments = ["--port", `${port}`, "--bind", "127.0.0.1", "--dir", folder, "--save", ""];
   const launch = async (): Promise<ChildProcess> => {
-    const child = spawn("redis-server", [...words, "--appendonly", persists ? "yes" : "no", ...settings]);
+    const child = spawn("redis-server", [...baseArguments, "--appendonly", persists ? "yes" : "no", ...settings]);
     await new Promise<void>((resolve, reject) => {
       child.stdout.on("data", (text: Buffer) => {
         if (text.includes("Ready to accept connections")) resolve();
@@ -55,6 +55,7 @@ export async function startRedis(settings: readonly string[] = [], persists = fa
   };
 }
 
+/** Returns a TCP port that is free at this moment. */
 export function freePort(): Promise<number> {
   return new Promise((resolve) => {
     const server = createServer();

@@ -12,12 +12,15 @@ import { module } from "../../apps/cli/talus.ts";
 import type { Options } from "../../../src/api/options.ts";
 import type { Combination } from "../../../src/api/sweep.ts";
 
+/** Data files. Their contents are canaries, which show whether a file was packed into the jobs. */
 const data = { token: '"canary-token"', "a.json": '"canary-a"', "b.json": '"canary-b"' };
 type Split = Options & { readonly combinations?: readonly Combination[] };
 
 const explicit: Split = { engines: ["explore"], parts: 1 };
 const bounded: Split = { engines: ["bounded"], parts: 1 };
 
+/** Returns the job folder for a counter modulo 4 with the definitions `body`. `P` is checked as one of the
+ *  `section`. */
 function split(body: string, options: Split = explicit, section: string = "invariants"): readonly OutFile[] {
   const head =
     "EXTENDS Naturals, Sequences, Json, TLC\nCONSTANT C\nVARIABLE x\nInit == x = 0\nNext == x' = (x + 1) % 4";
@@ -30,6 +33,7 @@ function split(body: string, options: Split = explicit, section: string = "invar
   );
 }
 
+/** Reads from a list of files, in which a later file replaces an earlier one of the same name. */
 const readerOf =
   (files: readonly OutFile[]): ReadFile =>
   (name) =>
@@ -41,7 +45,7 @@ function jobIn(files: readonly OutFile[], name: string): Exclude<ReturnType<type
   return found;
 }
 
-/** Adds the answer to the first job, with a text replaced. */
+/** Runs the first job, and adds its answer to the files. In the answer's text, `from` is replaced by `to`. */
 async function answered(files: readonly OutFile[], from: string = "", to: string = ""): Promise<readonly OutFile[]> {
   const { job, bundle } = jobIn(files, "job-1.json");
   const { name, text } = fileOfAnswer("job-1.json", job, withoutModel(await answerJob(job, bundle)));
@@ -52,7 +56,7 @@ async function answered(files: readonly OutFile[], from: string = "", to: string
 const merge = (files: readonly OutFile[], acceptOtherBuilds: boolean = false): Promise<Checked> =>
   mergeRun(modelOfRun(readerOf(files)), readerOf(files), { acceptOtherBuilds });
 
-test.each<[string, string, Split?]>([
+test.each<[body: string, packedCanaries: string, options?: Split]>([
   ['P == ToJson("token") # ""', ""],
   ['Unused == JsonDeserialize("token")\nP == JsonDeserialize(C) # "token"', "a"],
   ['P == (IF C = "" THEN JsonDeserialize("token") ELSE JsonDeserialize(C)) # ""', "a"],
@@ -69,6 +73,7 @@ test.each<[string, string, Split?]>([
   expect((texts.match(/(?<=canary-)\w+/g) ?? []).join()).toBe(packed);
 });
 
+// The answer is edited to come from another build, or to name no build.
 test.each([
   [buildId, "0.2.0+other"],
   [`"build":"${buildId}",`, ""],
@@ -78,7 +83,7 @@ test.each([
   expect(await merge(files, true)).toMatchObject({ verdict: { kind: "holds", complete: true }, warnings: [] });
 });
 
-test.each<[string, string, Split, string?]>([
+test.each<[body: string, verdict: string, options: Split, section?: string]>([
   ["P == x < 3", "violated", explicit],
   ["P == [][x' > x]_x", "violated", bounded, "properties"],
   ["P == [](x = 1 => <>(x = 7))", "violated", explicit, "properties"],
@@ -91,6 +96,7 @@ test.each<[string, string, Split, string?]>([
   async (body, kind, options, section = "invariants") => {
     const files = split(body, options, section);
     expect((await merge(await answered(files, buildId, "0.2.0+other"))).verdict.kind).toBe(kind);
+    // With a state of the trace changed, the counterexample no longer replays.
     const edited = await merge(await answered(files, '"values":[1]', '"values":[77]'), true);
     expect(edited.verdict.kind).toBe("unknown");
     expect(edited.warnings.map(({ code }) => code)).toContain("W754");
@@ -106,6 +112,7 @@ test("an error of an earlier run in the folder stops no job", async () => {
     isStopped("job-2.json", jobIn(files, "job-2.json").job, readerOf(files));
   expect(stops(old)).toBe(true);
   expect(stops([...old, ...split("P == x < 4", two)])).toBe(false);
+  // Splitting the same model again keeps everything. Another model keeps only the names that it overwrites.
   expect(obsoleteFiles(readerOf(old), first)).toEqual([]);
   const obsolete = obsoleteFiles(readerOf(old), split("P == x < 4"));
   expect(old.map(({ name }) => name).filter((name) => !obsolete.includes(name))).toEqual(["job-1.json", "run.json"]);

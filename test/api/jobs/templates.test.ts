@@ -1,3 +1,4 @@
+// Each cluster template of the guide must answer every job of a check, when it is run as its scheduler would run it.
 import { spawnSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,11 +8,13 @@ import { installed } from "../../installed.ts";
 import { tuning } from "../../../src/runtime/tuning.ts";
 import { nightlyTest } from "../../nightly.ts";
 
-// Each cluster template of the guide must answer every job of a check, when run as its scheduler would run it.
 const page = readFileSync("docs/guide/cluster.md", "utf8");
+/** The code blocks of the page, by the file name after their language. */
 const files = new Map(
   [...page.matchAll(/^```\w+(?: (\S+))?\n([^]*?)^```$/gm)].map(([, name = "Ticket.tla", text]) => [name, text]),
 );
+
+// Set up a folder with the guide's spec, and with a `talus` command in its `bin`.
 const folder = mkdtempSync(join(tmpdir(), "talus-jobs-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 mkdirSync(join(folder, "bin"));
@@ -21,6 +24,7 @@ const start = join(inject("dist"), "start.mjs");
 writeFileSync(join(folder, "bin", "talus"), `#!/bin/sh\nexec "${process.execPath}" "${start}" "$@"\n`);
 chmodSync(join(folder, "bin", "talus"), 0o755);
 
+/** Runs a shell script in the folder, expects it to succeed, and returns its output. */
 function run(script: string, environment: Readonly<Record<string, string>> = {}): string {
   const path = `${join(folder, "bin")}${delimiter}${process.env["PATH"]}`;
   const done = spawnSync("bash", ["-ec", script], {
@@ -32,7 +36,7 @@ function run(script: string, environment: Readonly<Record<string, string>> = {})
   return done.stdout;
 }
 
-/** The jobs of a small check, from 1. */
+/** Splits a small check into the folder `jobs`, and returns the numbers of the jobs, from 1. */
 function split(): readonly number[] {
   rmSync(join(folder, "jobs"), { recursive: true, force: true });
   run("talus split Ticket.tla jobs --engine bounded,explore --parts 2");
@@ -77,6 +81,7 @@ test.skipIf(!hasParallel)("GNU parallel", () => {
 });
 
 test("the templates request more time and memory than their jobs may use", () => {
+  // Returns the groups of the pattern's first match on the page, as numbers.
   const numbers = (pattern: RegExp): readonly number[] => (pattern.exec(page) ?? []).slice(1).map(Number);
   const [seconds, megabytes] = numbers(/--timeout (\d+) --memory (\d+)/);
   const [hours, minutes] = numbers(/--time=(\d+):(\d+)/);
@@ -86,7 +91,8 @@ test("the templates request more time and memory than their jobs may use", () =>
     expect(numbers(pattern)[0] * 1024).toBeGreaterThan(megabytes + tuning.memory.overhead + tuning.memory.z3);
 });
 
-test.each([
+// Runs the first script of action.yml. `runner` is shell code that simulates the machine.
+test.each<[machine: string, runner: string, output: RegExp]>([
   ["a current Node", "", /^$/],
   ["an old Node", 'node() { return 1; }; npm() { mkdir -p "$3/node_modules/.bin"; }', /^prefix=.*talus-node.*:\n$/],
   ["no Node", "PATH=", /^missing=true\n$/],

@@ -19,16 +19,17 @@ test("each line gets a reply, and a rejected line changes nothing", () => {
   const run = startLiveRun(readModel({ spec: "Count.tla" }, memoryHost({ "Count.tla": count })), {});
   if ("error" in run) throw new Error(run.error);
   const answer = answerLines(run);
-  const rows: readonly (readonly [string, string])[] = [
+  // A reply is shown as the reason of a rejection, as "true" if the line is accepted, or as "-" if there is no reply.
+  const rows: readonly (readonly [line: string, reply: string])[] = [
     ['{"action":"Add","n":1}', "true"],
     ['{"action":"Add","n":5}', "after Add n is 2; the log says 5"],
     ['{"action":"Add","n":9007199254740993}', "after Add n is 2; the log says 9007199254740993"],
     ["{", "the line is not JSON"],
     ["", "-"],
-    ['{"note":"slow"}', "true"],
+    ['{"note":"slow"}', "true"], // FromLog skips it
     ['{"action":"Add","n":2}', "true"],
     ['{"action":"Add"}', "Add is not enabled"],
-    ['{"action":"Init","n":0}', "true"],
+    ['{"action":"Init","n":0}', "true"], // starts a new run
     ['{"action":"Add","n":1}', "true"],
   ];
   const replies = rows.map(([text]) => {
@@ -38,7 +39,7 @@ test("each line gets a reply, and a rejected line changes nothing", () => {
   expect(replies).toEqual(rows);
 });
 
-test.each([
+test.each<[line: string, reason: string]>([
   ['{"action":"Pay","cash":"1"}', 'after Pay(1) cash is 1; the log says the string "1", not a number'],
   ['{"action":"Pay","open":"true"}', 'after Pay(1) open is TRUE; the log says the string "true", not a Boolean'],
   [

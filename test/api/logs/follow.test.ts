@@ -53,13 +53,16 @@ test("the unlogged steps that a line needs are found among many", () => {
     { action: "Stop", arguments: { p: 12 } },
     { count: { 3: 4 } },
   ];
-  const all = follow(modelOf(counters), { unlogged: 4, most: 500 });
-  expect(all.accepts(steps[0])).toMatchObject({
+  // Keeping every matching state exceeds the limit.
+  const exhaustive = follow(modelOf(counters), { unlogged: 4, most: 500 });
+  expect(exhaustive.accepts(steps[0])).toMatchObject({
     accepted: false,
     reason: expect.stringMatching(/^more than 5\d\d states/),
   });
-  const nearest = follow(modelOf(counters), { unlogged: 4, width: 50 });
-  expect(steps.map((step) => nearest.accepts(step).accepted)).toEqual([true, true, true]);
-  expect(nearest.behaviour().states).toHaveLength(1 + 5 + 5 + 4);
-  expect(nearest.accepts({ action: "Stop", arguments: [21] })).toMatchObject({ accepted: false });
+  // A beam search keeps only the states that concern the line's process.
+  const beam = follow(modelOf(counters), { unlogged: 4, width: 50 });
+  expect(steps.map((step) => beam.accepts(step).accepted)).toEqual([true, true, true]);
+  // The initial state, twice four Ups and a Stop, and four more Ups.
+  expect(beam.behaviour().states).toHaveLength(1 + 5 + 5 + 4);
+  expect(beam.accepts({ action: "Stop", arguments: [21] })).toMatchObject({ accepted: false });
 });

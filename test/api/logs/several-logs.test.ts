@@ -17,7 +17,7 @@ Next == Send \\/ Receive
 const send = (clock?: number): string => JSON.stringify({ action: "Send", clock });
 const receive = (clock?: number, got?: number): string => JSON.stringify({ action: "Receive", clock, got });
 
-/** Validates a sender's and a receiver's log together. Returns the number of lines and the result. */
+/** Validates a sender's and a receiver's log together. Returns the number of matching lines, and the result. */
 async function validateLogs(sender: readonly string[], receiver: readonly string[]): Promise<string> {
   const files = { "Mail.tla": spec, "receiver.ndjson": receiver.join("\n"), "sender.ndjson": sender.join("\n") };
   const model = readModel({ spec: "Mail.tla" }, memoryHost(files));
@@ -27,7 +27,7 @@ async function validateLogs(sender: readonly string[], receiver: readonly string
   return `${lines}: ${result.kind === "refused" ? refusalSentence(result.refusal) : result.kind}`;
 }
 
-test.each([
+test.each<[name: string, sender: string[], receiver: string[], expected: string]>([
   ["without clocks, any order will do", [send(), send(), send()], [receive(), receive(), receive()], "6: accepted"],
   ["clocks fix the order", [send(1), send(3), send(5)], [receive(2), receive(4), receive(6)], "6: accepted"],
   ["an order that clocks exclude", [send(1), send(2), send(3)], [receive(4)], "2: Send is not enabled"],

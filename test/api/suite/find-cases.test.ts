@@ -11,7 +11,9 @@ const folder = mkdtempSync(join(tmpdir(), "talus-cases-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 let folders = 0;
 
-/** Writes the files to a fresh folder, and returns the models found there, or else the diagnostics. */
+/** Writes the files to a fresh folder, and returns the models found in `paths`, or else the diagnostics. A model is
+ *  written as "configuration of module", followed by its expectation. A content that is not a string is written as
+ *  JSON. */
 function check(files: Readonly<Record<string, unknown>>, paths: readonly string[] = ["."]): readonly string[] {
   const root = join(folder, String(folders++));
   mkdirSync(root);
@@ -41,11 +43,12 @@ function check(files: Readonly<Record<string, unknown>>, paths: readonly string[
 }
 
 const lock = { "Lock.tla": "", "Lock.cfg": "" };
-const expecting = (...models: readonly (readonly [string, unknown])[]): unknown => ({
+/** Returns the content of a `talus.json` with these entries. */
+const expecting = (...models: readonly (readonly [config: string, expectation: unknown])[]): unknown => ({
   models: Object.fromEntries(models),
 });
 
-test.each<[string, Parameters<typeof check>, readonly string[]]>([
+test.each<[name: string, input: Parameters<typeof check>, models: readonly string[]]>([
   ["one beside its module", [lock], ["Lock.cfg of Lock.tla"]],
   [
     "named after the longest module",
@@ -138,7 +141,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
   expect(check(files, paths)).toEqual(expected);
 });
 
-test.each<[string, Parameters<typeof check>, readonly string[]]>([
+test.each<[name: string, input: Parameters<typeof check>, diagnostics: readonly string[]]>([
   ["no model", [{ "a.txt": "" }], ["E740 there is no model in ."]],
   ["no such folder", [lock, ["specs"]], ["E746 there is no such file or folder: 'specs'"]],
   ["not JSON", [{ ...lock, "talus.json": "{" }], ["talus.json:1: E741 this file is not JSON: ..."]],
@@ -155,7 +158,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     ],
   ],
   [
-    "a value of another kind",
+    "values of the wrong type",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { states: -3, steps: "some", engine: "tlc" }]) }],
     [
       "talus.json:3: E742 'states' must be a non-negative integer",
@@ -171,7 +174,7 @@ test.each<[string, Parameters<typeof check>, readonly string[]]>([
     ],
   ],
   [
-    "states without an error, and an error",
+    "a number of states with the verdict deadlock",
     [{ ...lock, "talus.json": expecting(["Lock.cfg", { verdict: "deadlock", states: 3 }]) }],
     [
       'talus.json:3: E744 no run can meet this expectation: the verdict is "deadlock", but 3 states are expected to be error-free',

@@ -8,6 +8,7 @@ import { readExpectations } from "../../../src/api/suite/read-expectations.ts";
 const schema: object = JSON.parse(readFileSync(new URL("../../../docs/talus.schema.json", import.meta.url), "utf8"));
 const conforms = new Ajv2020({ allowUnionTypes: true }).compile(schema);
 
+/** Sample values of every type. Each is tried for each field. */
 const values = [
   "",
   "all",
@@ -40,5 +41,5 @@ test.each([...Object.keys(fields), "other"])("the schema and the reader accept t
     expect([value, conforms(JSON.parse(text))]).toEqual([value, isRead]);
     return isRead;
   });
-  expect(accepted.length > 0).toBe(field !== "other");
+  expect(accepted.length > 0).toBe(field !== "other"); // "other" is not a field, so it accepts no value
 });

@@ -4,6 +4,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { module, talus } from "../../apps/cli/talus.ts";
 
+/** The exit code if a model does not meet its expectation. */
+const modelFailed = 21;
+
 const files = {
   "specs/Count.tla": module(
     "Count",
@@ -28,14 +31,16 @@ async function run(args: readonly string[], directory: string, environment: Reco
 }
 
 test("a first run, --update, a weakened model, and the reports for CI", async () => {
+  // Without a talus.json, every model is expected to hold.
   const first = await talus.run(["test"], files, { environment: { GITHUB_ACTIONS: "", GITHUB_STEP_SUMMARY: "" } });
   const { directory } = first;
-  expect(first.code).toBe(21);
+  expect(first.code).toBe(modelFailed);
   expect(first.stdout).toContain("2 models: 1 passed, 1 failed");
   expect(first.stdout).toContain(
     "specs/Count.tla:9: Invariant Small is violated after 3 steps. No error was expected.",
   );
 
+  // --update records both results, including the violation, and is idempotent.
   const update = await run(["--update", "-q"], directory);
   expect(update).toEqual({
     code: 0,
@@ -48,13 +53,14 @@ test("a first run, --update, a weakened model, and the reports for CI", async ()
   expect((await run(["--update", "-q"], directory)).stdout).toContain("Nothing to update");
   expect(readFileSync(join(directory, "talus.json"), "utf8")).toBe(written);
 
+  // A smaller constant fails the test, although the invariant still holds.
   writeFileSync(join(directory, "specs/Count.cfg"), files["specs/Count.cfg"].replace("5", "2"));
   const summary = join(directory, "summary.md");
   const weaker = await run(["-q", "--junit", "out/results.xml"], directory, {
     GITHUB_ACTIONS: "true",
     GITHUB_STEP_SUMMARY: summary,
   });
-  expect(weaker.code).toBe(21);
+  expect(weaker.code).toBe(modelFailed);
   const results = readFileSync(join(directory, "out/results.xml"), "utf8").replaceAll(
     / time="[\d.]+"|(?<=name="talus )[\d.]+/g,
     "",
@@ -64,14 +70,14 @@ test("a first run, --update, a weakened model, and the reports for CI", async ()
   );
 });
 
-test.each([
-  ["half of a file", (text: string) => text.slice(0, text.length / 2)],
+test.each<[name: string, change: (cache: string) => string]>([
+  ["truncated", (text: string) => text.slice(0, text.length / 2)],
   [
-    "another version",
+    "from another version",
     (text: string) => text.replace(/"talus":"[^"]*"/, '"talus":"0.0.1 x"').replaceAll('"holds"', '"?"'),
   ],
   ["changed by hand", (text: string) => text.replace(/"answered":\{/, '"answered":{"run":1},"before":{')],
-  ["something else", () => '{"talus": 3, "results": {"specs/Count.cfg": 7}}'],
+  ["malformed", () => '{"talus": 3, "results": {"specs/Count.cfg": 7}}'],
 ])("cached results that are %s are ignored", async (_, change) => {
   const { directory } = await talus.run(["test", "specs/Count.cfg"], files);
   const path = join(directory, ".talus/results.json");
@@ -102,7 +108,7 @@ test("Ctrl-C keeps the results of the finished models", async () => {
     },
     { interruptAt: "2 of 3" },
   );
-  expect(stopped.code).toBe(21); // one of the others fails
+  expect(stopped.code).toBe(modelFailed); // Count_Bug.cfg has failed before the interrupt
   expect(stopped.stdout).toMatch(/^unknown +specs\/Endless.cfg +Interrupted/m);
   const { results } = JSON.parse(readFileSync(join(stopped.directory, ".talus/results.json"), "utf8"));
   expect(Object.keys(results)).toEqual(["specs/Count.cfg", "specs/Count_Bug.cfg"]);
@@ -114,7 +120,7 @@ test("a missing configuration and one without a module are separate failures", a
     "specs/Other.cfg": "INIT Init\nNEXT Next\n",
     "talus.json": JSON.stringify({ models: { "specs/Gone.cfg": {}, "specs/Count_Bug.cfg": { verdict: "violated" } } }),
   });
-  expect(code).toBe(21);
+  expect(code).toBe(modelFailed);
   expect(stdout).toContain("specs/Gone.cfg:1: There is no such file. If that is intended, remove its entry");
   expect(stdout).toContain("specs/Other.cfg:1: No module matches the name of this configuration");
   expect(stdout).toContain("4 models: 2 passed, 2 failed");

@@ -37,13 +37,17 @@ INVARIANTS TypeOK Bounded
 PROPERTY Freed
 `;
 
+/** Checks a model by the explicit search or, with a `length`, by the bounded one. */
 async function run(module: string, cfg: string, length?: number): Promise<Found> {
   const model = readModel({ spec: "Lock.tla" }, memoryHost({ "Lock.tla": module, "Lock.cfg": cfg }));
   return foundOf(length === undefined ? await explore(model) : await bounded(model, { length }));
 }
 
+/** An edit of the model's two files. */
+type Change = (module: string, cfg: string) => readonly [module: string, cfg: string];
+
 /** Compares the changed model with the expectation recorded for the original, and returns the differences. */
-async function check(change: (module: string, cfg: string) => readonly [string, string]): Promise<readonly string[]> {
+async function check(change: Change): Promise<readonly string[]> {
   const expected = expectationOf(await run(spec, config));
   const found = await run(...change(spec, config));
   return differences(expected, found).map(({ message, place }) => {
@@ -53,10 +57,10 @@ async function check(change: (module: string, cfg: string) => readonly [string, 
 }
 
 const inConfig =
-  (from: string, to: string): Parameters<typeof check>[0] =>
+  (from: string, to: string): Change =>
   (module, cfg) => [module, cfg.replace(from, to)];
 const inSpec =
-  (from: string, to: string): Parameters<typeof check>[0] =>
+  (from: string, to: string): Change =>
   (module, cfg) => [module.replace(from, to), cfg];
 
 test("a model that did not change is as expected", async () => {
@@ -64,7 +68,7 @@ test("a model that did not change is as expected", async () => {
   expect(await check((module, cfg) => [module, `\\* the same\n${cfg}`])).toEqual([]);
 });
 
-test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
+test.each<[name: string, change: Change, differences: readonly string[]]>([
   [
     "a smaller constant",
     inConfig('{"a", "b"}', '{"a"}'),
@@ -154,28 +158,28 @@ test.each<[string, Parameters<typeof check>[0], readonly string[]]>([
       "Lock.cfg:1: changed: SPECIFICATION Still, previously SPECIFICATION Spec",
     ],
   ],
-])("%s", async (_, change, messages) => {
+])("%s is noticed", async (_, change, messages) => {
   expect(await check(change)).toEqual(messages);
 });
 
-test("a shorter search", async () => {
+test("a shorter search is noticed, and a longer one passes", async () => {
   const deep = expectationOf(await run(spec, config, 3));
   expect(differences(deep, await run(spec, config, 4))).toEqual([]);
   const messages = differences(deep, await run(spec, config, 2)).map(({ message }) => message);
   expect(messages).toEqual(["only 2 steps were checked, previously 3 steps"]);
 });
 
-test("a model that is allowed to time out", async () => {
+test("a model that is allowed to time out passes, but its checks are still compared", async () => {
   const cut = (found: Found): Found => ({ ...found, verdict: "unknown", headline: "Too slow.", isCut: true });
   const found = cut(await run(spec, config));
   const expected = { ...expectationOf(found), partial: true };
-  const check = (...args: Parameters<typeof differences>): readonly string[] =>
+  const messagesOf = (...args: Parameters<typeof differences>): readonly string[] =>
     differences(...args).map(({ message }) => message);
   expect(expected.verdict).toBeUndefined();
-  expect(check(expected, found)).toEqual([]);
-  expect(check(expected, cut(await run(spec, config.replace(" Bounded", ""))))).toEqual([
+  expect(messagesOf(expected, found)).toEqual([]);
+  expect(messagesOf(expected, cut(await run(spec, config.replace(" Bounded", ""))))).toEqual([
     "no longer checked: INVARIANT Bounded",
   ]);
-  expect(check({ ...expected, partial: false }, found)).toEqual(["no verdict: Too slow."]);
-  expect(check({ partial: true, verdict: "deadlock" }, found)).toEqual(["no verdict: Too slow."]);
+  expect(messagesOf({ ...expected, partial: false }, found)).toEqual(["no verdict: Too slow."]);
+  expect(messagesOf({ partial: true, verdict: "deadlock" }, found)).toEqual(["no verdict: Too slow."]);
 });

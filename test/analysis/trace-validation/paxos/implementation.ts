@@ -1,5 +1,5 @@
-// A small Multi-Paxos whose proposers and acceptors share memory and log their steps. Values and the names of acceptors
-// are strings.
+// A small implementation of specs/multi-paxos, as the system under test for trace validation and generated tests. Its
+// proposers and acceptors share memory and log their steps. Values and the names of acceptors are strings.
 
 interface Ballot {
   readonly attempt: number;
@@ -11,6 +11,7 @@ interface Vote {
   readonly value: string;
 }
 
+/** Bugs that a test can switch on. */
 export interface Bugs {
   /** A proposer adopts the first value that its quorum reports, instead of the latest. */
   readonly takesFirst?: boolean;
@@ -21,6 +22,7 @@ export interface Bugs {
 const isLater = (a: Ballot, b: Ballot): boolean =>
   a.attempt === b.attempt ? a.proposer > b.proposer : a.attempt > b.attempt;
 
+/** The state of one acceptor in one round. */
 class Slot {
   promise: Ballot | null = null;
   vote: Vote | null = null;
@@ -31,9 +33,13 @@ class Slot {
 }
 
 export class Cluster {
+  /** One JSON line for each step. */
   readonly log: string[] = [];
+  /** For each acceptor, its state in each round. */
   readonly #slots: ReadonlyMap<string, readonly Slot[]>;
+  /** The current attempt, by "proposer round". */
   readonly #attempts: Map<string, number> = new Map();
+  /** The learned values of each round. */
   readonly #chosen: Map<string, Set<string>> = new Map();
   readonly #bugs: Bugs;
   readonly #random: (below: number) => number;
@@ -44,7 +50,8 @@ export class Cluster {
     this.#random = random;
   }
 
-  /** Runs one step of a proposer in a round: it contacts a random acceptor, or learns a chosen value. */
+  /** Runs one step of a proposer in a round: it contacts a random acceptor or, one time in four, learns a chosen
+   *  value. */
   turn(proposer: number, round: number, preferred: string): void {
     const names = [...this.#slots.keys()];
     const acceptor = names[this.#random(names.length)];
@@ -54,16 +61,13 @@ export class Cluster {
     if (this.#random(4) === 0) return this.#learn(round);
     if (slot.refuses(ballot)) return this.#tryLater(ballot, round);
     if (promisers.length * 2 <= names.length) {
+      // Phase 1: the ballot has no quorum yet.
       if (this.#isSame(slot.promise, ballot)) return;
       slot.promise = ballot;
-      return this.#write(
-        { action: "Promise", arguments: [acceptor, proposer, round] },
-        "promised",
-        acceptor,
-        round,
-        ballot,
-      );
+      const step = { action: "Promise", arguments: [acceptor, proposer, round] };
+      return this.#write(step, "promised", acceptor, round, ballot);
     }
+    // Phase 2: ask the acceptor to vote.
     const value = this.#valueFor(ballot, round, promisers) ?? preferred;
     if (this.#isSame(slot.vote?.ballot ?? null, ballot)) return;
     slot.vote = { ballot, value };

@@ -11,6 +11,7 @@ import { type Bugs, Cluster } from "./implementation.ts";
 /** Validates the log of a random run with three acceptors and three proposers. Returns why it is rejected, or "". */
 async function validateRun(seed: number, bugs: Bugs): Promise<string> {
   let state = seed;
+  // A linear congruential generator, so that each seed always gives the same run.
   const random = (below: number): number => {
     state = (Math.imul(state, 1103515245) + 12345) & 0x7fffffff;
     return (state >> 8) % below;
@@ -34,6 +35,7 @@ test("the spec accepts the logs of the correct implementation", async () => {
   expect(await Promise.all(seeds.map((seed) => validateRun(seed, {})))).toEqual(seeds.map(() => ""));
 });
 
+// A bug shows only in some runs, so seeds are tried until one log is rejected. The snapshot has the reason.
 test.each<Bugs>([{ takesFirst: true }, { forgetsPromise: true }])("its log gives a bug away: %o", async (bugs) => {
   let found = "";
   for (let seed = 1; seed <= 60 && found === ""; seed++) found = await validateRun(seed, bugs);
