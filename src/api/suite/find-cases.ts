@@ -72,10 +72,10 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
       return original === null ? [] : [[config, leftOut(config, `it is a copy of ${original}`)] as const];
     }),
   );
-  const unselectedConfigs = [...files].filter(
+  const configsWithoutModel = [...files].filter(
     (config) => config.endsWith(".cfg") && !configs.includes(config) && isSelected({ config, spec: null }),
   );
-  const orphans = unselectedConfigs.filter((config) => !hasModules(config, files) && isTlaConfig(config, host));
+  const orphans = configsWithoutModel.filter((config) => !hasModules(config, files) && isTlaConfig(config, host));
   const warnings = [
     ...given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : [])),
     ...orphans.map((config) => leftOut(config, 'its folder has no module; name one as "spec" in talus.json')),
