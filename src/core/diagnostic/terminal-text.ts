@@ -13,7 +13,7 @@ const colors = {
 } as const;
 
 const tones = Object.keys(colors) as readonly Tone[]; // safe: `colors` is an object literal
-const firstMark = 0xd800;
+const firstMark = 0xd800; // the first high surrogate: see NOTE(marks)
 const markAt = (index: number): string => String.fromCharCode(firstMark + index);
 const endMark = markAt(tones.length);
 
@@ -45,15 +45,16 @@ export function visible(text: string): string {
  * removes them if `color` is false.
  */
 export function terminalText(text: string, color: boolean): string {
-  const open: Tone[] = [];
-  return visible(text).replace(/[\ud800-\udbff]/gu, (half) => {
+  const open: Tone[] = []; // tones can nest, and the innermost is last
+  return visible(text).replace(/[\ud800-\udbff]/gu, (mark) => {
     if (!color) return "";
-    if (half !== endMark) {
-      const tone = tones[half.charCodeAt(0) - firstMark] ?? "strong";
+    if (mark !== endMark) {
+      const tone = tones[mark.charCodeAt(0) - firstMark] ?? "strong";
       open.push(tone);
       return `\u001b[${colors[tone]}m`;
     }
     open.pop();
+    // reset all colours, then restore those of the enclosing tones
     return ["0", ...open.map((tone) => colors[tone])].map((code) => `\u001b[${code}m`).join("");
   });
 }

@@ -11,23 +11,25 @@ export function wrapWords(text: string, width: number): string {
     .join("\n");
 }
 
+/** Matches the spaces and symbols before the first word of a line, up to the last space among them. */
+const indentationAndBullet = /^[^\p{L}\p{N}"'(]*(?<=^|\s)/u;
+
 function wrapLine(line: string, width: number): readonly string[] {
-  const [head] = /^[^\p{L}\p{N}"'(]*(?<=^|\s)/u.exec(line) ?? [""];
-  const indent = " ".repeat(Math.min(columns(head), Math.floor(width / 2)));
+  const [prefix] = indentationAndBullet.exec(line) ?? [""];
+  const indent = " ".repeat(Math.min(columns(prefix), Math.floor(width / 2)));
+  const [firstWord, ...words] = line.slice(prefix.length).split(" ");
   const lines: string[] = [];
-  let current = head;
-  let isEmpty = true;
-  for (const word of line.slice(head.length).split(" ")) {
-    if (!isEmpty && columns(current) + 1 + columns(word) > width) {
+  let current = prefix + firstWord;
+  for (const word of words) {
+    if (columns(current) + 1 + columns(word) > width) {
       lines.push(current.trimEnd());
       current = indent + word;
-    } else current += isEmpty ? word : ` ${word}`;
-    isEmpty = false;
+    } else current += ` ${word}`;
   }
   return [...lines, current];
 }
 
-/** Returns the display width. Colour marks have none: see NOTE(marks). */
+/** Returns the display width. The marks that `inTone` inserts for colours are lone surrogates, and have no width. */
 function columns(text: string): number {
   return displayWidth(text.replace(/[\ud800-\udbff](?![\udc00-\udfff])/g, ""));
 }

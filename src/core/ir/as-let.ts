@@ -1,12 +1,17 @@
 import type { Expr, LocalDefinition, Program } from "./ir.ts";
 
-/** Returns an application as a LET of its arguments around the operator's body; null if the operator is recursive or
- *  takes an operator. */
+/**
+ * Inlines an operator application: for `Op(x) == body`, `Op(a)` becomes `LET x == a IN body`. Returns null if the
+ * operator is recursive or takes an operator as an argument.
+ */
 export function asLet(program: Program, e: Extract<Expr, { kind: "apply" }>): Expr | null {
   const { parameters, body, recursive } = program.definitions[e.definition];
-  const definitions = e.arguments.flatMap((a, i): LocalDefinition[] =>
-    a.kind === "lambda" ? [] : [{ ...parameters[i], parameters: [], body: a, recursive: false, span: a.span }],
+  const definitions = e.arguments.flatMap((argument, i): LocalDefinition[] =>
+    argument.kind === "lambda"
+      ? []
+      : [{ ...parameters[i], parameters: [], body: argument, recursive: false, span: argument.span }],
   );
-  if (recursive || definitions.length < parameters.length) return null;
+  const takesOperator = definitions.length < parameters.length;
+  if (recursive || takesOperator) return null;
   return definitions.length === 0 ? body : { kind: "let", definitions, body, span: e.span };
 }

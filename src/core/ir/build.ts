@@ -42,7 +42,7 @@ export const field = (f: Expr, key: Value): Expr =>
     ? { kind: "select", function: f, argument: literal(key), isField: true, span }
     : select(f, literal(key));
 
-/** Joins one or more operands by an associative operator, grouped to the left throughout. */
+/** Joins one or more operands by an associative operator. `a` and `b + c` give `(a + b) + c`. */
 export function chain(operator: "+" | "*" | "\\union", operands: readonly Expr[]): Expr {
   const flat = (e: Expr): readonly Expr[] =>
     e.kind === "builtin" && e.operator === operator
@@ -59,7 +59,9 @@ export const conditional = (condition: Expr, then: Expr, otherwise: Expr): Expr 
   span,
 });
 
-/** Returns the flattened conjunction or disjunction; that of one item is the item. */
+/**
+ * Returns the flattened conjunction or disjunction. A single part is returned as it is; no parts give TRUE or FALSE.
+ */
 export function junction(kind: "and" | "or", parts: readonly Expr[]): Expr {
   const items = parts.flatMap((part) => (part.kind === kind ? part.items : [part]));
   return items.length > 1 ? { kind, items, span } : (items[0] ?? literal(kind === "and"));

@@ -1,14 +1,17 @@
 import type { Expr } from "./ir.ts";
 
-/** Returns the conjuncts of an action, with each run of consecutive guards as one conjunction. */
+/**
+ * Merges each run of consecutive guards among the conjuncts of an action into one conjunction. For example, `g1, g2, x'
+ * = 1, g3` becomes `g1 /\ g2, x' = 1, g3`.
+ */
 export function groupGuards(items: readonly Expr[], isGuard: (item: Expr) => boolean): readonly Expr[] {
   const runs: Expr[][] = [];
-  let isInRun = false;
+  let previousIsGuard = false;
   for (const item of items) {
-    const guards = isGuard(item);
-    if (guards && isInRun) runs[runs.length - 1].push(item);
+    const itemIsGuard = isGuard(item);
+    if (itemIsGuard && previousIsGuard) runs[runs.length - 1].push(item);
     else runs.push([item]);
-    isInRun = guards;
+    previousIsGuard = itemIsGuard;
   }
   return runs.map((run) => (run.length === 1 ? run[0] : { kind: "and", items: run, span: run[0].span }));
 }

@@ -1,3 +1,5 @@
+// A counter that only counts, such as a number of messages sent, makes the state space infinite without affecting any
+// other variable. This pass "holds" (freezes) such counters, so that a finite-state prover can be applied.
 import { remember } from "../../base/remember.ts";
 import { children } from "./children.ts";
 import type { Argument, Expr, Problem, Program, VariableId } from "./ir.ts";
@@ -13,7 +15,7 @@ export interface Held {
 
 /**
  * Freezes write-only counters: replaces `n' = n + 1` by `UNCHANGED n` for each variable n that starts as an integer
- * literal, that steps only reset to a literal or change by one, and that nothing else reads.
+ * literal, that steps only reset to a literal or change by a literal, and that nothing else reads.
  *
  * The other variables keep all their behaviours, and may gain some where a step assigns n twice. A proof about the
  * result must therefore be checked against the original problem.
@@ -22,14 +24,14 @@ export function holdCounters(problem: Problem): Held {
   const { program, next } = problem;
   const counters = countersOf(problem);
   if (counters.size === 0 || next === null) return { problem, counters };
-  const held = (e: Expr): Expr => {
+  const freeze = (e: Expr): Expr => {
     const counter = matchCounter(e, false);
-    if (counter === null || !counters.has(counter.variable) || e.kind !== "builtin") return mapParts(e, held);
+    if (counter === null || !counters.has(counter.variable) || e.kind !== "builtin") return mapParts(e, freeze);
     const [assigned] = e.arguments;
     return assigned.kind === "prime" ? { kind: "unchanged", body: assigned.body, span: e.span } : e;
   };
-  const definitions = program.definitions.map((d) => ({ ...d, body: held(d.body) }));
-  return { problem: { ...problem, program: { ...program, definitions }, next: held(next) }, counters };
+  const definitions = program.definitions.map((d) => ({ ...d, body: freeze(d.body) }));
+  return { problem: { ...problem, program: { ...program, definitions }, next: freeze(next) }, counters };
 }
 
 /** Whether holding these counters may hide a deadlock of `problem`: `n' = n + 1 /\ UNCHANGED n` is never enabled, but
@@ -54,43 +56,57 @@ function maxAssignments(program: Program, action: Expr, variable: VariableId): n
   return count(action);
 }
 
+/** How the formulas of a problem use its variables. */
+interface Uses {
+  /** Assigned in a form that `matchCounter` accepts. */
+  readonly counted: Set<VariableId>;
+  /** Decremented, or set to a negative literal. */
+  readonly mayBeNegative: Set<VariableId>;
+  /** Constrained by `n \in Nat`. */
+  readonly constrainedToNat: Set<VariableId>;
+  /** Used in any way other than counting, `\in Nat`, `\in Int` and UNCHANGED. */
+  readonly read: Set<VariableId>;
+}
+
+/** Finds the write-only counters. A problem with a VIEW or a temporal property has none. */
 function countersOf({ program, init, next, view, liveness, checks }: Problem): Held["counters"] {
   if (init === null || next === null || view !== null || liveness.length > 0) return new Map();
-  const read = new Set<VariableId>();
-  const counted = new Set<VariableId>();
-  const negative = new Set<VariableId>();
-  const natural = new Set<VariableId>(); // a predicate states `n \in Nat`
-  const visit = (root: Expr, isInit: boolean, isAction: boolean): void => {
-    const seen = { asAction: new Set<Argument>(), asCondition: new Set<Argument>() };
-    const open: { readonly e: Argument; readonly isAction: boolean }[] = [{ e: root, isAction }];
-    for (let part = open.pop(); part !== undefined; part = open.pop()) {
-      const { e, isAction } = part;
-      const known = isAction ? seen.asAction : seen.asCondition;
-      if (known.has(e)) continue;
-      known.add(e);
-      const counter = e.kind === "lambda" || !isAction ? null : matchCounter(e, isInit);
-      const typed = matchTypeConstraint(e);
-      if (counter !== null) {
-        counted.add(counter.variable);
-        if (counter.isNegative) negative.add(counter.variable);
-      } else if (typed !== null) {
-        if (typed.set === "Nat") natural.add(typed.variable);
-      } else if (e.kind === "variable") read.add(e.variable);
-      else if (e.kind !== "unchanged" || !isAction || !areVariables(e.body, program)) {
-        const asAction = isAction ? subactions(e) : [];
-        open.push(...children(e).map((child) => ({ e: child, isAction: asAction.includes(child) })));
-      }
-      if (e.kind === "apply") open.push({ e: program.definitions[e.definition].body, isAction });
+  const uses: Uses = { counted: new Set(), mayBeNegative: new Set(), constrainedToNat: new Set(), read: new Set() };
+  collectUses(program, init, "init", uses);
+  collectUses(program, next, "next", uses);
+  for (const check of checks) collectUses(program, check.expr, "check", uses);
+  const { counted, mayBeNegative, constrainedToNat, read } = uses;
+  // freezing would hide that such a counter leaves Nat
+  const mayViolateType = (v: VariableId): boolean => mayBeNegative.has(v) && constrainedToNat.has(v);
+  const counters = [...counted].filter((v) => !read.has(v) && !mayViolateType(v));
+  return new Map(counters.map((v) => [v, mayBeNegative.has(v) ? "Int" : "Nat"]));
+}
+
+/** Adds the uses in `root` and the definitions that it calls. Only an equation in action position is an assignment. */
+function collectUses(program: Program, root: Expr, role: "init" | "next" | "check", uses: Uses): void {
+  const seen = { asAction: new Set<Argument>(), asCondition: new Set<Argument>() };
+  const pending: { readonly e: Argument; readonly isAction: boolean }[] = [{ e: root, isAction: role !== "check" }];
+  for (let part = pending.pop(); part !== undefined; part = pending.pop()) {
+    const { e, isAction } = part;
+    const visited = isAction ? seen.asAction : seen.asCondition;
+    if (visited.has(e)) continue;
+    visited.add(e);
+    const counter = e.kind === "lambda" || !isAction ? null : matchCounter(e, role === "init");
+    const constraint = matchTypeConstraint(e);
+    const onlyKeepsVariables = e.kind === "unchanged" && isAction && areVariables(e.body, program);
+    if (counter !== null) {
+      uses.counted.add(counter.variable);
+      if (counter.isNegative) uses.mayBeNegative.add(counter.variable);
+    } else if (constraint !== null) {
+      if (constraint.set === "Nat") uses.constrainedToNat.add(constraint.variable);
+    } else if (e.kind === "variable") {
+      uses.read.add(e.variable);
+    } else if (!onlyKeepsVariables) {
+      const actions = isAction ? subactions(e) : [];
+      pending.push(...children(e).map((child) => ({ e: child, isAction: actions.includes(child) })));
     }
-  };
-  visit(init, true, true);
-  visit(next, false, true);
-  for (const check of checks) visit(check.expr, false, false);
-  return new Map(
-    [...counted]
-      .filter((v) => !read.has(v) && !(negative.has(v) && natural.has(v)))
-      .map((v) => [v, negative.has(v) ? "Int" : "Nat"]),
-  );
+    if (e.kind === "apply") pending.push({ e: program.definitions[e.definition].body, isAction });
+  }
 }
 
 /**
@@ -130,9 +146,9 @@ function matchCounter(e: Expr, isInit: boolean): Counter | null {
   const { variable } = assigned;
   if (isInteger(right)) return { variable, isNegative: right.value < 0 };
   if (isInit || right.kind !== "builtin" || (right.operator !== "+" && right.operator !== "-")) return null;
-  const [a, b] = right.arguments;
-  if (a.kind !== "variable" || a.variable !== variable || !isInteger(b)) return null;
-  return { variable, isNegative: right.operator === "-" || b.value < 0 };
+  const [operand, step] = right.arguments;
+  if (operand.kind !== "variable" || operand.variable !== variable || !isInteger(step)) return null;
+  return { variable, isNegative: right.operator === "-" || step.value < 0 };
 }
 
 const isInteger = (e: Argument): e is Argument & { readonly kind: "literal"; readonly value: number | bigint } =>

@@ -5,6 +5,7 @@ import { perProgram } from "./per-program.ts";
 /** Identifies a choice of an action: the variable that an \E binds, or the one that `x' \in S` assigns. */
 export type Chooser = LocalId | `${number}'`;
 
+/** Identifies the choice that `x' \in S` makes for the variable x. */
 export const assignmentTo = (variable: VariableId): Chooser => `${variable}'`;
 
 const memos = perProgram(() => new WeakMap<Expr, ReadonlySet<LocalId>>());
@@ -16,34 +17,36 @@ const memos = perProgram(() => new WeakMap<Expr, ReadonlySet<LocalId>>());
 export function positiveBinders(program: Program, root: Expr): ReadonlySet<LocalId> {
   const known = memos(program).get(root);
   if (known !== undefined) return known;
-  const [positive, negative] = [new Set<Argument>([root]), new Set<Argument>()];
-  const locals = new Map<LocalId, Expr>();
-  const bodyOf = (e: Argument): readonly Argument[] => {
+  // Both sets are worklists, which grow while they are traversed. A shared expression can end up in both.
+  const positive = new Set<Argument>([root]);
+  const negative = new Set<Argument>();
+  const letBodies = new Map<LocalId, Expr>();
+  const calledBody = (e: Argument): readonly Argument[] => {
     if (e.kind === "apply") return [program.definitions[e.definition].body];
-    const body = e.kind === "local" || e.kind === "apply-local" ? locals.get(e.id) : undefined;
+    const body = e.kind === "local" || e.kind === "apply-local" ? letBodies.get(e.id) : undefined;
     return body === undefined ? [] : [body];
   };
   for (const e of positive) {
-    if (e.kind === "let") for (const { id, body } of e.definitions) locals.set(id, body);
+    if (e.kind === "let") for (const { id, body } of e.definitions) letBodies.set(id, body);
     const [monotone, others] = partsByPolarity(e);
-    for (const part of [...monotone, ...bodyOf(e)]) positive.add(part);
+    for (const part of [...monotone, ...calledBody(e)]) positive.add(part);
     for (const part of others) negative.add(part);
   }
-  for (const e of negative) for (const part of [...children(e), ...bodyOf(e)]) negative.add(part);
-  const excluded = new Set([...negative].flatMap(bindersOf));
-  const found = new Set([...positive].flatMap(bindersOf).filter((id) => !excluded.has(id)));
+  for (const e of negative) for (const part of [...children(e), ...calledBody(e)]) negative.add(part);
+  const excluded = new Set([...negative].flatMap(existentialVariables));
+  const found = new Set([...positive].flatMap(existentialVariables).filter((id) => !excluded.has(id)));
   memos(program).set(root, found);
   return found;
 }
 
-const bindersOf = (e: Argument): readonly LocalId[] =>
+const existentialVariables = (e: Argument): readonly LocalId[] =>
   e.kind === "exists" ? e.bindings.map(({ variable }) => variable.id) : [];
 
 /**
  * Splits the children of `e` into those in which it is monotone and the others. A LET definition takes the polarity of
  * its uses.
  */
-export function partsByPolarity(e: Argument): readonly [readonly Argument[], readonly Argument[]] {
+export function partsByPolarity(e: Argument): readonly [monotone: readonly Argument[], others: readonly Argument[]] {
   switch (e.kind) {
     case "and":
     case "or":

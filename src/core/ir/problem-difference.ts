@@ -2,19 +2,23 @@ import { checksOf } from "./checks-of.ts";
 import type { Expr, NamedExpr, Problem } from "./ir.ts";
 import { ProgramComparison } from "./program-comparison.ts";
 
-/** Says how a problem that was read again differs from the posed one; null if a result about `read` holds for `posed`.
- *  It compares the assumptions, Init, Next, fairness, checks and constraints, with all that they reach. `read` may have
- *  more variables, and temporal properties where `posed` has none. VIEW and SYMMETRY are not compared, since no proof
- *  uses them. */
+/**
+ * Checks that a problem which was parsed again from text (`read`) is the one that the user posed (`posed`). Returns
+ * null if a result about `read` holds for `posed`, and otherwise a phrase that names the first difference.
+ *
+ * It compares the assumptions, Init, Next, fairness, checks and constraints, with all the definitions that they reach.
+ * `read` may have more variables, and temporal properties where `posed` has none. VIEW and SYMMETRY are not compared,
+ * since no proof uses them.
+ */
 export function problemDifference(posed: Problem, read: Problem): string | null {
   const declared = new Set(read.program.variables.map(({ name }) => name));
   const missing = posed.program.variables.find(({ name }) => !declared.has(name));
   if (missing !== undefined) return `the variable ${missing.name} is missing`;
   if (posed.checkDeadlock !== read.checkDeadlock) return "the deadlock check differs";
   const comparison = new ProgramComparison(posed.program, read.program);
-  const others = partsOf(posed.liveness.length === 0 ? { ...read, liveness: [] } : read);
-  for (const [i, [role, formulas]] of partsOf(posed).entries()) {
-    const [, counterparts] = others[i];
+  const readGroups = formulasByRole(posed.liveness.length === 0 ? { ...read, liveness: [] } : read);
+  for (const [i, [role, formulas]] of formulasByRole(posed).entries()) {
+    const [, counterparts] = readGroups[i];
     if (formulas.length !== counterparts.length) return `${role} is missing or was added`;
     for (const [j, formula] of formulas.entries()) {
       const found = comparison.difference(formula, counterparts[j]);
@@ -25,7 +29,7 @@ export function problemDifference(posed: Problem, read: Problem): string | null 
 }
 
 /** Returns the formulas of a problem, grouped by role. */
-function partsOf(problem: Problem): readonly (readonly [string, readonly Expr[]])[] {
+function formulasByRole(problem: Problem): readonly (readonly [role: string, formulas: readonly Expr[]])[] {
   const { program, init, next, fairness, liveness } = problem;
   const exprs = (list: readonly NamedExpr[]): readonly Expr[] => list.map(({ expr }) => expr);
   return [

@@ -15,17 +15,22 @@ interface Pair extends Difference {
   readonly locals: Map<LocalId, LocalId>;
 }
 
-/** Compares expressions of two programs structurally, with every definition and constant that they reach. Variables
- *  correspond by name. Ids, spans and the names of definitions and bound variables do not matter. A definition without
- *  parameters equals its body, and a literal of the first program its constructor. Equal expressions have the same
- *  meaning; the converse does not hold. Each pair of definitions is compared once, so the cost is linear for programs that are equal. */
+/**
+ * Compares expressions of two programs structurally, with every definition and constant that they reach. Equal
+ * expressions have the same meaning; the converse does not hold.
+ * - Variables correspond by name. Ids, spans and the names of definitions and bound variables do not matter.
+ * - A definition without parameters equals its body.
+ * - A literal of the first program equals the expression that constructs it, such as `{1, 2}`.
+ *
+ * Each pair of definitions is compared once, so the cost is linear for programs that are equal.
+ */
 export class ProgramComparison {
   readonly #first: Program;
   readonly #second: Program;
   /** Pairs of bodies that are assumed equal until a pending pair fails. This makes recursive definitions terminate. */
   readonly #assumed = new Map<Argument, Set<Argument>>();
   readonly #pending: Pair[] = [];
-  /** The unknowns of ENABLED must correspond one to one. */
+  /** Pairs the fresh variables that ENABLED introduces for an INSTANCE. They must correspond one to one. */
   readonly #unknowns = new Map<UnknownId, UnknownId>();
 
   constructor(first: Program, second: Program) {
@@ -39,6 +44,7 @@ export class ProgramComparison {
     this.#pending.push({ a, b, locals: new Map(locals), definition: null });
     for (let pair = this.#pending.pop(); pair !== undefined; pair = this.#pending.pop()) {
       if (this.#same(pair.a, pair.b, pair)) continue;
+      // the assumptions made so far are no longer justified
       this.#pending.length = 0;
       this.#assumed.clear();
       this.#unknowns.clear();
@@ -47,23 +53,28 @@ export class ProgramComparison {
     return null;
   }
 
+  /** Compares two expressions inside the pair `within`. The bodies of called definitions are queued, not compared. */
   #same(a: Argument, b: Argument, within: Pair): boolean {
-    const left = a.kind === "apply" ? this.#first.definitions[a.definition] : null;
-    const right = b.kind === "apply" ? this.#second.definitions[b.definition] : null;
-    if (left !== null && right !== null && signatureOf(left) === signatureOf(right)) {
-      const locals = new Map(left.parameters.map(({ id }, i) => [id, right.parameters[i].id]));
-      this.#require({ a: left.body, b: right.body, locals, definition: left.name });
-    } else if (left !== null && isAbbreviation(left)) {
-      return this.#require({ a: left.body, b, locals: new Map(), definition: left.name });
-    } else if (right !== null && isAbbreviation(right)) {
-      return this.#require({ a, b: right.body, locals: new Map(), definition: within.definition });
-    } else if (a.kind === "literal" && b.kind !== "literal") {
+    const calledByA = a.kind === "apply" ? this.#first.definitions[a.definition] : null;
+    const calledByB = b.kind === "apply" ? this.#second.definitions[b.definition] : null;
+    const sameOperands = (): boolean => sameNode(a, b, within.locals, (x, y) => this.#same(x, y, within));
+    if (calledByA !== null && calledByB !== null && signatureOf(calledByA) === signatureOf(calledByB)) {
+      const locals = new Map(calledByA.parameters.map(({ id }, i) => [id, calledByB.parameters[i].id]));
+      this.#require({ a: calledByA.body, b: calledByB.body, locals, definition: calledByA.name });
+      return sameOperands();
+    }
+    if (calledByA !== null && isAbbreviation(calledByA))
+      return this.#require({ a: calledByA.body, b, locals: new Map(), definition: calledByA.name });
+    if (calledByB !== null && isAbbreviation(calledByB))
+      return this.#require({ a, b: calledByB.body, locals: new Map(), definition: within.definition });
+    if (a.kind === "literal" && b.kind !== "literal") {
       const constructed = valueExpression(a.value);
       return constructed !== null && this.#same(constructed, b, within);
-    } else if (left !== null || !this.#sameVariable(a, b)) return false;
-    return sameNode(a, b, within.locals, (x, y) => this.#same(x, y, within));
+    }
+    return calledByA === null && this.#sameVariable(a, b) && sameOperands();
   }
 
+  /** False only if both nodes are variables, and these do not correspond. */
   #sameVariable(a: Argument, b: Argument): boolean {
     if (a.kind === "variable" && b.kind === "variable")
       return this.#first.variables[a.variable].name === this.#second.variables[b.variable].name;
@@ -84,5 +95,7 @@ export class ProgramComparison {
 
 const signatureOf = ({ parameters }: Definition): string => parameters.map(({ arity }) => arity).join();
 
-/** Unfolding a recursive definition on one side only would never reach the other side. */
+/**
+ * Whether a definition may be unfolded on one side only. For a recursive one, that would never reach the other side.
+ */
 const isAbbreviation = ({ parameters, recursive }: Definition): boolean => parameters.length === 0 && !recursive;

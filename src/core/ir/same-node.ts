@@ -4,8 +4,12 @@ import { boundLocals } from "./bound-locals.ts";
 import { children } from "./children.ts";
 import type { Argument, BoundVariable, LocalId } from "./ir.ts";
 
-/** Whether two nodes are the same operation on parts that `samePart` accepts. The caller compares the variables and
- *  definitions that they refer to. `locals` maps the locals of `a` to those of `b`; the ones that they bind are added. */
+/**
+ * Compares one level of two expressions: they must be the same operation, and `samePart` must accept each pair of
+ * children. References to variables and definitions are not compared; that is the caller's job.
+ *
+ * `locals` maps the locals of `a` to those of `b`. This function adds the locals that the two nodes bind.
+ */
 export function sameNode(
   a: Argument,
   b: Argument,
@@ -17,7 +21,8 @@ export function sameNode(
   if ("id" in a && "id" in b && locals.get(a.id) !== b.id) return false;
   const bound = boundLocals(b);
   for (const [i, id] of boundLocals(a).entries()) locals.set(id, bound[i]);
-  const [left, right] = [partsOf(a), partsOf(b)];
+  const left = partsOf(a);
+  const right = partsOf(b);
   return left.length === right.length && left.every((part, i) => samePart(part, right[i]));
 }
 
@@ -27,8 +32,10 @@ function partsOf(e: Argument): readonly Argument[] {
   return e.items.flatMap((item) => (item.kind === e.kind ? partsOf(item) : [item]));
 }
 
-/** Everything that distinguishes nodes of one kind, except their references, values and children. Equal labels mean that
- *  the bound locals and the children correspond by position. */
+/**
+ * Everything that distinguishes nodes of one kind, except their references, values and children. Equal labels mean that
+ * the bound locals and the children correspond by position.
+ */
 export function labelOf(e: Argument): string {
   switch (e.kind) {
     case "builtin":
@@ -81,5 +88,6 @@ export function labelOf(e: Argument): string {
   }
 }
 
+/** Describes each bound variable by the length of its tuple pattern, or as "plain" if it has none. */
 const patternsOf = (variables: readonly BoundVariable[]): string =>
   variables.map(({ tuple }) => tuple?.length ?? "plain").join();

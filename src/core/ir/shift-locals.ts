@@ -11,16 +11,23 @@ export function localLimit({ definitions }: Program, formulas: readonly Expr[]):
   return last + 1;
 }
 
-/** Returns a copy of a closed part of a program with `offset` added to each `LocalId`, so that these stay unique. */
+/**
+ * Returns a copy of a piece of IR with `offset` added to each `LocalId`. With an offset from `localLimit`, the copy can
+ * be added to the program and ids stay unique. The piece must have no free locals.
+ */
 export function shiftLocals<T>(part: T, offset: number): T {
   return shifted(part, offset) as T; // only numbers change
 }
 
+/** The fields of IR nodes that hold a `LocalId`. */
+const localIdFields: ReadonlySet<string> = new Set(["id", "self", "at"]);
+
+/** Copies the IR as plain data, whatever the kind of node. Literals and spans contain no ids, and are shared. */
 function shifted(node: unknown, offset: number): unknown {
   if (typeof node !== "object" || node === null || ("kind" in node && node.kind === "literal")) return node;
   if (Array.isArray(node)) return node.map((item) => shifted(item, offset));
   const fields = Object.entries(node).map(([name, value]) => {
-    if (typeof value === "number" && (name === "id" || name === "self" || name === "at")) return [name, value + offset];
+    if (typeof value === "number" && localIdFields.has(name)) return [name, value + offset];
     return [name, name === "span" ? value : shifted(value, offset)];
   });
   return Object.fromEntries(fields);

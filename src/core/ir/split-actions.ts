@@ -2,26 +2,38 @@ import type { DefId, Expr, Program } from "./ir.ts";
 import { mentionsPrime } from "./mentions-prime.ts";
 import { tuning } from "../../runtime/index.ts";
 
-/** Returns actions whose disjunction is `next`, and the program with the definitions that they need. Unlike `splitNext`
- *  it also splits below a conjunction, IF and CASE, so that each message handler gets a weight of its own. An action
- *  may fail where `next` short-circuits, so errors must be confirmed on `next`. */
+/**
+ * Splits `next` into actions whose disjunction it is, for guided search, which gives each action its own weight. Unlike
+ * `splitNext`, it also splits below a conjunction, IF and CASE: `g /\ (A \/ B)` becomes `g /\ A` and `g /\ B`.
+ *
+ * Splitting the body of a definition creates one copy of the definition for each part, so the result includes the
+ * extended program. An action may fail where `next` short-circuits, so errors must be confirmed on `next`.
+ */
 export function splitActions(
   program: Program,
   next: Expr,
 ): { readonly program: Program; readonly actions: readonly Expr[] } {
   const definitions = [...program.definitions];
-  const never: Expr = { kind: "literal", value: false, span: next.span };
+  const disabled: Expr = { kind: "literal", value: false, span: next.span };
+
+  /** Returns the parts of `e`, or `e` alone. `nesting` counts the conjunctions and conditionals around it. */
   const split = (e: Expr, nesting: number): readonly Expr[] => {
     const parts = nesting <= tuning.guided.maxNesting && mentionsPrime(program, e) ? partsOf(e, nesting) : [];
     return parts.length < 2 || parts.length > tuning.guided.maxActions ? [e] : parts;
   };
-  /** `rebuild` gets all branches, of which all but one are FALSE. */
-  const splitBranches = (branches: readonly Expr[], nesting: number, rebuild: (all: Expr[]) => Expr): Expr[] => {
+
+  /**
+   * Splits a conditional, provided that one of its branches splits. For each part of each branch, `rebuild` makes the
+   * conditional in which that branch is the part and all other branches are FALSE.
+   */
+  const splitBranches = (branches: readonly Expr[], nesting: number, rebuild: (branches: Expr[]) => Expr): Expr[] => {
     const parts = branches.flatMap((branch, i) =>
-      split(branch, nesting).map((part) => rebuild(branches.map((_, j) => (j === i ? part : never)))),
+      split(branch, nesting).map((part) => rebuild(branches.map((_, j) => (j === i ? part : disabled)))),
     );
     return parts.length > branches.length ? parts : [];
   };
+
+  /** Splits by the outermost operator. A result with fewer than two parts means that `e` does not split. */
   const partsOf = (e: Expr, nesting: number): readonly Expr[] => {
     switch (e.kind) {
       case "or":
@@ -30,23 +42,22 @@ export function splitActions(
       case "let":
         return split(e.body, nesting).map((body) => ({ ...e, body }));
       case "and":
+        // distribute over the first conjunct that splits
         for (const [i, item] of e.items.entries()) {
-          const parts = split(item, nesting + Number(e.items.length > 1));
+          const parts = split(item, e.items.length > 1 ? nesting + 1 : nesting);
           if (parts.length > 1) return parts.map((part) => ({ ...e, items: e.items.with(i, part) }));
         }
         return [];
       case "if":
         return splitBranches([e.then, e.else], nesting + 1, ([yes, no]) => ({ ...e, then: yes, else: no }));
-      case "case":
-        return splitBranches(
-          [...e.arms.map((arm) => arm.value), ...(e.other ? [e.other] : [])],
-          nesting + 1,
-          (all) => ({
-            ...e,
-            arms: e.arms.map((arm, i) => ({ ...arm, value: all[i] })),
-            other: all.at(e.arms.length) ?? null,
-          }),
-        );
+      case "case": {
+        const branches = [...e.arms.map((arm) => arm.value), ...(e.other ? [e.other] : [])];
+        return splitBranches(branches, nesting + 1, (values) => ({
+          ...e,
+          arms: e.arms.map((arm, i) => ({ ...arm, value: values[i] })),
+          other: values.at(e.arms.length) ?? null,
+        }));
+      }
       case "builtin": {
         const [first, second] = e.arguments;
         if (e.operator !== "\\cdot" || first.kind === "lambda") return [];
@@ -55,7 +66,8 @@ export function splitActions(
       case "apply": {
         const definition = program.definitions[e.definition];
         const bodies = definition.recursive ? [] : split(definition.body, nesting);
-        return (bodies.length < 2 ? [] : bodies).map((body) => {
+        if (bodies.length < 2) return [];
+        return bodies.map((body) => {
           const id = definitions.length as DefId; // ids are branded numbers
           definitions.push({ ...definition, id, body });
           return { ...e, definition: id };

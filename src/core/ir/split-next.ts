@@ -6,30 +6,33 @@ import type { Expr, NamedExpr, Program } from "./ir.ts";
  * it. Returns a single action if `next` is not a disjunction.
  */
 export function splitNext(program: Program, next: Expr): readonly NamedExpr[] {
-  const found = new Map<string, Expr[]>();
-  for (const { name, expr } of partsOf(program, next, "Next")) found.set(name, [...(found.get(name) ?? []), expr]);
-  return [...found].map(([name, items]) => ({
+  const disjunctsByName = new Map<string, Expr[]>();
+  for (const { name, expr } of disjunctsOf(program, next, "Next"))
+    disjunctsByName.set(name, [...(disjunctsByName.get(name) ?? []), expr]);
+  return [...disjunctsByName].map(([name, items]) => ({
     name,
     expr: items.length === 1 ? items[0] : { kind: "or", items, span: next.span },
     span: items[0].span,
   }));
 }
 
-type Part = Pick<NamedExpr, "name" | "expr">;
+type Disjunct = Pick<NamedExpr, "name" | "expr">;
 
 /** Returns the disjuncts of `e`, which occurs in the definition called `name`. */
-function partsOf(program: Program, e: Expr, name: string): readonly Part[] {
-  if (e.kind === "or") return e.items.flatMap((item) => partsOf(program, item, name));
+function disjunctsOf(program: Program, e: Expr, name: string): readonly Disjunct[] {
+  if (e.kind === "or") return e.items.flatMap((item) => disjunctsOf(program, item, name));
   if (e.kind === "exists")
-    return partsOf(program, e.body, name).map((part) => ({ ...part, expr: { ...e, body: part.expr } }));
+    return disjunctsOf(program, e.body, name).map((part) => ({ ...part, expr: { ...e, body: part.expr } }));
   if (e.kind !== "apply") return [{ name, expr: e }];
   const definition = program.definitions[e.definition];
   const values = e.arguments.filter((argument) => argument.kind !== "lambda");
-  if (definition.recursive || values.length < e.arguments.length) return [{ name, expr: e }];
-  const parts = partsOf(program, definition.body, definition.name);
+  const takesOperator = values.length < e.arguments.length;
+  if (definition.recursive || takesOperator) return [{ name, expr: e }];
+  const parts = disjunctsOf(program, definition.body, definition.name);
   // a single action keeps its call, so that traces still show its name and arguments
   if (parts.every((part) => part.name === definition.name)) return [{ name: definition.name, expr: e }];
   if (values.length === 0) return parts;
+  // the disjuncts mention the parameters, so bind these to the arguments with a LET
   const definitions = definition.parameters.map(({ id, name: parameter }, i) => ({
     id,
     name: parameter,

@@ -1,8 +1,9 @@
 import type { Expr, Program } from "./ir.ts";
 
 /**
- * Unfolds `e` while it names a definition without parameters. This also finds the variable behind a constant that each
- * behaviour chooses.
+ * Follows references to definitions without parameters: given `A == B` and `B == x + 1`, `A` becomes `x + 1`. Stops at
+ * a recursive definition. A constant that the configuration leaves open is defined as a variable, so it becomes that
+ * variable.
  */
 export function throughNames(program: Program, e: Expr): Expr {
   if (e.kind !== "apply" || e.arguments.length > 0) return e;

@@ -1,6 +1,9 @@
 import type { Check } from "./ir.ts";
 
-/** An error in a state or a step. `C` identifies a check; between threads, it is the check's index. */
+/**
+ * The kind of error that a search has found in a state or a step. A `Check` is an invariant, an action property or a
+ * constraint. `C` is the type that identifies it: the check itself, or its index in messages between threads.
+ */
 export type Wrong<C = Check> =
   /** A required check is false. */
   | { readonly kind: "violated"; readonly check: C }

@@ -5,14 +5,15 @@ import { isList, isObject, type Json, numberText } from "./json.ts";
 export interface Clock {
   /** The format, as a noun phrase for messages. Only clocks of the same format are comparable. */
   readonly format: string;
-  /** In units of 10^-`decimals`. */
+  /** Fixed-point numbers with `decimals` digits after the point. The one component of a scalar has the key "". */
   readonly components: ReadonlyMap<string, bigint>;
-  /** The unit in which a number would be a Unix time between 2001 and 2096. */
+  /** Set if the clock is a number that looks like a Unix time: the unit in which it falls between 2001 and 2096. */
   readonly epochUnit?: string;
 }
 
 const decimals = 30;
 const scale = 10n ** BigInt(decimals);
+/** 10^9 seconds after the epoch is in 2001, and four times that is in 2096. */
 const epochUnits = ["seconds", "milliseconds", "microseconds", "nanoseconds"].map((name, i) => {
   const min = 10n ** BigInt(9 + 3 * i) * scale;
   return { name, min, max: 4n * min };
@@ -51,6 +52,9 @@ function scalar(format: string, value: bigint): Clock {
   return { format, components: new Map([["", value]]) };
 }
 
+/**
+ * Returns a decimal number, which may be quoted, times `scale`. Null if it is not a number or has too many decimals.
+ */
 function fixedPoint(json: Json): bigint | null {
   const text = typeof json === "string" ? json : (numberText(json) ?? "");
   const [, whole, fraction = "", exponent = "0"] = /^(-?\d+)(?:\.(\d+))?(?:e([+-]?\d{1,3}))?$/i.exec(text) ?? [];
@@ -58,7 +62,10 @@ function fixedPoint(json: Json): bigint | null {
   return whole === undefined || shift < 0 ? null : BigInt(whole + fraction) * 10n ** BigInt(shift);
 }
 
-/** The time stamps of Protocol Buffers, POSIX, Rust and Log4j look like vector clocks, but are totally ordered. */
+/**
+ * Reads an object of seconds and nanoseconds as a scalar; null if it has any other field. These time stamps of Protocol
+ * Buffers, POSIX, Rust and Log4j look like vector clocks, but are totally ordered.
+ */
 function timespec(components: ReadonlyMap<string, bigint>): Clock | null {
   let sum = 0n;
   for (const [key, value] of components) {
@@ -69,10 +76,14 @@ function timespec(components: ReadonlyMap<string, bigint>): Clock | null {
   return components.size === 0 ? null : scalar("a pair of seconds and nanoseconds", sum);
 }
 
+/** Groups: year, month, day, hour, minute, second, fraction, zone, and the zone's sign, hours and minutes. */
 const isoPattern =
   /^(\d{4})-?(\d\d)-?(\d\d)[T ](\d\d):?([0-5]\d)(?::?([0-5]\d|60)(?:[.,](\d+))?)? ?(Z|UTC|([+-])([01]\d|2[0-3])(?::?([0-5]\d))?)?$/i;
 
-/** Date.parse would round to milliseconds, read a time without a zone as local, and accept 30 February. */
+/**
+ * Parses an ISO 8601 time. Date.parse is not used because it would round to milliseconds, read a time without a zone as
+ * local, and accept 30 February.
+ */
 function isoTime(text: string): Clock | null {
   const match = isoPattern.exec(text);
   if (match === null) return null;
@@ -81,7 +92,7 @@ function isoTime(text: string): Clock | null {
   const isDate = month >= 1 && month <= 12 && day >= 1 && Date.UTC(year, month - 1, day) < Date.UTC(year, month, 1);
   const fraction = fixedPoint(`0.${digits}`);
   if (!isDate || hour > 23 || fraction === null) return null;
-  const offset = (sign === "-" ? -1 : 1) * (Number(zoneHours) * 60 + Number(zoneMinutes));
-  const seconds = Date.UTC(year, month - 1, day, hour, minute - offset, second) / 1000;
+  const offsetMinutes = (sign === "-" ? -1 : 1) * (Number(zoneHours) * 60 + Number(zoneMinutes));
+  const seconds = Date.UTC(year, month - 1, day, hour, minute - offsetMinutes, second) / 1000;
   return scalar(`a time ${zone === undefined ? "without" : "with"} a zone`, BigInt(seconds) * scale + fraction);
 }

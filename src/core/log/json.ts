@@ -44,22 +44,26 @@ export const nullName = "<null>";
 
 /** Parses JSON; returns null if it is invalid. Numbers that a double might round become `#bigint` or `#decimal`. */
 export function readJson(text: string): { readonly json: Json } | null {
-  const exact = (token: string): string => {
-    if (token.length < 16 || !/^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(token)) return token;
-    const [, whole] = /^(-?\d+)(?:\.0+)?$/.exec(token) ?? [];
-    return JSON.stringify(whole === undefined ? { "#decimal": token } : { "#bigint": whole });
-  };
   try {
     const json: Json = JSON.parse(text);
-    return { json: /[\d.]{16}/.test(text) ? JSON.parse(text.replace(stringOrNumber, exact)) : json };
+    const hasLongNumber = /[\d.]{16}/.test(text);
+    return { json: hasLongNumber ? JSON.parse(text.replace(stringOrNumber, wrapLongNumber)) : json };
   } catch {
     return null;
   }
 }
 
+/** Strings are matched too, so that the digits inside them are skipped. */
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
-/** The digits of a number in any of its three forms; null for other values. */
+/** Rewrites a number of 16 characters or more, since a double keeps only 15 digits. Other tokens stay as they are. */
+function wrapLongNumber(token: string): string {
+  if (token.length < 16 || !/^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(token)) return token;
+  const [, integer] = /^(-?\d+)(?:\.0+)?$/.exec(token) ?? [];
+  return JSON.stringify(integer === undefined ? { "#decimal": token } : { "#bigint": integer });
+}
+
+/** Returns the digits of a JSON number, a `#bigint` or a `#decimal`; null for any other value. */
 export function numberText(json: Json): string | null {
   if (typeof json === "number") return String(json);
   const text = isObject(json) ? (json["#bigint"] ?? json["#decimal"]) : null;

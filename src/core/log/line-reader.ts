@@ -18,13 +18,35 @@ export interface LineSource {
   readonly line: number;
   /** Whether a logger may have added this field. Other unknown fields are errors. Default: none. */
   readonly mayIgnore?: (field: string) => boolean;
-  /** A state of a trace: a variable's name always means the variable. */
+  /** Whether the value is a state of a trace. There, a variable named like a role, such as `clock`, is a variable. */
   readonly isState?: boolean;
 }
 
-/** Gives each field of a line its role, and records how the fields of all lines were used. */
+/** Why a line cannot be read, as a phrase that follows "line 3". */
+interface LineProblem {
+  readonly problem: string;
+}
+
+/** The fields of one line, sorted by role. */
+interface ClassifiedFields {
+  /** The values of the fields that describe the step. */
+  readonly step: Partial<Record<FieldRole, Json>>;
+  readonly variables: [name: string, value: Json][];
+  /** The names of the fields in `step` and `variables`. */
+  readonly used: string[];
+  /** The names of the fields that have no role, but are tolerated. */
+  readonly unknown: string[];
+}
+
+/**
+ * Turns the JSON objects of a log into `LogLine`s for trace validation. Each field gets a role: the action, its
+ * arguments, the process, the clock, a variable of the spec, or "ignore". The public sets accumulate how the fields of
+ * all lines were used, so that the report can tell the user.
+ */
 export class LineReader {
+  /** Fields that were used in at least one line. */
   readonly compared = new Set<string>();
+  /** Fields that were ignored in at least one line. "..." stands for all names beyond a limit. */
   readonly ignored = new Set<string>();
   /** Fields that have the name of a variable but were read in another role, without the user saying so. */
   readonly clashes = new Map<string, FieldRole>();
@@ -36,7 +58,9 @@ export class LineReader {
   readonly #defaults: readonly FieldRole[];
   readonly #infersClock: boolean;
 
-  /** `needsClock`: a logger's time stamp stands in for a missing clock. */
+  /**
+   * `roles` are the user's assignments, by field. With `needsClock`, a logger's time stamp replaces a missing clock.
+   */
   constructor(variables: readonly string[], roles: Readonly<Record<string, FieldRole>> = {}, needsClock = false) {
     this.#variables = variables;
     this.#assignedRoles = new Map(Object.entries(roles));
@@ -44,41 +68,27 @@ export class LineReader {
     this.#infersClock = needsClock && this.#defaults.includes("clock");
   }
 
-  /** Returns the line; null for a message that is not about the spec; or a problem, as a phrase that follows "line
-   *  3". */
-  read(json: Json, source: LineSource): LogLine | null | { readonly problem: string } {
+  /** Reads one line. Returns null for a message of the logger that says nothing about the spec. */
+  read(json: Json, source: LineSource): LogLine | null | LineProblem {
     if (!isObject(json)) return { problem: "is not a JSON object" };
-    const step: Partial<Record<FieldRole, Json>> = {};
-    const entries: [string, Json][] = [];
-    const used: string[] = [];
-    const extra: string[] = [];
-    for (const [field, value] of Object.entries(json)) {
-      const role = this.#roleOf(field, source);
-      if (role === null) {
-        const problem = this.#unknownField(field, json, source);
-        if (problem !== null) return { problem };
-        extra.push(field);
-      }
-      if (role === null || role === "ignore" || value === null) continue;
-      if (role in step) return { problem: `has two fields for the ${role}` };
-      if (role === "variable") entries.push([field, value]);
-      else step[role] = value;
-      used.push(field);
-    }
+    const fields = this.#classify(json, source);
+    if ("problem" in fields) return fields;
+    const { step, variables, used, unknown } = fields;
     const { action = null, arguments: args = null, process = null } = step;
     if (!isAction(action)) return { problem: "has an 'action' that is not a name" };
-    const infers = this.#infersClock && step.clock === undefined;
-    const time = infers ? timeFields.find((field) => extra.includes(field)) : undefined;
-    const clock = time === undefined ? (step.clock ?? null) : json[time];
-    const values = Object.fromEntries(entries); // an assignment would lose a variable named __proto__
+    const infersClock = this.#infersClock && step.clock === undefined;
+    const timeField = infersClock ? timeFields.find((field) => unknown.includes(field)) : undefined;
+    const clock = timeField === undefined ? (step.clock ?? null) : json[timeField];
+    const values = Object.fromEntries(variables); // an assignment would lose a variable named __proto__
     const line = { file: source.file, line: source.line, action, arguments: args, process, clock, values };
+
     // a line that states nothing allows any step, which a logger's "listening on port 80" must not do
     const isMessage =
-      extra.length > 0 || Object.keys(json).some((field) => this.#assignedRoles.get(field) === "ignore");
+      unknown.length > 0 || Object.keys(json).some((field) => this.#assignedRoles.get(field) === "ignore");
     const isSkipped = isMessage && !isCheckable(line);
-    if (time !== undefined && !isSkipped) {
-      this.inferredClocks.add(time);
-      used.push(time);
+    if (timeField !== undefined && !isSkipped) {
+      this.inferredClocks.add(timeField);
+      used.push(timeField);
     }
     for (const field of Object.keys(json))
       if (!isSkipped && used.includes(field)) this.compared.add(field);
@@ -86,11 +96,30 @@ export class LineReader {
     return isSkipped ? null : line;
   }
 
+  #classify(json: Readonly<Record<string, Json>>, source: LineSource): ClassifiedFields | LineProblem {
+    const fields: ClassifiedFields = { step: {}, variables: [], used: [], unknown: [] };
+    for (const [field, value] of Object.entries(json)) {
+      const role = this.#roleOf(field, source);
+      if (role === null) {
+        const problem = this.#unknownField(field, json, source);
+        if (problem !== null) return { problem };
+        fields.unknown.push(field);
+      }
+      if (role === null || role === "ignore" || value === null) continue;
+      if (role in fields.step) return { problem: `has two fields for the ${role}` };
+      if (role === "variable") fields.variables.push([field, value]);
+      else fields.step[role] = value;
+      fields.used.push(field);
+    }
+    return fields;
+  }
+
   /** Records an ignored field. */
   ignore(field: string): void {
     this.ignored.add(this.ignored.size < tuning.logs.maxFieldNames || this.ignored.has(field) ? field : "...");
   }
 
+  /** The user's assignment wins, then a reserved name, then the name of a variable. Null if the field is unknown. */
   #roleOf(field: string, { isState = false }: LineSource): FieldRole | null {
     const assigned = this.#assignedRoles.get(field);
     if (assigned !== undefined) return assigned;
@@ -101,11 +130,12 @@ export class LineReader {
     return reserved;
   }
 
+  /** Returns the problem with a field that has no role, or null to tolerate it. A likely typo is never tolerated. */
   #unknownField(field: string, json: Readonly<Record<string, Json>>, { mayIgnore }: LineSource): string | null {
     const isExtra = mayIgnore?.(field) === true;
     if (isExtra && (loggerFields.has(field) || ownKeys.has(field))) return null;
     const names = [...this.#variables, ...this.#defaults.filter((role) => !(role in json))];
-    const [stem] = field.trim().split(/[.[']/);
+    const [stem] = field.trim().split(/[.[']/); // `x` of `x.f`, `x[1]` or `x'`
     const suggestion = this.#variables.includes(stem) ? stem : nearest(field, names).at(0);
     if (suggestion === undefined) return isExtra ? null : `has the unknown field '${field}'`;
     return `has the unknown field '${field}' (did you mean '${suggestion}'?)`;

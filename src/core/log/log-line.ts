@@ -21,6 +21,7 @@ export interface LogLine {
 
 /** The fields that describe the step. Names that begin with `_` or `#` are reserved too, for comments. */
 export const stepRoles = ["action", "arguments", "process", "clock"] as const;
+/** The same names, for membership tests. */
 export const ownKeys: ReadonlySet<string> = new Set(stepRoles);
 
 /** The meanings that a field of a line can have. */

@@ -8,11 +8,12 @@ import { ownKeys } from "./log-line.ts";
  */
 export function logOfTrace({ variables, states }: Trace): string {
   const lines = states.map(({ values, action }) => {
-    const given = action?.arguments.map(({ name, value }) => [name, jsonOf(value)] as const) ?? [];
+    const args = action?.arguments.map(({ name, value }) => [name, jsonOf(value)] as const) ?? [];
+    const state = variables.flatMap((name, i) => (ownKeys.has(name) ? [] : [[name, jsonOf(values[i])] as const]));
     return {
       action: action?.name ?? "Init",
-      ...(given.length === 0 ? {} : { arguments: Object.fromEntries(given) }),
-      ...Object.fromEntries(variables.flatMap((name, v) => (ownKeys.has(name) ? [] : [[name, jsonOf(values[v])]]))),
+      ...(args.length === 0 ? {} : { arguments: Object.fromEntries(args) }),
+      ...Object.fromEntries(state),
     };
   });
   return lines.map((line) => `${JSON.stringify(line)}\n`).join("");

@@ -21,25 +21,27 @@ export function misfitsOf(value: Value, logged: Json, path: readonly Value[] = [
   const mismatch = (): readonly Misfit[] => [{ path, value, said: loggedText(logged, value) }];
   if (isList(logged)) return listMisfits(value, logged, path, mismatch);
   if (!isObject(logged)) return matchesScalar(value, logged) ? [] : mismatch();
-  const [special = ""] = Object.keys(logged).filter((key) => key.startsWith("#"));
-  const content = logged[special];
-  switch (special) {
+  // the Informal Trace Format tags values that JSON lacks, as in {"#set": [1, 2]}
+  const [tag = ""] = Object.keys(logged).filter((key) => key.startsWith("#"));
+  const content = logged[tag];
+  switch (tag) {
     case "":
       return fieldMisfits(value, Object.entries(logged), path, mismatch);
     case "#bigint":
       return typeof value !== "object" && String(value) === content ? [] : mismatch();
     case "#set":
-    case "#tup":
-      return (typeof value === "object" && value.kind === "set") === (special === "#set") && isList(content)
-        ? listMisfits(value, content, path, mismatch)
-        : mismatch();
+    case "#tup": {
+      const isSet = typeof value === "object" && value.kind === "set";
+      const hasSameKind = isSet === (tag === "#set");
+      return hasSameKind && isList(content) ? listMisfits(value, content, path, mismatch) : mismatch();
+    }
     case "#map": {
       const pairs = isList(content) ? content.map((pair: Json) => (isList(pair) ? pair : [])) : [];
       const entries = pairs.map(([key = null, entry = null]): [string, Json] => [textOf(key), entry]);
       const hasSameSize = typeof value === "object" && isFunction(value) && domainList(value).length === pairs.length;
       return hasSameSize ? fieldMisfits(value, entries, path, mismatch) : mismatch();
     }
-    default:
+    default: // such as "#unserializable", whose content is TLA+ text
       return printValue(value) === content ? [] : mismatch();
   }
 }
@@ -76,18 +78,19 @@ function listMisfits(
  */
 function hasPerfectMatching(elements: readonly Value[], logged: readonly Json[]): boolean {
   const pairedWith = new Map<number, number>(); // from an element to the item paired with it
-  const augment = (i: number, tried: Set<number>): boolean =>
-    elements.some((element, e) => {
-      if (tried.has(e) || misfitsOf(element, logged[i]).length > 0) return false;
-      tried.add(e);
-      const other = pairedWith.get(e);
-      if (other !== undefined && !augment(other, tried)) return false;
-      pairedWith.set(e, i);
+  const augment = (item: number, tried: Set<number>): boolean =>
+    elements.some((element, index) => {
+      if (tried.has(index) || misfitsOf(element, logged[item]).length > 0) return false;
+      tried.add(index);
+      const rival = pairedWith.get(index);
+      if (rival !== undefined && !augment(rival, tried)) return false;
+      pairedWith.set(index, item);
       return true;
     });
-  return logged.every((_, i) => augment(i, new Set()));
+  return logged.every((_, item) => augment(item, new Set()));
 }
 
+/** Matches the entries of a JSON object against a function or record. An empty object also matches the empty set. */
 function fieldMisfits(
   value: Value,
   entries: readonly (readonly [string, Json])[],

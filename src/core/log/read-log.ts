@@ -1,3 +1,5 @@
+// Reads the log of an implementation for trace validation. A log is JSON lines, a JSON array, a sequence of JSON
+// objects in any layout, or one trace in the Informal Trace Format (ITF). The layout is detected from its start.
 import { tuning } from "../../runtime/index.ts";
 import { isList, isObject, type Json, readJson } from "./json.ts";
 import { lineSplitter, type RecordText, type Splitter, valueSplitter } from "./split-records.ts";
@@ -37,11 +39,16 @@ export async function* readLog(chunks: Chunks): AsyncGenerator<LogEntry, void> {
     }
   }
   if (pending === null) return;
-  const last = entryOf(pending);
-  const mayBeTrace = isFirst && /^\{\s*"(?:#meta|vars|states|params|loop)"/.test(pending.text);
-  if (mayBeTrace && last.kind === "record" && isObject(last.json) && isList(last.json.states))
-    yield* last.json.states.map((json, i): LogEntry => ({ kind: "state", line: i + 1, json }));
-  else yield last.kind === "error" && isTruncated(pending.text) ? { kind: "torn", line: pending.line } : last;
+  yield* entriesOfLastRecord(pending, isFirst);
+}
+
+/** Only the last record can be torn. If it is also the first, it can be a whole ITF trace. */
+function entriesOfLastRecord(record: RecordText, isFirst: boolean): readonly LogEntry[] {
+  const entry = entryOf(record);
+  const mayBeTrace = isFirst && /^\{\s*"(?:#meta|vars|states|params|loop)"/.test(record.text);
+  if (mayBeTrace && entry.kind === "record" && isObject(entry.json) && isList(entry.json.states))
+    return entry.json.states.map((json, i) => ({ kind: "state", line: i + 1, json }));
+  return [entry.kind === "error" && isTruncated(record.text) ? { kind: "torn", line: record.line } : entry];
 }
 
 function entryOf({ line, text }: RecordText): LogEntry {
@@ -50,12 +57,14 @@ function entryOf({ line, text }: RecordText): LogEntry {
   return { kind: "error", line, problem: `is not JSON: ${syntaxError(text)}` };
 }
 
+/** Yields the records in batches. The start of the log is buffered until it is long enough to detect the layout. */
 async function* recordsOf(chunks: Chunks): AsyncGenerator<readonly RecordText[], void> {
   let head = "";
   let splitter: Splitter | null = null;
   let endedInReturn = false;
   for await (const raw of chunks) {
     if (raw === "") continue;
+    // normalize line ends, including a CR LF that is split between two chunks
     const chunk = raw.slice(endedInReturn && raw[0] === "\n" ? 1 : 0).replace(/\r\n?/g, "\n");
     endedInReturn = raw.endsWith("\r");
     if (splitter === null) {
@@ -77,15 +86,18 @@ function* splitHead(head: string): Generator<readonly RecordText[], Splitter> {
   yield lines.slice(0, start).map((text, i) => ({ line: i + 1, text }));
   const first = lines[start].trim();
   const isOnlyLine = lines.every((text, i) => i <= start || text.trim() === "");
+  // a JSON array, or a first value that continues on the next line, cannot be split at line ends
   const isDocument = isOnlyLine ? /^\[\s*[{\]]/.test(first) : isTruncated(first);
-  const splitter = (isDocument ? valueSplitter : lineSplitter)(start + 1);
+  const splitter = isDocument ? valueSplitter(start + 1) : lineSplitter(start + 1);
   yield splitter.push(lines.slice(start).join("\n"));
   return splitter;
 }
 
 /** Whether the line is plain text. A line that resembles JSON may be a damaged step, and must not be skipped. */
 function isBanner(text: string): boolean {
-  return !/^\s*(\{|\[\s*([{"[]|$))|"\s*:|\}\s*$/.test(text) && readJson(text.trim()) === null;
+  // it opens an object or an array, contains a key, or closes an object
+  const resemblesJson = /^\s*(\{|\[\s*([{"[]|$))|"\s*:|\}\s*$/.test(text);
+  return !resemblesJson && readJson(text.trim()) === null;
 }
 
 /** Whether the text is a proper prefix of a JSON object or array. False if the parser's message has no position. */
@@ -94,6 +106,7 @@ function isTruncated(text: string): boolean {
   return /^Unexpected end of JSON/.test(message) || Number(/at position (\d+)/.exec(message)?.[1]) >= text.length;
 }
 
+/** Returns the JSON parser's message, or "" if the text is valid. */
 function syntaxError(text: string): string {
   try {
     JSON.parse(text);

@@ -1,4 +1,5 @@
-// Splits the text of a log into records: one a line, or one for each JSON value.
+// Splits the text of a log into records: one for each line, or one for each JSON value.
+
 /** The text of one record of a log, and the line on which it starts. */
 export interface RecordText {
   readonly line: number;
@@ -27,17 +28,26 @@ export function lineSplitter(line: number): Splitter {
   };
 }
 
-/** One record for each top-level object or element of a top-level array, whatever the layout. It only matches brackets:
- *  stray text becomes part of a record, which then fails to parse. Records that share a line are numbered on from
- *  it. */
+/**
+ * Returns a splitter that makes a record of each top-level object, or of each element of a top-level array, whatever
+ * the layout. It only matches brackets: stray text becomes part of a record, which then fails to parse. A record gets
+ * the number of its first line, or the next unused number if several records share a line.
+ */
 export function valueSplitter(line: number): Splitter {
-  let [pending, start, depth] = ["", 0, 0];
-  let [inArray, inRecord, inString, isEscaped] = [false, false, false, false];
+  let pending = ""; // the part of the current record that came in earlier chunks
+  let recordLine = 0;
+  let depth = 0; // of brackets, within the current record
+  let inArray = false;
+  let inRecord = false;
+  let inString = false;
+  let isEscaped = false;
+  /** Consumes a character between records. Spaces, commas and the brackets of the top-level array are separators. */
   const isSeparator = (character: string): boolean => {
     if (character !== (inArray ? "]" : "[")) return /[\s,]/.test(character);
     inArray = !inArray;
     return true;
   };
+  /** Consumes a character of a record, and tells whether it is the closing bracket. */
   const endsRecord = (character: string): boolean => {
     if (isEscaped) isEscaped = false;
     else if (character === '"') inString = !inString;
@@ -54,15 +64,19 @@ export function valueSplitter(line: number): Splitter {
         if (chunk[i] === "\n") line++;
         if (!inRecord) {
           if (isSeparator(chunk[i])) continue;
-          [inRecord, from, start] = [true, i, Math.max(line, start + 1)];
+          inRecord = true;
+          from = i;
+          recordLine = Math.max(line, recordLine + 1);
         }
         if (!endsRecord(chunk[i])) continue;
-        records.push({ line: start, text: pending + chunk.slice(from, i + 1) });
-        [inRecord, pending] = [false, ""];
+        records.push({ line: recordLine, text: pending + chunk.slice(from, i + 1) });
+        inRecord = false;
+        pending = "";
       }
       if (inRecord) pending += chunk.slice(from);
       return records;
     },
-    rest: () => (inRecord ? { line: start, text: pending } : { line, text: inArray ? "[" : "" }),
+    // an array that was never closed is reported as the truncated record "["
+    rest: () => (inRecord ? { line: recordLine, text: pending } : { line, text: inArray ? "[" : "" }),
   };
 }

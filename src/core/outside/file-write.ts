@@ -1,3 +1,5 @@
+// The operators of the modules Json, CSV and IOUtils that write files. Nothing is written here: each call is translated
+// into a description of the write, with the same text and open options as in TLC's Java implementation.
 import { applyFunction, isFunction } from "../value/apply.ts";
 import { exactText } from "../value/print.ts";
 import type { Value } from "../value/value.ts";
@@ -38,14 +40,17 @@ const operators: Readonly<Record<string, (args: readonly Value[]) => FileWrite>>
 
 const openOptions = ["WRITE", "SYNC", "DSYNC", "CREATE", "CREATE_NEW", "APPEND", "TRUNCATE_EXISTING"] as const;
 
+/** Implements `Serialize(value, path, [format |-> ..., charset |-> ..., openOptions |-> <<...>>])`. */
 function serialize(args: readonly Value[]): FileWrite {
   const [value, , settings] = args;
-  const [kind, charset, given] = ["format", "charset", "openOptions"].map((name) =>
-    isFunction(settings) ? applyFunction(settings, name) : undefined,
-  );
+  const setting = (name: string): Value | undefined =>
+    isFunction(settings) ? applyFunction(settings, name) : undefined;
+  const kind = setting("format");
+  const charset = setting("charset");
+  const requestedOptions = setting("openOptions");
   if (kind !== "TXT" && kind !== "NDJSON") throw new Refusal('the format must be "TXT" or "NDJSON"');
   if (typeof charset !== "string" || !/^utf-?8$/i.test(charset)) throw new Refusal('the charset must be "UTF-8"');
-  const options = sequence(given ?? false, "openOptions").map((option) => {
+  const options = sequence(requestedOptions ?? false, "openOptions").map((option) => {
     const known = openOptions.find((name) => name === option);
     if (known === undefined) throw new Refusal(`the open option ${exactText(option)} is not supported`);
     return known;
@@ -80,6 +85,7 @@ function format(template: string, values: readonly Value[]): string {
       const value: Value | undefined = values[index === undefined ? next++ : Number(index) - 1];
       if (value === undefined) throw new Refusal(`the format specifier ${all} has no argument`);
       const columns = Number(width ?? 0);
+      // a negative width aligns left; padding to a negative length does nothing
       return exactText(value).padStart(columns).padEnd(-columns);
     },
   );

@@ -1,3 +1,4 @@
+/** The prefix of a string that stands for a long integer between the two steps of `parseJson`. */
 const mark = "\u0000number ";
 
 /**
@@ -14,6 +15,7 @@ export function parseJson(text: string, longInteger: (digits: string) => unknown
 /** Rewrites long integers as strings that start with `mark`, which JSON can contain only as an escape sequence. */
 function withLongNumbersQuoted(text: string): string {
   let inString = false;
+  // the tokens are escape sequences, quotes and numbers
   return text.replace(/\\[^]|"|-?\d[\d.eE+-]*/g, (token) => {
     if (token === '"') inString = !inString;
     return !inString && /^-?\d{16,}$/.test(token) ? `"\\u0000number ${token}"` : token;

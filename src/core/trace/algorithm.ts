@@ -27,17 +27,17 @@ export function placesOf(
 ): { readonly place: Span; readonly translation: Span | null } {
   const place = inAlgorithm(span, algorithms);
   if (place !== span) return { place, translation: span };
-  const isHere = ({ file, start, end }: Span): boolean =>
+  const equalsSpan = ({ file, start, end }: Span): boolean =>
     file === span.file && start === span.start && end === span.end;
-  const step = algorithms.flatMap(({ steps }) => steps).find(({ algorithm }) => isHere(algorithm));
+  const step = algorithms.flatMap(({ steps }) => steps).find(({ algorithm }) => equalsSpan(algorithm));
   return { place, translation: step?.translation ?? null };
 }
 
 /** Maps a span in a translation to its step in the algorithm. Any other span is returned unchanged. */
 export function inAlgorithm(span: Span, algorithms: readonly Algorithm[]): Span {
-  const isAround = ({ file, start, end }: Span): boolean =>
+  const containsSpan = ({ file, start, end }: Span): boolean =>
     file === span.file && start <= span.start && span.end <= end;
-  const step = algorithms.flatMap(({ steps }) => steps).find(({ translation }) => isAround(translation));
+  const step = algorithms.flatMap(({ steps }) => steps).find(({ translation }) => containsSpan(translation));
   return step?.algorithm ?? span;
 }
 
@@ -59,22 +59,26 @@ export function byProcess(trace: Trace, algorithms: readonly Algorithm[]): reado
   const algorithm = algorithms.find(({ ofAll, processes }) =>
     [...ofAll, ...processes.flatMap((process) => process.variables)].every((name) => variables.includes(name)),
   );
-  const counters = states.map(({ values }) => values[variables.indexOf("pc")]);
-  const [pc] = counters;
+  const pcByState = states.map(({ values }) => values[variables.indexOf("pc")]);
+  const [pc] = pcByState;
   if (algorithm === undefined || typeof pc !== "object" || !isFunction(pc)) return [{ title: "", trace, declared: [] }];
   const { processes, ofAll } = algorithm;
-  const functions = new Set([...ofAll, ...processes.flatMap((entry) => (entry.isSingle ? [] : entry.variables))]);
-  const owned = new Set(functions);
+  // the translation makes these variables functions from process ids to local values
+  const indexedById = new Set([...ofAll, ...processes.flatMap((entry) => (entry.isSingle ? [] : entry.variables))]);
+  const localNames = new Set(indexedById);
   const parts = domainList(pc).map((id): TracePart => {
-    const process = processes.find(({ labels }) => counters.some((at) => labels.has(textAt(at, id))));
-    const single: readonly string[] = process?.isSingle === true ? process.variables : [];
-    for (const name of single) owned.add(name);
-    const localValue = (name: string, value: Value): Value | undefined =>
-      functions.has(name) ? valueAt(value, [id]) : single.includes(name) ? value : undefined;
+    // the trace does not say which declaration an id belongs to, but the labels that it visits do
+    const process = processes.find(({ labels }) => pcByState.some((value) => labels.has(textAt(value, id))));
+    const plainVariables: readonly string[] = process?.isSingle === true ? process.variables : [];
+    for (const name of plainVariables) localNames.add(name);
+    const localValue = (name: string, value: Value): Value | undefined => {
+      if (indexedById.has(name)) return valueAt(value, [id]);
+      return plainVariables.includes(name) ? value : undefined;
+    };
     const title = process?.isSingle === true ? process.name : `${process?.name ?? "process"}(${printValue(id)})`;
-    return { title, trace: partOf(trace, localValue), declared: process?.variables ?? [] };
+    return { title, trace: project(trace, localValue), declared: process?.variables ?? [] };
   });
-  const shared = partOf(trace, (name, value) => (owned.has(name) ? undefined : value));
+  const shared = project(trace, (name, value) => (localNames.has(name) ? undefined : value));
   return [{ title: "", trace: shared, declared: [] }, ...parts];
 }
 
@@ -85,7 +89,7 @@ function textAt(value: Value, key: Value): string {
 }
 
 /** Projects a trace through `pick`, which returns the value to keep for a variable, or undefined to drop it. */
-function partOf({ variables, states }: Trace, pick: (name: string, value: Value) => Value | undefined): Trace {
+function project({ variables, states }: Trace, pick: (name: string, value: Value) => Value | undefined): Trace {
   const kept = variables.flatMap((name, v) => (pick(name, states[0].values[v]) === undefined ? [] : [v]));
   return {
     variables: kept.map((v) => variables[v]),

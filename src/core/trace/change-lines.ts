@@ -13,6 +13,10 @@ export interface PlaceChange {
   readonly lines: readonly string[];
 }
 
+/** The widest abbreviation of an old value, in columns. */
+const maxOldValueWidth = 40;
+
+/** A removal from a collection: `elements` are the removed ones, and `all` are those that it had before. */
 type Loss = Extract<Change, { readonly kind: "loses" }>;
 
 /**
@@ -20,7 +24,8 @@ type Loss = Extract<Change, { readonly kind: "loses" }>;
  * full. Old values that need more than a line are abbreviated, unless that makes them ambiguous.
  */
 export function changesAt(trace: Trace, index: number, width: number): readonly PlaceChange[] {
-  const [before, after] = [trace.states[index - 1].values, trace.states[index].values];
+  const before = trace.states[index - 1].values;
+  const after = trace.states[index].values;
   const changes = trace.variables.flatMap((name, v) =>
     changesOf(typedAs(name, before[v]), typedAs(name, after[v])).map((change) => ({ name, change })),
   );
@@ -41,30 +46,33 @@ export function changeLines(
   width: number,
   losses: readonly Loss[] = [],
 ): readonly string[] {
-  const at = place === "" ? "" : `${place}: `;
+  const prefix = place === "" ? "" : `${place}: `;
   const inFull = (head: string, value: Value): readonly string[] =>
     layoutBehind(head, (room) => layoutValue(inReadingOrder(value), room), width);
   switch (change.kind) {
     case "becomes": {
       const before = inReadingOrder(change.before);
-      const flat = `${at}${printValue(before)} -> `;
+      const flat = `${prefix}${printValue(before)} -> `;
       const fits = flat.length + printValue(change.after).length <= width;
-      return inFull(fits ? flat : `${at}${shorten(before, Math.min(40, width / 3))} -> `, change.after);
+      return inFull(
+        fits ? flat : `${prefix}${shorten(before, Math.min(maxOldValueWidth, width / 3))} -> `,
+        change.after,
+      );
     }
     case "new":
-      return inFull(`${at}new: `, change.value);
+      return inFull(`${prefix}new: `, change.value);
     case "gone":
-      return [`${at}gone`];
+      return [`${prefix}gone`];
     case "gains":
-      return elementLines(`${at}gains `, change.elements, losses, width);
+      return elementLines(`${prefix}gains `, change.elements, losses, width);
     case "loses": {
       const { elements, all } = change;
-      const lines = elementLines(`${at}loses `, elements, [change], width);
-      return lines.length > 1 && elements.length === all.length ? [`${at}loses all ${all.length} elements`] : lines;
+      const lines = elementLines(`${prefix}loses `, elements, [change], width);
+      return lines.length > 1 && elements.length === all.length ? [`${prefix}loses all ${all.length} elements`] : lines;
     }
     case "drops": {
       const { length } = change.elements;
-      return elementLines(`${at}loses the first${length === 1 ? "" : ` ${length}`}: `, change.elements, [], width);
+      return elementLines(`${prefix}loses the first${length === 1 ? "" : ` ${length}`}: `, change.elements, [], width);
     }
   }
 }
@@ -81,16 +89,17 @@ function elementLines(
 ): readonly string[] {
   const list = (values: readonly Value[]): readonly string[] =>
     values.length === 0 ? [] : layoutBehind(head, (room) => layoutList(values.map(inReadingOrder), room), width);
-  const all = list(elements);
-  if (all.length === 1) return all;
+  const inFull = list(elements);
+  if (inFull.length === 1) return inFull;
   const abbreviated = new Map<Value, string>();
   for (const { elements: lost, all: siblings } of losses) {
     const distinguishing = distinguishingFields(siblings);
     const texts = siblings.map((value) => shorten(withFieldsFirst(value, distinguishing), width - head.length));
     for (const value of elements) {
-      const text = texts[siblings.findIndex((s) => equalValues(s, value))];
-      if (lost.some((l) => equalValues(l, value)) && texts.indexOf(text) === texts.lastIndexOf(text))
-        abbreviated.set(value, text);
+      const text = texts[siblings.findIndex((sibling) => equalValues(sibling, value))];
+      const isLost = lost.some((element) => equalValues(element, value));
+      const isUnambiguous = texts.indexOf(text) === texts.lastIndexOf(text);
+      if (isLost && isUnambiguous) abbreviated.set(value, text);
     }
   }
   return [

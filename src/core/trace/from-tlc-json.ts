@@ -1,3 +1,5 @@
+// Reads the counterexamples that TLC writes with `-dumpTrace json`. Their format is `{ state: [[1, {x: 0}], [2, {x:
+// 1}], ...], action: [[fromState, action, toState], ...] }`.
 import { ownValue } from "../../base/own-value.ts";
 import { printValue } from "../value/index.ts";
 import type { Value } from "../value/value.ts";
@@ -5,9 +7,12 @@ import { valueToJson } from "./to-tlc.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A trace in TLC's JSON. Its values stay JSON, which does not tell sets from sequences or model values from strings. */
+/**
+ * A trace in TLC's JSON. Its values stay JSON, which does not tell sets from sequences or model values from strings.
+ */
 export interface TlcJsonTrace {
   readonly states: readonly Fields[];
+  /** For a lasso, the index in `states` to which the last state returns. */
   readonly loop?: number;
 }
 
@@ -23,12 +28,15 @@ export function fromTlcJson(counterexample: unknown): TlcJsonTrace | null {
   if (sorted.some(([number], i) => number !== i + 1)) return null;
   const states = sorted.map(([, fields]) => fields);
   const steps: readonly unknown[][] = Array.isArray(action) ? action.filter(Array.isArray) : [];
-  const back = steps.find(([from]) => isNumberedState(from) && from[0] === states.length)?.[2];
-  if (back === undefined) return { states };
-  return isNumberedState(back) && back[0] - 1 in states ? { states, loop: back[0] - 1 } : null;
+  // a step that leaves the last state closes a lasso
+  const loopTarget = steps.find(([from]) => isNumberedState(from) && from[0] === states.length)?.[2];
+  if (loopTarget === undefined) return { states };
+  if (!isNumberedState(loopTarget)) return null;
+  const loop = loopTarget[0] - 1;
+  return loop in states ? { states, loop } : null;
 }
 
-function isNumberedState(json: unknown): json is readonly [number, Fields] {
+function isNumberedState(json: unknown): json is readonly [number: number, variables: Fields] {
   return Array.isArray(json) && typeof json[0] === "number" && isJsonObject(json[1]);
 }
 

@@ -11,6 +11,7 @@ export interface PackedTrace {
   readonly variables: readonly string[];
   readonly nodes: readonly PackedNode[];
   readonly states: readonly PackedState[];
+  // The remaining fields are those of `Trace`.
   readonly loop?: number;
   readonly back?: PackedAction | null;
   readonly hypothesis?: Hypothesis;
@@ -27,6 +28,7 @@ export interface PackedAction {
   readonly arguments: readonly { readonly name: string; readonly value: number }[];
 }
 
+/** A scalar, or a tagged array whose numbers are node indices. A record is stored as a function over strings. */
 export type PackedNode =
   | boolean
   | number
@@ -41,25 +43,29 @@ export type PackedNode =
 /** Packs a trace. The cost is the size of the first state plus that of the variables that change later. */
 export function packTrace({ variables, states, loop, back, hypothesis }: Trace): PackedTrace {
   const packer = new Packer();
-  const last: Value[] = [];
-  const action = (label: ActionLabel | null): PackedAction | null =>
+  const previous: Value[] = []; // the latest value of each variable
+  const packAction = (label: ActionLabel | null): PackedAction | null =>
     label && { ...label, arguments: label.arguments.map(({ name, value }) => ({ name, value: packer.value(value) })) };
-  const packed = states.map((state) => ({
-    action: action(state.action),
-    changed: state.values.flatMap((value, v): PackedState["changed"] => {
-      if (v in last && equalValues(last[v], value)) return [];
-      const node = packer.value(value, last[v]);
-      last[v] = value;
-      return [[v, node]];
+  const packedStates = states.map((state) => ({
+    action: packAction(state.action),
+    changed: state.values.flatMap((value, variable): PackedState["changed"] => {
+      if (variable in previous && equalValues(previous[variable], value)) return [];
+      const node = packer.value(value, previous[variable]);
+      previous[variable] = value;
+      return [[variable, node]];
     }),
   }));
-  const end = { ...(loop === undefined ? {} : { loop }), ...(back === undefined ? {} : { back: action(back) }) };
-  return { variables, states: packed, nodes: packer.nodes, ...end, ...(hypothesis && { hypothesis }) };
+  return {
+    variables,
+    states: packedStates,
+    nodes: packer.nodes,
+    ...(loop === undefined ? {} : { loop }),
+    ...(back === undefined ? {} : { back: packAction(back) }),
+    ...(hypothesis && { hypothesis }),
+  };
 }
 
-/**
- * A list is stored as an edit only if it shares this many elements with the previous one; otherwise nothing is saved.
- */
+/** An edit saves space only if the list shares at least this many elements with the previous one. */
 const minShared = 4;
 
 interface PackedList {
@@ -67,6 +73,7 @@ interface PackedList {
   readonly items: readonly number[];
 }
 
+/** Builds the table of nodes. Nodes are hash-consed: equal nodes get the same index. */
 class Packer {
   readonly nodes: PackedNode[] = [];
   readonly #nodeIndex = new Map<string, number>();
@@ -85,8 +92,8 @@ class Packer {
     if (value.kind === "set") return this.#node(["set", this.#list(value.elements, elementsOf(old), false)]);
     if (value.kind === "tuple") return this.#node(["tuple", this.#list(value.elements, elementsOf(old), true)]);
     const keys = this.#list(keysOf(value) ?? [], keysOf(old), false);
-    const sameKeys = old !== undefined && "values" in old && old.values.length === value.values.length;
-    return this.#node(["function", keys, this.#list(value.values, sameKeys ? old.values : undefined, true)]);
+    const hasSameSize = old !== undefined && "values" in old && old.values.length === value.values.length;
+    return this.#node(["function", keys, this.#list(value.values, hasSameSize ? old.values : undefined, true)]);
   }
 
   /** Returns the node of a list. `isAligned`: each element is likely to resemble the one at its index in `before`. */
@@ -95,7 +102,7 @@ class Packer {
     if (known !== undefined) return known.node;
     const items = values.map((value, i) => this.value(value, isAligned ? before?.[i] : undefined));
     const old = before && this.#lists.get(before);
-    const node = this.#node((old && difference(old, items)) ?? ["list", ...items]);
+    const node = this.#node((old && asEdit(old, items)) ?? ["list", ...items]);
     this.#lists.set(values, { node, items });
     return node;
   }
@@ -109,14 +116,14 @@ class Packer {
 }
 
 /** Returns `items` as an edit of an earlier list, or null if they share too little. */
-function difference({ node, items: old }: PackedList, items: readonly number[]): PackedNode | null {
+function asEdit({ node, items: old }: PackedList, items: readonly number[]): PackedNode | null {
   const maxShared = Math.min(old.length, items.length);
-  let start = 0;
-  while (start < maxShared && items[start] === old[start]) start++;
-  let end = 0;
-  while (end < maxShared - start && items[items.length - 1 - end] === old[old.length - 1 - end]) end++;
-  if (start + end < minShared) return null;
-  return ["edit", node, start, old.length - start - end, ...items.slice(start, items.length - end)];
+  let prefix = 0;
+  while (prefix < maxShared && items[prefix] === old[prefix]) prefix++;
+  let suffix = 0;
+  while (suffix < maxShared - prefix && items[items.length - 1 - suffix] === old[old.length - 1 - suffix]) suffix++;
+  if (prefix + suffix < minShared) return null;
+  return ["edit", node, prefix, old.length - prefix - suffix, ...items.slice(prefix, items.length - suffix)];
 }
 
 type Composite = Exclude<Value, boolean | number | bigint | string>;
@@ -126,5 +133,6 @@ function elementsOf(value: Composite | undefined): readonly Value[] | undefined 
 }
 
 function keysOf(value: Composite | undefined): readonly Value[] | undefined {
-  return value?.kind === "function" ? value.keys : value?.kind === "record" ? value.fields : undefined;
+  if (value?.kind === "function") return value.keys;
+  return value?.kind === "record" ? value.fields : undefined;
 }

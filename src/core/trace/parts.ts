@@ -5,10 +5,13 @@ import { isIdentifier } from "./identifier.ts";
 
 export type { Parts, ValuePart };
 
-/** Returns the components of a value with their delimiters. A scalar has none. */
+/**
+ * Splits a value into its delimiters and labelled components, so that a printer can wrap or abbreviate it. A scalar has
+ * no components. The syntax is TLA+, unless another notation, such as Quint's, is in force.
+ */
 export function partsOf(value: Value): Parts {
-  const other = notation();
-  if (other !== undefined) return other.partsOf(value);
+  const otherNotation = notation();
+  if (otherNotation !== undefined) return otherNotation.partsOf(value);
   const none: Parts = { open: "", close: "", separator: "", parts: [] };
   if (typeof value !== "object") return none;
   switch (value.kind) {
@@ -21,10 +24,10 @@ export function partsOf(value: Value): Parts {
     case "function":
       return mapping(value.keys, value.values);
     case "record": {
-      const shown = shownRecord(value);
+      const shown = shownRecord(value); // with secret values redacted
       if (shown.kind === "model") return none;
       if (!shown.fields.every(isIdentifier)) return mapping(shown.fields, shown.values);
-      const parts = shown.fields.map((f, i) => ({ label: `${f} |-> `, key: null, value: shown.values[i] }));
+      const parts = shown.fields.map((field, i) => ({ label: `${field} |-> `, key: null, value: shown.values[i] }));
       return { open: "[", close: "]", separator: ", ", parts };
     }
   }
@@ -35,6 +38,6 @@ function unlabelled(value: Value): ValuePart {
 }
 
 function mapping(keys: readonly Value[], values: readonly Value[]): Parts {
-  const parts = keys.map((k, i) => ({ label: `${printValue(k)} :> `, key: k, value: values[i] }));
+  const parts = keys.map((key, i) => ({ label: `${printValue(key)} :> `, key, value: values[i] }));
   return { open: "(", close: ")", separator: " @@ ", parts };
 }

@@ -8,13 +8,22 @@ import { inReadingOrder } from "./reading-order.ts";
 import { shorten } from "./shorten.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 
+const defaultWidth = 100;
+/** An abbreviated argument of an action gets at least this many columns. */
+const minArgumentWidth = 20;
+/** An unchanged local variable of a process is abbreviated to this many columns. */
+const unchangedValueWidth = 30;
+
+const indent = "  ";
+const indented = (line: string): string => indent + line;
+
 /**
  * Prints the first state of a trace, and then only the changes of each step. The variables of PlusCal processes are
  * grouped by process, and the distinguishing fields of records come first. States are separated by blank lines, and the
  * text ends with a line break.
  */
 export function printChanges(trace: Trace, options: PrintOptions, algorithms: readonly Algorithm[] = []): string {
-  const { color, sources, width = 100 } = options;
+  const { color, sources, width = defaultWidth } = options;
   const paint = paintFor(color);
   const head = (start: string, action: ActionLabel | null, index: number): string => {
     if (action === null)
@@ -24,15 +33,16 @@ export function printChanges(trace: Trace, options: PrintOptions, algorithms: re
     return paint.strong(`${start}<${title}>`) + paint.faint(place);
   };
   const parts = byProcess(trace, algorithms);
-  const body = (i: number): string => {
-    if (i === 0)
-      return firstLines(parts, options)
-        .map((line) => `${line}\n`)
-        .join("");
-    const lines = parts.flatMap((part) => stepLines(part, i, width - 2, paint));
-    const shown = lines.length === 0 ? ["(nothing changes)"] : [...lines, ...unchangedNote(trace, parts, i)];
-    return shown.map((line) => `  ${line}\n`).join("");
+  const bodyLines = (index: number): readonly string[] => {
+    if (index === 0) return firstLines(parts, options);
+    const lines = parts.flatMap((part) => stepLines(part, index, width - indent.length, paint));
+    const shown = lines.length === 0 ? ["(nothing changes)"] : [...lines, ...unchangedNote(trace, parts, index)];
+    return shown.map(indented);
   };
+  const body = (index: number): string =>
+    bodyLines(index)
+      .map((line) => `${line}\n`)
+      .join("");
   return joinStates(trace, head, body, paint, options.from);
 }
 
@@ -40,30 +50,29 @@ export function printChanges(trace: Trace, options: PrintOptions, algorithms: re
 export function shortAction(action: ActionLabel, width: number): string {
   const whole = actionText(action);
   if (whole.length <= width) return whole;
-  const long = action.arguments.filter((a) => typeof a.value === "object");
-  const rest = whole.length - long.reduce((sum, a) => sum + shorten(a.value, Infinity).length, 0);
-  const room = Math.max(20, Math.floor((width - rest) / long.length));
+  const composites = action.arguments.filter(({ value }) => typeof value === "object");
+  const fixedWidth = whole.length - composites.reduce((sum, { value }) => sum + shorten(value, Infinity).length, 0);
+  const room = Math.max(minArgumentWidth, Math.floor((width - fixedWidth) / composites.length));
   return `${action.name}(${action.arguments.map((a) => shorten(inReadingOrder(a.value), room)).join(", ")})`;
 }
 
 /** Prints the first state as TLC does, or grouped by process. */
 function firstLines(parts: readonly TracePart[], options: PrintOptions): readonly string[] {
-  const width = (options.width ?? 100) - 2;
+  const width = (options.width ?? defaultWidth) - indent.length;
   const [whole] = parts;
-  if (parts.length === 1) return printState(readable(whole.trace), 0, options).trimEnd().split("\n");
+  if (parts.length === 1) return printState(readableFirstState(whole.trace), 0, options).trimEnd().split("\n");
   return parts.flatMap(({ title, trace }) => {
-    const [{ values }] = readable(trace).states;
+    const [{ values }] = readableFirstState(trace).states;
     const lines = trace.variables.map((name, v) =>
-      layoutBehind(`${name} = `, (room) => layoutValue(values[v], room), width - 2),
+      layoutBehind(`${name} = `, (room) => layoutValue(values[v], room), width - indent.length),
     );
-    return (title === "" ? lines.flat() : titledLines(title, lines, [], width, paintFor(options.color))).map(
-      (line) => `  ${line}`,
-    );
+    const shown = title === "" ? lines.flat() : titledLines(title, lines, [], width, paintFor(options.color));
+    return shown.map(indented);
   });
 }
 
 /** Returns the first state alone, with record fields in reading order. */
-function readable({ variables, states }: Trace): Trace {
+function readableFirstState({ variables, states }: Trace): Trace {
   return { variables, states: states.slice(0, 1).map((s) => ({ ...s, values: s.values.map(inReadingOrder) })) };
 }
 
@@ -77,15 +86,15 @@ function stepLines(
   width: number,
   paint: Paint,
 ): readonly string[] {
-  const changes = changesAt(trace, index, width - (title === "" ? 0 : 2)).map(({ lines }) => lines);
+  const changes = changesAt(trace, index, width - (title === "" ? 0 : indent.length)).map(({ lines }) => lines);
   if (title === "" || changes.length === 0) return changes.flat();
   const [before, after] = [trace.states[index - 1].values, trace.states[index].values];
-  const same = trace.variables.flatMap((name, v) =>
+  const unchanged = trace.variables.flatMap((name, v) =>
     declared.includes(name) && equalValues(before[v], after[v])
-      ? [`${name} = ${shorten(inReadingOrder(after[v]), 30)}`]
+      ? [`${name} = ${shorten(inReadingOrder(after[v]), unchangedValueWidth)}`]
       : [],
   );
-  return titledLines(title, changes, same, width, paint);
+  return titledLines(title, changes, unchanged, width, paint);
 }
 
 /**
@@ -95,14 +104,14 @@ function stepLines(
 function titledLines(
   title: string,
   values: readonly (readonly string[])[],
-  same: readonly string[],
+  unchanged: readonly string[],
   width: number,
   paint: Paint,
 ): readonly string[] {
   const row = values.flat().join(", ");
   const isShort = values.every((lines) => lines.length === 1) && title.length + 2 + row.length <= width;
-  if (!isShort) return [paint.strong(title), ...layoutPieces(values, width - 2).map((line) => `  ${line}`)];
-  const rest = same.length === 0 ? "" : `; ${same.join(", ")}`;
+  if (!isShort) return [paint.strong(title), ...layoutPieces(values, width - indent.length).map(indented)];
+  const rest = unchanged.length === 0 ? "" : `; ${unchanged.join(", ")}`;
   const fits = title.length + 2 + row.length + rest.length <= width;
   return [`${paint.strong(title)}  ${row}${fits ? paint.faint(rest) : ""}`];
 }

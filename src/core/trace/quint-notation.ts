@@ -22,21 +22,19 @@ export const inLanguageOf = <T>({ quint }: { readonly quint?: QuintSpec }, work:
  */
 function quintNotation(types: Types): Notation {
   const knownTypes = [...types.values()].flatMap(typesWithin);
+  // Equal values may be shared and have different types, so a type is attached to a private copy of the value.
   const typeOfCopy = new WeakMap<object, Type>();
-  const typed = (value: Value, type: Type | undefined): Value => {
+  const withType = (value: Value, type: Type | undefined): Value => {
     if (typeof value !== "object" || type === undefined || type.kind === "name" || !hasForm(value, type)) return value;
-    const copy = copyOf(value, type, typed);
+    const copy = copyOf(value, type, withType);
     typeOfCopy.set(copy, type);
     return copy;
   };
+  const guessType = (value: Value): Type | undefined =>
+    knownTypes.find((type) => type.kind !== "name" && hasType(value, type));
   const partsOf = (given: Value): Parts => {
     if (typeof given !== "object" || given.kind === "model") return delimited("", [], "");
-    const value = typeOfCopy.has(given)
-      ? given
-      : typed(
-          given,
-          knownTypes.find((type) => type.kind !== "name" && hasType(given, type)),
-        );
+    const value = typeOfCopy.has(given) ? given : withType(given, guessType(given));
     return partsByType(value, typeof value === "object" ? typeOfCopy.get(value) : undefined, print);
   };
   const print = (value: Value): string => {
@@ -45,19 +43,20 @@ function quintNotation(types: Types): Notation {
     const { open, parts, close } = partsOf(value);
     return open + parts.map((part) => part.label + print(part.value)).join(", ") + close;
   };
+  /** Prints a path of TLA+ keys as Quint's selectors. Quint indexes lists from 0, and tuples from 1. */
   const select = (type: Type | undefined, [key, ...rest]: readonly Value[]): string => {
     if (key === undefined) return "";
     if (type?.kind === "record" || type?.kind === "variant") return `.${key}${select(type.fields.get(`${key}`), rest)}`;
     if (type?.kind === "Seq") return `[${Number(key) - 1}]${select(type.element, rest)}`;
     if (type?.kind === "tuple") return `._${key}${select(type.elements[Number(key) - 1], rest)}`;
     const map = type?.kind === "function" ? type : undefined;
-    return `.get(${print(typed(key, map?.key))})${select(map?.value, rest)}`;
+    return `.get(${print(withType(key, map?.key))})${select(map?.value, rest)}`;
   };
   return {
     print,
     partsOf,
     place: (outer, path) => outer + select(typeOfPlace(outer, types), path),
-    typed: (place, value) => typed(value, typeOfPlace(place, types)),
+    typed: (place, value) => withType(value, typeOfPlace(place, types)),
   };
 }
 
@@ -65,11 +64,7 @@ type Composite = Extract<Value, object>;
 
 /** Returns the type of a text such as `log[1].votes.get("a")`; undefined unless it selects a part of a variable. */
 function typeOfPlace(text: string, types: Types): Type | undefined {
-  let depth = 0;
-  const outside = [...text.replaceAll(/"[^"]*"|'/g, "")].filter((c) =>
-    "([".includes(c) ? depth++ === 0 : ")]".includes(c) ? --depth === 0 : depth === 0,
-  );
-  const [variable, ...steps] = outside.join("").split(/(?=[.[])/);
+  const [variable, ...steps] = withoutArguments(text).split(/(?=[.[])/);
   return steps.reduce((type: Type | undefined, step) => {
     if (type?.kind === "function") return step === ".get()" ? type.value : undefined;
     if (type?.kind === "Seq") return step === "[]" ? type.element : undefined;
@@ -78,11 +73,24 @@ function typeOfPlace(text: string, types: Types): Type | undefined {
   }, types.get(variable));
 }
 
+/** Removes primes and the contents of brackets: `log'[1].votes.get("a")` becomes `log[].votes.get()`. */
+function withoutArguments(text: string): string {
+  let depth = 0;
+  const isOutermost = (character: string): boolean => {
+    if ("([".includes(character)) return depth++ === 0;
+    if (")]".includes(character)) return --depth === 0;
+    return depth === 0;
+  };
+  return [...text.replaceAll(/"[^"]*"|'/g, "")].filter(isOutermost).join("");
+}
+
+/** Returns the composite types that occur in a type, outermost first. */
 function typesWithin(type: Type): readonly Type[] {
   if (type.kind === "name") return [];
   if (type.kind === "function") return [type, ...typesWithin(type.key), ...typesWithin(type.value)];
-  const inner = "fields" in type ? [...type.fields.values()] : "elements" in type ? type.elements : [type.element];
-  return [type, ...inner.flatMap(typesWithin)];
+  if ("fields" in type) return [type, ...[...type.fields.values()].flatMap(typesWithin)];
+  const elements = "elements" in type ? type.elements : [type.element];
+  return [type, ...elements.flatMap(typesWithin)];
 }
 
 /** Whether the value has the outermost constructor of the type. */
@@ -96,6 +104,7 @@ function hasForm(value: Composite, type: Type): boolean {
 
 const scalars: Readonly<Record<string, string>> = { number: "Int", bigint: "Int", boolean: "Bool", string: "Str" };
 
+/** Whether the value has the type at every level. The type variable `a` matches any value. */
 function hasType(value: Value, type: Type | undefined): boolean {
   if (type === undefined || type.kind === "name") return type?.name === "a" || type?.name === scalars[typeof value];
   if (typeof value !== "object" || !hasForm(value, type)) return false;
@@ -134,20 +143,15 @@ function partsByType(value: Value, type: Type | undefined, print: (value: Value)
   if (value.kind === "set") return delimited("Set(", value.elements, ")");
   if (value.kind === "tuple")
     return type?.kind === "tuple" ? delimited("(", value.elements, ")") : delimited("[", value.elements, "]");
-  if (value.kind === "function")
-    return delimited(
-      "Map(",
-      value.values,
-      ")",
-      value.keys.map((key) => `${print(key)} -> `),
-    );
-  if (type?.kind !== "variant")
-    return delimited(
-      "{ ",
-      value.values,
-      " }",
-      value.fields.map((name) => `${name}: `),
-    );
+  if (value.kind === "function") {
+    const labels = value.keys.map((key) => `${print(key)} -> `);
+    return delimited("Map(", value.values, ")", labels);
+  }
+  if (type?.kind !== "variant") {
+    const labels = value.fields.map((name) => `${name}: `);
+    return delimited("{ ", value.values, " }", labels);
+  }
+  // a variant is a record whose only field is the tag; a payload of the unit type is not printed
   const [tag] = value.fields;
   const content = type.fields.get(tag);
   return content?.kind === "tuple" && content.elements.length === 0

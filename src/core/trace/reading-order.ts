@@ -12,6 +12,7 @@ export function inReadingOrder(value: Value): Value {
 
 /** Like `inReadingOrder`, but puts the fields in `distinguishing` directly after the type. */
 export function withFieldsFirst(value: Value, distinguishing: ReadonlySet<string>): Value {
+  // another notation, such as Quint's, keeps its own order
   if (typeof value !== "object" || notation() !== undefined) return value;
   const all = (values: readonly Value[]): readonly Value[] => values.map((v) => withFieldsFirst(v, distinguishing));
   switch (value.kind) {
@@ -35,11 +36,13 @@ function sortFields({ fields, values }: RecordValue, distinguishing: ReadonlySet
   return { kind: "record", fields: order.map((i) => fields[i]), values: order.map((i) => values[i]) };
 }
 
+/** Fields with a lower rank are printed first. */
 function rankOf(field: string, value: Value, distinguishing: ReadonlySet<string>): number {
   const isName = typeof value === "string" || (typeof value === "object" && value.kind === "model");
   if (isName && /(?<!sub_?)(type|kind)$/i.test(field)) return 0;
   if (distinguishing.has(field)) return 1;
-  return isName ? 2 : typeof value === "object" ? 4 : 3;
+  if (isName) return 2;
+  return typeof value === "object" ? 4 : 3;
 }
 
 /**
@@ -47,15 +50,15 @@ function rankOf(field: string, value: Value, distinguishing: ReadonlySet<string>
  * taken as the record.
  */
 export function distinguishingFields(values: readonly Value[]): ReadonlySet<string> {
-  const first = new Map<string, Value>();
+  const firstValues = new Map<string, Value>();
   const distinguishing = new Set<string>();
   for (const value of values) {
     const record = typeof value === "object" && value.kind === "function" ? value.keys[0] : value;
     if (typeof record !== "object" || record.kind !== "record") continue;
     record.fields.forEach((field, i) => {
-      const known = first.get(field);
+      const known = firstValues.get(field);
       const current = record.values[i];
-      if (known === undefined) first.set(field, current);
+      if (known === undefined) firstValues.set(field, current);
       else if ((typeof current !== "object" || current.kind === "model") && !equalValues(known, current))
         distinguishing.add(field);
     });

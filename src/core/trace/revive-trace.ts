@@ -1,19 +1,22 @@
 import { revive } from "../value/revive.ts";
 import type { ActionLabel, Trace } from "./trace.ts";
 
-/** Rebuilds a trace from a structured clone that another thread has sent: see `revive`. */
+/**
+ * Rebuilds a trace from a structured clone that another thread has sent. Cloning loses the classes of values and the
+ * identity of model values, so each value is constructed again.
+ */
 export function reviveTrace(copy: Trace): Trace {
   return {
     ...copy,
     states: copy.states.map(({ values, action, witnesses }) => ({
       values: values.map(revive),
-      action: label(action),
+      action: reviveAction(action),
       ...(witnesses && { witnesses: witnesses.map(revive) }),
     })),
-    ...(copy.back === undefined ? {} : { back: label(copy.back) }),
+    ...(copy.back === undefined ? {} : { back: reviveAction(copy.back) }),
   };
 }
 
-function label(copy: ActionLabel | null): ActionLabel | null {
+function reviveAction(copy: ActionLabel | null): ActionLabel | null {
   return copy && { ...copy, arguments: copy.arguments.map((a) => ({ ...a, value: revive(a.value) })) };
 }

@@ -22,6 +22,7 @@ export function shorten(value: Value, width: number): string {
   return open + [...shown, ...(shown.length < parts.length ? ["..."] : [])].join(separator) + close;
 }
 
+/** Abbreviates one component. A key that takes more than half of the width is abbreviated too. */
 function shortenPart({ label, key, value }: ValuePart, width: number): string {
   if (key === null || label.length <= width / 2) return label + shorten(value, width - label.length);
   const valueText = shorten(value, width / 3);

@@ -6,6 +6,11 @@ export interface TlcMessage {
   readonly text: string;
 }
 
+/** The code of the line that closes a lasso. Without `-tool`, TLC prints "3: Back to state" as "Back to state 3". */
+const backToStateCode = 2122;
+const finishedCode = 2186;
+
+/** TLC's numbers for the kinds of message; an informational message has 0. */
 const classes = { error: 1, warning: 3, state: 4 } as const;
 const prefixes = { error: "Error: ", warning: "Warning: ", state: "State " } as const;
 
@@ -13,18 +18,21 @@ const prefixes = { error: "Error: ", warning: "Warning: ", state: "State " } as 
 export function tlcText({ code, kind, text }: TlcMessage, isTool: boolean): string {
   if (isTool)
     return `@!@!@STARTMSG ${code}:${kind === undefined ? 0 : classes[kind]} @!@!@\n${text}\n@!@!@ENDMSG ${code} @!@!@\n`;
-  if (code === 2122) return `${text.replace(/^(\d+): (Back to state)/, "$2 $1")}\n`;
+  if (code === backToStateCode) return `${text.replace(/^(\d+): (Back to state)/, "$2 $1")}\n`;
   return `${kind === undefined ? "" : prefixes[kind]}${text}\n`;
 }
 
 /** Returns the message that TLC prints last. */
 export function finishedMessage(started: Date, finished: Date): TlcMessage {
-  return { code: 2186, text: `Finished in ${finished.getTime() - started.getTime()}ms at (${timeText(finished)})` };
+  return {
+    code: finishedCode,
+    text: `Finished in ${finished.getTime() - started.getTime()}ms at (${timeText(finished)})`,
+  };
 }
 
 /** Formats a local time as in `2026-11-21 10:03:47`. */
 export function timeText(date: Date): string {
-  const two = (n: number): string => String(n).padStart(2, "0");
-  const day = `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
-  return `${day} ${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}`;
+  const twoDigits = (n: number): string => String(n).padStart(2, "0");
+  const day = `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`;
+  return `${day} ${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}:${twoDigits(date.getSeconds())}`;
 }

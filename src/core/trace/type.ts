@@ -32,7 +32,9 @@ export function printType(type: Type): string {
   }
 }
 
-/** Returns the type, or a phrase that says why the text is not one. `aliases`: their texts, by their names without `$`. */
+/**
+ * Returns the type, or a phrase that says why the text is not one. `aliases` maps each name, without `$`, to its text.
+ */
 export function parseType(text: string, aliases: ReadonlyMap<string, string> = new Map()): Type | string {
   try {
     return new TypeParser(text, aliases, []).whole();
@@ -42,10 +44,18 @@ export function parseType(text: string, aliases: ReadonlyMap<string, string> = n
   }
 }
 
+/**
+ * A recursive-descent parser that throws a `SyntaxError` at the first mistake.
+ *
+ * type ::= operand [ "->" type ]
+ * operand ::= "(" type ")" | "<<" types ">>" | "{" fields "}" | "[" fields "]" | "$" alias | name
+ * | ("Set" | "Seq") "(" type ")" | tag "(" type ")" { "|" tag "(" type ")" }
+ */
 class TypeParser {
   /** The remaining tokens. */
   readonly #tokens: string[];
   readonly #aliases: ReadonlyMap<string, string>;
+  /** The aliases whose text is being parsed, to detect a recursive one. */
   readonly #expanding: readonly string[];
 
   constructor(text: string, aliases: ReadonlyMap<string, string>, expanding: readonly string[]) {
@@ -73,12 +83,13 @@ class TypeParser {
     const name = this.#name();
     if (name === "Set" || name === "Seq") return { kind: name, element: this.#parenthesized() };
     if (this.#tokens[0] === "(") return this.#variant(name);
+    // an upper-case name is an alias in the old syntax, or else an uninterpreted type
     if (/^[A-Z_][A-Z0-9_]*$/.test(name)) return this.#aliases.has(name) ? this.#alias(name) : { kind: "name", name };
     if (!/^(Int|Bool|Str|Real|[a-z]\d*)$/.test(name)) throw new SyntaxError(`unknown type '${name}'`);
     return { kind: "name", name };
   }
 
-  /** A name without a type is a row variable, here and in a variant. */
+  /** Parses the fields of a record. A name without a type is a row variable, and is dropped, as in a variant. */
   #record(end: string): Type {
     const fields = new Map<string, Type>();
     this.#list(end, () => {

@@ -1,3 +1,5 @@
+// Converts between our traces and Apalache's, both in the Informal Trace Format (ITF). Apalache's form of a value
+// depends on its type: `<<1, 2>>` is a list as a sequence, `#tup` as a tuple, and `#map` as a function.
 import { domainList, isFunction, rangeList, shownRecord, type Value } from "../value/index.ts";
 import { parseType, type Type, type Types } from "./type.ts";
 import { isJsonObject } from "./from-tlc-json.ts";
@@ -21,9 +23,10 @@ export function typedItf(
 ): readonly ItfExpr[] | null {
   let fits = true;
   const convert = (value: Value, expected: Type | undefined): ItfExpr => {
-    const isWithheld = typeof value === "object" && value.kind === "record" && shownRecord(value) !== value;
-    const isOpen = expected === undefined || (expected.kind === "name" && /^[a-z]/.test(expected.name));
-    const form = isOpen || isWithheld ? untyped(value) : formOf(value, expected, convert);
+    const hasSecrets = typeof value === "object" && value.kind === "record" && shownRecord(value) !== value;
+    // a lower-case name is a type variable
+    const isUnconstrained = expected === undefined || (expected.kind === "name" && /^[a-z]/.test(expected.name));
+    const form = isUnconstrained || hasSecrets ? untyped(value) : formOf(value, expected, convert);
     fits &&= form !== null;
     return form ?? false;
   };
@@ -31,6 +34,9 @@ export function typedItf(
   return fits ? forms : null;
 }
 
+/**
+ * Returns the form of a value, with `convert` applied to its components; null if its outermost level has another type.
+ */
 function formOf(value: Value, type: Type, convert: (value: Value, type: Type | undefined) => ItfExpr): ItfExpr | null {
   if (type.kind === "name") return scalar(value, type.name);
   if (typeof value !== "object") return null;
@@ -66,54 +72,68 @@ function scalar(value: Value, type: string): ItfExpr | null {
 
 /** The parts of a spec that decide how a typed trace is read. */
 export interface ItfScope {
-  /** For the names that `#meta.varTypes` lacks. */
+  /** The annotated types, which apply to the names that `#meta.varTypes` lacks. */
   readonly types: Types;
   readonly variables: readonly string[];
   readonly modelValues: readonly string[];
 }
 
-/** Returns a trace in which variants and model values have their untyped forms, and the `params` that the spec treats as
- *  variables are among the `vars`. The other typed forms need no type to be read. Malformed parts are left to `fromItf`. */
+/**
+ * Prepares a trace that Apalache or Quint wrote for `fromItf`, which knows no types. Variants and model values get
+ * their untyped forms, and the `params` that the spec treats as variables are added to `vars`. The other typed forms
+ * can be read without a type. Malformed parts are left for `fromItf` to reject.
+ */
 export function withoutTypes(json: unknown, scope: ItfScope): unknown {
   if (!isJsonObject(json) || !Array.isArray(json.states) || !Array.isArray(json.vars)) return json;
   const meta = isJsonObject(json["#meta"]) ? json["#meta"] : {};
   const declared = meta.varTypes;
   // our own untyped traces, and the variables that were written untyped, have the forms that `fromItf` reads
   if (declared === undefined && "modelValues" in meta) return json;
-  const types = new Map([...scope.types].filter(([name]) => ![meta.typeMismatches].flat().includes(name)));
-  for (const [name, text] of Object.entries(isJsonObject(declared) ? declared : {})) {
-    const type = parseType(String(text));
-    if (typeof type !== "string") types.set(name, type);
-  }
+  const types = typesOfTrace(meta, scope);
   const params = Array.isArray(json.params) ? json.params.filter((name) => scope.variables.includes(name)) : [];
   // ITF requires the parameters in the first state only
   const [first] = json.states;
-  const fixed = Object.fromEntries(
+  const paramValues = Object.fromEntries(
     Object.entries(isJsonObject(first) ? first : {}).filter(([k]) => params.includes(k)),
   );
   const models = new Map(
     declared === undefined ? [] : scope.modelValues.map((name) => [modelValuePrefix + name, name]),
   );
   const states = json.states.map((state) =>
-    isJsonObject(state) ? erase({ ...fixed, ...state }, { kind: "record", fields: types }, models) : state,
+    isJsonObject(state) ? untypedForm({ ...paramValues, ...state }, { kind: "record", fields: types }, models) : state,
   );
   return { ...json, vars: [...json.vars, ...params], states };
 }
 
-function erase(json: unknown, type: Type | undefined, models: ReadonlyMap<string, string>): unknown {
+/** Returns the spec's types, except where the trace records a mismatch, overridden by those that the trace declares. */
+function typesOfTrace(meta: Readonly<Record<string, unknown>>, scope: ItfScope): Types {
+  const mismatches = [meta.typeMismatches].flat();
+  const types = new Map([...scope.types].filter(([name]) => !mismatches.includes(name)));
+  for (const [name, text] of Object.entries(isJsonObject(meta.varTypes) ? meta.varTypes : {})) {
+    const type = parseType(String(text));
+    if (typeof type !== "string") types.set(name, type);
+  }
+  return types;
+}
+
+/** Rewrites the variants and model values in `json`. `models` maps Apalache's strings to names of model values. */
+function untypedForm(json: unknown, type: Type | undefined, models: ReadonlyMap<string, string>): unknown {
   if (type === undefined) return json;
   if (typeof json === "string") return models.has(json) ? { "#unserializable": models.get(json) } : json;
-  if (Array.isArray(json)) return json.map((element, i) => erase(element, elementType(type, i), models));
+  if (Array.isArray(json)) return json.map((element, i) => untypedForm(element, elementType(type, i), models));
   if (!isJsonObject(json)) return json;
   if (type.kind === "variant" && typeof json.tag === "string" && "value" in json)
-    return { [json.tag]: erase(json.value, type.fields.get(json.tag), models) };
-  const typeAt = (key: string): Type | undefined =>
-    ["#set", "#tup", "#map"].includes(key) ? type : type.kind === "record" ? type.fields.get(key) : undefined;
-  return Object.fromEntries(Object.entries(json).map(([key, part]) => [key, erase(part, typeAt(key), models)]));
+    return { [json.tag]: untypedForm(json.value, type.fields.get(json.tag), models) };
+  const typeAt = (key: string): Type | undefined => {
+    if (["#set", "#tup", "#map"].includes(key)) return type;
+    return type.kind === "record" ? type.fields.get(key) : undefined;
+  };
+  return Object.fromEntries(Object.entries(json).map(([key, part]) => [key, untypedForm(part, typeAt(key), models)]));
 }
 
 /** Returns the type of an element of a set, sequence or tuple, or of an entry of a function. */
 export function elementType(type: Type, index: number): Type | undefined {
   if (type.kind === "function") return { kind: "tuple", elements: [type.key, type.value] };
-  return type.kind === "tuple" ? type.elements[index] : "element" in type ? type.element : undefined;
+  if (type.kind === "tuple") return type.elements[index];
+  return "element" in type ? type.element : undefined;
 }

@@ -20,7 +20,7 @@ export function unpackTrace({ variables, nodes, states, loop, back, hypothesis }
   for (const node of nodes) unpacked.push(unpackNode(node, valueAt, listAt));
   const action = (packed: PackedAction | null): ActionLabel | null =>
     packed && { ...packed, arguments: packed.arguments.map(({ name, value }) => ({ name, value: valueAt(value) })) };
-  const values: Value[] = [];
+  const values: Value[] = []; // the current state, to which each packed state applies its changes
   return {
     variables,
     states: states.map(({ action: label, changed }) => {
@@ -33,6 +33,7 @@ export function unpackTrace({ variables, nodes, states, loop, back, hypothesis }
   };
 }
 
+/** Builds the value or list of one node. A node refers only to earlier ones, which `valueAt` and `listAt` look up. */
 function unpackNode(
   node: PackedNode,
   valueAt: (node: number) => Value,

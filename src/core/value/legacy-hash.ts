@@ -4,8 +4,9 @@ import { listed } from "./unlisted.ts";
 import type { Value } from "./value.ts";
 
 // The hash of Talus 0.2.0, which must never change: checkpoints of format 1, `talus.json` and the random values of a
-// seed depend on it. Its two lanes are independent and their steps are not bijections, so values that differ before a
-// common tail of L elements collide with a probability of about L^2 / 2^64. New code uses `hash.ts`.
+// seed depend on it. It has 64 bits, computed as two 32-bit halves called lanes. Each function returns the first lane
+// and leaves the second in `secondLane`. The lanes are independent and their steps are not bijections, so values that
+// differ before a common tail of L elements collide with a probability of about L^2 / 2^64. New code uses `hash.ts`.
 
 const seeds = {
   string: 0x1b873593,
@@ -17,19 +18,22 @@ const seeds = {
   function: 0x27d4eb2f,
 } as const;
 
-/** Marks this hash in `Hashed.permuted`, where no symmetric hash has the same id. */
+/**
+ * This hash is cached in the slot that a value has for its hashes under symmetry, as [id, first lane, second lane]. No
+ * symmetric hash has this id.
+ */
 const cacheId = -1;
 
 /** The second result of the last hash function that was called, kept here to avoid allocating a pair. */
 let secondLane = 0;
 
-/** Returns one step of the first lane. */
+/** Mixes the number `next` into a hash of the first lane. */
 export function mixFirstLane(hash: number, next: number): number {
   const h = Math.imul(hash ^ next, 0x85ebca6b);
   return Math.imul(h ^ (h >>> 15), 0x2c1b3c6d) ^ (h >>> 13);
 }
 
-/** Returns one step of the second lane. */
+/** Mixes the number `next` into a hash of the second lane. */
 export function mixSecondLane(hash: number, next: number): number {
   const h = Math.imul((hash + next) | 0, 0xc2b2ae35 | 0);
   return (Math.imul(h ^ (h >>> 14), 0x297a2d39) + (h >>> 11)) | 0;
@@ -59,7 +63,7 @@ export function legacyHash(value: Value): number {
       return hashText(seeds.bigint, value.toString());
     default: {
       if (!(value instanceof Hashed)) {
-        const whole = listed(value);
+        const whole = listed(value); // enumerates a lazy set
         return whole === value ? hashComposite(value) : legacyHash(whole);
       }
       let known = Hashed.permuted(value);

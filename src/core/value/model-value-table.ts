@@ -1,18 +1,23 @@
 import { asyncVariable } from "../../runtime/async-variable.node.ts";
 import { ModelNode } from "./nodes.ts";
 
-/** The nodes of each name in this thread, in ascending order. A name has several only if models order it
- *  differently. */
+/**
+ * The model values that this thread has created for each name, in ascending order. A name has several only if two
+ * models order it differently.
+ */
 const allNodes = new Map<string, ModelNode[]>();
 
-/** The model values of one model, in ascending order: as in TLC, the order in which they are first named. A node never
- *  changes its place, so sorted sets stay sorted whatever is read later. Tables share nodes where their orders
- *  allow. */
+/**
+ * Interns the model values of one model. As in TLC, they are ordered by when they are first named.
+ *
+ * The order of two nodes never changes, so sorted sets stay sorted whatever model is read later. A table therefore
+ * reuses another table's node for a name only if that node is greater than all the nodes that it already has.
+ */
 export class ModelValueTable {
   readonly #nodes = new Map<string, ModelNode>();
-  #last: ModelNode | null = null;
+  #last: ModelNode | null = null; // the greatest value so far
 
-  /** In ascending order. */
+  /** The names, in the ascending order of their values. */
   get names(): readonly string[] {
     return [...this.#nodes.keys()];
   }

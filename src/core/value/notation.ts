@@ -1,3 +1,5 @@
+// Lets the values of a Quint spec be displayed in Quint's syntax. The notation is an asynchronous context variable, so
+// the printers of values and traces need no parameter for it.
 import { asyncVariable } from "../../runtime/async-variable.node.ts";
 import type { Value } from "./value.ts";
 
@@ -21,6 +23,7 @@ export interface Notation {
   partsOf(value: Value): Parts;
   /** Prints the expression that selects `path` in `outer`, which is a variable or a part of one. */
   place(outer: string, path: readonly Value[]): string;
+  /** Returns a copy of the value at `place` that remembers its declared type, for `print` and `partsOf`. */
   typed(place: string, value: Value): Value;
 }
 
@@ -34,6 +37,6 @@ export const notation = (): Notation | undefined => current.getStore();
  */
 export const typedAs = (place: string, value: Value): Value => notation()?.typed(place, value) ?? value;
 
-/** Runs `work`, in which `printValue` and traces use a notation. `work` must generate no TLA+ text from values. */
+/** Runs `work` with a notation in force. `work` must not use `printValue` to generate TLA+ text. */
 export const withNotation = <T>(chosen: Notation | undefined, work: () => T): T =>
   chosen === undefined ? work() : current.run(chosen, work);

@@ -1,3 +1,5 @@
+// Serializes plain data that contains TLA+ values. The first line of the text is a table with one row for each distinct
+// composite value or big integer. The second line is the data, with `{"$": row}` in place of each such value.
 import { remember } from "../../base/remember.ts";
 import { makeFunction, makeRecord, makeSet, makeTuple, modelValue } from "./construct.ts";
 import { Hashed } from "./nodes.ts";
@@ -16,25 +18,25 @@ type Row =
 /** Returns two lines of JSON for plain data that contains values; equal values are written once. Null if a model value
  *  is not among `modelValues`, since reading it would create it, and so change the order of the model values. */
 export function toValueJson(data: unknown, modelValues: readonly string[]): string | null {
-  const rows = new Map<string, Reference>();
-  let isPortable = true;
+  const rows = new Map<string, Reference>(); // by the JSON text of the row
+  let hasOnlyKnownModelValues = true;
   const rowOf = (value: Exclude<Value, boolean | number | string>): Row => {
     if (typeof value === "bigint") return ["integer", String(value)];
     if (value.kind === "record") return ["record", value.fields, value.values.map(referenceOf)];
     if (value.kind === "function") return ["function", value.keys.map(referenceOf), value.values.map(referenceOf)];
     if (value.kind !== "model") return [value.kind, value.elements.map(referenceOf)];
-    isPortable &&= modelValues.includes(value.name);
+    hasOnlyKnownModelValues &&= modelValues.includes(value.name);
     return ["model", value.name];
   };
-  const numbered = remember(() => ({ $: rows.size }), rows);
+  const internRow = remember(() => ({ $: rows.size }), rows);
   const referenceOf: (value: Value) => Reference = remember((value: Value) =>
-    typeof value === "object" || typeof value === "bigint" ? numbered(JSON.stringify(rowOf(value))) : value,
+    typeof value === "object" || typeof value === "bigint" ? internRow(JSON.stringify(rowOf(value))) : value,
   );
-  const text = JSON.stringify(data, (_, part) => (isNumbered(part) ? referenceOf(part) : part));
-  return isPortable ? `[${[...rows.keys()]}]\n${text}` : null;
+  const text = JSON.stringify(data, (_, part) => (needsRow(part) ? referenceOf(part) : part));
+  return hasOnlyKnownModelValues ? `[${[...rows.keys()]}]\n${text}` : null;
 }
 
-const isNumbered = (part: unknown): part is Value => typeof part === "bigint" || part instanceof Hashed;
+const needsRow = (part: unknown): part is Value => typeof part === "bigint" || part instanceof Hashed;
 
 /** Reads the result of `toValueJson`, with the model values of the current table. */
 export function fromValueJson<T>(text: string): T {
