@@ -1,9 +1,13 @@
-import type { Definition } from "../../core/ir/ir.ts";
+import type { Level } from "../../core/ir/ir.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import type { ExprNode, ModuleNode } from "../syntax/tree.ts";
 import { assemble } from "./assemble.ts";
 import type { Config } from "./config.ts";
 import { isRefinement } from "./is-refinement.ts";
+
+const stateLevel: Level = 1;
+const actionLevel: Level = 2;
+const temporalLevel: Level = 3;
 
 /** The definitions that a configuration would probably name. */
 export interface CustomaryNames {
@@ -20,35 +24,38 @@ export interface CustomaryNames {
 export function customaryNames(lowered: Lowered, root: ModuleNode, emptyConfig: Config): CustomaryNames {
   const theorems = root.units.flatMap((unit) => (unit.kind === "theorem" ? specificationOf(unit.statement.goal) : []));
   const rootNames = lowered.names.filter((name) => !name.includes("!"));
-  const isPlain = (name: string, level: Definition["level"]): boolean => {
+  /**
+   * Whether the user defines `name`, without parameters and at this level. Built-in modules have files like `<TLC>`.
+   */
+  const isFormula = (name: string, level: Level): boolean => {
     const definition = lowered.find(name);
     return definition?.parameters.length === 0 && definition.level === level && !definition.span.file.startsWith("<");
   };
+  /** Whether a configuration with `SPECIFICATION name` is valid, apart from constants without a value (E390). */
   const isSpecification = (name: string): boolean => {
+    if (!isFormula(name, temporalLevel)) return false;
     const specification = { text: name, span: { file: emptyConfig.file, start: 0, end: 0 } };
-    const { diagnostics } = isPlain(name, 3)
-      ? assemble(lowered, { ...emptyConfig, specification }, {})
-      : noSpecification;
-    // a constant without a value does not matter here
-    return diagnostics?.every((d) => d.severity !== "error" || d.code === "E390") === true;
+    const { diagnostics } = assemble(lowered, { ...emptyConfig, specification }, {});
+    return diagnostics.every(({ severity, code }) => severity !== "error" || code === "E390");
   };
+  /** Whether `name` is the specification of an INSTANCE that this spec refines, and so is a property. */
   const isRefined = (name: string): boolean => {
-    const [definition, next] = [lowered.find(name), lowered.find("Next")];
+    const definition = lowered.find(name);
+    const next = lowered.find("Next");
     return definition !== null && next !== null && isRefinement(lowered.program, definition.body, [next.body]);
   };
-  const specifications = ["Spec", ...theorems, ...rootNames.filter((n) => /spec/i.test(n) && !isRefined(n))];
-  const specification = specifications.find(isSpecification) ?? null;
-  const named = (level: 1 | 2, ...patterns: readonly RegExp[]): string | null =>
-    patterns.map((p) => rootNames.find((name) => p.test(name) && isPlain(name, level))).find((n) => n !== undefined) ??
-    null;
+  const firstMatching = (pattern: RegExp, level: Level): string | null =>
+    rootNames.find((name) => pattern.test(name) && isFormula(name, level)) ?? null;
+
+  const candidates = ["Spec", ...theorems, ...rootNames.filter((name) => /spec/i.test(name) && !isRefined(name))];
+  const specification = candidates.find(isSpecification);
+  if (specification !== undefined) return { specification, init: null, next: null };
   return {
-    specification,
-    init: specification === null ? named(1, /^Init$/, /^Init|Init$/) : null,
-    next: specification === null ? named(2, /^Next$/, /^Next|Next$/) : null,
+    specification: null,
+    init: firstMatching(/^Init$/, stateLevel) ?? firstMatching(/^Init|Init$/, stateLevel),
+    next: firstMatching(/^Next$/, actionLevel) ?? firstMatching(/^Next|Next$/, actionLevel),
   };
 }
-
-const noSpecification = { diagnostics: null };
 
 /** Returns `Spec` for a theorem `Spec => []Inv`. */
 function specificationOf(goal: ExprNode): readonly string[] {
@@ -57,6 +64,7 @@ function specificationOf(goal: ExprNode): readonly string[] {
     : [];
 }
 
+/** Returns the conjuncts of `e` that are plain names. */
 function namesIn(e: ExprNode): readonly string[] {
   if (e.kind === "junction" && e.operator === "and") return e.items.flatMap(namesIn);
   return e.kind === "name" && e.path.length === 1 && e.path[0].arguments.length === 0 ? [e.path[0].name.text] : [];

@@ -1,13 +1,15 @@
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import type { Expr } from "../../core/ir/ir.ts";
-import type { Lowered } from "../lower/lowered.ts";
+import type { Definition, Expr } from "../../core/ir/ir.ts";
+import type { Lowered, Overridden } from "../lower/lowered.ts";
 import { reachableDefinitions } from "../lower/missing-constants.ts";
 import { configDiagnostic } from "./catalogue.ts";
 import { assignmentText, replacementText } from "./trace-config.ts";
 
 /**
- * Warns about an overridden definition that `formulas` still use through an INSTANCE (W339), and about a replacement
- * that they do not use (W340). W340 requires `isWholeModel`: `formulas` are everything that the configuration names.
+ * Warns about overrides in the configuration that probably do not do what the user meant:
+ * - W339: `formulas` still use the original definition through an INSTANCE, which `Op <- New` does not affect.
+ * - W340: `formulas` never use the replacement. This is only reported if `isWholeModel`, that is, if `formulas` are
+ *   everything that the configuration names.
  */
 export function ineffectiveOverrides(
   { program, overridden }: Lowered,
@@ -16,28 +18,31 @@ export function ineffectiveOverrides(
 ): readonly Diagnostic[] {
   if (overridden.length === 0) return [];
   const used = reachableDefinitions(program.definitions, formulas);
-  return overridden.flatMap(({ entry, module, replacement, originals }) => {
-    const name = entry.name.text;
-    const live = originals.filter((id) => used.has(id) && id !== replacement);
+  return overridden.flatMap((override) => {
+    const { entry, replacement, originals } = override;
+    const usedOriginals = originals.filter((id) => used.has(id) && id !== replacement);
     // a replacement may wrap the original on purpose: MCSend == I!Send /\ ...
-    const direct = live.length === 0 ? used : reachableDefinitions(program.definitions, formulas, replacement);
-    const original = live.find((id) => direct.has(id));
-    if (original === undefined)
-      return isWholeModel && replacement !== null && !used.has(replacement)
-        ? [configDiagnostic("W340", { name }, entry.span)]
-        : [];
-    const fixed = {
-      ...entry,
-      name: { ...entry.name, text: name.replace(/^.*!/, "") },
-      module: { ...entry.name, text: module },
-    };
-    const text = "target" in fixed ? replacementText(fixed) : assignmentText(fixed);
-    const related = [{ message: "this definition is still used", span: program.definitions[original].span }];
-    return [
-      {
-        ...configDiagnostic("W339", { name, module }, entry.span, related),
-        hint: `to override it there too, write ${text}`,
-      },
-    ];
+    const usedOutsideReplacement =
+      usedOriginals.length === 0 ? used : reachableDefinitions(program.definitions, formulas, replacement);
+    const original = usedOriginals.find((id) => usedOutsideReplacement.has(id));
+    if (original !== undefined) return [originalStillUsed(override, program.definitions[original])];
+    const isUnused = isWholeModel && replacement !== null && !used.has(replacement);
+    return isUnused ? [configDiagnostic("W340", { name: entry.name.text }, entry.span)] : [];
   });
+}
+
+/** Builds W339. Its hint is the entry in the form `Op <- [Module] New`, which applies inside that module. */
+function originalStillUsed({ entry, module }: Overridden, original: Definition): Diagnostic {
+  const name = entry.name.text;
+  const inModule = {
+    ...entry,
+    name: { ...entry.name, text: name.replace(/^.*!/, "") },
+    module: { ...entry.name, text: module },
+  };
+  const text = "target" in inModule ? replacementText(inModule) : assignmentText(inModule);
+  const related = [{ message: "this definition is still used", span: original.span }];
+  return {
+    ...configDiagnostic("W339", { name, module }, entry.span, related),
+    hint: `to override it there too, write ${text}`,
+  };
 }

@@ -11,33 +11,36 @@ import { propertyCandidates } from "./property-candidates.ts";
 /** The maximum number of names to suggest. */
 const maxNames = 5;
 
-const asserts = reaches((e) => e.kind === "builtin" && e.operator === "Assert");
+const containsAssert = reaches((e) => e.kind === "builtin" && e.operator === "Assert");
 
-/** Returns W310 if a run checks only for deadlocks and evaluation errors, and W311 if it checks nothing at all. */
+/**
+ * Warns if a run could succeed without checking any property: W310, with suggested invariants, if it checks only for
+ * deadlocks and evaluation errors, and W311 if the spec has neither variables nor assumptions.
+ */
 export function nothingToCheck(lowered: Lowered, config: Config | null, problem: Problem): readonly Diagnostic[] {
   const { program, next, checkDeadlock, liveness, postcondition, periodic } = problem;
-  const place = config === null ? (program.variables[0]?.span ?? noSpan) : { file: config.file, start: 0, end: 0 };
+  const span = config === null ? (program.variables[0]?.span ?? noSpan) : { file: config.file, start: 0, end: 0 };
+  const hasOnlyConstraints = problem.checks.length === checksOf(problem, "restriction").length;
   const isChecked =
-    problem.checks.length > checksOf(problem, "restriction").length ||
+    !hasOnlyConstraints ||
     liveness.length > 0 ||
     postcondition !== null ||
     periodic !== null ||
-    (next !== null && asserts(program, next));
+    (next !== null && containsAssert(program, next));
   if (isChecked) return [];
-  // `problem` may have variables in place of constants, and checks in place of assumptions
+  // look at the spec as written: `problem` may have turned constants into variables, and assumptions into checks
   const { variables, assumptions } = lowered.program;
   if (variables.length === 0)
-    return assumptions.length > 0 ? [] : [configDiagnostic("W311", { name: program.name }, place)];
-  return [configDiagnostic("W310", { checkDeadlock, names: candidates(lowered, problem) }, place)];
+    return assumptions.length > 0 ? [] : [configDiagnostic("W311", { name: program.name }, span)];
+  return [configDiagnostic("W310", { checkDeadlock, names: suggestedInvariants(lowered, problem) }, span)];
 }
 
 /** Returns the definitions that look like invariants. Those that a theorem claims to be invariants come first. */
-function candidates(lowered: Lowered, problem: Problem): readonly string[] {
-  const behaviour = [problem.init, problem.next, ...problem.checks.map(({ expr }) => expr), problem.view?.expr];
-  const names = propertyCandidates(
-    lowered,
-    behaviour.filter((e) => e != null),
-  )
+function suggestedInvariants(lowered: Lowered, problem: Problem): readonly string[] {
+  const behaviour = [problem.init, problem.next, ...problem.checks.map(({ expr }) => expr), problem.view?.expr].filter(
+    (e) => e != null,
+  );
+  const names = propertyCandidates(lowered, behaviour)
     .filter(({ kind, doubt }) => kind === "invariant" && doubt === null)
     .map(({ name }) => name);
   return [...new Set([...lowered.theorems.filter((name) => names.includes(name)), ...names])].slice(0, maxNames);

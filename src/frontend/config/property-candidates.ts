@@ -1,3 +1,5 @@
+// Guesses which definitions of a spec are meant as invariants or properties, to suggest them in a warning or a
+// generated configuration. No verdict depends on a guess. Levels are 0 constant, 1 state, 2 action and 3 temporal.
 import type { Definition, Expr, Program } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import type { Lowered } from "../lower/lowered.ts";
@@ -18,36 +20,52 @@ export interface Candidate {
   readonly doubt: string | null;
 }
 
-const invariantName =
-  /^(?:\w*TypeOk|\w*Inv(?:ariant)?s?|Inv(?!alid|entor|ert|erse|it|oic|o[ck]|olv)\w*|\w*(?<!un)Safe(?:ty)?|\w*Mutex|\w*MutualExclusion|\w*(?<!in)Consisten(?:t|cy)|\w*(?<!dis)Agreement)$/i;
+/** Conventional names of invariants. The lookarounds exclude words such as "Invalid", "Invoke" and "Unsafe". */
+const invariantNames: readonly RegExp[] = [
+  /^\w*TypeOk$/i,
+  /^\w*Inv(?:ariant)?s?$/i,
+  /^Inv(?!alid|entor|ert|erse|it|oic|o[ck]|olv)\w*$/i,
+  /^\w*(?<!un)Safe(?:ty)?$/i,
+  /^\w*(?:Mutex|MutualExclusion)$/i,
+  /^\w*(?<!in)Consisten(?:t|cy)$/i,
+  /^\w*(?<!dis)Agreement$/i,
+];
 
 const hasFairness = reaches((e) => e.kind === "temporal" && e.operator.endsWith("fairness"));
 
-/** Lists the formulas without parameters that depend on the state and are not a part of `behaviour` (the specification, or
- *  Init and Next), in the order of the text. A declared invariant is listed even if the behaviour uses it. */
+/**
+ * Lists the formulas without parameters that depend on the state and are not a part of `behaviour` (the specification,
+ * or Init and Next), in the order of the text. A declared invariant is listed even if the behaviour uses it.
+ */
 export function propertyCandidates(lowered: Lowered, behaviour: readonly Expr[]): readonly Candidate[] {
   const { program, names, find, theorems } = lowered;
   const inBehaviour = reachableDefinitions(program.definitions, behaviour);
   const isFair = behaviour.some((e) => hasFairness(program, e));
-  const users = new Map(
+  const lastUser = new Map(
     program.definitions.flatMap(({ name, body }) => referredDefinitions(body).map((id) => [id, name] as const)),
   );
   return names.flatMap((name): Candidate[] => {
     const definition = /^\w+$/.test(name) ? find(name) : null;
     if (definition === null || !isFormula(definition, program)) return [];
     const { id, level } = definition;
-    const isDeclared = level === 1 && (theorems.includes(name) || invariantName.test(name));
+    const isDeclared = level === 1 && (theorems.includes(name) || invariantNames.some((pattern) => pattern.test(name)));
     if (isDeclared) return [{ name, kind: "invariant", isDeclared, doubt: null }];
     if (inBehaviour.has(id)) return [];
-    const doubt = users.has(id) ? `is used by ${users.get(id)}` : doubtAbout(definition, program, behaviour, isFair);
+    const doubt = lastUser.has(id)
+      ? `is used by ${lastUser.get(id)}`
+      : doubtAbout(definition, program, behaviour, isFair);
     return [{ name, kind: level === 1 ? "invariant" : "property", isDeclared, doubt }];
   });
 }
 
+/**
+ * Whether a definition could be checked: it is the user's own, has no parameters, reads the state and may be Boolean.
+ */
 function isFormula({ parameters, level, span, body }: Definition, program: Program): boolean {
   return parameters.length === 0 && level > 0 && !span.file.startsWith("<") && nonBooleanKind(program, body) === null;
 }
 
+/** Returns the `doubt` of a formula that no other definition uses. */
 function doubtAbout(
   { name, level, body, span }: Definition,
   program: Program,

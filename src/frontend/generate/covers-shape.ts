@@ -1,7 +1,10 @@
 import type { Unknown } from "./shape.ts";
 
-/** Whether `shape` has the structure and all the fields of `other`, as far as those are known. Literals are not
- *  compared. Precondition: `shape` resolves to a type, so it is not recursive. */
+/**
+ * Compares two type variables of the type inference for `Gen`. True if the first has the structure of the second, with
+ * all its record fields and variant tags. Parts of the second that are unknown (null) or have conflicting uses
+ * ("several") are ignored, and so are literals. Precondition: the first resolves to a type, so it is not recursive.
+ */
 export function coversShape({ shape }: Unknown, { shape: other }: Unknown): boolean {
   if (other === null || other.kind === "several") return true;
   switch (other.kind) {
@@ -13,9 +16,10 @@ export function coversShape({ shape }: Unknown, { shape: other }: Unknown): bool
     case "record":
       return (
         shape?.kind === "record" &&
-        other.keys.every(
-          (key, i) => shape.keys.includes(key) && coversShape(shape.fields[shape.keys.indexOf(key)], other.fields[i]),
-        )
+        other.keys.every((key, i) => {
+          const index = shape.keys.indexOf(key);
+          return index >= 0 && coversShape(shape.fields[index], other.fields[i]);
+        })
       );
     case "tagged":
       return [...other.cases].every(([tag, value]) => {

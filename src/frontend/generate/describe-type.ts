@@ -12,9 +12,13 @@ export interface Described {
   readonly text: string;
 }
 
+/** The operators of standard modules that `typeSet` uses. */
 const standardNames = ["Int", "Seq", "Len", "Cardinality", "\\leq"] as const;
 
-/** Returns the set of a type's values. The text ignores the spec's names, and calls a computed size `n`. */
+/**
+ * Returns the set of a type's values, from which `Gen` chooses, and its text for the note that tells the user so. The
+ * text is printed as if only the standard operators were in scope. A size that is not a literal is shown as `n`.
+ */
 export function describeType(
   program: Program,
   type: StateType,
@@ -23,13 +27,15 @@ export function describeType(
 ): Described {
   const bound = (name: string): BoundVariable => ({ id: fresh(), name, tuple: null });
   const setWith = (size?: Expr): Expr => typeSet(type, { standard: call, bound, maxSize: size, span });
-  const n = bound("n");
+  const sizeVariable = bound("n");
+  const shownSize = maxSize === undefined || maxSize.kind === "literal" ? maxSize : local(sizeVariable);
   const library = new Map(standardNames.map((name) => [name, { module: "", name, access: "visible" } as const]));
-  const printed = printExpression(
-    { ...program, variables: [], namespace: { ...program.namespace, taken: new Set(), library } },
-    setWith(maxSize === undefined || maxSize.kind === "literal" ? maxSize : local(n)),
-    { width: Infinity, locals: new Map([[n.id, n.name]]), nameOf: printValue },
-  );
+  const namespace = { ...program.namespace, taken: new Set<string>(), library };
+  const printed = printExpression({ ...program, variables: [], namespace }, setWith(shownSize), {
+    width: Infinity,
+    locals: new Map([[sizeVariable.id, sizeVariable.name]]),
+    nameOf: printValue,
+  });
   invariant(printed.kind === "printed", "a type has only standard operators and literals");
   return { expr: setWith(maxSize), text: printed.text };
 }

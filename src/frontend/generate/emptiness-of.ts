@@ -2,8 +2,8 @@ import type { Argument, Expr, Program } from "../../core/ir/ir.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 
 /**
- * Returns a formula that is true if the set is empty, or null if it never is. Unlike `S = {}`, the formula does not
- * enumerate an interval, a power set or a set of functions.
+ * Returns a formula that is true exactly if `set` is empty, or null if its syntax shows that it never is. Unlike `S =
+ * {}`, the formula does not enumerate an interval, a power set or a set of functions.
  */
 export function emptinessOf(program: Program, set: Expr): Expr | null {
   const { span } = set;
@@ -13,24 +13,26 @@ export function emptinessOf(program: Program, set: Expr): Expr | null {
     arguments: [e, { kind: "set", elements: [], span }],
     span,
   });
-  const named = throughNames(program, set);
-  if (named.kind === "set" && named.elements.length > 0) return null;
-  if (named.kind !== "builtin") return isEmpty(set);
-  if (["Int", "Nat", "Seq", "SUBSET"].includes(named.operator)) return null;
-  if (named.operator === "..") {
-    const [low, high] = named.arguments.map((bound) => integerOf(program, bound));
+  const unfolded = throughNames(program, set);
+  if (unfolded.kind === "set" && unfolded.elements.length > 0) return null;
+  if (unfolded.kind !== "builtin") return isEmpty(set);
+  if (["Int", "Nat", "Seq", "SUBSET"].includes(unfolded.operator)) return null;
+  if (unfolded.operator === "..") {
+    const [low, high] = unfolded.arguments.map((bound) => integerOf(program, bound));
     const isInhabited = low !== null && high !== null && low <= high;
-    return isInhabited ? null : { kind: "builtin", operator: ">", arguments: named.arguments, span };
+    return isInhabited ? null : { kind: "builtin", operator: ">", arguments: unfolded.arguments, span };
   }
-  const [domain, range] = named.arguments;
-  if (named.operator !== "->" || domain.kind === "lambda" || range.kind === "lambda") return isEmpty(set);
+  // `[domain -> range]` is empty exactly if the range is empty and the domain is not
+  const [domain, range] = unfolded.arguments;
+  if (unfolded.operator !== "->" || domain.kind === "lambda" || range.kind === "lambda") return isEmpty(set);
   const noValues = emptinessOf(program, range);
   const hasKeys: Expr = { kind: "builtin", operator: "~", arguments: [isEmpty(domain)], span };
   return noValues === null ? null : { kind: "and", items: [noValues, hasKeys], span };
 }
 
+/** Returns the integer that `e` is or names; null if it is not a literal. */
 function integerOf(program: Program, e: Argument): number | bigint | null {
-  const named = e.kind === "lambda" ? e : throughNames(program, e);
-  const value = named.kind === "literal" ? named.value : null;
+  const unfolded = e.kind === "lambda" ? e : throughNames(program, e);
+  const value = unfolded.kind === "literal" ? unfolded.value : null;
   return typeof value === "number" || typeof value === "bigint" ? value : null;
 }

@@ -1,3 +1,7 @@
+// Syntactic analyses for `with-guesses.ts`, which turns Apalache's `Guess(S)` into an enclosing `\E g \in S`. Moving a
+// guess outwards is sound only for certain uses:
+// - strict: the value is always evaluated, so evaluating S earlier cannot introduce an error;
+// - linear: it is evaluated at most once, and positively, so one quantifier can stand for it.
 import { children } from "../../core/ir/children.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Definition, Expr, LocalId, Program } from "../../core/ir/ir.ts";
@@ -13,6 +17,7 @@ export const mayGuess = reaches((e, program) => e.kind === "apply" && isGuess(pr
 
 export const mentions = (e: Argument, id: LocalId): boolean => freeLocals(e).has(id);
 
+/** Operators whose operands may be negated, or are evaluated in another state. */
 const negating: readonly string[] = ["~", "=>", "<=>", "#", "\\notin", "\\cdot"];
 
 /** Returns the subexpressions that `e` evaluates exactly once, unprimed and not under a negation. */
@@ -31,10 +36,10 @@ export function operands(e: Argument): readonly Argument[] {
   }
 }
 
-/** Whether every evaluation of `e` evaluates the local. */
+/** Whether every evaluation of `e` evaluates the local `id`. False if in doubt. */
 export function isStrictIn(program: Program, e: Argument, id: LocalId): boolean {
   if (!mentions(e, id)) return false;
-  const inside = (part: Argument): boolean => isStrictIn(program, part, id);
+  const isStrictPart = (part: Argument): boolean => isStrictIn(program, part, id);
   switch (e.kind) {
     case "local":
       return true;
@@ -44,37 +49,43 @@ export function isStrictIn(program: Program, e: Argument, id: LocalId): boolean 
     case "case":
     case "exists":
     case "forall":
-      return inside(children(e)[0]);
+      // only the first operand, condition or range is certain to be evaluated
+      return isStrictPart(children(e)[0]);
     case "builtin":
-      return (e.operator === "=>" ? [e.arguments[0]] : e.arguments).some(inside);
+      return (e.operator === "=>" ? [e.arguments[0]] : e.arguments).some(isStrictPart);
     case "let":
-      return inside(e.body) || e.definitions.some((d) => inside(d.body) && isStrictIn(program, e.body, d.id));
+      return (
+        isStrictPart(e.body) || e.definitions.some((d) => isStrictPart(d.body) && isStrictIn(program, e.body, d.id))
+      );
     case "apply": {
       const definition = program.definitions[e.definition];
-      return e.arguments.some((argument, i) => inside(argument) && isStrictParameter(program, definition, i));
+      return e.arguments.some((argument, i) => isStrictPart(argument) && isStrictParameter(program, definition, i));
     }
     default:
-      return operands(e).some(inside);
+      return operands(e).some(isStrictPart);
   }
 }
 
+/** Whether every call of the definition evaluates its parameter at index `i`. */
 export function isStrictParameter(program: Program, definition: Definition, i: number): boolean {
   const { recursive, body, parameters } = definition;
-  return isVariant(definition) || (!recursive && isStrictIn(program, body, parameters[i].id));
+  return isVariantOperator(definition) || (!recursive && isStrictIn(program, body, parameters[i].id));
 }
 
-/** Whether the definition evaluates its parameter at most once, and not under a negation or a prime. Arguments are passed
- *  by name, so a second use would be a second guess. */
+/**
+ * Whether the definition evaluates its parameter at most once, and not under a negation or a prime. Arguments are
+ * passed by name, so a second use would be a second guess.
+ */
 export function isLinearParameter(program: Program, definition: Definition, i: number): boolean {
   const { recursive, body, parameters } = definition;
-  return isVariant(definition) || (!recursive && isLinearIn(program, body, parameters[i].id));
+  return isVariantOperator(definition) || (!recursive && isLinearIn(program, body, parameters[i].id));
 }
 
 /** Whether this is an operator of the module Variants. In Apalache those are primitives that take values. */
-const isVariant = ({ span }: Definition): boolean => span.file === "<Variants>";
+const isVariantOperator = ({ span }: Definition): boolean => span.file === "<Variants>";
 
 function isLinearIn(program: Program, e: Argument, id: LocalId): boolean {
-  const [part, ...others] = children(e).filter((one) => mentions(one, id));
+  const [part, ...others] = children(e).filter((child) => mentions(child, id));
   if (part === undefined) return true;
   if (others.length > 0 || !isLinearIn(program, part, id)) return false;
   if (e.kind === "apply")

@@ -17,9 +17,12 @@ type Scope =
 const reachesGenerator = reaches((e, program) => e.kind === "apply" && isGenerator(program, e.definition));
 
 /**
- * Returns `formula(value)` with each `Gen` in `value` replaced by the variable of an enclosing \E; null if there is
- * none to replace. Inside a function constructor or a set image over S, the \E chooses a function on S, so that each
- * element gets its own value. Operators that contain a `Gen` are inlined, so each call gets its own too.
+ * Turns Apalache's value generators into quantifiers: `x' = [a |-> Gen(3)]` becomes `\E g \in S : x' = [a |-> g]`. Here
+ * `value` is the record, `formula` builds the equation around it, and `setOf` supplies S. Returns null if no `Gen` was
+ * replaced.
+ *
+ * Inside a function constructor or a set image over D, the \E chooses a function on D, so that each element gets its
+ * own value. Operators that contain a `Gen` are inlined, so each call gets its own too.
  *
  * A `Gen` remains, and gives `unknown`, under any other binder, in a recursion, if `setOf` returns null, or if its set
  * cannot be evaluated outside the value.
@@ -32,16 +35,20 @@ export function hoistGenerators(
   fresh: () => LocalId,
 ): Expr | null {
   const choices: Binding[] = [];
+  /** Adds a choice for the generator, and returns the expression that reads it inside `scopes`. */
+  const replaceGenerator = (generator: Generator, scopes: readonly Scope[]): Expr => {
+    const set = scopes.reduceRight((inner, _, i) => inner && liftOutOf(program, inner, scopes, i), setOf(generator));
+    if (set === null) return generator;
+    const variable = { id: fresh(), name: "generated", tuple: null };
+    choices.push({ variable, set: { ...set, span: generator.span } });
+    return scopes.reduce(applyToElements, local(variable));
+  };
+  /** Replaces the generators in `e`. `scopes` enclose it, outermost first. */
   const hoist = (e: Expr, scopes: readonly Scope[]): Expr => {
     if (!reachesGenerator(program, e)) return e;
-    if (e.kind === "apply" && isGenerator(program, e.definition)) {
-      const set = scopes.reduceRight((inner, _, i) => inner && liftOutOf(program, inner, scopes, i), setOf(e));
-      if (set === null) return e;
-      const variable = { id: fresh(), name: "generated", tuple: null };
-      choices.push({ variable, set: { ...set, span: e.span } });
-      return scopes.reduce(applyToElements, local(variable));
-    }
-    if ("arguments" in e && e.arguments.some((a) => a.kind === "lambda")) return e;
+    if (e.kind === "apply" && isGenerator(program, e.definition)) return replaceGenerator(e, scopes);
+    if ("arguments" in e && e.arguments.some((argument) => argument.kind === "lambda")) return e;
+    const hoistFromBranch = (part: Expr): Expr => hoist(part, [...scopes, { kind: "branch" }]);
     switch (e.kind) {
       case "function":
       case "map":
@@ -58,9 +65,7 @@ export function hoistGenerators(
       }
       case "apply": {
         const body = reachesGenerator(program, program.definitions[e.definition].body) ? asLet(program, e) : null;
-        return body === null
-          ? mapParts(e, (part) => hoist(part, [...scopes, { kind: "branch" }]))
-          : hoist(body, scopes);
+        return body === null ? mapParts(e, hoistFromBranch) : hoist(body, scopes);
       }
       case "except": {
         const updates = e.updates.map((u) => ({
@@ -77,7 +82,7 @@ export function hoistGenerators(
       case "select":
       case "if":
       case "case":
-        return mapParts(e, (part) => hoist(part, [...scopes, { kind: "branch" }]));
+        return mapParts(e, hoistFromBranch);
       default:
         return e;
     }
@@ -103,11 +108,13 @@ function liftOutOf(program: Program, set: Expr, scopes: readonly Scope[], index:
       (body, d): Expr => (freeLocals(body).has(d.id) ? { kind: "let", definitions: [d], body, span: set.span } : body),
       set,
     );
+  // one choice for each element is a choice from the functions `[domain -> set]`
   const variables = scope.bindings.flatMap(({ variable }) => [variable, ...(variable.tuple ?? [])]);
   const factors = scope.bindings.map((b) => b.set);
   const isConditional = scopes.slice(0, index).some(({ kind }) => kind === "branch");
-  if (variables.some(({ id }) => free.has(id)) || (isConditional && !factors.every((f) => isFixed(program, f))))
-    return null;
+  const dependsOnElement = variables.some(({ id }) => free.has(id));
+  const domainMayFail = isConditional && !factors.every((factor) => isFixed(program, factor));
+  if (dependsOnElement || domainMayFail) return null;
   return call("->", factors.length === 1 ? factors[0] : { kind: "product", factors, span: set.span }, set);
 }
 

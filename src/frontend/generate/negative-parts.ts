@@ -4,22 +4,22 @@ import type { Argument, LocalId, Problem, Program } from "../../core/ir/ir.ts";
 import { partsByPolarity } from "../../core/ir/positive-binders.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 
-/** Returns the expressions in negative or mixed positions: in a property, under a negation, in a condition or in a
- *  value. No \E may choose a value of `Gen` there, because a counterexample may need them to be false. One such use of
- *  a definition is enough. The action of an ENABLED is positive wherever it stands, since ENABLED makes its own
- *  choices. */
+/**
+ * Polarity analysis for `Gen`. Returns the subexpressions that occur in a negative or mixed position: in a property,
+ * under a negation, in a condition or in a value. A counterexample may need these to be false, so a `Gen` there cannot
+ * be replaced by an \E.
+ *
+ * The body of a definition is negative if any one of its uses is. The action of an ENABLED is positive wherever it
+ * stands, since ENABLED makes its own choices.
+ */
 export function negativeParts({ program, init, next, fairness, checks, liveness }: Problem): ReadonlySet<Argument> {
   const properties = [...checks.filter(({ role }) => role === "required"), ...liveness].map(({ expr }) => expr);
-  const assumed = [
-    init,
-    next,
-    ...fairness,
-    ...checks.filter(({ role }) => role !== "required").map(({ expr }) => expr),
-  ];
-  const roots = assumed.filter((e) => e !== null);
+  const otherChecks = checks.filter(({ role }) => role !== "required").map(({ expr }) => expr);
+  const roots = [init, next, ...fairness, ...otherChecks].filter((e) => e !== null);
   const all = new Set([...roots, ...properties].flatMap((e) => [...reachable(e, (p) => evaluatedParts(p, program))]));
   const bindings = bindingsOfLocals(program, all);
-  const split = (e: Argument): readonly [readonly Argument[], readonly Argument[]] => {
+  /** Like `partsByPolarity`, but follows calls and locals to the expressions that they stand for. */
+  const split = (e: Argument): readonly [monotone: readonly Argument[], others: readonly Argument[]] => {
     if (e.kind === "apply") return [[program.definitions[e.definition].body], []];
     if (e.kind === "local") return [bindings.get(e.id) ?? [], []];
     if (e.kind === "apply-local") return [bindings.get(e.id) ?? [], e.arguments];
@@ -30,7 +30,9 @@ export function negativeParts({ program, init, next, fairness, checks, liveness 
       (e.kind === "temporal" && e.operator.endsWith("fairness"));
     return isMonotone ? [children(e), []] : partsByPolarity(e);
   };
-  const negative = new Set<Argument>([...properties, ...[...all].flatMap((e) => split(e)[1])]);
+  const nonMonotone = [...all].flatMap((e) => split(e)[1]);
+  const negative = new Set<Argument>([...properties, ...nonMonotone]);
+  // everything below a negative expression is negative; the set grows while it is traversed
   for (const e of negative) for (const part of split(e).flat()) negative.add(part);
   return negative;
 }

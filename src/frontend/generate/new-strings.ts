@@ -1,9 +1,12 @@
+// Apalache's `Gen` can make any string, but we choose from a finite set: the strings of the spec, plus a few new ones
+// named "s1", "s2" and so on. Apalache writes a value of an uninterpreted type NODE as a string "s1_OF_NODE".
 import type { Argument } from "../../core/ir/ir.ts";
 import { modelType } from "../../core/value/construct.ts";
 import { makeSet, type SetValue, type Value } from "../../core/value/index.ts";
 import { isBoolean, type StateType } from "../types/state-type.ts";
 
-const [minNewStrings, maxNewStrings] = [2, 6];
+const minNewStrings = 2;
+const maxNewStrings = 6;
 
 /** Returns how many strings `Gen(size)` may use besides those of the spec: enough to fill a small collection. */
 export function countNewStrings(size: Argument): number {
@@ -24,11 +27,11 @@ const suffixOf = (value: Value): string =>
 const excludesOthers = (value: Value): boolean =>
   value === unit || (typeof value === "object" && value.kind === "model" && modelType(value) !== null);
 
-/** Adds `count` new strings to a set, and the strings among `more`. They have the type of its elements. */
+/** Adds `count` new strings to a set, with the type suffix of its elements, and the strings in `more` that have it. */
 export function withNewStrings(set: SetValue, count: number, more: readonly Value[]): SetValue {
   const { elements } = set;
   if (elements.some(excludesOthers)) return set;
-  const suffix = elements.map(suffixOf).find((one) => one !== "") ?? "";
+  const suffix = elements.map(suffixOf).find((text) => text !== "") ?? "";
   const names = Array.from({ length: elements.length + count }, (_, i) => `s${i + 1}${suffix}`);
   return makeSet([
     ...elements,
@@ -37,8 +40,10 @@ export function withNewStrings(set: SetValue, count: number, more: readonly Valu
   ]);
 }
 
-/** Whether a type may lack values that `Gen` could make. It lists only some strings and function keys, and only the
- *  fields, tags and tuple lengths that the spec shows. */
+/**
+ * Whether Apalache's `Gen` could make values outside this inferred type. That is so for strings and function keys, of
+ * which the type lists only some, and for records, of which it knows only the fields that the spec shows.
+ */
 export function omitsValues(type: StateType): boolean {
   return type.some((variant) => {
     switch (variant.kind) {

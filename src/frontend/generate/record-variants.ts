@@ -7,14 +7,19 @@ type RecordType = Extract<Variant, { kind: "record" }>;
 /** The record constructors that have the same fields. */
 type Group = readonly Layout[];
 
-/** Returns the variants of a record type: the record with all fields, which is the only one that Apalache generates,
- *  and each record with fewer fields that the spec constructs. If a tag field distinguishes those constructors, each
- *  variant has only its own tags. */
+/**
+ * Splits an inferred record type into a union, for `Gen`. Type inference merges `[type |-> "a", x |-> 1]` and `[type
+ * |-> "b", y |-> 2]` into one type, `whole`, with all three fields. `layouts` describes each such constructor: its
+ * fields, and the strings that it puts in them.
+ *
+ * The union has `whole`, which is the only form that Apalache generates, and each smaller record that the spec
+ * constructs. If a tag field such as `type` distinguishes those constructors, each variant has only its own tags.
+ */
 export function recordVariants(whole: RecordType, layouts: readonly Layout[]): StateType {
   const byFields = new Map<string, Group>();
   for (const layout of layouts.filter(({ size }) => size < whole.keys.length)) {
-    const name = whole.keys.map((key) => layout.has(key)).join();
-    byFields.set(name, [...(byFields.get(name) ?? []), layout]);
+    const fieldMask = whole.keys.map((key) => layout.has(key)).join();
+    byFields.set(fieldMask, [...(byFields.get(fieldMask) ?? []), layout]);
   }
   const groups = [...byFields.values()];
   const tag = whole.keys.find((key) => isTag(key, groups));
@@ -29,12 +34,14 @@ export function recordVariants(whole: RecordType, layouts: readonly Layout[]): S
   return [whole, ...variants];
 }
 
+/** Whether every group has known strings in this field, and no two groups share one. */
 function isTag(key: Value, groups: readonly Group[]): boolean {
   const sets = groups.map((group) => stringsAt(key, group));
   const all = sets.flatMap((set) => set?.elements ?? []);
   return !sets.includes(null) && makeSet(all).elements.length === all.length;
 }
 
+/** Returns the strings that a group's constructors put in a field; null if they are unknown for one of them. */
 function stringsAt(key: Value, group: Group): SetValue | null {
   const sets = group.flatMap((layout) => layout.get(key) ?? []);
   return sets.length < group.length ? null : makeSet(sets.flatMap(({ elements }) => elements));

@@ -7,19 +7,24 @@ import type { Unknown } from "./shape.ts";
 /** Deeper types are rejected, such as that of a value that would contain itself. */
 const maxDepth = 10;
 
-/** The values that a generated type has besides the literals in the spec. */
+/** Says which values a generated type has besides the literals in the spec. */
 export interface Extent {
   /** Whether integers are limited to the literals. The keys of functions always are. */
   readonly isNear: boolean;
+  /** How many strings to invent for each type of strings. */
   readonly newStrings: number;
   /** Further strings and integer keys. */
   readonly more: readonly Value[];
 }
 
-/** Returns the type that a type variable stands for, or the reason why there is none. */
+/**
+ * The last step of type inference for `Gen`: turns a type variable into the type whose values are generated. If that is
+ * impossible, it returns the reason, as a phrase about the generator.
+ */
 export function resolveType({ shape }: Unknown, extent: Extent, depth = 0): StateType | string {
   if (depth > maxDepth) return "its type would be recursive";
   if (shape === null) return depth === 0 ? "its type cannot be inferred" : "its element type cannot be inferred";
+  /** Resolves the components and builds a type from them, or passes on the first failure. */
   const withParts = (parts: readonly Unknown[], build: (types: StateType[]) => StateType): StateType | string => {
     const types = parts.map((part) => resolveType(part, extent, depth + 1));
     return types.find((type) => typeof type === "string") ?? build(types.filter((type) => typeof type !== "string"));
@@ -48,12 +53,14 @@ export function resolveType({ shape }: Unknown, extent: Extent, depth = 0): Stat
         recordVariants({ kind: "record", keys: shape.keys, fields }, shape.layouts ?? []),
       );
     case "function": {
+      // a function needs a finite domain, so integer keys are limited to the literals
       const type = resolveType(shape.keys, { ...extent, isNear: true }, depth + 1);
       const keys = typeof type === "string" ? null : type[0];
       if (keys?.kind !== "finite") return "the domains of its functions cannot be inferred";
-      const integers = shape.keys.shape?.kind === "integers" ? extent.more.filter((v) => typeof v !== "string") : [];
-      const all = makeSet([...keys.values.elements, ...integers]);
-      return withParts([shape.range], ([range]) => [{ kind: "function", keys: all, range, isPartial: true }]);
+      const hasIntegerKeys = shape.keys.shape?.kind === "integers";
+      const moreKeys = hasIntegerKeys ? extent.more.filter((value) => typeof value !== "string") : [];
+      const domain = makeSet([...keys.values.elements, ...moreKeys]);
+      return withParts([shape.range], ([range]) => [{ kind: "function", keys: domain, range, isPartial: true }]);
     }
   }
 }

@@ -2,8 +2,9 @@ import type { Argument, Definition } from "../../core/ir/ir.ts";
 import { atom, elementOf, setOf, taggedOf, Unknown } from "./shape.ts";
 
 /**
- * Returns the shape of an application of an operator of the module Variants, and null for any other definition. Their
- * bodies would suggest a function from strings, but a variant has exactly one tag, and each tag has its own type.
+ * The typing rules of Apalache's module Variants. Unifies the types of the arguments as the operator requires, and
+ * returns the type variable (`Unknown`) of the result; null for any other definition. Inferring from the bodies would
+ * suggest a function from strings, but a variant has exactly one tag, and each tag has its own type.
  */
 export function shapeOfVariantOperator(
   { name, body }: Definition,
@@ -17,10 +18,18 @@ export function shapeOfVariantOperator(
     Unknown.unify(first, taggedOf([]));
     return atom();
   }
+  // the other operators take the tag first
   const [tag] = args;
-  const value = operator === "Variant" ? second : (third ?? new Unknown());
-  const variant = taggedOf(tag.kind === "literal" && typeof tag.value === "string" ? [[tag.value, value]] : []);
-  if (operator === "Variant") return variant;
-  Unknown.unify(operator === "VariantFilter" ? elementOf(second) : second, variant);
-  return operator === "VariantFilter" ? setOf(value) : value;
+  const variantWith = (payload: Unknown): Unknown =>
+    taggedOf(tag.kind === "literal" && typeof tag.value === "string" ? [[tag.value, payload]] : []);
+  if (operator === "Variant") return variantWith(second); // Variant(tag, payload)
+  const payload = third ?? new Unknown(); // the default of VariantGetOrElse has the type of the payload
+  if (operator === "VariantFilter") {
+    // VariantFilter(tag, set)
+    Unknown.unify(elementOf(second), variantWith(payload));
+    return setOf(payload);
+  }
+  // VariantGetUnsafe(tag, variant) and VariantGetOrElse(tag, variant, default)
+  Unknown.unify(second, variantWith(payload));
+  return payload;
 }

@@ -5,23 +5,27 @@ import { formulasOf } from "../config/assemble.ts";
 import { generateDiagnostic } from "./catalogue.ts";
 import { isGuess } from "./guess-uses.ts";
 
-/** Returns the problem with `Guess(S)` defined as `CHOOSE x \in S : TRUE`, as in TLC. Warns at the first use (W349). */
+/**
+ * Returns the problem with Apalache's `Guess(S)` defined as `CHOOSE x \in S : TRUE`, as in TLC. That explores only one
+ * of the possible values, so the first use gets a warning (W349).
+ */
 export function withChoose(problem: Problem): {
   readonly problem: Problem;
   readonly diagnostics: readonly Diagnostic[];
 } {
   const { program } = problem;
   if (!program.definitions.some(isGuess)) return { problem, diagnostics: [] };
-  const definitions = program.definitions.map((d): Definition => {
-    const { body, span } = d;
-    if (!isGuess(d) || body.kind !== "choose") return d;
-    return { ...d, body: { ...body, body: { kind: "literal", value: true, span } } };
+  // the built-in module defines Guess as a CHOOSE whose predicate is unsupported, so only that predicate changes
+  const definitions = program.definitions.map((definition): Definition => {
+    const { body, span } = definition;
+    if (!isGuess(definition) || body.kind !== "choose") return definition;
+    return { ...definition, body: { ...body, body: { kind: "literal", value: true, span } } };
   });
-  const use = formulasOf(problem)
+  const firstUse = formulasOf(problem)
     .flatMap((formula) => [...reachable(formula, (e) => evaluatedParts(e, program))])
     .find((e) => e.kind === "apply" && isGuess(program.definitions[e.definition]));
   return {
     problem: { ...problem, program: { ...program, definitions } },
-    diagnostics: use === undefined ? [] : [generateDiagnostic("W349", {}, use.span)],
+    diagnostics: firstUse === undefined ? [] : [generateDiagnostic("W349", {}, firstUse.span)],
   };
 }

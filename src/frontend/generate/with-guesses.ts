@@ -40,26 +40,36 @@ export function withGuesses(problem: Problem): Problem {
 
 type Of<Kind extends Expr["kind"]> = Extract<Expr, { kind: Kind }>;
 
+/** Applies `change` to those children of `e` that are in `parts`. */
 const withParts = (e: Expr, parts: readonly Expr[], change: (part: Expr) => Expr): Expr =>
   mapParts(e, (part) => (parts.includes(part) ? change(part) : part));
 
+/** Whether an expression primes a local, which would evaluate a LET definition again in the next state. */
 const primesLocal = reaches((e) => (e.kind === "prime" || e.kind === "unchanged") && freeLocals(e).size > 0);
 
+/**
+ * Moves each Guess out to the nearest enclosing formula, where it becomes an \E. There are two translations: `formula`
+ * rewrites a formula, and `#values` turns an expression into the set of values that it can have.
+ *
+ * Throughout, `isStrict` says that the original would always evaluate the expression. If it might not, the set of its
+ * values is still computed, so this must not fail.
+ */
 class GuessRewriter {
   readonly definitions: Definition[];
   readonly #program: Program;
+  /** The id of each definition's copy, for each of the two translations. */
   readonly #copies = { formula: new Map<DefId, DefId>(), values: new Map<DefId, DefId>() };
   /** The LET definitions seen so far that contain a Guess and may be formulas. */
-  readonly #locals = new Map<LocalId, LocalDefinition>();
+  readonly #guessingLocals = new Map<LocalId, LocalDefinition>();
   /** Each kind of copy has its own range of this many local ids; fresh ids come after those. */
-  readonly #limit: number;
-  #lastLocal: number;
+  readonly #idRangeSize: number;
+  #nextLocalId: number;
 
-  constructor(program: Program, limit: number) {
+  constructor(program: Program, idRangeSize: number) {
     this.#program = program;
     this.definitions = [...program.definitions];
-    this.#limit = limit;
-    this.#lastLocal = 3 * limit;
+    this.#idRangeSize = idRangeSize;
+    this.#nextLocalId = 3 * idRangeSize; // after the ranges of the originals and of both kinds of copy
   }
 
   /** Returns `e`, which must be in a positive position, with its guesses turned into quantifiers. */
@@ -67,7 +77,7 @@ class GuessRewriter {
     if (!this.#mayGuess(e) && !this.#usesGuessingLocal(e)) return e;
     const inside = (parts: readonly Expr[]): Expr => withParts(e, parts, (part) => this.formula(part));
     if (e.kind === "let") return this.#let(e);
-    if (e.kind === "local" || e.kind === "apply-local") return this.#unfolded(e);
+    if (e.kind === "local" || e.kind === "apply-local") return this.#inlineLocal(e);
     if (e.kind === "exists" || e.kind === "forall") return inside([e.body]);
     if (e.kind === "box-action" || e.kind === "angle-action") return inside([e.action]);
     if (e.kind === "temporal" && e.operator.endsWith("fairness")) {
@@ -79,7 +89,7 @@ class GuessRewriter {
     if (branches(e).length > 0) return inside(branches(e));
     const bindings: Binding[] = [];
     const atom = this.#withHoistedParts(e, bindings);
-    const body = atom.kind === "apply" ? this.#copied(atom, "formula") : atom;
+    const body = atom.kind === "apply" ? this.#callOfCopy(atom, "formula") : atom;
     return bindings.length === 0 ? body : { kind: "exists", bindings, body, span: e.span };
   }
 
@@ -88,7 +98,7 @@ class GuessRewriter {
   }
 
   #usesGuessingLocal(e: Expr): boolean {
-    return [...freeLocals(e).keys()].some((id) => this.#locals.has(id));
+    return [...freeLocals(e).keys()].some((id) => this.#guessingLocals.has(id));
   }
 
   /** Rewrites a LET. A definition without parameters has one value for all its uses, so it is guessed once. */
@@ -100,11 +110,12 @@ class GuessRewriter {
       const isValue = first.parameters.length === 0 && !this.#isFormula(first.body);
       const isPrimed = isValue && !this.#isConstant(first.body) && primesLocal(this.#program, body);
       if (isValue && !isPrimed) return this.#chooseLet(first, body);
-      if (!isValue) this.#locals.set(first.id, first);
-    } else if (this.#usesGuessingLocal(first.body)) this.#locals.set(first.id, first);
+      if (!isValue) this.#guessingLocals.set(first.id, first);
+    } else if (this.#usesGuessingLocal(first.body)) this.#guessingLocals.set(first.id, first);
     return { ...e, definitions: [first], body: this.formula(body) };
   }
 
+  /** Whether the syntax of `e` shows that it is Boolean, so that it can hold the quantifier itself. */
   #isFormula(e: Expr): boolean {
     if (e.kind === "apply") {
       const { body, recursive } = this.definitions[e.definition];
@@ -114,8 +125,9 @@ class GuessRewriter {
     return ["and", "or", "exists", "forall"].includes(e.kind) || branches(e).some((part) => this.#isFormula(part));
   }
 
-  #unfolded(e: Of<"local" | "apply-local">): Expr {
-    const definition = this.#locals.get(e.id);
+  /** Replaces a use of a LET formula that guesses by its rewritten body, so that each use guesses separately. */
+  #inlineLocal(e: Of<"local" | "apply-local">): Expr {
+    const definition = this.#guessingLocals.get(e.id);
     const given = e.kind === "local" ? [] : e.arguments;
     const values = given.filter((argument) => argument.kind !== "lambda");
     if (definition === undefined || values.length < given.length || this.#mayGuess(e)) return e;
@@ -141,8 +153,10 @@ class GuessRewriter {
     }
     const parts = e.kind === "exists" ? [e.body] : branches(e);
     const isPlainLet = e.kind !== "let" || !e.definitions.some(({ body }) => this.#mayGuess(body));
-    if (uses.length > 0 && uses.every((use) => parts.some((part) => part === use)) && isPlainLet)
-      if (e.kind !== "and" || uses.length === 1) return withParts(e, parts, (part) => this.#chooseLet(d, part));
+    const isOnlyInParts = uses.length > 0 && uses.every((use) => parts.some((part) => part === use));
+    // two conjuncts must share one choice, whereas disjuncts and branches can each make their own
+    const isShared = e.kind === "and" && uses.length > 1;
+    if (isOnlyInParts && isPlainLet && !isShared) return withParts(e, parts, (part) => this.#chooseLet(d, part));
     const set = this.#values(d.body, isStrictIn(this.#program, e, d.id));
     const body = this.formula(e);
     if (set === null) return { kind: "let", definitions: [d], body, span };
@@ -159,22 +173,24 @@ class GuessRewriter {
       return mapParts(e, (part) => {
         if (!parts.includes(part)) return part;
         const own: Binding[] = [];
-        const hoisted = this.#hoisted(part, own, isStrict);
+        const hoisted = this.#hoist(part, own, isStrict);
+        // a set that mentions the @ of an EXCEPT cannot move out of it
         if (own.some(({ set }) => atSigns.some((at) => mentions(set, at)))) return part;
         bindings.push(...own);
         return hoisted;
       });
     }
     const definition = this.definitions[e.definition];
-    const given = e.arguments.map((argument, i) =>
-      argument.kind === "lambda" || !this.#mayGuess(argument) || !isLinearParameter(this.#program, definition, i)
-        ? argument
-        : this.#hoisted(argument, bindings, isStrict && isStrictParameter(this.#program, definition, i)),
-    );
+    const given = e.arguments.map((argument, i) => {
+      if (argument.kind === "lambda" || !this.#mayGuess(argument)) return argument;
+      if (!isLinearParameter(this.#program, definition, i)) return argument;
+      return this.#hoist(argument, bindings, isStrict && isStrictParameter(this.#program, definition, i));
+    });
     return { ...e, arguments: given };
   }
 
-  #hoisted(e: Expr, bindings: Binding[], isStrict: boolean): Expr {
+  /** Returns `e` without its guesses, where possible, and adds the bindings that choose their values to `bindings`. */
+  #hoist(e: Expr, bindings: Binding[], isStrict: boolean): Expr {
     if (!this.#mayGuess(e) || this.#isFormula(e)) return e;
     if (this.#isOperation(e)) return this.#withHoistedParts(e, bindings, isStrict);
     const set = this.#values(e, isStrict);
@@ -191,10 +207,7 @@ class GuessRewriter {
     return !isGuess(definition) && !this.#mayGuess(definition.body);
   }
 
-  /**
-   * Returns the set of possible values of `e`; null if it is unknown. Unless `isStrict`, the set is evaluated where `e`
-   * might not be, so its evaluation must not fail.
-   */
+  /** Returns the set of possible values of `e`; null if it is unknown. */
   #values(e: Expr, isStrict: boolean): Expr | null {
     const { span } = e;
     if (e.kind === "apply" && isGuess(this.definitions[e.definition])) {
@@ -213,7 +226,7 @@ class GuessRewriter {
     if (e.kind !== "apply") return null;
     const { recursive, parameters, level } = this.definitions[e.definition];
     // a constant has one value in all states
-    return recursive || (parameters.length === 0 && level === 0) ? null : this.#copied(e, "values");
+    return recursive || (parameters.length === 0 && level === 0) ? null : this.#callOfCopy(e, "values");
   }
 
   #valuesOrSingleton(e: Expr): Expr {
@@ -235,14 +248,14 @@ class GuessRewriter {
   }
 
   /** Returns a call of a copy of the definition, whose body is the rewritten formula or the set of its values. */
-  #copied(e: Of<"apply">, kind: "formula" | "values"): Expr {
+  #callOfCopy(e: Of<"apply">, kind: "formula" | "values"): Expr {
     const original = this.definitions[e.definition];
     if (isGuess(original) || !this.#mayGuess(original.body)) return e;
     const known = this.#copies[kind].get(original.id);
     if (known !== undefined) return { ...e, definition: known };
     const id = (this.definitions.push(original) - 1) as DefId; // ids are indices
     this.#copies[kind].set(original.id, id);
-    const offset = (kind === "formula" ? 1 : 2) * this.#limit;
+    const offset = (kind === "formula" ? 1 : 2) * this.#idRangeSize;
     const { parameters, body } = shiftLocals({ parameters: original.parameters, body: original.body }, offset);
     const rewritten = kind === "formula" ? this.formula(body) : this.#valuesOrSingleton(body);
     this.definitions[id] = { ...original, id, parameters, body: rewritten };
@@ -254,6 +267,6 @@ class GuessRewriter {
   }
 
   #fresh(): LocalId {
-    return this.#lastLocal++ as LocalId; // an unused id
+    return this.#nextLocalId++ as LocalId; // an unused id
   }
 }

@@ -13,9 +13,11 @@ export function claimed(e: ExprNode): readonly string[] {
   if (e.kind !== "operator-application") return [];
   const last = e.arguments.at(-1);
   if (last === undefined) return [];
-  return e.operator.text === "=>" ? claimed(last) : e.operator.text === "[]" ? namesIn(last) : [];
+  if (e.operator.text === "=>") return claimed(last);
+  return e.operator.text === "[]" ? namesIn(last) : [];
 }
 
+/** Returns the conjuncts of `e` that are plain names. */
 function namesIn(e: ExprNode): readonly string[] {
   if (e.kind === "junction" && e.operator === "and") return e.items.flatMap(namesIn);
   return e.kind === "name" && e.path.length === 1 && e.path[0].arguments.length === 0 ? [e.path[0].name.text] : [];

@@ -1,8 +1,9 @@
 import type { Target } from "./resolve.ts";
 
 /**
- * Returns a hint about the brackets that `name` needs, for a use with the wrong number of arguments; null if brackets
- * are unlikely to be the cause. `applied` is true if it is written `name[...]`.
+ * Returns a hint for a name that is used with the wrong number of arguments, if the user has probably confused `Op(x)`
+ * with `f[x]`; otherwise null. `target` is what the name resolves to, and `applied` is true if it is written
+ * `name[...]`.
  */
 export function bracketsHint(name: string, target: Target, applied: boolean): string | null {
   if (target.kind === "instance") return null;
@@ -11,6 +12,7 @@ export function bracketsHint(name: string, target: Target, applied: boolean): st
   return mayBeFunction(target) ? `a function takes its arguments in square brackets: ${name}[...]` : null;
 }
 
+/** Variables, locals and constants can have any value. A definition counts only if it is written as a function. */
 function mayBeFunction(target: Target): boolean {
   if (target.kind !== "definition") return target.kind === "variable" || target.kind === "local";
   const { symbol } = target;

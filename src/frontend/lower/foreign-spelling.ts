@@ -1,17 +1,17 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 
-const operators: ReadonlyMap<string, readonly [string, string]> = new Map([
-  ["&&", ["/\\", "conjunction is written '/\\'"]],
-  ["||", ["\\/", "disjunction is written '\\/'"]],
-  ["not", ["~", "negation is written '~'"]],
-  [":=", ["=", "equality is written '='; only PlusCal has ':='"]],
+const operators: ReadonlyMap<string, { readonly text: string; readonly hint: string }> = new Map([
+  ["&&", { text: "/\\", hint: "conjunction is written '/\\'" }],
+  ["||", { text: "\\/", hint: "disjunction is written '\\/'" }],
+  ["not", { text: "~", hint: "negation is written '~'" }],
+  [":=", { text: "=", hint: "equality is written '='; only PlusCal has ':='" }],
 ]);
 
 const capitals: ReadonlySet<string> = new Set(["TRUE", "FALSE", "BOOLEAN", "STRING"]);
 
-/** Returns the TLA+ spelling of a name or operator from other languages, such as `&&`; null for any other name. */
+/** Returns a hint and a quick fix for a spelling from other languages, such as `&&` or `true`; otherwise null. */
 export function foreignSpelling(name: string): Pick<Diagnostic, "hint" | "repair"> | null {
   const word = name.toUpperCase();
-  const [text, hint] = capitals.has(word) ? [word, `write ${word} in capitals`] : (operators.get(name) ?? []);
-  return text === undefined ? null : { hint, repair: { kind: "replace", text } };
+  const fix = capitals.has(word) ? { text: word, hint: `write ${word} in capitals` } : operators.get(name);
+  return fix === undefined ? null : { hint: fix.hint, repair: { kind: "replace", text: fix.text } };
 }

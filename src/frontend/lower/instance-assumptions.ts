@@ -5,15 +5,21 @@ import type { InstanceAssumption } from "./lowered.ts";
 import type { Lowering } from "./lowering.ts";
 import { childContext } from "./resolve.ts";
 
-/** Defines the ASSUMEs of the user's modules that `outer` instantiates, at any depth. Instances with parameters and those
- *  inside a LET are left out, because their constants have no single value. */
+/**
+ * Lowers the ASSUMEs of the user's modules that `outer` instantiates, at any depth. Each becomes a definition, with the
+ * substitutions of its INSTANCE applied. `path` has the INSTANCE statements that lead to `outer`.
+ *
+ * Instances with parameters and those inside a LET are left out, because their constants have no single value.
+ */
 export function instanceAssumptions(
   lowering: Lowering,
   outer: InstanceContext = lowering.root,
   path: readonly Span[] = [],
 ): readonly InstanceAssumption[] {
   const { scope } = outer;
-  const sites = [...[...scope.extended].flatMap((name) => lowering.scopes.scopeOf(name)?.sites ?? []), ...scope.sites];
+  // a site is an INSTANCE statement, here or in a module that this one extends
+  const inherited = [...scope.extended].flatMap((name) => lowering.scopes.scopeOf(name)?.sites ?? []);
+  const sites = [...inherited, ...scope.sites];
   return sites.flatMap((site) => {
     if (site.target.library || site.parameters.length > 0) return [];
     const context = childContext(lowering, outer, site);

@@ -1,13 +1,13 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 
-const unknown: ReadonlySet<string> = new Set(["E220", "E221"]);
+const unknownNameCodes: ReadonlySet<string> = new Set(["E220", "E221"]);
 
 /** Keeps only the first diagnostic for each unknown name in a file, and adds the number of further uses to it. */
 export function joinUnknownNames(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const uses = new Map<string, number>();
   const keyOf = ({ span, message }: Diagnostic): string => `${span.file}\0${message}`;
   const kept = diagnostics.filter((diagnostic) => {
-    if (!unknown.has(diagnostic.code)) return true;
+    if (!unknownNameCodes.has(diagnostic.code)) return true;
     const key = keyOf(diagnostic);
     const before = uses.get(key) ?? 0;
     uses.set(key, before + 1);

@@ -1,3 +1,6 @@
+// Lowering flattens all modules and instances into one list of definitions. This file computes the way back: the name,
+// such as `I(a)!Op`, by which a module that extends the spec can refer to each definition. The printer from IR to TLA+
+// needs it for certificates and other generated modules.
 import { type BuiltinName, builtins, builtinsOf, isBuiltin } from "../../core/ir/builtins.ts";
 import type { DefId, LibraryOperator, Namespace, Path } from "../../core/ir/ir.ts";
 import { isIdentifier } from "../../core/trace/identifier.ts";
@@ -13,6 +16,21 @@ import { innermost } from "./symbol.ts";
 /** Returns the names of the first `count` definitions. Each path is found by resolving it, so it accounts for LOCAL,
  *  substitutions and overrides. This adds entries without bodies: call it when the lowering is complete. */
 export function namespaceOf(lowering: Lowering, count: number): Namespace {
+  const paths = pathsOf(lowering, count);
+  const library = new Map<DefId | BuiltinName, LibraryOperator>(standardOperators(lowering));
+  // a library definition without a path can still be reached through a new INSTANCE of its module
+  for (const { id, name, context, local } of lowering.entries.slice(0, count)) {
+    const { scope } = context;
+    if (scope.library && isClosed(scope) && !local && !paths.definitions.has(id) && scope.entries.has(name))
+      library.set(id, { module: scope.name, name, access: "instance" });
+  }
+  return { taken: new Set(lowering.root.scope.entries.keys()), ...paths, library };
+}
+
+/**
+ * Resolves every name of the root module and of its named instances, and records the definition that each one means.
+ */
+function pathsOf(lowering: Lowering, count: number): Pick<Namespace, "definitions" | "constants" | "overridden"> {
   const definitions = new Map<DefId, Path>();
   const constants = new Map<DefId, Path>();
   const overridden = new Map<DefId, Path>();
@@ -30,21 +48,19 @@ export function namespaceOf(lowering: Lowering, count: number): Namespace {
         const steps = [...path, { name, arity: target.parameters.length }];
         instances.push({ context: target.context, path: steps, parameters: [...parameters, ...target.parameters] });
       }
-      if (target?.kind !== "definition" || target.entry.id >= count || !takes(target.entry, parameters)) continue;
+      if (target?.kind !== "definition" || target.entry.id >= count || !takesParameters(target.entry, parameters))
+        continue;
       const { id, name: own } = target.entry;
       const steps = [...path, { name, arity: target.signature.length }];
       const isRedirected = lowering.overrides.get(symbol, context, path.length > 0)?.kind === "redirect";
-      const paths = target.anew === true ? constants : isRedirected ? overridden : definitions;
-      if (!paths.has(id) || (path.length === 0 && name === own)) paths.set(id, steps);
+      const isReplacedConstant = target.anew === true;
+      const pathsOfOperators = isRedirected ? overridden : definitions;
+      const paths = isReplacedConstant ? constants : pathsOfOperators;
+      const isOwnName = path.length === 0 && name === own;
+      if (!paths.has(id) || isOwnName) paths.set(id, steps);
     }
   }
-  const library = new Map<DefId | BuiltinName, LibraryOperator>(standardOperators(lowering));
-  for (const { id, name, context, local } of lowering.entries.slice(0, count)) {
-    const { scope } = context;
-    if (scope.library && isClosed(scope) && !local && !definitions.has(id) && scope.entries.has(name))
-      library.set(id, { module: scope.name, name, access: "instance" });
-  }
-  return { taken: new Set(lowering.root.scope.entries.keys()), definitions, constants, overridden, library };
+  return { definitions, constants, overridden };
 }
 
 /** An instance with the path to it, and the parameters along that path. */
@@ -55,38 +71,37 @@ interface Instance {
 }
 
 /** Whether the leading parameters of the definition are exactly those of the instances. */
-function takes({ context: { captured } }: Entry, parameters: readonly Captured[]): boolean {
+function takesParameters({ context: { captured } }: Entry, parameters: readonly Captured[]): boolean {
   return captured.length === parameters.length && captured.every(({ id }, i) => id === parameters[i].id);
 }
 
-/** False for an expression of the request, whose definition has its text as its name. */
+/** Whether a module can use the name. False for a command-line expression, whose definition is named by its text. */
 const isWritable = (name: string): boolean =>
   isIdentifier(name)
     ? !languageConstants.has(name)
     : name === "-." || infixOperators.has(name) || postfixOperators.has(name);
 
+/** Lists the built-in operators of the standard modules that are not overridden, and how a module can access each. */
 function standardOperators({
   scopes,
   overrides,
   root,
 }: Lowering): readonly (readonly [BuiltinName, LibraryOperator])[] {
   const { entries } = root.scope;
+  /** Whether extending the module would redefine a name of the spec. */
   const clashes = (module: string): boolean =>
     builtinsOf(module).some((name) => entries.has(name) && entries.get(name)?.symbol.kind !== "builtin") ||
     (standardModules.get(module)?.some(clashes) ?? true);
   const modules = new Set(Object.values(builtins).flatMap(({ module }) => module ?? []));
   modules.delete("TalusFolds"); // no other tool has it
   return [...modules].flatMap((module) => {
-    const otherwise = clashes(module) ? "instance" : "extends";
+    const ifNotVisible = clashes(module) ? "instance" : "extends";
     return scopes.builtinEntries(module).flatMap(([name, { symbol }]) => {
       if (!isBuiltin(name) || overrides.get(symbol, root) !== null) return [];
-      const own = entries.get(name);
-      return [
-        [
-          name,
-          { module, name, access: own?.symbol === symbol && !own.local && !own.passedOn ? "visible" : otherwise },
-        ] as const,
-      ];
+      const inRoot = entries.get(name);
+      const isVisible = inRoot?.symbol === symbol && !inRoot.local && !inRoot.passedOn;
+      const operator: LibraryOperator = { module, name, access: isVisible ? "visible" : ifNotVisible };
+      return [[name, operator] as const];
     });
   });
 }

@@ -1,34 +1,45 @@
+// Reads Apalache's type annotations, such as `\* @type: Set(Int);` before a declaration. The parser drops comments, so
+// they are found by scanning the source text.
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import { parseType, type Type, type Types } from "../../core/trace/type.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 
-/** Returns the `@type` annotations of the variables and of the constants without a value. Raises W760 for a variable whose
- *  annotation is missing or malformed. No type is checked. */
+/**
+ * Returns the `@type` annotations of the variables and of the constants without a value. Raises W760 for a variable
+ * whose annotation is missing or malformed. No type is checked.
+ */
 export function annotatedTypes(
   { program, unassignedConstants }: Lowered,
   sources: Sources,
 ): { readonly types: Types; readonly diagnostics: readonly Diagnostic[] } {
   const comments = new Map([...sources].map(([file, text]) => [file, commentsBeforeTokens(text)]));
-  const aliases = new Map<string, string>();
-  for (const comment of [...comments.values()].flatMap((ofFile) => [...ofFile.values()]))
-    for (const alias of annotations(comment, "typeAlias")) {
-      const [, name, text] = /^\s*(\w+)\s*=(.*)$/s.exec(alias) ?? [];
-      if (name !== undefined) aliases.set(name, text);
-    }
+  const aliases = typeAliases([...comments.values()].flatMap((ofFile) => [...ofFile.values()]));
   const types = new Map<string, Type>();
   const diagnostics: Diagnostic[] = [];
   for (const [i, { name, span }] of [...program.variables, ...unassignedConstants].entries()) {
     const text = annotations(comments.get(span.file)?.get(span.start) ?? "", "type").at(-1);
     const type = text === undefined ? "no '@type: ...;' comment precedes it" : parseType(text, aliases);
+    const isVariable = i < program.variables.length;
     if (typeof type !== "string") types.set(name, type);
-    else if (i < program.variables.length) diagnostics.push(modelDiagnostic("W760", { name, reason: type }, span));
+    else if (isVariable) diagnostics.push(modelDiagnostic("W760", { name, reason: type }, span));
   }
   return { types, diagnostics };
 }
 
+/** Returns the text of each `@typeAlias: name = text;` by its name. */
+function typeAliases(comments: readonly string[]): ReadonlyMap<string, string> {
+  const aliases = new Map<string, string>();
+  for (const alias of comments.flatMap((comment) => annotations(comment, "typeAlias"))) {
+    const [, name, text] = /^\s*(\w+)\s*=(.*)$/s.exec(alias) ?? [];
+    if (name !== undefined) aliases.set(name, text);
+  }
+  return aliases;
+}
+
 /** Returns the arguments of `@name: text;` and `@name("text")` in a comment. */
 function annotations(comment: string, name: string): readonly string[] {
+  // blank out `//` remarks, comment delimiters and decorative stars
   const plain = comment.replaceAll(/\/\/.*|\\\*|\(\*|\*\)|\*/g, " ");
   const pattern = new RegExp(`@${name}\\s*(?::([^;@]*);|\\(\\s*"([^"]*)"\\s*\\))`, "g");
   return [...plain.matchAll(pattern)].map((match) => match[1] ?? match[2]);
@@ -38,12 +49,14 @@ function annotations(comment: string, name: string): readonly string[] {
 function commentsBeforeTokens(text: string): ReadonlyMap<number, string> {
   const runs = new Map<number, string>();
   if (!text.includes("@type")) return runs;
+  // a string, which is skipped; a line comment; or the start of a block comment
   const opening = /"(?:[^"\\\r\n]|\\.)*"|\\\*.*|\(\*/g;
   opening.lastIndex = Math.max(0, text.search(/-{4}\s*MODULE\b/));
   for (let match = opening.exec(text); match !== null; match = opening.exec(text)) {
     if (match[0].startsWith('"')) continue;
     let end = match[0] === "(*" ? endOfBlock(text, opening.lastIndex) : opening.lastIndex;
     while (/\s/.test(text.charAt(end))) end++;
+    // a run that ends where this comment starts is continued
     runs.set(end, (runs.get(match.index) ?? "") + withoutRemarks(text.slice(match.index, end)));
     runs.delete(match.index);
     opening.lastIndex = end;
@@ -57,6 +70,7 @@ function withoutRemarks(comment: string): string {
   return rest.includes("@type") || !comment.includes("@type") ? rest : comment;
 }
 
+/** Returns the offset after the `*)` that closes a block comment. Block comments nest. */
 function endOfBlock(text: string, from: number): number {
   const bracket = /\(\*|\*\)/g;
   bracket.lastIndex = from;

@@ -1,3 +1,5 @@
+// Limits the files and environment variables that a spec can read through operators such as JsonDeserialize and IOEnv.
+// The MCP server sets a limit, because it checks specs on behalf of a client.
 import { realpathSync } from "node:fs";
 import { dirname, isAbsolute, relative, sep } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
@@ -9,6 +11,7 @@ export interface DataAccess {
   readonly environment: boolean;
 }
 
+/** The limit is kept in Node's environment data, which every new worker thread inherits. */
 const key = "talus.dataAccess";
 
 /** Restricts every later `diskHost` of this thread, and of all threads that it starts, so no engine can omit it. */
@@ -22,16 +25,17 @@ export function dataRestriction(): DataRestriction | undefined {
   if (typeof stored !== "string") return undefined;
   const access: DataAccess = JSON.parse(stored);
   const folders = access.folders.flatMap((folder) => realPath(folder) ?? []);
-  const environment = access.environment
+  const environmentRefusal = access.environment
     ? null
     : "reading environment variables is not allowed; `talus mcp --allow-env` allows it";
-  const file = (path: string): string | null => {
+  const fileRefusal = (path: string): string | null => {
     const real = nearestExisting(path);
     if (real === null || !folders.some((folder) => isBelow(real, folder)))
       return `the file "${path}" is outside the allowed folders; \`talus mcp --allow-read DIR\` adds one`;
-    return /^\/proc\/.*\/environ$/.test(real) ? environment : null;
+    // on Linux, this file holds the environment
+    return /^\/proc\/.*\/environ$/.test(real) ? environmentRefusal : null;
   };
-  return { file, environment };
+  return { file: fileRefusal, environment: environmentRefusal };
 }
 
 function realPath(path: string): string | null {
@@ -42,6 +46,7 @@ function realPath(path: string): string | null {
   }
 }
 
+/** Returns the real path of the file or, if it does not exist, of its nearest ancestor that does. */
 function nearestExisting(path: string): string | null {
   return realPath(path) ?? (dirname(path) === path ? null : nearestExisting(dirname(path)));
 }

@@ -6,30 +6,27 @@ import { splitNext } from "../../core/ir/split-next.ts";
 const prefix = "first steps: ";
 
 /**
- * Restricts a problem to the behaviours whose first steps are of these actions, as named by `splitNext`.
+ * Restricts a problem to the behaviours whose first steps are the given actions, as named by `splitNext`. This splits
+ * one search into independent jobs. Precondition: `canSplitByAction` in api/jobs/split-job.ts.
  *
- * The restrictions for all actions together cover the whole problem: a state within a restriction keeps all its steps,
- * and a shortest path never revisits a state, so a breadth-first search finds each state in the part for its path's
- * first steps. An unknown action restricts nothing, so that a wrong name cannot hide behaviours. Precondition:
- * `canSplitByAction` in api/jobs/split-job.ts.
+ * The jobs for all actions together cover the whole problem. A state within a restriction keeps all its steps, and a
+ * shortest path never revisits a state. So a breadth-first search finds each state in the job for the first steps of
+ * its shortest path. An unknown action restricts nothing, so that a wrong name cannot hide behaviours.
  */
 export function startingWith(problem: Problem, actions: readonly string[]): Problem {
   const { program, next, checkDeadlock } = problem;
   if (next === null || actions.length === 0) return problem;
   const parts = splitNext(program, next);
-  const steps = actions.map(
-    (action) => parts.find(({ name }) => name === action)?.expr ?? (checkDeadlock ? literal(true) : next),
-  );
-  const restriction: Check = {
-    name: `${prefix}${actions.join(", ")}`,
-    expr: checkDeadlock ? byLevel(steps, literal(true)) : literal(true),
-    span: noSpan,
-    role: "restriction",
-    about: "step",
-  };
-  const checks = [...problem.checks, restriction];
-  // without a deadlock check, the other steps of a state do not matter, so Next itself can be restricted
-  return checkDeadlock ? { ...problem, checks } : { ...problem, checks, next: byLevel(steps, next) };
+  const anyStep = checkDeadlock ? literal(true) : next;
+  const steps = actions.map((action) => parts.find(({ name }) => name === action)?.expr ?? anyStep);
+  const checksWith = (expr: Expr): readonly Check[] => [
+    ...problem.checks,
+    { name: `${prefix}${actions.join(", ")}`, expr, span: noSpan, role: "restriction", about: "step" },
+  ];
+  // A deadlock check needs all the steps of a state, so Next stays whole, under an action constraint.
+  if (checkDeadlock) return { ...problem, checks: checksWith(byLevel(steps, literal(true))) };
+  // Otherwise Next itself is restricted, and the constraint only records that the problem is partial.
+  return { ...problem, checks: checksWith(literal(true)), next: byLevel(steps, next) };
 }
 
 /** Whether a restriction comes from `startingWith`. */
@@ -53,8 +50,8 @@ function byLevel(steps: readonly Expr[], later: Expr): Expr {
 const literal = (value: string | number | boolean): Expr => ({ kind: "literal", value, span: noSpan });
 
 /**
- * `TLCGet("level")` as `startingWith` uses it. Unlike the spec's own uses, it hides no state, since the parts together
- * cover everything.
+ * The `TLCGet("level")` of `startingWith`, which is recognized by identity. A spec's own use of the level can hide
+ * states from a search; this one cannot, since the jobs together cover everything.
  */
 export const levelOfFirstSteps: Expr = {
   kind: "builtin",

@@ -23,28 +23,38 @@ export function withConstants(config: Config | null, texts: readonly string[]): 
   const diagnostics: Diagnostic[] = [];
   const entries: GivenEntry[] = [];
   let result = config;
+  // `start` is where an expression begins within the text; at first, no entry has one
   const written: Given = { file: "--const", entries: texts.map((text) => ({ text, start: text.length })) };
   for (const entry of placed(written)) {
     const { text, before } = entry;
     const read = readConstant(before + text, written.file);
     const [, head = "", name = "", value = ""] = /^(\s*((?:\w+!)*\w+)\s*=\s*)(\S[^]*)$/.exec(text) ?? [];
+    // what does not parse as an entry of a configuration may still be `name = expression`
     const isExpression = read.constant === null && value !== "";
     entries.push(isExpression ? { text, start: head.length } : entry);
-    if (isExpression) {
-      const replacement = { name: { text: name, span: noSpan }, module: null, target: { text: value, span: noSpan } };
-      result = withConstant(result, { kind: "replacement", replacement: { ...replacement, span: noSpan } });
-    } else if (read.constant !== null) result = withConstant(result, read.constant);
-    else diagnostics.push(...read.diagnostics);
+    const constant = isExpression ? replacementByExpression(name, value) : read.constant;
+    if (constant === null) diagnostics.push(...read.diagnostics);
+    else result = withConstant(result, constant);
   }
   return { config: result, given: { ...written, entries }, diagnostics };
 }
 
+/** Returns `name <- expression`. `withExpressions` later adds a definition whose name is the expression's text. */
+function replacementByExpression(name: string, expression: string): ParsedConstant {
+  const target = { text: expression, span: noSpan };
+  return {
+    kind: "replacement",
+    replacement: { name: { text: name, span: noSpan }, module: null, target, span: noSpan },
+  };
+}
+
+/** Adds an entry, and removes any earlier one for the same constant. Null stands for an empty configuration. */
 function withConstant(config: Config | null, constant: ParsedConstant): Config {
   const { constants, replacements, ...others } = config ?? parseConfig("", "").config;
   const key = keyOf(constant.kind === "assignment" ? constant.assignment : constant.replacement);
   const kept = {
-    constants: constants.filter((one) => keyOf(one) !== key),
-    replacements: replacements.filter((one) => keyOf(one) !== key),
+    constants: constants.filter((entry) => keyOf(entry) !== key),
+    replacements: replacements.filter((entry) => keyOf(entry) !== key),
   };
   return constant.kind === "assignment"
     ? { ...others, ...kept, constants: [...kept.constants, constant.assignment] }

@@ -1,3 +1,5 @@
+// Options such as `--inv` accept either a name of the spec or any TLA+ expression. This file adds those expressions to
+// the spec as definitions. The values of each option count as a source file, so that errors in them get code frames.
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { LoadedModules } from "../module/loaded.ts";
 import { parseExpression } from "../syntax/parse.ts";
@@ -30,9 +32,9 @@ export interface WithExpressions {
 export function withExpressions(loaded: LoadedModules, given: readonly Given[]): WithExpressions {
   const definitions = new Map<string, OperatorDefinition>();
   const diagnostics: Diagnostic[] = [];
-  for (const one of given) {
-    const { file } = one;
-    for (const { text, start, before } of placed(one)) {
+  for (const option of given) {
+    const { file } = option;
+    for (const { text, start, before } of placed(option)) {
       const name = text.slice(start);
       if (name === "" || isName(name) || definitions.has(name)) continue;
       const parsed = parseExpression(before + " ".repeat(start) + name, file);
@@ -57,10 +59,10 @@ export function sourceOf({ entries }: Given): string {
 /** Returns each entry with whitespace `before` it, so that its offsets match those in `sourceOf`. */
 export function placed(given: Given): readonly (GivenEntry & { readonly before: string })[] {
   const blank = sourceOf(given).replaceAll(/[^\n]/g, " ");
-  let at = 0;
+  let offset = 0;
   return given.entries.map((entry) => {
-    const before = blank.slice(0, at);
-    at += entry.text.length + 1;
+    const before = blank.slice(0, offset);
+    offset += entry.text.length + 1;
     return { ...entry, before };
   });
 }

@@ -1,3 +1,5 @@
+// Certificates and trace modules are generated modules that extend the spec. They cannot see its LOCAL definitions,
+// although a configuration can name these. The functions here find such names.
 import { noSpan } from "../../base/span.ts";
 import type { Config, ConstantAssignment, ConstantReplacement } from "../config/config.ts";
 import { canonicalName } from "../lower/operator-names.ts";
@@ -7,8 +9,10 @@ import type { Model } from "./model.ts";
 export const isLocalName = ({ lowered }: Model, path: string): boolean =>
   lowered?.localNames.has(canonicalName(path.replace(/^(\w+)!.*/, "$1"))) === true;
 
-/** Returns the configuration in which each override of a LOCAL name has the form `C = [Root] v`, so that it still applies
- *  in a module that extends the root module. */
+/**
+ * Returns the configuration in which each override of a LOCAL name has the form `C = [Root] v`, so that it still
+ * applies in a module that extends the root module.
+ */
 export function withLocalOverrides(model: Model, config: Config): Config {
   const qualified = <T extends ConstantAssignment | ConstantReplacement>(entry: T): T =>
     entry.module === null && isLocalName(model, entry.name.text)
@@ -22,13 +26,18 @@ export function usedLocalNames(model: Model): readonly string[] {
   const { config, request, expressions } = model;
   const behaviour = [config?.specification, config?.init, config?.next].flatMap((name) => name?.text ?? []);
   const configured = [
-    ...[config?.invariants, config?.properties, config?.constraints, config?.actionConstraints],
-    ...[config?.view, config?.symmetry, config?.replacements.map(({ target }) => target)],
+    config?.invariants,
+    config?.properties,
+    config?.constraints,
+    config?.actionConstraints,
+    config?.view,
+    config?.symmetry,
+    config?.replacements.map(({ target }) => target),
   ].flatMap((names) => names ?? []);
-  const given = [request.init, request.next, request.constantInit, request.invariants, request.properties];
+  const requested = [request.init, request.next, request.constantInit, request.invariants, request.properties];
   return [
     ...(behaviour.length === 0 ? ["Init", "Next", "Spec"] : behaviour),
     ...configured.map(({ text }) => text),
-    ...given.flatMap((names) => names ?? []),
+    ...requested.flatMap((names) => names ?? []),
   ].filter((name) => isLocalName(model, name) && !expressions.includes(name));
 }

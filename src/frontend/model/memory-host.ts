@@ -6,15 +6,17 @@ import type { FileHost } from "../module/loaded.ts";
  * Any other file is read from `others`, if given.
  */
 export function memoryHost(files: Readonly<Record<string, string>>, others?: FileHost): FileHost {
-  const own = new Map(Object.entries(files));
+  const inMemory = new Map(Object.entries(files));
+  // `shared` tells another thread how to read the same files; it stays absent if `others` cannot be shared
   const { shared } = others ?? { shared: { texts: new Map<string, string>(), disk: false } };
   return {
     ...others,
-    shared: shared && { ...shared, texts: new Map([...shared.texts, ...own]) },
-    read: (path) => own.get(path) ?? others?.read(path) ?? null,
-    open: async (path) => (own.has(path) ? null : (others?.open?.(path) ?? null)),
+    shared: shared && { ...shared, texts: new Map([...shared.texts, ...inMemory]) },
+    read: (path) => inMemory.get(path) ?? others?.read(path) ?? null,
+    // null makes the caller fall back to `read`
+    open: async (path) => (inMemory.has(path) ? null : (others?.open?.(path) ?? null)),
     list: (directory) => {
-      const inside = [...own.keys()].filter((path) => directoryOf(path) === directory).map(fileName);
+      const inside = [...inMemory.keys()].filter((path) => directoryOf(path) === directory).map(fileName);
       return [...new Set([...inside, ...(others?.list?.(directory) ?? [])])].sort();
     },
   };

@@ -17,11 +17,12 @@ export interface ModelCopy {
   readonly environment: ReadonlyMap<string, string> | undefined;
 }
 
+/** `Lowered` without its functions, which cannot be cloned. */
 interface LoweredCopy extends Omit<Lowered, "program" | "find"> {
   readonly program: Omit<Program, "outside">;
   /** CHOOSE depends on the order of model values, so the receiving thread first creates them in this order. */
   readonly order: readonly string[];
-  /** The table behind `find`. */
+  /** The id of each name, from which the receiver rebuilds `Lowered.find`. */
   readonly definitions: ReadonlyMap<string, DefId>;
   /** The literals with composite values, which lose their class when they are cloned. */
   readonly composite: readonly Literal[];

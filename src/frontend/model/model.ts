@@ -22,7 +22,7 @@ export interface ModelRequest {
   readonly main?: string;
   /** Set for a Quint spec once it is translated: the host's file with its `Translation`. */
   readonly translation?: string;
-  /** With `translation`: the options that it has consumed, as `name=value`, for commands that repeat the run. */
+  /** With `translation`: the options that were built into it, as `name=value`, for commands that repeat the run. */
   readonly translatedOptions?: readonly string[];
   /** Directories with more modules, searched after that of the spec. */
   readonly libraries?: readonly string[];
@@ -46,8 +46,10 @@ export interface ModelRequest {
    * after its definition. Default: all behaviours.
    */
   readonly first?: readonly string[];
-  /** Write ITF traces by the `@type` annotations of the variables, as Apalache does; they also give `Gen` a shape where
-   *  its uses do not. Default false. */
+  /**
+   * Use the `@type` annotations of the variables to write ITF traces, as Apalache does, and to type a `Gen` whose uses
+   * do not determine its type. Default false.
+   */
   readonly typedItf?: boolean;
   /** Ignore CONSTRAINT, ACTION_CONSTRAINT, SYMMETRY, VIEW, ALIAS and POSTCONDITION, as Apalache does. Default false. */
   readonly unrestricted?: boolean;
@@ -55,7 +57,7 @@ export interface ModelRequest {
   readonly primedInit?: boolean;
   /** `Guess` of the module Apalache is CHOOSE, as for TLC. Default false: it is a free choice. */
   readonly deterministicGuess?: boolean;
-  /** Set by `mutate`: the key of a change to Next or fairness. */
+  /** Set by `mutate`: identifies the change to apply to Next or fairness. See `keyOf` in mutation/operators.ts. */
   readonly mutation?: string;
   /** With `mutation`: a reachable step that only the original or only the mutant allows is an error. */
   readonly comparesSteps?: boolean;
@@ -67,16 +69,19 @@ export interface ModelRequest {
  */
 export interface Model {
   readonly request: ModelRequest;
-  /** Name of the root module; the path as given where it could not be read. */
+  /** The name of the root module, or its path as given if it could not be read. */
   readonly name: string;
   /** The paths of the spec and the configuration. */
   readonly files: ModelFiles;
   readonly config: Config | null;
   /** The root module and all modules that it uses, each once; empty if one has errors. */
   readonly modules: readonly { readonly name: string; readonly file: string }[];
-  /** Null where the spec has errors. */
+  /** The spec as IR, with all names resolved. Null if the spec has errors. */
   readonly lowered: Lowered | null;
-  /** Texts of the request that are expressions, not names; `lowered` has a definition for each, with the text as its name. */
+  /**
+   * Texts of the request that are expressions, not names; `lowered` has a definition for each, with the text as its
+   * name.
+   */
   readonly expressions: readonly string[];
   /** Texts of all files that were read, and of the expressions of the request, by the `file` of spans. */
   readonly sources: Sources;

@@ -12,16 +12,18 @@ import { encodingOf } from "../../base/encoding-of.ts";
 /** Opens a text of any size, which may be compressed with gzip; "-" is standard input. Null for anything but a readable
  *  regular file: `readText` gives the reason. */
 export async function openStream(path: string): Promise<TextStream | null> {
-  if (path === "-") return openInput();
+  if (path === "-") return openStandardInput();
   const status = await stat(path).catch(() => null);
   const file = status?.isFile() ? await open(path).catch(() => null) : null;
-  // every pass reads the same bytes, even if the file grows or is rotated
-  return status && file && { chunks: () => decode(file, status.size), close: () => file.close() };
+  if (status === null || file === null) return null;
+  // the size and the descriptor are fixed, so every pass reads the same bytes, even if the file grows or is rotated
+  return { chunks: () => decode(file, status.size), close: () => file.close() };
 }
 
 /** Copies standard input to a temporary file, because a pipe can be read only once. */
-async function openInput(): Promise<TextStream> {
+async function openStandardInput(): Promise<TextStream> {
   const leftover = { kind: "directory", path: await mkdtemp(join(tmpdir(), "talus-log-")) } as const;
+  // register the directory, so that it is also removed if the run is cut short
   noteLeftover(leftover, true);
   const remove = async (): Promise<void> => {
     await rm(leftover.path, { recursive: true, force: true });
@@ -39,6 +41,7 @@ async function openInput(): Promise<TextStream> {
   }
 }
 
+/** Yields the text of the first `size` bytes of the file, decompressed if they start with gzip's magic number. */
 async function* decode(file: FileHandle, size: number): AsyncGenerator<string, void> {
   const { buffer: magic } = await file.read(Buffer.alloc(2), 0, 2, 0);
   const isGzip = magic[0] === 0x1f && magic[1] === 0x8b;

@@ -2,8 +2,8 @@ import type { Overrides } from "../config/config.ts";
 import type { ModelRequest } from "./model.ts";
 
 /**
- * Errors about a missing part of the configuration. They may be spurious if the configuration could not be read
- * completely.
+ * The errors for a missing initial predicate, next-state relation and constant value. They may be spurious if the
+ * configuration could not be read completely.
  */
 export const missingConfigCodes: ReadonlySet<string> = new Set(["E332", "E333", "E390"]);
 

@@ -1,3 +1,5 @@
+// Parses the `.launch` file in which the TLA+ Toolbox stores a model. It is an Eclipse launch configuration: XML with
+// one element for each setting, which has a `key` and either a `value` or a list of them.
 import { parseXml, XmlElement, XmlError } from "@rgrove/parse-xml";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { configDiagnostic } from "../config/catalogue.ts";
@@ -31,8 +33,13 @@ export interface Launch {
 /** The values of each setting: one, or the entries of a list. Blank values are left out. */
 type Settings = ReadonlyMap<string, readonly string[]>;
 
-/** The syntax of the structured settings. */
+/** `name;a:b;value;isModelValue;isSymmetric`, where a and b are parameters and the flags are optional. */
 const assignment = /^([^;]+);([^;]*);([^]*?)(?:;([01]))?(?:;([01]))?$/;
+
+/** The values of the setting `modelBehaviorSpecType`. */
+const behaviourTypes = { none: "0", formula: "1", initAndNext: "2" } as const;
+
+/** The syntax of the structured settings. An invariant or a property starts with 1 if it is enabled, else with 0. */
 const forms: Readonly<Record<string, RegExp>> = {
   modelBehaviorSpecType: /^[012]$/,
   modelCorrectnessCheckDeadlock: /^(?:true|false)$/,
@@ -77,13 +84,14 @@ function launchOf(settings: Settings): Launch {
   const enabled = (key: string): readonly string[] =>
     all(key).flatMap((entry) => (entry.startsWith("1") ? [entry.slice(1)] : []));
   // the Toolbox defaults to Init and Next, which must not drop a formula that is the only behaviour given
-  const type =
-    firstOf("modelBehaviorSpecType") ||
-    (firstOf("modelBehaviorInit") + firstOf("modelBehaviorNext") === "" ? "1" : "2");
+  const hasInitOrNext = firstOf("modelBehaviorInit") !== "" || firstOf("modelBehaviorNext") !== "";
+  const defaultType = hasInitOrNext ? behaviourTypes.initAndNext : behaviourTypes.formula;
+  const type = firstOf("modelBehaviorSpecType") || defaultType;
+  const isFormula = type === behaviourTypes.formula;
   const sections = {
-    SPECIFICATION: type === "1" ? all("modelBehaviorSpec") : [],
-    INIT: type === "1" ? [] : all("modelBehaviorInit"),
-    NEXT: type === "1" ? [] : all("modelBehaviorNext"),
+    SPECIFICATION: isFormula ? all("modelBehaviorSpec") : [],
+    INIT: isFormula ? [] : all("modelBehaviorInit"),
+    NEXT: isFormula ? [] : all("modelBehaviorNext"),
     INVARIANT: enabled("modelCorrectnessInvariants"),
     PROPERTY: enabled("modelCorrectnessProperties"),
     CONSTRAINT: all("modelParameterContraint"), // the Toolbox's spelling
@@ -98,7 +106,7 @@ function launchOf(settings: Settings): Launch {
     modelValues: firstOf("modelParameterModelValues"),
     definitions: firstOf("modelParameterNewDefinitions"),
     expression: firstOf("modelExpressionEval"),
-    sections: type === "0" ? null : sections,
+    sections: type === behaviourTypes.none ? null : sections,
     checkDeadlock: firstOf("modelCorrectnessCheckDeadlock") !== "false",
     ignored: [
       ...all("TLCCmdLineParameters").map((words) => `the TLC options '${words}'`),
@@ -108,7 +116,7 @@ function launchOf(settings: Settings): Launch {
   };
 }
 
-/** Reads `name;a:b;value;isModelValue;isSymmetric`. A constant that was never filled in stays unassigned. */
+/** Parses an `assignment`. Returns nothing if the user never filled in the value. */
 function assignmentOf(entry: string): readonly LaunchAssignment[] {
   const [, name = "", list = "", value = "", model, symmetric] = assignment.exec(entry) ?? [];
   const parameters = list === "" ? [] : list.split(":");

@@ -38,16 +38,24 @@ export interface Posed {
   readonly constantInit: NamedExpr | null;
   /** Whether `Gen` was replaced by sets of small values, which the notes describe. */
   readonly generated: boolean;
-  /** The same problem with fewer integers to choose from. It is valid if `ranges` hold for all that Init generates. */
+  /**
+   * A cheaper problem, in which `Gen` only makes integers that the spec mentions. It may replace `problem` if `ranges`
+   * hold in all initial states.
+   */
   readonly near: Generated["near"];
-  /** The same problem, in which a `Gen` that may omit values is an error. */
+  /** The same problem, except that it is an error to evaluate a `Gen` whose set may omit values. */
   readonly strict: Generated["strict"];
   /** The diagnostics of the model and of its configuration. */
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Builds the problem that the configuration and the request describe, as far as the command `can` check it. `more` has
- *  the names and expressions that the command evaluates in addition. */
+/**
+ * Builds the problem that a command checks. It assembles the formulas that the configuration and the request name, and
+ * then rewrites them in this order: `Guess`, the mutation, open constants, `Gen`, and the restriction to first steps.
+ *
+ * `can` lists the features that the command supports. `more` has the names and expressions that it evaluates in
+ * addition, so that an override which only they use is not reported as unused.
+ */
 export function pose(model: Model, can: Abilities = {}, more: readonly string[] = []): Posed {
   const { lowered, config, request, host, files } = model;
   const failed = {
@@ -61,20 +69,21 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
   if (lowered === null || hasErrors(model.diagnostics)) return failed;
   if (model.problem !== undefined) return { ...failed, problem: model.problem };
   const assembled = assemble(lowered, config, { ...overridesOf(request), primedInit: request.primedInit, ...can });
-  const unknown = resolve(lowered, "cinit", request.constantInit ?? null).diagnostics;
-  const diagnostics = [...model.diagnostics, ...assembled.diagnostics, ...unknown];
+  const constantInitErrors = resolve(lowered, "cinit", request.constantInit ?? null).diagnostics;
+  const diagnostics = [...model.diagnostics, ...assembled.diagnostics, ...constantInitErrors];
   if (files.config === null && diagnostics.some((d) => missingConfigCodes.has(d.code)))
     diagnostics.push(missingConfig(files.spec, host));
   if (assembled.problem === null || hasErrors(diagnostics)) return { ...failed, diagnostics };
   diagnostics.push(...overrideWarnings(model, lowered, assembled.problem, more));
+
   const { mutation, comparesSteps } = request;
   const written = assembled.problem;
-  const { problem: original, diagnostics: chosen = [] } =
-    request.deterministicGuess === true ? withChoose(assembled.problem) : { problem: withGuesses(assembled.problem) };
-  diagnostics.push(...chosen);
-  const mutant = mutation === undefined ? original : applyMutation(original, mutation);
+  const { problem: unmutated, diagnostics: guessWarnings = [] } =
+    request.deterministicGuess === true ? withChoose(written) : { problem: withGuesses(written) };
+  diagnostics.push(...guessWarnings);
+  const mutant = mutation === undefined ? unmutated : applyMutation(unmutated, mutation);
   if (mutant === null) return { ...failed, diagnostics: [modelDiagnostic("E795", { mutant: mutation ?? "" }, noSpan)] };
-  const checked = comparesSteps === true ? comparingSteps(original, mutant) : mutant;
+  const checked = comparesSteps === true ? comparingSteps(unmutated, mutant) : mutant;
   const { problem, constantInit } = withFreeConstants(checked, lowered, request.constantInit);
   const types = (): Types => model.quint?.types ?? model.types ?? annotatedTypes(lowered, model.sources).types;
   const generated =
@@ -82,11 +91,8 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
       ? withGenerators(problem, types, can.generatedValues)
       : { problem, near: null, strict: null, diagnostics: [] };
   const { near, strict } = generated;
-  const restrict = (p: Problem): Problem =>
-    startingWith(
-      can.undefinedValues === "skip" ? { ...p, program: { ...p.program, skipsUndefined: true } } : p,
-      request.first ?? [],
-    );
+
+  const restrict = (variant: Problem): Problem => startingWith(withUndefinedValues(variant, can), request.first ?? []);
   return {
     problem: restrict(generated.problem),
     constantInit,
@@ -100,6 +106,11 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
   };
 }
 
+function withUndefinedValues(problem: Problem, { undefinedValues }: Abilities): Problem {
+  return undefinedValues === "skip" ? { ...problem, program: { ...problem.program, skipsUndefined: true } } : problem;
+}
+
+/** Warns about overrides in the configuration that have no effect on the formulas that the run uses. */
 function overrideWarnings(
   { config, request }: Model,
   lowered: Lowered,

@@ -12,8 +12,8 @@ import type { Model, ModelRequest } from "./model.ts";
 import { missingConfigCodes, overridesOf } from "./overrides-of.ts";
 import { readConfigFile, type ReadConfig } from "./read-config.ts";
 import { memoryHost } from "./memory-host.ts";
-import { readTranslation } from "./translation.ts";
-import { toolboxModel } from "./toolbox-model.ts";
+import { type ReadTranslation, readTranslation } from "./translation.ts";
+import { type ToolboxModel, toolboxModel } from "./toolbox-model.ts";
 import { skippedEffects } from "./skipped-effects.ts";
 import { annotatedTypes } from "./annotated-types.ts";
 import { recordValueOrder } from "./value-order.ts";
@@ -39,43 +39,37 @@ export function readModel(
   parse: ParseFile | undefined = from.parse,
 ): Model {
   const texts = new Map<string, string | null>();
-  const original = recording(
-    request.spec === "" ? memoryHost({ [emptySpec.file]: emptySpec.text }, from) : from,
-    texts,
-  );
-  const translation = request.translation === undefined ? null : readTranslation(request.translation, original);
-  const found = translation?.source === request.spec ? translation.files : filesOf(request, original);
-  const options = { libraryPaths: request.libraries ?? [], parse: translation?.parse ?? parse };
-  const spec = load(found.spec, original, options);
-  const toolbox = toolboxModel(found, spec.loaded, original);
-  const host = toolbox === null ? original : memoryHost(toolbox.generated, original);
-  const files = toolbox?.files ?? found;
-  const loading = files.spec === found.spec ? spec : load(files.spec, host, options);
+  const { host, files, loading, translation, toolbox } = loadSpec(request, from, texts, parse);
+
   const written = readConfigFile(files.config, host);
-  const reading = request.unrestricted === true ? unrestricted(written) : written;
-  const constants = withConstants(reading.config, request.constants ?? []);
+  const configFile = request.unrestricted === true ? unrestricted(written) : written;
+  const constants = withConstants(configFile.config, request.constants ?? []);
   const { config } = constants;
   const given = [constants.given, ...givenIn(request), ...extra].filter(({ entries }) => entries.length > 0);
   const sources: Sources = new Map([
     ...loading.sources,
     ...(toolbox?.sources ?? translation?.sources ?? []),
-    ...reading.sources,
-    ...given.map((one) => [one.file, sourceOf(one)] as const),
+    ...configFile.sources,
+    ...given.map((option) => [option.file, sourceOf(option)] as const),
   ]);
+
   const extended = loading.loaded === null ? null : withExpressions(loading.loaded, given);
   const lowering = extended === null ? null : lower(extended.loaded, config);
   const lowered = lowering?.lowered ?? null;
   const diagnostics = [
     ...loading.diagnostics,
     ...(toolbox?.diagnostics ?? []),
-    ...reading.diagnostics,
+    ...configFile.diagnostics,
     ...constants.diagnostics,
     ...(extended?.diagnostics ?? []),
     ...(lowering?.diagnostics ?? []),
   ];
-  if (lowered !== null) recordValueOrder(lowered);
-  if (lowered !== null) diagnostics.push(...skippedEffects(lowered.program));
+  if (lowered !== null) {
+    recordValueOrder(lowered);
+    diagnostics.push(...skippedEffects(lowered.program));
+  }
   const typed = lowered !== null && request.typedItf === true ? annotatedTypes(lowered, sources) : null;
+  // the codes E3xx are errors of the configuration
   const isSpecValid = diagnostics.every((d) => d.severity !== "error" || d.code.startsWith("E3"));
   if (extended !== null && hasErrors(diagnostics) && isSpecValid)
     diagnostics.push(...furtherConfigErrors(extended.loaded, config, overridesOf(request)));
@@ -94,6 +88,38 @@ export function readModel(
     host,
     texts,
   };
+}
+
+interface LoadedSpec {
+  /** Records what it reads, and also serves the files generated for a Toolbox model. */
+  readonly host: FileHost;
+  readonly files: Model["files"];
+  readonly loading: ReturnType<typeof load>;
+  /** Set for a Quint spec. */
+  readonly translation: ReadTranslation | null;
+  /** Set if the configuration is a `.launch` file. */
+  readonly toolbox: ToolboxModel | null;
+}
+
+/** Finds the files of a model and parses its modules. Every file that is requested is recorded in `texts`. */
+function loadSpec(
+  request: ModelRequest,
+  from: FileHost,
+  texts: Map<string, string | null>,
+  parse: ParseFile | undefined,
+): LoadedSpec {
+  const withSpec = request.spec === "" ? memoryHost({ [emptySpec.file]: emptySpec.text }, from) : from;
+  const original = recording(withSpec, texts);
+  const translation = request.translation === undefined ? null : readTranslation(request.translation, original);
+  const found = translation?.source === request.spec ? translation.files : filesOf(request, original);
+  const options = { libraryPaths: request.libraries ?? [], parse: translation?.parse ?? parse };
+  const spec = load(found.spec, original, options);
+  // a Toolbox model generates a new root module, which extends the spec and is loaded in its place
+  const toolbox = toolboxModel(found, spec.loaded, original);
+  const host = toolbox === null ? original : memoryHost(toolbox.generated, original);
+  const files = toolbox?.files ?? found;
+  const loading = files.spec === found.spec ? spec : load(files.spec, host, options);
+  return { host, files, loading, translation, toolbox };
 }
 
 function filesOf({ spec, config }: ModelRequest, host: FileHost): Model["files"] {
@@ -161,13 +187,13 @@ function furtherConfigErrors(
 
 /** Returns the configuration without the sections that only TLC honours, and W761 for each name in them. The behaviours
  *  are then a superset of the configured ones, and all are behaviours of the spec. */
-function unrestricted(reading: ReadConfig): ReadConfig {
-  if (reading.config === null) return reading;
-  const { constraints, actionConstraints, symmetry, view, alias, postconditions } = reading.config;
+function unrestricted(configFile: ReadConfig): ReadConfig {
+  if (configFile.config === null) return configFile;
+  const { constraints, actionConstraints, symmetry, view, alias, postconditions } = configFile.config;
   const warnings = [...constraints, ...actionConstraints, symmetry, view, alias, ...postconditions].flatMap((name) =>
     name === null ? [] : [modelDiagnostic("W761", { name: name.text }, name.span)],
   );
   const lists = { constraints: [], actionConstraints: [], postconditions: [] };
-  const config: Config = { ...reading.config, ...lists, symmetry: null, view: null, alias: null };
-  return { ...reading, config, diagnostics: [...reading.diagnostics, ...warnings] };
+  const config: Config = { ...configFile.config, ...lists, symmetry: null, view: null, alias: null };
+  return { ...configFile, config, diagnostics: [...configFile.diagnostics, ...warnings] };
 }

@@ -67,6 +67,7 @@ function notRegular(status: Stats): string {
   return `it is ${kind}, not a regular file; write the text to a file first`;
 }
 
+/** Our wording for common error codes. */
 const reasons: Readonly<Record<string, string>> = {
   EISDIR: "it is a directory",
   EACCES: "permission denied",

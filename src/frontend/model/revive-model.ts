@@ -1,4 +1,5 @@
 import { outsideOf } from "../module/outside-of.ts";
+import type { Definition } from "../../core/ir/ir.ts";
 import { revive } from "../../core/value/revive.ts";
 import type { FileHost } from "../module/loaded.ts";
 import type { Model } from "./model.ts";
@@ -12,20 +13,20 @@ import { modelValue } from "../../core/value/construct.ts";
  */
 export function reviveModel({ model, lowered, texts, disk, environment }: ModelCopy, diskHost: FileHost | null): Model {
   const others = disk ? diskHost : null;
-  const known = new Map([...texts, ...model.texts]);
+  const knownTexts = new Map([...texts, ...model.texts]);
   const host = {
     ...others,
     environment,
-    read: (path: string): string | null => (known.has(path) ? (known.get(path) ?? null) : (others?.read(path) ?? null)),
+    read: (path: string): string | null =>
+      knownTexts.has(path) ? (knownTexts.get(path) ?? null) : (others?.read(path) ?? null),
   };
   if (lowered === null) return { ...model, lowered, host };
   const { program: copy, definitions, composite, order, ...rest } = lowered;
+  // create the model values in the sender's order before any literal uses them
   for (const name of order) modelValue(name);
+  // cloning keeps object identity, so these literals are nodes of the copied program, and are repaired in place
   for (const literal of composite) Object.assign(literal, { value: revive(literal.value) });
   const program = { ...copy, outside: outsideOf(model.files.spec, host) };
-  return withoutValueWarnings({
-    ...model,
-    lowered: { ...rest, program, find: (name) => program.definitions[definitions.get(name) ?? -1] ?? null },
-    host,
-  });
+  const find = (name: string): Definition | null => program.definitions[definitions.get(name) ?? -1] ?? null;
+  return withoutValueWarnings({ ...model, lowered: { ...rest, program, find }, host });
 }

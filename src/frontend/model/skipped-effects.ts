@@ -25,12 +25,15 @@ const programRunners: ReadonlySet<string> = new Set([
  * Warns about the library operators in a spec that would write files or start programs in TLC, but have no effect here.
  */
 export function skippedEffects(program: Program): readonly Diagnostic[] {
-  const mentioned = program.definitions
-    .filter((d) => d.span.file.startsWith("<"))
-    .map((d) => d.name.slice(d.name.lastIndexOf("!") + 1))
-    .filter((name) => program.outside.write === undefined || name.startsWith("IO")); // TLC's binary format, and programs
-  return (["W711", "W713"] as const).flatMap((code) => {
-    const names = mentioned.filter((name) => (code === "W711" ? fileWriters : programRunners).has(name));
+  const libraryOperators = program.definitions
+    .filter(({ span }) => span.file.startsWith("<")) // the files of built-in modules, such as <Json>
+    .map(({ name }) => name.slice(name.lastIndexOf("!") + 1));
+  // even if writing is allowed, the IO operators start no program and do not write TLC's binary format
+  const canWrite = program.outside.write !== undefined;
+  const skipped = libraryOperators.filter((name) => !canWrite || name.startsWith("IO"));
+  const warning = (code: "W711" | "W713", operators: ReadonlySet<string>): readonly Diagnostic[] => {
+    const names = skipped.filter((name) => operators.has(name));
     return names.length === 0 ? [] : [modelDiagnostic(code, { names: [...new Set(names)].sort() }, noSpan)];
-  });
+  };
+  return [...warning("W711", fileWriters), ...warning("W713", programRunners)];
 }

@@ -16,8 +16,11 @@ export interface ToolboxModel {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Turns a model whose configuration is a `.launch` file into an ordinary one; null for any other model. `loaded`: the spec,
- *  null if it has errors. Raises E350, W350. */
+/**
+ * Turns a model whose configuration is a `.launch` file of the TLA+ Toolbox into a generated module and `.cfg` file, as
+ * the Toolbox does. Returns null for any other model. `loaded` is the spec, or null if it has errors. Raises E350 for a
+ * malformed file, and W350 for each setting that is ignored.
+ */
 export function toolboxModel(
   { spec, config }: ModelFiles,
   loaded: LoadedModules | null,
@@ -27,8 +30,9 @@ export function toolboxModel(
   if (config === null || text === null) return null;
   const launch = parseLaunch(text, config);
   const sources = new Map([[config, text]]);
-  if ("code" in launch || loaded === null)
-    return { files: { spec, config: null }, generated: {}, sources, diagnostics: "code" in launch ? [launch] : [] };
+  const specAlone = { files: { spec, config: null }, generated: {}, sources };
+  if ("code" in launch) return { ...specAlone, diagnostics: [launch] }; // it is a diagnostic
+  if (loaded === null) return { ...specAlone, diagnostics: [] };
   const name = fileName(config).replace(/\W/g, "_");
   const path = inDirectory(directoryOf(spec), name);
   const files = { spec: `${path}.tla`, config: `${path}.cfg` };

@@ -1,3 +1,5 @@
+// A Quint spec is checked by translating it to a TLA+ module. This file stores and reads the source map of that
+// translation, so that diagnostics and traces point into the Quint text.
 import type { Span } from "../../base/span.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { QuintSpec } from "../../core/trace/quint-notation.ts";
@@ -9,17 +11,18 @@ import { relocate } from "../module/relocate.ts";
 /** A range of a generated module, and the span of the source text that it translates. */
 export type SourceMark = readonly [start: number, end: number, source: Span];
 
-/** Relates a generated module to the Quint spec that it translates. It is a file of the host, so jobs carry it. */
+/** Relates a generated module to its Quint spec. It is stored as a file of the host, so that jobs carry it along. */
 export interface Translation {
   /** The path of the Quint spec. */
   readonly source: string;
   readonly files: { readonly spec: string; readonly config: string };
   /** Inner ranges precede those around them. */
   readonly marks: readonly SourceMark[];
-  /** Each with its name in the module and in Quint's flat module. */
+  /** `name` is the variable's name in the generated module, and `original` its name in Quint's flattened module. */
   readonly variables: readonly { readonly name: string; readonly original: string; readonly type: Type }[];
 }
 
+/** Serializes a translation as JSON. The only maps in it are the `fields` of types, which become lists of entries. */
 export const translationText = (translation: Translation): string =>
   JSON.stringify(translation, (_, value) => (value instanceof Map ? [...value] : value));
 
@@ -50,9 +53,13 @@ export function readTranslation(path: string, host: FileHost): ReadTranslation |
   };
 }
 
-/** A node that translates a source expression gets its span. A part of such a node, like the `i + 1` of a list index, gets
- *  an empty span there, so that no explanation shows it under a text with another value. */
+/**
+ * Returns a function that maps a range of the generated `text` to a span of the source. A range that translates a
+ * source expression gets its span. A part of such a range, like the `i + 1` of a list index, gets an empty span there,
+ * so that no explanation shows it under a text with another value.
+ */
 function locator(text: string, file: string, marks: readonly SourceMark[]): (start: number, end: number) => Span {
+  /** The parser's spans may lack the parentheses that a mark includes, so these are ignored. */
   const keyOf = (start: number, end: number): string => {
     let [from, to] = [start, end];
     while (text[from] === "(") from++;
@@ -60,12 +67,13 @@ function locator(text: string, file: string, marks: readonly SourceMark[]): (sta
     return `${from} ${to}`;
   };
   const exact = new Map(marks.map(([start, end, source]) => [keyOf(start, end), source]));
+  // for each offset, the index of the innermost mark around it, or -1
   const innermost = new Int32Array(text.length).fill(-1);
   for (let i = marks.length - 1; i >= 0; i--) innermost.fill(i, marks[i][0], marks[i][1]);
   return (start, end) => {
-    const around = marks[innermost[start]]?.[2];
-    return (
-      exact.get(keyOf(start, end)) ?? (around === undefined ? { file, start, end } : { ...around, end: around.start })
-    );
+    const exactSpan = exact.get(keyOf(start, end));
+    if (exactSpan !== undefined) return exactSpan;
+    const enclosing = marks[innermost[start]]?.[2];
+    return enclosing === undefined ? { file, start, end } : { ...enclosing, end: enclosing.start };
   };
 }

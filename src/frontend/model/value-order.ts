@@ -1,3 +1,5 @@
+// CHOOSE and the order of sets depend on the order of model values, which each model fixes in a `ModelValueTable`. This
+// file remembers the table of each model, so that one process can work with several models.
 import { currentTable, type ModelValueTable, withTable } from "../../core/value/model-value-table.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import type { Model } from "./model.ts";

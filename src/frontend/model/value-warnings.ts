@@ -1,24 +1,29 @@
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import type { Level, Problem } from "../../core/ir/ir.ts";
 import { assemble } from "../config/assemble.ts";
 import type { Config, Overrides } from "../config/config.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import { impossibleTests } from "../value-flow/index.ts";
 import type { Model } from "./model.ts";
 
-const known = new WeakMap<Model, readonly Diagnostic[]>();
+const isStateOrTemporal = (level: Level): boolean => level === 1 || level === 3;
 
-/** The warnings about comparisons that are never true, computed once for each model. A mutant has none of its own. */
+const cache = new WeakMap<Model, readonly Diagnostic[]>();
+
+/**
+ * Returns the warnings about comparisons that can never be true, such as `pc = "Dnoe"`. They are computed once for each
+ * model. A mutant gets none, since the original has already reported them.
+ */
 export function valueWarnings(model: Model, problem: Problem): readonly Diagnostic[] {
   if (model.request.mutation !== undefined) return [];
-  const warnings = known.get(model) ?? impossibleTests(problem, model.sources);
-  known.set(model, warnings);
+  const warnings = cache.get(model) ?? impossibleTests(problem, model.sources);
+  cache.set(model, warnings);
   return warnings;
 }
 
-/** Returns a worker's copy of a model, marked so that only the original is analysed. */
+/** Marks a worker's copy of a model as having no warnings, so that only the original is analysed. Returns the copy. */
 export function withoutValueWarnings(copy: Model): Model {
-  known.set(copy, []);
+  cache.set(copy, []);
   return copy;
 }
 
@@ -35,7 +40,10 @@ export function valueWarningsOfSpec(
   const { problem } = assemble({ ...lowered, unassignedConstants: [] }, config, overrides);
   const formulas = (config === null ? lowered.names : [])
     .flatMap((name) => lowered.find(name) ?? [])
-    .filter(({ parameters, level, instance }) => parameters.length === 0 && level % 2 === 1 && instance === undefined)
+    .filter(
+      ({ parameters, level, instance }) =>
+        parameters.length === 0 && isStateOrTemporal(level) && instance === undefined,
+    )
     .map(({ body }) => body);
   return problem === null ? [] : impossibleTests(problem, sources, formulas);
 }

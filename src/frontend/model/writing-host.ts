@@ -4,18 +4,18 @@ import type { FileWrite } from "../../core/outside/outside.ts";
 import type { FileHost } from "../module/loaded.ts";
 import { readText } from "./read-text.ts";
 
-/** Returns a host on which JsonSerialize, CSVWrite and their relatives write files below `folders`, after symbolic links
- *  are resolved. Any other write is an evaluation error. Only `explore` and `simulate` support such a model. */
+/**
+ * Returns a host on which JsonSerialize, CSVWrite and their relatives write files below `folders`, after symbolic links
+ * are resolved. Any other write is an evaluation error. Only `explore` and `simulate` support such a model.
+ */
 export function writingHost(host: FileHost, folders: readonly string[]): FileHost {
-  const targets = new Map<string, string>();
-  const failures = new Map<string, string>();
+  const targets = new Map<string, string>(); // from a path in the spec to the real path that was checked
+  const failures = new Map<string, string>(); // from a failed write, as JSON, to the reason
   const write = (file: FileWrite): void => {
     const target = targets.get(file.path) ?? prepare(file.path, folders);
     targets.set(file.path, target);
-    const descriptor = openSync(
-      target,
-      file.options.reduce((all, option) => all | (flags[option] ?? 0), constants.O_WRONLY),
-    );
+    const openFlags = file.options.reduce((all, option) => all | (flags[option] ?? 0), constants.O_WRONLY);
+    const descriptor = openSync(target, openFlags);
     try {
       writeFileSync(descriptor, file.text);
     } finally {
@@ -24,7 +24,9 @@ export function writingHost(host: FileHost, folders: readonly string[]): FileHos
   };
   return {
     ...host,
+    // a file that the spec has written is read from the disk, so that its latest text is seen
     read: (path) => (targets.has(path) ? readText(path).text : host.read(path)),
+    // Returns the reason for a failure, or null. The replay of a trace writes nothing, but repeats the failures.
     write: (file, isReplay) => {
       // keyed by the text too, so that a replay fails at the same call and not at an earlier one that succeeded
       const key = (): string => JSON.stringify(file);
@@ -41,6 +43,7 @@ export function writingHost(host: FileHost, folders: readonly string[]): FileHos
   };
 }
 
+/** The flags of `open` for Java's StandardOpenOption. The other options have no effect. */
 const flags: Readonly<Partial<Record<string, number>>> = {
   CREATE: constants.O_CREAT,
   CREATE_NEW: constants.O_CREAT | constants.O_EXCL,

@@ -8,8 +8,11 @@ import type { Name } from "../syntax/tree.ts";
 import { isLocalName, usedLocalNames, withLocalOverrides } from "./local-names.ts";
 import type { Model } from "./model.ts";
 
-/** The definitions that a module extending the root needs to pose the same problem. It cannot see the request's expressions
- *  and the LOCAL names, so it defines them, and its configuration names them. */
+/**
+ * A generated module that extends the spec, such as a certificate, must pose the same problem. But it cannot see the
+ * expressions given on the command line or the spec's LOCAL names. These are the definitions that it needs instead,
+ * with a configuration that names them.
+ */
 export interface WrittenExpressions {
   /** Lines of the definitions. */
   readonly definitions: readonly string[];
@@ -21,22 +24,24 @@ export interface WrittenExpressions {
   readonly config: Config | null;
 }
 
-const known = new WeakMap<Model, WrittenExpressions>();
+const cache = new WeakMap<Model, WrittenExpressions>();
 
 /**
  * Returns the definitions for a model. A caller that relies on their meaning must check it with `problemDifference`.
  */
 export function writtenExpressions(model: Model): WrittenExpressions {
-  const written = known.get(model) ?? write(model);
-  known.set(model, written);
+  const written = cache.get(model) ?? build(model);
+  cache.set(model, written);
   return written;
 }
 
 /** Returns the names that a module with the `writtenExpressions` of a model must not define. */
 export const takenNames = (model: Model): readonly string[] => [...ownNames(model), ...writtenExpressions(model).names];
 
-/** The names of the spec, and those that only its configuration has. An entry for an undeclared name has no effect on the
- *  spec, but would override a new definition. */
+/**
+ * The names of the spec, and those that only its configuration has. An entry for an undeclared name has no effect on
+ * the spec, but would override a new definition.
+ */
 function ownNames({ lowered, config }: Model): readonly string[] {
   if (lowered === null) return [];
   // a certificate declares the model value of an entry `v = v` under that name
@@ -49,38 +54,38 @@ function ownNames({ lowered, config }: Model): readonly string[] {
   return [...lowered.names, ...lowered.program.variables.map((v) => v.name), ...configured];
 }
 
-function write(model: Model): WrittenExpressions {
+function build(model: Model): WrittenExpressions {
   const { expressions, lowered, config } = model;
   const taken = new Set(ownNames(model));
   const locals = usedLocalNames(model);
-  const names = new Map<string, string>();
-  let number = 0;
-  for (const text of new Set([...expressions, ...locals.filter((name) => !isIdentifier(name))])) {
-    do number++;
-    while (taken.has(`Expression${number}`));
-    names.set(text, `Expression${number}`);
-  }
+  const names = numberedNames([...expressions, ...locals.filter((name) => !isIdentifier(name))], taken);
   const nameOf = (text: string): string => names.get(text) ?? text;
-  // an expression keeps its text unless it may mention a LOCAL name
-  const printed =
-    lowered === null || lowered.localNames.size === 0
-      ? null
-      : printAll(
-          lowered,
-          [...expressions, ...locals],
-          nameOf,
-          [...taken].filter((name) => !isLocalName(model, name)),
-        );
+  // an expression keeps its text unless it may mention a LOCAL name; then it is printed from the IR
+  const hasLocalNames = lowered !== null && lowered.localNames.size > 0;
+  const visibleNames = [...taken].filter((name) => !isLocalName(model, name));
+  const printed = hasLocalNames ? printAll(lowered, [...expressions, ...locals], nameOf, visibleNames) : null;
   const quoted = expressions.flatMap((text) => [`${nameOf(text)} ==`, ...text.split("\n").map((line) => `  ${line}`)]);
   return {
     definitions: printed?.lines ?? quoted,
     names: printed?.names ?? expressions.map(nameOf),
     nameOf,
-    config: config && renamed(withLocalOverrides(model, config), nameOf, printed?.constants ?? []),
+    config: config && withNewNames(withLocalOverrides(model, config), nameOf, printed?.constants ?? []),
   };
 }
 
-/** Null if a definition is unprintable; a module that needs it then has an error. */
+/** Names the distinct texts `Expression1`, `Expression2` and so on, skipping the names in `taken`. */
+function numberedNames(texts: readonly string[], taken: ReadonlySet<string>): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  let number = 0;
+  for (const text of new Set(texts)) {
+    do number++;
+    while (taken.has(`Expression${number}`));
+    names.set(text, `Expression${number}`);
+  }
+  return names;
+}
+
+/** Prints the definitions of `texts`. Null if one is unprintable; a module that needs it then has an error. */
 function printAll(
   { program, find, localNames }: Lowered,
   texts: readonly string[],
@@ -101,7 +106,12 @@ function printAll(
   return printed.kind === "printed" ? printed : null;
 }
 
-function renamed(config: Config, nameOf: WrittenExpressions["nameOf"], added: PrintedDefinitions["constants"]): Config {
+/** Renames the formulas of a configuration, and adds the constants that the printed definitions need. */
+function withNewNames(
+  config: Config,
+  nameOf: WrittenExpressions["nameOf"],
+  added: PrintedDefinitions["constants"],
+): Config {
   const named = (name: Name): Name => ({ ...name, text: nameOf(name.text) });
   const isAssigned = (text: string): boolean => config.constants.some((c) => c.module === null && c.name.text === text);
   const assignments = added

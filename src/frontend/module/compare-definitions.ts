@@ -1,3 +1,5 @@
+// Decides whether the TLA+ translation in a PlusCal file still matches its algorithm, by comparing it with a fresh
+// translation. Versions of the translator differ in harmless ways, which a normal form removes.
 import type { ExprNode, Unit } from "../syntax/tree.ts";
 
 /** How the translation in a file compares with a fresh translation of its algorithm. */
@@ -12,7 +14,8 @@ export interface Comparison {
 /** Compares syntax trees, so layout and parentheses count exactly where they change the parse. Any difference counts
  *  unless `normalForm` lists it as an equivalence. */
 export function compareDefinitions(fresh: readonly Unit[], written: readonly Unit[]): Comparison {
-  const [freshDefinitions, writtenDefinitions] = [definitionsOf(fresh), definitionsOf(written)];
+  const freshDefinitions = definitionsOf(fresh);
+  const writtenDefinitions = definitionsOf(written);
   const same = (name: string, acrossVersions: boolean): boolean =>
     normalForm(name, freshDefinitions, acrossVersions) === normalForm(name, writtenDefinitions, acrossVersions);
   const names = [...freshDefinitions.keys()];
@@ -20,7 +23,8 @@ export function compareDefinitions(fresh: readonly Unit[], written: readonly Uni
   // older translators omit these; Terminating is compared as a part of Next
   const omitted = (name: string): boolean =>
     (name === "Terminating" || name === "Termination") && !writtenDefinitions.has(name);
-  return { alike, different: names.filter((name) => !alike.has(name) && !omitted(name) && !same(name, true)) };
+  const different = names.filter((name) => !alike.has(name) && !omitted(name) && !same(name, true));
+  return { alike, different };
 }
 
 function definitionsOf(units: readonly Unit[]): ReadonlyMap<string, Unit> {
@@ -36,6 +40,7 @@ function normalForm(name: string, definitions: ReadonlyMap<string, Unit>, across
   const terminating = definitions.get("Terminating");
   const sorted = (texts: readonly string[]): readonly string[] =>
     acrossVersions && unordered.has(name) ? texts.toSorted() : texts;
+  /** Returns the conjuncts or disjuncts of `e`, flattened. */
   const itemsOf = (e: ExprNode, operator: "and" | "or"): readonly ExprNode[] => {
     if (e.kind === "junction" && (e.operator === operator || e.items.length === 1))
       return e.items.flatMap((item) => itemsOf(item, operator));
@@ -45,19 +50,21 @@ function normalForm(name: string, definitions: ReadonlyMap<string, Unit>, across
       ? [terminating.body]
       : [e];
   };
+  /** Prints a junction. Conjuncts that keep variables become one sorted `UNCHANGED x` for each variable, at the end. */
   const junction = (e: ExprNode, operator: "and" | "or"): string => {
     const items = itemsOf(e, operator);
-    const kept = operator === "and" ? items.flatMap(unchangedBy).sort() : [];
+    const unchangedVariables = operator === "and" ? items.flatMap(unchangedBy).sort() : [];
     const others = operator === "and" ? items.filter((item) => unchangedBy(item).length === 0) : items;
-    const texts = [...sorted(others.map(text)), ...kept.map((variable) => `UNCHANGED ${variable}`)];
+    const texts = [...sorted(others.map(text)), ...unchangedVariables.map((variable) => `UNCHANGED ${variable}`)];
     return texts.length === 1 ? texts[0] : `${operator}(${texts.join()})`;
   };
+  /** Prints any node of the syntax tree, generically by its fields. */
   const text = (node: unknown): string => {
     if (typeof node !== "object" || node === null) return JSON.stringify(node ?? null);
     const e = node as ExprNode; // other nodes match none of the kinds below
     if (e.kind === "junction") return junction(e, e.operator);
     if (unchangedBy(e).length > 0) return junction(e, "and");
-    if (e.kind === "string" && e.value.startsWith("Failure of assertion at ")) return "assertion";
+    if (e.kind === "string" && e.value.startsWith("Failure of assertion at ")) return "assertion"; // has a position
     if (e.kind === "tuple" && name === "vars") return `<<${sorted(e.elements.map(text)).join()}>>`;
     const fields = Object.entries(node).filter(([key]) => key !== "span");
     return `{${fields.map(([key, value]) => `${key}:${text(value)}`).join()}}`;
@@ -72,14 +79,14 @@ function calledName(e: ExprNode): string | null {
 /** The names in `UNCHANGED x`, `UNCHANGED << x, y >>` or `x' = x`; none for any other formula. */
 function unchangedBy(e: ExprNode): readonly string[] {
   if (e.kind !== "operator-application") return [];
-  const plain = (operand: ExprNode): string | null =>
+  const plainName = (operand: ExprNode): string | null =>
     operand.kind === "name" && operand.path[0].arguments.length === 0 ? calledName(operand) : null;
   const [left, right] = e.arguments;
   if (e.operator.text === "UNCHANGED") {
-    const names = (left.kind === "tuple" ? left.elements : [left]).map(plain);
+    const names = (left.kind === "tuple" ? left.elements : [left]).map(plainName);
     return names.every((name) => name !== null) ? names : [];
   }
   if (e.operator.text !== "=" || left.kind !== "operator-application" || left.operator.text !== "'") return [];
-  const name = plain(right);
-  return name !== null && name === plain(left.arguments[0]) ? [name] : [];
+  const name = plainName(right);
+  return name !== null && name === plainName(left.arguments[0]) ? [name] : [];
 }

@@ -16,9 +16,14 @@ export function isJavaFile(path: string): boolean {
   return /\.(?:java|class)$/.test(path);
 }
 
-/** Finds operators overridden by `M.java` or `M.class` beside `M.tla`, or by an annotation in `tlc2/overrides` there,
- *  and warns of each (W212). `placeholders` are those whose TLA+ body must not be evaluated; any other body is trusted
- *  to agree with the Java code. Jars and the rest of TLC's class path are not searched. */
+/**
+ * TLC lets Java code replace the definition of an operator; we cannot run that code. This finds the operators
+ * overridden by `M.java` or `M.class` beside `M.tla`, or by an annotation in `tlc2/overrides` there, and warns of each
+ * (W212). Jars and the rest of TLC's class path are not searched.
+ *
+ * `placeholders` are those whose TLA+ body must not be evaluated. Any other body is trusted to agree with the Java
+ * code.
+ */
 export function javaOverrides(
   modules: Iterable<ModuleNode>,
   host: FileHost,
@@ -47,7 +52,8 @@ function overridesOf({ name, span, units }: ModuleNode, host: FileHost): readonl
   const files = [...siblings, ...annotated].flatMap((path) => {
     const text = host.read(path) ?? "";
     // an implementation of the spec may have the module's name too, but does not use TLC's classes
-    return text.includes("tlc2") && (siblings.includes(path) || hasName(path, text, name.text)) ? [{ path, text }] : [];
+    const isOverride = text.includes("tlc2") && (siblings.includes(path) || hasName(path, text, name.text));
+    return isOverride ? [{ path, text }] : [];
   });
   return units.flatMap((definition) => {
     if (definition.kind !== "operator") return [];
@@ -64,13 +70,13 @@ function hasName(path: string, text: string, name: string): boolean {
   return text.includes(JSON.stringify(name)) || methods.some(([, method]) => method === name);
 }
 
-/** Whether the body ignores a parameter, or computes nothing. */
+/** Whether the body only stands in for Java code: it ignores a parameter, or computes nothing. */
 export function isPlaceholder({ parameters, body }: OperatorDefinition): boolean {
   const names = parameters.map(({ name }) => name.text);
   return names.some((name) => !mentions(body, name)) || isTrivial(body, names);
 }
 
-/** A literal, a bare parameter, `CHOOSE x \in S : TRUE` or `Assert(FALSE, ...)`. */
+/** Whether `e` is a literal, a bare parameter, `CHOOSE x \in S : TRUE` or `Assert(FALSE, ...)`. */
 function isTrivial(e: ExprNode, parameters: readonly string[]): boolean {
   if (e.kind === "set" || e.kind === "tuple") return e.elements.every((element) => isTrivial(element, []));
   if (e.kind === "record") return e.fields.every(({ value }) => isTrivial(value, []));
@@ -81,6 +87,7 @@ function isTrivial(e: ExprNode, parameters: readonly string[]): boolean {
   return args.length === 0 ? parameters.includes(name.text) : name.text === "Assert" && args[0].kind === "boolean";
 }
 
+/** Whether any name in the syntax tree has this text. Scopes are ignored. */
 function mentions(node: unknown, name: string): boolean {
   if (typeof node !== "object" || node === null) return false;
   return ("text" in node && node.text === name) || Object.values(node).some((part) => mentions(part, name));

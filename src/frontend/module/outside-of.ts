@@ -12,6 +12,7 @@ export function outsideOf(rootPath: string, host: FileHost): Outside {
     directory !== "" && isRelative(path) ? [inDirectory(directory, path)] : [];
   const firstFound = <T>(path: string, lookUp: (path: string) => T | null): T | null =>
     lookUp(path) ?? nextToSpec(path).map(lookUp)[0] ?? null;
+  /** Returns why the spec may not read the file, or null if it may. */
   const refusal = (file: string): string | null => host.restriction?.file(file) ?? null;
   return {
     read: (path) => {

@@ -6,7 +6,7 @@ const byModule = (table: Readonly<Record<string, string>>): ReadonlyMap<string, 
 
 /** Operators that TLC or Apalache recognise by module and name, and whose published definitions have another
  *  meaning. */
-const undefinable = byModule({
+const alwaysOverridden = byModule({
   Apalache: "Gen Guess",
   CSV: "CSVRead CSVRecords CSVWrite CSVWriteRecord",
   GraphViz: "DotDiGraph",
@@ -20,7 +20,7 @@ const undefinable = byModule({
 });
 
 /** Operators that they also recognise, but whose published definitions are faithful. */
-const definable = byModule({
+const overriddenIfPlaceholder = byModule({
   Apalache: ":= ApaFoldSeqLeft ApaFoldSet MkSeq Repeat SetAsFun",
   BagsExt: "FoldBag",
   Bitwise: "Not shiftR",
@@ -36,15 +36,15 @@ const definable = byModule({
   Variants: "Variant VariantFilter VariantGetOrElse VariantGetUnsafe VariantTag",
 });
 
-/** The definitions in a project's copy of a library module that only stand in for an operator of TLC or Apalache. Any
- *  other definition of the copy is trusted to agree with those tools. */
+/**
+ * Projects often have their own copy of a library module such as Json, in which some bodies only stand in for code of
+ * TLC or Apalache. Returns those definitions. Any other definition of the copy is trusted to agree with those tools.
+ */
 export function overriddenOperators({ name, span, units }: ModuleNode): readonly OperatorDefinition[] {
-  if (span.file.startsWith("<")) return [];
-  const [always, ifPlaceholder] = [undefinable, definable].map((table) => table.get(name.text) ?? []);
-  return units
-    .filter((unit) => unit.kind === "operator")
-    .filter(
-      (operator) =>
-        always.includes(operator.name.text) || (ifPlaceholder.includes(operator.name.text) && isPlaceholder(operator)),
-    );
+  if (span.file.startsWith("<")) return []; // our own built-in copy
+  const always = alwaysOverridden.get(name.text) ?? [];
+  const ifPlaceholder = overriddenIfPlaceholder.get(name.text) ?? [];
+  const isOverridden = (operator: OperatorDefinition): boolean =>
+    always.includes(operator.name.text) || (ifPlaceholder.includes(operator.name.text) && isPlaceholder(operator));
+  return units.filter((unit) => unit.kind === "operator").filter(isOverridden);
 }

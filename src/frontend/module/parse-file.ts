@@ -25,6 +25,7 @@ export interface ParsedFile extends ParseResult {
   readonly translated?: { readonly file: string; readonly text: string; readonly algorithm: Algorithm };
 }
 
+/** The parsed definitions of a fresh translation. */
 type FreshUnits = ReturnType<typeof parseUnits> & Required<Pick<ParsedFile, "translated">>;
 
 /**
@@ -38,29 +39,30 @@ type FreshUnits = ReturnType<typeof parseUnits> & Required<Pick<ParsedFile, "tra
 export function parseFile(text: string, file: string): ParsedFile {
   const found = findAlgorithm(text);
   if (found === null) return parse(text, file);
-  const { translation: old } = found;
-  if (old?.body == null || !hasTranslation(text, found)) return withoutTranslation(text, file, found);
-  const { start, end } = old.body;
+  const { translation: existing } = found;
+  if (existing?.body == null || !hasTranslation(text, found)) return withoutTranslation(text, file, found);
+  const { start, end } = existing.body;
   const parsed = parse(text, file);
   // the existing translation may have been made with -label
   const translateWith = (options: Partial<Options>): ReturnType<typeof translate> =>
     translate(text, file, found, { ...options, addLabels: true });
   const { translation, diagnostics } = translateWith({});
   if (translation === null) return withDiagnostics(parsed, diagnostics.map(asWarning));
-  const fresh = unitsOf(translation);
+  const fresh = parseTranslation(translation);
   if (hasErrors(fresh.diagnostics))
     return withDiagnostics(parsed, [...diagnostics, ...fresh.diagnostics].map(asWarning));
   const name = translation.name.text;
   const units = unitsBetween(parsed.modules, start, end);
   const { alike, different } = compareDefinitions(fresh.units, units);
-  const written = { head: old.head.text, text: text.slice(start, end), units, different };
+  const written = { head: existing.head.text, text: text.slice(start, end), units, different };
   const status = translationStatus(found, translation, written, (options) => translateWith(options).translation);
   if (status.kind === "stale") {
+    // blank out the stale translation, so that all other offsets stay the same
     const rest = parse(text.slice(0, start) + written.text.replace(/[^\r\n]/g, " ") + text.slice(end), file);
     const warning = moduleDiagnostic("W207", { name }, translation.name.span);
-    return withDiagnostics(withUnits(rest, fresh, old.head.start), [...diagnostics, warning]);
+    return withDiagnostics(withFreshUnits(rest, fresh, existing.head.start), [...diagnostics, warning]);
   }
-  const span = { file, start: old.head.start, end: old.head.start + old.head.text.length };
+  const span = { file, start: existing.head.start, end: existing.head.start + existing.head.text.length };
   const replaced = new Set(units.filter((unit) => unit.kind === "operator" && alike.has(unit.name.text)));
   return withDiagnostics(withAlgorithmSpans(parsed, fresh, replaced), [
     ...diagnostics,
@@ -88,35 +90,38 @@ function unitsBetween(units: readonly Unit[], start: number, end: number): reado
 function withoutTranslation(text: string, file: string, found: Found): ParsedFile {
   const rest = parse(text, file);
   const { translation, diagnostics } = translate(text, file, found);
-  const at = found.translation?.head.start ?? found.end;
-  const place = translation?.name.span ?? { file, start: found.start, end: found.start };
-  if (rest.modules.length > 0 && !rest.modules.some((module) => isInside(module, at)))
-    return withDiagnostics(rest, [moduleDiagnostic("W209", undefined, place)]);
+  const offset = found.translation?.head.start ?? found.end;
+  const span = translation?.name.span ?? { file, start: found.start, end: found.start };
+  if (rest.modules.length > 0 && !rest.modules.some((module) => isInside(module, offset)))
+    return withDiagnostics(rest, [moduleDiagnostic("W209", undefined, span)]);
   // after a BEGIN TRANSLATION that has no end, variables belong to a translation
   const own = rest.modules
     .flatMap(({ units }) => units)
-    .filter(({ span }) => found.translation === null || span.start >= at);
+    .filter((unit) => found.translation === null || unit.span.start >= offset);
   if (found.translation?.body == null && own.some(({ kind }) => kind === "variables"))
-    return withDiagnostics(rest, [moduleDiagnostic("W206", undefined, place)]);
-  return withDiagnostics(translation === null ? rest : withUnits(rest, unitsOf(translation), at), diagnostics);
+    return withDiagnostics(rest, [moduleDiagnostic("W206", undefined, span)]);
+  return withDiagnostics(
+    translation === null ? rest : withFreshUnits(rest, parseTranslation(translation), offset),
+    diagnostics,
+  );
 }
 
-function isInside({ span }: ModuleNode, at: number): boolean {
-  return span.start <= at && at < span.end;
+function isInside({ span }: ModuleNode, offset: number): boolean {
+  return span.start <= offset && offset < span.end;
 }
 
 function withDiagnostics(result: ParsedFile, more: readonly Diagnostic[]): ParsedFile {
   return { ...result, diagnostics: [...result.diagnostics, ...more].sort((a, b) => a.span.start - b.span.start) };
 }
 
-/** Inserts the translated definitions at offset `at` of the module that contains it. */
-function withUnits({ modules, diagnostics }: ParseResult, fresh: FreshUnits, at: number): ParsedFile {
+/** Inserts the translated definitions at `offset` of the module that contains it. */
+function withFreshUnits({ modules, diagnostics }: ParseResult, fresh: FreshUnits, offset: number): ParsedFile {
   const { units, diagnostics: translationErrors, translated } = fresh;
   return {
     translated,
     modules: modules.map((module) => {
-      if (!isInside(module, at)) return module;
-      const next = module.units.findIndex((unit) => unit.span.start >= at);
+      if (!isInside(module, offset)) return module;
+      const next = module.units.findIndex((unit) => unit.span.start >= offset);
       const index = next < 0 ? module.units.length : next;
       return { ...module, units: [...module.units.slice(0, index), ...units, ...module.units.slice(index)] };
     }),
@@ -132,9 +137,10 @@ function withAlgorithmSpans(result: ParseResult, fresh: FreshUnits, alike: Reado
   );
   const steps: Algorithm["steps"][number][] = [];
   const withSpan = (unit: Unit): Unit => {
-    const freshUnit = unit.kind === "operator" && alike.has(unit) ? freshOperators.get(unit.name.text) : undefined;
-    if (freshUnit === undefined || unit.kind !== "operator" || freshUnit.body.span.file === translated.file)
-      return freshUnit ?? unit;
+    if (unit.kind !== "operator" || !alike.has(unit)) return unit;
+    const freshUnit = freshOperators.get(unit.name.text);
+    if (freshUnit === undefined) return unit;
+    if (freshUnit.body.span.file === translated.file) return freshUnit; // generated, so not a step
     steps.push({ algorithm: freshUnit.body.span, translation: unit.body.span });
     return freshUnit;
   };
@@ -151,13 +157,14 @@ function withAlgorithmSpans(result: ParseResult, fresh: FreshUnits, alike: Reado
  * Parses a fresh translation. Each step gets its span in the algorithm, and generated definitions such as Next get the
  * span of the algorithm's name. Generated subexpressions such as UNCHANGED keep their spans in the translation.
  */
-function unitsOf(translation: Translation): FreshUnits {
+function parseTranslation(translation: Translation): FreshUnits {
   const { name, definitions, owners } = translation;
   const file = `<translation of ${name.span.file}>`;
   const { text, placeOf } = printed(definitions, file);
   const parsed = parseUnits(text, "");
   const { units, diagnostics } = relocate(parsed, placeOf);
   const syntaxErrors = hasErrors(diagnostics) ? syntaxErrorsIn(translation, file) : [];
+  /** Gives a node the span `span` if it has none in the algorithm. */
   const withSpan = <N extends { readonly span: Span }>(node: N, span = name.span): N =>
     node.span.file === file ? { ...node, span } : node;
   const steps = units.flatMap((unit, i) => {

@@ -19,9 +19,13 @@ export interface WrittenTranslation {
   readonly different: readonly string[];
 }
 
-/** Decides which side changed. "current" requires equal syntax trees, or a checksum that the user has switched off with
- *  `\in STRING`. A matching checksum is not enough: it misses indentation, most options, and all of a `--fair`
- *  algorithm. `translateWith` translates the algorithm under other options. */
+/**
+ * Decides whether the algorithm or its translation has changed since the translator ran.
+ *
+ * The BEGIN TRANSLATION line may record a checksum of each. "current" requires equal syntax trees, or a checksum that
+ * the user has switched off with `\in STRING`. A matching checksum is not enough: it misses indentation, most options,
+ * and all of a `--fair` algorithm. `translateWith` translates the algorithm under other options.
+ */
 export function translationStatus(
   found: Found,
   fresh: Translation,
@@ -30,14 +34,18 @@ export function translationStatus(
 ): TranslationStatus {
   const algorithmChecksum = recordedChecksum("p(?:lus)?cal", written.head);
   const textChecksum = recordedChecksum("tla\\+?", written.head);
-  const untouched = textChecksum === checksumOf(written.text.replace(/\r?\n/g, ""));
-  const edited = textChecksum !== null && textChecksum !== "any" && !untouched;
-  if (algorithmChecksum === "any") return { kind: edited ? "edited" : "current" };
+  const isTextUntouched = textChecksum === checksumOf(written.text.replace(/\r?\n/g, ""));
+  const isTextEdited = textChecksum !== null && textChecksum !== "any" && !isTextUntouched;
+  if (algorithmChecksum === "any") return { kind: isTextEdited ? "edited" : "current" };
   const hasChecksum = algorithmChecksum !== null && !found.fair;
-  if (hasChecksum && (["", "weak", "strong"] as const).every((item) => fresh.checksum(item) !== algorithmChecksum))
+  // the checksum depends on the fairness option that the translator was given
+  const fairnessOptions = ["", "weak", "strong"] as const;
+  if (hasChecksum && fairnessOptions.every((fairness) => fresh.checksum(fairness) !== algorithmChecksum))
     return { kind: "stale" };
-  if (edited) return { kind: "edited" };
+  if (isTextEdited) return { kind: "edited" };
   if (written.different.length === 0) return { kind: "current" };
+
+  // The definitions differ, although no checksum shows a change. A command-line option may explain that.
   const differences = (options: Partial<Options>): readonly string[] => {
     const { definitions } = translateWith(options) ?? fresh;
     return compareDefinitions(parseUnits(linesOf(definitions).join("\n"), "").units, written.units).different;
@@ -48,19 +56,25 @@ export function translationStatus(
   const candidates = sameSteps ? commandLines.filter(([, { fairness }]) => !(fairness && fresh.statesFairness)) : [];
   const [option] = candidates.find(([, options]) => differences(options).length === 0) ?? [];
   if (option !== undefined) return { kind: "option", option };
-  if (untouched) return { kind: "stale" };
+  if (isTextUntouched) return { kind: "stale" };
   if (hasChecksum) return { kind: textChecksum === "any" ? "current" : "edited" };
+
   // No checksum decides. Keep anything that a translator would not write: dropping a disjunct that was added to Next
   // would hide behaviours.
   const hasCustomNext =
     sameSteps && [true, false].every((stutterWhenDone) => differences({ stutterWhenDone }).includes("Next"));
-  const hasCustomSpec = written.units.some(
-    (u) => u.kind === "operator" && u.name.text === "Spec" && !isGenerated(u.body),
-  );
-  // A translator ends with Spec and Termination. The model may use a definition that was added below them.
-  const names = written.units.flatMap((u) => (u.kind === "operator" || u.kind === "function" ? [u.name.text] : []));
-  const added = names.includes("Spec") && names.slice(names.indexOf("Spec") + 1).some((name) => name !== "Termination");
-  return { kind: hasCustomNext || hasCustomSpec || added ? "edited" : "stale" };
+  const isCustom = hasCustomNext || hasCustomSpec(written.units) || hasAddedDefinition(written.units);
+  return { kind: isCustom ? "edited" : "stale" };
+}
+
+function hasCustomSpec(units: readonly Unit[]): boolean {
+  return units.some((unit) => unit.kind === "operator" && unit.name.text === "Spec" && !isGenerated(unit.body));
+}
+
+/** A translator ends with Spec and Termination. The model may use a definition that was added below them. */
+function hasAddedDefinition(units: readonly Unit[]): boolean {
+  const names = units.flatMap((unit) => (unit.kind === "operator" || unit.kind === "function" ? [unit.name.text] : []));
+  return names.includes("Spec") && names.slice(names.indexOf("Spec") + 1).some((name) => name !== "Termination");
 }
 
 /** The definitions that translator options change, and that people extend. */
@@ -68,7 +82,7 @@ const frameDefinitions: ReadonlySet<string> = new Set(["vars", "Next", "Spec"]);
 
 /** Options on the translator's command line leave no mark in the file: translating with -wf gives the same text,
  *  checksums included, as translating `fair process` and then deleting `fair`. */
-const commandLines: readonly (readonly [string, Partial<Options>])[] = [
+const commandLines: readonly (readonly [flag: string, options: Partial<Options>])[] = [
   ["-wf", { fairness: "weak" }],
   ["-sf", { fairness: "strong" }],
   ["-wfNext", { fairness: "next" }],
@@ -86,8 +100,8 @@ function isGenerated(e: ExprNode): boolean {
 }
 
 /**
- * Reads a checksum from the BEGIN TRANSLATION line: "12ab" for `chksum(what) = "12ab"`, "any" for
- * `chksum(what) \in STRING`, and null if there is neither.
+ * Reads a checksum from the BEGIN TRANSLATION line: "12ab" for `chksum(subject) = "12ab"`, "any" for
+ * `chksum(subject) \in STRING`, and null if there is neither.
  */
 function recordedChecksum(subject: string, head: string): string | null {
   const found = new RegExp(`ch(?:ec)?ksum\\(${subject}\\)\\s*(?:=\\s*"([0-9a-f]+)"|\\\\in)`, "i").exec(head);

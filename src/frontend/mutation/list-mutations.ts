@@ -24,13 +24,15 @@ export function listMutations(problem: Problem, hasAlgorithm: boolean): readonly
   // a call or return updates more than `pc` in one place
   const jumps = new Set(all.filter(({ original }) => hasAlgorithm && isJump(program, original)).map(keyOf));
   const inNext = all.filter(({ operator, original, span }) => {
-    if (span.file === "" || span.file.startsWith("<") || jumps.has(keyOf({ operator, span }))) return false;
-    return operator === "drop-guard" ? isGuard(original) : operator !== "skip-update" || isUpdate(original);
+    const isUserText = span.file !== "" && !span.file.startsWith("<");
+    if (!isUserText || jumps.has(keyOf({ operator, span }))) return false;
+    if (operator === "drop-guard") return isGuard(original);
+    return operator !== "skip-update" || isUpdate(original);
   });
   const inFairness = (liveness.length === 0 ? [] : fairness)
     .flatMap((condition) => candidates(program, condition))
     .filter(({ operator }) => operator === "drop-fairness");
-  inNext.sort(({ span: a }, { span: b }) => a.file.localeCompare(b.file, "en") || a.start - b.start || b.end - a.end);
+  inNext.sort(inSourceOrder);
   const distinct = new Map([...inNext, ...inFairness].map((item) => [keyOf(item), item]));
   return [...distinct.values()].map(({ operator, span, result }) => ({
     operator,
@@ -44,14 +46,21 @@ interface Candidate extends Mutation {
   readonly result: Expr;
 }
 
-function candidates(program: Program, root: Argument): readonly Candidate[] {
-  const parts = (e: Argument): readonly Argument[] => mutableParts(e, program);
-  const at = (original: Argument, parent: Argument | null): readonly Candidate[] =>
-    original.kind === "lambda" ? [] : replacementsOf(original, parent).map((item) => ({ ...item, original }));
-  return [...at(root, null), ...[...reachable(root, parts)].flatMap((e) => parts(e).flatMap((part) => at(part, e)))];
+/** Orders by file and position, with an enclosing expression before its parts. */
+function inSourceOrder({ span: a }: Mutation, { span: b }: Mutation): number {
+  return a.file.localeCompare(b.file, "en") || a.start - b.start || b.end - a.end;
 }
 
-const effects: ReadonlySet<string> = new Set(["Assert", "Print", "PrintT", "TLCSet"]);
+/** Returns every mutation that applies syntactically to `root`, or to an expression that it may evaluate. */
+function candidates(program: Program, root: Argument): readonly Candidate[] {
+  const parts = (e: Argument): readonly Argument[] => mutableParts(e, program);
+  const candidatesAt = (original: Argument, parent: Argument | null): readonly Candidate[] =>
+    original.kind === "lambda" ? [] : replacementsOf(original, parent).map((item) => ({ ...item, original }));
+  const belowRoot = [...reachable(root, parts)].flatMap((e) => parts(e).flatMap((part) => candidatesAt(part, e)));
+  return [...candidatesAt(root, null), ...belowRoot];
+}
+
+const effectfulOperators: ReadonlySet<string> = new Set(["Assert", "Print", "PrintT", "TLCSet"]);
 
 /** The body of each LET definition, and the arguments of each parameter. */
 type LocalBindings = ReadonlyMap<LocalId, readonly Argument[]>;
@@ -79,10 +88,13 @@ function assertedByName(program: Program, next: Expr, bindings: LocalBindings): 
   return assertions.flatMap((e) => [...reachable(children(e)[0], conditions)]).flatMap(named);
 }
 
-/** A guard is a conjunct without primes and effects, also in the LET definitions and arguments that it names. */
+/**
+ * Returns a test for guards: conjuncts without primes or side effects, also in the LET definitions and arguments that
+ * they name. Primes under ENABLED do not count.
+ */
 function guardTest(program: Program, bindings: LocalBindings): (conjunct: Expr) => boolean {
   const hasEffect = reaches(
-    (e) => isPrimed(e) || (e.kind === "builtin" && effects.has(e.operator)),
+    (e) => isPrimed(e) || (e.kind === "builtin" && effectfulOperators.has(e.operator)),
     (e) => (e.kind === "enabled" ? [] : evaluatedParts(e, program)),
   );
   const named = (e: Argument): readonly Argument[] => {
@@ -100,6 +112,7 @@ function isUpdate(e: Expr): boolean {
   return left.kind === "prime" && children(left.body).length === 0 && !sameExpression(left.body, right, new Map());
 }
 
+/** Whether `e` assigns PlusCal's `pc`. */
 function isJump(program: Program, e: Expr): boolean {
   const [left] = children(e);
   return left?.kind === "prime" && nameOf(program, left.body) === "pc";
@@ -126,6 +139,7 @@ function describe(program: Program, operator: MutationOperator, result: Expr): s
   }
 }
 
+/** The description of a shifted comparison, by the operator that it has afterwards. */
 const shifts: Readonly<Record<string, string>> = {
   "\\leq": "replace < with <=",
   "<": "replace <= with <",

@@ -1,3 +1,4 @@
+// The mutation operators of `talus mutate`, which makes small changes to a spec to see whether its properties notice.
 import { fileName } from "../../base/path.ts";
 import type { Span } from "../../base/span.ts";
 import type { BuiltinName } from "../../core/ir/builtins.ts";
@@ -5,7 +6,11 @@ import type { Argument, Expr, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts } from "../../core/ir/reachable.ts";
 
 export type MutationOperator =
-  "drop-guard" | "shift-comparison" | "weaken-quantifier" | "skip-update" | "drop-fairness";
+  | "drop-guard" // a conjunct becomes TRUE
+  | "shift-comparison" // < becomes <=, and the reverse; likewise > and >=
+  | "weaken-quantifier" // \A becomes \E
+  | "skip-update" // x' = e or x' \in S becomes UNCHANGED x
+  | "drop-fairness"; // WF or SF becomes TRUE
 
 /** One change to the behaviour of a spec. It applies to every use of its place in the source, in all instances. */
 export interface Mutation {
@@ -32,7 +37,8 @@ export function replacementsOf(e: Expr, parent: Argument | null): readonly (Muta
   const dropped: Expr = { kind: "literal", value: true, span };
   if (e.kind === "temporal")
     return e.operator.endsWith("-fairness") ? [{ operator: "drop-fairness", span, result: dropped }] : [];
-  const results: (readonly [MutationOperator, Expr])[] = parent?.kind === "and" ? [["drop-guard", dropped]] : [];
+  const results: (readonly [operator: MutationOperator, result: Expr])[] =
+    parent?.kind === "and" ? [["drop-guard", dropped]] : [];
   if (e.kind === "forall") results.push(["weaken-quantifier", { ...e, kind: "exists" }]);
   if (e.kind === "builtin") {
     const [left] = e.arguments;

@@ -10,7 +10,10 @@ export const hasEnabled: (program: Program, e: Argument) => boolean = reaches(
 
 const isFairness = (e: Argument): boolean => e.kind === "temporal" && e.operator.endsWith("-fairness");
 
-/** Whether a check or a temporal property reads ENABLED, so that it can tell mutants with the same behaviours apart. */
+/**
+ * Whether an invariant, constraint or property uses ENABLED. Such a formula can distinguish a mutant from the original
+ * even if both have the same behaviours up to stuttering.
+ */
 export function readsEnabled({ program, checks, liveness }: Problem): boolean {
   return [...checks, ...liveness].some(({ expr }) => hasEnabled(program, expr));
 }

@@ -1,54 +1,68 @@
-import type { Check, Expr, Problem, Program } from "../../core/ir/ir.ts";
+import type { Span } from "../../base/span.ts";
+import type { Binding, Check, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { close, type Frame, type Part, unfoldFully } from "../config/part.ts";
 
-/** Checks that hold only if a mutant's fairness conditions mean the same as the original's: each WF and SF has the same
- *  steps, and is enabled in the same states. They fail for a changed condition of any other form. */
+/**
+ * Returns checks that hold only if a mutant's fairness conditions mean the same as the original's. Each changed
+ * condition gets two: its WF and SF must have the same steps, and must be enabled in the same states. The checks fail
+ * for a changed condition that is not built from WF, SF, conjunctions and \A.
+ */
 export function sameFairness(original: Problem, mutant: Problem): readonly Check[] {
   return original.fairness.flatMap((formula, i) => {
     if (formula === mutant.fairness[i]) return [];
-    const [a, b] = [formula, mutant.fairness[i]].map((expr): Part => ({ expr, frames: [] }));
+    const before: Part = { expr: formula, frames: [] };
+    const after: Part = { expr: mutant.fairness[i], frames: [] };
     return (["step", "state"] as const).map((about): Check => {
-      const expr = agreement(mutant.program, a, b, about);
+      const expr = agreement(mutant.program, before, after, about);
       return { name: "SameFairness", expr, span: formula.span, role: "required", about };
     });
   });
 }
 
-/** Returns a formula that holds where two fairness formulas of the same structure agree; FALSE if their structures
- *  differ. */
+/**
+ * Returns a formula that holds where two fairness formulas of the same structure agree; FALSE if their structures
+ * differ. A `Part` is a subformula with its scope (`frames`), and `close` wraps it in the definitions that it needs.
+ */
 function agreement(program: Program, original: Part, mutant: Part, about: "step" | "state"): Expr {
-  const [{ expr: a, frames: framesA }, { expr: b, frames: framesB }] = [original, mutant].map((p) =>
-    unfoldFully(program, p),
-  );
-  const { span } = a;
-  const relate = (operator: "<=>" | "=", x: Expr, y: Expr): Expr => {
-    const operands = [close({ expr: x, frames: framesA }), close({ expr: y, frames: framesB })];
+  const { expr: before, frames: beforeFrames } = unfoldFully(program, original);
+  const { expr: after, frames: afterFrames } = unfoldFully(program, mutant);
+  const { span } = before;
+  const relate = (operator: "<=>" | "=", left: Expr, right: Expr): Expr => {
+    const operands = [close({ expr: left, frames: beforeFrames }), close({ expr: right, frames: afterFrames })];
     return { kind: "builtin", operator, arguments: operands, span };
   };
-  const agreementOf = (x: Expr, y: Expr, frames = framesB): Expr =>
-    agreement(program, { expr: x, frames: framesA }, { expr: y, frames }, about);
-  if (a.kind === "and" && b.kind === "and" && a.items.length === b.items.length)
-    return { ...a, items: a.items.map((item, i) => agreementOf(item, b.items[i])) };
-  if (a.kind === "forall" && b.kind === "forall") {
-    // The mutant's bound variables take the values of the original's.
-    const renamed = b.bindings.flatMap(({ variable: { id, name, tuple } }, i): Frame[] => {
-      const body: Expr = { kind: "local", id: a.bindings[i].variable.id, name, span };
-      const definition = { id, name, parameters: [], body, recursive: false, span };
-      return id === body.id ? [] : [{ kind: "definitions", definitions: [definition, ...(tuple ?? [])], isLet: true }];
-    });
-    const bindings = a.bindings.map(({ variable, set }) => ({ variable, set: close({ expr: set, frames: framesA }) }));
-    const sets = a.bindings.map(({ set }, i) => relate("=", set, b.bindings[i].set));
-    return {
-      kind: "and",
-      items: [...sets, { ...a, bindings, body: agreementOf(a.body, b.body, [...framesB, ...renamed]) }],
-      span,
-    };
+  const agreementOf = (left: Expr, right: Expr, rightFrames = afterFrames): Expr =>
+    agreement(program, { expr: left, frames: beforeFrames }, { expr: right, frames: rightFrames }, about);
+
+  if (before.kind === "and" && after.kind === "and" && before.items.length === after.items.length)
+    return { ...before, items: before.items.map((item, i) => agreementOf(item, after.items[i])) };
+
+  if (before.kind === "forall" && after.kind === "forall") {
+    // the ranges must be equal, and the bodies must agree for each element
+    const aliases = aliasFrames(after.bindings, before.bindings, span);
+    const bindings = before.bindings.map(({ variable, set }) => ({
+      variable,
+      set: close({ expr: set, frames: beforeFrames }),
+    }));
+    const sameRanges = before.bindings.map(({ set }, i) => relate("=", set, after.bindings[i].set));
+    const body = agreementOf(before.body, after.body, [...afterFrames, ...aliases]);
+    return { kind: "and", items: [...sameRanges, { ...before, bindings, body }], span };
   }
-  if (a.kind !== "temporal" || b.kind !== "temporal" || !a.operator.endsWith("-fairness") || a.operator !== b.operator)
-    return { kind: "literal", value: false, span };
-  const [x, y] = [a, b].map(
-    ({ arguments: [subscript, action, enabled] }): Expr =>
-      about === "state" ? enabled : { kind: "angle-action", action, subscript, span },
-  );
-  return relate("<=>", x, y);
+
+  if (before.kind === "temporal" && after.kind === "temporal") {
+    const compared = ([subscript, action, enabled]: readonly Expr[]): Expr =>
+      about === "state" ? enabled : { kind: "angle-action", action, subscript, span };
+    if (before.operator.endsWith("-fairness") && before.operator === after.operator)
+      return relate("<=>", compared(before.arguments), compared(after.arguments));
+  }
+  return { kind: "literal", value: false, span };
+}
+
+/** Returns LET scopes that define each bound variable of the mutant as the corresponding one of the original. */
+function aliasFrames(mutant: readonly Binding[], original: readonly Binding[], span: Span): readonly Frame[] {
+  return mutant.flatMap(({ variable: { id, name, tuple } }, i): Frame[] => {
+    const body: Expr = { kind: "local", id: original[i].variable.id, name, span };
+    const definition = { id, name, parameters: [], body, recursive: false, span };
+    return id === body.id ? [] : [{ kind: "definitions", definitions: [definition, ...(tuple ?? [])], isLet: true }];
+  });
 }

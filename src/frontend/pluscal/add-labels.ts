@@ -6,8 +6,10 @@ import { type Algorithm, allStatements, mapParts, type Statement } from "./tree.
 /**
  * Adds a label to every statement that must begin a step (section "Labels" of the PlusCal manuals): the first statement
  * of a body, a `while`, the statement after a `call`, `return`, `goto` or a statement that contains a label, and a
- * second assignment to a variable. `missing` has a diagnostic for each. Throws a `Refusal` if a step would end inside a
- * `with`.
+ * second assignment to a variable.
+ *
+ * New labels are `root` followed by a number, as in `Lbl_1`. `missing` has a diagnostic for each. Throws a `Refusal` if
+ * a step would end inside a `with`.
  */
 export function addLabels(
   algorithm: Algorithm,
@@ -40,7 +42,7 @@ interface Labelled {
   readonly assigned: ReadonlySet<string>;
 }
 
-const none: ReadonlySet<string> = new Set();
+const noVariables: ReadonlySet<string> = new Set();
 const afterLabels = "it follows a statement that contains a label";
 
 class Labeller {
@@ -48,7 +50,7 @@ class Labeller {
   readonly #root: string;
   readonly #used: ReadonlySet<string>;
   readonly #locals: readonly string[]; // the variables of all procedures
-  #procedure: string | null = null;
+  #procedure: string | null = null; // the one being labelled
   #number = 1;
 
   constructor(root: string, used: ReadonlySet<string>, procedures: Algorithm["procedures"]) {
@@ -60,25 +62,30 @@ class Labeller {
   /** Labels the body of a procedure, a process or the algorithm. */
   label(body: readonly Statement[], procedure: string | null): readonly Statement[] {
     this.#procedure = procedure;
-    return this.#list(body, "it is the first statement of a body", false, none).statements;
+    return this.#list(body, "it is the first statement of a body", false, noVariables).statements;
   }
 
+  /**
+   * Labels a list of statements. `first` is the reason why its first statement needs a label, or null. `before` has the
+   * variables that the current step has already assigned.
+   */
   #list(list: readonly Statement[], first: string | null, inWith: boolean, before: ReadonlySet<string>): Labelled {
     let assigned = before;
     let reason = first;
-    let labelled = false;
+    let hasLabel = false;
     const statements = list.map((statement) => {
       let current = statement;
       if (current.label !== null && inWith) throw refusal("a label", current);
       if (reason !== null && inWith) throw refusal(`a statement that needs a label (${reason})`, current);
       if (reason !== null) current = this.#requireLabel(current, reason);
-      if (current.label !== null) assigned = none;
+      if (current.label !== null) assigned = noVariables;
       const done = this.#statement(current, inWith, before, assigned);
-      labelled ||= done.statement.label !== null;
-      ({ assigned, next: reason } = done);
+      hasLabel ||= done.statement.label !== null;
+      assigned = done.assigned;
+      reason = done.next;
       return done.statement;
     });
-    return { statements, next: labelled ? (reason ?? afterLabels) : reason, assigned };
+    return { statements, next: hasLabel ? (reason ?? afterLabels) : reason, assigned };
   }
 
   /**
@@ -106,17 +113,21 @@ class Labeller {
         if (inWith) throw refusal("'while'", statement);
         const current = this.#requireLabel(statement, "it is a 'while' statement");
         return {
-          statement: mapParts(current, (part) => this.#list(part, null, false, none).statements),
+          statement: mapParts(current, (part) => this.#list(part, null, false, noVariables).statements),
           next: null,
-          assigned: none,
+          assigned: noVariables,
         };
       }
       case "with": {
-        const { statements, next, assigned: inside } = this.#list(statement.body, null, true, inWith ? before : none);
+        const {
+          statements,
+          next,
+          assigned: inside,
+        } = this.#list(statement.body, null, true, inWith ? before : noVariables);
         const current = { ...statement, body: statements };
         const reassigned = inWith ? undefined : [...inside].find((name) => before.has(name));
         if (reassigned === undefined) return { statement: current, next, assigned: inside };
-        return { statement: this.#requireLabel(current, assignedTwice(reassigned)), next, assigned: none };
+        return { statement: this.#requireLabel(current, assignedTwice(reassigned)), next, assigned: noVariables };
       }
       default: {
         const names = this.#assignedBy(statement);
@@ -129,6 +140,9 @@ class Labeller {
     }
   }
 
+  /**
+   * Returns the variables that a simple statement assigns, including those that `call` and `return` assign implicitly.
+   */
   #assignedBy(statement: Statement): readonly string[] {
     if (statement.kind === "assign") return [...new Set(statement.assignments.map(({ variable }) => variable.text))];
     if (statement.kind === "return") return ["stack", ...this.#locals];

@@ -1,10 +1,9 @@
 // Blocks of positioned tokens, from which the translation is assembled without disturbing the alignment of bullets.
 import type { Span } from "../../base/span.ts";
 
-/**
- * A token with its position in a block. The kind "own" marks the `pc` and `stack` of the process that takes the step.
- */
+/** A token with its position in a block. */
 export interface Token {
+  /** "sign" is an operator or generated text. "own" is a generated `pc` or `stack`, to be indexed by the process. */
   readonly kind: "word" | "string" | "sign" | "own";
   readonly text: string; // a string includes its quotes
   readonly row: number; // rows and columns from 0
@@ -26,7 +25,7 @@ export function word(text: string, span: Span, kind: Token["kind"] = "sign"): Bl
 /** Moves the tokens so that the block begins in row 0, and its leftmost row in column 0. */
 export function normalized(tokens: Block): Block {
   if (tokens.length === 0) return tokens;
-  const left = Math.min(...tokens.filter((t, i) => t.row !== tokens[i - 1]?.row).map(({ column }) => column));
+  const left = Math.min(...tokens.filter((token, i) => token.row !== tokens[i - 1]?.row).map(({ column }) => column));
   return moved(tokens, -tokens[0].row, -left);
 }
 
@@ -81,15 +80,17 @@ function endOf(token: Token): number {
 export function rewrite(block: Block, change: (token: Token, index: number) => Block | null): Block {
   const result: Token[] = [];
   const shifts: number[] = []; // of each token of `block`, in columns
+  const shiftOfRow = (firstToken: number): number => {
+    const anchor = anchorOf(block, firstToken);
+    return anchor < 0 ? 0 : shifts[anchor];
+  };
   block.forEach((token, i) => {
-    const before = block[i - 1];
-    const last = result[result.length - 1];
-    const fresh = before === undefined || before.row !== token.row;
-    const anchor = fresh ? anchorOf(block, i) : -1;
-    const column = !fresh
-      ? endOf(last) + token.column - endOf(before)
-      : token.column + (anchor < 0 ? 0 : shifts[anchor]);
-    const row = before === undefined ? 0 : last.row + token.row - before.row;
+    const previous = block[i - 1];
+    const lastWritten = result[result.length - 1];
+    const startsRow = previous === undefined || previous.row !== token.row;
+    // within a row, a token keeps its distance from the previous one
+    const column = startsRow ? token.column + shiftOfRow(i) : endOf(lastWritten) + token.column - endOf(previous);
+    const row = previous === undefined ? 0 : lastWritten.row + token.row - previous.row;
     shifts.push(column - token.column);
     result.push(...moved(change(token, i) ?? [{ ...token, row: 0, column: 0 }], row, column));
   });

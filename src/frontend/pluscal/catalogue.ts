@@ -1,6 +1,11 @@
 import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
 
-/** The diagnostics of PlusCal algorithms. Their expressions are parsed as TLA+, which has its own. */
+const didYouMean = (near: string | null): string => (near === null ? "" : `; did you mean '${near}'?`);
+
+/**
+ * The diagnostics of PlusCal algorithms; errors in their expressions are reported by the TLA+ parser. `near` is a
+ * similar name that exists, and `repair` offers it as a quick fix.
+ */
 export const plusCalCatalogue = {
   E140: {
     text: (p: { expected: string; found: string }) => `expected ${p.expected} in this algorithm, found ${p.found}`,
@@ -21,7 +26,7 @@ export const plusCalCatalogue = {
   },
   E146: {
     text: (p: { kind: string; name: string; near: string | null }) =>
-      `there is no ${p.kind} '${p.name}'${p.near === null ? "" : `; did you mean '${p.near}'?`}`,
+      `there is no ${p.kind} '${p.name}'${didYouMean(p.near)}`,
     repair: (p: { near: string | null }) => p.near,
     hint: "macros and procedures are defined before the processes, and a macro before the macros that use it",
   },
@@ -45,14 +50,12 @@ export const plusCalCatalogue = {
     hint: "write goto Done to end a process",
   },
   E152: {
-    text: (p: { name: string; near: string | null }) =>
-      `there is no label '${p.name}' here${p.near === null ? "" : `; did you mean '${p.near}'?`}`,
+    text: (p: { name: string; near: string | null }) => `there is no label '${p.name}' here${didYouMean(p.near)}`,
     repair: (p: { near: string | null }) => p.near,
     hint: "the target of a goto must be a label of the same process or procedure, or Done",
   },
   E153: {
-    text: (p: { name: string; near: string | null }) =>
-      `'${p.name}' is assigned but not declared${p.near === null ? "" : `; did you mean '${p.near}'?`}`,
+    text: (p: { name: string; near: string | null }) => `'${p.name}' is assigned but not declared${didYouMean(p.near)}`,
     repair: (p: { near: string | null }) => p.near,
     hint: "declare it under 'variables'; a name that 'with' binds cannot be assigned",
   },

@@ -33,24 +33,25 @@ interface Scope {
 }
 
 function checkStatement(statement: Statement, scope: Scope): readonly Diagnostic[] {
-  const findings: Diagnostic[] = [];
+  const diagnostics: Diagnostic[] = [];
   const near = (name: string, names: readonly string[]): string | null => nearest(name, names)[0] ?? null;
-  const after = statement.kind === "call" ? statement.after : statement;
-  if (after.kind === "return" && !scope.inProcedure)
-    findings.push(plusCalDiagnostic("E151", undefined, (statement.calledAt ?? statement.at).span));
-  if (after.kind === "goto") {
-    const { text: name, span } = after.target;
+  // `call P(); return` and `call P(); goto L` are parsed as one statement
+  const jump = statement.kind === "call" ? statement.after : statement;
+  if (jump.kind === "return" && !scope.inProcedure)
+    diagnostics.push(plusCalDiagnostic("E151", undefined, (statement.calledAt ?? statement.at).span));
+  if (jump.kind === "goto") {
+    const { text: name, span } = jump.target;
     if (name !== "Done" && !scope.labels.includes(name))
-      findings.push(plusCalDiagnostic("E152", { name, near: near(name, scope.labels) }, span));
+      diagnostics.push(plusCalDiagnostic("E152", { name, near: near(name, scope.labels) }, span));
   }
-  if (statement.kind === "call") findings.push(...checkCall(statement, scope.procedures));
-  if (statement.kind !== "assign") return findings;
+  if (statement.kind === "call") diagnostics.push(...checkCall(statement, scope.procedures));
+  if (statement.kind !== "assign") return diagnostics;
   for (const { variable } of statement.assignments) {
     const { text: name, span } = variable;
     if (!scope.declared.includes(name))
-      findings.push(plusCalDiagnostic("E153", { name, near: near(name, scope.declared) }, span));
+      diagnostics.push(plusCalDiagnostic("E153", { name, near: near(name, scope.declared) }, span));
   }
-  return findings;
+  return diagnostics;
 }
 
 function checkCall(
@@ -64,7 +65,8 @@ function checkCall(
     const names = procedures.map((candidate) => candidate.name.text);
     return [plusCalDiagnostic("E146", { kind, name, near: nearest(name, names)[0] ?? null }, call.span)];
   }
-  const [wanted, given] = [procedure.parameters.length, call.arguments.length];
+  const wanted = procedure.parameters.length;
+  const given = call.arguments.length;
   return wanted === given ? [] : [plusCalDiagnostic("E147", { kind, name, wanted, given }, call.span)];
 }
 

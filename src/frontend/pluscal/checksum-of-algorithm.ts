@@ -1,3 +1,6 @@
+// The standard translator records `chksum(pcal)` in the BEGIN TRANSLATION line, and the Toolbox warns if it does not
+// match. It is the CRC of the translator's syntax tree, printed as a TLA+ record. This file reproduces that text byte
+// for byte, so every irregular space and line break below is deliberate.
 import type { Block } from "./block.ts";
 import { checksumOf } from "./checksum.ts";
 import { type Group, groups, hasLabels, initialValue, Splitter } from "./steps.ts";
@@ -14,9 +17,9 @@ import {
 import { sortedByName } from "./write-step.ts";
 
 /**
- * Computes `chksum(pcal)` as the standard PlusCal translator does. It is the checksum of a TLA+ record that describes
- * the syntax tree after translation, when jumps have become assignments to `pc` and `stack` in some statement lists but
- * not in others. Comments and locations are not included. A `--fair` algorithm is described by the word "fair" alone.
+ * Computes `chksum(pcal)`. The tree is printed after translation, when jumps have become assignments to `pc` and
+ * `stack` in some statement lists but not in others. Comments and locations are not included. A `--fair` algorithm is
+ * described by the word "fair" alone. `withPc` says whether the translation has the variable `pc`.
  */
 export function checksumOfAlgorithm(algorithm: Algorithm, withPc: boolean): string {
   return checksumOf(algorithm.fair ? "fair" : new Describer(algorithm, withPc).algorithm());
@@ -26,7 +29,10 @@ const quoted = (names: readonly string[]): string => `<<${names.map((name) => `"
 const relations = { "=": '"="', "\\in": '"\\\\in"' } as const;
 const fairness = { none: "unfair", weak: "wf", strong: "sf" } as const;
 
-/** Prints the record. In each method, `left` is the column at which continuation lines begin. */
+/**
+ * Prints the record. `left` and `at` are the columns at which a value's continuation lines begin. `next` is the label
+ * that control reaches after a list of statements.
+ */
 class Describer {
   readonly #algorithm: Algorithm;
   readonly #withPc: boolean;
@@ -133,6 +139,7 @@ class Describer {
     ]);
   }
 
+  /** Prints the last statement of a list, which the translator has rewritten if it is compound. */
   #last(statement: Statement, next: string, left: number): string {
     const { kind, span } = statement;
     if (kind !== "if" && kind !== "either" && kind !== "with") return this.#statement(statement, left);
@@ -141,33 +148,13 @@ class Describer {
       const { head, tail } = groups(part);
       const closed =
         head.length === 0 ? head : this.#splitter.closed(head, tail[0]?.label.name ?? next, span).statements;
-      return [(at: number) => this.#plain(closed, at), (at: number) => this.#groups(tail, next, at)] as const;
+      return {
+        unlabelled: (at: number) => this.#plain(closed, at),
+        labelled: (at: number) => this.#groups(tail, next, at),
+      };
     });
-    const end = `\n${" ".repeat(left)}`;
-    if (kind !== "if")
-      return `${record(left, [
-        '[type    |-> "labelEither",',
-        [
-          " clauses |-> ",
-          (at) =>
-            sequence(parts, at, ([head, tail], inner) => {
-              const clause = record(inner, [
-                ["[unlabOr |-> ", head, ","],
-                [" labOr   |-> ", tail, "]"],
-              ]);
-              return `${clause}\n${" ".repeat(inner)}`;
-            }),
-          "]",
-        ],
-      ])}${end}`;
-    return `${record(left, [
-      '[type      |-> "labelIf",',
-      ` test      |-> ${"test" in statement ? expression(statement.test) : ""},`,
-      [" unlabThen |-> ", parts[0][0], ","],
-      [" labThen   |-> ", parts[0][1], ","],
-      [" unlabElse |-> ", parts[1][0], ","],
-      [" labElse   |-> ", parts[1][1], "]"],
-    ])}${end}`;
+    const text = statement.kind === "if" ? labelIf(statement.test, parts, left) : labelEither(parts, left);
+    return `${text}\n${" ".repeat(left)}`;
   }
 
   #plain(statements: readonly Statement[], left: number): string {
@@ -188,15 +175,11 @@ class Describer {
           [" then |-> ", (at) => this.#plain(statement.then, at), ","],
           [" else |-> ", (at) => this.#plain(statement.else, at), "]"],
         ]);
-      case "either":
-        return record(left, [
-          '[type |-> "either", ',
-          [
-            " ors  |-> ",
-            (at) => `<< ${statement.branches.map((b) => this.#plain(b, at + 3)).join(`, \n${" ".repeat(at + 3)}`)} >>`,
-            "]",
-          ],
-        ]);
+      case "either": {
+        const branches = (at: number): string =>
+          `<< ${statement.branches.map((branch) => this.#plain(branch, at + 3)).join(`, \n${" ".repeat(at + 3)}`)} >>`;
+        return record(left, ['[type |-> "either", ', [" ors  |-> ", branches, "]"]]);
+      }
       case "with":
         return record(left, [
           '[type   |-> "with", ',
@@ -237,13 +220,47 @@ class Describer {
   }
 }
 
-/** A row of a record: either finished text, or a key, a function that prints the value at a column, and a suffix. */
-type Row = string | readonly [string, (left: number) => string, string];
+/** Prints a value that starts at this column. */
+type Printer = (left: number) => string;
+
+/** A branch that contains labels: its statements before the first label, and the rest. */
+interface Branch {
+  readonly unlabelled: Printer;
+  readonly labelled: Printer;
+}
+
+function labelIf(test: Block, [then, otherwise]: readonly Branch[], left: number): string {
+  return record(left, [
+    '[type      |-> "labelIf",',
+    ` test      |-> ${expression(test)},`,
+    [" unlabThen |-> ", then.unlabelled, ","],
+    [" labThen   |-> ", then.labelled, ","],
+    [" unlabElse |-> ", otherwise.unlabelled, ","],
+    [" labElse   |-> ", otherwise.labelled, "]"],
+  ]);
+}
+
+function labelEither(branches: readonly Branch[], left: number): string {
+  const clause = ({ unlabelled, labelled }: Branch, at: number): string => {
+    const text = record(at, [
+      ["[unlabOr |-> ", unlabelled, ","],
+      [" labOr   |-> ", labelled, "]"],
+    ]);
+    return `${text}\n${" ".repeat(at)}`;
+  };
+  return record(left, ['[type    |-> "labelEither",', [" clauses |-> ", (at) => sequence(branches, at, clause), "]"]]);
+}
+
+/** A row of a record: finished text, or a value whose column depends on the length of its key. */
+type Row = string | readonly [key: string, value: Printer, suffix: string];
 
 function record(left: number, rows: readonly Row[]): string {
-  return rows
-    .map((row) => (typeof row === "string" ? row : `${row[0]}${row[1](left + row[0].length)}${row[2]}`))
-    .join(`\n${" ".repeat(left)}`);
+  const textOf = (row: Row): string => {
+    if (typeof row === "string") return row;
+    const [key, value, suffix] = row;
+    return key + value(left + key.length) + suffix;
+  };
+  return rows.map(textOf).join(`\n${" ".repeat(left)}`);
 }
 
 function sequence<T>(

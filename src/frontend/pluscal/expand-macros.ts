@@ -33,11 +33,12 @@ export function expandMacros(algorithm: Algorithm): Algorithm {
 
 function expand(statements: readonly Statement[], macros: ReadonlyMap<string, Macro>): readonly Statement[] {
   return statements.flatMap((statement) =>
-    statement.kind === "macro" ? inlined(statement, macros) : mapParts(statement, (part) => expand(part, macros)),
+    statement.kind === "macro" ? inlineCall(statement, macros) : mapParts(statement, (part) => expand(part, macros)),
   );
 }
 
-function inlined(
+/** Returns the body of the called macro with its arguments substituted. The first statement takes the call's label. */
+function inlineCall(
   call: Extract<Statement, { kind: "macro" }>,
   macros: ReadonlyMap<string, Macro>,
 ): readonly Statement[] {
@@ -47,7 +48,8 @@ function inlined(
     const near = nearest(name, [...macros.keys()])[0] ?? null;
     throw new Refusal(plusCalDiagnostic("E146", { kind: "macro", name, near }, span));
   }
-  const [wanted, given] = [macro.parameters.length, call.arguments.length];
+  const wanted = macro.parameters.length;
+  const given = call.arguments.length;
   if (wanted !== given) throw new Refusal(plusCalDiagnostic("E147", { kind: "macro", name, wanted, given }, call.span));
   const values = new Map(macro.parameters.map(({ text }, i) => [text, call.arguments[i]]));
   return macro.body.map((statement, i) => {
@@ -60,29 +62,26 @@ function instantiate(statement: Statement, values: ReadonlyMap<string, Block>, c
   const substituted = mapExpressions(
     { ...statement, calledAt },
     (expression) => substitute(expression, values),
-    (assignment) => assigned(assignment, values),
+    (assignment) => substituteTarget(assignment, values),
   );
   return mapParts(substituted, (part) => part.map((inner) => instantiate(inner, values, calledAt)));
 }
 
 /** Substitutes into the left side of an assignment: with the argument `x[i]` for `p`, `p[j]` becomes `x[i][j]`. */
-function assigned({ variable, part, value }: Assignment, values: ReadonlyMap<string, Block>): Assignment {
+function substituteTarget({ variable, part, value }: Assignment, values: ReadonlyMap<string, Block>): Assignment {
   const given = values.get(variable.text);
   const inner = part.length === 0 ? part : substitute(part, values);
   if (given === undefined) return { variable, part: inner, value };
   const [first, ...rest] = given;
-  if (first.kind !== "word" || /^[0-9]/.test(first.text))
-    throw new Refusal(
-      plusCalDiagnostic(
-        "E155",
-        { name: variable.text, value: `'${given.map(({ text }) => text).join(" ")}'` },
-        first.span,
-      ),
-    );
-  return { variable: first, part: beside(startingAtZero(rest), inner), value };
+  const startsWithName = first.kind === "word" && !/^[0-9]/.test(first.text);
+  if (!startsWithName) {
+    const argument = `'${given.map(({ text }) => text).join(" ")}'`;
+    throw new Refusal(plusCalDiagnostic("E155", { name: variable.text, value: argument }, first.span));
+  }
+  return { variable: first, part: beside(shiftedToColumnZero(rest), inner), value };
 }
 
-function startingAtZero(block: Block): Block {
+function shiftedToColumnZero(block: Block): Block {
   const left = block[0]?.column ?? 0;
   return block.map((token) => ({ ...token, column: token.column - left }));
 }

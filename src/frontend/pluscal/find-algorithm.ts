@@ -2,10 +2,11 @@ import { scan } from "./scan.ts";
 
 /** The offsets of a PlusCal algorithm in a file, and of its existing translation. */
 export interface Found {
+  /** Whether it is written `--fair algorithm`. */
   readonly fair: boolean;
-  /** After `--algorithm`. */
+  /** The offset after `--algorithm`. */
   readonly start: number;
-  /** After the comment that holds the algorithm. */
+  /** The offset after the comment that holds the algorithm. */
   readonly end: number;
   readonly translation: FoundTranslation | null;
 }
@@ -32,7 +33,8 @@ export function findAlgorithm(text: string): Found | null {
     const found = mentions.exec(text);
     if (found === null) return null;
     const start = mentions.lastIndex;
-    if (!afterName.has(scan(text, "", start, 2)[1]?.text ?? "")) continue;
+    const [, tokenAfterName] = scan(text, "", start, 2);
+    if (!afterName.has(tokenAfterName?.text ?? "")) continue;
     return { fair: found[1] !== undefined, start, end: endOfComment(text, start), translation: findTranslation(text) };
   }
   return null;
@@ -41,13 +43,9 @@ export function findAlgorithm(text: string): Found | null {
 /** Whether there is anything but comments between BEGIN TRANSLATION and END TRANSLATION. */
 export function hasTranslation(text: string, { translation }: Found): boolean {
   const body = translation?.body ?? null;
-  return (
-    body !== null &&
-    text
-      .slice(body.start, body.end)
-      .replace(/\\\*.*/g, "")
-      .trim() !== ""
-  );
+  if (body === null) return false;
+  const withoutComments = text.slice(body.start, body.end).replace(/\\\*.*/g, "");
+  return withoutComments.trim() !== "";
 }
 
 /** Returns the offset after the comment that is open at `start`, or the end of the text if it is never closed. */
@@ -65,10 +63,10 @@ function findTranslation(text: string): FoundTranslation | null {
   const begin = /^.*\bBEGIN +TRANSLATION\b.*$/m.exec(text);
   if (begin === null) return null;
   const after = begin.index + begin[0].length;
-  const lineBreak = /^\r?\n?/.exec(text.slice(after, after + 2))?.[0].length ?? 0;
+  const lineBreakLength = /^\r?\n?/.exec(text.slice(after, after + 2))?.[0].length ?? 0;
   const end = /^.*\bEND +TRANSLATION\b/m.exec(text.slice(after));
   return {
     head: { text: begin[0], start: begin.index },
-    body: end === null ? null : { start: after + lineBreak, end: after + end.index },
+    body: end === null ? null : { start: after + lineBreakLength, end: after + end.index },
   };
 }

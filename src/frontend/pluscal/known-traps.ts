@@ -3,8 +3,10 @@ import { isField } from "./block.ts";
 import { plusCalDiagnostic } from "./catalogue.ts";
 import { type Algorithm, allStatements, type Procedure, type Process } from "./tree.ts";
 
-/** Warns where the standard translation, which Talus reproduces, does not mean what the algorithm says (W141, W142).
- *  Macros are expanded. */
+/**
+ * The standard PlusCal translation has two faults, which we reproduce so that both tools have the same states. Warns
+ * where an algorithm runs into one (W141, W142). Precondition: macros are expanded.
+ */
 export function knownTraps({ procedures, processes }: Algorithm): readonly Diagnostic[] {
   return [
     ...procedures.flatMap((procedure) => lostParameters(procedure, procedures)),
@@ -12,8 +14,10 @@ export function knownTraps({ procedures, processes }: Algorithm): readonly Diagn
   ];
 }
 
-/** A tail call of another procedure pops the caller's frame without restoring its parameters. That shows when an outer
- *  activation of the caller resumes, so only where it can reach itself through a call that is not a tail call. */
+/**
+ * W141: a tail call of another procedure pops the caller's frame without restoring its parameters. That only matters
+ * when an outer activation of the caller resumes, so the caller must reach itself through an ordinary call.
+ */
 function lostParameters(caller: Procedure, procedures: readonly Procedure[]): readonly Diagnostic[] {
   const name = caller.name.text;
   const calls = allStatements(caller.body).filter((statement) => statement.kind === "call");
@@ -27,14 +31,19 @@ function lostParameters(caller: Procedure, procedures: readonly Procedure[]): re
     .map(({ span }) => plusCalDiagnostic("W141", { name }, span));
 }
 
-/** `y \in S` becomes `y \in [Processes -> S]`, in which S reads the local variables of one chosen process. */
+/**
+ * W142: in a set of processes, `variable y \in S` becomes `y \in [Processes -> S]`, in which S reads the local
+ * variables of one arbitrary process. That is wrong if S mentions a variable whose initial value differs among them.
+ */
 function sharedRanges({ relation, variables }: Process): readonly Diagnostic[] {
   if (relation === "=") return [];
-  const varying = new Set(["self"]);
+  const varying = new Set(["self"]); // the names whose values may differ among the processes
   return variables.flatMap(({ name, relation: declaredBy, value }) => {
-    const read = value?.find((token, i) => token.kind === "word" && varying.has(token.text) && !isField(value, i));
-    if (declaredBy === "\\in" || read !== undefined) varying.add(name.text);
-    if (declaredBy === "=" || read === undefined || read.text === "self") return []; // `self` is an unknown name there
-    return [plusCalDiagnostic("W142", { name: name.text, other: read.text }, read.span)];
+    const dependency = value?.find(
+      (token, i) => token.kind === "word" && varying.has(token.text) && !isField(value, i),
+    );
+    if (declaredBy === "\\in" || dependency !== undefined) varying.add(name.text);
+    if (declaredBy === "=" || dependency === undefined || dependency.text === "self") return []; // `self` is an unknown name there
+    return [plusCalDiagnostic("W142", { name: name.text, other: dependency.text }, dependency.span)];
   });
 }

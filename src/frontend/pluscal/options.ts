@@ -4,10 +4,11 @@ import { plusCalDiagnostic } from "./catalogue.ts";
 
 /** The settings of `PlusCal options (...)`, which may appear anywhere in the file. */
 export interface Options {
-  /** The fairness of processes that declare none; "next" is weak fairness of the whole next-state relation. */
+  /** The fairness of processes that declare none: "" if not set, "next" for weak fairness of the whole of Next. */
   readonly fairness: "" | "none" | "weak" | "strong" | "next";
   /** Missing labels are added, not reported. */
   readonly addLabels: boolean;
+  /** The prefix of the labels that are added. */
   readonly labelRoot: string;
   /** Whether the algorithm stutters after it has terminated, so that termination is not a deadlock. */
   readonly stutterWhenDone: boolean;
@@ -22,9 +23,9 @@ const fairness: ReadonlyMap<string, Options["fairness"]> = new Map([
   ["nof", "none"],
 ]);
 
-/** Options that only concern the other files that the standard translator writes. */
+/** Options that only concern the layout, or the other files that the standard translator writes. */
 const ignoredOptions: ReadonlySet<string> = new Set(["noold", "nocfg"]);
-const withValue: ReadonlySet<string> = new Set(["lineWidth", "spec", "myspec"]);
+const ignoredOptionsWithValue: ReadonlySet<string> = new Set(["lineWidth", "spec", "myspec"]);
 
 /** Reads the options of a file. An unknown one is a warning (W140). */
 export function readOptions(
@@ -35,24 +36,26 @@ export function readOptions(
   const [start] = found?.indices?.[1] ?? [0];
   const words = [...(found?.[1] ?? "").matchAll(/[^\s,]+/g)];
   const diagnostics: Diagnostic[] = [];
-  let given: Options["fairness"] = "";
+  let requestedFairness: Options["fairness"] = "";
   let termination = false;
   const options = { addLabels: false, labelRoot: "Lbl_", stutterWhenDone: true, fairBody: false };
   for (let i = 0; i < words.length; i++) {
     const { 0: word, index } = words[i];
     const name = word.replace(/^-/, "");
     const fair = fairness.get(name);
-    if (fair !== undefined) given = fair;
+    if (fair !== undefined) requestedFairness = fair;
     else if (name === "termination") termination = true;
     else if (name === "noDoneDisjunct") options.stutterWhenDone = false;
     else if (name === "label" || name === "reportLabels") options.addLabels = true;
     else if (name === "labelRoot") options.labelRoot = words[++i]?.[0] ?? options.labelRoot;
     else if (name === "version") options.fairBody = words[++i]?.[0] === "1.5";
-    else if (withValue.has(name)) i++;
+    else if (ignoredOptionsWithValue.has(name)) i++;
     else if (!ignoredOptions.has(name)) {
       const span: Span = { file, start: start + index, end: start + index + word.length };
       diagnostics.push(plusCalDiagnostic("W140", { option: word }, span));
     }
   }
-  return { options: { ...options, fairness: given === "" && termination ? "weak" : given }, diagnostics };
+  // -termination implies weak fairness, unless another kind is requested
+  if (requestedFairness === "" && termination) requestedFairness = "weak";
+  return { options: { ...options, fairness: requestedFairness }, diagnostics };
 }

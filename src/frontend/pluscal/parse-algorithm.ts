@@ -39,6 +39,7 @@ export function parseAlgorithm(tokens: readonly Token[], fair: boolean, end: Spa
   };
 }
 
+/** Parses items for as long as the next token is one of `starts`. */
 function repeated<T>(reader: TokenReader, starts: readonly string[], parse: () => T): readonly T[] {
   const all: T[] = [];
   while (starts.includes(reader.peek())) all.push(parse());
@@ -128,15 +129,22 @@ function parseProcedure(syntax: Syntax): Procedure {
   const name = reader.name("the name of the procedure");
   const parameters = parseParameters(reader, () => parseVariable(reader));
   const variables = startsVariables(reader) ? parseVariables(reader) : [];
-  const chosen = [...parameters, ...variables].find(({ relation }) => relation !== "=")?.name;
-  if (chosen !== undefined) throw new Refusal(plusCalDiagnostic("E159", { name: chosen.text }, chosen.span));
+  const nondeterministic = [...parameters, ...variables].find(({ relation }) => relation !== "=")?.name;
+  if (nondeterministic !== undefined)
+    throw new Refusal(plusCalDiagnostic("E159", { name: nondeterministic.text }, nondeterministic.span));
   const body = parseBody(syntax, "procedure");
   return { at, name, parameters, variables, body, calls: callsOf(body) };
 }
 
+/** Parses `fair`, `fair+` or nothing. */
+function parseFairness(reader: TokenReader): Process["fairness"] {
+  if (!reader.skip("fair")) return "none";
+  return reader.skip("+") ? "strong" : "weak";
+}
+
 function parseProcess(syntax: Syntax): Process {
   const { reader, braces } = syntax;
-  const fairness = !reader.skip("fair") ? "none" : reader.skip("+") ? "strong" : "weak";
+  const fairness = parseFairness(reader);
   const at = reader.take("process");
   if (braces) reader.take("(");
   const name = reader.name("the name of the process");

@@ -1,3 +1,5 @@
+// A recursive-descent parser for PlusCal statements, in both P-syntax (`begin ... end`) and C-syntax (braces).
+// Expressions are kept as blocks of tokens, and are only parsed later as part of the translation.
 import type { Span } from "../../base/span.ts";
 import { plusCalDiagnostic } from "./catalogue.ts";
 import type { Block, Token } from "./block.ts";
@@ -56,7 +58,8 @@ function parseLabel({ reader, inMacro }: Syntax): Label | null {
   if (inMacro === true) throw new Refusal(plusCalDiagnostic("E143", { name }, span));
   if (name === "Done" || name === "Error") throw new Refusal(plusCalDiagnostic("E144", { name }, span));
   reader.take(":");
-  return { name, span, fairness: reader.skip("+") ? "+" : reader.skip("-") ? "-" : "" };
+  if (reader.skip("+")) return { name, span, fairness: "+" };
+  return { name, span, fairness: reader.skip("-") ? "-" : "" };
 }
 
 /** Parses the rest of the statement whose first token was `first`, without the ';' after it. */
@@ -68,7 +71,7 @@ function parseAction(syntax: Syntax, first: Token): Action {
     case "either":
       return parseEither(syntax, first);
     case "while":
-      return { kind: "while", test: condition(syntax), body: block(syntax, first) };
+      return { kind: "while", test: parseCondition(syntax), body: parseBlock(syntax, first) };
     case "with":
       if (syntax.braces) reader.take("(");
       return parseWith(syntax, first);
@@ -91,7 +94,7 @@ function parseAction(syntax: Syntax, first: Token): Action {
   }
 }
 
-function condition({ reader, braces }: Syntax): Block {
+function parseCondition({ reader, braces }: Syntax): Block {
   if (braces) reader.take("(");
   const test = reader.expression();
   if (braces) reader.take(")");
@@ -99,7 +102,7 @@ function condition({ reader, braces }: Syntax): Block {
 }
 
 /** Parses `do ... end while`, or in C-syntax one statement or a `{ }`. */
-function block(syntax: Syntax, first: Token): readonly Statement[] {
+function parseBlock(syntax: Syntax, first: Token): readonly Statement[] {
   const { reader, braces } = syntax;
   if (braces) return parseStatement(syntax);
   reader.take("do");
@@ -112,7 +115,7 @@ function block(syntax: Syntax, first: Token): readonly Statement[] {
 /** Parses the rest of an `if` or `elsif`. */
 function parseIf(syntax: Syntax, first: Token): Action {
   const { reader, braces } = syntax;
-  const test = condition(syntax);
+  const test = parseCondition(syntax);
   if (braces) {
     const then = parseStatement(syntax);
     return { kind: "if", test, then, else: reader.skip("else") ? parseStatement(syntax) : [] };
@@ -148,12 +151,13 @@ function parseWith(syntax: Syntax, first: Token): Action {
   const variable = reader.name("a name to bind");
   const relation = parseRelation(reader);
   const value = reader.expression();
-  if (!braces || reader.peek() !== ")") {
-    if (reader.peek() !== "do") reader.separator();
+  // the separator is optional after the last binding
+  const isAtEnd = reader.peek() === "do" || (braces && reader.peek() === ")");
+  if (!isAtEnd) reader.separator();
+  if (reader.peek() === (braces ? ")" : "do")) {
+    if (braces) reader.take(")");
+    return { kind: "with", variable: variable.text, relation, value, body: parseBlock(syntax, first) };
   }
-  const last = reader.peek() === (braces ? ")" : "do");
-  if (last && braces) reader.take(")");
-  if (last) return { kind: "with", variable: variable.text, relation, value, body: block(syntax, first) };
   const at = variable;
   const inner = parseWith(syntax, first);
   const body = [{ label: null, at, calledAt: null, span: reader.spanFrom(at), ...inner }];
@@ -195,15 +199,22 @@ function parseTarget(reader: TokenReader): Token {
   return quoted === null ? reader.name("a label") : { ...reader.next("a label"), text: quoted[1] };
 }
 
+/** Finds the `=` of `x = e` written for `x := e`. An `=` inside an index is a comparison, and is skipped. */
+function findEqualsSign(tokens: Block): Token | undefined {
+  let depth = 0;
+  return tokens.find(({ text }) => {
+    if (text === "[") depth++;
+    else if (text === "]") depth--;
+    return text === "=" && depth === 0;
+  });
+}
+
+/** Parses `x[i] := e || y := f`, whose first token has been consumed. */
 function parseAssignments(reader: TokenReader, first: Token): readonly Assignment[] {
   const assignments: Assignment[] = [];
   for (let variable = first; ; variable = reader.name("a variable")) {
     const part = reader.expression(true);
-    let depth = 0; // an `=` inside an index is a comparison
-    const equals = part.find(({ text }) => {
-      depth += text === "[" ? 1 : text === "]" ? -1 : 0;
-      return text === "=" && depth === 0;
-    });
+    const equals = findEqualsSign(part);
     if (equals !== undefined) throw new Refusal(plusCalDiagnostic("E158", undefined, equals.span));
     reader.take(":=", "≔");
     assignments.push({ variable, part, value: reader.expression() });

@@ -20,11 +20,11 @@ export function printed(
   file: string,
 ): { readonly text: string; readonly placeOf: (start: number, end: number) => Span } {
   const lines = linesOf(block);
-  const starts = [0]; // the offset of each row
-  for (const line of lines) starts.push(starts[starts.length - 1] + line.length + 1);
-  const offsetOf = ({ row, column }: Token): number => starts[row] + column;
-  /** Returns the index of the last token that begins at or before an offset. */
-  const indexAt = (offset: number): number => {
+  const rowOffsets = [0]; // the offset of each row
+  for (const line of lines) rowOffsets.push(rowOffsets[rowOffsets.length - 1] + line.length + 1);
+  const offsetOf = ({ row, column }: Token): number => rowOffsets[row] + column;
+  /** Finds the last token that begins at or before an offset, by binary search. */
+  const tokenIndexAt = (offset: number): number => {
     let low = 0;
     for (let high = block.length; low + 1 < high; ) {
       const middle = (low + high) >> 1;
@@ -34,11 +34,11 @@ export function printed(
     return low;
   };
   const placeOf = (start: number, end: number): Span => {
-    const from = indexAt(start);
+    const from = tokenIndexAt(start);
     const first = block[from].span;
     if (first === noSpan) return { file, start, end };
     // end at the last token that comes from the algorithm; one from a macro may lie earlier in the file
-    let to = indexAt(Math.max(start, end - 1));
+    let to = tokenIndexAt(Math.max(start, end - 1));
     while (to > from && block[to].span === noSpan) to--;
     const last = block[to].span;
     return { file: first.file, start: first.start, end: last.end > first.start ? last.end : first.end };

@@ -30,7 +30,7 @@ const closing: ReadonlySet<string> = new Set([")", "]", "}", ">>", "⟩", "]_", 
 export class TokenReader {
   readonly #tokens: readonly Token[];
   readonly #end: Span;
-  #at = 0;
+  #position = 0;
   /** The statements that `close` has ended. */
   readonly #closed: { readonly first: Token; readonly end: Token }[] = [];
 
@@ -42,41 +42,39 @@ export class TokenReader {
 
   /** Returns the text of an upcoming token; empty beyond the end. */
   peek(ahead = 0): string {
-    return this.#tokens[this.#at + ahead]?.text ?? "";
+    return this.#tokens[this.#position + ahead]?.text ?? "";
   }
 
   /** Returns the span from `first` to the last consumed token. */
   spanFrom(first: Token): Span {
-    const last = this.#tokens[this.#at - 1] ?? first;
+    const last = this.#tokens[this.#position - 1] ?? first;
     return { file: first.span.file, start: first.span.start, end: Math.max(first.span.end, last.span.end) };
   }
 
+  /** Consumes any token. Here and below, `expected` describes it for the error message. */
   next(expected: string): Token {
-    const token = this.#tokens[this.#at];
+    const token = this.#tokens[this.#position];
     if (token === undefined) return this.refuse(expected);
-    this.#at += 1;
+    this.#position += 1;
     return token;
   }
 
   /** Consumes the next token, which must be one of `texts`. */
   take(...texts: readonly string[]): Token {
-    return texts.includes(this.peek())
-      ? this.next("")
-      : this.refuse(texts.flatMap((text) => (/^[\u0000-\u007f]+$/.test(text) ? [`'${text}'`] : [])).join(" or "));
+    if (texts.includes(this.peek())) return this.next("");
+    // the message leaves out Unicode spellings
+    const asciiTexts = texts.filter((text) => /^[\u0000-\u007f]+$/.test(text));
+    return this.refuse(asciiTexts.map((text) => `'${text}'`).join(" or "));
   }
 
   /** Consumes the next token if it is `text`, and returns whether it was. */
   skip(text: string): boolean {
     if (this.peek() !== text) return false;
-    this.#at += 1;
+    this.#position += 1;
     return true;
   }
 
-  /**
-   * Consumes the `end if`, or the like, of the statement that begins with `first`. If it is missing, a nested statement
-   * of the same kind may have consumed it, so the error blames the one whose `end` is aligned with `first` rather than
-   * with itself.
-   */
+  /** Consumes the `end if`, or the like, of the statement that begins with `first`, or reports E160. */
   close(first: Token): void {
     const word = first.text;
     if (this.peek() === "end" && this.peek(1) === word) {
@@ -84,22 +82,28 @@ export class TokenReader {
       this.next("");
       return;
     }
-    const blame = (outer: Token): Token => {
-      const inner = this.#closed.findLast(
-        (one) =>
-          one.first.text === word &&
-          one.first.span.start > outer.span.start &&
-          one.first.column > outer.column &&
-          one.end.column <= outer.column &&
-          one.end.row > one.first.row,
-      );
-      return inner === undefined ? outer : blame(inner.first);
-    };
     const found = this.peek() === "end" && /^\w/.test(this.peek(1)) ? `'end ${this.peek(1)}'` : this.#found();
     const related = [{ message: `found ${found} here`, span: this.#currentSpan() }];
-    throw new Refusal(plusCalDiagnostic("E160", { word }, blame(first).span, related));
+    throw new Refusal(plusCalDiagnostic("E160", { word }, this.#likelyUnclosed(first).span, related));
   }
 
+  /**
+   * Returns the statement that probably lacks its `end`, given that none was found for `outer`. A nested statement of
+   * the same kind may have consumed it; the sign is an `end` that is indented like `outer`, not like that statement.
+   */
+  #likelyUnclosed(outer: Token): Token {
+    const inner = this.#closed.findLast(
+      ({ first, end }) =>
+        first.text === outer.text &&
+        first.span.start > outer.span.start &&
+        first.column > outer.column &&
+        end.column <= outer.column &&
+        end.row > first.row,
+    );
+    return inner === undefined ? outer : this.#likelyUnclosed(inner.first);
+  }
+
+  /** Consumes an identifier. */
   name(expected: string): Token {
     return /^\w*[A-Za-z]/.test(this.peek()) ? this.next(expected) : this.refuse(expected);
   }
@@ -110,39 +114,40 @@ export class TokenReader {
     throw new Refusal(plusCalDiagnostic("E141", { found: this.#found() }, this.#currentSpan()));
   }
 
+  /** Consumes the ',' or ';' between declarations. */
   separator(): void {
     if (!this.skip(",")) this.semicolon();
   }
 
   /** Consumes an expression: the tokens up to the next delimiter. It must not be empty, unless `mayBeEmpty`. */
   expression(mayBeEmpty = false): Block {
-    const start = this.#at;
-    const open: Token[] = [];
-    let quantified = false; // a comma in the bounds of a quantifier belongs to it
-    for (let token = this.#tokens[this.#at]; token !== undefined; token = this.#tokens[this.#at]) {
+    const start = this.#position;
+    const open: Token[] = []; // unclosed brackets
+    let inQuantifierBounds = false; // a comma in the bounds of a quantifier belongs to it
+    for (let token = this.#tokens[this.#position]; token !== undefined; token = this.#tokens[this.#position]) {
       const { text } = token;
       const last = open[open.length - 1];
       if (this.#isDelimiter(token, start)) {
         if (last !== undefined) throw new Refusal(plusCalDiagnostic("E156", { opening: last.text }, last.span));
         break;
       }
-      if (last === undefined && (closing.has(text) || (text === "," && !quantified))) break;
+      if (last === undefined && (closing.has(text) || (text === "," && !inQuantifierBounds))) break;
       if (opening.has(text)) open.push(token);
       else if (closing.has(text)) open.pop();
-      else if (last === undefined && /^(?:\\A|\\E|∀|∃)$/.test(text)) quantified = true;
-      else if (last === undefined && text === ":") quantified = false;
-      this.#at += 1;
+      else if (last === undefined && /^(?:\\A|\\E|∀|∃)$/.test(text)) inQuantifierBounds = true;
+      else if (last === undefined && text === ":") inQuantifierBounds = false;
+      this.#position += 1;
     }
-    if (this.#at === start && !mayBeEmpty) {
+    if (this.#position === start && !mayBeEmpty) {
       const after = this.#tokens[start - 1]?.text ?? "";
       throw new Refusal(plusCalDiagnostic("E142", { after: `'${after}'`, found: this.#found() }, this.#currentSpan()));
     }
-    return normalized(this.#tokens.slice(start, this.#at));
+    return normalized(this.#tokens.slice(start, this.#position));
   }
 
   /** A word after '.', '[' or ',' may be a field of a record. */
   #isDelimiter({ kind, text }: Token, start: number): boolean {
-    const before = this.#at === start ? "" : (this.#tokens[this.#at - 1]?.text ?? "");
+    const before = this.#position === start ? "" : (this.#tokens[this.#position - 1]?.text ?? "");
     return delimiters.has(text) && !(kind === "word" && [".", "[", ","].includes(before));
   }
 
@@ -155,6 +160,6 @@ export class TokenReader {
   }
 
   #currentSpan(): Span {
-    return this.#tokens[this.#at]?.span ?? this.#end;
+    return this.#tokens[this.#position]?.span ?? this.#end;
   }
 }

@@ -4,6 +4,7 @@ import { plusCalDiagnostic } from "./catalogue.ts";
 import {
   type Algorithm,
   allStatements,
+  type Assignment,
   mapExpressions,
   mapParts,
   type Procedure,
@@ -23,13 +24,17 @@ const kinds = [
   "Parameter",
 ] as const;
 
+/** One declaration. */
 interface Entry {
   readonly kind: (typeof kinds)[number];
+  /** The name as written in the algorithm. */
   readonly id: string;
   /** The name of the procedure or process that declares it; empty for the algorithm. */
   readonly scope: string;
+  /** Null for `pc` and `stack`, which are implicit. */
   readonly at: Token | null;
-  name: string; // in the translation
+  /** The name in the translation, which `makeUnique` may change. */
+  name: string;
 }
 
 /**
@@ -62,7 +67,7 @@ export function rename(
     table.addLabels(body, name.text);
   }
   table.addLabels(algorithm.body, "");
-  const report = table.separate(new Set(procedures.map(({ name }) => name.text)));
+  const report = table.makeUnique(new Set(procedures.map(({ name }) => name.text)));
   const renamed = {
     ...algorithm,
     variables: table.variables(variables, ""),
@@ -77,6 +82,7 @@ export function rename(
   return { algorithm: renamed, report, diagnostics: table.diagnostics };
 }
 
+/** Used in three phases: add all declarations, call `makeUnique`, and then rewrite the parts of the algorithm. */
 class NameTable {
   readonly diagnostics: Diagnostic[] = [];
   readonly #entries: Entry[] = [];
@@ -89,13 +95,11 @@ class NameTable {
 
   add(kind: Entry["kind"], id: string, scope: string, at: Token | null): void {
     const isLocal = kind === "Process variable" || kind === "Procedure variable" || kind === "Parameter";
-    const clash = this.#entries.some(
-      (entry) =>
-        entry.id === id &&
-        (isLocal
-          ? entry.scope === scope || entry.kind === "Global variable"
-          : entry.scope === scope && entry.kind === kind),
-    );
+    const clashesWith = (other: Entry): boolean =>
+      isLocal
+        ? other.scope === scope || other.kind === "Global variable"
+        : other.scope === scope && other.kind === kind;
+    const clash = this.#entries.some((other) => other.id === id && clashesWith(other));
     if (clash && at !== null)
       this.diagnostics.push(plusCalDiagnostic("E150", { kind: kind.toLowerCase(), name: id }, at.span));
     this.#entries.push({ kind, id, scope, at, name: id });
@@ -110,10 +114,10 @@ class NameTable {
   }
 
   /**
-   * Makes all names unique as the standard translator does: it appends '_', and then the letters of the scope one by
-   * one.
+   * Makes all names unique as the standard translator does: it appends '_', then the letters of the scope one by one,
+   * and then the number of the kind. Global variables keep their names. Returns a comment for each renaming.
    */
-  separate(procedures: ReadonlySet<string>): readonly string[] {
+  makeUnique(procedures: ReadonlySet<string>): readonly string[] {
     const uses = new Map<string, number>();
     const count = (name: string, by: number): void => void uses.set(name, (uses.get(name) ?? 0) + by);
     for (const { name } of this.#entries) count(name, 1);
@@ -166,6 +170,7 @@ class NameTable {
     }));
   }
 
+  /** Renames the variables, statements and calls of a procedure or process. */
   part<P extends Procedure | Process>(part: P): P {
     const scope = part.name.text;
     return {
@@ -179,19 +184,18 @@ class NameTable {
   statements(statements: readonly Statement[], scope: string): readonly Statement[] {
     const label = (name: string): string => this.#nameOf(name, scope, "Label");
     const goto = (target: Token): Token => ({ ...target, text: label(target.text) });
+    const renameTarget = ({ variable, part, value }: Assignment): Assignment => ({
+      variable: this.#variable(variable, scope),
+      part: this.#expression(part, scope),
+      value,
+    });
     return statements.map((statement) => {
-      const own = mapParts(
-        mapExpressions(
-          statement,
-          (expression) => this.#expression(expression, scope),
-          ({ variable, part, value }) => ({
-            variable: this.#variable(variable, scope),
-            part: this.#expression(part, scope),
-            value,
-          }),
-        ),
-        (inner) => this.statements(inner, scope),
+      const withExpressions = mapExpressions(
+        statement,
+        (expression) => this.#expression(expression, scope),
+        renameTarget,
       );
+      const own = mapParts(withExpressions, (inner) => this.statements(inner, scope));
       const named = own.label === null ? own : { ...own, label: { ...own.label, name: label(own.label.name) } };
       if (named.kind === "goto") return { ...named, target: goto(named.target) };
       if (named.kind !== "call") return named;

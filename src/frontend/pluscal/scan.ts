@@ -22,37 +22,40 @@ export function scan(text: string, file: string, start: number, maxTokens = Infi
   const columnOf = columnCounter(text);
   let row = lineBreaks(text.slice(0, start));
   let from = start; // `row` counts the line breaks before this offset
-  let depth = 0;
+  let commentDepth = 0;
   pattern.lastIndex = start;
   for (let found = pattern.exec(text); found !== null && tokens.length < maxTokens; found = pattern.exec(text)) {
-    const { 0: image, index } = found;
-    const closes = /^\*+\)$/.test(image);
-    if (closes && depth === 0) break;
-    if (depth > 0 || image === "(*") {
-      depth += image === "(*" ? 1 : closes ? -1 : 0;
-      // In a comment, operators and strings mean nothing, so advance by one code point. Half of one would be matched
-      // forever.
-      const [first] = image;
-      if (!closes && image !== "(*") pattern.lastIndex = index + first.length;
+    const { 0: lexeme, index } = found;
+    const closesComment = /^\*+\)$/.test(lexeme);
+    if (closesComment && commentDepth === 0) break;
+    if (commentDepth > 0 || lexeme === "(*") {
+      if (lexeme === "(*") commentDepth++;
+      else if (closesComment) commentDepth--;
+      else {
+        // In a comment, operators and strings mean nothing, so advance by one code point. Half of one would be matched
+        // forever.
+        const [firstCodePoint] = lexeme;
+        pattern.lastIndex = index + firstCodePoint.length;
+      }
       continue;
     }
-    if (image.startsWith("\\*")) continue;
+    if (lexeme.startsWith("\\*")) continue;
     row += lineBreaks(text.slice(from, index));
     from = index;
     tokens.push({
-      kind: kindOf(image),
-      text: image,
+      kind: kindOf(lexeme),
+      text: lexeme,
       row,
       column: columnOf(index) - 1,
-      span: { file, start: index, end: index + image.length },
+      span: { file, start: index, end: index + lexeme.length },
     });
   }
   return tokens;
 }
 
-function kindOf(image: string): Token["kind"] {
-  if (image.startsWith('"')) return "string";
-  return /^[A-Za-z0-9_]/.test(image) ? "word" : "sign";
+function kindOf(lexeme: string): Token["kind"] {
+  if (lexeme.startsWith('"')) return "string";
+  return /^[A-Za-z0-9_]/.test(lexeme) ? "word" : "sign";
 }
 
 function lineBreaks(text: string): number {

@@ -1,3 +1,6 @@
+// Cuts the body of a process or procedure into atomic steps, one for each label, and makes control flow explicit:
+// `while`, `goto`, `call` and `return` become conditions and assignments to `pc` and `stack`. Steps are listed in the
+// order of the standard translator. Throughout, `next` is the label that control reaches after the given statements.
 import { noSpan, type Span } from "../../base/span.ts";
 import { invariant } from "../../base/invariant.ts";
 import { below, beside, type Block, spaced, word } from "./block.ts";
@@ -25,11 +28,13 @@ export interface Step {
   readonly span: Span;
 }
 
-/** Statements without jumps, and the `later` steps that begin inside them. `fallsThrough`: control can fall through to
- *  the end without assigning `pc`. */
+/** The translation of a list of statements within a step. */
 interface Flow {
+  /** The statements, without jumps. */
   readonly statements: readonly Statement[];
+  /** Whether control can reach their end without having assigned `pc`. */
   readonly fallsThrough: boolean;
+  /** The steps that begin at labels inside them. */
   readonly later: readonly Step[];
 }
 
@@ -81,6 +86,7 @@ export class Splitter {
   #step({ label, statements }: Group, next: string): readonly Step[] {
     const [first, ...rest] = statements;
     const last = statements[statements.length - 1];
+    // a statement from a macro lies elsewhere in the file, so it does not extend the span
     const span = { ...label.span, end: Math.max(label.span.end, last.calledAt === null ? last.span.end : 0) };
     const atLabel = spaced(word("pc", noSpan, "own"), word("=", noSpan), quoted(label.name, noSpan));
     const pcGuard = this.#withPc ? [generated(noSpan, { kind: "await", value: atLabel })] : [];
@@ -89,6 +95,7 @@ export class Splitter {
       return [{ label, statements: [...pcGuard, ...flow.statements], span }, ...flow.later];
     }
     const { head, tail } = groups(first.body);
+    // a loop becomes an `if` whose body jumps back to the loop's label
     const loopBody = this.closed(head, tail[0]?.label.name ?? label.name, span);
     const inside = this.steps(tail, label.name);
     if (isTrue(first.test))
@@ -119,6 +126,7 @@ export class Splitter {
     return { ...flow, statements: [...list.slice(0, -1), ...flow.statements] };
   }
 
+  /** Translates the last statement of a list; null if it is a simple statement that does not jump. */
   #last(last: Statement, next: string, at: Span): Flow | null {
     const jump = (statements: readonly Statement[]): Flow => ({ statements, fallsThrough: false, later: [] });
     switch (last.kind) {
@@ -149,6 +157,7 @@ export class Splitter {
     return { statements: [statement], fallsThrough, later: [] };
   }
 
+  /** Translates a compound statement that contains labels. Each branch ends at its first label. */
   #withLabels(last: Statement, next: string, at: Span): Flow {
     const parts = partsOf(last).map((part) => {
       const { head, tail } = groups(part);
@@ -164,6 +173,7 @@ export class Splitter {
     return { statements: [statement], fallsThrough: false, later };
   }
 
+  /** Pushes a frame, assigns the parameters, initializes the procedure's variables, and jumps to its first label. */
   #call(call: Extract<Statement, { kind: "call" }>, next: string): readonly Statement[] {
     const { after, span } = call;
     const target = this.#procedures.find(({ name }) => name.text === call.procedure);
@@ -188,16 +198,13 @@ export class Splitter {
     ];
   }
 
+  /** Restores `pc` and the procedure's variables from the top frame, and pops it. */
   #return(span: Span): readonly Statement[] {
     invariant(this.#caller !== null, "'return' stands in a procedure", span);
     const { variables, parameters } = this.#caller;
     const rest = applied("Tail", word("stack", span, "own"));
-    return [
-      ...["pc", ...[...variables, ...parameters].map(({ name }) => name.text)].map((name) =>
-        assign(restored(name, span)),
-      ),
-      assign(assignment("stack", rest, span)),
-    ];
+    const savedNames = ["pc", ...[...variables, ...parameters].map(({ name }) => name.text)];
+    return [...savedNames.map((name) => assign(restored(name, span))), assign(assignment("stack", rest, span))];
   }
 }
 
@@ -219,8 +226,8 @@ function generated(span: Span, action: Action): Statement {
   return { label: null, at: word("", span)[0], calledAt: null, span, ...action };
 }
 
-function assign(one: Assignment): Statement {
-  return generated(one.variable.span, { kind: "assign", assignments: [one] });
+function assign(single: Assignment): Statement {
+  return generated(single.variable.span, { kind: "assign", assignments: [single] });
 }
 
 function assignment(name: string, value: Block, span: Span): Assignment {
@@ -257,6 +264,6 @@ function frame({ name, variables, parameters }: Procedure, returnLabel: Block, s
     field("pc", returnLabel),
     ...[...variables, ...parameters].map(({ name: { text } }) => field(text, word(text, span, "word"))),
   ];
-  const rows = fields.map((one, i) => (i < fields.length - 1 ? beside(one, word(",", span)) : one));
+  const rows = fields.map((row, i) => (i < fields.length - 1 ? beside(row, word(",", span)) : row));
   return spaced(word("<<", span), word("[", span), below(...rows), word("]", span), word(">>", span));
 }

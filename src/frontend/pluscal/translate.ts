@@ -1,6 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { Algorithm as Owners } from "../../core/trace/algorithm.ts";
+import type { Algorithm as TraceAlgorithm } from "../../core/trace/algorithm.ts";
 import { addLabels } from "./add-labels.ts";
 import type { Block } from "./block.ts";
 import { checkReferences } from "./check-references.ts";
@@ -24,7 +24,7 @@ export interface Translation {
   readonly report: readonly string[];
   readonly definitions: Block;
   /** The processes that own the variables, by their names in the translation. */
-  readonly owners: Pick<Owners, "ofAll" | "processes">;
+  readonly owners: Pick<TraceAlgorithm, "ofAll" | "processes">;
   /** The expressions of the algorithm as written, and the text of `define`. */
   readonly expressions: readonly Block[];
   readonly define: Block;
@@ -61,6 +61,7 @@ export function translate(
   try {
     const parsed = parsedAlgorithm(text, file, found, options);
     const { algorithm, missing } = addLabels(expandMacros(parsed), options.labelRoot);
+    // an algorithm without processes and without any label gets its labels even without -label
     const mayAddLabels = options.addLabels || (parsed.processes === null && !hasLabels(parsed));
     const renamed = rename(algorithm);
     const errors = [...(mayAddLabels ? [] : missing), ...checkReferences(algorithm), ...renamed.diagnostics];
@@ -72,11 +73,7 @@ export function translate(
         report: renamed.report,
         expressions: expressionsOf(parsed),
         define: parsed.definitions,
-        statesFairness:
-          parsed.fair ||
-          parsed.fairBody ||
-          options.fairness !== "" ||
-          (parsed.processes ?? []).some(({ fairness }) => fairness !== "none"),
+        statesFairness: options.fairness !== "" || declaresFairness(parsed),
         nextIsStep: !form.withPc && parsed.processes === null,
         owners: ownersIn(renamed.algorithm, form.withPc),
         definitions: writeAlgorithm(withFairness(renamed.algorithm, options.fairness), form, options),
@@ -102,6 +99,7 @@ export function readAlgorithm(text: string, file: string, found: Found): Algorit
 }
 
 function parsedAlgorithm(text: string, file: string, found: Found, { fairBody }: Partial<Options>): Algorithm {
+  // the span of the closing `*)`
   const end = { file, start: Math.max(found.start, found.end - 2), end: found.end };
   return parseAlgorithm(scan(text, file, found.start), found.fair, end, fairBody);
 }
@@ -109,8 +107,13 @@ function parsedAlgorithm(text: string, file: string, found: Found, { fairBody }:
 /** Applies the fairness option to the processes that are not declared `fair`. */
 function withFairness(algorithm: Algorithm, fairness: Options["fairness"]): Algorithm {
   if (fairness !== "weak" && fairness !== "strong") return algorithm;
-  const processes = algorithm.processes?.map((one) => (one.fairness === "none" ? { ...one, fairness } : one)) ?? null;
+  const processes =
+    algorithm.processes?.map((process) => (process.fairness === "none" ? { ...process, fairness } : process)) ?? null;
   return { ...algorithm, processes };
+}
+
+function declaresFairness({ fair, fairBody, processes }: Algorithm): boolean {
+  return fair || fairBody || (processes ?? []).some(({ fairness }) => fairness !== "none");
 }
 
 function hasLabels({ body, procedures }: Algorithm): boolean {
@@ -119,6 +122,7 @@ function hasLabels({ body, procedures }: Algorithm): boolean {
   );
 }
 
+/** Says which variables belong to which process, so that traces can be grouped by process. */
 function ownersIn({ procedures, processes }: Algorithm, withPc: boolean): Translation["owners"] {
   const names = (variables: readonly Variable[]): readonly string[] => variables.map(({ name }) => name.text);
   return {

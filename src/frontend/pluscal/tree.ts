@@ -13,7 +13,7 @@ export interface Algorithm {
   readonly definitions: Block;
   readonly macros: readonly Macro[];
   readonly procedures: readonly Procedure[];
-  /** Null where the algorithm has a body of its own. */
+  /** Null for an algorithm without processes, which has a `body` instead. */
   readonly processes: readonly Process[] | null;
   readonly body: readonly Statement[];
 }
@@ -55,7 +55,7 @@ export interface Process {
   readonly calls: readonly string[];
 }
 
-/** `L:`, `L:+`, `L:-` */
+/** `L:`; `L:+`, which makes its step strongly fair; or `L:-`, which exempts its step from fairness. */
 export interface Label {
   readonly name: string;
   readonly fairness: "" | "+" | "-";
@@ -77,6 +77,7 @@ export type Statement = {
   readonly span: Span;
 } & Action;
 
+/** The part of a statement that depends on its kind. This is not a TLA+ action. */
 export type Action =
   | { readonly kind: "assign"; readonly assignments: readonly Assignment[] }
   | {
@@ -153,9 +154,9 @@ export function mapExpressions(
     case "assign":
       return {
         ...statement,
-        assignments: statement.assignments.map((one) => {
-          const { variable, part } = assigned(one);
-          return { variable, part, value: change(one.value) };
+        assignments: statement.assignments.map((assignment) => {
+          const { variable, part } = assigned(assignment);
+          return { variable, part, value: change(assignment.value) };
         }),
       };
     case "if":
@@ -188,7 +189,7 @@ export function expressionsOf({ variables, macros, procedures, processes, body }
   };
   for (const { id } of processes ?? []) all.push(id);
   for (const part of [...macros, ...procedures, ...(processes ?? []), { body }])
-    for (const statement of allStatements(part.body)) mapExpressions(statement, collect, (one) => one);
+    for (const statement of allStatements(part.body)) mapExpressions(statement, collect, (assignment) => assignment);
   return all;
 }
 

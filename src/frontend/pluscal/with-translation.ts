@@ -17,16 +17,18 @@ export function withTranslation(text: string, found: Found, translation: Transla
   const lines = withoutBlanks(written) === withoutBlanks(current) ? written : current;
   const sums = { pcal: translation.checksum(), tla: checksumOf(lines.join("")) };
   const body = lines.map((line) => `${line}${lineBreak}`).join("");
+  const endLine = `\\* END TRANSLATION${lineBreak}`;
   if (old === null) {
-    const after = text.slice(end).search(/\r?\n/);
-    const at = after < 0 ? text.length : end + after + lineBreak.length;
-    const head = `\\* BEGIN TRANSLATION ${checksumText(sums)}${lineBreak}`;
-    return `${text.slice(0, at)}${head}${body}\\* END TRANSLATION${lineBreak}${text.slice(at)}`;
+    // insert after the line on which the algorithm's comment ends
+    const restOfLine = text.slice(end).search(/\r?\n/);
+    const offset = restOfLine < 0 ? text.length : end + restOfLine + lineBreak.length;
+    const beginLine = `\\* BEGIN TRANSLATION ${checksumText(sums)}${lineBreak}`;
+    return text.slice(0, offset) + beginLine + body + endLine + text.slice(offset);
   }
   const { head } = old;
-  const next = old.body ?? { start: head.start + head.text.length + lineBreak.length, end: 0 };
-  const rest = old.body === null ? `\\* END TRANSLATION${lineBreak}${text.slice(next.start)}` : text.slice(next.end);
-  return `${text.slice(0, head.start)}${withSums(head.text, sums)}${lineBreak}${body}${rest}`;
+  const afterHead = head.start + head.text.length + lineBreak.length;
+  const rest = old.body === null ? endLine + text.slice(afterHead) : text.slice(old.body.end);
+  return text.slice(0, head.start) + withSums(head.text, sums) + lineBreak + body + rest;
 }
 
 function withoutBlanks(lines: readonly string[]): string {
@@ -42,6 +44,7 @@ function checksumText({ pcal, tla }: Sums): string {
   return `(chksum(pcal) = "${pcal}" /\\ chksum(tla) = "${tla}")`;
 }
 
+/** Updates the checksums that a BEGIN TRANSLATION line has, or appends both if it mentions none. */
 function withSums(head: string, sums: Sums): string {
   if (!/ch(?:ec)?ksum\(/i.test(head)) return `${head.trimEnd()} ${checksumText(sums)}`;
   return head

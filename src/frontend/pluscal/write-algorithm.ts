@@ -1,3 +1,6 @@
+// Prints the TLA+ translation of an algorithm: declarations, Init, an action for each step, process and procedure,
+// Next, Spec and Termination. The definitions are those of the standard translator. Text is built as blocks of tokens
+// (`block.ts`), which keep their spans in the algorithm; `beside`, `spaced` and `below` join them.
 import { noSpan } from "../../base/span.ts";
 import { below, beside, type Block, spaced, type Token, word } from "./block.ts";
 import { plusCalDiagnostic } from "./catalogue.ts";
@@ -8,6 +11,9 @@ import { type Algorithm, allStatements, type Procedure, type Process, type State
 import { writeFairness } from "./write-fairness.ts";
 import { bullets, type StepContext, inParentheses, inStep, wrapped, writeStep } from "./write-step.ts";
 
+/** The widths in columns at which the lists of names after VARIABLES, in `vars` and in a disjunction are wrapped. */
+const widths = { declaration: 66, vars: 64, disjunction: 60 } as const;
+
 /** Properties of the whole algorithm that shape its translation. */
 export interface Form {
   /** Without `pc`, each process is one step that repeats forever. */
@@ -16,23 +22,26 @@ export interface Form {
   readonly canTerminate: boolean;
 }
 
-/** Determines the form of an algorithm. Macros count as written, whether or not they are used. */
+/**
+ * Determines the form of an algorithm, given as parsed (`written`) and with macros expanded and labels added
+ * (`labelled`). A `goto` in a macro counts even if the macro is never used.
+ */
 export function formOf(written: Algorithm, labelled: Algorithm): Form {
   const { procedures, processes, body } = labelled;
   const bodies = processes?.map((process) => process.body) ?? [body];
   const all = [...written.macros, ...procedures, ...(processes ?? []), { body }].flatMap((p) => allStatements(p.body));
-  const jumps = all.flatMap((statement) => {
+  const gotoTargets = all.flatMap((statement) => {
     const jump = statement.kind === "call" ? statement.after : statement;
     return jump.kind === "goto" ? [jump.target.text] : [];
   });
-  const forever = bodies.map((list) => list.length === 1 && isForever(list[0]));
+  const loopsForever = bodies.map((list) => list.length === 1 && isForever(list[0]));
   const withPc =
     procedures.length > 0 ||
-    jumps.length > 0 ||
+    gotoTargets.length > 0 ||
     all.some(({ label }) => label !== null && label.fairness !== "") ||
-    forever.includes(false) ||
+    loopsForever.includes(false) ||
     bodies.some((list) => allStatements(list).filter(({ label }) => label !== null).length > 1);
-  return { withPc, canTerminate: jumps.includes("Done") || !forever.includes(true) };
+  return { withPc, canTerminate: gotoTargets.includes("Done") || !loopsForever.includes(true) };
 }
 
 /** Prints the translation. Precondition: macros are expanded, all labels are present, and names are unique. */
@@ -46,8 +55,11 @@ class Writer {
   readonly #form: Form;
   readonly #options: Options;
   readonly #span = noSpan; // the span of generated text
+  /** The global variables, with `pc` and `stack`. */
   readonly #shared: readonly Token[];
+  /** The variables of procedures and processes. */
   readonly #processVariables: readonly Token[];
+  /** The names of those that are indexed by the process, if there are processes. */
   readonly #local: ReadonlySet<string>;
 
   constructor(algorithm: Algorithm, form: Form, options: Options) {
@@ -55,11 +67,11 @@ class Writer {
     this.#algorithm = algorithm;
     this.#form = form;
     this.#options = options;
-    const own = (name: string): readonly Token[] => word(name, this.#span);
+    const implicit = (name: string): readonly Token[] => word(name, this.#span);
     this.#shared = [
-      ...(form.withPc ? own("pc") : []),
+      ...(form.withPc ? implicit("pc") : []),
       ...variables.map(({ name }) => name),
-      ...(procedures.length > 0 ? own("stack") : []),
+      ...(procedures.length > 0 ? implicit("stack") : []),
     ];
     const procedureVariables = procedures.flatMap((p) => [...p.parameters, ...p.variables].map(({ name }) => name));
     const processSets = (processes ?? []).filter(({ relation }) => relation === "\\in");
@@ -67,11 +79,8 @@ class Writer {
       ...procedureVariables,
       ...(processes ?? []).flatMap((process) => process.variables.map(({ name }) => name)),
     ];
-    this.#local = new Set(
-      [...procedureVariables, ...processSets.flatMap((process) => process.variables.map(({ name }) => name))].map(
-        (t) => t.text,
-      ),
-    );
+    const variablesOfSets = processSets.flatMap((process) => process.variables.map(({ name }) => name));
+    this.#local = new Set([...procedureVariables, ...variablesOfSets].map(({ text }) => text));
   }
 
   write(): Block {
@@ -89,7 +98,7 @@ class Writer {
       this.#define("Spec", writeFairness(this.#algorithm, this.#options)),
       ...(canTerminate && withPc ? [this.#define("Termination", this.#text(`<>(${this.#allDone()})`))] : []),
     ];
-    return below(...definitions.flatMap((one, i) => (i === 0 ? [one] : [this.#text(""), one])));
+    return below(...definitions.flatMap((definition, i) => (i === 0 ? [definition] : [this.#text(""), definition])));
   }
 
   #text(text: string): Block {
@@ -119,14 +128,14 @@ class Writer {
     const declare = (tokens: readonly Token[]): readonly Block[] =>
       tokens.length === 0
         ? []
-        : [spaced(this.#text(tokens.length === 1 ? "VARIABLE" : "VARIABLES"), names(tokens, 66))];
-    const valueless = [
+        : [spaced(this.#text(tokens.length === 1 ? "VARIABLE" : "VARIABLES"), names(tokens, widths.declaration))];
+    const needsDefaultValue = [
       ...variables,
       ...procedures.flatMap((p) => [...p.parameters, ...p.variables]),
       ...(processes ?? []).flatMap((p) => p.variables),
     ].some(({ value }) => value === null);
     return below(
-      ...(valueless ? [this.#text("CONSTANT defaultInitValue")] : []),
+      ...(needsDefaultValue ? [this.#text("CONSTANT defaultInitValue")] : []),
       ...(definitions.length === 0
         ? declare(all)
         : [
@@ -138,7 +147,7 @@ class Writer {
             ...declare(this.#processVariables),
           ]),
       this.#text(""),
-      spaced(this.#text("vars == <<"), names(all, 64), this.#text(">>")),
+      spaced(this.#text("vars == <<"), names(all, widths.vars), this.#text(">>")),
     );
   }
 
@@ -146,11 +155,11 @@ class Writer {
     const sets = processes.map(({ relation, id }) =>
       relation === "=" ? beside(this.#text("{"), id, this.#text("}")) : beside(this.#text("("), id, this.#text(")")),
     );
-    return sets.reduce((all, one) => spaced(all, this.#text("\\cup"), one));
+    return sets.reduce((union, set) => spaced(union, this.#text("\\cup"), set));
   }
 
   #init(): Block {
-    const { variables, procedures, processes, body } = this.#algorithm;
+    const { variables, procedures, processes } = this.#algorithm;
     const rows: Block[] = [];
     const add = (title: string, conjuncts: readonly Block[]): void => {
       if (conjuncts.length > 0) rows.push(this.#text(`(* ${title} *)`), bullets("/\\", conjuncts, this.#span));
@@ -162,34 +171,43 @@ class Writer {
       add(
         `Procedure ${name.text}`,
         [...parameters, ...own].map((variable) =>
-          processes === null ? plain(variable) : this.#function(variable, this.#text("ProcSet")),
+          processes === null ? plain(variable) : this.#initPerProcess(variable, this.#text("ProcSet")),
         ),
       );
     for (const process of processes ?? [])
       add(
         `Process ${process.name.text}`,
         process.variables.map((variable) =>
-          process.relation === "=" ? plain(variable) : this.#function(variable, process.id),
+          process.relation === "=" ? plain(variable) : this.#initPerProcess(variable, process.id),
         ),
       );
-    const each = (value: string): string => (processes === null ? value : `[self \\in ProcSet |-> ${value}]`);
-    if (procedures.length > 0) rows.push(this.#text(`/\\ stack = ${each("<< >>")}`));
-    if (!this.#form.withPc) return below(...rows);
+    if (procedures.length > 0) rows.push(this.#text(`/\\ stack = ${this.#forAllProcesses("<< >>")}`));
+    if (this.#form.withPc) rows.push(this.#initialPc());
+    return below(...rows);
+  }
+
+  #forAllProcesses(value: string): string {
+    return this.#algorithm.processes === null ? value : `[self \\in ProcSet |-> ${value}]`;
+  }
+
+  /** Prints the conjunct of Init that starts each process at its first label. */
+  #initialPc(): Block {
+    const { processes, body } = this.#algorithm;
     const start = (list: readonly Statement[]): string => `"${list[0]?.label?.name ?? "Done"}"`;
-    if (processes === null) return below(...rows, this.#text(`/\\ pc = ${start(body)}`));
-    if (processes.length === 1) return below(...rows, this.#text(`/\\ pc = ${each(start(processes[0].body))}`));
+    if (processes === null) return this.#text(`/\\ pc = ${start(body)}`);
+    if (processes.length === 1) return this.#text(`/\\ pc = ${this.#forAllProcesses(start(processes[0].body))}`);
     const cases = processes.map(({ relation, id, body: own }, i) =>
       spaced(this.#text(`${i === 0 ? "CASE" : "  []"} self ${relation}`), id, this.#text(`-> ${start(own)}`)),
     );
-    return below(...rows, beside(this.#text("/\\ pc = [self \\in ProcSet |-> "), below(...cases), this.#text("]")));
+    return beside(this.#text("/\\ pc = [self \\in ProcSet |-> "), below(...cases), this.#text("]"));
   }
 
   /** Prints the initial condition of a variable that has one value per process in `set`. */
-  #function(variable: Variable, set: Block): Block {
+  #initPerProcess(variable: Variable, set: Block): Block {
     const { relation } = variable;
-    const one =
+    const self =
       relation === "=" ? this.#text("self") : beside(this.#text("CHOOSE self \\in "), set, this.#text(" : TRUE"));
-    const value = inStep(initialValue(variable), new Set(), this.#context(one));
+    const value = inStep(initialValue(variable), new Set(), this.#context(self));
     const name = [nameAtOrigin(variable)];
     return relation === "="
       ? beside(spaced(name, this.#text("= [self \\in"), set, this.#text("|->"), value), this.#text("]"))
@@ -224,31 +242,31 @@ class Writer {
     const { name, body } = procedure;
     const self = this.#algorithm.processes === null ? null : this.#text("self");
     const steps = this.#steps(body, "Error", procedure, this.#context(self), "");
-    return [...steps, this.#oneOf(name, this.#split(body, "Error", procedure), self === null ? "" : "(self)")];
+    return [...steps, this.#actionOfSteps(name, this.#split(body, "Error", procedure), self === null ? "" : "(self)")];
   }
 
   #process({ name, relation, id, body }: Process): readonly Block[] {
     const self = relation === "=" ? id : this.#text("self");
     const steps = this.#steps(body, "Done", null, this.#context(self), name.text);
     const parameter = relation === "=" ? "" : "(self)";
-    return this.#form.withPc ? [...steps, this.#oneOf(name, this.#split(body, "Done", null), parameter)] : steps;
+    return this.#form.withPc
+      ? [...steps, this.#actionOfSteps(name, this.#split(body, "Done", null), parameter)]
+      : steps;
   }
 
-  #oneOf(name: Token, steps: readonly Step[], parameter: string): Block {
+  /** Defines the action of a process or procedure: the disjunction of its steps. */
+  #actionOfSteps(name: Token, steps: readonly Step[], parameter: string): Block {
     const actions = steps.map(({ label }) => beside(word(label.name, label.span), this.#text(parameter)));
     return this.#define(`${name.text}${parameter}`, this.#disjunction(actions), name.span);
   }
 
-  /**
-   * Prints a disjunction in rows of about 60 columns. Continuation rows are indented, so that it is not a bulleted
-   * list.
-   */
+  /** Prints a wrapped disjunction. Continuation rows are indented, so that it is not read as a bulleted list. */
   #disjunction(actions: readonly Block[]): Block {
     const rows: Block[] = [];
     for (const action of actions) {
       const row = rows[rows.length - 1] ?? [];
       const width = [...row, ...action].reduce((sum, { text }) => sum + text.length, 0);
-      if (row.length > 0 && width < 60 && action.every(({ row }) => row === 0))
+      if (row.length > 0 && width < widths.disjunction && action.every(({ row }) => row === 0))
         rows[rows.length - 1] = spaced(row, this.#or(), action);
       else rows.push(row.length === 0 ? action : beside(this.#text("   "), spaced(this.#or(), action)));
     }
@@ -281,18 +299,16 @@ class Writer {
       beside(this.#text("(\\E self \\in "), set, this.#text(": "), this.#disjunction(actions), this.#text(")"));
     const names = procedures.map(({ name }) => name);
     const steps = this.#split(body, "Done", null).map(({ label }) => word(label.name, label.span));
-    const all =
-      processes === null
-        ? [...named(names), ...steps]
-        : [
-            ...named(processes.filter(({ relation }) => relation === "=").map(({ name }) => name)),
-            ...(names.length === 0 ? [] : [existsSelf(this.#text("ProcSet"), named(names, "(self)"))]),
-            ...processes
-              .filter(({ relation }) => relation === "\\in")
-              .map(({ name, id }) => existsSelf(id, named([name], "(self)"))),
-          ];
+    const actionsOfProcesses = (all: readonly Process[]): readonly Block[] => [
+      ...named(all.filter(({ relation }) => relation === "=").map(({ name }) => name)),
+      ...(names.length === 0 ? [] : [existsSelf(this.#text("ProcSet"), named(names, "(self)"))]),
+      ...all
+        .filter(({ relation }) => relation === "\\in")
+        .map(({ name, id }) => existsSelf(id, named([name], "(self)"))),
+    ];
+    const actions = processes === null ? [...named(names), ...steps] : actionsOfProcesses(processes);
     const terminating = this.#form.canTerminate && this.#options.stutterWhenDone ? [this.#text("Terminating")] : [];
-    return this.#define("Next", this.#disjunction([...all, ...terminating]));
+    return this.#define("Next", this.#disjunction([...actions, ...terminating]));
   }
 }
 

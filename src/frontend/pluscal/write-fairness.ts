@@ -4,13 +4,17 @@ import type { Options } from "./options.ts";
 import { type Algorithm, allStatements, type Procedure, type Process } from "./tree.ts";
 import { bullets } from "./write-step.ts";
 
+/** A longer conjunction is printed as a bulleted list. */
+const maxRowWidth = 60;
+
+const text = (words: string): Block => word(words, noSpan);
+
 /**
  * Prints the body of `Spec`: Init, Next, and the fairness from the algorithm, its processes, its labels and the
  * options.
  */
 export function writeFairness(algorithm: Algorithm, options: Options): Block {
   const { fair, fairBody, processes } = algorithm;
-  const text = (words: string): Block => word(words, noSpan);
   const safety = text("Init /\\ [][Next]_vars");
   const fairness = fairBody ? "weak" : options.fairness;
   if (fairness === "none" && !(fair && processes === null)) return safety;
@@ -28,24 +32,16 @@ export function writeFairness(algorithm: Algorithm, options: Options): Block {
  */
 function processFairness(process: Process, strength: "weak" | "strong", procedures: readonly Procedure[]): Block {
   const { relation, id } = process;
-  const text = (words: string): Block => word(words, noSpan);
   const inSet = relation === "\\in";
-  const bindsSelf = !inSet && id.some(({ row }) => row > 0); // as the standard translator does
+  // like the standard translator, name a process id that spans several rows with a LET
+  const bindsSelf = !inSet && id.some(({ row }) => row > 0);
   const self = inSet || bindsSelf ? text("self") : id;
   const formulas = (part: Process | Procedure, parameter: Block): readonly Block[] => {
     const labels = allStatements(part.body).flatMap(({ label }) => (label === null ? [] : [label]));
     const excluded = labels.filter((label) => label.fairness === "-").map((label) => `"${label.name}"`);
-    const exclusionGuard =
-      excluded.length === 0
-        ? []
-        : beside(
-            text("(pc["),
-            self,
-            text(excluded.length === 1 ? `] # ${excluded[0]}) /\\ ` : `] \\notin {${excluded.join(", ")}}) /\\ `),
-          );
     const action = beside(
       text(strength === "weak" ? "WF_vars(" : "SF_vars("),
-      exclusionGuard,
+      notAtLabels(self, excluded),
       text(part.name.text),
       parameter,
       text(")"),
@@ -58,11 +54,18 @@ function processFairness(process: Process, strength: "weak" | "strong", procedur
     ...formulas(process, inSet ? text("(self)") : []),
     ...called.flatMap((procedure) => formulas(procedure, beside(text("("), self, text(")")))),
   ];
-  const row = all.reduce((before, one) => spaced(before, text("/\\"), one));
+  const row = all.reduce((before, formula) => spaced(before, text("/\\"), formula));
   const width = [...(inSet ? id : []), ...row].reduce((sum, token) => sum + token.text.length, 0);
-  const body = width <= 60 ? row : bullets("/\\", all, noSpan);
+  const body = width <= maxRowWidth ? row : bullets("/\\", all, noSpan);
   if (bindsSelf) return below(spaced(text("LET self =="), id), spaced(text("IN"), body));
   return inSet ? spaced(text("\\A self \\in"), id, text(":"), body) : body;
+}
+
+/** Prints the guard `(pc[self] \notin {...}) /\ ` for these quoted labels, or nothing if there are none. */
+function notAtLabels(self: Block, labels: readonly string[]): Block {
+  if (labels.length === 0) return [];
+  const test = labels.length === 1 ? `# ${labels[0]}` : `\\notin {${labels.join(", ")}}`;
+  return beside(text("(pc["), self, text(`] ${test}) /\\ `));
 }
 
 /** Returns the procedures that a process calls, directly or transitively. */

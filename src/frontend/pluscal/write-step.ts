@@ -1,3 +1,5 @@
+// Prints one atomic step as a TLA+ action. Its statements are sequential, so a variable that an earlier statement has
+// assigned is read primed. Precondition: `steps.ts` has replaced all jumps by assignments.
 import { invariant } from "../../base/invariant.ts";
 import { noSpan, type Span } from "../../base/span.ts";
 import { below, beside, type Block, isField, rewrite, spaced, type Token, word } from "./block.ts";
@@ -19,6 +21,15 @@ export interface StepContext {
 /** The variables that the step has assigned so far. Later statements read them primed. */
 type Assigned = ReadonlySet<string>;
 
+/** The translation of one statement, and the variables that are assigned after it. */
+type WrittenStatement = readonly [conjunct: Block, assigned: Assigned];
+
+/** As in the standard translation, a longer name is written `UNCHANGED name`, and a shorter one `x' = x`. */
+const maxShortNameLength = 5;
+/** The width in columns at which the names after UNCHANGED are wrapped. */
+const unchangedWidth = 50;
+
+/** The translation of a list of statements. */
 interface Written {
   readonly conjuncts: readonly Block[];
   readonly assigned: Assigned;
@@ -36,6 +47,7 @@ function conjunction(conjuncts: readonly Block[], span: Span): Block {
   return conjuncts.length === 1 ? conjuncts[0] : bullets("/\\", conjuncts, span);
 }
 
+/** Prints a bulleted list. Each bullet takes the span of its item, or `span` if the item is generated. */
 export function bullets(symbol: string, items: readonly Block[], span: Span): Block {
   return below(...items.map((item) => spaced(word(symbol, item[0].span === noSpan ? span : item[0].span), item)));
 }
@@ -43,7 +55,7 @@ export function bullets(symbol: string, items: readonly Block[], span: Span): Bl
 function writeList(statements: readonly Statement[], before: Assigned, context: StepContext): Written {
   let assigned = before;
   const conjuncts = statements.map((statement) => {
-    const [conjunct, after] = write(statement, assigned, context);
+    const [conjunct, after] = writeStatement(statement, assigned, context);
     assigned = after;
     return conjunct;
   });
@@ -51,29 +63,35 @@ function writeList(statements: readonly Statement[], before: Assigned, context: 
   return { conjuncts: conjuncts.filter((conjunct) => conjunct.length > 0), assigned };
 }
 
-function write(statement: Statement, before: Assigned, context: StepContext): readonly [Block, Assigned] {
+function writeStatement(statement: Statement, before: Assigned, context: StepContext): WrittenStatement {
   const { span } = statement;
-  const here = (expression: Block): Block => inStep(expression, before, context);
+  const translated = (expression: Block): Block => inStep(expression, before, context);
   const sign = (text: string): Block => word(text, statement.at.span);
   switch (statement.kind) {
     case "assign":
       return writeAssignments(statement.assignments, before, context, span);
     case "await":
-      return [here(statement.value), before];
+      return [translated(statement.value), before];
     case "skip":
       return [sign("TRUE"), before];
     case "print":
-      return [beside(sign("PrintT("), here(statement.value), sign(")")), before];
+      return [beside(sign("PrintT("), translated(statement.value), sign(")")), before];
     case "assert":
       return [
-        beside(sign("Assert("), here(statement.value), sign(`, "Failure of assertion at ${placeOf(statement)}.")`)),
+        beside(
+          sign("Assert("),
+          translated(statement.value),
+          sign(`, "Failure of assertion at ${placeOf(statement)}.")`),
+        ),
         before,
       ];
     case "with": {
       const { conjuncts, assigned } = writeList(statement.body, before, context);
-      const [first, last] = statement.relation === "=" ? ["LET", " IN"] : ["\\E", ":"];
-      const relation = sign(statement.relation === "=" ? "==" : "\\in");
-      const head = beside(spaced(sign(first), sign(statement.variable), relation, here(statement.value)), sign(last));
+      const { variable, relation, value } = statement;
+      const head =
+        relation === "="
+          ? beside(spaced(sign("LET"), sign(variable), sign("=="), translated(value)), sign(" IN"))
+          : beside(spaced(sign("\\E"), sign(variable), sign("\\in"), translated(value)), sign(":"));
       return [below(head, beside(sign("  "), conjunction(conjuncts, span))), assigned];
     }
     case "if":
@@ -89,7 +107,7 @@ function writeBranches(
   statement: Extract<Statement, { kind: "if" | "either" }>,
   before: Assigned,
   context: StepContext,
-): readonly [Block, Assigned] {
+): WrittenStatement {
   const { span } = statement.at;
   const parts = statement.kind === "if" ? [statement.then, statement.else] : statement.branches;
   const branches = parts.map((part) => writeList(part, before, context));
@@ -110,9 +128,9 @@ function writeBranches(
 function unchanged(names: readonly string[], span = noSpan): readonly Block[] {
   const [name] = names;
   if (names.length > 1)
-    return [spaced(word("UNCHANGED", span), word("<<", span), wrapped(names, 50, span), word(">>", span))];
+    return [spaced(word("UNCHANGED", span), word("<<", span), wrapped(names, unchangedWidth, span), word(">>", span))];
   if (name === undefined) return [];
-  return [word(name.length > 5 ? `UNCHANGED ${name}` : `${name}' = ${name}`, span)];
+  return [word(name.length > maxShortNameLength ? `UNCHANGED ${name}` : `${name}' = ${name}`, span)];
 }
 
 /** Prints comma-separated names in rows of about `width` columns. */
@@ -136,12 +154,12 @@ export function wrapped(names: readonly string[], width: number, span: Span | ((
  */
 export function inStep(expression: Block, assigned: Assigned, { local, self }: StepContext): Block {
   return rewrite(expression, (token, i) => {
-    const own = token.kind === "own";
-    if (!own && (token.kind !== "word" || isField(expression, i))) return null;
-    const prime = !own && assigned.has(token.text);
-    const index = self !== null && (own || local.has(token.text)) ? indexed(self, token.span) : [];
-    if (!prime && index.length === 0) return null;
-    return beside(word(token.text, token.span, "word"), prime ? word("'", token.span) : [], index);
+    const isControlVariable = token.kind === "own";
+    if (!isControlVariable && (token.kind !== "word" || isField(expression, i))) return null;
+    const isPrimed = !isControlVariable && assigned.has(token.text);
+    const index = self !== null && (isControlVariable || local.has(token.text)) ? indexed(self, token.span) : [];
+    if (!isPrimed && index.length === 0) return null;
+    return beside(word(token.text, token.span, "word"), isPrimed ? word("'", token.span) : [], index);
   });
 }
 
@@ -159,10 +177,10 @@ function writeAssignments(
   before: Assigned,
   context: StepContext,
   span: Span,
-): readonly [Block, Assigned] {
+): WrittenStatement {
   const byName = new Map<string, Assignment[]>();
-  for (const one of sortedByName(assignments))
-    byName.set(one.variable.text, [...(byName.get(one.variable.text) ?? []), one]);
+  for (const assignment of sortedByName(assignments))
+    byName.set(assignment.variable.text, [...(byName.get(assignment.variable.text) ?? []), assignment]);
   const conjuncts = [...byName].map(([name, parts]) => {
     if (before.has(name) || (parts.length > 1 && parts.some(({ part }) => part.length === 0)))
       throw new Refusal(plusCalDiagnostic("E154", { name }, parts[parts.length - 1].variable.span));
@@ -171,8 +189,9 @@ function writeAssignments(
   return [conjunction(conjuncts, span), new Set([...before, ...byName.keys()])];
 }
 
+/** Sorts simultaneous assignments by variable, as the standard translator does. */
 export function sortedByName(assignments: readonly Assignment[]): readonly Assignment[] {
-  const name = (one: Assignment): string => one.variable.text;
+  const name = (assignment: Assignment): string => assignment.variable.text;
   return [...assignments].sort((a, b) => (name(a) < name(b) ? -1 : name(a) > name(b) ? 1 : 0));
 }
 
@@ -182,12 +201,12 @@ function writeAssignment(parts: readonly Assignment[], before: Assigned, context
   const sign = (text: string): Block => word(text, span);
   const { self, local } = context;
   const index = self !== null && (local.has(name) || name === "pc" || name === "stack") ? indexed(self, span) : [];
-  const value = (one: Assignment): Block => inStep(one.value, before, context);
+  const value = (assignment: Assignment): Block => inStep(assignment.value, before, context);
   if (index.length === 0 && parts[0].part.length === 0)
     return spaced(sign(`${name}'`), sign("="), inParentheses(value(parts[0])));
-  const updates = parts.map((one, i) => {
-    const path = beside(sign("!"), index, inStep(one.part, before, context));
-    return beside(spaced(path, sign("="), value(one)), sign(i < parts.length - 1 ? "," : "]"));
+  const updates = parts.map((assignment, i) => {
+    const path = beside(sign("!"), index, inStep(assignment.part, before, context));
+    return beside(spaced(path, sign("="), value(assignment)), sign(i < parts.length - 1 ? "," : "]"));
   });
   return spaced(sign(`${name}' = [${name} EXCEPT`), below(...updates));
 }
@@ -195,15 +214,16 @@ function writeAssignment(parts: readonly Assignment[], before: Assigned, context
 /** Parenthesizes an expression that has a top-level operator which may bind more weakly than '='. */
 export function inParentheses(expression: Block): Block {
   let depth = 0;
-  const weak = expression.some(({ kind, text }) => {
+  const hasWeakOperator = expression.some(({ kind, text }) => {
     if (kind === "string") return false;
     if (/^(?:[([{⟨]|<<)$/.test(text)) depth += 1;
     else if (/^(?:[)\]}⟩]_?|>>_?)$/.test(text)) depth -= 1;
+    // a relation, a junction, a backslash operator other than \o and \X, or any Unicode operator
     else if (depth === 0) return /[=#<>]|\|-|-\||\/\\|\\[^oX]/.test(text) || /[^\u0000-\u007f]/.test(text);
     return false;
   });
   const { span } = expression[0];
-  return weak ? beside(word("(", span), expression, word(")", span)) : expression;
+  return hasWeakOperator ? beside(word("(", span), expression, word(")", span)) : expression;
 }
 
 /** Describes a statement's location as the standard translator does in the message of an assertion. */

@@ -12,6 +12,7 @@ export function concat(...parts: readonly Doc[]): Doc {
   return joined(parts);
 }
 
+/** Concatenates documents, with `separator` between them. */
 export function joined(docs: readonly Doc[], ...separator: readonly Doc[]): Doc {
   const parts = docs.flatMap((doc, i) => (i === 0 ? [doc] : [...separator, doc]));
   return { kind: "concat", parts, width: parts.reduce((sum: number, part) => sum + widthOf(part), 0) };
@@ -29,11 +30,22 @@ export const mark = (note: (offset: number) => void): Doc => ({ kind: "mark", no
 /** `flat` on one line if it fits; otherwise `broken`, with all of its own lines broken. */
 export const group = (flat: Doc, broken: Doc = flat): Doc => ({ kind: "group", flat, broken, width: widthOf(flat) });
 
+/** Returns the width of the string directly after `parts[index]`, plus `outer` if nothing else follows in `parts`. */
+function trailingWidth(parts: readonly Doc[], index: number, outer: number): number {
+  const next = parts[index + 1];
+  const closing = typeof next === "string" ? next.length : 0;
+  const lastCounted = closing > 0 ? index + 1 : index;
+  return closing + (lastCounted === parts.length - 1 ? outer : 0);
+}
+
 /** Lays out a document after `prefix`. A line never starts left of its group, which keeps bulleted lists intact. */
 export function render(doc: Doc, prefix: string, maxWidth: number): string {
   let text = prefix;
   let column = prefix.length;
-  /** `margin` is null on one line; `trailing` is the width of the text that must follow on the same line. */
+  /**
+   * `margin` is the column of the enclosing broken group, or null inside a flat one. `trailing` is the width of the
+   * text that must follow on the same line, such as closing brackets.
+   */
   const write = (part: Doc, margin: number | null, trailing: number): void => {
     if (typeof part === "string") {
       text += part;
@@ -42,14 +54,12 @@ export function render(doc: Doc, prefix: string, maxWidth: number): string {
       const fits = margin === null || (part.width < Infinity && column + part.width + trailing <= maxWidth);
       write(fits ? part.flat : part.broken, fits ? null : column, trailing);
     } else if (part.kind === "concat") {
-      for (const [i, inner] of part.parts.entries()) {
-        const next = part.parts[i + 1];
-        const closing = typeof next === "string" ? next.length : 0;
-        write(inner, margin, closing + (i + (closing > 0 ? 2 : 1) === part.parts.length ? trailing : 0));
-      }
-    } else if (part.kind === "mark") part.note(text.length);
-    else if (margin === null) write(" ", null, 0);
-    else {
+      for (const [i, inner] of part.parts.entries()) write(inner, margin, trailingWidth(part.parts, i, trailing));
+    } else if (part.kind === "mark") {
+      part.note(text.length);
+    } else if (margin === null) {
+      write(" ", null, 0); // a line in a flat group
+    } else {
       column = margin + part.indent;
       text += `\n${" ".repeat(column)}`;
     }

@@ -1,3 +1,6 @@
+// Chooses the TLA+ syntax for each kind of IR expression. The result is a `Piece`: a document with optional line breaks
+// (`doc.ts`), together with its outermost operator, from which `precedence.ts` decides on parentheses. A `Scope` gives
+// each local a name that captures nothing.
 import { absurd, invariant } from "../../base/invariant.ts";
 import { junction, reference } from "../../core/ir/build.ts";
 import { builtin } from "../../core/ir/builtins.ts";
@@ -36,7 +39,10 @@ const symbols = {
   guarantees: "-+->",
 } as const;
 
-/** Prints an expression without hidden definitions. Throws `UnprintableError`. */
+/**
+ * Prints an expression. Each definition that it calls must have a name in the target module (see `inlineHidden`).
+ * Throws `UnprintableError` if it has no TLA+ text there.
+ */
 export function pieceOf(e: Argument, scope: Scope): Piece {
   const all = (parts: readonly Argument[]): readonly Piece[] => parts.map((part) => pieceOf(part, scope));
   switch (e.kind) {
@@ -116,6 +122,7 @@ function called(name: string, args: readonly Piece[]): Doc {
   return args.length === 0 ? name : listOf(`${name}(`, docs, ")");
 }
 
+/** Prints `I(a)!Op(b)`, dealing out the arguments to the steps of the path. */
 function qualified(path: Path, args: readonly Piece[]): Piece {
   if (path.length === 1) return applied(path[0].name, args);
   const rest = [...args];
@@ -124,20 +131,25 @@ function qualified(path: Path, args: readonly Piece[]): Piece {
 }
 
 function application(e: Of<"apply" | "builtin">, scope: Scope): Piece {
-  const all = (within = scope): readonly Piece[] => e.arguments.map((argument) => pieceOf(argument, within));
-  const { definitions, constants, overridden, library } = scope.program.namespace;
+  const all = (): readonly Piece[] => e.arguments.map((argument) => pieceOf(argument, scope));
+  const { definitions, constants, overridden } = scope.program.namespace;
   if (e.kind === "apply") {
-    const [own, constant] = [
-      overridden.get(e.definition) ?? definitions.get(e.definition),
-      constants.get(e.definition),
-    ];
+    // after `C <- D` in the configuration, one definition has two names, and `anew` marks the uses written as C
+    const own = overridden.get(e.definition) ?? definitions.get(e.definition);
+    const constant = constants.get(e.definition);
     const path = e.anew === true ? (constant ?? own) : (own ?? constant);
     if (path !== undefined) return qualified(path, all());
   } else if (e.operator === "->") {
     const [domain, range] = all();
     return { doc: group(concat("[", closed(unlikeBinding(domain)), " ->", line(2), range.doc, "]")) };
   } else if (builtin(e.operator).module === null) return applied(e.operator, all());
-  const found = library.get(e.kind === "apply" ? e.definition : e.operator);
+  return libraryApplication(e, scope);
+}
+
+/** Prints a call of an operator of a standard or library module, which may need an EXTENDS or a local INSTANCE. */
+function libraryApplication(e: Of<"apply" | "builtin">, scope: Scope): Piece {
+  const all = (within = scope): readonly Piece[] => e.arguments.map((argument) => pieceOf(argument, within));
+  const found = scope.program.namespace.library.get(e.kind === "apply" ? e.definition : e.operator);
   if (found === undefined) {
     const name = e.kind === "apply" ? scope.program.definitions[e.definition].name : e.operator;
     throw new UnprintableError(`it has the operator ${name}, which is overridden or private to a library module`);
@@ -185,7 +197,7 @@ function withPattern(scope: Scope, variable: BoundVariable): Scope {
 }
 
 /** Prints `x, y \in S, z \in T`, and returns the scope of the body. */
-function bindingsOf(bindings: readonly Binding[], scope: Scope): readonly [Doc, Scope] {
+function bindingsOf(bindings: readonly Binding[], scope: Scope): readonly [bindings: Doc, body: Scope] {
   const inner = bindings.map(({ variable }) => variable).reduce(withPattern, scope);
   const docs: Doc[] = [];
   let names = "";
@@ -214,6 +226,7 @@ function bounded(keyword: string, bindings: readonly Binding[], body: Expr, scop
   return concat(keyword, head, " :", line(2), docOf(body, inner));
 }
 
+/** Prints the forms that extend as far to the right as possible. */
 function openForm(
   e: Of<"forall" | "exists" | "unbounded" | "choose" | "lambda" | "if" | "case" | "let">,
   scope: Scope,
@@ -248,14 +261,18 @@ function openForm(
   }
 }
 
-/** RECURSIVE announces each definition that is used before it is complete. */
+/** Prints a LET, with a RECURSIVE declaration for each definition that is used before it is complete. */
 function letForm({ definitions, body }: Of<"let">, scope: Scope): Doc {
-  const early = definitions.filter(({ id }, i) => definitions.slice(0, i + 1).some((d) => freeLocals(d.body).has(id)));
-  let inner = declare(scope, early);
-  const announced = early.map(({ id, name, parameters }) => signature({ id, name, arity: parameters.length }, inner));
-  const units: Doc[] = early.length === 0 ? [] : [`RECURSIVE ${announced.join(", ")}`];
+  const usedEarly = definitions.filter(({ id }, i) =>
+    definitions.slice(0, i + 1).some((d) => freeLocals(d.body).has(id)),
+  );
+  let inner = declare(scope, usedEarly);
+  const announced = usedEarly.map(({ id, name, parameters }) =>
+    signature({ id, name, arity: parameters.length }, inner),
+  );
+  const units: Doc[] = usedEarly.length === 0 ? [] : [`RECURSIVE ${announced.join(", ")}`];
   for (const definition of definitions) {
-    if (!early.includes(definition)) inner = declare(inner, [definition]);
+    if (!usedEarly.includes(definition)) inner = declare(inner, [definition]);
     units.push(definitionDoc(localName(definition, inner), definition, inner));
   }
   return concat("LET ", joined(units, hardLine(4)), line(), "IN ", docOf(body, inner));
@@ -289,7 +306,9 @@ function selector(key: Expr, mayBeField: boolean, scope: Scope): Doc {
 
 type Bracketed = "set" | "tuple" | "filter" | "map" | "function" | "record" | "record-set" | "except";
 
+/** Prints the forms that have their own brackets, and so never need parentheses. */
 function bracketed(e: Of<Bracketed | "box-action" | "angle-action">, scope: Scope): Doc {
+  // `{x \in S}` and `[x \in S ...` would be parsed as a binding, so such an element gets parentheses
   const first = (part: Expr, within = scope): Piece => unlikeBinding(pieceOf(part, within));
   switch (e.kind) {
     case "set":

@@ -15,15 +15,23 @@ export function isHidden(e: Application, { namespace }: Program): boolean {
   return ![definitions, constants, overridden, library].some((names) => names.has(e.definition));
 }
 
+/**
+ * ENABLED does not distribute over substitution, so inlining such a variable of an instance would change the meaning.
+ */
 const substitutesUnderEnabled = reaches(
   (e) => e.kind === "replaced",
   (e, program) =>
     e.kind === "apply" && isHidden(e, program) ? [program.definitions[e.definition].body, ...e.arguments] : children(e),
 );
 
-/** Returns an equivalent expression without hidden definitions, such as LOCAL ones and the substitutions of an INSTANCE.
- *  One that has no parameters and a single use is replaced by its body; the others become one LET around the whole, so
- *  the size stays linear. Every recursive function becomes a LET definition. New locals have negative ids. */
+/**
+ * Returns an equivalent expression without hidden definitions: those that a module extending the spec cannot name, such
+ * as LOCAL ones and the substitutions of an INSTANCE.
+ *
+ * One that has no parameters and a single use is replaced by its body. The others become one LET around the whole
+ * expression, so the size stays linear. Every recursive function becomes a LET definition, since TLA+ has no other
+ * syntax for it. New locals have negative ids, which cannot clash with those of the program.
+ */
 export function inlineHidden(program: Program, root: Expr): Expr {
   if (substitutesUnderEnabled(program, root))
     throw new UnprintableError("it has ENABLED or fairness of an instance whose variables are replaced by expressions");
@@ -32,9 +40,10 @@ export function inlineHidden(program: Program, root: Expr): Expr {
   const definitions: LocalDefinition[] = [];
   let lastId = 0;
   const freshId = (): LocalId => --lastId as LocalId; // ids are branded numbers
-  const body = (e: Expr): Expr => (e.kind === "function" ? mapParts(e, visit) : visit(e));
+  /** A recursive function that is the whole body of a definition needs no LET of its own. */
+  const visitDefinitionBody = (e: Expr): Expr => (e.kind === "function" ? mapParts(e, visit) : visit(e));
 
-  const apply = (e: Application): Expr => {
+  const inlineCall = (e: Application): Expr => {
     const { parameters, body: own, recursive, name: path } = program.definitions[e.definition];
     const isLeaf = own.kind === "literal" || own.kind === "variable";
     if (parameters.length === 0 && !recursive && (isLeaf || uses.get(e.definition) === 1)) return visit(own);
@@ -42,7 +51,7 @@ export function inlineHidden(program: Program, root: Expr): Expr {
     const id = hoisted.get(e.definition) ?? freshId();
     if (!hoisted.has(e.definition)) {
       hoisted.set(e.definition, id);
-      const inlined = parameters.length === 0 ? body(own) : visit(own);
+      const inlined = parameters.length === 0 ? visitDefinitionBody(own) : visit(own);
       definitions.push({ id, name, parameters, body: inlined, recursive, span });
     }
     if (parameters.length === 0) return local({ id, name });
@@ -50,11 +59,15 @@ export function inlineHidden(program: Program, root: Expr): Expr {
   };
 
   const visit = (e: Expr): Expr => {
-    if (e.kind === "apply" && isHidden(e, program)) return apply(e);
+    if (e.kind === "apply" && isHidden(e, program)) return inlineCall(e);
     if (e.kind === "let") {
-      const own = e.definitions.map((d) => ({ ...d, body: d.parameters.length === 0 ? body(d.body) : visit(d.body) }));
+      const own = e.definitions.map((d) => ({
+        ...d,
+        body: d.parameters.length === 0 ? visitDefinitionBody(d.body) : visit(d.body),
+      }));
       return { ...e, definitions: own, body: visit(e.body) };
     }
+    // WF and SF: rebuild the third argument, ENABLED <<action>>_subscript, from the other two
     if (e.kind === "temporal" && e.arguments.length === 3) {
       const [subscript, action] = e.arguments.slice(0, 2).map(visit);
       const step: Expr = { kind: "enabled", body: { kind: "angle-action", action, subscript, span }, span };
@@ -74,6 +87,7 @@ export function inlineHidden(program: Program, root: Expr): Expr {
 /** The parts that are printed: a fairness condition has a third, which follows from the other two. */
 const partsOf = (e: Argument): readonly Argument[] => (e.kind === "temporal" ? e.arguments.slice(0, 2) : children(e));
 
+/** Counts the calls of each hidden definition, in `root` and in the hidden definitions that it reaches. */
 function countUses(program: Program, root: Expr): ReadonlyMap<DefId, number> {
   const uses = new Map<DefId, number>();
   const open: Argument[] = [root];

@@ -1,7 +1,10 @@
 import type { Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import { printExpression } from "./print-expression.ts";
 
-/** Returns an expression as part of a line; null if it is longer than `width` or needs another module. */
+/**
+ * Prints an expression on a single line. Returns null if it is unprintable, does not fit in `width` columns, or needs a
+ * module that the spec does not extend. `locals` names its free locals.
+ */
 export function inlineText(
   program: Program,
   e: Expr,
@@ -9,7 +12,6 @@ export function inlineText(
   locals: ReadonlyMap<LocalId, string> = new Map(),
 ): string | null {
   const printed = printExpression(program, e, { width, locals });
-  return printed.kind === "printed" && printed.modules.length === 0 && !printed.text.includes("\n")
-    ? printed.text
-    : null;
+  if (printed.kind !== "printed") return null;
+  return printed.modules.length === 0 && !printed.text.includes("\n") ? printed.text : null;
 }

@@ -1,3 +1,6 @@
+// Decides where printed expressions need parentheses. In TLA+, each operator has a range of precedences, from `low` to
+// `high`, and an operand binds tighter only if its whole range is above that of its parent. The tables hold ten times
+// the numbers of *Specifying Systems*.
 import { invariant } from "../../base/invariant.ts";
 import { usualName } from "../lower/operator-names.ts";
 import { infixOperators, type OperatorSymbol, postfixOperators, prefixOperators } from "../syntax/operators.ts";
@@ -12,7 +15,9 @@ export interface Piece {
   readonly isOpen?: boolean;
   /** It begins with `x \in S`, which would be read as a binding after `{` or `[`. */
   readonly isLikeBinding?: boolean;
-  /** A conjunction or disjunction in parentheses only if it is broken into a bulleted list. */
+  /**
+   * For a conjunction or disjunction: its form as an operand, which has parentheses only if it becomes a bulleted list.
+   */
   readonly guardedList?: Doc;
 }
 
@@ -25,9 +30,12 @@ export const closed = (piece: Piece): Doc => (piece.isOpen === true ? parenthesi
 export const unlikeBinding = (piece: Piece): Piece =>
   piece.isLikeBinding === true ? { doc: parenthesized(piece) } : piece;
 
+/** The lowest precedence above that of `\in`. */
+const aboveMembership = 60;
+
 /** Returns the piece for use as the set of a binding, which in `{x \in S : P}` is parsed as an operand of `\in`. */
 export const bindingSet = (piece: Piece): Doc =>
-  (piece.operator?.low ?? 60) < 60 ? parenthesized(piece) : closed(piece);
+  piece.operator !== undefined && piece.operator.low < aboveMembership ? parenthesized(piece) : closed(piece);
 
 /** Appends `[e]` or `.field`. In `x'[e]` the prime can still conflict with an operator on the left. */
 export function selected(piece: Piece, selector: Doc): Piece {
@@ -51,15 +59,17 @@ const logical: ReadonlySet<string> = new Set(["=>", "/\\", "\\/", "~"]);
 /** Returns an operand of `parent`, in parentheses unless it binds tighter (*Specifying Systems*, 15.2.1). */
 function operand(piece: Piece, parent: OperatorSymbol, position: "first" | "middle" | "last"): Piece {
   const { operator, isOpen } = piece;
-  const isChain = position === "first" && operator === parent && parent.fixity === "infix" && parent.leftAssociative;
-  const isNested = parent.fixity === "prefix" && operator?.fixity === "prefix" && operator.low >= parent.low;
+  const continuesLeftChain =
+    position === "first" && operator === parent && parent.fixity === "infix" && parent.leftAssociative;
+  const isNestedPrefix = parent.fixity === "prefix" && operator?.fixity === "prefix" && operator.low >= parent.low;
   // `~a = b` and `1..n + 1` parse correctly, but mislead readers
   const isMisleading = operator?.fixity === "infix" && (parent.fixity === "prefix" || parent.text === "..");
   const isTight =
     operator === undefined ||
-    (isChain && piece.guardedList === undefined && parent.text !== "\\X") ||
-    (isNested && parent.text !== "-.") ||
+    (continuesLeftChain && piece.guardedList === undefined && parent.text !== "\\X") ||
+    (isNestedPrefix && parent.text !== "-.") ||
     (operator.low > parent.high && !isMisleading);
+  // the last operand of a logical operator may be open, as in `a => \A x \in S : P`
   const isTail = position === "last" && logical.has(parent.text);
   if (!isTight || (isOpen === true && !isTail)) return { doc: parenthesized(piece) };
   return piece.guardedList === undefined || (isTail && parent.text === "=>")
@@ -67,15 +77,23 @@ function operand(piece: Piece, parent: OperatorSymbol, position: "first" | "midd
     : { ...piece, doc: piece.guardedList };
 }
 
+/** Unary minus is named "-.", and a keyword such as SUBSET needs a space after it. */
+function prefixText(name: string): string {
+  if (name === "-.") return "-";
+  return /\w/.test(name) ? `${name} ` : name;
+}
+
 /** Applies an operator to one operand, or between two or more. */
 export function operation(operator: OperatorSymbol, pieces: readonly Piece[]): Piece {
   const { fixity, text } = operator;
   const last = fixity === "postfix" ? -1 : pieces.length - 1;
-  const operands = pieces.map((p, i) => operand(p, operator, i === last ? "last" : i === 0 ? "first" : "middle"));
+  const operands = pieces.map((piece, i) => {
+    if (i === last) return operand(piece, operator, "last");
+    return operand(piece, operator, i === 0 ? "first" : "middle");
+  });
   const docs = operands.map(({ doc }) => doc);
   const isOpen = operands.at(-1)?.isOpen;
-  if (fixity === "prefix")
-    return { doc: concat(text === "-." ? "-" : /\w/.test(text) ? `${text} ` : text, docs[0]), operator, isOpen };
+  if (fixity === "prefix") return { doc: concat(prefixText(text), docs[0]), operator, isOpen };
   const isLikeBinding = text === "\\in" || operands[0].isLikeBinding;
   if (fixity === "postfix") return { doc: concat(docs[0], text), operator, isLikeBinding };
   const doc = text === ".." ? joined(docs, text) : joined(docs, ` ${usualName(text)}`, line(2));

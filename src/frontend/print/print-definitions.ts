@@ -27,14 +27,17 @@ interface Unit {
   readonly definition: Definition;
 }
 
-/** Prints the `wanted` definitions under the given names, for a module that extends the root module of `program`. Each
- *  hidden definition that they reach becomes a definition too, with a name that is not `taken`. Nothing is inlined, so
- *  `ProgramComparison` can compare the parsed text with the program. */
+/**
+ * Prints the `wanted` definitions under the given names, for a module that extends the root module of `program`. Each
+ * definition that they reach and that is hidden from such a module, such as a LOCAL one, is printed too, with a name
+ * that is not `taken`. Nothing is inlined, so `ProgramComparison` can compare the parsed text with the program.
+ */
 export function printDefinitions(
   program: Program,
   wanted: ReadonlyMap<string, DefId>,
   taken: ReadonlySet<string>,
 ): PrintedDefinitions | Unprintable {
+  // TLA+ has no shadowing, so a name is used either at the top level or for bound variables, never for both
   const names = new Set(wanted.keys());
   const bound = new Set<string>();
   const isFree = (name: string): boolean => !taken.has(name) && !names.has(name);
@@ -49,6 +52,7 @@ export function printDefinitions(
     return own.map((name) => ({ name, definition }));
   });
   const constants = new Map<ModelValue, string>();
+  /** Names a model value by a constant of the spec that equals it, or else by a new constant. */
   const nameOf = (value: Value): string | null => {
     if (typeof value !== "object" || value.kind !== "model") return null;
     const constant = constantFor(program, value);
@@ -56,7 +60,11 @@ export function printDefinitions(
     if (path === undefined && !constants.has(value)) constants.set(value, fresh(value.name));
     return path?.map(({ name }) => name).join("!") ?? constants.get(value) ?? null;
   };
-  const mayBind = (name: string): boolean => isFree(name) && bound.add(name).has(name);
+  const mayBind = (name: string): boolean => {
+    if (!isFree(name)) return false;
+    bound.add(name);
+    return true;
+  };
   const scope = rootScope({ ...program, namespace: withUnits(program.namespace, units) }, { nameOf, mayBind });
   try {
     const body = unitLines(units, scope, fresh);
@@ -93,6 +101,7 @@ function inDependencyOrder(program: Program, roots: ReadonlySet<DefId>): readonl
   return ordered;
 }
 
+/** Returns the namespace in which each unit's definition has its printed name; the first, if it has several. */
 function withUnits(namespace: Namespace, units: readonly Unit[]): Namespace {
   const paths = new Map(
     units.toReversed().map(({ name, definition }) => [definition.id, [{ name, arity: definition.parameters.length }]]),
@@ -107,9 +116,11 @@ function withUnits(namespace: Namespace, units: readonly Unit[]): Namespace {
   };
 }
 
-/** ENABLED does not distribute over substitution (*Specifying Systems*, 17.8). So the variables that an INSTANCE
- *  replaces under ENABLED become those of a nested module, which holds the definitions that reach them and is then
- *  instantiated. */
+/**
+ * Prints the units. ENABLED does not distribute over substitution (*Specifying Systems*, 17.8), so the variables that
+ * an INSTANCE replaces under ENABLED cannot be inlined. They become the variables of a nested module, which holds the
+ * definitions that reach them and is then instantiated with the same substitution.
+ */
 function unitLines(units: readonly Unit[], scope: Scope, fresh: (preferred: string) => string): readonly string[] {
   const own = new Set(units.map(({ definition }) => definition.id));
   const reachesMapped = reaches(

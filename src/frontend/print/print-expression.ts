@@ -10,14 +10,16 @@ export interface PrintOptions {
   /** Text that starts the first line, such as a bullet. Later lines are indented to match, so a text may be moved only
    *  as a block. */
   readonly prefix?: string;
-  /** Default 100. */
+  /** The line width in columns. Default 100. */
   readonly width?: number;
   /** The names of the free locals. */
   readonly locals?: ReadonlyMap<LocalId, string>;
-  /** Returns a name of the target module for a literal, or null. By default, a model value is named by a constant of the
-   *  spec that equals it, and all other values are spelled out. */
+  /**
+   * Returns a name of the target module for a literal, or null. By default, a model value is named by a constant of the
+   * spec that equals it, and all other values are spelled out.
+   */
   readonly nameOf?: (value: Value) => string | null;
-  /** Asked before a name is bound; returns false if the target module declares it, in addition to those of the spec. */
+  /** Called before a name is bound. It must return false for names that the target module adds to those of the spec. */
   readonly mayBind?: (name: string) => boolean;
 }
 
@@ -39,7 +41,8 @@ export interface Unprintable {
 export function printExpression(program: Program, e: Expr, options: PrintOptions = {}): Printed | Unprintable {
   const scope = rootScope(program, options);
   try {
-    const text = render(pieceOf(inlineHidden(program, e), scope).doc, options.prefix ?? "", options.width ?? 100);
+    const { doc } = pieceOf(inlineHidden(program, e), scope);
+    const text = render(doc, options.prefix ?? "", options.width ?? 100);
     return { kind: "printed", text, modules: [...scope.modules].sort() };
   } catch (error) {
     if (error instanceof UnprintableError) return { kind: "unprintable", reason: error.message };

@@ -3,13 +3,16 @@ import type { Definition, LocalId, Program } from "../../core/ir/ir.ts";
 import { isIdentifier } from "../../core/trace/identifier.ts";
 import type { Value } from "../../core/value/value.ts";
 
-/** The names in force at one point of the printed text. */
+/** The names in force at one point of the printed text. TLA+ has no shadowing, so each bound name must be fresh. */
 export interface Scope {
   readonly program: Program;
+  /** The printed name of each local. */
   readonly locals: ReadonlyMap<LocalId, string>;
   /** The local that `@` stands for. */
   readonly at: LocalId | null;
+  /** Returns a name to print instead of a literal value, or null. */
   readonly nameOf: (value: Value) => string | null;
+  /** False for further names that must not be bound. */
   readonly mayBind: (name: string) => boolean;
   /** Collects the modules that the text needs. */
   readonly modules: Set<string>;
@@ -20,8 +23,7 @@ export function rootScope(program: Program, given: Partial<Pick<Scope, "locals" 
   return { program, locals, at: null, nameOf, mayBind, modules: new Set() };
 }
 
-/** Returns `preferred`, with a number if it is taken. Symbols become identifiers, and standard operators count as
- *  taken. */
+/** Returns `preferred`, or `preferred_2` and so on if that is taken. An operator symbol becomes `op`. */
 export function freshName(preferred: string, { program, locals, mayBind }: Scope): string {
   const stem = isIdentifier(preferred) ? preferred : "op";
   const bound = new Set(locals.values());
@@ -42,6 +44,7 @@ export const constantFor = ({ definitions, namespace }: Program, value: Value): 
       body.kind === "literal" && body.value === value && parameters.length === 0 && namespace.definitions.has(id),
   );
 
+/** Returns the scope in which the local `id` is printed as `name`. */
 export const withName = (scope: Scope, id: LocalId, name: string): Scope => ({
   ...scope,
   locals: new Map(scope.locals).set(id, name),

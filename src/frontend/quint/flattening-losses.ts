@@ -1,4 +1,6 @@
-// Detects what Quint's flattening loses: names that it merges, and assumptions that it drops.
+// `quint compile` flattens all modules into one. This loses information in two ways, which are detected here by
+// comparing the flat module with the output of `quint parse`: it merges declarations that have the same name, and it
+// drops assumptions. Names that start with "q::" are the compiler's entry points, such as `q::init`.
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { quintDiagnostic } from "./catalogue.ts";
@@ -7,8 +9,14 @@ import type { QuintExpr, QuintModule, QuintOutput } from "./quint-ir.ts";
 import { reach } from "./reach.ts";
 import { type SourceLocations, structureOf } from "./source-places.ts";
 
+/** Lists the nodes in preorder, so that expressions of the same structure correspond by index. */
 const nodesOf = (e: QuintExpr | null): readonly QuintExpr[] => (e ? [e, ...childrenOf(e).flatMap(nodesOf)] : []);
-const referenceOf = (e: QuintExpr): string => (e.kind === "name" ? e.name : e.kind === "app" ? e.opcode : "");
+
+/** Returns the name that a node refers to or calls, or "". */
+function referenceOf(e: QuintExpr): string {
+  if (e.kind === "name") return e.name;
+  return e.kind === "app" ? e.opcode : "";
+}
 
 const importsOf = ({ declarations }: QuintModule) => declarations.filter((item) => "protoName" in item);
 
@@ -22,11 +30,12 @@ export function findMergedName(flat: QuintModule, parsed: QuintOutput, places: S
     const { key } = structureOf(item);
     byStructure.set(key, [...(byStructure.get(key) ?? []), item]);
   }
-  // the declarations of an instance have new ids
+  // the parsed declarations that a flat one may come from; those of an instance have new ids, so match by structure
   const originsOf = (item: Declaration): readonly Declaration[] => {
     const own = byId.get(item.id);
     return own === undefined ? (byStructure.get(structureOf(item).key) ?? []) : [own];
   };
+  // the declaration that a name referred to before flattening
   const targetOf = (e: QuintExpr): Declaration | undefined => byId.get(parsed.table?.[e.id]?.id ?? Number.NaN);
   const isEquivalent = (a: Declaration | undefined, b: Declaration | undefined): boolean => {
     if (a === b) return true;
@@ -37,6 +46,7 @@ export function findMergedName(flat: QuintModule, parsed: QuintOutput, places: S
     );
   };
   const globals = new Map(declarationsOf(flat).map((item) => [item.name, item]));
+  // whether `name` in the flat module still means the declaration `intended`
   const isPreserved = (name: string, intended: Declaration | undefined): boolean => {
     const found = globals.get(name);
     // an instance replaces a constant by a definition
@@ -55,12 +65,9 @@ export function findMergedName(flat: QuintModule, parsed: QuintOutput, places: S
       const intended = isEntryPoint
         ? visibleDeclarations(name, flat.name, parsed)
         : copies.map((nodes) => targetOf(nodes[i]));
-      if (intended.length > 0 && !intended.some((item) => isPreserved(name, item)))
-        return quintDiagnostic(
-          "E291",
-          { name: lastSegment(name) },
-          places.spans.get(intended[0]?.id ?? e.id) ?? noSpan,
-        );
+      if (intended.length === 0 || intended.some((item) => isPreserved(name, item))) continue;
+      const span = places.spans.get(intended[0]?.id ?? e.id) ?? noSpan;
+      return quintDiagnostic("E291", { name: lastSegment(name) }, span);
     }
   }
   return null;

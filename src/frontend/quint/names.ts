@@ -10,6 +10,7 @@ const reserved = new Set([...configSectionNames, "TRUE", "FALSE", "Any", "JavaTi
 /** Returns a TLA+ identifier that is not taken: `preferredName` if possible, else `preferredName` with a number. */
 export function freshName(preferredName: string, isTaken: (name: string) => boolean): string {
   const word = preferredName.replaceAll(/\W+/g, "_");
+  // the stem must stay an identifier when it gets a number
   const stem = isIdentifier(`${word}_2`) ? word : `q${word}`;
   const isFree = (name: string): boolean =>
     isIdentifier(name) && !isBuiltin(name) && !reserved.has(name) && !instances.has(name) && !isTaken(name);
@@ -21,13 +22,15 @@ export function freshName(preferredName: string, isTaken: (name: string) => bool
 /** Returns distinct identifiers for the names of a flat module. A name keeps as many of its qualifiers as it needs to
  *  differ from the others; one that is not qualified keeps its spelling where TLA+ allows it. */
 export function globalNames(names: readonly string[]): Map<string, string> {
+  /** Returns `c`, `b::c` and `a::b::c` for `a::b::c`. */
   const suffixesOf = (name: string): readonly string[] =>
     name.split("::").map((_, i, parts) => parts.slice(-1 - i).join("::"));
   const counts = new Map<string, number>();
   for (const suffix of names.flatMap(suffixesOf)) counts.set(suffix, (counts.get(suffix) ?? 0) + 1);
   const result = new Map<string, string>();
   const taken = new Set<string>();
-  for (const name of names.toSorted((a, b) => Number(a.includes("::")) - Number(b.includes("::")))) {
+  const unqualifiedFirst = names.toSorted((a, b) => Number(a.includes("::")) - Number(b.includes("::")));
+  for (const name of unqualifiedFirst) {
     const preferredName = suffixesOf(name).find((suffix) => counts.get(suffix) === 1) ?? name;
     const fresh = freshName(preferredName, (candidate) => taken.has(candidate));
     result.set(name, fresh);

@@ -1,13 +1,21 @@
-/** The translation of a built-in operator of Quint. In `text`, `$0` is the first argument, in parentheses if needed,
- *  and `#0` is that argument without them. `%k` is a fresh name, and a newline marks an optional line break. If the
- *  last argument is an operator, it has `arity` parameters, `%0` and `%1`, and its placeholder stands for its body. */
+/**
+ * The TLA+ translation of a built-in operator of Quint. `text` has these placeholders:
+ * - `$0`, `$1`, ...: an argument, in parentheses if needed;
+ * - `#0`, `#1`, ...: an argument without parentheses;
+ * - `%x`, with any letter: a fresh name;
+ * - `%0`, `%1`: the parameters of the last argument, if that is an operator, whose placeholder then stands for its
+ *   body;
+ * - a newline: an optional line break, indented by the spaces after it.
+ */
 export interface Template {
   readonly text: string;
+  /** Set if the last argument is an operator: its number of parameters. */
   readonly arity?: 1 | 2;
   /** The text needs no parentheses as an operand. */
   readonly closed?: true;
   /** The operator is undefined for some arguments. */
   readonly partial?: true;
+  /** The operator makes an action or a temporal formula. */
   readonly temporal?: true;
 }
 
@@ -16,7 +24,7 @@ const closed = (text: string, arity?: 1 | 2): Template => ({ text, arity, closed
 const partial = (template: Template): Template => ({ ...template, partial: true });
 const temporal = (template: Template): Template => ({ ...template, temporal: true });
 
-/** The named instances that the templates use. */
+/** The instances that the templates use: the name of each, and the module that it instantiates. */
 export const instances: ReadonlyMap<string, string> = new Map([
   ["SetsExt", "FiniteSetsExt"],
   ["SeqsExt", "SequencesExt"],

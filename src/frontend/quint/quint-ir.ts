@@ -20,7 +20,9 @@ export interface QuintModule {
 
 interface Import {
   readonly kind: "import" | "export" | "instance";
+  /** The name of the imported module. */
   readonly protoName: string;
+  /** The imported name, or "*" for all. */
   readonly defName?: string;
 }
 
@@ -68,11 +70,14 @@ export function declarationsOf({ declarations }: QuintModule): readonly Declarat
 }
 
 export function bodyOf(declaration: Declaration): QuintExpr | null {
-  return declaration.kind === "def" ? declaration.expr : declaration.kind === "assume" ? declaration.assumption : null;
+  if (declaration.kind === "def") return declaration.expr;
+  return declaration.kind === "assume" ? declaration.assumption : null;
 }
 
 export function childrenOf(e: QuintExpr): readonly QuintExpr[] {
-  return e.kind === "app" ? e.args : e.kind === "lambda" ? [e.expr] : e.kind === "let" ? [e.opdef.expr, e.expr] : [];
+  if (e.kind === "app") return e.args;
+  if (e.kind === "lambda") return [e.expr];
+  return e.kind === "let" ? [e.opdef.expr, e.expr] : [];
 }
 
 /** Returns a name without the instances and modules that flattening puts before it. */
@@ -104,7 +109,8 @@ function isDeclaration(json: unknown): boolean {
   if (!isJsonObject(json)) return false;
   if (["typedef", "import", "export", "instance"].includes(`${json.kind}`)) return true;
   if (json.kind === "var" || json.kind === "const") return hasName(json);
-  return hasName(json) && isExpression(json.kind === "def" ? json.expr : json.kind === "assume" && json.assumption);
+  if (json.kind === "def") return hasName(json) && isExpression(json.expr);
+  return json.kind === "assume" && hasName(json) && isExpression(json.assumption);
 }
 
 function isExpression(json: unknown): boolean {

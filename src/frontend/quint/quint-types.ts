@@ -1,3 +1,5 @@
+// Converts the types that Quint's compiler has inferred, given as unvalidated JSON, to our `Type`. Anything unknown or
+// polymorphic becomes the type variable `a`.
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
 import type { Type } from "../../core/trace/type.ts";
 import type { QuintOutput } from "./quint-ir.ts";
@@ -15,17 +17,14 @@ export function typeOf({ types }: QuintOutput, id: number): Type {
 
 /** Returns a type and all types within it. */
 export function partsOfType(type: Type): readonly Type[] {
-  const inner =
-    "element" in type
-      ? [type.element]
-      : "elements" in type
-        ? type.elements
-        : "fields" in type
-          ? [...type.fields.values()]
-          : "key" in type
-            ? [type.key, type.value]
-            : [];
-  return [type, ...inner.flatMap(partsOfType)];
+  return [type, ...componentsOf(type).flatMap(partsOfType)];
+}
+
+function componentsOf(type: Type): readonly Type[] {
+  if ("element" in type) return [type.element];
+  if ("elements" in type) return type.elements;
+  if ("fields" in type) return [...type.fields.values()];
+  return "key" in type ? [type.key, type.value] : [];
 }
 
 const scalars = new Map([
@@ -57,6 +56,7 @@ function convertType(type: unknown): Type {
   }
 }
 
+/** Reads a row: Quint's list of the fields of a record, tuple or sum type, which may continue in `other`. */
 function fieldsOf(row: unknown): [string, Type][] {
   if (!isJsonObject(row) || !Array.isArray(row.fields)) return [];
   const fields = row.fields

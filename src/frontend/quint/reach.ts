@@ -1,11 +1,13 @@
 import { operators } from "./operators.ts";
-import { bodyOf, childrenOf, type Declaration, type QuintExpr } from "./quint-ir.ts";
+import { bodyOf, type Declaration, type QuintExpr } from "./quint-ir.ts";
 
 /** The kinds of built-in operators that an expression uses, directly or through definitions. A parameter uses none. */
 export interface Uses {
+  /** `x' = e`, which must be translated without the prime in Init. */
   readonly assignment: boolean;
   /** An action or a temporal operator. */
   readonly temporal: boolean;
+  /** An operator that is undefined for some arguments, such as division. */
   readonly partial: boolean;
 }
 
@@ -13,7 +15,7 @@ export interface Uses {
 export interface Reached {
   readonly declarations: ReadonlySet<Declaration>;
   readonly uses: ReadonlyMap<QuintExpr, Uses>;
-  /** The bound names that occur. */
+  /** The parameters and `let` definitions that are referred to at least once. */
   readonly locals: ReadonlySet<object>;
 }
 
@@ -21,7 +23,10 @@ type Scope = ReadonlyMap<string, { readonly binder: object; readonly uses: Uses 
 
 const noUses: Uses = { assignment: false, temporal: false, partial: false };
 
-/** Walks from `roots` through the definitions that they name. */
+/**
+ * Walks from `roots` through the definitions that they name. It finds the declarations that must be translated, and for
+ * each expression the kinds of operators that it uses, on which its translation depends.
+ */
 export function reach(roots: readonly QuintExpr[], globals: ReadonlyMap<string, Declaration>): Reached {
   const declarations = new Map<Declaration, Uses>();
   const uses = new Map<QuintExpr, Uses>();
@@ -39,29 +44,29 @@ export function reach(roots: readonly QuintExpr[], globals: ReadonlyMap<string, 
     }
     if (!declarations.has(declaration)) {
       const body = bodyOf(declaration);
-      declarations.set(declaration, noUses);
+      declarations.set(declaration, noUses); // set first, so that a cycle terminates
       if (body !== null) declarations.set(declaration, visit(body, new Map()));
     }
     return declarations.get(declaration) ?? noUses;
   };
   const usesOfParts = (e: QuintExpr, scope: Scope): readonly Uses[] => {
-    if (e.kind === "lambda")
-      return [
-        visit(
-          e.expr,
-          new Map([...scope, ...e.params.map((binder) => [binder.name, { binder, uses: noUses }] as const)]),
-        ),
-      ];
-    if (e.kind === "let") {
-      const definitionUses = visit(e.opdef.expr, scope);
-      return [
-        definitionUses,
-        visit(e.expr, new Map(scope).set(e.opdef.name, { binder: e.opdef, uses: definitionUses })),
-      ];
+    switch (e.kind) {
+      case "lambda": {
+        const parameters = e.params.map((binder) => [binder.name, { binder, uses: noUses }] as const);
+        return [visit(e.expr, new Map([...scope, ...parameters]))];
+      }
+      case "let": {
+        const definitionUses = visit(e.opdef.expr, scope);
+        const inner = new Map(scope).set(e.opdef.name, { binder: e.opdef, uses: definitionUses });
+        return [definitionUses, visit(e.expr, inner)];
+      }
+      case "name":
+        return [usesOfName(e.name, scope)];
+      case "app":
+        return [usesOfName(e.opcode, scope), ...e.args.map((argument) => visit(argument, scope))];
+      default:
+        return [];
     }
-    const head =
-      e.kind === "name" ? [usesOfName(e.name, scope)] : e.kind === "app" ? [usesOfName(e.opcode, scope)] : [];
-    return [...head, ...childrenOf(e).map((child) => visit(child, scope))];
   };
   const visit = (e: QuintExpr, scope: Scope): Uses => {
     const parts = usesOfParts(e, scope);

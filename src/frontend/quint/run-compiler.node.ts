@@ -17,12 +17,15 @@ export interface CompilerOutput {
 /** Runs the `quint` of the PATH on a file. Rejects with E790 if it cannot run, and with E290 if it reports errors. */
 export async function runCompiler(path: string, flags: readonly string[]): Promise<CompilerOutput> {
   const folder = mkdtempSync(join(tmpdir(), "talus-quint-"));
-  const [compiled, parsed, sourceMap, unused] = ["compiled", "parsed", "map", "unused"].map((name) =>
-    join(folder, name),
-  );
+  const compiled = join(folder, "compiled");
+  const parsed = join(folder, "parsed");
+  const sourceMap = join(folder, "map");
+  const unused = join(folder, "unused");
+  // a leftover is registered so that it is also cleaned up if the run is cut short
   const leftover: Leftover = { kind: "directory", path: folder };
   noteLeftover(leftover, true);
   try {
+    // wait for both, even if one fails, before the folder is removed
     const results = await Promise.allSettled([
       run(["compile", resolve(path), "--target=json", ...flags], compiled),
       run(["parse", resolve(path), `--out=${parsed}`, `--source-map=${sourceMap}`], unused),
@@ -36,7 +39,7 @@ export async function runCompiler(path: string, flags: readonly string[]): Promi
   }
 }
 
-/** Standard output goes to a file: Quint exits without draining a pipe. */
+/** Runs `quint` with these arguments. Standard output goes to a file, because Quint exits without draining a pipe. */
 function run(words: readonly string[], output: string): Promise<void> {
   const { program, args, shell } = commandLine("quint", words);
   const file = openSync(output, "w");

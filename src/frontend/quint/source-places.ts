@@ -3,7 +3,7 @@ import { directoryOf, inDirectory } from "../../base/path.ts";
 import type { Span } from "../../base/span.ts";
 import type { FileHost } from "../module/loaded.ts";
 import { bodyOf, childrenOf, type Declaration, declarationsOf, lastSegment, type QuintExpr } from "./quint-ir.ts";
-import type { QuintModule, QuintOutput } from "./quint-ir.ts";
+import type { Named, QuintModule, QuintOutput } from "./quint-ir.ts";
 
 /** The locations of the nodes of a compiled spec by their ids, and the texts of the files. */
 export interface SourceLocations {
@@ -16,7 +16,9 @@ export const noLocations: SourceLocations = { spans: new Map(), sources: new Map
 /** The output of `quint parse --source-map`. Indices count code points, and the end is included. */
 interface SourceMap {
   readonly sourceIndex: Readonly<Record<string, string>>;
-  readonly map: Readonly<Record<string, readonly [number, { index: number }, { index?: number }]>>;
+  readonly map: Readonly<
+    Record<string, readonly [fileIndex: number, first: { index: number }, last: { index?: number }]>
+  >;
 }
 
 /** Returns the locations of the nodes of `flat`. Flattening gives new ids to the declarations of an instance, which are
@@ -48,6 +50,7 @@ export function sourcePlaces(
   return { spans, sources };
 }
 
+/** Converts the source map to spans of the parsed nodes, reading the files that it names. */
 function parsedPlaces(
   { sourceIndex, map }: SourceMap,
   spec: string,
@@ -59,7 +62,7 @@ function parsedPlaces(
     const file = path === resolve(spec) ? spec : inDirectory(directoryOf(spec), relative(dirname(spec), path));
     const text = host.read(file);
     if (text === null) continue;
-    const offsets = [0];
+    const offsets = [0]; // the UTF-16 offset of each code point
     for (const character of text) offsets.push(offsets[offsets.length - 1] + character.length);
     sources.set(file, text);
     files.set(Number(index), { file, offsets });
@@ -67,10 +70,22 @@ function parsedPlaces(
   const spans = new Map<number, Span>();
   for (const [id, [index, first, last]] of Object.entries(map)) {
     const { file = "", offsets = [] } = files.get(index) ?? {};
-    const [start, end] = [offsets[first.index], offsets[(last.index ?? first.index) + 1]];
-    if (start <= end) spans.set(Number(id), { file, start, end });
+    const start = offsets[first.index];
+    const end = offsets[(last.index ?? first.index) + 1];
+    if (start <= end) spans.set(Number(id), { file, start, end }); // false if either is undefined
   }
   return { spans, sources };
+}
+
+function bindersOf(e: QuintExpr): readonly Named[] {
+  if (e.kind === "lambda") return e.params;
+  return e.kind === "let" ? [e.opdef] : [];
+}
+
+/** Returns the operator of an application or the value of a literal; "" for any other node. */
+function labelOf(e: QuintExpr): string {
+  if (e.kind === "app") return lastSegment(e.opcode);
+  return "value" in e ? `${e.value}` : "";
 }
 
 /** Returns a key that flattening does not change, and the ids of all nodes in preorder. */
@@ -78,11 +93,10 @@ export function structureOf(declaration: Declaration): { readonly key: string; r
   const words = [declaration.kind, lastSegment(declaration.name)];
   const ids = [declaration.id];
   const visit = (e: QuintExpr): void => {
-    const binders = e.kind === "lambda" ? e.params : e.kind === "let" ? [e.opdef] : [];
-    const label = e.kind === "app" ? lastSegment(e.opcode) : "value" in e ? e.value : "";
+    const binders = bindersOf(e);
     ids.push(e.id, ...binders.map(({ id }) => id));
     // the compiler renames bound names that shadow others
-    words.push(`${e.kind} ${`${label}`.replace(/_\d+$/, "")} ${binders.length} ${childrenOf(e).length}`);
+    words.push(`${e.kind} ${labelOf(e).replace(/_\d+$/, "")} ${binders.length} ${childrenOf(e).length}`);
     childrenOf(e).forEach(visit);
   };
   const body = bodyOf(declaration);

@@ -1,5 +1,6 @@
-// Translates Quint's expressions and definitions to TLA+. Operators of a fixed arity come from the table in
-// `operators.ts`.
+// Translates Quint's expressions and definitions to TLA+ text. Operators of a fixed arity come from the table in
+// `operators.ts`; binders, records, variants and variadic operators are handled here. Each result is a `Piece`
+// (`pieces.ts`): `closed` text needs no parentheses as an operand, and `open` text does.
 import { noSpan } from "../../base/span.ts";
 import { isIdentifier } from "../../core/trace/identifier.ts";
 import { printString } from "../../core/value/print.ts";
@@ -85,13 +86,9 @@ function translateNode(e: QuintExpr, scope: Scope): Piece {
     case "app": {
       const name = userName(e.opcode, scope);
       if (name === null) return translateBuiltIn(e, scope);
-      return e.args.length === 0
-        ? closed(name)
-        : listed(
-            `${name}(`,
-            e.args.map((item) => translateArgument(item, scope)),
-            ")",
-          );
+      if (e.args.length === 0) return closed(name);
+      const args = e.args.map((item) => translateArgument(item, scope));
+      return listed(`${name}(`, args, ")");
     }
   }
 }
@@ -100,13 +97,16 @@ function reject(construct: string, { id }: QuintExpr, { target }: Scope): never 
   throw new Rejection(quintDiagnostic("E690", { construct }, target.places.spans.get(id) ?? noSpan));
 }
 
+/** Returns the TLA+ name of a local or a declaration of the spec; null for a built-in name. */
 function userName(name: string, { locals, target, isInitial }: Scope): string | null {
   const declaration = target.globals.get(name);
   return locals.get(name) ?? (declaration === undefined ? null : target.nameOf(declaration, isInitial));
 }
 
-function bind(binders: readonly Named[], scope: Scope): readonly [readonly string[], Scope] {
-  const [locals, bound] = [new Map(scope.locals), new Set(scope.bound)];
+/** Chooses TLA+ names for the binders, and returns them with the scope in which they are bound. */
+function bind(binders: readonly Named[], scope: Scope): readonly [names: readonly string[], inner: Scope] {
+  const locals = new Map(scope.locals);
+  const bound = new Set(scope.bound);
   const names = binders.map((binder) => {
     const name = scope.target.localName(binder, bound);
     locals.set(binder.name, name);
@@ -117,7 +117,7 @@ function bind(binders: readonly Named[], scope: Scope): readonly [readonly strin
 }
 
 /** Returns fresh names that no Quint name refers to. */
-function reserve(preferredNames: readonly string[], scope: Scope): readonly [readonly string[], Scope] {
+function reserve(preferredNames: readonly string[], scope: Scope): readonly [names: readonly string[], inner: Scope] {
   const [names, { bound }] = bind(
     preferredNames.map((name) => ({ id: noId, name })),
     scope,
@@ -144,6 +144,7 @@ function translateArgument(e: QuintExpr, outer: Scope): Piece {
 
 const letIn = (definition: Doc, body: Piece): Piece => open("LET ", definition, line(), "IN ", body.doc);
 
+/** `nondet x = oneOf(S)` and a generated value become \E. Any other definition becomes a LET. */
 function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Piece {
   const { expr } = definition;
   const [[name], scope] = bind([definition], outer);
@@ -158,9 +159,8 @@ function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Pi
   const inner = { ...outer, bound: scope.bound };
   if (expr.kind === "app" && expr.opcode === "apalache::generate") {
     // Gen takes the shape of a record from its uses, which would leave out tags
-    if (
-      partsOfType(typeOf(outer.target.output, expr.id)).some((item) => item.kind === "variant" && item.fields.size > 1)
-    )
+    const types = partsOfType(typeOf(outer.target.output, expr.id));
+    if (types.some((type) => type.kind === "variant" && type.fields.size > 1))
       reject("'apalache::generate' for a value with a sum type", expr, outer);
     return open(`\\E ${name} \\in {`, translate(expr, inner).doc, "} :", line(2), translate(body, scope).doc);
   }
@@ -170,7 +170,8 @@ function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Pi
 function translateBuiltIn(e: Application, scope: Scope): Piece {
   const { opcode, args } = e;
   const all = (): readonly Piece[] => args.map((item) => translate(item, scope));
-  const at = (i: number): Piece => translate(args[i] ?? reject(`'${opcode}' with too few arguments`, e, scope), scope);
+  const argumentAt = (i: number): Piece =>
+    translate(args[i] ?? reject(`'${opcode}' with too few arguments`, e, scope), scope);
   switch (opcode) {
     case "and":
     case "actionAll":
@@ -200,11 +201,18 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
       return mapping(args.map((pair) => [component(pair, 1, scope), component(pair, 2, scope)]));
     case "Rec":
     case "variant":
-      return record(args.flatMap((_, i) => (i % 2 === 0 ? [[labelAt(e, i, scope), at(i + 1)] as const] : [])));
+      return record(args.flatMap((_, i) => (i % 2 === 0 ? [[labelAt(e, i, scope), argumentAt(i + 1)] as const] : [])));
     case "field":
-      return closed(operand(at(0)), selector(labelAt(e, 1, scope)));
+      return closed(operand(argumentAt(0)), selector(labelAt(e, 1, scope)));
     case "with":
-      return closed("[", operand(at(0)), ` EXCEPT !${selector(labelAt(e, 1, scope))} =`, line(2), at(2).doc, "]");
+      return closed(
+        "[",
+        operand(argumentAt(0)),
+        ` EXCEPT !${selector(labelAt(e, 1, scope))} =`,
+        line(2),
+        argumentAt(2).doc,
+        "]",
+      );
     case "matchVariant":
       return translateMatch(e, scope);
     case "enabled":
@@ -227,16 +235,17 @@ const fromTable = (e: Application, scope: Scope): Piece =>
 /** Fills the placeholders of a template with the translated arguments of `e`. */
 function fillTemplate(template: Template, e: Application, outer: Scope): Piece {
   const { text, arity } = template;
-  const count = Math.max(...[...text.matchAll(/[$#](\d)/g)].map(([, digit]) => Number(digit))) + 1;
-  if (e.args.length !== count) reject(`'${e.opcode}' with ${e.args.length} arguments`, e, outer);
+  const argumentCount = Math.max(...[...text.matchAll(/[$#](\d)/g)].map(([, digit]) => Number(digit))) + 1;
+  if (e.args.length !== argumentCount) reject(`'${e.opcode}' with ${e.args.length} arguments`, e, outer);
   const preferredNames = [...new Set(text.match(/(?<=%)[a-zA-Z]/g))];
   const [fresh, scope] = reserve(preferredNames, outer);
-  const lambda = arity === undefined ? null : asLambda(e.args[count - 1], arity, scope);
+  const lambda = arity === undefined ? null : asLambda(e.args[argumentCount - 1], arity, scope);
   const [params, inner] = bind(lambda?.params ?? [], scope);
   if (params.length !== (arity ?? 0)) reject(`'${e.opcode}' with an operator of ${params.length} parameters`, e, outer);
   const args = e.args.map((item, i) =>
-    lambda && i === count - 1 ? translate(lambda.expr, inner) : translate(item, scope),
+    lambda && i === argumentCount - 1 ? translate(lambda.expr, inner) : translate(item, scope),
   );
+  // literal text is at the even indices, and placeholders at the odd ones
   const parts = text.split(/([$#]\d|%\w|\n *)/).map((part, i): Doc => {
     if (i % 2 === 0) return part;
     if (part[0] === "\n") return line(part.length - 1);
@@ -255,6 +264,7 @@ function disjunction(e: Application, items: readonly Piece[], { target }: Scope)
   return open("~", operand(junction("\\/", items.slice(0, -1))), line(2), "=> ", operand(items[items.length - 1]));
 }
 
+/** Returns the field name or tag that is the argument at `index`. */
 function labelAt(e: Application, index: number, scope: Scope): string {
   const name = e.args.at(index);
   return name?.kind === "str"
@@ -262,6 +272,7 @@ function labelAt(e: Application, index: number, scope: Scope): string {
     : reject(`'${e.opcode}' with a label that is not a string literal`, e, scope);
 }
 
+/** Translates the key (1) or the value (2) of an entry of a map. */
 function component(pair: QuintExpr, index: 1 | 2, scope: Scope): Piece {
   if (pair.kind === "app" && pair.opcode === "Tup" && pair.args.length === 2)
     return translate(pair.args[index - 1], scope);
@@ -298,10 +309,14 @@ function subscript(e: QuintExpr, scope: Scope): QuintExpr {
     : e;
 }
 
-/** A variant is a record whose only field is its tag. Quint checks that the cases are exhaustive, so the last needs no
- *  test. */
+/**
+ * Translates `matchVariant(value, tag1, case1, tag2, case2, ...)` to nested IFs; the tag "_" matches anything. A
+ * variant is a record whose only field is its tag. Quint checks that the cases are exhaustive, so the last needs no
+ * test.
+ */
 function translateMatch(e: Application, outer: Scope): Piece {
   if (e.args.length < 3 || e.args.length % 2 === 0) reject(`'matchVariant' with ${e.args.length} arguments`, e, outer);
+  // the matched value is used several times, so it gets a name unless it has one
   const isName = e.args[0].kind === "name";
   const [[fresh], scope] = isName ? [[""], outer] : reserve(["variant"], outer);
   const matched = translate(e.args[0], scope).doc;
@@ -311,8 +326,8 @@ function translateMatch(e: Application, outer: Scope): Piece {
     const { params, expr } = asLambda(e.args[index + 1], 1, scope);
     const isUsed = params.some((item) => item.id === noId || scope.target.reached.locals.has(item));
     const [[name], inner] = bind(isUsed ? params : [], scope);
-    const [[any]] = reserve(["tag"], inner);
-    const select = tag === "_" ? concat(`[CHOOSE ${any} \\in DOMAIN `, variant, " : TRUE]") : selector(tag);
+    const [[anyTag]] = reserve(["tag"], inner);
+    const select = tag === "_" ? concat(`[CHOOSE ${anyTag} \\in DOMAIN `, variant, " : TRUE]") : selector(tag);
     const body = isUsed
       ? letIn(concat(`${name} == `, variant, select), translate(expr, inner))
       : translate(expr, inner);

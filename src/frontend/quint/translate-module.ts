@@ -57,12 +57,19 @@ class ModuleWriter implements Target {
   readonly places: SourceLocations;
   readonly globals: ReadonlyMap<string, Declaration>;
   readonly reached: Reached;
+  /** The TLA+ name of each declaration, by its Quint name. */
   readonly #names: ReadonlyMap<string, string>;
+  /** All top-level TLA+ names. */
   readonly #taken: Set<string>;
+  /** All names that were given to locals. A later top-level name must avoid them, since TLA+ has no shadowing. */
   readonly #everBound = new Set<string>();
-  /** The names of the translated definitions, by Quint name and variant; null while one is being translated. */
+  /**
+   * The TLA+ names of the translated definitions, keyed by the Quint name and whether it is the version for Init. Null
+   * while one is being translated.
+   */
   readonly #defined = new Map<string, string | null>();
   readonly #units: Doc[] = [];
+  /** The source map of the unit being rendered, which the marks of `located` fill. */
   readonly #marks: SourceMark[] = [];
 
   constructor(output: QuintOutput, module: QuintModule, places: SourceLocations, roots: readonly QuintExpr[]) {
@@ -79,15 +86,18 @@ class ModuleWriter implements Target {
   nameOf(declaration: Declaration, isInitial: boolean): string {
     const tlaName = this.#names.get(declaration.name) ?? declaration.name;
     if (declaration.kind !== "def") return tlaName;
-    const isCopy = isInitial && this.reached.uses.get(declaration.expr)?.assignment === true;
-    const key = `${declaration.name} ${isCopy}`;
+    // an action that Init uses needs a version in which `x' = e` is `x = e`
+    const isInitVersion = isInitial && this.reached.uses.get(declaration.expr)?.assignment === true;
+    const key = `${declaration.name} ${isInitVersion}`;
     const known = this.#defined.get(key);
     if (known === null)
       throw new Rejection(quintDiagnostic("E690", { construct: `recursion in '${tlaName}'` }, noSpan));
     if (known !== undefined) return known;
-    const name = this.#defined.has(`${declaration.name} ${!isCopy}`) ? this.#newGlobal(`${tlaName}_init`) : tlaName;
+    const name = this.#defined.has(`${declaration.name} ${!isInitVersion}`)
+      ? this.#newGlobal(`${tlaName}_init`)
+      : tlaName;
     this.#defined.set(key, null);
-    this.#units.push(translateDefinition(declaration, name, this.#scope(isCopy)));
+    this.#units.push(translateDefinition(declaration, name, this.#scope(isInitVersion)));
     this.#defined.set(key, name);
     return name;
   }
@@ -105,8 +115,8 @@ class ModuleWriter implements Target {
     const whole = this.places.spans.get(id);
     if (whole === undefined) return doc;
     const short = lastSegment(name ?? "");
-    const at = name === undefined ? -1 : this.#offsetOf(short, id);
-    const span = at < 0 ? whole : { ...whole, start: at, end: at + short.length };
+    const nameOffset = name === undefined ? -1 : this.#offsetOf(short, id);
+    const span = nameOffset < 0 ? whole : { ...whole, start: nameOffset, end: nameOffset + short.length };
     const starts: number[] = [];
     const close = (end: number): void => void this.#marks.push([starts.pop() ?? end, end, span]);
     return concat(
@@ -116,6 +126,7 @@ class ModuleWriter implements Target {
     );
   }
 
+  /** Translates an entry, and returns its TLA+ name. */
   entry({ expr, preferredName, isInitial }: Entry): string {
     const named = expr.kind === "name" ? this.globals.get(expr.name) : undefined;
     if (named?.kind === "def") return this.nameOf(named, isInitial === true);
@@ -133,6 +144,7 @@ class ModuleWriter implements Target {
     this.#units.push(this.located(group(concat(head, line(2), doc)), declaration.id));
   }
 
+  /** Renders the module: its header, the declarations with their type annotations, and the collected units. */
   finish(name: string): Pick<TranslatedModule, "text" | "marks" | "variables"> {
     const declared = [...this.globals.values()].filter(
       (item) => item.kind !== "def" && this.reached.declarations.has(item),
@@ -145,6 +157,7 @@ class ModuleWriter implements Target {
     const heads = typed.map(({ kind, id, name, tlaName, type }) =>
       concat(kind === "var" ? "VARIABLE" : "CONSTANT", annotation(type), this.located(tlaName, id, name)),
     );
+    // declare only the instances that the text uses
     const body = this.#units.map((unit) => render(unit, "", Infinity)).join("\n");
     const used = [...instances].filter(([item]) => body.includes(`${item}!`));
     let text = `${header}\n---- MODULE ${name} ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n`;

@@ -23,6 +23,7 @@ export interface TranslatedSpec {
   readonly warnings: readonly Diagnostic[];
 }
 
+/** A flattened Quint module, and the formulas of it that the run needs. */
 interface Compiled {
   readonly output: QuintOutput;
   readonly places: SourceLocations;
@@ -59,6 +60,7 @@ export async function translateSpec(
   }
 }
 
+/** Compiles a `.qnt` file with the user's `quint`, passing the formulas of the request as its flags. */
 async function compile(request: ModelRequest, host: FileHost, further: readonly string[]): Promise<Compiled> {
   const { spec, main, init, next, invariants = [], properties = [] } = request;
   // the compiler reads the disk, whatever the host holds or forbids
@@ -73,23 +75,26 @@ async function compile(request: ModelRequest, host: FileHost, further: readonly 
   const flags = Object.entries(given).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}=${value}`]));
   const texts = await runCompiler(spec, flags);
   const output = flatOutput(texts.compiled, spec);
-  const [[flat], parsed] = [output.modules, parseOutput(texts.parsed, spec)];
+  const [flat] = output.modules;
+  const parsed = parseOutput(texts.parsed, spec);
   const places = sourcePlaces(flat, parsed, texts.sourceMap, spec, host);
   const merged = findMergedName(flat, parsed, places);
   if (merged !== null) throw new Rejection(merged);
   const warnings = droppedAssumptions(flat, parsed, places);
   const entries = entriesOf(output, spec);
   if (entries.properties.length !== properties.length + further.length)
-    throw new Rejection(
-      quintDiagnostic("E791", { path: spec, problem: "each given formula must be one expression" }, noSpan),
-    );
-  const [temporal, rest] = [
-    entries.properties.slice(0, properties.length),
-    entries.properties.slice(properties.length),
-  ];
-  return { ...entries, output, places, properties: temporal, further: rest, warnings };
+    throw unreadable(spec, "each given formula must be one expression");
+  return {
+    ...entries,
+    output,
+    places,
+    properties: entries.properties.slice(0, properties.length),
+    further: entries.properties.slice(properties.length),
+    warnings,
+  };
 }
 
+/** Reads a spec that is already the output of `quint compile`. The formulas of the request must be its names. */
 function readCompiled(
   { spec, main, init, next, invariants, properties }: ModelRequest,
   text: string,
@@ -97,10 +102,7 @@ function readCompiled(
 ): Compiled {
   const output = flatOutput(text, spec);
   const [module] = output.modules;
-  if (main !== undefined && main !== module.name)
-    throw new Rejection(
-      quintDiagnostic("E791", { path: spec, problem: `its main module is '${module.name}'` }, noSpan),
-    );
+  if (main !== undefined && main !== module.name) throw unreadable(spec, `its main module is '${module.name}'`);
   const definitions = declarationsOf(module).filter((item) => item.kind === "def" && item.expr.kind !== "lambda");
   const named = (name: string): QuintExpr => {
     const exact = definitions.filter((item) => item.name === name);
@@ -128,14 +130,11 @@ function flatOutput(text: string, path: string): QuintOutput {
   const output = parseOutput(text, path);
   const isFlat = output.modules[0]?.declarations.every(({ kind }) => !["import", "export", "instance"].includes(kind));
   if (output.modules.length === 1 && isFlat && output.types !== undefined) return output;
-  throw new Rejection(
-    quintDiagnostic(
-      "E791",
-      { path, problem: "it is not one flat module with types, as `quint compile` writes it" },
-      noSpan,
-    ),
-  );
+  throw unreadable(path, "it is not one flat module with types, as `quint compile` writes it");
 }
+
+const unreadable = (path: string, problem: string): Rejection =>
+  new Rejection(quintDiagnostic("E791", { path, problem }, noSpan));
 
 /** Returns the formulas that the compiler has defined for its own flags. */
 function entriesOf(
@@ -146,15 +145,18 @@ function entriesOf(
     const found = declarationsOf(modules[0]).find((item) => item.name === name);
     return found?.kind === "def" ? found.expr : null;
   });
-  if (init === null || next === null)
-    throw new Rejection(quintDiagnostic("E791", { path, problem: "it names no init and step actions" }, noSpan));
-  const operands = (e: QuintExpr | null): readonly QuintExpr[] => (e === null ? [] : isConjunction(e) ? e.args : [e]);
+  if (init === null || next === null) throw unreadable(path, "it names no init and step actions");
+  const operands = (e: QuintExpr | null): readonly QuintExpr[] => {
+    if (e === null) return [];
+    return isConjunction(e) ? e.args : [e];
+  };
   const conjuncts = (e: QuintExpr): readonly QuintExpr[] => (isConjunction(e) ? e.args.flatMap(conjuncts) : [e]);
   return { init, next, invariants: operands(invariant).flatMap(conjuncts), properties: operands(temporal) };
 }
 
 const isConjunction = (e: QuintExpr): e is QuintExpr & { kind: "app" } => e.kind === "app" && e.opcode === "and";
 
+/** Generates the module, its configuration and the source map, as files that exist only in the returned host. */
 function toTranslatedSpec(
   compiled: Compiled,
   request: ModelRequest,
@@ -185,6 +187,7 @@ function toTranslatedSpec(
     [config]: [header, ...lines, "CHECK_DEADLOCK FALSE", ""].join("\n"),
     [translation]: translationText({ source: request.spec, files: { spec, config }, marks, variables }),
   };
+  // these options are now part of the generated configuration, and must not be read again as TLA+
   const { main, init, next, invariants, properties, ...rest } = request;
   const consumed = Object.entries({ main, init, next, inv: invariants?.join(","), temporal: properties?.join(",") });
   const translatedOptions = consumed.flatMap(([option, value]) => (value === undefined ? [] : [`${option}=${value}`]));

@@ -1,10 +1,15 @@
 import { booleanSet, equalValues, type SetValue, type Value } from "../../core/value/index.ts";
 
-/** A guess at the set of values of a variable, or of a part of one: the union of its variants. It is inferred from
- *  sampled values for proofs, and by unification for `Gen` and `init`. No verdict depends on a right guess. */
+/**
+ * An inferred type of a variable, or of a part of one: the union of its variants. Proofs infer it from sampled values,
+ * and `Gen` and `talus init` by unification. It is only a guess, and no verdict depends on its being right.
+ */
 export type StateType = readonly Variant[];
 
-/** During unification, `Part` and `Keys` are type variables. */
+/**
+ * One alternative of a type. During unification, the components (`Part`) and function domains (`Keys`) are type
+ * variables.
+ */
 export type Variant<Part = StateType, Keys = SetValue> =
   | { readonly kind: "finite"; readonly values: SetValue }
   /** `seen` holds the literals that the spec uses with these integers. */
@@ -23,4 +28,5 @@ export type Variant<Part = StateType, Keys = SetValue> =
 
 export const isBoolean = (values: SetValue): boolean => equalValues(values, booleanSet);
 
+/** Whether a "record" variant is a tuple, whose keys are 1..n, rather than a record with field names. */
 export const isTuple = ({ keys }: { readonly keys: readonly Value[] }): boolean => typeof keys[0] !== "string";

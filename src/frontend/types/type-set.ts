@@ -17,7 +17,10 @@ export interface TypeSetOptions {
 
 export const finiteSet = (set: SetValue): Expr => (isBoolean(set) ? call("BOOLEAN") : literal(set));
 
-/** Returns the set of the values of a type. It ignores the `maxLength` of sequences. */
+/**
+ * Returns the TLA+ expression for the set of a type's values, such as `SUBSET Int` or `[{a, b} -> BOOLEAN]`. It ignores
+ * the `maxLength` of sequences. `scope` has the variables that are bound around it.
+ */
 export function typeSet(type: StateType, options: TypeSetOptions, scope: readonly BoundVariable[] = []): Expr {
   const { span = noSpan } = options;
   const sets = type.map((variant): Expr => ({ ...variantSet(variant, options, scope), span }));
@@ -27,6 +30,7 @@ export function typeSet(type: StateType, options: TypeSetOptions, scope: readonl
 function variantSet(variant: Variant, options: TypeSetOptions, scope: readonly BoundVariable[]): Expr {
   const { maxSize, span = noSpan } = options;
   const set = (type: StateType): Expr => typeSet(type, options, scope);
+  /** Returns `{x \in all : measure(x) <= maxSize}`, or `all` if there is no bound. */
   const bounded = (measure: "Cardinality" | "Len", all: Expr): Expr => {
     if (maxSize === undefined) return all;
     const variable = options.bound("x", scope);
@@ -51,6 +55,7 @@ function variantSet(variant: Variant, options: TypeSetOptions, scope: readonly B
     case "record": {
       const fields = variant.fields.map((type, i) => ({ name: String(variant.keys[i]), value: set(type) }));
       if (!isTuple(variant)) return { kind: "record-set", fields, span };
+      // `\X` needs at least two factors
       if (fields.length === 0) return literal(makeSet([makeTuple([])]));
       if (fields.length === 1) return call("->", literal(makeSet([1])), fields[0].value);
       return { kind: "product", factors: fields.map(({ value }) => value), span };
@@ -58,6 +63,7 @@ function variantSet(variant: Variant, options: TypeSetOptions, scope: readonly B
     case "function": {
       const keys = finiteSet(variant.keys);
       if (variant.isPartial !== true) return call("->", keys, set(variant.range));
+      // partial functions: UNION {[d -> range] : d \in SUBSET keys}
       const variable = options.bound("d", scope);
       const functions = call("->", local(variable), typeSet(variant.range, options, [...scope, variable]));
       const domains = bounded("Cardinality", call("SUBSET", keys));

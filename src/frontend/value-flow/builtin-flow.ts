@@ -1,3 +1,6 @@
+// The transfer functions of the value-flow analysis for built-in operators. A `Flow` over-approximates the values of an
+// expression. Most operators need no rule of their own: their signature, such as `Head : Seq(a) -> a`, is matched
+// against the flows of the arguments, and the result is read off. A "letter" is a type variable of a signature.
 import { type BuiltinName, builtin } from "../../core/ir/builtins.ts";
 import type { Sort } from "../../core/ir/sort.ts";
 import {
@@ -29,14 +32,15 @@ export function builtinFlow(operator: BuiltinName, argument: (i: number) => Flow
   if (operator === "EmptyBag") return functionOf(noValue, integers);
   if (operator === "\\" || operator === "\\intersect") return argument(0);
   const flows = takes.map(({ kind }, i) => (kind === "integer" ? integers : argument(i)));
+  // a string is a sequence too, but the flows cannot describe its characters
   if (takes.some(({ kind }, i) => kind === "sequence" && mayBeString(flows[i]))) return anyValue;
-  return flowOfSort(
-    gives,
-    lettersOf(operator, (i) => flows[i]),
-  );
+  const letters = lettersOf(operator, (i) => flows[i]);
+  return flowOfSort(gives, letters);
 }
 
-/** Matches the arguments that are not operators with the signature. */
+/**
+ * Binds each type variable to the join of the flows at its positions in the arguments. Operator arguments are skipped.
+ */
 export function lettersOf(operator: BuiltinName, argument: (i: number) => Flow): Letters {
   const letters: Letters = {};
   const match = (sort: Sort, flow: Flow): void => {
@@ -54,6 +58,7 @@ export function lettersOf(operator: BuiltinName, argument: (i: number) => Flow):
   return letters;
 }
 
+/** Returns the flow of a sort of the signature, with its type variables replaced. */
 export function flowOfSort(sort: Sort, letters: Letters): Flow {
   switch (sort.kind) {
     case "boolean":

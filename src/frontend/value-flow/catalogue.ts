@@ -3,9 +3,13 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 interface MissingString {
   /** The text of the other operand. */
   readonly subject: string;
+  /** The string that it is compared with. */
   readonly tested: string;
+  /** The values that it can have, in words. */
   readonly possible: string;
+  /** A possible string that resembles the tested one. */
   readonly near: string | null;
+  /** The property that the comparison weakens. */
   readonly property: string | null;
 }
 

@@ -1,3 +1,6 @@
+// The first pass of the value-flow analysis. It finds the "sites": assignments, from which the possible values (`Flow`)
+// of each variable are then computed, and comparisons, which are checked against those values. Flows are computed
+// lazily, because they grow until a fixed point is reached.
 import { children } from "../../core/ir/children.ts";
 import type { Argument, Expr, VariableId } from "../../core/ir/ir.ts";
 import { anyValue, elementsOf, type Flow, valuesOf } from "./flow.ts";
@@ -26,8 +29,9 @@ export interface Comparison {
 /** The polarity of a subformula. "alternative" is positive polarity under a disjunction; "operand" has no polarity. */
 type Polarity = "positive" | "alternative" | "negative" | "operand";
 
+/** What is known about the position of a subformula. */
 export interface Context {
-  /** Whether `x = e` or `x' = e` is an assignment. */
+  /** Which equations are assignments here: `x = e` (in Init or under a prime), `x' = e` (in an action), or none. */
   readonly assigns: "unprimed" | "primed" | null;
   readonly property: string | null;
   readonly polarity: Polarity;
@@ -69,30 +73,34 @@ export class SiteCollector {
       case "builtin":
         return this.#builtin(e, scope, context);
       case "or":
-        return this.#all(e.items, scope, context.polarity === "positive" ? as("alternative", context) : context);
+        return this.#walkAll(
+          e.items,
+          scope,
+          context.polarity === "positive" ? withPolarity("alternative", context) : context,
+        );
       case "forall":
       case "exists":
       case "map":
       case "function":
       case "filter": {
         const bindings = e.kind === "filter" ? [e.binding] : e.bindings;
-        for (const { set } of bindings) this.walk(set, scope, operand(context));
+        for (const { set } of bindings) this.walk(set, scope, asOperand(context));
         return this.walk(e.body, this.#interpreter.bind(bindings, scope), context);
       }
       case "choose": {
         const bindings = e.set === null ? [] : [{ variable: e.variable, set: e.set }];
-        if (e.set !== null) this.walk(e.set, scope, operand(context));
-        return this.walk(e.body, this.#interpreter.bind(bindings, scope), operand(context));
+        if (e.set !== null) this.walk(e.set, scope, asOperand(context));
+        return this.walk(e.body, this.#interpreter.bind(bindings, scope), asOperand(context));
       }
       case "if":
-        this.walk(e.condition, scope, as("operand", context));
-        return this.#all([e.then, e.else], scope, context);
+        this.walk(e.condition, scope, withPolarity("operand", context));
+        return this.#walkAll([e.then, e.else], scope, context);
       case "case":
         for (const { guard, value } of e.arms) {
-          this.walk(guard, scope, as("operand", context));
+          this.walk(guard, scope, withPolarity("operand", context));
           this.walk(value, scope, context);
         }
-        return this.#all(e.other === null ? [] : [e.other], scope, context);
+        return this.#walkAll(e.other === null ? [] : [e.other], scope, context);
       case "let": {
         const inside = withDefinitions(e.definitions, scope);
         for (const { recursive, body } of e.definitions) if (recursive) this.walk(body, inside, context);
@@ -101,25 +109,26 @@ export class SiteCollector {
       case "prime":
         return this.walk(e.body, scope, context.assigns === "primed" ? { ...context, assigns: "unprimed" } : context);
       case "except":
-        return this.#except(e, scope, operand(context));
+        return this.#except(e, scope, asOperand(context));
       case "enabled":
         return this.walk(e.body, scope, hypothetical);
       case "temporal":
         if (e.operator.endsWith("fairness")) return this.walk(e.arguments[1], scope, hypothetical);
-        if (e.operator !== "leads-to") return this.#all(e.arguments, scope, context);
-        this.walk(e.arguments[0], scope, as(negated[context.polarity], context));
+        if (e.operator !== "leads-to") return this.#walkAll(e.arguments, scope, context);
+        this.walk(e.arguments[0], scope, withPolarity(negated[context.polarity], context));
         return this.walk(e.arguments[1], scope, context);
       case "unchanged":
         return;
       default:
-        return this.#all(children(e), scope, context);
+        return this.#walkAll(children(e), scope, context);
     }
   }
 
-  #all(list: readonly Argument[], scope: Scope | null, context: Context): void {
+  #walkAll(list: readonly Argument[], scope: Scope | null, context: Context): void {
     for (const e of list) this.walk(e, scope, context);
   }
 
+  /** Walks the body of a definition or parameter. One without arguments is walked only once in each context. */
   #reference(e: Node<"local" | "apply" | "apply-local">, scope: Scope | null, outer: Context): void {
     const { program } = this.#interpreter;
     const definition = e.kind === "apply" ? program.definitions[e.definition] : null;
@@ -128,15 +137,16 @@ export class SiteCollector {
     const body = unfold(program, e, scope);
     if (body !== null) {
       const shared = e.kind === "local" ? body : e.arguments.length === 0 ? definition : null;
-      if (shared === null || this.#isNew(shared, context)) this.walk(body.expr, body.scope, context);
+      if (shared === null || this.#isFirstVisit(shared, context)) this.walk(body.expr, body.scope, context);
     } else if (e.kind !== "local") {
-      if (definition !== null && this.#isNew(definition, context)) this.walk(definition.body, null, context);
-      this.#all(e.arguments, scope, context);
+      if (definition !== null && this.#isFirstVisit(definition, context)) this.walk(definition.body, null, context);
+      this.#walkAll(e.arguments, scope, context);
+      // a recursive or unknown operator may assign anything to a variable that is passed to it
       for (const argument of e.arguments) this.#assign(argument, scope, context, () => anyValue);
     }
   }
 
-  #isNew(key: object, context: Context): boolean {
+  #isFirstVisit(key: object, context: Context): boolean {
     const before = this.#walked.get(key) ?? [];
     const { assigns, property, polarity } = context;
     if (before.some((c) => c.assigns === assigns && c.property === property && c.polarity === polarity)) return false;
@@ -149,9 +159,10 @@ export class SiteCollector {
     this.walk(base, scope, context);
     updates.forEach(({ path, at, value }, i) => {
       const before: Expr = { kind: "except", base, updates: updates.slice(0, i), span: base.span };
+      // the flow of `@`
       const old = (): Flow =>
-        path.reduce((f, key) => valuesOf(f, interpreter.fieldOf(key, scope)), interpreter.flowOf(before, scope));
-      this.#all(path, scope, context);
+        path.reduce((flow, key) => valuesOf(flow, interpreter.fieldOf(key, scope)), interpreter.flowOf(before, scope));
+      this.#walkAll(path, scope, context);
       this.walk(value, withBound(at, old, { expr: base, scope }, scope), context);
     });
   }
@@ -160,17 +171,17 @@ export class SiteCollector {
     const [left, right] = e.arguments;
     if (comparing.has(e.operator) && left.kind !== "lambda" && right.kind !== "lambda") {
       this.#compare(e, { expr: left, scope }, { expr: right, scope }, context);
-      return this.#all(e.arguments, scope, operand(context));
+      return this.#walkAll(e.arguments, scope, asOperand(context));
     }
     e.arguments.forEach((argument, i) => {
-      const isNegated = i === 0 && (e.operator === "~" || e.operator === "=>");
-      const polarity = isNegated ? negated[context.polarity] : e.operator === "=>" ? context.polarity : "operand";
-      if (argument.kind !== "lambda") return this.walk(argument, scope, as(polarity, context));
+      const polarity = polarityOfArgument(e.operator, i, context.polarity);
+      if (argument.kind !== "lambda") return this.walk(argument, scope, withPolarity(polarity, context));
       const inside = this.#interpreter.bindLambda(e, i, argument, scope, () => this.#interpreter.flowOf(e, scope));
-      this.walk(argument.body, inside, as(polarity, context));
+      this.walk(argument.body, inside, withPolarity(polarity, context));
     });
   }
 
+  /** Records an assignment if one side can be assigned here, and a comparison otherwise. */
   #compare(expr: Node<"builtin">, left: Closure, right: Closure, context: Context): void {
     const { operator } = expr;
     const flowOf = ({ expr, scope }: Closure): Flow => this.#interpreter.flowOf(expr, scope);
@@ -192,7 +203,9 @@ export class SiteCollector {
     }
     if (target.kind === "prime") return this.#assign(target.body, scope, { ...context, assigns: "unprimed" }, flow);
     if (target.kind === "tuple")
-      return target.elements.filter((one) => this.#assign(one, scope, context, () => valuesOf(flow()))).length > 0;
+      return (
+        target.elements.filter((element) => this.#assign(element, scope, context, () => valuesOf(flow()))).length > 0
+      );
     const body =
       target.kind === "let"
         ? { expr: target.body, scope: withDefinitions(target.definitions, scope) }
@@ -201,8 +214,14 @@ export class SiteCollector {
   }
 }
 
-const as = (polarity: Polarity, context: Context): Context =>
+function polarityOfArgument(operator: string, index: number, outer: Polarity): Polarity {
+  if (index === 0 && (operator === "~" || operator === "=>")) return negated[outer];
+  return operator === "=>" ? outer : "operand";
+}
+
+const withPolarity = (polarity: Polarity, context: Context): Context =>
   polarity === context.polarity ? context : { ...context, polarity };
 
-const operand = (context: Context): Context =>
-  context.assigns === null ? as("operand", context) : { ...context, assigns: null, polarity: "operand" };
+/** The context inside a value, where nothing is assigned and polarity has no meaning. */
+const asOperand = (context: Context): Context =>
+  context.assigns === null ? withPolarity("operand", context) : { ...context, assigns: null, polarity: "operand" };

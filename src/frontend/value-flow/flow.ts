@@ -1,10 +1,16 @@
+// The abstract domain of the value-flow analysis. A `Flow` describes the values that an expression can have: its
+// strings and model values exactly, its integers and Booleans only by kind, and its composite values by structure.
+// Flows form a lattice under `join`, with `noValue` at the bottom and `anyValue` at the top.
 import type { Value } from "../../core/value/value.ts";
 import { tuning } from "../../runtime/index.ts";
 
-/** A scalar: `"text` is a string, `@name` a model value, `#` any integer and `?` either Boolean. As the name of a field,
- *  `#1` is the first component of a tuple. */
+/**
+ * A scalar: `"text` is a string, `@name` a model value, `#` any integer and `?` either Boolean. As the name of a field,
+ * `#1` is the first component of a tuple.
+ */
 export type Atom = string;
 
+/** The fields of a record or the components of a tuple. */
 export type Fields = ReadonlyMap<Atom, Flow>;
 
 /** The abstract value of an expression: a superset of the values that can reach it. */
@@ -16,6 +22,7 @@ export interface Flow {
   readonly records: ReadonlyMap<string, Fields>;
   /** Its other functions, including sequences of unknown length. */
   readonly mapping: { readonly key: Flow; readonly value: Flow } | null;
+  /** The nesting depth and the number of nodes, which are limited by `flowOf`. */
   readonly depth: number;
   readonly size: number;
 }
@@ -27,7 +34,7 @@ export const noValue: Flow = { ...empty };
 /** Nothing is known. Compare it by identity. */
 export const anyValue: Flow = { ...empty };
 
-/** Widens a flow beyond the limits to `anyValue`, so that the domain has finite height. */
+/** Builds a flow. One that is too deep or too large is widened to `anyValue`, so that the domain has finite height. */
 function flowOf(atoms: Flow["atoms"], element: Flow | null, records: Flow["records"], mapping: Flow["mapping"]): Flow {
   let depth = 0;
   let size = 1;
@@ -100,6 +107,7 @@ function union(a: ReadonlySet<Atom>, b: ReadonlySet<Atom>): ReadonlySet<Atom> {
   return a;
 }
 
+/** Joins two maps key by key, with `both` for a shared key. Returns `a` itself if nothing changes. */
 function joinMaps<T>(a: ReadonlyMap<string, T>, b: ReadonlyMap<string, T>, both: (x: T, y: T) => T): typeof a {
   if (a === b || b.size === 0) return a;
   let grown: Map<string, T> | null = null;
@@ -126,6 +134,7 @@ export function mayBeString(flow: Flow): boolean {
   return flow === anyValue;
 }
 
+/** The flow of the elements of `DOMAIN f`. */
 export function keysOf(f: Flow): Flow {
   if (f === anyValue) return anyValue;
   const names = [...f.records.values()].flatMap((fields) => [...fields.keys()]);
@@ -134,6 +143,7 @@ export function keysOf(f: Flow): Flow {
 
 /** The flow of `f[field]`; null stands for an argument that is not a literal. */
 export function valuesOf(f: Flow, field: Atom | null = null): Flow {
+  // indexing a string gives a character, which the domain cannot express
   if (f === anyValue || (!isString(field ?? "") && mayBeString(f))) return anyValue;
   let values = f.mapping?.value ?? noValue;
   for (const fields of f.records.values())

@@ -5,8 +5,11 @@ import { GaveUp, Interpreter } from "./interpreter.ts";
 import { mismatchedShapes } from "./mismatched-shapes.ts";
 import { missingStrings } from "./missing-strings.ts";
 
-/** Warns of comparisons that can never be true (W360 to W362), in the formulas of a problem and in `others`. Reports
- *  nothing beyond the limits of `tuning.valueFlow`. Its work is not charged to a budget, so it changes no verdict. */
+/**
+ * Warns of comparisons that can never be true (W360 to W362), such as `pc = "Dnoe"`, in the formulas of a problem and
+ * in `others`. Reports nothing if the analysis exceeds the limits of `tuning.valueFlow`. Its work is not charged to a
+ * budget, so it changes no verdict.
+ */
 export function impossibleTests(
   problem: Problem,
   sources: Sources,
@@ -19,11 +22,13 @@ export function impossibleTests(
   const walk = (e: Expr, assigns: Context["assigns"], property: string | null): void =>
     sites.walk(e, null, { assigns, property, polarity: "positive" });
   try {
+    // collect the assignments and comparisons
     walk(init, "unprimed", null);
     walk(next, "primed", null);
     for (const { expr, name, role } of checks) walk(expr, null, role === "restriction" ? null : name);
     for (const { expr, name } of liveness) walk(expr, null, name);
     for (const e of [...fairness, ...others]) walk(e, null, null);
+    // apply the assignments until no variable gains a possible value
     for (let hasGrown = true; hasGrown; ) {
       hasGrown = false;
       for (const { variable, flow } of sites.assignments) if (interpreter.assign(variable, flow())) hasGrown = true;

@@ -28,7 +28,11 @@ type Node<Kind> = Extract<Expr, { kind: Kind }>;
 /** Thrown when the analysis reaches a limit of `tuning.valueFlow`. */
 export class GaveUp extends Error {}
 
-/** Evaluates expressions to flows, given the current flows of the variables. It does not look into predicates. */
+/**
+ * The abstract interpreter of the value-flow analysis. It evaluates an expression to a `Flow`, a superset of its
+ * possible values, given the current flows of the variables. Conditions are not evaluated: an IF joins both branches,
+ * and a filter keeps its whole set.
+ */
 export class Interpreter {
   readonly program: Program;
   readonly #variables: Flow[];
@@ -44,7 +48,7 @@ export class Interpreter {
     this.#variables = program.variables.map(() => noValue);
   }
 
-  /** Counts one step at a depth of recursion. */
+  /** Counts one step of work at this depth of recursion. Throws `GaveUp` if either exceeds its limit. */
   step(depth: number): void {
     if (++this.#steps > tuning.valueFlow.maxSteps || depth > tuning.valueFlow.maxDepth) throw new GaveUp();
   }
@@ -75,7 +79,10 @@ export class Interpreter {
     return scope;
   }
 
-  /** The scope of the body of an operator that is the `i`th argument of `e`. `result` is the accumulator of a fold. */
+  /**
+   * Returns the scope of the body of the operator that is argument `i` of `e`. Its parameters get their flows from the
+   * signature of `e`. There, the type variable `b` is the accumulator of a fold, and gets `result`.
+   */
   bindLambda(
     e: Node<"builtin">,
     i: number,
@@ -136,6 +143,9 @@ export class Interpreter {
     }
   }
 
+  /**
+   * Evaluates the constructors of sets, functions, records and tuples. Every other remaining expression is a formula.
+   */
   #construct(e: Expr, scope: Scope | null): Flow {
     switch (e.kind) {
       case "set":
@@ -187,28 +197,24 @@ export class Interpreter {
   }
 
   #except({ base, updates }: Node<"except">, scope: Scope | null): Flow {
-    return updates.reduce(
-      (f, { path, at, value }) => {
-        const fields = path.map((key) => this.fieldOf(key, scope));
-        const old = (): Flow => fields.reduce((part: Flow, field) => valuesOf(part, field), f);
-        return updated(f, fields, this.flowOf(value, withBound(at, old, null, scope)));
-      },
-      this.flowOf(base, scope),
-    );
+    let flow = this.flowOf(base, scope);
+    for (const { path, at, value } of updates) {
+      const before = flow;
+      const fields = path.map((key) => this.fieldOf(key, scope));
+      const oldValue = (): Flow => fields.reduce((part: Flow, field) => valuesOf(part, field), before);
+      flow = updated(before, fields, this.flowOf(value, withBound(at, oldValue, null, scope)));
+    }
+    return flow;
   }
 
+  /** Applies the operator to the initial value until the flow of the accumulator stops growing. */
   #fold(e: Node<"builtin">, scope: Scope | null): Flow {
     const [operator] = e.arguments;
     if (operator.kind !== "lambda") return anyValue;
     for (let result = this.#argument(e, 1, scope); ; ) {
       const before = result;
-      result = join(
-        before,
-        this.flowOf(
-          operator.body,
-          this.bindLambda(e, 0, operator, scope, () => before),
-        ),
-      );
+      const inner = this.bindLambda(e, 0, operator, scope, () => before);
+      result = join(before, this.flowOf(operator.body, inner));
       if (result === before) return result;
     }
   }

@@ -7,33 +7,45 @@ import type { Interpreter } from "./interpreter.ts";
 import { readsState } from "./reads-state.ts";
 import type { Closure } from "./scope.ts";
 
-/** Reports comparisons of records or tuples whose shapes differ in every calling context (W361). */
+/**
+ * Reports comparisons of records or tuples that can never be equal because their fields differ (W361). A `Flow` is a
+ * superset of the values of an operand. A comparison inside an operator is listed once for each call, and is only
+ * reported if it fails in all of them.
+ */
 export function mismatchedShapes(interpreter: Interpreter, comparisons: readonly Comparison[]): readonly Diagnostic[] {
+  // by source location; null once some call of the comparison may succeed
   const sites = new Map<string, Diagnostic | null>();
   for (const { expr, left, right, isAlternative } of comparisons) {
     const key = `${expr.span.start}:${expr.span.end}:${expr.span.file}`;
-    if (sites.get(key) === null || expr.span.file.startsWith("<")) continue;
+    const isBuiltIn = expr.span.file.startsWith("<");
+    if (sites.get(key) === null || isBuiltIn) continue;
     const isMembership = expr.operator !== "=" && expr.operator !== "#";
-    const [whole, other] = [left, right].map((side) => interpreter.flowOf(side.expr, side.scope));
-    const a = expr.operator === "\\subseteq" ? elementsOf(whole) : whole;
-    const b = isMembership ? elementsOf(other) : other;
-    if (a === noValue || b === noValue) continue;
-    const differ = isComparable(a) && isComparable(b) && a.records.size + b.records.size > 0 && !mayMatch(a, b);
+    const leftFlow = interpreter.flowOf(left.expr, left.scope);
+    const rightFlow = interpreter.flowOf(right.expr, right.scope);
+    const leftValue = expr.operator === "\\subseteq" ? elementsOf(leftFlow) : leftFlow;
+    const rightValue = isMembership ? elementsOf(rightFlow) : rightFlow;
+    if (leftValue === noValue || rightValue === noValue) continue;
     const isState = (side: Closure): boolean => readsState(interpreter, side.expr, side.scope);
-    // a type invariant lists constant shapes, and a configuration need not use them all
-    if (!differ || [left, right].filter(isState).length < (isAlternative ? 2 : 1)) sites.set(key, null);
-    else if (!sites.has(key))
-      sites.set(
-        key,
-        valueFlowDiagnostic("W361", { left: describeFlow(a), right: describeFlow(b), isMembership }, expr.span),
-      );
+    // a type invariant lists constant shapes as alternatives, and a configuration need not use them all
+    const minStateOperands = isAlternative ? 2 : 1;
+    if (!shapesDiffer(leftValue, rightValue) || [left, right].filter(isState).length < minStateOperands) {
+      sites.set(key, null);
+    } else if (!sites.has(key)) {
+      const words = { left: describeFlow(leftValue), right: describeFlow(rightValue), isMembership };
+      sites.set(key, valueFlowDiagnostic("W361", words, expr.span));
+    }
   }
   return [...sites.values()].filter((found) => found !== null);
 }
 
+function shapesDiffer(a: Flow, b: Flow): boolean {
+  const involvesRecords = a.records.size + b.records.size > 0;
+  return isComparable(a) && isComparable(b) && involvesRecords && !mayMatch(a, b);
+}
+
 /** A single scalar is usually a placeholder such as NULL, which a configuration may never reach or never leave. */
 function isComparable({ atoms, records, element }: Flow): boolean {
-  return records.size > 0 || element !== null || atoms.size > 1 || atoms.has("#");
+  return records.size > 0 || element !== null || atoms.size > 1 || atoms.has("#"); // "#" stands for all integers
 }
 
 /** Whether two values may be equal, if all strings count as equal. Which tags occur depends on the configuration. */
@@ -51,5 +63,6 @@ function fieldsMayMatch(a: Fields, b: Fields | undefined): boolean {
 
 const isFunction = ({ mapping, records }: Flow): boolean => mapping !== null || records.size > 0;
 
+/** Whether the flow is a single model value. */
 const isPlaceholder = ({ atoms, size }: Flow): boolean =>
   size === 1 && atoms.size === 1 && [...atoms].every(isModelValue);

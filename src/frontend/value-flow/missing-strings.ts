@@ -13,11 +13,15 @@ import { type TestedString, testedStrings } from "./tested-strings.ts";
 
 type Uses = (text: string) => readonly StringUse[];
 
+const maxExcerptLength = 40;
 const keyOf = ({ file, start }: Span): string => `${start}:${file}`;
 const stringsOf = (flow: Flow): readonly string[] => [...flow.atoms].filter(isString).map((atom) => atom.slice(1));
 
-/** Reports quoted strings that match in no calling context, if they look misspelled (W360) or a property tests them
- *  (W362). */
+/**
+ * Reports string literals that are compared with an expression which never has that value, as in `pc = "Dnoe"`. A
+ * comparison inside an operator is listed once for each call, and must fail in all of them. It is only reported if the
+ * string looks misspelled (W360), or if it weakens a property (W362).
+ */
 export function missingStrings(
   interpreter: Interpreter,
   comparisons: readonly Comparison[],
@@ -47,6 +51,7 @@ function diagnose(
   const { text, span } = first;
   const flow = joinAll(tests.map((test) => test.flow));
   const stateTests = tests.filter(({ subject }) => readsState(interpreter, subject.expr, subject.scope));
+  // the intended string is a possible one that the same set does not list already
   const listed = first.siblings.map((e) => (e.kind === "literal" ? e.value : null));
   const candidates = stringsOf(flow).filter((other) => !listed.includes(other));
   const misspelled = candidates
@@ -71,10 +76,12 @@ function diagnose(
 
 /** Ignores case. Numbered names such as "p1" and "p2", or "1a" and "1b", differ by design, as do very short ones. */
 function isOneEditFrom(a: string, b: string): boolean {
-  const [x, y] = [a.toLowerCase(), b.toLowerCase()];
-  if (x === y) return x.length > 1;
+  const [lowerA, lowerB] = [a.toLowerCase(), b.toLowerCase()];
+  if (lowerA === lowerB) return lowerA.length > 1;
   const stem = (name: string): string => name.replace(/\d+[a-z]?\b|\d+/g, "");
-  return Math.max(x.length, y.length) >= 3 && stem(x) !== stem(y) && editDistance(x, y) === 1;
+  return (
+    Math.max(lowerA.length, lowerB.length) >= 3 && stem(lowerA) !== stem(lowerB) && editDistance(lowerA, lowerB) === 1
+  );
 }
 
 /**
@@ -85,7 +92,7 @@ function areBothInUse(text: readonly StringUse[], other: readonly StringUse[], t
   return text.some(({ role, span }) => role !== "test" && keyOf(span) !== keyOf(tested)) && other.length > 1;
 }
 
-/** One of several strings in a set only counts if none of them can occur. */
+/** Whether a property checks less because the test fails. In a set of strings, all of them must be impossible. */
 function weakensProperty({ comparison, siblings, flow }: TestedString): boolean {
   if (comparison.property === null || comparison.isAlternative) return false;
   return siblings.every(
@@ -93,7 +100,8 @@ function weakensProperty({ comparison, siblings, flow }: TestedString): boolean 
   );
 }
 
+/** Returns the source text of an operand, if it is short enough for a message. */
 function excerpt({ file, start, end }: Span, sources: Sources): string {
   const text = sources.get(file)?.slice(start, end) ?? "";
-  return text === "" || text.length > 40 || text.includes("\n") ? "the other operand" : text;
+  return text === "" || text.length > maxExcerptLength || text.includes("\n") ? "the other operand" : text;
 }

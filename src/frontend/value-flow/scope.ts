@@ -1,3 +1,5 @@
+// Environments for the value-flow analysis, which inlines operators: each local stands for an expression in its own
+// scope, or for the possible values (`Flow`) of a bound variable.
 import type { Argument, Expr, LocalDefinition, LocalId, Parameter, Program } from "../../core/ir/ir.ts";
 import type { Flow } from "./flow.ts";
 
@@ -21,16 +23,17 @@ export interface Scope {
 }
 
 export function lookup(id: LocalId, scope: Scope | null): Meaning | null {
-  let at = scope;
-  while (at !== null && at.id !== id) at = at.parent;
-  return at?.meaning ?? null;
+  let entry = scope;
+  while (entry !== null && entry.id !== id) entry = entry.parent;
+  return entry?.meaning ?? null;
 }
 
+/** Adds a bound variable. `flow` is a function, because the values grow as the analysis proceeds. */
 export function withBound(id: LocalId, flow: () => Flow, source: Closure | null, parent: Scope | null): Scope {
   return { id, meaning: { kind: "bound", flow, source }, parent };
 }
 
-/** Recursive definitions are left out, so their results are unknown. */
+/** Adds LET definitions. Recursive ones are left out, so their results are unknown. */
 export function withDefinitions(definitions: readonly LocalDefinition[], outer: Scope | null): Scope | null {
   let scope = outer;
   for (const { id, parameters, body, recursive } of definitions)
@@ -51,6 +54,7 @@ export function unfold(program: Program, expr: Expr, scope: Scope | null): Closu
   return { expr: meaning.expr, scope: withArguments(meaning.parameters, expr.arguments, scope, meaning.scope) };
 }
 
+/** Extends the scope `callee` with parameters whose arguments are evaluated in the scope `caller`. */
 function withArguments(
   parameters: readonly Parameter[],
   args: readonly Argument[],

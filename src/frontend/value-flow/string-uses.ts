@@ -6,21 +6,29 @@ import type { Argument, Definition, Program } from "../../core/ir/ir.ts";
 export interface StringUse {
   readonly span: Span;
   readonly definition: Definition;
-  /** `test`: in an operand of a comparison that assigns nothing. `name`: the whole body of its definition. */
+  /**
+   * "test": it is in an operand of a comparison, as in `pc = "a"`. "name": it is the whole body of a definition, as in
+   * `A == "a"`. "value": any other use, such as `pc' = "a"`.
+   */
   readonly role: "test" | "name" | "value";
 }
 
-/** The uses of each string in all definitions, including those that the configuration leaves unused. */
+/**
+ * Indexes the string literals of the user's definitions, including those that the configuration leaves unused. Returns
+ * a function that lists the uses of a string.
+ */
 export function stringUses(program: Program): (text: string) => readonly StringUse[] {
-  const uses = new Map<string, Map<string, StringUse>>();
+  const uses = new Map<string, Map<string, StringUse>>(); // by string, then by location
   const visit = (e: Argument, definition: Definition, role: StringUse["role"]): void => {
     if (e.kind === "literal" && typeof e.value === "string") {
       const use = { span: e.span, definition, role };
       uses.set(e.value, (uses.get(e.value) ?? new Map()).set(`${e.span.start}:${e.span.file}`, use));
     }
     const isConstructor = e.kind === "set" || e.kind === "tuple" || e.kind === "record";
-    const inside = isTest(e) || (isConstructor && role === "test") ? "test" : "value";
-    for (const part of e.kind === "select" && e.isField ? [e.function] : children(e)) visit(part, definition, inside);
+    const roleOfParts = isTest(e) || (isConstructor && role === "test") ? "test" : "value";
+    // `r.field` has a string in the IR, but not in the text
+    const parts = e.kind === "select" && e.isField ? [e.function] : children(e);
+    for (const part of parts) visit(part, definition, roleOfParts);
   };
   for (const definition of program.definitions)
     if (!definition.span.file.startsWith("<")) visit(definition.body, definition, "name");

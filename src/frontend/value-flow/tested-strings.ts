@@ -10,19 +10,24 @@ export interface TestedString {
   readonly text: string;
   readonly span: Span;
   readonly comparison: Comparison;
-  /** The other operand, and its values at the position of the string. */
+  /** The other operand. */
   readonly subject: Closure;
+  /** The possible values of the subject at the position of the string. */
   readonly flow: Flow;
-  /** That position, in words around the text of the subject. */
+  /** Describes that position, given the subject's text: `m` becomes `field type of m`. */
   readonly position: (subject: string) => string;
-  /** The elements of the set that lists it, or that lists its record or tuple among others. */
+  /** The elements of the set that lists the string, or that lists its record or tuple among others. */
   readonly siblings: readonly Expr[];
 }
 
+/** The part of the subject that corresponds to the part of the operand being searched. */
 type Opposite = Pick<TestedString, "position" | "siblings"> & { readonly flow: () => Flow };
 
-/** Lists the quoted strings of a comparison: operands, and parts of their records, tuples and sets. It follows
- *  parameters and the names of sets. A string with a name of its own is spelled only once, so it is left out. */
+/**
+ * Lists the string literals that a comparison tests: its operands, and parts of their records, tuples and sets. It
+ * follows parameters and the names of sets. A string with a name of its own, as in `Idle == "idle"`, is spelled only
+ * once and cannot be a typo, so it is left out.
+ */
 export function testedStrings(interpreter: Interpreter, comparison: Comparison): readonly TestedString[] {
   const { expr, left, right } = comparison;
   const found: TestedString[] = [];
@@ -44,6 +49,7 @@ export function testedStrings(interpreter: Interpreter, comparison: Comparison):
   return found;
 }
 
+/** Descends into one operand and the flow of the other in step, and emits each string literal that it reaches. */
 class Finder {
   readonly #interpreter: Interpreter;
   readonly #emit: (text: string, span: Span, opposite: Opposite) => void;
@@ -53,6 +59,7 @@ class Finder {
     this.#emit = emit;
   }
 
+  /** Searches an expression that is compared with `opposite`. */
   inValue(e: Expr, scope: Scope | null, opposite: Opposite): void {
     this.#interpreter.step(0);
     if (e.kind === "literal" && typeof e.value === "string") this.#emit(e.value, e.span, opposite);
@@ -66,6 +73,7 @@ class Finder {
     }
   }
 
+  /** Searches a set whose elements are compared with `opposite`. */
   inSet(e: Expr, scope: Scope | null, opposite: Opposite): void {
     this.#interpreter.step(0);
     if (e.kind === "set")
