@@ -1,3 +1,5 @@
+// Differential test of `check`, which runs all engines as a portfolio, against `explore`, a breadth-first search. On
+// random specs, both must find an error after the same number of steps, or none.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Checked, engineNames } from "../../src/answer/index.ts";
@@ -29,7 +31,8 @@ test("the portfolio agrees with the explicit search on random specs", async () =
       // explore checks each new state before it looks for successors, so it may miss a deadlock one step earlier
       const isFoundLater = ["deadlock", "evaluation-error"].includes(portfolio.verdict.kind);
       const steps = stepsToError(portfolio);
-      expect(isFoundLater && steps !== null ? [steps, steps + 1] : [steps], spec).toContain(stepsToError(explicit));
+      const allowed = isFoundLater && steps !== null ? [steps, steps + 1] : [steps];
+      expect(allowed, spec).toContain(stepsToError(explicit));
     }),
     { numRuns: isNightly ? 300 : 8 },
   );

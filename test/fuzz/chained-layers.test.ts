@@ -1,3 +1,5 @@
+// Differential test of the chained engine, a bounded symbolic search, against a naive breadth-first search. On random
+// specs, it must report an error within the bound exactly if there is one, and that error must be real.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Check, Problem } from "../../src/core/ir/ir.ts";
@@ -26,27 +28,29 @@ function errorsWithin(problem: Problem, bound: number): ReadonlySet<string> {
   const evaluator = createEvaluator(problem.program);
   const judge = new Judge(problem, evaluator);
   const errors = new Set<string>();
-  /** Whether the state is expanded. */
-  const passes = (before: State | null, state: State, steps: number): boolean => {
-    let isSound = true;
-    const tell = (check: Check, error: EvaluationError | null): void => {
+  /** Records the errors of a state and of the step to it. Returns whether the search continues from that state. */
+  const checkAndKeep = (before: State | null, state: State, steps: number): boolean => {
+    let hasNoError = true;
+    const recordError = (check: Check, error: EvaluationError | null): void => {
       errors.add(`${steps}: ${error === null ? check.name : "evaluation-error"} at ${text(state)}`);
-      isSound = false;
+      hasNoError = false;
     };
-    const isWithin = judge.allowsState(state, tell) && (before === null || judge.allowsStep(before, state, tell));
-    judge.state(state, tell);
-    if (before !== null) judge.step(before, state, tell);
-    return isSound && isWithin;
+    const isWithinConstraints =
+      judge.allowsState(state, recordError) && (before === null || judge.allowsStep(before, state, recordError));
+    judge.state(state, recordError);
+    if (before !== null) judge.step(before, state, recordError);
+    return hasNoError && isWithinConstraints;
   };
-  let level = evaluator.initialStates(init).flatMap(({ values }) => (passes(null, values, 0) ? [values] : []));
+  let level = evaluator.initialStates(init).flatMap(({ values }) => (checkAndKeep(null, values, 0) ? [values] : []));
   for (let steps = 0; steps < bound; steps++) {
     const following = new Map<string, State>();
     for (const state of level)
       try {
         const successors = evaluator.successors(next, state).map(({ values }) => values);
         if (successors.length === 0 && checkDeadlock) errors.add(`${steps}: deadlock at ${text(state)}`);
-        for (const one of successors)
-          if (text(one) !== text(state) && passes(state, one, steps + 1)) following.set(text(one), one);
+        for (const successor of successors)
+          if (text(successor) !== text(state) && checkAndKeep(state, successor, steps + 1))
+            following.set(text(successor), successor);
       } catch (error) {
         if (!(error instanceof EvaluationError)) throw error;
         errors.add(`${steps}: evaluation-error at ${text(state)}`);
@@ -56,7 +60,8 @@ function errorsWithin(problem: Problem, bound: number): ReadonlySet<string> {
   return errors;
 }
 
-const claims = fc.record({
+/** Random bodies for an invariant, an action property, a constraint and an action constraint. */
+const checkDefinitions = fc.record({
   Inv: fc.constantFrom(
     "TRUE",
     "x < 2",
@@ -74,17 +79,19 @@ const claims = fc.record({
   Allowed: fc.constantFrom("TRUE", "x' >= x", "s' = s \\/ x' = x"),
 });
 
-const ofVariables = fc.tuple(fc.oneof(specArbitrary(), specArbitrary(edgeCases)), claims).map(([spec, definitions]) => {
-  const lines = Object.entries(definitions).map(([name, body]) => `${name} == ${body}\n`);
-  const config = "INVARIANT Inv PROPERTY Step CONSTRAINT Within ACTION_CONSTRAINT Allowed";
-  return { spec: spec.replace(/====$/, `${lines.join("")}====`), config };
-});
+const specsWithChecks = fc
+  .tuple(fc.oneof(specArbitrary(), specArbitrary(edgeCases)), checkDefinitions)
+  .map(([spec, definitions]) => {
+    const lines = Object.entries(definitions).map(([name, body]) => `${name} == ${body}\n`);
+    const config = "INVARIANT Inv PROPERTY Step CONSTRAINT Within ACTION_CONSTRAINT Allowed";
+    return { spec: spec.replace(/====$/, `${lines.join("")}====`), config };
+  });
 
-const ofMessages = messageSpecArbitrary().map((spec) => ({ spec, config: "" }));
+const messageSpecs = messageSpecArbitrary().map((spec) => ({ spec, config: "" }));
 
 test.each([
-  ["", ofVariables, runs],
-  [" of messages", ofMessages, runs / 4],
+  ["", specsWithChecks, runs],
+  [" of messages", messageSpecs, runs / 4],
 ])("chained layers find an error of random specs%s exactly if a naive search does", async (_, specs, numRuns) => {
   const property = fc.asyncProperty(
     specs,
@@ -97,6 +104,7 @@ test.each([
       if (problem === null) throw new Error(`this model has errors:\n${spec}`);
       const errors = [...errorsWithin(problem, bound)];
       if (!isCounterexample(verdict)) {
+        // this engine only finds errors, so it says `unknown` if there are none
         expect([verdict.kind, errors]).toEqual(["unknown", []]);
         return;
       }

@@ -1,4 +1,6 @@
-// Both evaluators agree on operands whose kind, or finiteness, depends on the state.
+// The symbolic and the explicit evaluator agree on operands whose kind, or finiteness, depends on the state. The
+// expressions use the variables of `agreement.ts`: a Boolean b, integers i and j, sets s and t, a sequence q, a
+// function f and a string z. N is a model value. `disagreement` compares both evaluators in all their states.
 import { expect, test } from "vitest";
 import { disagreement } from "./agreement.ts";
 
@@ -63,8 +65,8 @@ const setOperations: readonly ((s: string) => string)[] = [
 ];
 
 test.each([
-  ...sequences.flatMap((s) => sequenceOperations.map((of) => of(s))),
-  ...sets.flatMap((s) => setOperations.map((of) => of(s))),
-])("%s", async (text) => {
+  ...sequences.flatMap((s) => sequenceOperations.map((apply) => apply(s))),
+  ...sets.flatMap((s) => setOperations.map((apply) => apply(s))),
+])("both evaluators agree on %s", async (text) => {
   expect(await disagreement(text)).toBe(null);
 });

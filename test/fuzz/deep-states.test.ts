@@ -1,3 +1,6 @@
+// Tests that the bounded search loses no deep state. Its "step window" optimization only takes effect from the third
+// step on, and the random walks of its cross-check rarely meet one given state. So each spec here has an error in
+// exactly one deep state, which the bounded search must find at the right depth with the cross-check turned off.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
@@ -10,11 +13,10 @@ import { specOf } from "../eval/explicit/spec.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
 import { isNightly } from "../nightly.ts";
 
-// The step window relaxes nothing before the third step, and a random walk rarely meets one given state. So these specs
-// have an error in exactly one deep state, which the bounded search must find without the cross-check.
-
+/** The state with the error is first reached after `minDepth` to `depth` steps. */
 const depth = 6;
 const minDepth = 4;
+const maxStates = 20_000;
 
 const actions = [
   "s' = s \\cup {i} /\\ UNCHANGED <<f, q, h>>",
@@ -61,7 +63,8 @@ Inv == ${error === "invariant" ? "~Bad" : "TRUE"}
 Property == [][${error === "action property" ? "~Bad'" : "\\A i \\in s' \\ s : s' = s \\cup {i}"}]_vars`,
         `INIT Init NEXT Next INVARIANTS Inductive Inv PROPERTY Property ${restriction}`,
       );
-    const layers = explicitLayers(problemWith("FALSE").problem, depth, 20_000).map(({ states }) =>
+    // enumerate the states without an error, then make one of the deep ones Bad
+    const layers = explicitLayers(problemWith("FALSE").problem, depth, maxStates).map(({ states }) =>
       states.map((values) => `<<${values.map((v) => printValue(v)).join(", ")}>>`),
     );
     const shallow = new Set(layers.slice(0, minDepth).flat());

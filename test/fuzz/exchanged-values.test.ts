@@ -1,4 +1,5 @@
-// Symmetry breaking in the bounded search changes no verdict.
+// Symmetry breaking in the bounded search changes no verdict. The search detects interchangeable model values by
+// itself, here among N = {a, b, c}, and then tries only some of them. CHOOSE and named values can make that unsound.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
@@ -53,10 +54,22 @@ const move = "at' = n /\\ seen' = seen \\union {n}";
 const keep = "UNCHANGED f";
 
 const table: readonly (readonly [name: string, next: string, invariant: string, answer: string, init: string])[] = [
-  ["two of three", `\\E n \\in N : ${move} /\\ ${keep}`, "Cardinality(seen) < 3", "violated after 3", "at = None"],
-  ["a constant names one", `\\E n \\in N : ${move} /\\ ${keep}`, "seen # {Named}", "violated after 1", "at = None"],
   [
-    "the least one comes second",
+    "all three nodes are needed",
+    `\\E n \\in N : ${move} /\\ ${keep}`,
+    "Cardinality(seen) < 3",
+    "violated after 3",
+    "at = None",
+  ],
+  [
+    "a constant singles out one node",
+    `\\E n \\in N : ${move} /\\ ${keep}`,
+    "seen # {Named}",
+    "violated after 1",
+    "at = None",
+  ],
+  [
+    "the violation needs the least node to be chosen second",
     `\\E n \\in N : ${move} /\\ ${keep}`,
     "Cardinality(seen) = 2 => at # Least(N)",
     "violated after 2",
@@ -70,28 +83,28 @@ const table: readonly (readonly [name: string, next: string, invariant: string, 
     "at = None",
   ],
   [
-    "CHOOSE that has no choice",
+    "CHOOSE with a single candidate",
     `\\E n \\in N : ${move} /\\ f' = [f EXCEPT ![n] = 1]`,
     "Cardinality(seen) = 1 => at # CHOOSE n \\in N : f[n] = 1",
     "violated after 1",
     "at = None",
   ],
   [
-    "only one that was not chosen yet can go on",
+    "a node is chosen by x' \\in S, and used in a later step",
     "(at = None /\\ at' \\in N /\\ UNCHANGED <<seen, f>>) \\/ \\E n \\in N : n = at /\\ seen' = seen \\union {n} /\\ UNCHANGED <<at, f>>",
     "at = None \\/ seen = {}",
     "violated after 2",
     "at = None",
   ],
   [
-    "\\A chooses for each",
+    "\\E under \\A makes a choice for each node",
     "\\A n \\in N : \\E m \\in N : m # n /\\ at' = None /\\ UNCHANGED seen /\\ f' = [k \\in N |-> f[k] + 1]",
     "\\A n \\in N : f[n] < 2",
     "violated after 2",
     "at = None",
   ],
   [
-    "an error that one order meets",
+    "an evaluation error that depends on the order of the nodes",
     `\\E n \\in N : ${move} /\\ f' = [f EXCEPT ![n] = IF seen = {} THEN 1 ELSE "x"]`,
     "Cardinality(seen) < 2 \\/ \\E n \\in N : f[n] = 1",
     "evaluation-error after 2",
@@ -117,6 +130,7 @@ test("values that a constant names are not permuted", () => {
   expect(groups("at # Named")).toEqual(["a c"]);
 });
 
+// Generators of random specs, whose actions choose two nodes n and m.
 const node = fc.constantFrom("n", "n", "m", "at");
 const guard = fc.oneof(
   node.map((x) => `${x} \\in seen`),
@@ -166,7 +180,7 @@ const invariant = fc.constantFrom(
 );
 
 /** Returns the first verdict of the bounded search. It breaks symmetries only if `maxErrors` is 1. */
-async function first(spec: string, maxErrors: number): Promise<string> {
+async function boundedVerdict(spec: string, maxErrors: number): Promise<string> {
   const { verdict } = await checkBounded(problemOf(spec, config), { ...options, maxErrors }, silentReporter);
   return summarize(verdict);
 }
@@ -175,7 +189,7 @@ test("random specs over three symmetric nodes have the same verdict with and wit
   await fc.assert(
     fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 3 }), invariant, async (actions, inv) => {
       const spec = specOf(actions.join(" \\/ "), inv);
-      expect(await first(spec, 1), spec).toBe(await first(spec, 2));
+      expect(await boundedVerdict(spec, 1), spec).toBe(await boundedVerdict(spec, 2));
     }),
     { numRuns: runs },
   );

@@ -1,5 +1,6 @@
-// The first-order encoding with arithmetic against the explicit evaluator, on expressions over one state. The state is given
-// by types and constraints, so that the encoding sees unbounded sets and sequences and not their values.
+// Differential test of the first-order encoding with arithmetic, which proves invariants for unbounded data, against
+// the explicit evaluator. For a random expression in a random state, the solver must never prove a wrong value. The
+// state is given by types and constraints, so that the encoding sees unbounded sets and sequences, not their values.
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import type { Expr } from "../../src/core/ir/ir.ts";
@@ -79,7 +80,7 @@ const leaves: Readonly<Record<string, readonly string[]>> = {
   F: ["q", "[k \\in 0..2 |-> n]", "(0 :> n)"],
 };
 
-/** Each level has its own names for bound variables. */
+/** Generates an expression of a sort. Bound variables get the depth as a suffix, since TLA+ has no shadowing. */
 function expression(sort: string, depth: number): fc.Arbitrary<string> {
   const leaf = fc.constantFrom(...leaves[sort]);
   if (depth === 0) return leaf;
@@ -101,7 +102,10 @@ const states = fc
     ([n, s, small, q, msgs]) => `n = ${n} /\\ s = {${s}} /\\ small = {${small}} /\\ q = <<${q}>> /\\ msgs = {${msgs}}`,
   );
 
-/** Returns the value of the expression in the state, null for an error, and whether the encoding proves a claim there. */
+/**
+ * Returns the evaluator's `value` of the expression in the state, or null if it fails. `proves` tells whether the
+ * encoding proves a claim about the expression there; an expression that it cannot encode proves no claim.
+ */
 function compared(state: string, text: string) {
   const lines = [
     "INSTANCE SequencesExt",
@@ -143,13 +147,15 @@ test("the encoding admits the evaluator's value, and its errors", async () => {
     const { value, proves } = compared(state, text);
     if (value === null) {
       outcomes.add("error");
+      // even e = e must be unprovable if e cannot be evaluated
       expect(await proves((e) => call("=", e, e))).toBe(false);
       return;
     }
-    // an inconsistent axiom proves this, too
+    // the encoding must not refute the true value, as an inconsistent axiom would
     expect(await proves((e) => call("#", e, literal(value)))).toBe(false);
     if (await proves((e) => call("=", e, literal(value)))) outcomes.add("exact");
   });
   await fc.assert(property, { numRuns: isNightly ? 600 : 30 });
+  // the test is not vacuous: some expressions failed, and some values were proved
   expect(outcomes).toEqual(new Set(["error", "exact"]));
 });

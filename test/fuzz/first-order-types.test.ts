@@ -1,4 +1,5 @@
-// The first-order encoding with arithmetic against enumeration, on types that are built from images and filters.
+// Differential test of the first-order encoding with arithmetic against enumeration. A and B are random types, built
+// from images and filters over a set D. If the encoding proves that Init implies `x \in B`, enumeration must agree.
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
@@ -20,6 +21,7 @@ const pairs = fc.oneof(
   fc.tuple(field, domain).map(([a, set]) => `{<<${a}, m>> : n \\in ${set}, m \\in D}`),
   fc.constantFrom("{p \\in D \\X D : p[1] <= p[2]}", "{p \\in D \\X D : 2 \\div p[1] > 0}"),
 );
+/** Type constructors, in which `#` stands for a set of pairs. */
 const wrapper = fc.constantFrom("#", "SUBSET #", "[1..2 -> #]", "{f \\in [1..2 -> #] : f[1] # f[2]}");
 const inits = fc.constantFrom(
   "x \\in A",
@@ -51,11 +53,12 @@ test("a type is proved to lie within another only if it does", async () => {
   const property = fc.asyncProperty(
     wrapper,
     pairs,
-    fc.option(pairs, { freq: 2 }),
+    fc.option(pairs, { freq: 2 }), // null makes B equal to A
     inits,
-    async (around, a, b, init) => {
-      const [first, second] = [a, b ?? a].map((set) => around.replace("#", set));
+    async (typeConstructor, a, b, init) => {
+      const [first, second] = [a, b ?? a].map((set) => typeConstructor.replace("#", set));
       const lines = [`A == ${first}`, `B == ${second}`, `Init == ${init}`, "Next == x' = x", "Inv == x \\in B"];
+      // the encoding gets D as a filter of Nat, and the enumeration gets the same set as an interval
       const problem = problemOf("{k \\in Nat : k < 3}", lines);
       const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), solver.refutes);
       const isProved = await queries.holdsAtFirst(problem.checks[0]).catch((error: unknown) => {

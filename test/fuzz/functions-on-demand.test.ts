@@ -1,4 +1,6 @@
-// Lazily evaluated functions: an error in one value counts only where TLC would evaluate it.
+// TLC evaluates function constructors lazily: `[i \in {1, 2} |-> 6 \div (i - 1)][2]` is 6, although the value at 1 is
+// undefined. It fails only when an operation needs the whole function. Both of our evaluators must fail in exactly the
+// same cases, so the table records TLC's results.
 import { expect, test } from "vitest";
 import { createEvaluator } from "../../src/eval/explicit/evaluator.ts";
 import { EvaluationError } from "../../src/eval/explicit/evaluation-error.ts";
@@ -6,7 +8,7 @@ import { printValue } from "../../src/core/value/print.ts";
 import { disagreementIn } from "./agreement.ts";
 import { problemOf } from "./problem-of.ts";
 
-/** Functions that cannot be evaluated for one argument. */
+/** Functions whose value at 1 is a division by zero, and whose value at 2 is 6. Only Part depends on the state. */
 const definitions = `
 Part == [i \\in {1, 2} |-> 6 \\div (i - x)]
 Fixed == [i \\in {1, 2} |-> 6 \\div (i - 1)]
@@ -15,6 +17,7 @@ InTuple == <<[i \\in {1, 2} |-> 6 \\div (i - 1)], 5>>`;
 
 /** Expressions with TLC's result for x = 1: the value that is assigned to a variable, or an error. */
 const rows: readonly (readonly [text: string, expected: string])[] = [
+  // application, also inside records and tuples
   ["Part[2]", "6"],
   ["Part[1]", "error"],
   ["DOMAIN Part", "error"],
@@ -36,6 +39,7 @@ const rows: readonly (readonly [text: string, expected: string])[] = [
   ["Append(<<5>>, Part)[1]", "5"],
   ["(<<5>> \\o <<Part>>)[2][2]", "6"],
   ["SubSeq(<<5, Part>>, 1, 1)[1]", "5"],
+  // EXCEPT
   ["[Part EXCEPT ![1] = 0]", "error"],
   ["[Part EXCEPT ![1] = 0][2]", "error"],
   ["[Part EXCEPT ![1] = 0][1]", "error"],
@@ -48,6 +52,7 @@ const rows: readonly (readonly [text: string, expected: string])[] = [
   ["[[f |-> Part] EXCEPT !.f[2] = 0].f[2]", "0"],
   ["[[f |-> Part] EXCEPT !.f[1] = 0].f[1]", "error"],
   ["[[f |-> Part] EXCEPT !.f = <<7>>].f[1]", "7"],
+  // sets and comparisons
   ["(CHOOSE g \\in {Part} : TRUE)[2]", "6"],
   ["(CHOOSE g \\in {Part} : DOMAIN g = {1, 2})[2]", "6"],
   ["(CHOOSE g \\in {Part, <<1, 2>>} : TRUE)[2]", "error"],
@@ -58,6 +63,7 @@ const rows: readonly (readonly [text: string, expected: string])[] = [
   ["Part \\in {}", "error"],
   ["Part = <<1>>", "error"],
   ["Part = Part", "error"],
+  // names and arguments; once an application has been evaluated, later uses of the same name can differ
   ["LET g == Part IN g = g", "error"],
   ["LET g == Part IN g[2] = 6 /\\ g = g", "error"],
   ["LET g == Part IN g[2]", "6"],
@@ -91,6 +97,7 @@ const rows: readonly (readonly [text: string, expected: string])[] = [
   ["LET h == [i \\in {1, 2} |-> Part] IN h[1][2]", "6"],
   ["LET h == [i \\in {1, 2} |-> Part] IN DOMAIN h[1]", "error"],
   ["LET h == [i \\in {1, 2} |-> Part] IN Cardinality({h[1]})", "error"],
+  // other kinds of domain, and recursive functions
   ["[i \\in SUBSET {1, 2} |-> 6 \\div Cardinality(i)][{1}]", "6"],
   ["LET g == [i \\in SUBSET {1, 2} |-> 6 \\div Cardinality(i)] IN Cardinality(DOMAIN g)", "4"],
   ["LET g == [i \\in SUBSET {1, 2} |-> 6 \\div Cardinality(i)] IN Cardinality({g})", "1"],
@@ -121,6 +128,7 @@ const rows: readonly (readonly [text: string, expected: string])[] = [
   ["(LET g == Part IN <<g, g>>)[1][2]", "6"],
   ["(LET g == Part IN IF g[2] = 6 THEN g ELSE <<1>>)[2]", "6"],
   ["(CASE DOMAIN Part = {1} -> <<1>> [] OTHER -> Part)[2]", "6"],
+  // constant definitions
   ["Fixed[2]", "6"],
   ["Fixed.f[2]", "error"],
   ["InRecord.f[2]", "6"],
@@ -154,6 +162,7 @@ const rows: readonly (readonly [text: string, expected: string])[] = [
   ["LET g == Part h == <<g>> IN h[1][2]", "6"],
   ["LET g == Part h == <<g>> IN Len(h)", "error"],
   ["(LET g == Part h == <<g>> IN IF Len(h) = 1 THEN g ELSE h)[2]", "6"],
+  // operations in the condition of an IF whose result is applied
   ["(IF Len(Part) = 2 THEN Part ELSE Part)[2]", "error"],
   ["(IF 1 \\in DOMAIN Part THEN Part ELSE Part)[2]", "6"],
   ["(IF Cardinality({Part}) = 1 THEN Part ELSE Part)[2]", "6"],
@@ -229,6 +238,7 @@ Shown == Out = Out
 `,
     "INIT Init\nNEXT Next\nINVARIANT Shown\n",
   );
+  // the explicit evaluator agrees with TLC, and the symbolic one with the explicit one
   expect(assigned(problem)).toBe(expected);
   expect(await disagreementIn(problem)).toBe(unsupported.some((r) => r.test(text)) ? "unsupported" : null);
 });

@@ -1,4 +1,5 @@
-// Proofs for any size of random quorum protocols, confirmed by explicit searches at other sizes.
+// `prove` can generalize a proof to sets of any size. For random quorum protocols, each such claim is checked by
+// explicit searches at other sizes.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, prove, readModel } from "../../src/index.ts";
@@ -70,8 +71,8 @@ function configOf(nodes: number, values: number, deadlock: boolean): string {
     Array.from({ length: n }, (_, i) => `${letter}${i + 1}`);
   const all = list("n", nodes);
   const quorums = Array.from({ length: 2 ** nodes }, (_, bits) => all.filter((_, i) => (bits & (1 << i)) !== 0))
-    .filter((some) => some.length === Math.floor(nodes / 2) + 1)
-    .map((some) => `{${some.join(", ")}}`);
+    .filter((subset) => subset.length === Math.floor(nodes / 2) + 1)
+    .map((subset) => `{${subset.join(", ")}}`);
   const constants = `Node = {${all.join(", ")}} Value = {${list("v", values).join(", ")}} Quorum = {${quorums.join(", ")}}`;
   return `INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\nCONSTANTS ${constants} First = v1\n`;
 }
@@ -89,10 +90,13 @@ test("a proof for any size holds at small sizes", async () => {
         timeoutSeconds: 60,
         workers: 1,
       });
-      const { sets = [], quorums = [] } = verdict.kind === "proved" ? (verdict.anySize ?? {}) : {};
-      const sizes = sets.includes("Node") && quorums.includes("Quorum") ? [1, 2, 3, 4] : [3];
-      for (const nodes of verdict.kind === "proved" ? sizes : []) {
-        for (const values of sets.includes("Value") && nodes < 4 ? [1, 2, 3] : [2]) {
+      if (verdict.kind !== "proved") return;
+      // vary only the sets that the proof claims to cover at any size
+      const { sets = [], quorums = [] } = verdict.anySize ?? {};
+      const nodeCounts = sets.includes("Node") && quorums.includes("Quorum") ? [1, 2, 3, 4] : [3];
+      for (const nodes of nodeCounts) {
+        const valueCounts = sets.includes("Value") && nodes < 4 ? [1, 2, 3] : [2];
+        for (const values of valueCounts) {
           const seen = await explore(await modelOf(text, configOf(nodes, values, deadlock)), { timeoutSeconds: 10 });
           expect(["holds", "unknown"], `${nodes} nodes, ${values} values`).toContain(seen.verdict.kind);
           if (seen.verdict.kind === "holds" && (nodes !== 3 || values !== 2)) confirmed.add(text);

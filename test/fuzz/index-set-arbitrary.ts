@@ -1,3 +1,5 @@
+// Random specs whose variables are functions over a set Node. Depending on that set, such a function is stored as a
+// record, a tuple or a general function, and an engine must treat all three alike.
 import fc from "fast-check";
 
 /** Domains for functions in a state: strings that are or are not valid field names, numbers, and model values. */
@@ -83,29 +85,29 @@ const invariants = [
  *  Node. */
 export function indexSetArbitrary(): fc.Arbitrary<{ readonly spec: string; readonly config: string }> {
   const names = Object.keys(variables);
-  const values = (of: (v: Variable) => readonly string[]): fc.Arbitrary<readonly string[]> =>
-    fc.tuple(...Object.values(variables).map((v) => fc.constantFrom(...of(v))));
+  const oneForEachVariable = (choicesOf: (v: Variable) => readonly string[]): fc.Arbitrary<readonly string[]> =>
+    fc.tuple(...Object.values(variables).map((v) => fc.constantFrom(...choicesOf(v))));
   const action = fc.tuple(
     fc.constantFrom(...guards),
-    values((v) => v.steps),
+    oneForEachVariable((v) => v.steps),
   );
   const actions = fc.array(action, { minLength: 1, maxLength: 2 });
   return fc
     .tuple(
       fc.constantFrom(...indexSets),
-      values((v) => v.initial),
+      oneForEachVariable((v) => v.initial),
       actions,
       fc.constantFrom(...invariants),
     )
     .map(([set, initial, steps, invariant]) => {
-      const hasModels = set.startsWith("{n1");
+      const hasModelValues = set.startsWith("{n1");
       const disjunct = ([guard, after]: readonly [string, readonly string[]]): string =>
         [`  \\/ /\\ ${guard}`, ...names.map((v, i) => `     /\\ ${v}' = ${after[i]}`)].join("\n");
       return {
         spec: [
           "---- MODULE Spec ----",
           "EXTENDS Integers",
-          ...(hasModels ? ["CONSTANTS n1, n2"] : []),
+          ...(hasModelValues ? ["CONSTANTS n1, n2"] : []),
           `VARIABLES ${names.join(", ")}`,
           `Node == ${set}`,
           "First == CHOOSE n \\in Node : TRUE",
@@ -123,7 +125,7 @@ export function indexSetArbitrary(): fc.Arbitrary<{ readonly spec: string; reado
           "NEXT Next",
           "INVARIANT Inv",
           "CHECK_DEADLOCK FALSE",
-          ...(hasModels ? ["CONSTANTS n1 = n1", " n2 = n2"] : []),
+          ...(hasModelValues ? ["CONSTANTS n1 = n1", " n2 = n2"] : []),
           "",
         ].join("\n"),
       };

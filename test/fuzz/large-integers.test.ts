@@ -1,5 +1,6 @@
-// Random arithmetic near the limits of machine numbers: the explicit evaluator's value, or its error, has to be the only
-// one that the solver allows.
+// Differential test of the solvers' integer arithmetic against the explicit evaluator, near the limits of machine
+// numbers. For a random expression over x and y, the evaluator's value, or its error, must be the only one that the
+// solver allows.
 import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { noSpan } from "../../src/base/span.ts";
@@ -16,11 +17,13 @@ import { isNightly } from "../nightly.ts";
 
 const scale = isNightly ? 10 : 1;
 
+/** Generates integers within 3 of zero, or of plus or minus 2 to one of these exponents. */
 function near(exponents: readonly number[]): fc.Arbitrary<bigint> {
   const centres = [0n, ...exponents.flatMap((e) => [2n ** BigInt(e), -(2n ** BigInt(e))])];
   return fc.tuple(fc.constantFrom(0n, ...centres), fc.bigInt(-3n, 3n)).map(([centre, offset]) => centre + offset);
 }
 
+/** Generates an expression over x, y and such numbers. In each form, A and B stand for the operands. */
 function expression(number: fc.Arbitrary<bigint>, depth: number): fc.Arbitrary<string> {
   if (depth === 0)
     return fc.oneof(
@@ -41,6 +44,7 @@ function expression(number: fc.Arbitrary<bigint>, depth: number): fc.Arbitrary<s
     .map(([form, a, b, swap]) => form.replace("A", swap ? b : a).replace("B", swap ? a : b));
 }
 
+/** Returns null for an evaluation error, such as a division by zero. A resource limit is rethrown. */
 function valueOrNull(compute: () => Value): Value | null {
   try {
     return compute();
@@ -65,33 +69,38 @@ test.each([
 Init == x = 0 /\\ y = 0\nNext == x' = <<${cases.map((_, i) => `E${i}`)}>> /\\ y' = y\n====`,
       "INIT Init NEXT Next",
     );
-    const [explicit, machine] = [createEvaluator(program), createMachine(program, "mixed")];
-    const { m } = machine;
-    const z3 = method === "Z3" ? await createSolver("z3", m.terms) : null;
+    const explicit = createEvaluator(program);
+    const machine = createMachine(program, "mixed");
+    const { m: symbolic } = machine;
+    const z3 = method === "Z3" ? await createSolver("z3", symbolic.terms) : null;
     onTestFinished(() => z3?.dispose());
     for (const [i, [text, ...numbers]] of cases.entries()) {
-      const solver = z3 ?? blastingSolver(m.terms, "exact");
+      const solver = z3 ?? blastingSolver(symbolic.terms, "exact");
       const { body } = program.definitions.find(({ name }) => name === `E${i}`) ?? expect.unreachable();
-      // finite ranges take part in simplification, unbounded ones leave all to the solver
-      const inputs = numbers.map((n) =>
-        m.integers.fresh(
-          "n",
-          z3 !== null && i % 2 === 0 ? { low: null, high: null } : { low: n - 50_000n, high: n + 50_000n },
-        ),
-      );
+      // x and y are symbolic integers that the solver is told the values of. A finite range lets the encoding simplify;
+      // with Z3, every other case has no range, which leaves everything to the solver.
+      const isUnbounded = z3 !== null && i % 2 === 0;
+      const rangeAround = (n: bigint) =>
+        isUnbounded ? { low: null, high: null } : { low: n - 50_000n, high: n + 50_000n };
+      const inputs = numbers.map((n) => symbolic.integers.fresh("n", rangeAround(n)));
       for (const [k, { value }] of inputs.entries())
-        solver.assert(m.integers.equal(value, m.integers.constant(numbers[k])));
-      const cx = rootContext(
+        solver.assert(symbolic.integers.equal(value, symbolic.integers.constant(numbers[k])));
+      const context = rootContext(
         machine,
-        inputs.map(({ value }) => m.integer(value)),
+        inputs.map(({ value }) => symbolic.integer(value)),
         null,
       );
-      const result = evaluate(cx, body);
-      const fails = m.terms.any(cx.failures.map((f) => f.guard));
+      const result = evaluate(context, body);
+      const fails = symbolic.terms.any(context.failures.map((f) => f.guard));
       const expected = valueOrNull(() => explicit.state(body, numbers.map(makeInteger)));
-      const agrees = expected === null ? fails : m.terms.and(not(fails), equal(cx, result, m.ground(expected), noSpan));
-      const [same, other] = [await solver.check([agrees]), await solver.check([not(agrees)])];
-      const decoded = same.kind === "sat" && expected !== null ? decode(m, result, same.model) : null;
+      const agrees =
+        expected === null
+          ? fails
+          : symbolic.terms.and(not(fails), equal(context, result, symbolic.ground(expected), noSpan));
+      // the expected outcome is possible, and no other is
+      const same = await solver.check([agrees]);
+      const other = await solver.check([not(agrees)]);
+      const decoded = same.kind === "sat" && expected !== null ? decode(symbolic, result, same.model) : null;
       expect([same.kind, other.kind, decoded], `${text} at ${numbers}`).toEqual(["sat", "unsat", expected]);
     }
   },

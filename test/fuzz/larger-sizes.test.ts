@@ -1,4 +1,5 @@
-// Parameterized verification of random specs, confirmed by induction checks at small sizes.
+// Tests the soundness of parameterized verification. If the first-order encoding proves an invariant of a random spec
+// inductive for any number of nodes, the ordinary induction check must confirm that at each small size.
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
@@ -15,7 +16,7 @@ import { isNightly } from "../nightly.ts";
 
 const runs = isNightly ? 2000 : 24;
 /** The largest number of nodes that is checked. */
-const largest = 4;
+const maxNodes = 4;
 
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(() => solver.dispose());
@@ -24,12 +25,16 @@ const pick = (...texts: readonly string[]): fc.Arbitrary<string> => fc.constantF
 /** Picks the first text more than half of the time. */
 const mostly = (first: string, ...others: readonly string[]): fc.Arbitrary<string> =>
   fc.oneof(pick(first), pick(first, ...others));
+/** Replaces `$X` and `$Y` in a template by random names. */
 const filled = (template: fc.Arbitrary<string>, names: readonly string[]): fc.Arbitrary<string> =>
   fc
     .tuple(template, fc.array(fc.constantFrom(...names), { minLength: 2, maxLength: 2 }))
     .map(([text, chosen]) => text.replaceAll("$X", chosen[0]).replaceAll("$Y", chosen[1]));
 
-/** Random predicates over `names`, nested up to `depth`. */
+/**
+ * Generates predicates over the nodes in `names`, nested up to `depth`. The variables are a set of nodes a, a relation
+ * m, functions f, g and v to bits, sets of nodes and values, an optional node o, and a set of records s.
+ */
 function predicate(names: readonly string[], depth: number): fc.Arbitrary<string> {
   const atom = filled(
     pick(
@@ -87,6 +92,7 @@ function predicate(names: readonly string[], depth: number): fc.Arbitrary<string
 }
 
 const names = ["x"];
+/** Generates `variable' = ...` from the texts, or leaves it unchanged. `$P` stands for a predicate over x and z. */
 const update = (variable: string, ...texts: readonly string[]): fc.Arbitrary<string> =>
   fc
     .tuple(filled(pick(variable, variable, ...texts), names), predicate(["x", "z"], 0))
@@ -131,7 +137,7 @@ ${clauses.map((c) => `       /\\ \\A x \\in Node : ${c}`).join("\n")}
   );
 
 /** Poses the problem at a size. `quote` surrounds each node's name: '"' makes the nodes strings. */
-function posed(
+function problemAtSize(
   text: string,
   nodes: number,
   values: number,
@@ -144,8 +150,9 @@ function posed(
   return { problem, candidate: checksOf(problem, "required", "state")[0] };
 }
 
+/** Whether Inv is inductive at this size; null if that is undecided. */
 async function isInductive(text: string, nodes: number, values: number, quote = ""): Promise<boolean | null> {
-  const { problem, candidate } = posed(text, nodes, values, quote);
+  const { problem, candidate } = problemAtSize(text, nodes, values, quote);
   const report = await checkInductive(
     problem,
     {
@@ -167,7 +174,7 @@ async function isInductive(text: string, nodes: number, values: number, quote = 
 
 /** Whether the invariant is proved inductive for any number of nodes, and also of values if `resized` is 2. */
 async function isProvedForAllSizes(text: string, resized: number, quote = ""): Promise<boolean> {
-  const { problem, candidate } = posed(text, 2, 2, quote);
+  const { problem, candidate } = problemAtSize(text, 2, 2, quote);
   const sized = freeSets(problem.program).slice(0, resized);
   const found = await holdForAll(problem, candidate, sized, createEvaluator(problem.program), solver.refutes);
   return found.kind === "holds";
@@ -203,7 +210,7 @@ test("an invariant that is proved for all sizes is inductive at small sizes", as
         inductive++;
         const expectInductive = async (nodes: number, values: number): Promise<void> =>
           expect(await isInductive(text, nodes, values, quote)).toBe(true);
-        for (let nodes = 1; nodes <= largest; nodes++) await expectInductive(nodes, 2);
+        for (let nodes = 1; nodes <= maxNodes; nodes++) await expectInductive(nodes, 2);
         if (resized > 1) for (const values of [1, 3]) await expectInductive(2, values);
       }
     }),
@@ -276,7 +283,7 @@ test("an election that is proved for all sizes is inductive at small sizes", asy
     fc.asyncProperty(election, async (text) => {
       if (!(await isProvedForAllSizes(text, 1))) return;
       proofs++;
-      for (let nodes = 1; nodes <= largest; nodes++) expect(await isInductive(text, nodes, 1)).toBe(true);
+      for (let nodes = 1; nodes <= maxNodes; nodes++) expect(await isInductive(text, nodes, 1)).toBe(true);
     }),
     { numRuns: runs },
   );

@@ -1,7 +1,10 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 
-/** Runs a fuzzer whose `check` returns false for an input that it could not decide, and fails if that is half of them. */
+/**
+ * Runs a property test whose `check` returns false for an input that it could not decide, such as an unsupported spec.
+ * Fails unless more than half of the inputs were decided, so that the test cannot pass vacuously.
+ */
 export async function mostlyDecided<T>(
   inputs: fc.Arbitrary<T>,
   numRuns: number,

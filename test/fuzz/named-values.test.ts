@@ -1,4 +1,5 @@
-// Symmetry reduction on random specs that single out a model value.
+// Each random spec declares SYMMETRY over N, but may single out one of its model values somewhere. The engines must
+// notice that, and give the same verdict as a search without symmetry reduction.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { boundedVerdict, explicitVerdict } from "../soundness/search-verdicts.ts";
@@ -15,10 +16,11 @@ const subset = fc.oneof(
   fc.constantFrom(r`{CHOOSE k \in N : TRUE}`, r`N \ {TLCModelValue("b")}`, "{}"),
 );
 
+/** The parts of a spec that is really symmetric. `takers` are the nodes that may become the owner. */
 const symmetric = { takers: "N", invariant: "TRUE", fairness: "WF_vars(Finish)", property: "<>done" };
 
 /** Only one part of a spec uses the subset: a second use would hide that the analysis overlooks the first. */
-const part = subset.chain((s) =>
+const asymmetricPart = subset.chain((s) =>
   fc.constantFrom<Partial<typeof symmetric>>(
     { takers: r`N \ (${s})`, invariant: "~done" },
     { invariant: r`owner = None \/ owner \in ${s}` },
@@ -33,7 +35,7 @@ const part = subset.chain((s) =>
 
 const finish = fc.constantFrom("UNCHANGED owner", r`\E n \in N \ {owner} : owner' = n`, r`\E n \in N : owner' = n`);
 
-const spec = fc.tuple(part, finish).map(([chosen, update]) => {
+const spec = fc.tuple(asymmetricPart, finish).map(([chosen, update]) => {
   const { takers, invariant, fairness, property } = { ...symmetric, ...chosen };
   return r`---- MODULE Spec ----
 EXTENDS TLC, TLCExt, Json

@@ -1,6 +1,8 @@
-// The cross-check notices a wrongly TRUE invariant or a lost error only if a walk reaches it, and random expressions
-// rarely pair a value with a set that it almost belongs to. So these operators get all pairs of symbolic operands.
-// Some kinds are not mixed: for a tuple in a record set and the like, one evaluator returns FALSE and the other an error.
+// The symbolic and the explicit evaluator agree on membership, equality and application, for all pairs of operands of
+// matching kinds. Random expressions rarely pair a value with a set that it almost belongs to, so these are listed. The
+// single letters are the variables of `agreement.ts`, and `disagreement` compares the evaluators in all their states.
+// Some kinds are not mixed: for a tuple in a record set and the like, one evaluator returns FALSE and the other an
+// error.
 import { expect, test } from "vitest";
 import { disagreement } from "./agreement.ts";
 
@@ -25,6 +27,7 @@ const mixedSets = [
 ];
 const mixedDomains = ["q", "u", "[id |-> j] :> 1", "b :> 1", "[x \\in t |-> 1] @@ (N :> 1)", "{j} :> 1", '{"x"} :> 1'];
 
+/** Fills `$L` and `$R` in the template with each combination of a left and a right operand. */
 const pairs = (template: string, lefts: readonly string[], rights: readonly string[]): readonly string[] =>
   lefts.flatMap((left) => rights.map((right) => template.replace("$L", `(${left})`).replace("$R", `(${right})`)));
 

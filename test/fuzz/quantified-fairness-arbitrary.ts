@@ -21,10 +21,16 @@ const fairness = quantified(
   ),
 );
 
-const closed = pick("<>(owner # None)", "[]<>(owner = None)", "owner = First ~> owner = None", "<>(owner = First)");
+/** Properties that do not mention `n`. */
+const closedProperty = pick(
+  "<>(owner # None)",
+  "[]<>(owner = None)",
+  "owner = First ~> owner = None",
+  "<>(owner = First)",
+);
 const property = fc.oneof(
-  { weight: 2, arbitrary: closed },
-  { weight: 1, arbitrary: quantified(fc.oneof(closed, pick("<>(owner = n)", "owner = n ~> owner = First"))) },
+  { weight: 2, arbitrary: closedProperty },
+  { weight: 1, arbitrary: quantified(fc.oneof(closedProperty, pick("<>(owner = n)", "owner = n ~> owner = First"))) },
 );
 
 /** A lock with an optional owner. Fairness and the property quantify over sets that may be empty, and name a node. */

@@ -1,4 +1,7 @@
-/** A seeded random generator. It must be the same on all platforms, because the expected translations are stored. */
+// Generates random PlusCal algorithms for `random-algorithms.test.ts`, which compares their translations with stored
+// results of the standard translator. Any change to the order or number of random draws invalidates those results.
+
+/** A seeded random generator (Mulberry32), which is the same on all platforms. */
 class Dice {
   #state: number;
 
@@ -6,7 +9,7 @@ class Dice {
     this.#state = Math.imul(seed + 1, 0x9e3779b1);
   }
 
-  /** 0 to `count` - 1. */
+  /** Returns an integer from 0 to `count` - 1. */
   below(count: number): number {
     this.#state = (this.#state + 0x6d2b79f5) | 0;
     let mixed = Math.imul(this.#state ^ (this.#state >>> 15), 1 | this.#state);
@@ -22,8 +25,9 @@ class Dice {
     return items[this.below(items.length)];
   }
 
-  many<T>(most: number, make: (index: number) => T, least = 0): readonly T[] {
-    return Array.from({ length: least + this.below(most - least + 1) }, (_, i) => make(i));
+  /** Returns between `min` and `max` items. */
+  many<T>(max: number, make: (index: number) => T, min = 0): readonly T[] {
+    return Array.from({ length: min + this.below(max - min + 1) }, (_, i) => make(i));
   }
 }
 
@@ -31,9 +35,13 @@ class Dice {
 interface Scope {
   readonly variables: readonly string[];
   readonly labels: readonly string[];
+  /** Whether the statements are in a procedure, and so may return. */
   readonly procedure: boolean;
-  /** Inside of a macro, or of `with`, there are neither labels nor loops, and each of these is assigned once; else null. */
-  readonly once: string[] | null;
+  /**
+   * Null, except inside a macro or a `with`. There, labels and loops are not allowed, so each variable can be assigned
+   * only once, and this lists those that are still available.
+   */
+  readonly assignable: string[] | null;
 }
 
 /** Returns a module with a random PlusCal algorithm in either syntax. Names repeat across scopes, statements nest, and
@@ -44,11 +52,11 @@ export function randomAlgorithm(seed: number): string {
 
 class AlgorithmWriter {
   readonly #dice: Dice;
-  readonly #braces: boolean;
+  readonly #braces: boolean; // C-syntax rather than P-syntax
   readonly #shared: readonly string[];
   readonly #macros: string[] = [];
-  readonly #procedures: string[] = [];
-  #label = 0;
+  readonly #procedures: string[] = []; // as "name/arity"
+  #label = 0; // the number of the next label
 
   constructor(dice: Dice) {
     this.#dice = dice;
@@ -77,7 +85,7 @@ class AlgorithmWriter {
   }
 
   #scope(own: readonly string[], procedure = false): Scope {
-    return { variables: [...this.#shared, ...own], labels: [], procedure, once: null };
+    return { variables: [...this.#shared, ...own], labels: [], procedure, assignable: null };
   }
 
   #variables(names: readonly string[], word = "variables"): string {
@@ -94,7 +102,7 @@ class AlgorithmWriter {
 
   #macro(name: string): string {
     const parameter = this.#dice.one(["a", "x"]);
-    const scope = { ...this.#scope([parameter]), once: [parameter] };
+    const scope = { ...this.#scope([parameter]), assignable: [parameter] };
     const text = this.#statements(scope, 2);
     this.#macros.push(name);
     return this.#block(`macro ${name}(${parameter})${this.#braces ? "" : " begin"}`, text, "macro");
@@ -137,7 +145,7 @@ class AlgorithmWriter {
 
   #statement(scope: Scope, depth: number, mayHaveLabel: boolean): string {
     const dice = this.#dice;
-    const label = scope.once === null && mayHaveLabel && dice.chance(12) ? `L${this.#label++}: ` : "";
+    const label = scope.assignable === null && mayHaveLabel && dice.chance(12) ? `L${this.#label++}: ` : "";
     const simple = depth === 0 || dice.chance(55);
     return `${label}${simple ? this.#simple(scope) : this.#compound(scope, depth - 1)}`;
   }
@@ -145,7 +153,8 @@ class AlgorithmWriter {
   #simple(scope: Scope): string {
     const dice = this.#dice;
     const value = (): string => this.#value(scope);
-    const variable = (): string => (scope.once === null ? dice.one(scope.variables) : (scope.once.pop() ?? ""));
+    const variable = (): string =>
+      scope.assignable === null ? dice.one(scope.variables) : (scope.assignable.pop() ?? "");
     const assigned = variable();
     if (assigned === "") return `await ${this.#test(scope)};`;
     switch (dice.below(12)) {
@@ -174,7 +183,7 @@ class AlgorithmWriter {
 
   #jump(scope: Scope): string {
     const dice = this.#dice;
-    if (scope.once !== null) return "skip;";
+    if (scope.assignable !== null) return "skip;";
     const target = dice.one([...scope.labels, "Done"]);
     const [name, count] = dice.one([...this.#procedures, ""]).split("/");
     if (name === "" || dice.chance(40)) return scope.procedure && dice.chance(70) ? "return;" : `goto ${target};`;
@@ -186,7 +195,7 @@ class AlgorithmWriter {
     const dice = this.#dice;
     const inner = (within = scope): string => this.#statements(within, depth);
     const braces = (text: string): string => `{ ${text} }`;
-    switch (dice.below(scope.once === null ? 4 : 3)) {
+    switch (dice.below(scope.assignable === null ? 4 : 3)) {
       case 0: {
         const other = dice.chance(50) ? inner() : null;
         if (this.#braces)
@@ -200,7 +209,7 @@ class AlgorithmWriter {
         return `either ${branches.join("\n  or ")}\n  end either;`;
       }
       case 2: {
-        const bound = { ...scope, once: scope.once ?? [...this.#shared] };
+        const bound = { ...scope, assignable: scope.assignable ?? [...this.#shared] };
         const [name, relation] = [dice.one(["z", "w"]), dice.one([" \\in {1, 2}", ` = ${this.#value(scope)}`])];
         if (this.#braces) return `with (${name}${relation}) ${braces(inner(bound))};`;
         return `with ${name}${relation} do ${inner(bound)}\n  end with;`;

@@ -5,16 +5,16 @@ import { randomAlgorithm } from "./random-algorithm.ts";
 import { translationSum } from "./translation-sum.ts";
 import { isNightly } from "../nightly.ts";
 
-// The results of pcal.trans 1.12 on the algorithms of `randomAlgorithm`. Each line has a seed and the `translationSum`
-// of the translation, or "refused". Omitted are the seeds where pcal.trans fails to rename the label in `call P(); goto
-// L`, and those where its output is not valid TLA+.
-const answers = readFileSync(new URL("random-algorithms.txt", import.meta.url), "utf8")
+// The results of pcal.trans 1.12 on the algorithms of `randomAlgorithm`. Each line has a seed, and the checksum of the
+// translation (`translationSum`) or "refused". Seeds are omitted where pcal.trans fails to rename the label of a `goto`
+// after a call, or where its output is not valid TLA+.
+const storedResults = readFileSync(new URL("random-algorithms.txt", import.meta.url), "utf8")
   .trim()
   .split("\n")
   .map((line) => line.split(" "));
-const drawn = isNightly ? answers : answers.slice(0, 100);
+const tested = isNightly ? storedResults : storedResults.slice(0, 100);
 
-function answerFor(seed: number): string {
+function resultFor(seed: number): string {
   const text = randomAlgorithm(seed);
   const found = findAlgorithm(text);
   const translation = found === null ? null : translate(text, "Random.tla", found).translation;
@@ -22,5 +22,5 @@ function answerFor(seed: number): string {
 }
 
 test("random algorithms have the same translations as with pcal.trans", () => {
-  expect(drawn.map(([seed]) => `${seed} ${answerFor(Number(seed))}`)).toEqual(drawn.map((line) => line.join(" ")));
+  expect(tested.map(([seed]) => `${seed} ${resultFor(Number(seed))}`)).toEqual(tested.map((line) => line.join(" ")));
 });

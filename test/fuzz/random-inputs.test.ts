@@ -1,5 +1,6 @@
-// A false alarm of the cross-check ends a correct proof with exit code 255. These specs are full of evaluation errors,
-// mixed kinds, CHOOSE, ENABLED and recursion, and their formulas are compared whether or not anything is inductive.
+// The cross-check evaluates the symbolic encoding on random concrete inputs, and compares it with the explicit
+// evaluator. A false alarm would end a correct proof with an internal error, so this test runs it on difficult specs:
+// they are full of evaluation errors, mixed kinds, CHOOSE, ENABLED and recursion.
 import { expect, test } from "vitest";
 import { Probe, testFormulas } from "../../src/certificate/cross-check/index.ts";
 import type { EncodedPredicate } from "../../src/eval/symbolic/index.ts";
@@ -14,7 +15,7 @@ import { isNightly } from "../nightly.ts";
 
 const runs = isNightly ? 1500 : 25;
 
-/** Returns whether any state was compared. */
+/** Encodes Init, two steps and the checks of a model, and cross-checks them. Returns whether any state was compared. */
 async function compare({ spec, config }: RandomModel): Promise<boolean> {
   const { problem } = pose(readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config })));
   if (problem === null) return false; // its invariant is a constant FALSE
@@ -45,7 +46,7 @@ test.each([
   ["models", models],
   ["expressions", expressionModels],
 ])(
-  "random inputs raise no false alarm on random %s",
+  "the cross-check raises no false alarm on random %s",
   (_, arbitrary) => mostlyDecided(arbitrary(), runs, compare),
   3_600_000,
 );

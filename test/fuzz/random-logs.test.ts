@@ -1,4 +1,5 @@
-// Trace validation of random logs of random specs, against enumeration.
+// Differential test of trace validation against enumeration. A random walk of a random spec is logged with gaps, and
+// sometimes corrupted. `Follower` must reject the log at the same line as a naive search does.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Follower, followInterleaved } from "../../src/analysis/trace-validation/index.ts";
@@ -13,6 +14,7 @@ import { isNightly } from "../nightly.ts";
 const runs = isNightly ? 1000 : 40;
 const config = "INIT Init\nNEXT Next\nCONSTANTS P = {p1, p2}\n N = N\n";
 
+/** One line of a log: the action, if it was logged, and the logged values by the index of their variable. */
 interface Logged {
   readonly action: string | null;
   readonly values: ReadonlyMap<number, Value>;
@@ -31,7 +33,7 @@ function firstImpossible(problem: Problem, lines: readonly Logged[], missing: nu
   for (const [i, { action, values }] of lines.entries()) {
     const fits = (s: readonly Value[]): boolean =>
       [...values].every(([v, value]) => printValue(s[v]) === printValue(value));
-    const found = action === null ? states.filter(fits) : [];
+    const found = action === null ? states.filter(fits) : []; // a line without an action may stutter
     for (let left = missing; left >= 0; left--) {
       const steps = states.flatMap((s) => evaluator.successors(next, s));
       found.push(
@@ -48,12 +50,13 @@ function firstImpossible(problem: Problem, lines: readonly Logged[], missing: nu
 /** Logs a random walk. `choices` determines the steps, the logged fields, and whether a value is corrupted. */
 function walkOf(problem: Problem, choices: readonly number[]): readonly Logged[] {
   const evaluator = createEvaluator(problem.program, { statistic: () => 1 });
-  let at = 0;
-  const pick = (below: number): number => choices[at++ % choices.length] % Math.max(1, below);
+  let position = 0;
+  const pick = (below: number): number => choices[position++ % choices.length] % Math.max(1, below);
   if (problem.init === null || problem.next === null) return [];
   const initial = evaluator.initialStates(problem.init);
   if (initial.length === 0) return [];
   let { values } = initial[pick(initial.length)];
+  // five steps; a third of the values and actions, and a quarter of the lines, are left out
   const lines: Logged[] = [];
   for (let i = 0; i < 5; i++) {
     const steps = evaluator.successors(problem.next, values);
@@ -63,9 +66,12 @@ function walkOf(problem: Problem, choices: readonly number[]): readonly Logged[]
     const logged = values.flatMap((value, v) => (pick(3) === 0 ? [] : [[v, value] as const]));
     if (pick(4) > 0) lines.push({ action: pick(3) === 0 ? null : step.action.name, values: new Map(logged) });
   }
+  // in half of the logs, overwrite the first variable in one line
   const line = lines.at(pick(lines.length));
   if (line === undefined || pick(2) === 0) return lines;
-  return lines.map((l) => (l !== line ? l : { ...l, values: new Map([...l.values, [0, pick(3)]]) }));
+  return lines.map((other) =>
+    other !== line ? other : { ...other, values: new Map([...other.values, [0, pick(3)]]) },
+  );
 }
 
 /** Splits the lines into those at even and at odd positions. */
@@ -83,7 +89,8 @@ function interleavings<T>(a: readonly T[], b: readonly T[]): readonly (readonly 
 }
 
 test("the first impossible line of a random log is found", async () => {
-  let [rejected, accepted] = [0, 0];
+  let rejected = 0;
+  let accepted = 0;
   await fc.assert(
     fc.asyncProperty(
       specArbitrary(),
@@ -115,7 +122,9 @@ test("the first impossible line of a random log is found", async () => {
         )}`;
         const found = firstRejected(new Follower(problem, { unlogged: missing }));
         expect(found, text).toBe(expected);
+        // a follower that keeps only two states may give up, but must not accept an impossible log
         if (firstRejected(new Follower(problem, { unlogged: missing, width: 2 })) < 0) expect(found, text).toBe(-1);
+        // split into two logs without clocks, it is accepted exactly if some interleaving is possible
         const together = new Follower(problem, { unlogged: missing, kept: Infinity });
         const halves = halvesOf(log).map((half) => half.map((line) => ({ line, clock: null })).values());
         const { answer } = await followInterleaved(together, halves, async () => false, {

@@ -1,4 +1,5 @@
-// Houdini on random specs and predicates, against enumeration.
+// Differential test of Houdini, which looks for an inductive invariant among the spec's own predicates. On random specs
+// with random predicates, each verdict that it reaches must agree with a breadth-first search.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
@@ -62,25 +63,24 @@ Inv == P0
 test("a Houdini proof from the spec's own predicates agrees with enumeration", async () => {
   let proofs = 0;
   await fc.assert(
-    fc.asyncProperty(spec, fc.boolean(), pick("", "CONSTRAINT Small\n"), async (text, deadlock, more) => {
-      const config = `INIT Init\nNEXT Next\nINVARIANT Inv\n${more}CHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`;
+    fc.asyncProperty(spec, fc.boolean(), pick("", "CONSTRAINT Small\n"), async (text, deadlock, constraint) => {
+      const config = `INIT Init\nNEXT Next\nINVARIANT Inv\n${constraint}CHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`;
       const texts: Readonly<Record<string, string>> = { "Spec.tla": text, "Spec.cfg": config };
       const model = readModel({ spec: "Spec.tla" }, { read: (path) => texts[path] ?? null });
       const { problem } = pose(model);
       if (problem === null) return expect.unreachable(text);
       const limits = { budget: new Budget({ timeoutSeconds: 20 }), now: () => 0 };
-      const own = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
-      const { report, lemmas } = await proveByStated(model, problem, {}, own);
-      const found = report ?? (lemmas.length === 0 ? null : await proveWithGuards(model, problem, {}, own, lemmas));
+      const proverOptions = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
+      const { report, lemmas } = await proveByStated(model, problem, {}, proverOptions);
+      // if Houdini alone does not decide, the lemmas that it has proved go to a second prover
+      const found =
+        report ?? (lemmas.length === 0 ? null : await proveWithGuards(model, problem, {}, proverOptions, lemmas));
       const kind = found?.verdict.kind ?? "unknown";
       if (kind === "unknown") return;
-      const seen = await explore(model, { timeoutSeconds: 20 });
+      const explored = await explore(model, { timeoutSeconds: 20 });
       if (kind === "proved") proofs++;
-      expect([kind === "proved" || kind === "holds", text, config]).toEqual([
-        seen.verdict.kind === "holds",
-        text,
-        config,
-      ]);
+      const isSuccess = kind === "proved" || kind === "holds";
+      expect(isSuccess, `${text}\n${config}`).toBe(explored.verdict.kind === "holds");
     }),
     { numRuns: runs },
   );

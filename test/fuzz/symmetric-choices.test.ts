@@ -1,3 +1,6 @@
+// CHOOSE can distinguish symmetric model values, which makes SYMMETRY unsound. The search must keep the reduction where
+// a choice is harmless, and drop it otherwise. Each random spec is searched with and without SYMMETRY. Its variables
+// are a count f for each node in P, a node `turn`, and a bit x.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isNightly } from "../nightly.ts";
@@ -27,7 +30,10 @@ Sum(S) == IF S = {} THEN 0 ELSE f[Pick(S)] + Sum(S \ {Pick(S)})
 Weighted(S) == IF S = {} THEN 0 ELSE LET p == CHOOSE p \in S : TRUE IN f[p] + 2 * Weighted(S \ {p})
 Pairs(S) == {[node |-> p, count |-> f[p]] : p \in S}`;
 
-/** No expression can fail, and no set is empty. `tied` sets and nodes have one count, so many choices are harmless. */
+/**
+ * A grammar of expressions that never fail, over sets that are never empty. All nodes of a `tied` set have the same
+ * count, so a choice among them is often harmless.
+ */
 const { node, number, truth } = fc.letrec<Record<"tied" | "set" | "node" | "number" | "truth", string>>((tie) => {
   const depth = { maxDepth: 3, depthIdentifier: "expression" };
   const tied = fc.oneof(
@@ -85,6 +91,7 @@ function renamed(expression: string): string {
 }
 
 const idle = r`UNCHANGED <<f, turn, x>>`;
+/** The parts of a spec without any choice. Each `part` below replaces some of them. */
 const plain = { init: r`turn \in P`, guard: "TRUE", action: idle, assumption: "TRUE", check: "TRUE", section: "" };
 
 const part = fc.oneof<fc.Arbitrary<Partial<typeof plain>>[]>(

@@ -1,7 +1,10 @@
 import { checksumOf } from "../../src/frontend/pluscal/index.ts";
 import { parseUnits } from "../../src/frontend/syntax/index.ts";
 
-/** Returns a checksum of a translation that ignores layout, parentheses and whether conjunctions are bulleted. */
+/**
+ * Returns a checksum of a PlusCal translation, by which ours is compared with that of the standard translator. It
+ * ignores layout, parentheses and whether conjunctions are bulleted. Text that does not parse gives "wrong".
+ */
 export function translationSum(text: string): string {
   const { units, diagnostics } = parseUnits(text, "");
   if (diagnostics.length > 0) return "wrong";

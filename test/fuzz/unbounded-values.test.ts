@@ -1,5 +1,6 @@
-// Total functions, STRING, wide CHOOSE and random operators have no explicit enumeration. Each random spec therefore has a
-// finite twin with the same shortest counterexample, which the explicit evaluator searches.
+// Tests the bounded search on values that the explicit evaluator cannot enumerate: functions on Nat, STRING, CHOOSE
+// from a huge set, and random operators. Each random spec has a finite "twin" with the same shortest counterexample,
+// which the explicit evaluator searches instead.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { printValue } from "../../src/core/value/print.ts";
@@ -12,7 +13,7 @@ import { isNightly } from "../nightly.ts";
 
 const lines = (text: string): string[] => text.trim().split("\n");
 
-/** `S` is one of `sets`, and `twin` in the twin. An action may have its twin after ` | `. */
+/** `S` is one of `sets` in the spec, and `twin` in its twin. An action that differs in the twin is `own | twin`. */
 const families = [
   {
     name: "total functions",
@@ -116,7 +117,8 @@ Inv == ${invariant}
     "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE",
   );
 
-function explicitly({ program, init, next, checks }: ReturnType<typeof problemFor>): string {
+/** Searches breadth-first to `length` steps. Returns "holds", or "violated" with the depth. */
+function explicitVerdict({ program, init, next, checks }: ReturnType<typeof problemFor>): string {
   if (init === null || next === null) throw new Error("the spec has behaviours");
   const evaluator = createEvaluator(program);
   let states = evaluator.initialStates(init).map(({ values }) => values);
@@ -138,7 +140,9 @@ test.each(families)("$name", async ({ sets, twin, init, actions, invariants }) =
   );
   let decided = 0;
   for (const [set, chosen, invariant] of fc.sample(specs, numRuns)) {
-    const [own, finite] = [0, -1].map((side) => chosen.map((action) => action.split(" | ").at(side) ?? action));
+    const versions = chosen.map((action) => action.split(" | "));
+    const own = versions.map(([action]) => action);
+    const finite = versions.map(([action, inTwin = action]) => inTwin);
     const options = {
       length,
       maxErrors: 1,
@@ -152,7 +156,7 @@ test.each(families)("$name", async ({ sets, twin, init, actions, invariants }) =
     if (verdict.kind === "unknown") continue;
     decided++;
     const found = "trace" in verdict ? `${verdict.kind} ${verdict.trace.states.length - 1}` : verdict.kind;
-    expect(found, [set, ...own, invariant].join("\n")).toBe(explicitly(problemFor(twin, init, finite, invariant)));
+    expect(found, [set, ...own, invariant].join("\n")).toBe(explicitVerdict(problemFor(twin, init, finite, invariant)));
   }
   expect(decided).toBeGreaterThan(0);
 });

@@ -1,4 +1,6 @@
-// The bounded and the explicit search agree on random specs whose undefined values are skipped.
+// With `skipsUndefined`, a search goes on past undefined values such as `<<2, 1>>[0]`, instead of stopping at the first
+// as TLC does. The bounded and the explicit search must then agree, and a verdict other than "undefined" must hold
+// whatever the undefined value is.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
@@ -25,9 +27,12 @@ function search(problem: Problem, more: Partial<CheckOptions> = {}): Promise<Res
   return checkBounded(problem, { ...options, budget: new Budget({ timeoutSeconds: 30 }), ...more }, silentReporter);
 }
 
+/** The outcome of a search, from the strongest to the weakest. */
 type Finding = "counterexample" | "undefined" | "none";
 
-/** The strongest finding of the explicit evaluator within the bound. An error that is never skipped is a counterexample. */
+/**
+ * The strongest finding of the explicit evaluator within the bound. An error that is never skipped is a counterexample.
+ */
 function enumerated(problem: Problem): Finding {
   const { program, init, next, checkDeadlock } = problem;
   if (init === null || next === null) throw new Error("there are behaviours");
@@ -46,9 +51,9 @@ function enumerated(problem: Problem): Finding {
       if (!(error instanceof EvaluationError)) throw error;
       note(error);
     }
-    for (const one of states) {
-      judge.state(one, (_, error) => note(error));
-      if (state !== null) judge.step(state, one, (_, error) => note(error));
+    for (const successor of states) {
+      judge.state(successor, (_, error) => note(error));
+      if (state !== null) judge.step(state, successor, (_, error) => note(error));
     }
     return states;
   };
@@ -70,12 +75,13 @@ function findingOf({ verdict }: Result): Finding {
 
 /** Specs over x, y and z in 0..2, in which `At(0)` is undefined. */
 function partialSpecs(): fc.Arbitrary<{ readonly text: string; readonly deadlock: boolean }> {
-  const form = (shape: string, ...parts: fc.Arbitrary<string>[]): fc.Arbitrary<string> =>
+  /** Generates `shape` with `$1`, `$2` and so on replaced by the parts. */
+  const filled = (shape: string, ...parts: fc.Arbitrary<string>[]): fc.Arbitrary<string> =>
     fc.tuple(...parts).map((texts) => shape.replace(/\$(\d)/g, (_, i) => texts[i - 1]));
   const variable = fc.constantFrom("x", "y", "z", "1");
-  const int = fc.oneof(variable, form("At($1)", variable), form("(($1 + At($2)) % 3)", variable, variable));
+  const int = fc.oneof(variable, filled("At($1)", variable), filled("(($1 + At($2)) % 3)", variable, variable));
   const bool = (depth: number): fc.Arbitrary<string> => {
-    const atom = fc.oneof(form("$1 = $2", int, int), form("$1 # 0", variable), form("$1 < 2", int));
+    const atom = fc.oneof(filled("$1 = $2", int, int), filled("$1 # 0", variable), filled("$1 < 2", int));
     if (depth === 0) return atom;
     const [less, v] = [bool(depth - 1), `v${depth}`];
     const shapes = [
@@ -87,25 +93,34 @@ function partialSpecs(): fc.Arbitrary<{ readonly text: string; readonly deadlock
       "(IF $1 THEN $2 ELSE x = 1)",
     ];
     const quantified = ["\\A", "\\E"].map((q) => `(${q} ${v} \\in {x, 2} : At(${v}) = y \\/ ($1 /\\ ${v} = 0))`);
-    return fc.oneof({ arbitrary: atom, weight: 4 }, ...[...shapes, ...quantified].map((s) => form(s, less, less)));
+    return fc.oneof({ arbitrary: atom, weight: 4 }, ...[...shapes, ...quantified].map((s) => filled(s, less, less)));
   };
-  const set = (v: string): fc.Arbitrary<string> =>
+  /** Generates the ways to assign the variable `v`, with a random integer `$1` and a random condition `$2`. */
+  const assignment = (v: string): fc.Arbitrary<string> =>
     fc.oneof(
       ...[`${v}' = $1`, `${v}' \\in {$1, 0}`, `UNCHANGED ${v}`, `${v}' = (${v} + 1) % 3`, `Put(${v}, $1, $2)`]
         .concat(`(${v}' = $1 \\/ ($2 /\\ ${v}' = 2))`, `(\\E e \\in 0..2 : At(e) # $1 /\\ ${v}' = e)`)
         .concat(`(IF $2 THEN ${v}' = $1 ELSE ${v}' = 1)`, `(\\A e \\in {1, x} : ${v}' = At(e))`)
-        .map((shape) => form(shape, int, bool(1))),
+        .map((shape) => filled(shape, int, bool(1))),
     );
   const guard = fc.oneof(fc.constant("TRUE"), bool(2));
   const after = fc.constantFrom("TRUE", "TRUE", "(x' = 0 \\/ At(x') > 0)", "(At(y') = 1 \\/ y' = 0)");
-  const action = form("$1 /\\ $2 /\\ $3 /\\ $4 /\\ $5 /\\ $6", guard, guard, set("x"), set("y"), set("z"), after);
+  const action = filled(
+    "$1 /\\ $2 /\\ $3 /\\ $4 /\\ $5 /\\ $6",
+    guard,
+    guard,
+    assignment("x"),
+    assignment("y"),
+    assignment("z"),
+    after,
+  );
   const invariant = fc.oneof(
     fc.constant("TRUE \\/ x = 0"),
-    form("x + y + z < 6 \\/ $1", bool(1)),
-    form("z < 2 \\/ ENABLED A \\/ $1", bool(0)),
-    form("x # 2 \\/ ~ENABLED <<B>>_z"),
+    filled("x + y + z < 6 \\/ $1", bool(1)),
+    filled("z < 2 \\/ ENABLED A \\/ $1", bool(0)),
+    filled("x # 2 \\/ ~ENABLED <<B>>_z"),
   );
-  const text = form(
+  const text = filled(
     "Init == x \\in {1, $1} /\\ y = 1 /\\ (At(x) = 2 \\/ x < 3) /\\ z = 1\nA == $2\nB == $3\nNext == A \\/ B\nInv == $4",
     fc.constantFrom("0", "1", "2"),
     action,
@@ -115,8 +130,11 @@ function partialSpecs(): fc.Arbitrary<{ readonly text: string; readonly deadlock
   return fc.record({ text, deadlock: fc.boolean() });
 }
 
-/** `outside`: the value of `At(0)`; null leaves it undefined. */
-function partial({ text, deadlock }: { readonly text: string; readonly deadlock: boolean }, outside: number | null) {
+/** Completes a spec of `partialSpecs`. `outside` is the value of `At(0)`; null leaves it undefined. */
+function problemWith(
+  { text, deadlock }: { readonly text: string; readonly deadlock: boolean },
+  outside: number | null,
+) {
   const head = "---- MODULE Spec ----\nEXTENDS Integers\nVARIABLES x, y, z";
   const at = `At(i) == ${outside === null ? "" : `IF i = 0 THEN ${outside} ELSE `}<<2, 1>>[i]`;
   const operators = "Either(a, b) == a \\/ b\nPut(v, e, c) == (c \\/ e = 1) /\\ v' = e";
@@ -124,27 +142,28 @@ function partial({ text, deadlock }: { readonly text: string; readonly deadlock:
   return problemOf([head, at, operators, text, "===="].join("\n"), config);
 }
 
-const completions = [0, 1, 2];
+const valuesForUndefined = [0, 1, 2];
 
 test("both evaluators skip the same steps, and what they conclude holds whatever the undefined value is", async () => {
-  const met = new Set<Finding>();
+  const findings = new Set<Finding>();
   const agrees = fc.asyncProperty(partialSpecs(), async (spec) => {
-    const problem = skipping(partial(spec, null));
+    const problem = skipping(problemWith(spec, null));
     const found = findingOf(await search(problem));
-    met.add(found);
+    findings.add(found);
     expect(found).toBe(enumerated(problem));
-    if (found !== "undefined") for (const value of completions) expect(enumerated(partial(spec, value))).toBe(found);
+    if (found !== "undefined")
+      for (const value of valuesForUndefined) expect(enumerated(problemWith(spec, value))).toBe(found);
   });
   await fc.assert(agrees, { numRuns: 25 * scale });
-  expect(met.size).toBe(3);
+  expect(findings.size).toBe(3); // every kind of finding has occurred
 }, 3_600_000);
 
-test("a success for all choices holds for each value", async () => {
+test("a search that chooses undefined values freely succeeds only if every value does", async () => {
   const isRight = fc.asyncProperty(partialSpecs(), async ({ text }) => {
     const spec = { text, deadlock: false };
-    const { verdict } = await search(skipping(partial(spec, null)), { choosesUndefined: true });
+    const { verdict } = await search(skipping(problemWith(spec, null)), { choosesUndefined: true });
     if (verdict.kind === "holds")
-      for (const value of completions) expect(enumerated(partial(spec, value))).toBe("none");
+      for (const value of valuesForUndefined) expect(enumerated(problemWith(spec, value))).toBe("none");
   });
   await fc.assert(isRight, { numRuns: 4 * scale });
 }, 3_600_000);

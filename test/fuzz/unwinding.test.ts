@@ -1,5 +1,6 @@
-// Random expressions over integers whose static range is too wide to enumerate: NOTE(unwinding), intervals by offsets and
-// the order of symbolic sets have to agree with the explicit evaluator in every state, errors included.
+// The symbolic evaluator cannot enumerate a set such as `1..n` if the static range of n is too wide. It unwinds the set
+// up to a limit instead, and orders its elements symbolically. For random expressions over such sets, it must agree
+// with the explicit evaluator in every state, errors included.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { disagreementIn } from "./agreement.ts";
@@ -38,6 +39,7 @@ CHOOSE x \in {[i \in S |-> k - i], [i \in T |-> n - i], [i \in S |-> i % 2]} : T
 CHOOSE x \in {[a |-> {n, k}], [a |-> {2 - n, 1}], [a |-> {k}]} : x.a # T
 `);
 
+/** Init first gives n and k wide ranges, which the encoding sees, and then restricts them to a few values. */
 const spec = (out: string): string => String.raw`---- MODULE Spec ----
 EXTENDS Integers, Sequences, FiniteSets
 VARIABLES n, k
@@ -52,7 +54,7 @@ Shown == Out = Out
 
 const numRuns = isNightly ? 12 : 1;
 
-test.each(forms)("%s", { timeout: numRuns * 60_000 }, async (form) => {
+test.each(forms)("both evaluators agree on %s", { timeout: numRuns * 60_000 }, async (form) => {
   const set = fc.constantFrom(...sets);
   for (const [s, t] of fc.sample(fc.tuple(set, set), /\b[ST]\b/.test(form) ? numRuns : 1)) {
     const out = form.replaceAll(/\bS\b/g, `(${s})`).replaceAll(/\bT\b/g, `(${t})`);

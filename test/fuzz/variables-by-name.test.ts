@@ -63,23 +63,14 @@ const substitute = (action: string, x: string): string => action.replace(/\bv\b/
 
 /** Formats the states that an evaluator finds after 0 and 1 steps. */
 const formatLayers = (layers: readonly Layer[]): readonly string[] =>
-  layers.map(
-    ({ states, fails }) =>
-      `${fails ? "fails: " : ""}${states
-        .map((values) => values.map((v) => printValue(v)).join(", "))
-        .sort()
-        .join("; ")}`,
-  );
+  layers.map(({ states, fails }) => {
+    const texts = states.map((values) => values.map((value) => printValue(value)).join(", "));
+    return `${fails ? "fails: " : ""}${texts.sort().join("; ")}`;
+  });
 
-test.each(
-  Object.keys(forms).flatMap(
-    (form) =>
-      [
-        [form, "Init"],
-        [form, "Next"],
-      ] as const,
-  ),
-)("assignment through %s works in %s, in both evaluators", async (form, position) => {
+const cases = Object.keys(forms).flatMap((form) => ["Init", "Next"].map((position) => [form, position]));
+
+test.each(cases)("assignment through %s works in %s, in both evaluators", async (form, position) => {
   for (const action of actions) {
     const isInit = position === "Init";
     const x = isInit ? "x" : "x'";
@@ -97,10 +88,11 @@ test.each(
         ].join("\n"),
         "INIT Init\nNEXT Next",
       );
+    // the reference is the action written directly; it must set x to 1 or 2, and y to 5
     const expected = formatLayers(explicitLayers(problem(["", substitute(action, x)]), 1, 100));
     expect(expected[1], action).toMatch(/^[12], 5/);
-    const named = problem(forms[form](action, x));
-    expect(formatLayers(explicitLayers(named, 1, 100)), action).toEqual(expected);
-    expect(formatLayers(await symbolicLayers(named, 1, 100)), action).toEqual(expected);
+    const indirect = problem(forms[form](action, x));
+    expect(formatLayers(explicitLayers(indirect, 1, 100)), action).toEqual(expected);
+    expect(formatLayers(await symbolicLayers(indirect, 1, 100)), action).toEqual(expected);
   }
 });

@@ -1,7 +1,15 @@
 import type { Row } from "./expressions.ts";
 
-/** Operators with an infinite set on either side. They have a value if TLC computes it without enumerating the set. */
+/**
+ * Operators with an infinite set on either side. Each row has an expression, and its value if TLC computes that without
+ * enumerating the set. Otherwise it has the code of the error:
+ * - E514: an infinite set cannot be enumerated;
+ * - E526: Cardinality needs a finite set;
+ * - E528: a function with an infinite domain cannot be enumerated;
+ * - E508, E525: values of different kinds cannot be compared.
+ */
 export const infinite: readonly Row[] = [
+  // Nat and Int
   ["1 \\in (Nat \\cap {1, 2})", "TRUE"],
   ["1 \\in ({1, 2} \\cap Nat)", "TRUE"],
   ["1 \\in (Nat \\cap Int)", "TRUE"],
@@ -57,6 +65,7 @@ export const infinite: readonly Row[] = [
   ["{x \\in {1, 2} \\cap Nat : TRUE}", "{1, 2}"],
   ["{1} \\cap Nat = {1}", "TRUE"],
   ["Nat \\cap {1, 2} = {1, 2}", "TRUE"],
+  // Seq(S)
   ["<<1>> \\in (Seq({1}) \\cap {<<1>>})", "TRUE"],
   ["<<1>> \\in ({<<1>>} \\cap Seq({1}))", "TRUE"],
   ["<<1>> \\in (Seq({1}) \\cup {<<1>>})", "TRUE"],
@@ -103,6 +112,7 @@ export const infinite: readonly Row[] = [
   ["{x \\in {<<1>>} \\cap Seq({1}) : TRUE}", "{<<1>>}"],
   ["{<<1>>} \\cap Seq({1}) = {<<1>>}", "TRUE"],
   ["Seq({1}) \\cap {<<1>>} = {<<1>>}", "TRUE"],
+  // STRING
   ['"a" \\in (STRING \\cap {"a"})', "TRUE"],
   ['"a" \\in ({"a"} \\cap STRING)', "TRUE"],
   ['"a" \\in (STRING \\cup {"a"})', "TRUE"],
@@ -143,6 +153,7 @@ export const infinite: readonly Row[] = [
   ['{x \\in {"a"} \\cap STRING : TRUE}', '{"a"}'],
   ['{"a"} \\cap STRING = {"a"}', "TRUE"],
   ['STRING \\cap {"a"} = {"a"}', "TRUE"],
+  // functions with an infinite domain
   ["[n \\in Nat |-> 1] \\in ({} \\cap [Nat -> {1}])", "FALSE"],
   ["[n \\in Nat |-> 1] \\in ([Nat -> {1}] \\cup {})", "E528"],
   ["[n \\in Nat |-> 1] \\in ({} \\cup [Nat -> {1}])", "E528"],
@@ -182,6 +193,7 @@ export const infinite: readonly Row[] = [
   ["{x \\in {} \\cap [Nat -> {1}] : TRUE}", "{}"],
   ["{[n \\in Nat |-> 1]} \\cap [Nat -> {1}] = {[n \\in Nat |-> 1]}", "E528"],
   ["[Nat -> {1}] \\cap {} = {}", "TRUE"],
+  // SUBSET Nat
   ["{1} \\in (SUBSET Nat \\cap {{1}, {}})", "TRUE"],
   ["{1} \\in ({{1}, {}} \\cap SUBSET Nat)", "TRUE"],
   ["{1} \\in (SUBSET Nat \\cup {{1}, {}})", "TRUE"],
@@ -227,6 +239,7 @@ export const infinite: readonly Row[] = [
   ["{x \\in {{1}, {}} \\cap SUBSET Nat : TRUE}", "{{}, {1}}"],
   ["{{1}} \\cap SUBSET Nat = {{1}}", "TRUE"],
   ["SUBSET Nat \\cap {{1}, {}} = {{1}, {}}", "TRUE"],
+  // two infinite sets, and further combinations
   ["Nat \\cap Int", "E514"],
   ["Int \\cap Nat", "E514"],
   ["Nat \\cup Int", "E514"],

@@ -1,6 +1,13 @@
 import type { Row } from "./expressions.ts";
 
-/** Strings in place of sequences. TLC supports only Len, Tail, SubSeq and \o on them. */
+/**
+ * Strings in place of sequences. TLC supports only Len, Tail, SubSeq and \o on them. Each row has an expression, and
+ * its value or the code of its error:
+ * - E502, E513, E521, E529: the operator does not accept a string, or a string with a sequence;
+ * - E504: Tail of the empty sequence;
+ * - E505: SubSeq out of bounds;
+ * - E508, E525: values of different kinds cannot be compared.
+ */
 export const texts: readonly Row[] = [
   ['Len("ab")', "2"],
   ['Len("")', "0"],

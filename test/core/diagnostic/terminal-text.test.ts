@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import { paintFor, terminalText, visible } from "../../../src/core/diagnostic/index.ts";
 import { printString } from "../../../src/core/value/index.ts";
 
-test.each([
-  ["\u001b[2J\u0007", "\\u001b[2J\\u0007"],
-  ["\u009b2J\u0085\u007f", "\\u009b2J\\u0085\\u007f"],
-  ["a\rb\u0000\u000b\f", "a\\u000db\\u0000\\u000b\\u000c"],
-  ["\u202e\u2066\u200f\u061c", "\\u202e\\u2066\\u200f\\u061c"],
-  ["\u2028\u2029", "\\u2028\\u2029"],
-  ["a\tb\n漢字 é 🙂 👩‍💻 שלום", "a\tb\n漢字 é 🙂 👩‍💻 שלום"],
-])("%j is shown as %s", (text, shown) => {
+test.each<[kind: string, text: string, shown: string]>([
+  ["an escape sequence and a bell", "\u001b[2J\u0007", "\\u001b[2J\\u0007"],
+  ["C1 controls and DEL", "\u009b2J\u0085\u007f", "\\u009b2J\\u0085\\u007f"],
+  ["C0 controls", "a\rb\u0000\u000b\f", "a\\u000db\\u0000\\u000b\\u000c"],
+  ["bidirectional controls", "\u202e\u2066\u200f\u061c", "\\u202e\\u2066\\u200f\\u061c"],
+  ["Unicode line separators", "\u2028\u2029", "\\u2028\\u2029"],
+  ["tabs, line feeds and printable text", "a\tb\n漢字 é 🙂 👩‍💻 שלום", "a\tb\n漢字 é 🙂 👩‍💻 שלום"],
+])("escaping for a terminal: %s", (_, text, shown) => {
   expect(visible(text)).toBe(shown);
   expect(JSON.parse(visible(JSON.stringify(text)))).toBe(text);
 });
@@ -22,6 +22,7 @@ test("Talus's own colours are kept, also when nested", () => {
 });
 
 test("a string from a spec cannot forge a colour", () => {
+  // until output, a colour is marked by lone surrogates, which a printed string must escape
   const forged = paintFor(true).good("No error");
   expect(terminalText(printString(forged), true)).toMatch(/^"\\ud80\dNo error\\ud80\d"$/);
 });

@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import { paintFor, terminalText, wrapWords } from "../../../src/core/diagnostic/index.ts";
 
 test.each<readonly [what: string, text: string, width: number, wrapped: string]>([
-  ["a short line", "No error.", 9, "No error."],
-  ["a sentence", "No error in any reachable state.", 16, "No error in any\nreachable state."],
-  ["each line by itself", "a b\nc d e", 3, "a b\nc d\ne"],
-  ["under the beginning of its line", "  hint: declare it", 14, "  hint:\n  declare it"],
-  ["under the text of its bullet", "  /\\ owner = Client", 12, "  /\\ owner =\n     Client"],
-  ["a long word", "see docs/guide/unknown.md now", 10, "see\ndocs/guide/unknown.md\nnow"],
-  ["wide characters", "漢字 漢字 漢字", 9, "漢字 漢字\n漢字"],
-  ["a line of signs", "==========", 4, "=========="],
+  ["a short line is unchanged", "No error.", 9, "No error."],
+  ["a sentence is wrapped at a space", "No error in any reachable state.", 16, "No error in any\nreachable state."],
+  ["each line is wrapped separately", "a b\nc d e", 3, "a b\nc d\ne"],
+  ["a continuation keeps the indentation", "  hint: declare it", 14, "  hint:\n  declare it"],
+  ["a continuation aligns after a bullet", "  /\\ owner = Client", 12, "  /\\ owner =\n     Client"],
+  ["a long word is not split", "see docs/guide/unknown.md now", 10, "see\ndocs/guide/unknown.md\nnow"],
+  ["wide characters take two columns", "漢字 漢字 漢字", 9, "漢字 漢字\n漢字"],
+  ["a rule without spaces is unchanged", "==========", 4, "=========="],
 ])("%s", (_, text, width, wrapped) => expect(wrapWords(text, width)).toBe(wrapped));
 
 test("colours have no width", () => {

@@ -5,7 +5,7 @@ import { printExpr } from "../../frontend/lower/print-expr.ts";
 import { bodyOfE } from "./lowered-program.ts";
 
 /** An expression, and its direct subexpressions. */
-const rows: readonly (readonly [string, readonly string[]])[] = [
+const rows: readonly (readonly [expression: string, children: readonly string[]])[] = [
   ["1", []],
   ["x", []],
   ["x /\\ (y \\/ z)", ["x", "(y \\/ z)"]],
@@ -48,6 +48,7 @@ test.each(rows)("the children of %s", (text, expected) => {
 
 test("`reachable` visits each subexpression once, in preorder", () => {
   const { program, body } = bodyOfE(`${head}E == x = 1 /\\ \\A a \\in y : Two(a, LAMBDA b : b)`);
+  // the first result is the body itself; `printExpr` marks the call of a definition with `$`
   expect([...reachable(body)].slice(1).map((part) => printExpr(program, part))).toEqual([
     "(x = 1)",
     "x",

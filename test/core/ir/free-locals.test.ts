@@ -3,7 +3,7 @@ import { freeLocals } from "../../../src/core/ir/free-locals.ts";
 import { bodyOfE } from "./lowered-program.ts";
 
 /** The body of an operator with the parameters p, q and o(_), and its free locals in order of occurrence. */
-const rows: readonly (readonly [string, readonly string[]])[] = [
+const rows: readonly (readonly [body: string, free: readonly string[]])[] = [
   ["1", []],
   ["x", []],
   ["q + p + q", ["q", "p"]],
@@ -22,7 +22,7 @@ const rows: readonly (readonly [string, readonly string[]])[] = [
   ["\\A a : a = p", ["p"]],
 ];
 
-test.each(rows)("%s", (text, expected) => {
+test.each(rows)("the free locals of %s", (text, expected) => {
   const { body } = bodyOfE(`EXTENDS Naturals\nVARIABLE x\nId(a) == a\nOn(a(_)) == a(1)\nE(p, q, o(_)) == ${text}`);
   expect([...freeLocals(body).values()].map((reference) => reference.name)).toEqual(expected);
 });
@@ -30,5 +30,6 @@ test.each(rows)("%s", (text, expected) => {
 test("a name that is bound outside a subexpression is free in it", () => {
   const { body } = bodyOfE("E == {a \\in {1} : \\A b \\in {2} : a = b}");
   const inner = body.kind === "filter" ? body.body : body;
-  expect([freeLocals(inner), freeLocals(body)].map((free) => free.size)).toEqual([1, 0]);
+  expect(freeLocals(inner).size).toBe(1);
+  expect(freeLocals(body).size).toBe(0);
 });

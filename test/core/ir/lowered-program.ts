@@ -2,7 +2,7 @@ import { invariant } from "../../../src/base/invariant.ts";
 import type { Definition, Expr, Program } from "../../../src/core/ir/ir.ts";
 import { lowerTexts } from "../../frontend/lower/lower-text.ts";
 
-/** Lowers the text of one module, which must have no errors. */
+/** Parses the text of one module, named Root, and lowers it to IR. It must have no errors. */
 export function programOf(text: string): Program {
   const { lowered, diagnostics } = lowerTexts({ Root: text });
   const errors = diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message);
@@ -10,6 +10,7 @@ export function programOf(text: string): Program {
   return lowered.program;
 }
 
+/** Returns the definition with this name, which must exist. */
 export function definitionOf(program: Program, name: string): Definition {
   const found = program.definitions.find((definition) => definition.name === name);
   invariant(found !== undefined, `${name} is defined`);

@@ -6,14 +6,14 @@ import { bodyOfE } from "./lowered-program.ts";
 /** Compares the definitions E of two texts. Returns "same", or the definition of the first text in which they
  *  differ. */
 function check(first: string, second: string): string {
-  const [a, b] = [
-    ["x, y", first],
-    ["z, y, x", second],
-  ].map(([variables, text]) =>
-    bodyOfE(`---- MODULE Root ----\nEXTENDS Naturals\nVARIABLES ${variables}\n${text}\n====`),
-  );
+  const lower = (variables: string, text: string) =>
+    bodyOfE(`---- MODULE Root ----\nEXTENDS Naturals\nVARIABLES ${variables}\n${text}\n====`);
+  // the variables have different ids in the two programs, and must be matched by name
+  const a = lower("x, y", first);
+  const b = lower("z, y, x", second);
   const comparison = new ProgramComparison(a.program, b.program);
   const difference = comparison.difference(a.body, b.body);
+  // a second comparison must not be affected by what the first has cached
   expect(comparison.difference(a.body, b.body)).toEqual(difference);
   return difference === null ? "same" : (difference.definition ?? "E");
 }
@@ -21,7 +21,7 @@ function check(first: string, second: string): string {
 const sum = (name: string, base: number): string =>
   `RECURSIVE ${name}(_) ${name}(n) == IF n = 0 THEN ${base} ELSE n + ${name}(n - 1) E == ${name}(x)`;
 
-test.each([
+test.each<[first: string, second: string, differsIn: string]>([
   ["E == x' = y", "E == x' = y", "same"],
   ["E == x' = y", "E == x' = z", "E"],
   ["E == \\E a, b \\in x : a < b", "E == \\E c, a \\in x : c < a", "same"],

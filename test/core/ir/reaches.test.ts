@@ -11,7 +11,7 @@ import { bodyOfE, definitionOf, programOf } from "./lowered-program.ts";
 const head = "EXTENDS Naturals\nVARIABLES x, y\n";
 
 /** Each row has definitions that end with E, whether E mentions a prime, and the variables that it mentions. */
-const rows: readonly (readonly [string, boolean, readonly string[]])[] = [
+const rows: readonly (readonly [definitions: string, primed: boolean, variables: readonly string[]])[] = [
   ["E == x = 1", false, ["x"]],
   ["E == x' = y", true, ["x", "y"]],
   ["E == UNCHANGED <<y, x>>", true, ["y", "x"]],
@@ -24,7 +24,7 @@ const rows: readonly (readonly [string, boolean, readonly string[]])[] = [
   ["RECURSIVE A(_) A(n) == IF n = 0 THEN x' ELSE A(n - 1) E == A(2)", true, ["x"]],
 ];
 
-test.each(rows)("%s", (text, primed, variables) => {
+test.each(rows)("the primes and variables of %s", (text, primed, variables) => {
   const { program, body } = bodyOfE(`${head}${text}`);
   expect(mentionsPrime(program, body)).toBe(primed);
   expect([...mentionedVariables(program, body)].map((id) => program.variables[id].name)).toEqual(variables);
@@ -71,16 +71,23 @@ test("the caller chooses the edges: only the branches of an IF", () => {
 });
 
 /** Operators call one another at random, and some prime x. The oracle is a search without memoization. */
-test("random calls", () => {
-  const operator = fc.record({ calls: fc.array(fc.nat(7), { maxLength: 3 }), primes: fc.nat(5), last: fc.boolean() });
+test("the memoized search agrees with a plain one on random call graphs", () => {
+  const operatorCount = 8;
+  const operatorIndex = fc.nat(operatorCount - 1);
+  const operator = fc.record({
+    calls: fc.array(operatorIndex, { maxLength: 3 }),
+    isPrimed: fc.nat(5).map((n) => n === 0),
+    isEquationLast: fc.boolean(),
+  });
+  const callGraph = fc.array(operator, { minLength: operatorCount, maxLength: operatorCount });
   const plain = (program: Program, e: Argument): boolean =>
     [...reachable(e, (x) => evaluatedParts(x, program))].some((x) => x.kind === "prime");
   fc.assert(
-    fc.property(fc.array(operator, { minLength: 8, maxLength: 8 }), fc.nat(7), (operators, start) => {
-      const lines = operators.map(({ calls, primes, last }, i) => {
+    fc.property(callGraph, operatorIndex, (operators, start) => {
+      const lines = operators.map(({ calls, isPrimed, isEquationLast }, i) => {
         const parts = calls.map((to) => `Op${to}(n)`);
-        const own = primes === 0 ? "x' = n" : "x = n";
-        return `Op${i}(n) == ${(last ? [...parts, own] : [own, ...parts]).join(" /\\ ")}`;
+        const equation = isPrimed ? "x' = n" : "x = n";
+        return `Op${i}(n) == ${(isEquationLast ? [...parts, equation] : [equation, ...parts]).join(" /\\ ")}`;
       });
       const heads = operators.map((_, i) => `Op${i}(_)`).join(", ");
       const program = programOf(`VARIABLE x\nRECURSIVE ${heads}\n${lines.join("\n")}`);

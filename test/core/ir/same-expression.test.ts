@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sameExpression } from "../../../src/core/ir/same-expression.ts";
 import { definitionOf, programOf } from "./lowered-program.ts";
 
-test.each([
+test.each<[first: string, second: string, isSame: boolean]>([
   ["n + 1 = 2", "n + 1 = 2", true],
   ["(n = 1 /\\ n = 2) /\\ n = 3", "n = 1 /\\ n = 2 /\\ n = 3", true],
   ["\\E x, y \\in 1..n : x < y", "\\E x, y \\in 1..n : x < y", true],
@@ -15,10 +15,10 @@ test.each([
   ["n = 1", "n' = 1", false],
   ["n = 1 /\\ m = 1", "m = 1 /\\ n = 1", false],
   ["[a |-> n, b |-> m] = n", "[a |-> n, c |-> m] = n", false],
-  ["One = n", "Two = n", false],
-])("%s and %s are the same: %s", (one, other, expected) => {
+  ["One = n", "Two = n", false], // definitions are compared by identity, although both are 1
+])("%s and %s are the same: %s", (first, second, expected) => {
   const program = programOf(
-    `---- MODULE Root ----\nEXTENDS Naturals\nVARIABLES n, m\nOne == 1\nTwo == 1\nA == ${one}\nB == ${other}\n====`,
+    `---- MODULE Root ----\nEXTENDS Naturals\nVARIABLES n, m\nOne == 1\nTwo == 1\nA == ${first}\nB == ${second}\n====`,
   );
   const [a, b] = ["A", "B"].map((name) => definitionOf(program, name).body);
   expect(sameExpression(a, b, new Map())).toBe(expected);

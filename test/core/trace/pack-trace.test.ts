@@ -13,6 +13,7 @@ const scalar = fc.oneof(fc.integer(), fc.bigInt(), fc.string(), fc.boolean(), fc
 const { value } = fc.letrec<{ value: Value }>((tie) => ({
   value: fc.oneof(
     { depthSize: "small", withCrossShrink: true },
+    // a value is a bigint only if it does not fit in a number
     scalar.map((v) => (typeof v === "bigint" && Number.isSafeInteger(Number(v)) ? Number(v) : v)),
     fc.array(tie("value"), { maxLength: 9 }).map((elements) => tuple(...elements)),
     fc.array(tie("value"), { maxLength: 9 }).map((elements) => set(...elements)),

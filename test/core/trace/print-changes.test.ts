@@ -11,8 +11,10 @@ const span = { file: "dir/X.tla", start: text.indexOf("x'"), end: text.indexOf("
 const message = (kind: string, index: number, ...log: readonly Value[]): Value =>
   record({ mtype: kind, mfrom: model("s1"), mindex: index, mentries: tuple(...log), msubtype: "append", acommit: 7 });
 const entries = [1, 2].map((term) => record({ command: set("write", "sync"), term, value: tuple("x", term, "y") }));
-const [long, next] = [message("Request", 1, ...entries), message("Request", 2, ...entries)];
-const other = message("Request", 1, entries[0]);
+// Messages that are too long for a line. The second differs in a scalar field, and the third only in a nested one.
+const long = message("Request", 1, ...entries);
+const otherIndex = message("Request", 2, ...entries);
+const fewerEntries = message("Request", 1, entries[0]);
 
 interface Case {
   readonly title: string;
@@ -32,7 +34,7 @@ test.each<Case>([
   },
   { title: "a short sequence that grows", states: [tuple(1), tuple(1, 2)], lines: ["x: <<1>> -> <<1, 2>>"] },
   {
-    title: "a long sequence without its first element, and with a last one",
+    title: "a long sequence loses its first element and gains a last one",
     states: [tuple(11111, 22222, 33333, 44444), tuple(22222, 33333, 44444, 55555)],
     lines: ["x: loses the first: 11111", "x[4]: new: 55555"],
   },
@@ -42,7 +44,7 @@ test.each<Case>([
     lines: ["x: loses the first 2: 11111, 22222"],
   },
   {
-    title: "what is new is whole, and begins with what tells records apart",
+    title: "a new record is printed in full, with its type and names first",
     states: [set(), set(long)],
     lines: [
       'x: gains [mtype |-> "Request", mfrom |-> s1, msubtype |-> "append",',
@@ -57,14 +59,14 @@ test.each<Case>([
     width: 80,
   },
   {
-    title: "what was there is shortened to what tells it from the others",
-    states: [set(long, next), set(long)],
+    title: "a removed record is abbreviated to the fields that distinguish it",
+    states: [set(long, otherIndex), set(long)],
     lines: ['x: loses [mtype |-> "Request", mindex |-> 2, mfrom |-> s1, ...]'],
     width: 72,
   },
   {
-    title: "what would read like another is whole",
-    states: [set(long, other), set(long)],
+    title: "a removed record is printed in full if its abbreviation is ambiguous",
+    states: [set(long, fewerEntries), set(long)],
     lines: [
       'x: loses [mtype |-> "Request", mfrom |-> s1, msubtype |-> "append",',
       "          acommit |-> 7, mindex |-> 1,",
@@ -74,14 +76,14 @@ test.each<Case>([
     ],
     width: 80,
   },
-  { title: "a set that becomes empty", states: [set(long, other), set()], lines: ["x: loses all 2 elements"] },
+  { title: "a set that becomes empty", states: [set(long, fewerEntries), set()], lines: ["x: loses all 2 elements"] },
   {
     title: "a bag gains and loses messages",
     states: [map([set(11111, 22222, 33333, 44444), 1]), map([set(11111, 22222, 33333, 55555), 2])],
     lines: ["x: gains ({11111, 22222, 33333, 55555} :> 2)", "x: loses ({11111, 22222, 33333, 44444} :> 1)"],
   },
   {
-    title: "a bag has a message once more",
+    title: "the count of a message in a bag increases",
     states: [map([set(11111, 22222, 33333, 44444), 1]), map([set(11111, 22222, 33333, 44444), 2])],
     lines: ["x[{11111, 22222, 33333, 44444}]: 1 -> 2"],
   },

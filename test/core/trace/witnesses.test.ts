@@ -1,4 +1,5 @@
-// Traces record the choices that their states do not show, so that they can be replayed.
+// A step such as `\E n \in 2^50..2^60 : x' = n \div 1024` cannot be replayed by enumerating n. So a trace records the
+// chosen values as "witnesses", and replay tries those.
 import { expect, test } from "vitest";
 import { reviveTrace, toItf } from "../../../src/core/trace/index.ts";
 import { check, memoryHost, type Model, readModel, replay, simulate } from "../../../src/index.ts";
@@ -20,12 +21,13 @@ Settles == <>[](x = 7) \\/ <>[](x # 7)
   return readModel({ spec: "Spec.tla", config: "Spec.cfg" }, memoryHost(files));
 }
 
+/** Replays the trace against the model, and returns "accepted", "rejected" or the kind of another outcome. */
 async function replayed(...input: Parameters<typeof modelOf>): Promise<string> {
   const answer = await replay(await modelOf(...input), { trace: "trace.json" });
   return answer.kind === "replayed" ? answer.replay.kind : answer.verdict.kind;
 }
 
-test.each([
+test.each<[engine: string, next: string, config: string]>([
   ["bounded", "\\E n \\in Big : n > 2^59 /\\ x' = n \\div 1024", "INVARIANT Small"],
   ["guided", "\\E n \\in Big : n > 2^59 /\\ x' = n \\div 1024", "INVARIANT Small"],
   ["bounded", "\\E n \\in Big : n = 2^59 + 8 * x /\\ x' = 7 - x", "PROPERTY Settles"],
@@ -35,10 +37,12 @@ test.each([
     ? simulate(model, { workers: 1 })
     : check(model, { workers: 1, engines: ["bounded"], length: 2 }));
   if (verdict.kind !== "violated") expect.unreachable(verdict.kind);
+  // the witnesses must survive being sent between threads, and being written to a file
   const itf = toItf(reviveTrace(structuredClone(verdict.trace)), { source: "Spec.tla" });
   expect(await replayed(next, config, itf)).toBe("accepted");
 });
 
+/** Returns an ITF trace with one step, from the initial state to `state`. */
 const stepTo = (state: object): unknown => ({ vars: ["x"], states: [{ x: 7 }, state] });
 
 test("without witnesses, the difference between two states is tried", async () => {

@@ -1,4 +1,6 @@
-// Collision statistics of the fingerprint: 16,384 values of each family, or four million in the nightly run.
+// Tests that the 64-bit fingerprint collides as rarely as random bits do. Full collisions are too rare to observe, so
+// collisions are counted on shorter prefixes, and compared with the birthday bound. Each family has 16,384 similar
+// values, or four million in the nightly run.
 import { expect, test } from "vitest";
 import { fingerprint, hashEntry, hashValue, secondWord } from "../../../src/core/value/hash.ts";
 import {
@@ -20,6 +22,7 @@ const count = 2 ** bits;
 
 type Hash = readonly [first: number, second: number];
 
+/** `hashValue` returns the first 32-bit word, and leaves the second to be fetched. */
 const hashOf = (value: Value): Hash => [hashValue(value), secondWord()];
 const words = new Int32Array(2);
 
@@ -31,12 +34,16 @@ function fingerprintOf(state: readonly Value[], symmetry?: SymmetricHash): Hash 
 
 /** Returns the number of pairs whose keys agree in the top `width` bits. */
 function collisions(sorted: BigUint64Array, width: number): number {
-  const halves = new Uint32Array(sorted.buffer);
-  const top = (half: number, kept: number): number => (kept <= 0 ? 0 : halves[half] >>> Math.max(0, 32 - kept));
-  let [pairs, run] = [0, 0];
-  for (let i = 2; i < halves.length; i += 2) {
-    run = top(i + 1, width) === top(i - 1, width) && top(i, width - 32) === top(i - 2, width - 32) ? run + 1 : 0;
-    pairs += run;
+  const halves = new Uint32Array(sorted.buffer); // little-endian: the low half of each key, then its high half
+  const topBits = (half: number, kept: number): number => (kept <= 0 ? 0 : halves[half] >>> Math.max(0, 32 - kept));
+  let pairs = 0;
+  let equalBefore = 0; // the number of preceding keys with the same prefix
+  for (let low = 2; low < halves.length; low += 2) {
+    const high = low + 1;
+    const equalsPrevious =
+      topBits(high, width) === topBits(high - 2, width) && topBits(low, width - 32) === topBits(low - 2, width - 32);
+    equalBefore = equalsPrevious ? equalBefore + 1 : 0;
+    pairs += equalBefore;
   }
   return pairs;
 }
@@ -48,6 +55,9 @@ const orders: Readonly<Record<string, (hash: Hash) => Hash>> = {
   "low halves": ([a, b]) => [(a << 16) | (b & 0xffff), (a >>> 16) | (b & ~0xffff)],
 };
 
+/** About 1,024 and 64 collisions are expected at the first two widths, and none at the last. */
+const prefixWidths = [2 * bits - 11, 2 * bits - 7, 32, 48, 64];
+
 /** Returns the prefixes that collide more or less often than random bits, by six standard deviations. */
 function anomalies(hashAt: (i: number) => Hash): readonly string[] {
   const hashes = new Int32Array(2 * count);
@@ -56,14 +66,17 @@ function anomalies(hashAt: (i: number) => Hash): readonly string[] {
     const keys = new Int32Array(2 * count);
     for (let i = 0; i < keys.length; i += 2) [keys[i + 1], keys[i]] = reorder([hashes[i], hashes[i + 1]]);
     const sorted = new BigUint64Array(keys.buffer).sort();
-    return [2 * bits - 11, 2 * bits - 7, 32, 48, 64].flatMap((width) => {
-      const [found, expected] = [collisions(sorted, width), (count * (count - 1)) / 2 / 2 ** width];
-      const isNormal = Math.abs(found - expected) <= 6 * Math.sqrt(expected) + (width === 64 ? 0 : 2);
+    return prefixWidths.flatMap((width) => {
+      const found = collisions(sorted, width);
+      const expected = (count * (count - 1)) / 2 / 2 ** width;
+      const slack = width === 64 ? 0 : 2; // for widths at which less than one collision is expected
+      const isNormal = Math.abs(found - expected) <= 6 * Math.sqrt(expected) + slack;
       return isNormal ? [] : [`${name}, ${width} bits: ${found} collisions, expected ${expected}`];
     });
   });
 }
 
+// Builders for the families of values. Each maps an index i to a value that differs from the others in few bits.
 const tail: readonly number[] = Array(isNightly ? 64 : 256).fill(0);
 const beforeTail = (head: Value): Value => makeTuple([head].concat(tail));
 const highNumbers = tail.map((_, i) => count + i);
@@ -84,7 +97,7 @@ function swapDifference(a: Value, b: Value): Hash {
   return [(x[0] - y[0]) | 0, (x[1] - y[1]) | 0];
 }
 
-test.each<[string, (i: number) => Hash]>([
+test.each<[family: string, hashAt: (i: number) => Hash]>([
   ["integers", (i) => hashOf(i - 1000)],
   ["multiples of 2^30", (i) => hashOf((i - 1000) * 2 ** 30)],
   ["strings with a common tail", (i) => hashOf(`${i}${"-".repeat(100)}`)],
@@ -116,11 +129,11 @@ function message(term: number, to: Value): Value {
   ]);
 }
 
-test("the statistics reject the legacy hash", () => {
+test("the statistics detect the known weakness of the legacy hash", () => {
   expect(anomalies((i) => [legacyHash(beforeTail(i)), legacySecondLane()])).not.toEqual([]);
 });
 
-test("replacing an element subtracts one term and adds one", () => {
+test("a function's hash can be updated by subtracting the old entry's hash and adding the new one", () => {
   const [before, after] = [7, "new"].map((value) => hashOf(byNode([1, value, 1, subset(5)])));
   const [lost, gained] = [7, "new"].map(
     (value): Hash => [hashEntry(...hashOf(nodes[1]), ...hashOf(value)), secondWord()],

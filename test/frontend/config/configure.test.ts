@@ -7,14 +7,15 @@ async function check(lines: readonly string[]): Promise<readonly string[]> {
   const text = ["---- MODULE Spec ----", "EXTENDS Integers, Sequences, FiniteSets", ...lines, "===="].join("\n");
   const model = await readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": text }));
   const { text: config } = await configure(model);
-  return (config ?? "").split("\n").flatMap((line) => (/^\s*(?:\\\*.*)?$/.test(line) ? [] : [line.trim()]));
+  const isBlankOrComment = (line: string): boolean => /^\s*(?:\\\*.*)?$/.test(line);
+  return (config ?? "").split("\n").flatMap((line) => (isBlankOrComment(line) ? [] : [line.trim()]));
 }
 
 const behaviour = ["VARIABLE x", "Init == x = 0", "Next == x' = x"];
 
 test.each<{ readonly title: string; readonly lines: readonly string[]; readonly config: readonly string[] }>([
   {
-    title: "numbers and sets by their uses",
+    title: "numbers, sets and Booleans are recognized by their uses",
     lines: ["CONSTANTS N, Node, Flag", "A == [n \\in Node |-> IF Flag THEN N + 1 ELSE 0]"],
     config: ["CONSTANTS", "N = 3", "Node = {n1, n2, n3}", "Flag = TRUE"],
   },
@@ -28,7 +29,7 @@ test.each<{ readonly title: string; readonly lines: readonly string[]; readonly 
     config: ["CONSTANTS", "Node = {n1, n2, n3}", "Quorum = {{n1, n2}, {n1, n3}, {n2, n3}}", "Leader = n1"],
   },
   {
-    title: "no value among numbers",
+    title: "None is a model value even among numbers, and an ASSUME bounds a number",
     lines: ["CONSTANTS None, Size", "ASSUME Size \\in Nat /\\ Size < 2", "A == {None} \\union 1..Size"],
     config: ["CONSTANTS", "None = None", "Size = 1"],
   },
@@ -43,12 +44,12 @@ test.each<{ readonly title: string; readonly lines: readonly string[]; readonly 
     config: ["CONSTANTS", "N = 3", "INIT Init", "NEXT Next"],
   },
   {
-    title: "a value that is not in a set",
+    title: "an unbounded CHOOSE becomes a model value",
     lines: ["CONSTANTS Value, Voter", "NoValue == CHOOSE v : v \\notin Value", "A == Value \\union Voter"],
     config: ["CONSTANTS", "Value = {v1, v2, v3}", "Voter = {vo1, vo2, vo3}", "NoValue = NoValue"],
   },
   {
-    title: "a specification, and invariants by name, level and theorem",
+    title: "a specification is found by a theorem, and invariants by name, level and theorem",
     lines: [
       ...behaviour,
       "MySpec == Init /\\ [][Next]_x",
@@ -63,7 +64,7 @@ test.each<{ readonly title: string; readonly lines: readonly string[]; readonly 
     config: ["SPECIFICATION MySpec", "INVARIANTS", "TypeOK", "Small", "Other", "PROPERTIES"],
   },
   {
-    title: "Init and Next, without an invariant that cannot be evaluated",
+    title: "Init and Next are used, and an invariant that cannot be evaluated is left out",
     lines: [...behaviour, "Inv == \\A n \\in Nat : n >= x", "Safe == x = 0"],
     config: ["INIT Init", "NEXT Next", "INVARIANTS", "Safe"],
   },

@@ -1,4 +1,4 @@
-// Constants whose values a predicate chooses (`--cinit`).
+// Constants whose values a predicate chooses, as with Apalache's `--cinit`. They become variables that never change.
 import { expect, test } from "vitest";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -9,23 +9,27 @@ import { induct } from "../../../src/api/induct.ts";
 import { prove } from "../../../src/portfolio/commands/prove.ts";
 import { simulate } from "../../../src/portfolio/commands/simulate.ts";
 
-/** Returns the result of `check --cinit CInit` on a spec without a config, or the error codes. */
+/**
+ * Runs a bounded search with `--cinit CInit` on a spec without a configuration. Returns the kind of verdict, the values
+ * in its trace and the warning codes, or else the error codes.
+ */
 async function verdict(lines: readonly string[]): Promise<string> {
   const text = `---- MODULE Spec ----\nEXTENDS Integers\n${lines.join("\n")}\n====\n`;
   const model = readModel({ spec: "Spec.tla", constantInit: "CInit" }, memoryHost({ "Spec.tla": text }));
-  const { verdict: v, warnings } = await bounded(model, { length: 2 });
+  const { verdict: result, warnings } = await bounded(model, { length: 2 });
   const codes = (severity: "error" | "warning"): readonly string[] =>
     warnings.filter((d) => d.severity === severity).map((d) => d.code);
-  if (v.kind === "error") return codes("error").join(" ");
+  if (result.kind === "error") return codes("error").join(" ");
   return [
-    v.kind,
-    ...("trace" in v ? [v.trace.states.map(({ values }) => values.map(String).join(" ")).join(", ")] : []),
+    result.kind,
+    ...("trace" in result ? [result.trace.states.map(({ values }) => values.map(String).join(" ")).join(", ")] : []),
     ...codes("warning"),
   ].join(" ");
 }
 
 const behaviour = ["VARIABLE x", "Init == x = N", "Next == x' = x"];
 
+// W601: no initial state. W310: no property to check. E323: CInit has the wrong level.
 test.each<readonly [lines: readonly string[], expected: string]>([
   [["CONSTANT N", "ASSUME N > 42", "CInit == N = 43"], "holds"],
   [["CONSTANT N", "ASSUME N > 42", "CInit == N = 42"], "holds W601"],
@@ -54,10 +58,11 @@ test.each<readonly [lines: readonly string[], expected: string]>([
   ],
   [["CONSTANT N", ...behaviour, "CInit == N = 1 /\\ x' = 1"], "E323"],
   [["CONSTANT N", ...behaviour, "Is(c) == c' = 1", "CInit == Is(N)"], "E323"],
-])("%j", async (lines, expected) => {
+])("CInit constrains the constants of %j", async (lines, expected) => {
   expect(await verdict(lines)).toBe(expected);
 });
 
+// `expected` has the names of the trace's variables, then their values in each state.
 test.each<readonly [name: string, invariant: string, alias: boolean, expected: string]>([
   ["a trace", "Below", false, "x N: 0 2, 1 2, 2 2"],
   ["a trace, of a trace invariant", "Short", false, "x N: 0 2, 1 2, 2 2"],
@@ -119,14 +124,14 @@ test.each<readonly [command: keyof typeof commands, invariant: string, expected:
   ["check", "Short", "violated 0 1 2"], // a trace invariant
 ])("%s lets CInit choose: %s", async (command, invariant, expected) => {
   const request = { spec: "Counter.tla", constantInit: "CInit", invariants: [invariant] };
-  const { verdict: v } = await commands[command](readModel(request, memoryHost({ "Counter.tla": counter })));
-  const trace = "trace" in v ? v.trace : null;
+  const { verdict: result } = await commands[command](readModel(request, memoryHost({ "Counter.tla": counter })));
+  const trace = "trace" in result ? result.trace : null;
   const values = trace?.states.map((state) => ` ${String(state.values[0])}`) ?? [];
-  expect(v.kind + values.join("")).toBe(expected);
+  expect(result.kind + values.join("")).toBe(expected);
   if (trace !== null) expect(trace.variables).toEqual(["n", "Limit", "Start"]);
 });
 
-test.each([
+test.each<[candidate: string, expected: string]>([
   ["Between", "proved"],
   ["Small", "violated"], // n reaches 3 if Limit is 3
 ])("induct assumes CInit: %s", async (candidate, expected) => {
@@ -136,7 +141,7 @@ test.each([
   expect(answer.verdict.kind).toBe(expected);
 });
 
-test.each([
+test.each<[config: string, goal: string, expected: string]>([
   ["INVARIANT Goal", "ENABLED (N' = 1)", "violated"],
   ["INVARIANT Goal", "Can(N)", "violated"],
   ["INVARIANT Goal", "ENABLED <<Flip(1)>>_(x[N]) <=> N = 1", "holds"],

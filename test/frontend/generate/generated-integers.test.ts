@@ -1,4 +1,5 @@
-// Restricting the integers of `Gen` to those that occur in the spec does not change the verdict.
+// If Init only allows integers that occur in the spec, `Gen` is restricted to those, and the built-in SAT solver
+// suffices. Otherwise Z3 handles all integers. Neither case may weaken the verdict.
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -21,7 +22,7 @@ async function check(init: string, invariant: string): Promise<readonly string[]
 
 const pairs = "x = Gen(3) /\\ \\A p \\in x : p[1] \\in 0..3 /\\ p[2] \\in -1..1";
 
-test.each([
+test.each<[init: string, invariant: string, verdict: string, solver: string]>([
   // Init allows no other integers
   [pairs, "Cardinality(x) <= 3", "holds", "talus-sat"],
   [pairs, "<<3, -1>> \\notin x \\/ <<0, 1>> \\notin x", "violated", "talus-sat"],

@@ -1,10 +1,11 @@
-// Gen makes strings that the spec does not mention, and no counterexample depends on those that it leaves out.
+// Apalache's `Gen` can make any string, but ours chooses from the strings of the spec and a few new ones. These tests
+// check that the new strings are used, and that running out of them gives `unknown`, never a false counterexample.
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { bounded } from "../../../src/portfolio/commands/bounded.ts";
 
-/** Checks four steps of the definitions, directly and behind an INSTANCE, and returns the verdict of both. */
+/** Checks four steps of the definitions, directly and behind an INSTANCE. Expects the same verdict, and returns it. */
 async function verdictOf(definitions: string, config: string) {
   const head = "EXTENDS Integers, FiniteSets, Apalache\nVARIABLES x, seen";
   const files = {
@@ -21,9 +22,10 @@ async function verdictOf(definitions: string, config: string) {
 
 const steps = "INIT Init\nNEXT Next\n";
 const start = 'Init == x = "a" /\\ seen = {"a", "b"}';
+/** An action that needs another new string in every step, and so eventually runs out of them. */
 const take = "Take == x' = Gen(1) /\\ x' \\notin seen /\\ seen' = seen \\cup {x'}";
 
-test.each([
+test.each<[init: string, invariant: string]>([
   ["x = Gen(1)", 'x \\in {"a", "b"}'],
   ["x = Gen(4)", 'Cardinality(x \\ {"a"}) < 4'],
   ["x = Gen(2)", '\\A m \\in x : m.kind = "ask" \\/ m.kind = "answer"'],
@@ -40,7 +42,7 @@ test("a new string has the uninterpreted type of the others", async () => {
   expect(verdict).toMatchObject({ trace: { states: [{ values: [expect.stringMatching(/^s\d_OF_NODE$/), 0] }] } });
 });
 
-test.each([
+test.each<[title: string, next: string, verdict: string]>([
   ["a step needs a new string", "x' = Gen(1) /\\ x' \\notin seen /\\ UNCHANGED seen", "holds"],
   ["each step needs another one", "Take", "unknown"],
   ["a guard is false", "Cardinality(seen) < 3 /\\ Take", "deadlock"],
@@ -48,18 +50,18 @@ test.each([
   expect((await verdictOf(`${start}\n${take}\nNext == ${next}`, steps)).kind).toBe(expected);
 });
 
-test.each([
+test.each<[invariant: string, verdict: string]>([
   ["ENABLED Take", "unknown"],
   ["LET Can(A) == ENABLED A IN Can(Take)", "unknown"],
   ["\\A n \\in {4} : ENABLED Stay(n)", "violated"],
   ["Cardinality(seen) < 4", "violated"],
-])("an action is not disabled for lack of strings: %s", async (inv, expected) => {
+])("an action does not count as disabled when Gen runs out of strings: %s", async (inv, expected) => {
   const stay = "Stay(n) == Cardinality(seen) < n /\\ UNCHANGED <<x, seen>>";
   const spec = `${start}\n${take}\n${stay}\nNext == Take\nInv == ${inv}`;
   expect((await verdictOf(spec, `${steps}INVARIANT Inv\nCHECK_DEADLOCK FALSE`)).kind).toBe(expected);
 });
 
-test("a behaviour is not fair for lack of strings", async () => {
+test("a behaviour does not count as fair when Gen runs out of strings", async () => {
   const spec = `${start}\n${take}
 Spec == Init /\\ [][Take]_<<x, seen>> /\\ WF_<<x, seen>>(Take)\nGrows == <>(Cardinality(seen) > 5)`;
   expect((await verdictOf(spec, "SPECIFICATION Spec\nPROPERTY Grows\nCHECK_DEADLOCK FALSE")).kind).toBe("unknown");

@@ -1,4 +1,5 @@
-// Gen makes only values of the right type, and no error depends on the values that it leaves out.
+// Our `Gen` chooses from a finite approximation of its type. It must make only values of that type. An error that could
+// be due to an omitted value, such as a deadlock, must be reported as `unknown`.
 import { expect, test } from "vitest";
 import { explain } from "../../../src/api/explain.ts";
 import { replay } from "../../../src/api/replay.ts";
@@ -10,7 +11,10 @@ import { bounded } from "../../../src/portfolio/commands/bounded.ts";
 const r = String.raw;
 const steps = "INIT Init NEXT Next";
 
-/** The definitions are behind an INSTANCE. `type` annotates x unless it is empty. */
+/**
+ * Reads a spec whose definitions are behind an INSTANCE. `type` annotates x unless it is empty. `states` are the values
+ * of x in the trace file `saved.itf.json`.
+ */
 function modelOf(type: string, definitions: readonly string[], config: string, states: readonly unknown[] = []): Model {
   const variables = `CONSTANT N\nVARIABLES\n${type === "" ? "" : `\\* @type: ${type};\n`}x, y`;
   const head = "EXTENDS Integers, Sequences, Option";
@@ -28,7 +32,7 @@ const verdictOf = async (...args: Parameters<typeof modelOf>) =>
 
 const generated = ["Init == x = Gen(2) /\\ y = 0", "Next == UNCHANGED <<x, y>>"];
 
-test.each([
+test.each<[verdict: string, type: string, invariant: string]>([
   [
     "holds",
     "A(Bool) | B(Bool)",
@@ -45,7 +49,7 @@ test.each([
   expect((await verdictOf(type, [...generated, `Inv == ${inv}`], `${steps} INVARIANT Inv`)).kind).toBe(expected);
 });
 
-test.each([
+test.each<[missing: string, type: string, initial: string, next: string]>([
   ["a longer tuple", "", "<<TRUE>>", r`x' = Gen(3) /\ x'[1] /\ x' # x`],
   ["another field", "", "0", r`LET g == Gen(1) IN g.a /\ x' = x /\ "b" \in DOMAIN g`],
   ["another key", "Str -> Bool", "[a |-> TRUE]", r`x' = Gen(3) /\ x'["a"] /\ x' # x`],
@@ -54,7 +58,7 @@ test.each([
   expect(verdict).toMatchObject({ detail: expect.stringContaining("a deadlock, unless Gen") });
 });
 
-test("a behaviour is not fair for lack of the integers that Init does not need", async () => {
+test("restricting Gen to the integers that Init needs does not make a behaviour fair", async () => {
   const definitions = [
     r`Init == x = Gen(1) /\ x \in {0, 1} /\ y = 0`,
     r`Fair == y' = Gen(1) /\ y' = 7 * 8 /\ UNCHANGED x`,
@@ -64,13 +68,13 @@ test("a behaviour is not fair for lack of the integers that Init does not need",
   expect((await verdictOf("Int", definitions, "SPECIFICATION Spec PROPERTY Live")).kind).toBe("unknown");
 });
 
-test("a state is not impossible for lack of keys", async () => {
+test("_POSSIBLE is undecided if it needs a key that Gen omits", async () => {
   const definitions = [generated[0], r`Next == y = 1 /\ UNCHANGED <<x, y>>`, r`Far == \E k \in DOMAIN x : k > 50 * 50`];
   const verdict = await verdictOf("Int -> Bool", definitions, `${steps} CHECK_DEADLOCK FALSE _POSSIBLE Far`);
   expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining("_POSSIBLE requires, unless Gen") });
 });
 
-test.each([
+test.each<[outcome: string, type: string, value: unknown]>([
   ["accepted", "Str", "FRESH1"],
   ["accepted", "Set(NODE)", { "#set": ["FRESH0_OF_NODE"] }],
   ["accepted", "Int -> Str", { "#map": [[77, "FRESH1"]] }],
@@ -81,16 +85,16 @@ test.each([
   expect(answer).toMatchObject({ replay: { kind } });
 });
 
-test("a saved trace does not end in a deadlock for lack of strings", async () => {
+test("the deadlock of a saved trace is undecided if Gen omits the string that would end it", async () => {
   const definitions = [r`Init == x = "a" /\ y = 0`, r`Next == x' = Gen(1) /\ Len(x') > 5 /\ y' = y`];
   const answer = await explain(modelOf("Str", definitions, steps, ["a"]), { trace: "saved.itf.json" });
   expect(answer).toMatchObject({ verdict: { detail: expect.stringContaining("a deadlock, unless Gen") } });
 });
 
-test.each([
+test.each<[invariant: string, outcome: object]>([
   ["ENABLED Next", { kind: "undecided", violations: [] }],
   ["y = 1", { kind: "accepted", violations: [{ property: "Inv" }] }],
-])("replay reports no violation for lack of strings: %s", async (inv, expected) => {
+])("replay reports a violation only if it does not depend on omitted strings: %s", async (inv, expected) => {
   const definitions = [r`Init == x = "a" /\ y = 0`, r`Next == x' = Gen(1) /\ Len(x') > 5 /\ y' = y`, `Inv == ${inv}`];
   const answer = await replay(modelOf("Str", definitions, `${steps} INVARIANT Inv`, ["a"]), {
     trace: "saved.itf.json",

@@ -3,12 +3,14 @@ import { expect, test } from "vitest";
 import { run } from "./project.ts";
 
 const csv = (delimiter = ","): string => `CSVRead(<<"k", "v">>, ${JSON.stringify(delimiter)}, "data")`;
-const [json, ndjson] = ['JsonDeserialize("data")', 'ndJsonDeserialize("data")'];
+const json = 'JsonDeserialize("data")';
+const ndjson = 'ndJsonDeserialize("data")';
 const row = (k: string, v: string): string => `<<[k |-> ${JSON.stringify(k)}, v |-> ${JSON.stringify(v)}]>>`;
+/** Checks `ASSUME formula` with this text in the file "data". The summary is "0" if it holds without warnings. */
 const assume = (formula: string, data: string): ReturnType<typeof run> =>
   run({ "M.tla": ["EXTENDS CSV, Json", `ASSUME ${formula}`], data });
 
-test.each([
+test.each<[expression: string, data: string, value: string]>([
   [csv(), '"a",1\r\n', row('"a"', "1")],
   [csv(), "null,1", row("null", "1")],
   [csv(), "a,1,x\n", row("a", "1")],
@@ -19,11 +21,11 @@ test.each([
   ['CSVRecords("data")', "a,1\n\nb,2\n", "3"],
   [json, '\uFEFF{"a": "x\\"y"}', '[a |-> "x\\"y"]'],
   [ndjson, "\uFEFF1\n\n 2\r\n\n", "<<1, 2>>"],
-])("%s of %j", async (expression, data, value) => {
+])("%s reads %j", async (expression, data, value) => {
   expect((await assume(`${expression} = ${value}`, data)).summary).toBe("0");
 });
 
-test.each([
+test.each<[expression: string, data: string, reason: string]>([
   [csv(), '"a,b",1\n', "line 1 has the delimiter inside quotes"],
   [csv(), "a,1\n\nb,2\n", "line 2 is blank"],
   [csv(), "a;1\n", 'line 1 has 1 of 2 fields when it is split at ","'],

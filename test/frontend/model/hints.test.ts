@@ -8,7 +8,7 @@ const start = ["EXTENDS Naturals", "VARIABLE x", "Init == x = 0", "Step == x < 2
 const noValue = "NoVal == CHOOSE v : v \\notin {1}";
 const inner = ["VARIABLE y", noValue, "Start == y = 0", "Move == y' = 1", "Clear == y' = NoVal"];
 
-test.each<[readonly string[], string]>([
+test.each<[lines: readonly string[], hint: string]>([
   [[...start, "Next == IF Step THEN TRUE ELSE UNCHANGED x"], "test ENABLED A"],
   [[...start, "Next == CASE Step -> TRUE [] OTHER -> UNCHANGED x"], "test ENABLED A"],
   [[...start, "Next == ~Step /\\ UNCHANGED x"], "test ENABLED A"],
@@ -26,25 +26,28 @@ test.each<[readonly string[], string]>([
   [[...start, noValue, "Next == x' = NoVal"], "CONSTANT NoVal = NoVal"],
   [[...start, "I == INSTANCE Inner WITH y <- x", "Next == I!Clear"], "CONSTANT NoVal = [Inner] NoVal"],
   [[...start, "Next == x' = CHOOSE v : v > x"], "bound the variable with a set"],
-])("%j", async (lines, hint) => {
+])("the evaluation error in %j has a hint", async (lines, hint) => {
   const project = { "M.tla": lines, "Inner.tla": inner };
   expect((await run(project)).diagnostics[0].hint).toContain(hint);
   const { verdict } = await check(await modelOf(project), { workers: 1 });
+  // `check` reports an unbounded CHOOSE as `unknown`, with the hint in its detail
   const isLimit = /^(CONSTANT|bound)/.test(hint);
   expect(verdict).toHaveProperty(isLimit ? "detail" : "diagnostic.hint", expect.stringContaining(hint));
+  // a hint that is a configuration entry must solve the problem
   if (hint.startsWith("CONSTANT"))
     expect((await run({ ...project, "M.cfg": `${behaviour} ${hint}` })).summary).toBe("0");
 });
 
-test.each([
+test.each<[line: string, hint: string]>([
   ["SYMMETRY Permutations(S)", "define Symmetry == Permutations(S) in the spec, and write SYMMETRY Symmetry"],
   ["VIEW <<x>>", "define Formula == <<x>> in the spec, and write VIEW Formula"],
   ["CONSTRAINT x < 3\n  Init", "define Formula == x < 3 in the spec, and write CONSTRAINT Formula"],
-])("%j", async (line, hint) => {
+])("an expression in the configuration gets a hint: %j", async (line, hint) => {
   const { diagnostics } = await run({ "M.tla": [...start, "Next == Step"], "M.cfg": `${line}\n${behaviour}` });
   expect(diagnostics).toMatchObject([{ code: "E342", hint }]);
 });
 
+// `^` marks where the error must be reported.
 test.each([
   '{\n "models": {\n  "A.cfg": {},\n ^}\n}',
   '{\n "models": {\n  "A.cfg": {}\n  ^"B.cfg": {} } }',

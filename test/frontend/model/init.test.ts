@@ -1,8 +1,10 @@
-// Drafted configurations work on their specs, also behind an INSTANCE.
+// The configurations that `talus init` drafts work on their specs, also behind an INSTANCE. The `summary` of a run is
+// its exit code: 0 for success, 12 for a violated invariant, and 13 for a violated property.
 import { expect, test } from "vitest";
 import { configure, explore } from "../../../src/index.ts";
 import { modelOf, type Project, run } from "./project.ts";
 
+/** A spec with a bug: it charges twice, which violates AtMostOnce. */
 const pay = [
   "EXTENDS Naturals",
   "VARIABLE charged",
@@ -15,6 +17,7 @@ const pay = [
 ];
 
 const draft = async (project: Project): Promise<string> => (await configure(await modelOf(project))).text ?? "";
+/** Returns the indented lines of a configuration: the names in its sections, some of them commented out. */
 const entries = (text: string): readonly string[] => text.match(/(?<=^ {2}).*/gm) ?? [];
 
 test("the drafted configuration finds the bug, and a run without one names the invariants", async () => {
@@ -78,7 +81,7 @@ const layers = {
   ],
 };
 
-test.each([
+test.each<[specification: string, section: string]>([
   ["Spec == Init /\\ [][Next]_charged", "SPECIFICATION Spec"],
   ["", "INIT Init"],
 ])("refinements are checked, with %j", async (specification, section) => {
@@ -104,7 +107,7 @@ test.each([
   expect((await run({ ...project, "M.cfg": text })).summary).toBe("13");
 });
 
-test("a variant of a specification that comes from an instance is no refinement", async () => {
+test("a variant of a specification that comes from an instance is not taken for a refinement", async () => {
   const lines = ["VARIABLE b", "B == INSTANCE Bit", "Spec == B!Init /\\ [][B!Next]_b", "Fair == B!Spec"];
   expect(entries(await draft({ ...layers, "M.tla": lines }))).toEqual(["\\* Fair \\* may be another specification"]);
 });

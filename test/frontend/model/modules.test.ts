@@ -1,4 +1,5 @@
-// Finding and loading the modules of a model.
+// Finding and loading the modules of a model. The expected `summary` of a run is its exit code (0 for success, 12 for a
+// violated invariant), followed by the codes of its warnings.
 import { expect, test } from "vitest";
 import { bundleHost, bundleOf } from "../../../src/api/jobs/bundle.ts";
 import { readModel } from "../../../src/index.ts";
@@ -11,13 +12,14 @@ const extending = (name: string): Project => ({
   "models/MC.cfg": `${behaviour} INVARIANT TypeOK`,
 });
 
-test.each<[string, Project, string]>([
+test.each<[title: string, project: Project, summary: string]>([
   ["is found", { ...extending("Lamp"), "Lamp.tla": lamp }, "0"],
   ["precedes a community module", { ...extending("Graphs"), "Graphs.tla": lamp }, "0"],
   ["may be a copy", { ...extending("Lamp"), "Lamp.tla": lamp, "models/Lamp.tla": lamp }, "0"],
   ["is reported if it is hidden", { ...extending("Lamp"), "Lamp.tla": [], "models/Lamp.tla": lamp }, "0 W213"],
 ])("a module of the working directory %s", async (_, project, expected) => {
   expect((await run(project, request)).summary).toBe(expected);
+  // a job bundle must contain the same modules
   const model = await modelOf(project, request);
   const job = bundleHost(bundleOf(model));
   expect([(await readModel(request, job.host)).modules, job.missing()]).toEqual([model.modules, null]);
@@ -45,7 +47,8 @@ test("the translation of a PlusCal dialect is checked, with a warning", async ()
   expect((await run({ "M.tla": mail, "M.cfg": `${behaviour} INVARIANT Inv` })).summary).toBe("12 W211");
 });
 
-test.each([
+// W208: a definition was added, so the translation counts as edited and is kept. W207: it is stale, and is replaced.
+test.each<[end: readonly string[], summary: string]>([
   [["Inv == x = 0", "\\* END TRANSLATION"], "12 W208"],
   [["\\* END TRANSLATION", "Inv == x = 0"], "0 W207"],
 ])("a translation without checksums that differs from its algorithm and ends with %j", async (end, expected) => {
@@ -59,7 +62,9 @@ test.each([
 });
 
 const vote = ["EXTENDS Naturals", "CONSTANTS N, F", "ASSUME N > 3 * F"];
-test.each<[string, string]>([
+
+// W341: the ASSUME is false in an instance. One that depends on a parameter or a variable, or is costly, is skipped.
+test.each<[instance: string, summary: string]>([
   ["INSTANCE Vote WITH N <- 3, F <- 1", "0 W341"],
   ["INSTANCE Vote WITH N <- 4, F <- 1", "0"],
   ["A == INSTANCE Vote WITH N <- 4, F <- 1  B == INSTANCE Vote WITH N <- 4, F <- 2", "0 W341"],
@@ -68,7 +73,7 @@ test.each<[string, string]>([
   ["CONSTANT N  INSTANCE Vote WITH F <- 1", "0"],
   ["INSTANCE Vote WITH N <- IF on THEN 1 ELSE 2, F <- 1", "0"],
   ["INSTANCE Costly", "0"],
-])("assumptions of %s", async (line, expected) => {
+])("the assumptions of an instantiated module: %s", async (line, expected) => {
   const project = {
     "M.tla": [...lamp, line],
     "Vote.tla": vote,

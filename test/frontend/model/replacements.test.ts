@@ -1,4 +1,5 @@
-// Overrides in a configuration, also behind an INSTANCE.
+// Overrides in a configuration, also behind an INSTANCE. The expected `summary` of a run is its exit code (0 for
+// success, 12 for a violated invariant, 151 for a wrong configuration), followed by the codes of its diagnostics.
 import { expect, test } from "vitest";
 import { behaviour, run } from "./project.ts";
 
@@ -14,7 +15,7 @@ const disk = [
   "Flagged == Up \\in Flags",
 ];
 
-test.each([
+test.each<[entry: string, summary: string]>([
   ["Crash <- FALSE INVARIANT Up", "0"],
   ["Crash = FALSE INVARIANT Up", "0"],
   ["Crash <- [M] FALSE INVARIANT Up", "0"],
@@ -37,23 +38,25 @@ const shop = [
   "Init == paid = 0",
   "Next == paid' \\in Amounts",
 ];
-const unnamed = ["VARIABLE paid", "INSTANCE Shop"];
+const withInstance = ["VARIABLE paid", "INSTANCE Shop"];
 
-test.each<[readonly string[], string, string, string?]>([
-  [unnamed, "Amounts <- More", "0 W339", "Amounts <- [Shop] More"],
-  [unnamed, "Amounts <- [Shop] More", "12"],
-  [unnamed, "Amounts = {9}", "0 W339", "Amounts = [Shop] {9}"],
-  [unnamed, "Amounts = [Shop] {9}", "12"],
-  [[...unnamed, "TypeOK == paid = 0 \\/ paid \\in Amounts"], "Amounts <- More INVARIANT TypeOK", "0 W339"],
+// The invariant is violated exactly if the override of Amounts reaches Next. W339: an instance still uses the original
+// definition. W340: nothing uses the replacement.
+test.each<[lines: readonly string[], entry: string, summary: string, hint?: string]>([
+  [withInstance, "Amounts <- More", "0 W339", "Amounts <- [Shop] More"],
+  [withInstance, "Amounts <- [Shop] More", "12"],
+  [withInstance, "Amounts = {9}", "0 W339", "Amounts = [Shop] {9}"],
+  [withInstance, "Amounts = [Shop] {9}", "12"],
+  [[...withInstance, "TypeOK == paid = 0 \\/ paid \\in Amounts"], "Amounts <- More INVARIANT TypeOK", "0 W339"],
   [["EXTENDS Shop"], "Amounts <- More", "12"],
   [["EXTENDS Shop"], "Spare <- More", "0 W340"],
   [["EXTENDS Shop", "S == INSTANCE Shop", "Wrapped == paid < 3 /\\ S!Next"], "Next <- Wrapped", "0"],
-])("%j with %s", async (lines, entry, expected, cure) => {
+])("%j with %s", async (lines, entry, expected, hint) => {
   const { summary, diagnostics } = await run({
     "Shop.tla": shop,
     "M.tla": [...lines, "More == 1..9", "Inv == paid < 5"],
     "M.cfg": `${behaviour} INVARIANT Inv CONSTANT ${entry}`,
   });
   expect(summary).toBe(expected);
-  if (cure !== undefined) expect(diagnostics[0].hint).toContain(cure);
+  if (hint !== undefined) expect(diagnostics[0].hint).toContain(hint);
 });

@@ -7,6 +7,7 @@ import { modelOf, type Project, run } from "./project.ts";
 type Settings = Readonly<Record<string, string | readonly string[]>>;
 
 const config = "M.toolbox/M___Model 1.launch";
+/** The Toolbox's format is `name;parameters;value;isModelValue;isSymmetric`. */
 const constants = ["Job;;{j1, j2, j3};1;0", "Max;;1 + 2;0;0", "Fits;S:n;Cardinality(S) <= n;0;0", "None;;None;1;0"];
 const modules: Project = {
   "M.tla": [
@@ -23,6 +24,7 @@ const modules: Project = {
   "Pool.tla": ["CONSTANT Job", "VARIABLE done", "Ready == Job", "Add == \\E j \\in Ready : done' = done \\cup {j}"],
 };
 
+/** Returns the modules with a launch file, in which `settings` override those of a valid default model. */
 function project(settings: Settings): Project {
   const value = (text: string): string => `value="${text.replace(/[&<>"\r\n]/g, (c) => `&#${c.charCodeAt(0)};`)}"`;
   const all: Settings = {
@@ -31,18 +33,21 @@ function project(settings: Settings): Project {
     modelParameterConstants: constants,
     ...settings,
   };
-  const lines = Object.entries(all).map(([key, one]) =>
-    typeof one === "string"
-      ? `<stringAttribute key="${key}" ${value(one)}/>`
-      : `<listAttribute key="${key}">${one.map((entry) => `<listEntry ${value(entry)}/>`).join("")}</listAttribute>`,
+  const lines = Object.entries(all).map(([key, setting]) =>
+    typeof setting === "string"
+      ? `<stringAttribute key="${key}" ${value(setting)}/>`
+      : `<listAttribute key="${key}">${setting.map((entry) => `<listEntry ${value(entry)}/>`).join("")}</listAttribute>`,
   );
   const head = '<?xml version="1.0"?>\n<launchConfiguration type="org.lamport.tla.toolbox.tool.tlc.modelCheck">';
   return { ...modules, [config]: [head, ...lines, "</launchConfiguration>"].join("\n") };
 }
 
+/** Init and Next instead of a formula. This Next cannot stutter, so it deadlocks when all jobs are done. */
 const stuck = { modelBehaviorSpecType: "2", modelBehaviorInit: "Init", modelBehaviorNext: "Next /\\ done' # done" };
 
-test.each<[Settings, string]>([
+// An invariant or property starts with 1 if it is enabled, and with 0 if not. The summary is the exit code (10: false
+// ASSUME, 11: deadlock, 12: invariant, 13: property, 151: wrong configuration), then the codes of the diagnostics.
+test.each<[settings: Settings, summary: string]>([
   [{ modelCorrectnessInvariants: ["1TypeOK", "0Few"] }, "0"],
   [{ modelCorrectnessInvariants: ["1TypeOK", "1Few"] }, "12"],
   [{ modelCorrectnessInvariants: ["1/\\ TRUE \\/ TypeOK\r\n/\\ j2 \\notin done"] }, "12"],
@@ -55,11 +60,12 @@ test.each<[Settings, string]>([
   [{ TLCCmdLineParameters: "-continue", mcMode: "false" }, "0 W350 W350"],
   [{ modelParameterConstants: constants.with(1, "Max;;;0;0") }, "151 E390"],
   [{ modelCorrectnessInvariants: ["Few"] }, "151 E350"],
-])("%j", async (settings, expected) => {
+])("the result of %j", async (settings, expected) => {
   expect((await run(project(settings), { config })).summary).toBe(expected);
 });
 
-test.each<[Settings, number]>([
+// Without restrictions, the states are the 8 subsets of three jobs. Under symmetry, only their 4 sizes differ.
+test.each<[settings: Settings, distinctStates: number]>([
   [{}, 8],
   [{ modelBehaviorSpecType: "", modelBehaviorSpec: "done = Job /\\ [][Next]_done" }, 1],
   [{ modelParameterConstants: constants.with(0, "Job;;{j1, j2, j3};1;1") }, 4],

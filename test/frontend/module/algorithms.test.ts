@@ -1,4 +1,6 @@
-// Whether a module is loaded from its PlusCal algorithm or from the translation in its file.
+// Whether a module is loaded from its PlusCal algorithm or from the translation in its file. The source text of the
+// definition Go shows which was used. The warnings are W206 and W209 (the algorithm is ignored), W207 (the translation
+// is stale) and W208 (it was edited).
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
@@ -12,7 +14,7 @@ const module = (name: string, ...body: readonly string[]): string =>
  *  `name`. */
 function check(text: string, name = "Go"): readonly string[] {
   const { loaded, diagnostics } = load("Root.tla", { read: (path) => (path === "Root.tla" ? text : null) });
-  const unit = loaded?.root.units.find((one) => one.kind === "operator" && one.name.text === name);
+  const unit = loaded?.root.units.find((candidate) => candidate.kind === "operator" && candidate.name.text === name);
   const source = unit === undefined ? [] : [text.slice(unit.span.start, unit.span.end).replace(/\s+/g, " ")];
   return [...diagnostics.map(({ code }) => code), ...source];
 }
@@ -25,7 +27,7 @@ const algorithm = lines(
   "  Stop: skip;",
   "end algorithm; *)",
 );
-const ofAlgorithm = "Go: x := x + 1";
+const goInAlgorithm = "Go: x := x + 1";
 const translation = lines(
   "VARIABLES x, pc",
   "vars == << x, pc >>",
@@ -41,33 +43,33 @@ const translation = lines(
   'Next == Go \\/ Stop \\/ (pc = "Done" /\\ UNCHANGED vars)',
   "Spec == Init /\\ [][Next]_vars",
 );
-const between = (text: string, head = ""): string => `\\* BEGIN TRANSLATION${head}\n${text}\n\\* END TRANSLATION`;
-const ofTranslation = 'Go == /\\ pc = "Go" /\\ x\' = x + 1 /\\ pc\' = "Stop"';
+const withMarkers = (text: string, head = ""): string => `\\* BEGIN TRANSLATION${head}\n${text}\n\\* END TRANSLATION`;
+const goInTranslation = 'Go == /\\ pc = "Go" /\\ x\' = x + 1 /\\ pc\' = "Stop"';
 
-test.each<[string, readonly string[], readonly string[]]>([
-  ["without a translation", [algorithm], [ofAlgorithm]],
-  ["with an empty translation", [algorithm, between("")], [ofAlgorithm]],
-  ["with the translation of an older translator", [algorithm, between(translation)], [ofAlgorithm]],
+test.each<[title: string, body: readonly string[], expected: readonly string[]]>([
+  ["without a translation", [algorithm], [goInAlgorithm]],
+  ["with an empty translation", [algorithm, withMarkers("")], [goInAlgorithm]],
+  ["with the translation of an older translator", [algorithm, withMarkers(translation)], [goInAlgorithm]],
   [
     "that is newer than its translation",
-    [algorithm.replace("x + 1", "x + 2"), between(translation)],
+    [algorithm.replace("x + 1", "x + 2"), withMarkers(translation)],
     ["W207", "Go: x := x + 2"],
   ],
   [
     "whose translation has other parentheses, and does not print",
-    [algorithm.replace("x + 1", "(x + 1)").replace("Go:", "Go: print x;"), between(translation)],
-    [ofTranslation],
+    [algorithm.replace("x + 1", "(x + 1)").replace("Go:", "Go: print x;"), withMarkers(translation)],
+    [goInTranslation],
   ],
   [
     "that is newer, with the checksums turned off",
     [
       algorithm.replace("x + 1", "x + 2"),
-      between(translation, " (chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)"),
+      withMarkers(translation, " (chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)"),
     ],
-    [ofTranslation],
+    [goInTranslation],
   ],
   ["beside variables of the module", [algorithm, "VARIABLE y", "Go == y = 1"], ["W206", "Go == y = 1"]],
-  ["beside variables, with translation markers", [algorithm, between(""), "VARIABLE y"], [ofAlgorithm]],
+  ["beside variables, with translation markers", [algorithm, withMarkers(""), "VARIABLE y"], [goInAlgorithm]],
   ["with a mistake", [algorithm.replace(":=", "=")], ["E158"]],
   ["with a mistake in an expression", [algorithm.replace("x + 1", "x + ")], ["E104"]],
   ["that a comment only mentions", ["(* Put --algorithm before its name. *)", "Go == 1"], ["Go == 1"]],
@@ -79,6 +81,7 @@ test("an algorithm outside of the module", () =>
 test("checksums tell whether the algorithm or the translation was edited", () => {
   const sample = new URL("../pluscal/samples/Transfers.tla", import.meta.url);
   const text = readFileSync(fileURLToPath(sample), "utf8").replaceAll("Transfers", "Root");
+  // the first 12 characters of the step Look show where it comes from
   const found = (changed: string): readonly string[] => check(changed, "Look").map((part) => part.slice(0, 12));
   expect(found(text)).toEqual(["Look: seen :"]);
   expect(found(text.replaceAll("\n", "\r\n"))).toEqual(["Look: seen :"]);

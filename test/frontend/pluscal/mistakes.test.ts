@@ -15,12 +15,13 @@ function check(algorithm: string): readonly string[] {
 /** An algorithm with one process. `before` has its macros and procedures. */
 const withProcess = (body: string, before = ""): string =>
   `--algorithm a variables x = 0, y = 0; ${before} process p \\in 1..2 variables z = 0; begin ${body} end process; end algorithm`;
+/** An algorithm without processes, in C-syntax. */
 const braces = (body: string): string => `--algorithm a { variables x = 0; { ${body} } }`;
 
-test.each<[string, string, readonly string[]]>([
+test.each<[mistake: string, algorithm: string, diagnostics: readonly string[]]>([
   ["nothing wrong", withProcess("L: x := 1;"), []],
   ["no ';' before a statement", withProcess("L: x := 1 print x;"), ["E141 print"]],
-  ["a word in place of another", withProcess("L: if x = 0 do x := 1; end if;"), ["E140 do"]],
+  ["'do' in place of 'then'", withProcess("L: if x = 0 do x := 1; end if;"), ["E140 do"]],
   ["'end' of another statement", withProcess("L: while x = 0 do x := 1; end if;"), ["E160 while"]],
   ["no 'end if'", withProcess("L: if x = 0 then x := 1; elsif x = 1 then skip; K: y := 1;"), ["E160 if"]],
   ["no 'end if' in a branch", withProcess("L: either if x = 0 then x := 1; or skip; end either;"), ["E160 if"]],
@@ -30,7 +31,7 @@ test.each<[string, string, readonly string[]]>([
   ["'=' in place of ':='", withProcess("L: x = 1;"), ["E158 ="]],
   ["an open bracket", withProcess("L: x := (1 + 2;"), ["E156 ("]],
   ["a label in a macro", withProcess("L: m();", "macro m() begin K: x := 1; end macro;"), ["E143 K"]],
-  ["a label with a name of PlusCal", withProcess("Done: x := 1;"), ["E144 Done"]],
+  ["a reserved name as a label", withProcess("Done: x := 1;"), ["E144 Done"]],
   ["either without or", withProcess("L: either x := 1; end either;"), ["E145 either"]],
   ["an unknown macro", withProcess("L: increment(x);"), ["E146 increment"]],
   ["an unknown procedure", withProcess("L: call increment(x);"), ["E146 call increment(x)"]],
@@ -40,7 +41,7 @@ test.each<[string, string, readonly string[]]>([
     withProcess("L: call m(1);", "procedure m() begin P: return; end procedure;"),
     ["E147 call m(1)"],
   ],
-  ["no label at first", withProcess("x := 1;"), ["E148 x"]],
+  ["no label on the first statement", withProcess("x := 1;"), ["E148 x"]],
   ["no label before a loop", withProcess("L: x := 1; while x < 3 do x := x + 1; end while;"), ["E148 while"]],
   ["no label between two assignments", withProcess("L: x := 1; x := 2;"), ["E148 x"]],
   ["no label after goto", withProcess("L: if y = 0 then goto L; end if; x := 2;"), ["E148 x"]],
@@ -52,13 +53,13 @@ test.each<[string, string, readonly string[]]>([
     "PlusCal options (version 1.5) --algorithm a { variable x = 0; fair+ { x := 1; } }",
     [],
   ],
-  ["no label at all", braces("x := 1; x := 2;"), []],
+  ["no label at all, which a single process may omit", braces("x := 1; x := 2;"), []],
   ["a label in with", withProcess("L: with a \\in {1} do K: x := a; end with;"), ["E149 x"]],
   ["a loop in with", withProcess("L: with a \\in {1} do while x < 3 do x := 4; end while; end with;"), ["E149 while"]],
   ["two assignments in with", withProcess("L: with a \\in {1} do x := a; x := 2; end with;"), ["E149 x"]],
-  ["a variable twice", "--algorithm a variables x = 0, x = 1; begin x := 1; end algorithm", ["E150 x"]],
-  ["a label twice", withProcess("L: x := 1; L: y := 1;"), ["E150 y"]],
-  ["a variable of the algorithm again in a process", withProcess("L: x := 1;").replace("z = 0", "x = 0"), ["E150 x"]],
+  ["a variable declared twice", "--algorithm a variables x = 0, x = 1; begin x := 1; end algorithm", ["E150 x"]],
+  ["a label used twice", withProcess("L: x := 1; L: y := 1;"), ["E150 y"]],
+  ["a process variable that shadows a global one", withProcess("L: x := 1;").replace("z = 0", "x = 0"), ["E150 x"]],
   ["return in a process", withProcess("L: return;"), ["E151 return"]],
   ["an unknown label", withProcess("Loop: goto Lop;"), ["E152 Lop"]],
   ["a variable that is not declared", withProcess("L: c := 1; d := 2;"), ["E153 c", "E153 d"]],

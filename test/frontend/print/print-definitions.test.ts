@@ -2,7 +2,10 @@
 import { expect, test } from "vitest";
 import { definitionFaults, modelOf } from "./round-trip.ts";
 
-/** Returns the faults of printing Goal, in a module that instantiates Inner. */
+/**
+ * Prints Goal and the hidden definitions that it uses, parses the text, and returns the differences or errors. `root`
+ * and `inner` are the bodies of the modules Spec and Inner.
+ */
 function check(root: string, inner: string, config = ""): readonly string[] {
   const model = modelOf(
     { Spec: `VARIABLE x\n${root}`, Inner: `LOCAL INSTANCE Integers\nVARIABLES u, v\n${inner}` },
@@ -11,9 +14,10 @@ function check(root: string, inner: string, config = ""): readonly string[] {
   return definitionFaults(model, [model.lowered?.find("Goal") ?? expect.unreachable("Goal is defined")]);
 }
 
+/** A refinement mapping in a LOCAL instance, whose definitions another module cannot name. */
 const mapped = "LOCAL I == INSTANCE Inner WITH u <- x.f, v <- x\nGoal == I!Op";
 
-test.each([
+test.each<[title: string, root: string, inner: string, config?: string]>([
   ["fairness", mapped, "Up(d) == u' = u + d\nOp == \\A d \\in 1..2 : SF_<<u, v>>(Up(d) /\\ v' = v)"],
   ["ENABLED beside its action", mapped, "Up == u' = u + 1\nOp == ENABLED Up => Up"],
   ["two variables replaced by one", mapped.replace("x.f", "x"), "Op == ENABLED (u' = 1 /\\ v' = 2)"],

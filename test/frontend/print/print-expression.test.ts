@@ -24,6 +24,7 @@ function check(modules: Readonly<Record<string, string>>, config = "", options: 
   return printed(model, body, options);
 }
 
+/** Prints an expression over the constants a, b, c and S and the variable x. */
 const plain = (text: string, options?: PrintOptions): string =>
   check({ Spec: `EXTENDS Integers\nCONSTANTS a, b, c, S\nVARIABLE x\nGoal == ${text}` }, "", options);
 
@@ -57,7 +58,8 @@ test("a junction that does not fit becomes a bulleted list", () => {
 
 const inner = (text: string): string => `EXTENDS Naturals\nCONSTANT K\nVARIABLE v\nOp(n) == n\n${text}`;
 
-test.each([
+// Goal is defined in Inner, and is printed for a module that extends Spec. A comment lists further modules to extend.
+test.each<[title: string, inSpec: string, inInner: string, printed: string]>([
   ["a named instance", "I == INSTANCE Inner WITH K <- N, v <- x", "Goal == Op(v) = K", "I!Op(x) = N"],
   ["an unnamed instance", "INSTANCE Inner WITH K <- N, v <- x", "Goal == Op(v) < K", "Op(x) < N"],
   ["a LOCAL instance", "LOCAL I == INSTANCE Inner WITH K <- N, v <- x", "Goal == Op(v)", "LET Op(n) == n IN Op(x)"],
@@ -110,7 +112,7 @@ test("an instance takes its arguments on the path", () => {
   expect(check({ Spec, Inner: inner("") })).toBe("I(1)!Op(2)");
 });
 
-test("an override keeps the name on its left, which no longer denotes the original", () => {
+test("an overridden name is printed as written, and its original meaning is unprintable", () => {
   const Spec = "EXTENDS Naturals\nCONSTANT N\nTwo == 2\nFew == 0..2\nOld == 1\nNew == 3\nGoal == <<N, Two, Nat, Old>>";
   const config = "CONSTANTS N <- Two Nat <- Few Old <- New";
   expect(check({ Spec }, config)).toBe("<<N, Two, Nat, Old>>");
@@ -129,7 +131,7 @@ test("values are spelled out, and model values need a name", () => {
   expect(printed(model, literal(modelValue("s1")), { nameOf: () => "First" })).toBe("First");
 });
 
-test("a name that a library module only passes on is not relied on", () => {
+test("an operator that a library module only re-exports is reached through its own module", () => {
   expect(check({ Spec: "EXTENDS SequencesExt\nGoal == Cardinality(Range(<<>>))" })).toBe(
     "Cardinality(LET FunctionsOps == INSTANCE Functions IN FunctionsOps!Range(<<>>)) (* FiniteSets *)",
   );

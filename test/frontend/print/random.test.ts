@@ -13,7 +13,10 @@ const widths = fc.constantFrom(0, 20, 40, 100);
 
 const infix = String.raw`=> <=> /\ \/ = # \in \notin \subseteq \union \intersect \ + - * ^ % \div < <= .. \o :> @@ \X ++ \prec`;
 
-/** Untyped forms: `$` is a constant expression, `§` one of any level up to actions, and `¤` a new bound name. */
+/**
+ * A grammar without types, with productions separated by ";" or a line break. `$` is a hole for a constant expression,
+ * `§` a hole for an action, and `¤` a new bound name, which `¤b` and `¤c` extend to further names.
+ */
 const constantForms = [
   ...infix.split(" ").map((operator) => `$ ${operator} $`),
   ...String.raw`$ /\ $ /\ $; $ \/ $ \/ $; $ \X $ \X $; ~$; -$; SUBSET $; UNION $; DOMAIN $; $^+; $[$]; $[$, $]; $.f; {$}
@@ -28,7 +31,7 @@ LET RECURSIVE ¤(_) ¤b == ¤($) ¤(¤c) == ¤b + $ IN $; SelectSeq($, LAMBDA ¤
 const actionForms = String.raw`$'; UNCHANGED $; [§]_$; <<§>>_$; ENABLED §; § /\ §; § \/ §; § => §; ~§; § \cdot §; $'[$]; $'.f`;
 const temporalForms = String.raw`[]$; <>[]$; [][§]_$; []<><<§>>_$; WF_$(§) /\ SF_x(§); $ ~> ~[]$; $ -+-> $; \EE ¤ : []$`;
 
-/** Fully parenthesized texts, in which each `¤` is numbered by the depth. */
+/** Generates fully parenthesized expressions from the forms. Each `¤` is numbered by its depth, to avoid shadowing. */
 function texts(forms: readonly string[], depth: number): fc.Arbitrary<string> {
   if (depth === 0) return fc.constantFrom("1", "N", '"s"', "TRUE", "{}", "<<>>", "x", "Int", "I(N)!Zero");
   return fc.constantFrom(...forms).chain((form) => {
@@ -55,15 +58,16 @@ a^+ == a
 I(c) == INSTANCE Inner WITH C <- c
 LOCAL Hidden(v1) == \E v2 \in v1 : v2`;
   fc.assert(
-    fc.property(bodies, widths, (some, width) => {
-      const model = modelOf({ Spec: [head, ...some.map((text, i) => `D${i} == ${text}`)].join("\n"), Inner });
-      const exprs = some.flatMap((_, i) => model.lowered?.find(`D${i}`)?.body ?? []);
+    fc.property(bodies, widths, (sources, width) => {
+      const model = modelOf({ Spec: [head, ...sources.map((text, i) => `D${i} == ${text}`)].join("\n"), Inner });
+      const exprs = sources.flatMap((_, i) => model.lowered?.find(`D${i}`)?.body ?? []);
       expect(roundTrip(model, exprs, { width })).toMatchObject({ faults: [], unprintable: [] });
     }),
     { numRuns: 15 * scale, endOnFailure: true },
   );
 });
 
+/** Returns the value of `e`, or "error", in each of the first ten initial states. */
 function valuesOf(program: Program, init: Expr, e: Expr): readonly string[] {
   const evaluator = createEvaluator(program);
   return evaluator
@@ -82,6 +86,7 @@ function valuesOf(program: Program, init: Expr, e: Expr): readonly string[] {
 test("an expression keeps its value when the operators and instances that it uses are inlined", () => {
   fc.assert(
     fc.property(expressionModels(), widths, ({ spec, config }, width) => {
+      // make the generated spec's helper operators and instances LOCAL, so that the printer must inline them
       const hidden = spec.replace(
         /^(?=(?:p0|Sum|Fact|Down|Twice|Double|Apply|Map|Reverse|In|Outer)\b.* ==)/gm,
         "LOCAL ",
@@ -91,8 +96,10 @@ test("an expression keeps its value when the operators and instances that it use
       const exprs = definitions.map(closedBody);
       const { faults, unprintable, program, parsed } = roundTrip(model, exprs, { width });
       expect([...faults, ...unprintable]).toEqual([]);
-      const [init, out] = ["Init", "Out"].map((name) => definitions.findIndex((d) => d.name === name));
-      const [initAgain, outAgain] = [parsed[init], parsed[out]];
+      const init = definitions.findIndex(({ name }) => name === "Init");
+      const out = definitions.findIndex(({ name }) => name === "Out"); // the random expression
+      const initAgain = parsed[init];
+      const outAgain = parsed[out];
       if (model.lowered === null || program === null || initAgain === null || outAgain === null) throw new Error(spec);
       expect(valuesOf(program, initAgain, outAgain)).toEqual(valuesOf(model.lowered.program, exprs[init], exprs[out]));
     }),

@@ -35,10 +35,13 @@ export function modelOf(modules: Readonly<Record<string, string>>, config = ""):
   return readModel({ spec: "Spec.tla" }, memoryHost({ ...Object.fromEntries(files), "Spec.cfg": config }));
 }
 
-/** The body of a definition as a closed expression. */
+/**
+ * Returns the body of a definition as an expression without free locals. An operator is wrapped as `LET
+ * OwnOp(parameters) == body IN TRUE`.
+ */
 export function closedBody({ name, parameters, body }: Definition): Expr {
   const definition = {
-    id: -1e6 as LocalId,
+    id: -1e6 as LocalId, // far from the ids of the program, and from the negative ones of `inlineHidden`
     name: `Own${name.replace(/\W/g, "")}`,
     parameters,
     body,
@@ -59,8 +62,12 @@ export function roundTrip(model: Model, exprs: readonly Expr[], options: PrintOp
   const results = exprs.map((e, i) => printExpression(program, e, { ...options, prefix: `Printed${i} == ` }));
   const printed = results.filter((result) => result.kind === "printed");
   const unprintable = results.flatMap((result) => (result.kind === "printed" ? [] : [result.reason]));
-  const modules = new Set([program.name, ...printed.flatMap((one) => one.modules)]);
-  const lines = [`---- MODULE RoundTrip ----`, `EXTENDS ${[...modules].join(", ")}`, ...printed.map((one) => one.text)];
+  const modules = new Set([program.name, ...printed.flatMap((result) => result.modules)]);
+  const lines = [
+    `---- MODULE RoundTrip ----`,
+    `EXTENDS ${[...modules].join(", ")}`,
+    ...printed.map((result) => result.text),
+  ];
   const text = [...lines, "====", ""].join("\n");
   const { lowered, errors } = readBeside(model, text, model.config);
   if (lowered === null) return { text, program: null, parsed: [], unprintable, faults: errors };
@@ -69,14 +76,15 @@ export function roundTrip(model: Model, exprs: readonly Expr[], options: PrintOp
   const faults = results.flatMap((result, i) => {
     const again = parsed[i];
     if (result.kind !== "printed") return [];
-    return again !== null && comparison.difference(inlineHidden(program, exprs[i]), again) === null
-      ? []
-      : [result.text];
+    const isSame = again !== null && comparison.difference(inlineHidden(program, exprs[i]), again) === null;
+    return isSame ? [] : [result.text];
   });
   return { text, program: lowered.program, parsed, unprintable, faults };
 }
 
-/** Prints the definitions under new names, with the hidden ones that they reach, and returns the errors and differences. */
+/**
+ * Prints the definitions under new names, with the hidden ones that they reach, and returns the errors and differences.
+ */
 export function definitionFaults(model: Model, definitions: readonly Definition[]): readonly string[] {
   const { program } = model.lowered ?? expect.unreachable("the model is valid");
   const wanted = new Map(definitions.map(({ id }, i) => [`Printed${i}`, id]));
@@ -100,6 +108,7 @@ export function definitionFaults(model: Model, definitions: readonly Definition[
   });
 }
 
+/** Loads and lowers `text` as the module RoundTrip, in the directory of the model's spec. */
 function readBeside({ files, host, request }: Model, text: string, config: Config | null) {
   const path = files.spec.replace(/[^/\\]*$/, "RoundTrip.tla");
   const read = (file: string): string | null => (file === path ? text : host.read(file));

@@ -1,4 +1,5 @@
-// Quint specs on the command line.
+// Quint specs on the command line. The exit codes are 11 for a deadlock, 12 for a violated invariant, 20 for `unknown`,
+// 64 for an invalid command line, and 150 for a spec with errors.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -16,6 +17,7 @@ test.runIf(hasQuint)("the example of the guide is checked and explained in Quint
   const words = ["check", ...unfenced, "--engine", "explore", "--workers", "1", "--explain", "--out", "out"];
   const { code, stdout, stderr, directory } = await talus.run(words, lease);
   expect(code, stderr).toBe(12);
+  // the output must contain the guide's listing, in which "..." stands for omitted lines
   const [, shown] = /^```text\n([^]*?)^```$/m.exec(read("docs/guide/quint.md")) ?? ["", "missing"];
   for (const part of shown.split("...\n")) expect(stdout).toContain(part);
   expect(stdout).toMatch(/initial state\n +log = \[\]\n/);
@@ -24,7 +26,7 @@ test.runIf(hasQuint)("the example of the guide is checked and explained in Quint
     "ann",
     { tag: "Holding", value: { "#bigint": "1" } },
   ]);
-  // the modules are TLA+, and complete
+  // the trace module is TLA+, and the translation that it extends is written beside it
   expect(written("unfenced_Trace1.tla")).toContain("[Holding |-> 1]");
   expect(written("unfenced.tla")).toContain("acquire(c) ==");
   expect(readdirSync(directory).sort()).toEqual(["lease.qnt", "out"]);
@@ -49,20 +51,23 @@ test("a missing compiler is an error that says how to install it", async () => {
   expect([code, stderr]).toEqual([64, expect.stringContaining("npm install -g @informalsystems/quint")]);
 });
 
-test.runIf(hasQuint && isNightly)("translate writes a module for TLC, and keeps a module of the user", async () => {
-  const directory = temporaryFolder({ ...lease, "unfenced.tla": "mine" });
-  const run = (...words: string[]) => talus.run(words, {}, { directory });
-  expect(await run("translate", ...unfenced)).toMatchObject({
-    code: 64,
-    stdout: "",
-    stderr: expect.stringContaining("E794"),
-  });
-  expect(existsSync(join(directory, "unfenced.cfg"))).toBe(false);
-  expect((await run("translate", ...unfenced, "--force")).code).toBe(0);
-  expect((await run("check", "unfenced.tla")).code).toBe(12);
-});
+test.runIf(hasQuint && isNightly)(
+  "translate writes a module for TLC, and overwrites the user's own only with --force",
+  async () => {
+    const directory = temporaryFolder({ ...lease, "unfenced.tla": "mine" });
+    const run = (...words: string[]) => talus.run(words, {}, { directory });
+    expect(await run("translate", ...unfenced)).toMatchObject({
+      code: 64,
+      stdout: "",
+      stderr: expect.stringContaining("E794"),
+    });
+    expect(existsSync(join(directory, "unfenced.cfg"))).toBe(false);
+    expect((await run("translate", ...unfenced, "--force")).code).toBe(0);
+    expect((await run("check", "unfenced.tla")).code).toBe(12);
+  },
+);
 
-test.runIf(hasQuint && isNightly).each<[readonly string[], number, string]>([
+test.runIf(hasQuint && isNightly).each<[words: readonly string[], exitCode: number, output: string]>([
   [["prove", ...fenced], 0, "The certificate was validated"],
   [["simulate", ...unfenced], 12, "Holding(1)"],
   [["mutate", ...fenced, "--mutant", "3"], 0, "lease.qnt:26"],

@@ -1,3 +1,5 @@
+// Quint's compiler flattens all modules into one. That can merge two definitions of the same name, and drop
+// assumptions. `losses.qnt` has a main module for each case.
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
@@ -12,7 +14,7 @@ test.runIf(hasQuint).each([
   ["dropped", ["warning W290 the assumption '_'", "warning W290 the assumption 'isPositive'"]],
 ])("definitions that flattening loses in the module %s are reported", async (main, messages) => {
   const { diagnostics } = await readModel({ spec, main }, diskHost());
-  expect(diagnostics.map((one) => `${one.severity} ${one.code} ${one.message}`)).toEqual(
-    messages.map((one) => expect.stringContaining(one)),
+  expect(diagnostics.map(({ severity, code, message }) => `${severity} ${code} ${message}`)).toEqual(
+    messages.map((message) => expect.stringContaining(message)),
   );
 });

@@ -1,6 +1,7 @@
 // Random, well-typed Quint expressions that have a value in every state. In a rule, `<T>` is an expression of type T.
 // Quint's simulator differs from its manual on negative division, so the rules divide natural numbers only.
 
+/** The nonterminals of the grammar, with their Quint types. STATE tests a field name that is a keyword of TLA+. */
 export const types = {
   I: "int",
   B: "bool",
@@ -26,7 +27,7 @@ export const prelude = `
   pure def twice(f, Len) = f(f(Len))
   pure def seven = 7`;
 
-/** Over the variables `i`, `j` and `s`. */
+/** Expressions without nonterminals, over the integers `i` and `j` and the set `s`. */
 const leaves: Readonly<Record<Sort, readonly string[]>> = {
   I: ["i", "j", "2", "0"],
   B: ["(i < j)", "true", "odd(j)"],
@@ -41,7 +42,7 @@ const leaves: Readonly<Record<Sort, readonly string[]>> = {
   K: ['Set("a")'],
 };
 
-// biome-ignore format: several rules a line
+// biome-ignore format: the productions of each nonterminal, several on a line
 const rules: Readonly<Record<Sort, readonly string[]>> = {
   I: [
     "<I> + <I>", "<I> - <I>", "<I> * <I>", "-<I>", "abs(<I>) / (abs(<I>) + 1)", "abs(<I>) % (abs(<I>) + 1)",
@@ -85,9 +86,9 @@ const rules: Readonly<Record<Sort, readonly string[]>> = {
 /** Returns one expression for each rule, with random operands of up to `depth` further levels. */
 export function randomExpressions(random: () => number, depth: number): readonly { type: string; text: string }[] {
   const pick = (all: readonly string[]): string => all[Math.floor(random() * all.length)];
-  const expand = (rule: string, left: number): string =>
+  const expand = (rule: string, levelsLeft: number): string =>
     rule.replace(/<([A-Z])>/g, (_, sort: Sort) =>
-      left === 0 || random() < 0.5 ? `(${pick(leaves[sort])})` : `(${expand(pick(rules[sort]), left - 1)})`,
+      levelsLeft === 0 || random() < 0.5 ? `(${pick(leaves[sort])})` : `(${expand(pick(rules[sort]), levelsLeft - 1)})`,
     );
   const sorts = Object.keys(types) as Sort[];
   return sorts.flatMap((sort) => rules[sort].map((rule) => ({ type: types[sort], text: expand(rule, depth) })));

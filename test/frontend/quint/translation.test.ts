@@ -1,4 +1,5 @@
-// One run of Quint's compiler translates all formulas of the table; each row then selects its own.
+// The meaning of translated Quint specs. Quint's compiler is slow, so one run translates the formulas of all rows over
+// `features.qnt`, and each row then selects its own.
 import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, test } from "vitest";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
@@ -17,6 +18,7 @@ import { hasQuint } from "./quint.ts";
 
 const spec = fileURLToPath(new URL("features.qnt", import.meta.url));
 
+/** The formulas of one run, as Quint expressions. By default it uses `init`, `step` and the declared invariants. */
 interface Row {
   readonly next?: string;
   readonly init?: string;
@@ -25,7 +27,11 @@ interface Row {
   readonly deadlock?: boolean;
 }
 
-const rows: readonly (readonly [Row, number])[] = [
+/**
+ * 0: success. 11: deadlock. 12: violated invariant. 13: violated property. 14: failed assertion. 76: an invariant
+ * cannot be evaluated.
+ */
+const rows: readonly (readonly [row: Row, exitCode: number])[] = [
   [{}, 0],
   [{ inv: "B::n < 2" }, 12],
   [{ inv: "unmarked" }, 12],
@@ -127,9 +133,9 @@ function compiled(step: object, ...more: readonly object[]): string {
 }
 
 const call = (opcode: string, ...args: readonly object[]) => ({ id: 3, kind: "app", opcode, args });
-const yes = call("and");
+const yes = call("and"); // the empty conjunction
 
-test.each<[string, Partial<ModelRequest>, string]>([
+test.each<[text: string, request: Partial<ModelRequest>, message: string]>([
   [compiled(call("teleport")), {}, "E690 the Quint spec uses the operator 'teleport'"],
   [compiled(call("then", yes, yes)), {}, "E690 the Quint spec uses the operator 'then'"],
   [compiled(call("not", yes, yes)), {}, "E690 the Quint spec uses 'not' with 2 arguments"],
@@ -148,26 +154,26 @@ test.each<[string, Partial<ModelRequest>, string]>([
     { spec: "m.json", ...request },
     memoryHost({ "m.json": text, "m.qnt": text }),
   );
-  expect(diagnostics.map((one) => `${one.code} ${one.message}`)).toEqual([expect.stringContaining(message)]);
+  expect(diagnostics.map((error) => `${error.code} ${error.message}`)).toEqual([expect.stringContaining(message)]);
 });
 
 test("a set of variables that reaches a subscript through a local definition, and a generated variant, are rejected", async () => {
   const name = (text: string) => ({ id: 4, kind: "name", name: text });
-  const bound = (expr: object, body: object) => ({
+  const letV = (expr: object, body: object) => ({
     id: 5,
     kind: "let",
     opdef: { id: 6, kind: "def", name: "v", expr },
     expr: body,
   });
-  const variables = ["x", "y"].map((one) => ({ id: 7, kind: "var", name: one }));
+  const variables = ["x", "y"].map((variable) => ({ id: 7, kind: "var", name: variable }));
   const sum = { kind: "sum", fields: { fields: [{ fieldName: "U" }, { fieldName: "V" }] } };
   const generated = { ...call("apalache::generate", { id: 9, kind: "int", value: 1 }), id: 8 };
   for (const [step, message] of [
-    [bound(call("Set", name("x"), name("y")), call("orKeep", yes, name("v"))), "a computed subscript"],
-    [bound(generated, call("assign", name("x"), name("v"))), "for a value with a sum type"],
+    [letV(call("Set", name("x"), name("y")), call("orKeep", yes, name("v"))), "a computed subscript"],
+    [letV(generated, call("assign", name("x"), name("v"))), "for a value with a sum type"],
   ] as const) {
     const text = JSON.stringify({ ...JSON.parse(compiled(step, ...variables)), types: { 8: { type: sum } } });
     const { diagnostics } = await readModel({ spec: "m.json" }, memoryHost({ "m.json": text }));
-    expect(diagnostics.map((one) => one.message)).toEqual([expect.stringContaining(message)]);
+    expect(diagnostics.map((error) => error.message)).toEqual([expect.stringContaining(message)]);
   }
 });

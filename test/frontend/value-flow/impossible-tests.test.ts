@@ -1,4 +1,5 @@
-// Warnings about comparisons that are never true, such as with a misspelled string.
+// Warnings about comparisons that are never true: W360 for a misspelled string, W361 for records or tuples of different
+// shapes, and W362 for a property that tests a string which never occurs.
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../src/api/diagnose.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -21,11 +22,12 @@ function check(body: string, config = "", modules: Record<string, string> = {}):
     .map(({ code, span }) => `${code} ${model.sources.get(span.file)?.slice(span.start, span.end)}`);
 }
 
+/** Returns the warnings of a spec in which x starts as `initial` and never changes, and Next tests `guard`. */
 const guarded = (initial: string, guard: string, more = ""): readonly string[] =>
   check(`${more}\nInit == x = ${initial}\nNext == (${guard}) /\\ UNCHANGED x`);
 
 describe("a misspelled string", () => {
-  test.each([
+  test.each<[initial: string, guard: string]>([
     ['"idle"', 'x = "idel"'],
     ['"idle"', '"idel" # x'],
     ['"idle"', 'x \\in {"idel", "busy"}'],
@@ -45,7 +47,7 @@ describe("a misspelled string", () => {
     ["0", '\\E k \\in {"idle", "busy"} : k = "idel"'],
   ])("x = %s and %s", (initial, guard) => expect(guarded(initial, guard)).toEqual(['W360 "idel"']));
 
-  test.each([
+  test.each<[right: string, wrong: string]>([
     ["ack", "akc"],
     ["ack", "ak"],
     ["Done", "DONE"],
@@ -68,7 +70,7 @@ Start == v = Word\nTake == Free /\\ v' = "held"\n====`,
 });
 
 describe("records and tuples that never match", () => {
-  test.each([
+  test.each<[initial: string, guard: string]>([
     ["[id |-> <<1, 2>>]", "x.id = x"],
     ["{[kind |-> 1]}", "[knid |-> 1] \\in x"],
     ["Proc \\X (1..2)", "<<1, CHOOSE p \\in Proc : TRUE>> \\notin x"],
@@ -80,7 +82,7 @@ describe("records and tuples that never match", () => {
 
 describe("a property that tests a missing string", () => {
   const machine = `Init == x = "idle"\nNext == x' = "busy"\n`;
-  test.each([
+  test.each<[section: string, formula: string, warnings: number]>([
     ["INVARIANT", 'x # "lost"', 1],
     ["INVARIANT", 'x = "lost" => FALSE', 1],
     ["INVARIANT", '~(x = "lost" \\/ FALSE)', 1],
@@ -108,7 +110,7 @@ describe("a property that tests a missing string", () => {
 });
 
 describe("no warning", () => {
-  test.each([
+  test.each<[title: string, initial: string, guard: string]>([
     ["a guard that this configuration never passes", '"idle"', 'x = "crashed"'],
     ["numbered names", '"phase1a"', 'x = "phase1b" \\/ x = "phase2a"'],
     ["a constant of the configuration", "0", 'Mode = "async"'],
@@ -170,7 +172,7 @@ describe("no warning", () => {
     expect(check(`T0 == x\n${levels.join("\n")}\nInit == x = 0\nNext == x' = x /\\ T40' = 1`)).toEqual([]);
   });
 
-  test("two words that the spec uses", () => {
+  test("two similar strings that the spec assigns elsewhere", () => {
     const unused = `Refuse == x' = "nack"\nAgain == x' = "ack"`;
     expect(guarded('"ack"', 'x = "nack"', unused)).toEqual([]);
   });

@@ -1,3 +1,5 @@
+// Writes a `TinyModel` in a given `Layout`: its definitions are spread over two modules, made LOCAL, overridden, and
+// named by the configuration or by options. No layout changes the meaning of the model.
 import type { ModelRequest } from "../../../src/frontend/model/index.ts";
 import type { Layout } from "./layout.ts";
 import { definitionsOf, type TinyDefinition, type TinyModel } from "./tiny-model.ts";
@@ -13,12 +15,13 @@ export interface LaidOut {
 export function layOut(model: TinyModel, layout: Layout): LaidOut {
   const writer = new Writer(model, layout);
   const candidate = ["Types", "Safe", ...(model.constraint === "step" ? ["Small"] : [])].map((n) => writer.named(n));
-  const options = { ...behaviour(writer, model, layout), ...checks(writer, model, layout) };
+  const options = { ...nameBehaviour(writer, model, layout), ...checks(writer, model, layout) };
   const files = writer.files();
   return { files, request: { spec: "Root.tla", ...options, constants: writer.constants }, candidate };
 }
 
-function behaviour(writer: Writer, { goal }: TinyModel, layout: Layout): Partial<ModelRequest> {
+/** Names the behaviour in the configuration, by conventional definitions, or by the options that it returns. */
+function nameBehaviour(writer: Writer, { goal }: TinyModel, layout: Layout): Partial<ModelRequest> {
   // only a specification has fairness
   const form = goal !== null && layout.behaviour !== "customary" ? "specification" : layout.behaviour;
   if (form === "customary" && goal === null && layout.otherNext !== "parameter") {
@@ -48,6 +51,7 @@ function behaviour(writer: Writer, { goal }: TinyModel, layout: Layout): Partial
   }
 }
 
+/** Names the constraints, invariants and properties in the configuration, or by the options that it returns. */
 function checks(writer: Writer, model: TinyModel, layout: Layout): Partial<ModelRequest> {
   const { config } = writer;
   const names = (...list: readonly string[]): readonly string[] => list.map((name) => writer.named(name));
@@ -110,7 +114,7 @@ class Writer {
     if (!this.#isInBase(name)) return name;
     // an unused alias keeps the definition from being LOCAL in Base
     const alias = `The${name}`;
-    if (!this.#root.some((one) => one.name === alias)) this.define({ name: alias, body: name });
+    if (!this.#root.some((definition) => definition.name === alias)) this.define({ name: alias, body: name });
     return this.#layout.link === "named instance" ? alias : name;
   }
 
@@ -119,17 +123,14 @@ class Writer {
     const own = [...this.#base, ...this.#root];
     const written = own.map((definition, i) => this.#overridden(definition, i));
     this.#assignConstants();
-    const [base, root] = [written.slice(0, split), [...written.slice(split), ...this.#root.slice(own.length - split)]];
+    const base = written.slice(0, split);
+    // overrides and constants may have added definitions to Root in the meantime
+    const root = [...written.slice(split), ...this.#root.slice(own.length - split)];
     const isUsed = (name: string): boolean => root.some(({ body }) => new RegExp(`\\b${name}\\b`).test(body));
     const declarations = [`CONSTANTS N${this.#model.nodes === 0 ? "" : ", Node"}`, "VARIABLES x, y"];
     const instance = `INSTANCE Base${renames ? " WITH u <- x, v <- y, K <- N" : ""}`;
     const linkLine = `${isLinkLocal ? "LOCAL " : ""}${link === "named instance" ? "M == " : ""}${instance}`;
-    const qualified = (text: string): string =>
-      link === "named instance"
-        ? text.replace(/\b(WF_|SF_)?([A-Za-z]+)\b|(?<=\]_)vars/g, (word: string, fair = "", name = word) =>
-            this.#isInBase(name) ? (fair !== "" || word === "vars" ? `${fair}<<x, y>>` : `M!${name}`) : word,
-          )
-        : text;
+    const qualified = (text: string): string => (link === "named instance" ? this.#qualified(text) : text);
     const renamed = (text: string): string =>
       this.#isInstance && renames ? text.replace(/(?<![A-Za-z])[xyN]\b/g, (name) => renaming[name]) : text;
     const baseLines = base.map((d, i) => lineOf(d, local[i] && !isUsed(d.name) && !this.#isSubscript(d.name)));
@@ -145,22 +146,31 @@ class Writer {
     };
   }
 
+  /** Prefixes the names of Base with `M!`. A subscript cannot be qualified, so `vars` is spelled out. */
+  #qualified(text: string): string {
+    return text.replace(/\b(WF_|SF_)?([A-Za-z]+)\b|(?<=\]_)vars/g, (word: string, fairness = "", name = word) => {
+      if (!this.#isInBase(name)) return word;
+      return fairness !== "" || word === "vars" ? `${fairness}<<x, y>>` : `M!${name}`;
+    });
+  }
+
   #isInBase(name: string): boolean {
-    return this.#base.some((one) => one.name === name);
+    return this.#base.some((definition) => definition.name === name);
   }
 
   #isSubscript(name: string): boolean {
     return name === "vars" && this.#root.some(({ body }) => body.includes("_vars"));
   }
 
-  /** Returns the definition as its module has it, and adds the override that restores it. */
+  /** If the layout overrides the definition, returns it with its wrong body, and adds the override that restores it. */
   #overridden(definition: TinyDefinition, i: number): TinyDefinition {
     const { name, parameters, body, decoy } = definition;
     const form = this.#layout.overridden[i] ?? "no";
     if (decoy === undefined || form === "no") return definition;
     // only `[Base]` reaches the uses inside an instance, and a LOCAL definition of Base
     const module = this.#isInBase(name) && (this.#isInstance || this.#layout.local[i]) ? "[Base] " : "";
-    const value = name === "Limit" ? `${this.#model.size}` : /^(TRUE|FALSE)$/.test(body) ? body : null;
+    const booleanValue = /^(TRUE|FALSE)$/.test(body) ? body : null;
+    const value = name === "Limit" ? `${this.#model.size}` : booleanValue;
     const isValue = value !== null && form !== "replacement";
     if (!isValue) this.define({ name: `Real${name}`, parameters, body });
     const entry = isValue ? `${name} = ${module}${value}` : `${name} <- ${module}Real${name}`;
@@ -174,9 +184,8 @@ class Writer {
     const form = this.#layout.size;
     if (form === "replacement") this.define({ name: "Size", body: `${size}` });
     if (form === "option" || form === "option over a value") this.constants.push(`N = ${size}`);
-    const entry = { value: `N = ${size}`, replacement: "N <- Size", option: null, "option over a value": "N = 0" }[
-      form
-    ];
+    const entries = { value: `N = ${size}`, replacement: "N <- Size", option: null, "option over a value": "N = 0" };
+    const entry = entries[form];
     if (entry !== null) this.config.push(`CONSTANT ${entry}`);
     const members = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
     if (nodes > 0) this.config.push(`CONSTANT Node = {${members.join(", ")}}`);

@@ -1,23 +1,32 @@
 import fc from "fast-check";
 
-/** The choices that do not change a model's meaning. Lists have an entry for each definition, or for each check. */
+/**
+ * How a `TinyModel` is spread over modules, its configuration and options. None of these choices changes its meaning.
+ * Lists have an entry for each definition.
+ */
 export interface Layout {
   /** The number of definitions that move from the module Root to the module Base. */
   readonly split: number;
+  /** How Root uses Base. */
   readonly link: "extends" | "instance" | "named instance";
   readonly isLinkLocal: boolean;
   /** An instantiated Base has other names for its variables and for N. */
   readonly renames: boolean;
+  /** Naturals is imported by LOCAL INSTANCE instead of EXTENDS. */
   readonly localNaturals: boolean;
+  /** Which definitions are LOCAL. */
   readonly local: readonly boolean[];
-  /** The definition has its decoy as its body, and the configuration or an option restores it. */
+  /** Unless "no", the definition is written with a wrong body, and the configuration or an option restores it. */
   readonly overridden: readonly ("no" | "value" | "replacement" | "option")[];
+  /** How the constant N gets its value. */
   readonly size: "value" | "replacement" | "option" | "option over a value";
   /** "customary": the configuration names no behaviour. */
   readonly behaviour: "specification" | "init and next" | "customary" | "options" | "option for next";
   /** A definition named Next that is not the next-state relation. */
   readonly otherNext: "none" | "fewer steps" | "wrong steps" | "parameter";
+  /** How the invariants and properties are named. */
   readonly checks: "one section" | "doubled sections" | "properties" | "options" | "expressions";
+  /** Where the deadlock check is turned off, if it must be. */
   readonly deadlock: "configuration" | "option";
 }
 
@@ -38,11 +47,13 @@ export const plainLayout: Layout = {
 };
 
 /** The positions of MayFail and MayReset among the definitions. */
-const flags = [3, 4];
+const flagIndices = [3, 4];
 
-const list = <T>(item: fc.Arbitrary<T>): fc.Arbitrary<T[]> => fc.array(item, { minLength: 32, maxLength: 32 });
+/** Generates more entries than any model has definitions. */
+const forEachDefinition = <T>(item: fc.Arbitrary<T>): fc.Arbitrary<T[]> =>
+  fc.array(item, { minLength: 32, maxLength: 32 });
 
-/** With `isForTlc`, the configuration alone states the whole model. */
+/** Generates layouts. With `isForTlc`, none uses options, so the configuration alone states the whole model. */
 export function layouts(isForTlc: boolean): fc.Arbitrary<Layout> {
   const among = <const T>(always: readonly T[], talusOnly: readonly T[]): fc.Arbitrary<T> =>
     fc.constantFrom(...always, ...(isForTlc ? [] : talusOnly));
@@ -52,8 +63,11 @@ export function layouts(isForTlc: boolean): fc.Arbitrary<Layout> {
     isLinkLocal: fc.boolean(),
     renames: fc.boolean(),
     localNaturals: fc.boolean(),
-    local: fc.oneof(list(fc.constantFrom(false, false, false, false, false, true)), list(fc.boolean())),
-    overridden: list(among(["no", "no", "no", "no", "value", "replacement"], ["option"])),
+    local: fc.oneof(
+      forEachDefinition(fc.constantFrom(false, false, false, false, false, true)),
+      forEachDefinition(fc.boolean()),
+    ),
+    overridden: forEachDefinition(among(["no", "no", "no", "no", "value", "replacement"], ["option"])),
     size: among(["value", "replacement"], ["option", "option over a value"]),
     behaviour: among(["specification", "init and next"], ["customary", "customary", "options", "option for next"]),
     otherNext: fc.constantFrom("none", "fewer steps", "wrong steps", "parameter"),
@@ -61,13 +75,13 @@ export function layouts(isForTlc: boolean): fc.Arbitrary<Layout> {
     deadlock: among(["configuration"], ["option"]),
   });
   // a LOCAL name that only an override mentions is easily lost, and rare among independent choices
-  const hidden = independent.map(
+  const withLocalFlags = independent.map(
     (layout): Layout => ({
       ...layout,
       split: Math.min(layout.split, 3),
-      local: layout.local.map((_, i) => flags.includes(i)),
-      overridden: layout.overridden.map((form, i) => (flags.includes(i) ? "value" : form)),
+      local: layout.local.map((_, i) => flagIndices.includes(i)),
+      overridden: layout.overridden.map((form, i) => (flagIndices.includes(i) ? "value" : form)),
     }),
   );
-  return fc.oneof({ weight: 4, arbitrary: independent }, { weight: 1, arbitrary: hidden });
+  return fc.oneof({ weight: 4, arbitrary: independent }, { weight: 1, arbitrary: withLocalFlags });
 }

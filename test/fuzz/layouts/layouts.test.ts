@@ -1,4 +1,6 @@
-// The verdict of a model does not depend on its layout: instances, LOCAL names, overrides and options.
+// The verdict of a model does not depend on its layout: instances, LOCAL names, overrides and options. Each random
+// model has a known error, or none. Every command must find it in a random layout, and must give as strong an answer as
+// in the plain layout. TALUS_LAYOUTS sets the number of runs.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -67,8 +69,9 @@ test("no layout of a model changes or weakens its verdict", async () => {
     crossCheck: fc.constantFrom(false, false, false, true),
   });
   await fc.assert(
-    fc.asyncProperty(inputs, async ({ model: tiny, layout, strategies: some, crossCheck }) => {
-      const [laidOut, plain] = [layout, plainLayout].map((one) => layOut(tiny, one));
+    fc.asyncProperty(inputs, async ({ model: tiny, layout, strategies: randomStrategies, crossCheck }) => {
+      const laidOut = layOut(tiny, layout);
+      const plain = layOut(tiny, plainLayout);
       const read = ({ request, files }: LaidOut): Model => readModel(request, memoryHost(files));
       const model = read(laidOut);
       const limits = () => ({ workers: 1, crossCheck, signal: new Budget().child({ workSeconds: 5 }).signal });
@@ -83,6 +86,7 @@ test("no layout of a model changes or weakens its verdict", async () => {
           "a strategy has crashed",
         ).toEqual([]);
         if (verdict.kind === "unknown") unknowns++;
+        // whatever this answer lacks, the plain layout's must lack too
         const gaps = gapsOf(answer, tiny.nodes > 0);
         if (gaps.length === 0) return;
         const plainGaps = gapsOf(await engine(read(plain), plain.candidate), tiny.nodes > 0);
@@ -90,8 +94,10 @@ test("no layout of a model changes or weakens its verdict", async () => {
       };
       await check("explore", (m) => explore(m, limits()), tiny.error);
       await check("bounded", (m) => bounded(m, { ...limits(), length: 4 }), tiny.error);
-      const chosen = tiny.nodes > 4 ? (["smaller"] as const) : some;
+      // a model with many nodes tests the strategy that tries smaller constants first
+      const chosen = tiny.nodes > 4 ? (["smaller"] as const) : randomStrategies;
       await check(`prove ${chosen ?? ""}`, (m) => prove(m, { ...limits(), strategies: chosen }), tiny.error);
+      // `induct` only checks invariants
       const inductive = tiny.error === "invariant" ? "invariant" : "none";
       await check("induct", (m, candidate) => induct(m, { ...limits(), candidate }), inductive);
     }),

@@ -3,6 +3,7 @@ import fc from "fast-check";
 /** A counter from 0 to N with at most one error, so the right verdict is known by construction. */
 export interface TinyModel {
   readonly error: "none" | "invariant" | "action property" | "deadlock" | "liveness";
+  /** The value of N. */
   readonly size: number;
   /** The temporal property, which a liveness error requires; null: only safety is checked. */
   readonly goal: string | null;
@@ -42,8 +43,11 @@ export interface TinyDefinition {
   readonly decoy?: string;
 }
 
-/** The definitions over the variables x and y and the constants N and Node, each before its uses. `Steps` is the
- *  next-state relation. None says `UNCHANGED vars`, which TLC cannot evaluate if `vars` comes from an INSTANCE. */
+/**
+ * Returns the definitions over the variables x and y and the constants N and Node, each before its uses. Advance counts
+ * x up, Reset sets it back, Fail sets y and so violates Safe, and Stay stutters at the end. `Steps` is the next-state
+ * relation. None says `UNCHANGED vars`, which TLC cannot evaluate if `vars` comes from an INSTANCE.
+ */
 export function definitionsOf(model: TinyModel): readonly TinyDefinition[] {
   const { error, goal, fairness, constraint, stops, nodes } = model;
   const flag = (name: string, value: boolean): TinyDefinition => ({
@@ -52,7 +56,8 @@ export function definitionsOf(model: TinyModel): readonly TinyDefinition[] {
     decoy: value ? "FALSE" : "TRUE",
   });
   const advance = "x < Limit /\\ x' = Up(x) /\\ y' = y";
-  // an error that a smaller model does not have
+
+  /** With five nodes, Fail needs more than three of them, so that a model with smaller constants lacks the error. */
   const crowd = nodes > 4 ? "(\\E a, b, c \\in Node : a # b /\\ a # c /\\ b # c /\\ Node # {a, b, c}) /\\ " : "";
   return [
     { name: "vars", body: "<<x, y>>" },
