@@ -1,4 +1,8 @@
-// The state of a strategy in a portfolio, how events update it, and queries on the states of all strategies.
+// An attempt is the record that a portfolio keeps of one strategy. This file updates it from the strategy's events, and
+// answers the questions that the scheduling and merging policies have about all attempts of a run.
+//
+// There are two clocks, and both count work instead of wall time. "Seconds of the schedule" are common to all
+// strategies. "Work seconds" are the work of one strategy.
 import type { Details, EngineName } from "../answer/index.ts";
 import { mergeObligations, type Obligation } from "../eval/verdict/obligation.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
@@ -14,7 +18,7 @@ import { coversBehaviours, traits } from "./traits.ts";
 export interface Attempt<Name extends string = EngineName> {
   readonly engine: Name;
   readonly isRunning: boolean;
-  /** It has ended once, and was restarted to look for a shorter trace. */
+  /** Whether it has ended once, and was restarted to look for a shorter trace. */
   readonly isRestarted?: boolean;
   /** Its best answer so far. It may give several: when it is restarted, or when it continues beyond the bound. */
   readonly answer: Result<Details> | null;
@@ -27,8 +31,10 @@ export interface Attempt<Name extends string = EngineName> {
   readonly failure: Failure | null;
   /** Its latest progress report. */
   readonly progress: StepProgress | null;
-  /** Its report after its last finished step. Unlike `progress`, that of a parallel search does not depend on
-   *  timing. */
+  /**
+   * Its report after its last finished step. Unlike `progress`, this does not depend on timing, even in a parallel
+   * search.
+   */
   readonly lastStep: StepProgress | null;
   readonly forecast: Forecast | null;
   /** When its Houdini last refuted candidates, in seconds of the schedule. */
@@ -37,7 +43,7 @@ export interface Attempt<Name extends string = EngineName> {
   readonly spent: number;
   /** The number of steps that it has finished without an error; -1 if not even the initial states. */
   readonly depth: number;
-  /** The work seconds that it had spent when it finished each depth. */
+  /** For each finished depth, the work seconds that it had spent by then. */
   readonly finished: readonly number[];
   /** Whether it searches depth by depth and checks every state on the way. */
   readonly isThorough: boolean;
@@ -45,13 +51,16 @@ export interface Attempt<Name extends string = EngineName> {
   readonly seconds: number;
 }
 
-/** Returns the attempt of a strategy that does not work step by step. */
+/** Returns the initial attempt of a strategy that does not search depth by depth. */
 export function bareAttempt<Name extends string>(engine: Name): Attempt<Name> {
-  const unknown = { answer: null, failure: null, progress: null, lastStep: null, forecast: null };
   return {
     engine,
     isRunning: true,
-    ...unknown,
+    answer: null,
+    failure: null,
+    progress: null,
+    lastStep: null,
+    forecast: null,
     proved: [],
     depth: -1,
     finished: [],
@@ -61,15 +70,20 @@ export function bareAttempt<Name extends string>(engine: Name): Attempt<Name> {
   };
 }
 
-/** Returns the attempt of a strategy of `check`. `hasView`: a VIEW or a hidden input may merge states. */
+/**
+ * Returns the initial attempt of a strategy of `check`. `hasView` is true if a VIEW or a hidden input may merge states.
+ */
 export function newAttempt(engine: EngineName, hasView = false): Attempt {
   const { covers } = traits[engine];
   return { ...bareAttempt(engine), isThorough: covers === "behaviours" || (covers === "states" && !hasView) };
 }
 
-/** Returns the attempt after an event at `seconds` of the schedule; `spent`: the strategy's own work seconds. */
+/**
+ * Returns the attempt after an event that arrives at `seconds` of the schedule, when the strategy has worked for
+ * `spent` work seconds.
+ */
 export function afterEvent<Name extends string>(
-  state: Attempt<Name>,
+  attempt: Attempt<Name>,
   event: Exclude<StrategyEvent, { kind: "note" }>,
   seconds: number,
   spent = seconds,
@@ -77,67 +91,80 @@ export function afterEvent<Name extends string>(
   switch (event.kind) {
     case "progress":
       return event.progress.hasRefutedCandidates === true
-        ? { ...state, refutedAt: seconds, spent }
-        : afterProgress(state, event.progress, spent);
-    case "bound": {
-      const { verdict, obligations = [], details } = event.answer;
-      const proofs = skipsStates(verdict) ? [] : obligations.filter(({ result }) => result.status === "proved");
-      const known = { ...state, proved: mergeObligations([state.proved, proofs], "strongest") };
-      return strengthOf(verdict) === "unknown"
-        ? { ...known, beyond: details.beyond ?? state.beyond }
-        : { ...known, answer: event.answer, seconds: isViolated(state) ? state.seconds : seconds };
-    }
-    case "answer": {
-      const { answer } = event;
-      const { verdict } = answer;
-      const depth = verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
-      // false if it searched only some behaviours
-      const isThorough = state.isThorough && answer.details.isShortest !== false;
-      const beyond = answer.details.beyond ?? state.beyond;
-      const ended = { ...state, beyond, isRunning: false, isThorough, depth: Math.max(state.depth, depth) };
-      if (state.answer === null) return { ...ended, answer, seconds };
-      if (strengthOf(verdict) === "unknown") return ended; // keep the earlier answer
-      // it was restarted for a shorter trace, and found none
-      if (strengthOf(state.answer.verdict) === "violated" && strengthOf(verdict) !== "violated") return ended;
-      return { ...ended, answer, seconds: strengthOf(state.answer.verdict) === "violated" ? state.seconds : seconds };
-    }
+        ? { ...attempt, refutedAt: seconds, spent }
+        : afterProgress(attempt, event.progress, spent);
+    case "bound":
+      return afterPartialResult(attempt, event.answer, seconds);
+    case "answer":
+      return afterAnswer(attempt, event.answer, seconds);
     case "failure": {
       // a refuted search has missed behaviours, so its steps do not show that a trace is a shortest one
-      const isThorough = state.isThorough && !isDisagreement(event.message);
-      return { ...state, isRunning: false, isThorough, seconds, failure: event };
+      const isThorough = attempt.isThorough && !isDisagreement(event.message);
+      return { ...attempt, isRunning: false, isThorough, seconds, failure: event };
     }
   }
 }
 
+function afterPartialResult<Name extends string>(
+  attempt: Attempt<Name>,
+  partial: Result<Details>,
+  seconds: number,
+): Attempt<Name> {
+  const { verdict, obligations = [], details } = partial;
+  const proofs = skipsStates(verdict) ? [] : obligations.filter(({ result }) => result.status === "proved");
+  const updated = { ...attempt, proved: mergeObligations([attempt.proved, proofs], "strongest") };
+  return strengthOf(verdict) === "unknown"
+    ? { ...updated, beyond: details.beyond ?? attempt.beyond }
+    : { ...updated, answer: partial, seconds: isViolated(attempt) ? attempt.seconds : seconds };
+}
+
+function afterAnswer<Name extends string>(
+  attempt: Attempt<Name>,
+  answer: Result<Details>,
+  seconds: number,
+): Attempt<Name> {
+  const { verdict } = answer;
+  const depth = verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
+  // a search that cannot vouch for a shortest trace has covered only some behaviours
+  const isThorough = attempt.isThorough && answer.details.isShortest !== false;
+  const beyond = answer.details.beyond ?? attempt.beyond;
+  const ended = { ...attempt, beyond, isRunning: false, isThorough, depth: Math.max(attempt.depth, depth) };
+  if (attempt.answer === null) return { ...ended, answer, seconds };
+  if (strengthOf(verdict) === "unknown") return ended; // keep the earlier answer
+  // it was restarted for a shorter trace, and found none
+  if (isViolated(attempt) && strengthOf(verdict) !== "violated") return ended;
+  return { ...ended, answer, seconds: isViolated(attempt) ? attempt.seconds : seconds };
+}
+
 function afterProgress<Name extends string>(
-  state: Attempt<Name>,
+  attempt: Attempt<Name>,
   progress: StepProgress,
   spent: number,
 ): Attempt<Name> {
-  const { done, depth, unit, forecast = state.forecast, isErrorReachable = state.isErrorReachable } = progress;
+  const { done, depth, unit, forecast = attempt.forecast, isErrorReachable = attempt.isErrorReachable } = progress;
   // a search repeats the depths of its trial run; until it is past them, the trial's forecast is better
   const updated = {
-    ...state,
+    ...attempt,
     progress,
-    forecast: depth > state.depth ? forecast : state.forecast,
+    forecast: depth > attempt.depth ? forecast : attempt.forecast,
     isErrorReachable,
     spent,
   };
-  if (done !== true || unit === "frame" || depth <= state.depth) return updated;
-  const finished = [...state.finished, ...Array.from({ length: depth - state.depth }, () => spent)];
+  if (done !== true || unit === "frame" || depth <= attempt.depth) return updated;
+  const finished = [...attempt.finished, ...Array.from({ length: depth - attempt.depth }, () => spent)];
   return { ...updated, depth, finished, lastStep: progress };
 }
 
 const isViolated = ({ answer }: Attempt<string>): boolean =>
   answer !== null && strengthOf(answer.verdict) === "violated";
 
-/** Whether the strategy is a guided search that still finds new cells. */
+/** Whether the strategy is a guided search whose coverage still grows. */
 export const isGrowing = ({ isRunning, progress }: Attempt): boolean =>
   isRunning && progress?.coverage?.guided?.isGrowing === true;
 
 /** Returns the depth up to which some strategy has checked all behaviours, or -1. */
-export const depthOf = (states: readonly Attempt[]): number =>
-  Math.max(-1, ...states.filter((s) => s.isThorough).map((s) => s.depth));
+export const depthOf = (attempts: readonly Attempt[]): number =>
+  Math.max(-1, ...attempts.filter((s) => s.isThorough).map((s) => s.depth));
 
 /** Whether the engine has found no error up to a bound. */
 export const isBounded = ({ answer }: Attempt): boolean => answer !== null && strengthOf(answer.verdict) === "bounded";
@@ -163,10 +190,10 @@ export function ranked<Name extends string>(
 }
 
 /** Returns the attempts that have found an error of the spec, the best first. */
-export function violationsIn(states: readonly Attempt[]): readonly Attempt[] {
-  const bounded = states.find(coversBehaviours);
-  return ranked(states, "violated").filter(
-    (state) => state === bounded || !mayAvoidEnumeration(state, bounded, states),
+export function violationsIn(attempts: readonly Attempt[]): readonly Attempt[] {
+  const bounded = attempts.find(coversBehaviours);
+  return ranked(attempts, "violated").filter(
+    (attempt) => attempt === bounded || !mayAvoidEnumeration(attempt, bounded, attempts),
   );
 }
 
@@ -174,20 +201,20 @@ export function violationsIn(states: readonly Attempt[]): readonly Attempt[] {
  * Whether the error is only that a set such as Nat cannot be enumerated, while the bounded search, which can choose an
  * element symbolically, may still give an answer.
  */
-function mayAvoidEnumeration({ answer }: Attempt, bounded: Attempt | undefined, states: readonly Attempt[]): boolean {
+function mayAvoidEnumeration({ answer }: Attempt, bounded: Attempt | undefined, attempts: readonly Attempt[]): boolean {
   if (answer?.verdict.kind !== "evaluation-error" || !isUnlistable(answer.verdict.diagnostic)) return false;
   if (bounded === undefined) return false;
   const isDecided = bounded.answer !== null && strengthOf(bounded.answer.verdict) !== "unknown";
   const hasPassed = bounded.depth >= answer.verdict.trace.states.length - 1 && bounded.depth >= 0;
-  return bounded.isRunning || isDecided || hasPassed || states.some(isBounded);
+  return bounded.isRunning || isDecided || hasPassed || attempts.some(isBounded);
 }
 
 /**
  * Returns the answer of the bounded search if it rejects the model. Rejections by other engines do not count, because
  * they may concern a feature that only that engine lacks.
  */
-export function refusalIn(states: readonly Attempt[]): Result<Details> | undefined {
-  return states
+export function refusalIn(attempts: readonly Attempt[]): Result<Details> | undefined {
+  return attempts
     .filter(coversBehaviours)
     .flatMap(({ answer }) => (answer?.verdict.kind === "error" ? [answer] : []))
     .at(0);
@@ -197,9 +224,9 @@ export function refusalIn(states: readonly Attempt[]): Result<Details> | undefin
  * Whether the counterexample of `found` is a shortest one: either its engine searches depth by depth, or such an engine
  * has checked all shorter behaviours.
  */
-export function isShortest(found: Attempt, states: readonly Attempt[]): boolean {
+export function isShortest(found: Attempt, attempts: readonly Attempt[]): boolean {
   const length = lengthOf(found);
   // the explicit search does not find lassos in order of length
-  const thorough = states.filter((s) => s.isThorough && (coversBehaviours(s) || !isLiveness(found)));
+  const thorough = attempts.filter((s) => s.isThorough && (coversBehaviours(s) || !isLiveness(found)));
   return length === 0 || thorough.some((s) => s.engine === found.engine || s.depth >= length - 1);
 }

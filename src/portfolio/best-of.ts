@@ -17,30 +17,32 @@ type Unknown = Extract<Verdict, { kind: "unknown" }>;
  *
  * Precondition: all engines checked the same model. `conclude` merges the obligations that the winner left open.
  */
-export function bestOf(states: readonly Attempt[], cut: Cut): Result<Details> {
-  const refusal = refusalIn(states);
+export function bestOf(attempts: readonly Attempt[], cut: Cut): Result<Details> {
+  const refusal = refusalIn(attempts);
   if (refusal !== undefined) return refusal;
-  const violated = violationsIn(states).at(0);
-  const beyond = states
+  const violated = violationsIn(attempts).at(0);
+  // the shortest counterexample that is longer than the user's `--length`
+  const beyond = attempts
     .flatMap((s) => s.beyond ?? [])
     .sort((a, b) => a.trace.states.length - b.trace.states.length)
     .at(0);
   // an error beyond the bound refutes a complete answer
-  const complete = beyond === undefined ? ranked(states, "complete").at(0) : undefined;
-  const best = violated ?? complete ?? ranked(states, "bounded").at(0);
-  const answer = withGreatestDepth(best?.answer ?? undecided(states, cut), states);
-  const shortest = violated === undefined ? {} : { isShortest: isShortest(violated, states) };
-  const walks = states.find(onlyFindsViolations);
+  const complete = beyond === undefined ? ranked(attempts, "complete").at(0) : undefined;
+  const best = violated ?? complete ?? ranked(attempts, "bounded").at(0);
+  const answer = withGreatestDepth(best?.answer ?? undecided(attempts, cut), attempts);
+  const shortest = violated === undefined ? {} : { isShortest: isShortest(violated, attempts) };
+  const walks = attempts.find(onlyFindsViolations);
   const coverage = walks?.answer?.details.coverage ?? walks?.progress?.coverage;
+  const isDecided = violated !== undefined || complete !== undefined;
   return {
     ...answer,
-    warnings: findingsOf(answer, violated === undefined ? states : null),
+    warnings: findingsOf(answer, violated === undefined ? attempts : null),
     details: {
       ...answer.details,
       ...shortest,
-      ...(coverage === undefined || (violated ?? complete) !== undefined ? {} : { coverage }),
+      ...(coverage === undefined || isDecided ? {} : { coverage }),
       ...(beyond === undefined ? {} : { beyond }),
-      engines: states.map((state) => summaryOf(state, cut)),
+      engines: attempts.map((attempt) => summaryOf(attempt, cut)),
     },
   };
 }
@@ -49,54 +51,59 @@ export function bestOf(states: readonly Attempt[], cut: Cut): Result<Details> {
  * Raises the depth of a bounded result to the greatest that any engine has covered. This does not apply to temporal
  * properties, since only the bounded search looks for lassos up to a depth.
  */
-function withGreatestDepth(answer: Result<Details>, states: readonly Attempt[]): Result<Details> {
+function withGreatestDepth(answer: Result<Details>, attempts: readonly Attempt[]): Result<Details> {
   const { verdict } = answer;
   if (verdict.kind !== "holds" || verdict.complete || (verdict.temporal ?? []).length > 0) return answer;
-  const depth = Math.max(verdict.depth, depthOf(states));
+  const depth = Math.max(verdict.depth, depthOf(attempts));
   return { ...answer, verdict: { ...verdict, depth }, depth };
 }
 
 /**
  * Builds the result when no engine has decided: the first reason that an engine gives, and the greatest depth covered.
  */
-function undecided(states: readonly Attempt[], cut: Cut): Result<Details> {
-  const depth = depthOf(states);
-  const first = states.find((s) => !onlyFindsViolations(s) && s.answer !== null)?.answer;
+function undecided(attempts: readonly Attempt[], cut: Cut): Result<Details> {
+  const depth = depthOf(attempts);
+  const firstAnswer = attempts.find((s) => !onlyFindsViolations(s) && s.answer !== null)?.answer;
   // all engines reject the same temporal formulas, so prefer one that has also covered every reachable state
-  const complete = states.find((s) => hasSeenAll(s) && rejectsFormula(s.answer))?.answer;
-  const given = rejectsFormula(first) ? (complete ?? first) : first;
+  const exhaustive = attempts.find((s) => hasSeenAll(s) && rejectsFormula(s.answer))?.answer;
+  const reported = rejectsFormula(firstAnswer) ? (exhaustive ?? firstAnswer) : firstAnswer;
   // if the bounded search was stopped, report that, not another engine's unsupported feature such as Gen
   const isCut =
     cut !== "budget" &&
-    !rejectsFormula(given) &&
-    states.some((s) => coversBehaviours(s) && s.isRunning && s.answer === null);
-  const givenUnknown = given?.verdict.kind === "unknown" ? given.verdict : null;
+    !rejectsFormula(reported) &&
+    attempts.some((s) => coversBehaviours(s) && s.isRunning && s.answer === null);
+  const reportedVerdict = reported?.verdict.kind === "unknown" ? reported.verdict : null;
   const verdict =
-    givenUnknown === null || (isCut && givenUnknown.reason === "incomplete") ? reasonOf(states, cut) : givenUnknown;
+    reportedVerdict === null || (isCut && reportedVerdict.reason === "incomplete")
+      ? reasonOf(attempts, cut)
+      : reportedVerdict;
   return {
-    ...(given ?? bareResult(verdict)),
+    ...(reported ?? bareResult(verdict)),
     verdict: { ...verdict, depth: Math.max(verdict.depth, depth) },
     depth: Math.max(0, depth),
   };
 }
 
+/** Whether the answer is `unknown` because a temporal formula is not supported. */
 const rejectsFormula = (answer: Result<Details> | null | undefined): boolean =>
   answer?.verdict.kind === "unknown" && answer.verdict.cause === "formula";
 
-function reasonOf(states: readonly Attempt[], cut: Cut): Unknown {
+/** Returns an `unknown` verdict that blames the limit that ended the run, or else the first failure of an engine. */
+function reasonOf(attempts: readonly Attempt[], cut: Cut): Unknown {
   const unknown = { kind: "unknown", depth: -1, detail: "" } as const;
-  if (states.some((s) => s.isRunning) && cut !== "budget") return { ...unknown, reason: cut };
-  const failure = states.flatMap((s) => (s.failure === null ? [] : [s.failure])).at(0);
+  if (attempts.some((s) => s.isRunning) && cut !== "budget") return { ...unknown, reason: cut };
+  const failure = attempts.flatMap((s) => (s.failure === null ? [] : [s.failure])).at(0);
   return failure?.failure === "memory"
     ? { ...unknown, reason: "memory", detail: "the checker's memory" }
     : { ...unknown, reason: "incomplete", detail: failure?.message ?? "no engine decided this model" };
 }
 
-function summaryOf(state: Attempt, cut: Cut): EngineSummary {
-  const { engine, answer, failure, depth, seconds } = state;
-  const progress = cut === "budget" ? (state.lastStep ?? state.progress) : state.progress;
+function summaryOf(attempt: Attempt, cut: Cut): EngineSummary {
+  const { engine, answer, failure, depth, seconds } = attempt;
+  const progress = cut === "budget" ? (attempt.lastStep ?? attempt.progress) : attempt.progress;
   const { search, walks } = answer?.details ?? {};
-  const { generated, distinct } = { distinct: 0, ...(search ?? walks ?? progress?.states ?? { generated: 0 }) };
+  const counts = search ?? walks ?? progress?.states ?? { generated: 0 };
+  const { generated, distinct } = { distinct: 0, ...counts }; // walks do not count distinct states
   return {
     engine,
     verdict: answer?.verdict ?? null,

@@ -10,13 +10,14 @@ import type { Run } from "./run/options.ts";
 import { isLast, type StrategyEvent } from "./strategy.ts";
 import { coversBehaviours, coversStates, isAuxiliary, isProver, traits } from "./traits.ts";
 
+/** The input of `runCheckPortfolio`. */
 export interface CheckPortfolio {
   /** The strategies with their options, in the order of the table. */
   readonly requests: readonly Request<EngineName>[];
   readonly goal: Goal;
   /** Whether a VIEW or a hidden input may hide states from the explicit search. */
   readonly hidesStates: boolean;
-  /** The events of an unfinished trial of the explicit search. */
+  /** The explicit search first gets a short trial in the calling thread. These are its events, if it did not finish. */
   readonly trialEvents?: readonly StrategyEvent[];
   readonly executor: StrategyExecutor<EngineName>;
   readonly workers: number;
@@ -28,38 +29,45 @@ export interface CheckPortfolio {
 /** Runs the strategies of `check` until `endOfRun`, and returns what each has found. */
 export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attempt[]> {
   const { requests, goal, run, workers } = given;
-  const [report, shorten] = [progressReporter(run.reporter), traceShortener(given)];
-  const policy: Policy<EngineName> = {
+  const portfolio = new Portfolio(given.executor, checkPolicy(given), workers, run);
+  const attempts = requests.map(({ strategy }) => firstAttempt(strategy.name, given));
+  const delays = delaysAfter(attempts.find(coversStates), given.trialEvents !== undefined);
+  const hasThreadForEach = workers >= attempts.filter((attempt) => !isAuxiliary(attempt)).length;
+  const trialCoversBound = attempts.some(isBounded);
+  for (const [i, attempt] of attempts.entries()) {
+    const startsAtOnce = isAuxiliary(attempt) ? goal.hasListedEngines === true : hasThreadForEach;
+    const delay = Math.min(delays[attempt.engine], startsAtOnce ? tuning.scheduler.round : Infinity);
+    portfolio.add(requests[i], delay, attempt);
+    if (coversBehaviours(attempt) && trialCoversBound) portfolio.cancel(attempt.engine);
+  }
+  if (trialCoversBound) given.onResult(portfolio.attempts);
+  return portfolio.run();
+}
+
+/** Returns the scheduling decisions of `check`. */
+function checkPolicy(given: CheckPortfolio): Policy<EngineName> {
+  const { goal, run } = given;
+  const report = progressReporter(run.reporter);
+  const shorten = traceShortener(given);
+  return {
     endsAt: ({ attempts }) => endOfRun(attempts, goal),
     weight: ({ attempts, seconds }, name) => weightIn(phaseOf(attempts, goal, seconds), attempts, name),
     elasticThreads: ({ attempts }, name) =>
       traits[name].threads === "elastic" ? explicitThreads(attempts) : undefined,
     processors: ({ attempts, seconds }) => processorsIn(phaseOf(attempts, goal, seconds), attempts),
-    // the budget for shortening a trace is small
+    // after a violation the run ends soon, so no strategy waits for its delay
     isUrgent: ({ attempts }) => violationsIn(attempts).length > 0,
     react: (portfolio, attempt, event) => {
       if ("answer" in event) {
+        // once the bound is covered, the bounded search could only repeat this answer
         if (event.kind === "bound" && isBounded(attempt))
-          // it could only repeat this answer
           for (const { engine } of portfolio.attempts.filter(coversBehaviours)) portfolio.cancel(engine);
-        if (policy.endsAt(portfolio) > portfolio.seconds) given.onResult(portfolio.attempts);
+        if (endOfRun(portfolio.attempts, goal) > portfolio.seconds) given.onResult(portfolio.attempts);
       }
       if (event.kind !== "progress" && event.kind !== "note") shorten(portfolio, attempt, event);
       report(portfolio.attempts, attempt, event);
     },
   };
-  const portfolio = new Portfolio(given.executor, policy, workers, run);
-  const attempts = requests.map(({ strategy }) => firstAttempt(strategy.name, given));
-  const delays = delaysAfter(attempts.find(coversStates), given.trialEvents !== undefined);
-  const main = attempts.filter((attempt) => !isAuxiliary(attempt));
-  for (const [i, attempt] of attempts.entries()) {
-    const startsAtOnce = isAuxiliary(attempt) ? goal.hasListedEngines === true : workers >= main.length;
-    const delay = Math.min(delays[attempt.engine], startsAtOnce ? tuning.scheduler.round : Infinity);
-    portfolio.add(requests[i], delay, attempt);
-    if (coversBehaviours(attempt) && attempts.some(isBounded)) portfolio.cancel(attempt.engine);
-  }
-  if (attempts.some(isBounded)) given.onResult(portfolio.attempts);
-  return portfolio.run();
 }
 
 /** Returns the initial attempt of a strategy, with the depth, forecast and partial result of its trial run. */
@@ -74,19 +82,21 @@ function firstAttempt(engine: EngineName, { hidesStates, trialEvents = [] }: Che
  * Forwards notes, and the progress of each strategy under its name. Each depth is reported as `done` once, when the
  * first exhaustive search finishes it.
  */
-function progressReporter(reporter: Reporter): (all: readonly Attempt[], from: Attempt, event: StrategyEvent) => void {
-  const shown = new Set<EngineName>();
-  let depth = -1;
-  return (all, from, event) => {
+function progressReporter(
+  reporter: Reporter,
+): (attempts: readonly Attempt[], from: Attempt, event: StrategyEvent) => void {
+  const displayed = new Set<EngineName>();
+  let reportedDepth = -1;
+  return (attempts, from, event) => {
     if (event.kind === "note") reporter.note(event.text);
     if (event.kind === "progress" && event.progress.hasRefutedCandidates !== true) {
-      const done = event.progress.done === true && from.isThorough && event.progress.depth > depth;
-      if (done) depth = event.progress.depth;
-      shown.add(from.engine);
+      const done = event.progress.done === true && from.isThorough && event.progress.depth > reportedDepth;
+      if (done) reportedDepth = event.progress.depth;
+      displayed.add(from.engine);
       reporter.step({ ...event.progress, done, engine: from.engine });
     }
-    for (const { engine, isRunning, progress } of all)
-      if (!isRunning && progress !== null && shown.delete(engine))
+    for (const { engine, isRunning, progress } of attempts)
+      if (!isRunning && progress !== null && displayed.delete(engine))
         reporter.step({ ...progress, done: false, engine, ended: true });
   };
 }
@@ -96,15 +106,16 @@ function progressReporter(reporter: Reporter): (all: readonly Attempt[], from: A
  * shortest one, and with its length as the bound to find further counterexamples.
  */
 function traceShortener({ requests, goal, run }: CheckPortfolio): Policy<EngineName>["react"] {
-  const limits = new Map<EngineName, number>();
-  const finished = new Set<EngineName>();
+  const restartedForLength = new Map<EngineName, number>();
+  const hasWarmWorker = new Set<EngineName>();
   let shortest = Infinity;
   return (portfolio, from, event) => {
-    if (isLast(event)) finished.add(from.engine);
+    if (isLast(event)) hasWarmWorker.add(from.engine);
     const { attempts } = portfolio;
     const [found] = violationsIn(attempts);
     if (found?.answer == null) return;
-    const [length, isSettled] = [lengthOf(found), isShortest(found, attempts)];
+    const length = lengthOf(found);
+    const isSettled = isShortest(found, attempts);
     if (!isSettled && length < shortest)
       run.reporter.note(`${headline(found.answer.verdict)} Looking for a shorter trace.`);
     shortest = length;
@@ -112,12 +123,13 @@ function traceShortener({ requests, goal, run }: CheckPortfolio): Policy<EngineN
       const { engine, isRunning, failure, depth } = attempt;
       if ((isProver(attempt) || isAuxiliary(attempt)) && attempt !== found) portfolio.cancel(engine);
       const wantsMore = findsMoreErrors(attempt, goal) && attempt !== found;
-      const isUseful = wantsMore || (!isSettled && traits[engine].shortens && depth < length - 1);
-      if (isRunning || failure !== null || !isUseful || limits.get(engine) === length) continue;
-      limits.set(engine, length);
+      const mayShorten = !isSettled && traits[engine].shortens && depth < length - 1;
+      const isUseful = wantsMore || mayShorten;
+      if (isRunning || failure !== null || !isUseful || restartedForLength.get(engine) === length) continue;
+      restartedForLength.set(engine, length);
       const steps = wantsMore ? length : length - 1;
       const options = { ...requests[i].options, length: steps, walkLength: steps, seed: length };
-      const start = finished.delete(engine) ? "again" : "first";
+      const start = hasWarmWorker.delete(engine) ? "again" : "first";
       portfolio.add({ ...requests[i], options, start }, 0, { ...attempt, isRestarted: true });
     }
   };

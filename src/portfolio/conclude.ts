@@ -27,11 +27,11 @@ export const checkAbilities: Abilities = {
 };
 
 /** Builds the final answer of `check`: the strongest result of any engine, with the merged obligations and warnings. */
-export function conclude(model: Model, posed: Posed, states: readonly Attempt[], run: Run): Checked {
+export function conclude(model: Model, posed: Posed, attempts: readonly Attempt[], run: Run): Checked {
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
-  const best = bestOf(states, run.budget.spent() ?? "budget");
-  const bug = states.find(({ failure }) => failure?.failure === "bug")?.failure;
+  const best = bestOf(attempts, run.budget.spent() ?? "budget");
+  const bug = attempts.find(({ failure }) => failure?.failure === "bug")?.failure;
   if (best.engine === null && bug != null) throw new InternalError(bug.message);
   // a depth may come from an engine's progress, which does not say whether a constraint has applied
   const isQualified = strengthOf(best.verdict) === "complete" || "within" in best.verdict;
@@ -39,17 +39,17 @@ export function conclude(model: Model, posed: Posed, states: readonly Attempt[],
     kind: "checked",
     ...best,
     verdict: isQualified ? best.verdict : restricted(best.verdict, constraintsOf(problem)),
-    obligations: obligationsOf(listObligations("check", model, problem), best, states, problem),
+    obligations: obligationsOf(listObligations("check", model, problem), best, attempts, problem),
     command: "check",
     model,
     problem,
     shown: aliasOf(problem),
-    warnings: distinct([
+    warnings: withoutDuplicates([
       ...posed.diagnostics,
       ...unchecked("check", model, problem, best.verdict),
-      // an engine that ignores --view cannot tell that a replacement is unused
+      // W340 reports an unused replacement, but an engine that ignores --view cannot tell that it is unused
       ...best.warnings.filter(({ code }) => code !== "W340"),
-      ...failureWarnings(states, best.verdict),
+      ...failureWarnings(attempts, best.verdict),
     ]),
     stats: run.measured(best.stats),
   });
@@ -61,23 +61,25 @@ export function hidesStates(problem: Problem): boolean {
 }
 
 /**
- * Returns the strongest result for each obligation. An engine that was stopped contributes the depth that it reached.
+ * Returns the strongest result for each obligation, such as an invariant or the absence of deadlock. An engine that was
+ * stopped contributes the depth that it reached.
  */
 function obligationsOf(
   required: readonly Obligation[],
   best: Result<Details>,
-  states: readonly Attempt[],
+  attempts: readonly Attempt[],
   problem: Problem,
 ): readonly Obligation[] {
   const listOf = (answer: Result<Details>): readonly Obligation[] =>
     answer.obligations ?? decideObligations(required, answer);
   const isViolated = strengthOf(best.verdict) === "violated";
-  const isRefuted = isViolated || best.details.beyond !== undefined;
-  const answers = states.flatMap((s) => [
-    ...(s.answer === null || (isRefuted && isInexact(s)) ? [] : listOf(s.answer)),
-    ...(s.failure?.failure === "bug" ? [] : s.proved),
+  const hasError = isViolated || best.details.beyond !== undefined;
+  const fromAnswers = attempts.flatMap((attempt) => [
+    // once an error is known, a search that may have skipped states is not trusted
+    ...(attempt.answer === null || (hasError && isInexact(attempt)) ? [] : listOf(attempt.answer)),
+    ...(attempt.failure?.failure === "bug" ? [] : attempt.proved),
   ]);
-  const progress = states.flatMap(({ isThorough, isRunning, failure, answer, depth }) => {
+  const fromProgress = attempts.flatMap(({ isThorough, isRunning, failure, answer, depth }) => {
     if (!isThorough) return [];
     const within = constraintsOf(problem);
     const reached = listOf(bareResult({ kind: "unknown", depth, reason: "interrupted", detail: "", within }));
@@ -90,11 +92,13 @@ function obligationsOf(
     );
   });
   // after a violation, the depths of the other engines depend on timing, so they are omitted
-  const known = isViolated ? answers.filter(({ result }) => result.status === "proved") : [...answers, ...progress];
+  const known = isViolated
+    ? fromAnswers.filter(({ result }) => result.status === "proved")
+    : [...fromAnswers, ...fromProgress];
   return mergeObligations([listOf(best), known, required], "strongest");
 }
 
 /** Removes duplicate diagnostics, which arise because all engines read the same model. */
-function distinct(all: readonly Diagnostic[]): readonly Diagnostic[] {
+function withoutDuplicates(all: readonly Diagnostic[]): readonly Diagnostic[] {
   return [...new Map(all.map((found) => [JSON.stringify(found), found])).values()];
 }

@@ -1,3 +1,4 @@
+// An executor starts a strategy somewhere, in this thread or in a worker, and passes its events to a listener.
 import type { Problem } from "../core/ir/ir.ts";
 import type { Model, ModelCopy } from "../frontend/model/index.ts";
 import { withholdEnvironment } from "../core/outside/index.ts";
@@ -10,7 +11,7 @@ import { revived } from "./result.ts";
 import { emitEvents, type Strategy, type StrategyEvent } from "./strategy.ts";
 import type { PlainOptions } from "./options.ts";
 
-/** One start of a strategy. */
+/** A request to start a strategy once. */
 export interface Request<Name extends string = string> {
   readonly strategy: Strategy<Name>;
   readonly options: PlainOptions;
@@ -19,8 +20,9 @@ export interface Request<Name extends string = string> {
   /** The limit of its worker's heap, if not the executor's. */
   readonly megabytes?: number;
   /**
-   * "first": keep the worker for a possible restart. "again": reuse that worker. The previous start must have ended by
-   * itself, so that the worker is equally warm in every run and the counted work stays deterministic.
+   * Absent if the worker ends with the strategy. "first" keeps the worker for a possible restart, and "again" reuses
+   * that worker. For "again", the previous start must have ended by itself, so that the worker is equally warm in every
+   * run and the counted work stays deterministic.
    */
   readonly start?: "first" | "again";
 }
@@ -67,25 +69,27 @@ const deathEvent = (failure: "memory" | "bug", message: string): StrategyEvent =
   message,
 });
 
-/** Runs each strategy of the table in a worker with a copy of the model, and a heap of `megabytes`. If a request has a
- *  `start`, the caller must call `end` after the run. */
+/**
+ * Returns an executor that runs each strategy in a worker, with a copy of the model and a heap of `megabytes`. If a
+ * request has a `start`, the caller must call `end` after the run.
+ */
 export function workerExecutor(model: ModelCopy, megabytes: number): StrategyExecutor & { end(): Promise<void> } {
-  const kept = new Map<string, TaskWorker<StrategyEvent>>();
-  const execute: StrategyExecutor = ({ strategy: { name }, options, start, ...own }, listener) => {
+  const warmWorkers = new Map<string, TaskWorker<StrategyEvent>>();
+  const execute: StrategyExecutor = ({ strategy: { name }, options, start, megabytes: heap }, listener) => {
     const data: WorkerRequest = { name, model, options };
     const emit = (event: StrategyEvent, at?: number): void => {
       if (!("answer" in event)) return listener.emit(event, at);
       if (model.environment !== undefined) withholdEnvironment(model.environment);
-      // not counted: which inline task is running when a message arrives depends on the load
+      // this work is not counted, since the load decides which inline task is running when a message arrives
       listener.emit({ kind: event.kind, answer: uncounted(() => revived(event.answer)) }, at);
     };
-    if (start !== "again") void kept.get(name)?.end();
-    const worker = (start === "again" ? kept.get(name) : undefined) ?? new TaskWorker<StrategyEvent>();
-    if (start !== undefined) kept.set(name, worker);
-    const task = { entry: "strategy-worker", data, megabytes: own.megabytes ?? megabytes, onDeath: deathEvent };
+    if (start !== "again") void warmWorkers.get(name)?.end();
+    const worker = (start === "again" ? warmWorkers.get(name) : undefined) ?? new TaskWorker<StrategyEvent>();
+    if (start !== undefined) warmWorkers.set(name, worker);
+    const task = { entry: "strategy-worker", data, megabytes: heap ?? megabytes, onDeath: deathEvent };
     return worker.run({ ...task, staysWarm: start !== undefined }, { ...listener, emit });
   };
   return Object.assign(execute, {
-    end: async () => void (await Promise.all([...kept.values()].map((one) => one.end()))),
+    end: async () => void (await Promise.all([...warmWorkers.values()].map((worker) => worker.end()))),
   });
 }

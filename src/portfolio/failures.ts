@@ -9,8 +9,11 @@ import type { Attempt } from "./attempt.ts";
 /** Whether the cross-check has refuted this strategy's result. */
 export const isRefuted = ({ failure }: Attempt<string>): boolean => failure !== null && isDisagreement(failure.message);
 
-/** Returns W712 for each strategy that crashed: the others keep their results. A refuted result casts doubt on code that
- *  they share, so it throws `InternalError` unless the verdict has a replayed counterexample. */
+/**
+ * Returns the warning W712 for each strategy that crashed; the results of the others stand. If the cross-check has
+ * refuted a result, code that all strategies share may be wrong. Then this throws `InternalError`, unless the verdict
+ * has a replayed counterexample.
+ */
 export function failureWarnings(attempts: readonly Attempt<string>[], verdict: Verdict): readonly Diagnostic[] {
   return attempts.flatMap((attempt) => {
     const { engine, failure } = attempt;

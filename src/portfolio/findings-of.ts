@@ -17,16 +17,16 @@ const untakenActionCodes: ReadonlySet<string> = new Set(["W603", "W608"]);
 const engineLimitCodes: ReadonlySet<string> = new Set(["W304", "E601"]);
 
 /**
- * Returns the diagnostics of the answer `best`, together with the vacuity warnings of the other engines. `states` is
+ * Returns the diagnostics of the answer `best`, together with the vacuity warnings of the other engines. `attempts` is
  * null for a counterexample, which makes vacuity irrelevant.
  */
-export function findingsOf(best: Result<Details>, states: readonly Attempt[] | null): readonly Diagnostic[] {
-  const ofBest = best.warnings.filter(({ code }) => !engineLimitCodes.has(code));
-  if (states === null) return ofBest;
-  const answers = states.flatMap(({ answer }) => (answer === null ? [] : [answer]));
+export function findingsOf(best: Result<Details>, attempts: readonly Attempt[] | null): readonly Diagnostic[] {
+  const ownWarnings = best.warnings.filter(({ code }) => !engineLimitCodes.has(code));
+  if (attempts === null) return ownWarnings;
+  const answers = attempts.flatMap(({ answer }) => (answer === null ? [] : [answer]));
   const untaken = answers.flatMap(({ details }) => (details.untaken === undefined ? [] : [details.untaken]));
   return [
-    ...ofBest.filter(({ code }) => !untakenActionCodes.has(code)),
+    ...ownWarnings.filter(({ code }) => !untakenActionCodes.has(code)),
     ...answers.flatMap(({ warnings }) => warnings.filter(({ code }) => modelWarningCodes.has(code))),
     ...untakenFindings(untakenByAll(untaken)),
   ];

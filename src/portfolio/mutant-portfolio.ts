@@ -1,3 +1,5 @@
+// A mutant is the spec with one small change, such as a dropped guard. It is killed if some property is violated, and
+// survives otherwise.
 import type { Checked, EngineName } from "../answer/index.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { tuning, workwatch } from "../runtime/index.ts";
@@ -17,6 +19,7 @@ import { coversBehaviours, isAuxiliary, isProver, mainEngines } from "./traits.t
 export interface MutantOptions extends Options {
   /** The engine that decided the original. It is the most likely to decide a survivor. */
   readonly lead: EngineName;
+  /** The work budget for one check of the mutant. */
   readonly workSeconds: number;
 }
 
@@ -26,16 +29,18 @@ export interface MutantOptions extends Options {
  */
 export async function checkMutant(model: Model, options: MutantOptions): Promise<Checked> {
   const workSpent = workwatch();
-  const answer = await decide(model, options);
+  const answer = await runPortfolio(model, options);
   if (strengthOf(answer.verdict) !== "complete") return answer;
+  // a change of fairness leaves all steps as they are, so comparing them says nothing
   if (model.request.mutation?.startsWith("drop-fairness") === true) return { ...answer, details: {} };
   const compared = { ...model, request: { ...model.request, comparesSteps: true } };
   const workSeconds = Math.min(options.workSeconds, Math.max(tuning.mutation.minComparison, workSpent()));
-  const { verdict } = await decide(compared, { ...options, workSeconds });
+  const { verdict } = await runPortfolio(compared, { ...options, workSeconds });
   return { ...answer, details: { isEquivalent: strengthOf(verdict) === "complete" && !skipsStates(verdict) } };
 }
 
-async function decide(model: Model, options: MutantOptions): Promise<Checked> {
+/** Runs the strategies that are not auxiliary, until one decides the model or the work budget is spent. */
+async function runPortfolio(model: Model, options: MutantOptions): Promise<Checked> {
   const { lead, workSeconds, memoryMegabytes } = options;
   const { concreteHeadStart, otherWeights } = tuning.mutation;
   const run = begin(options);
@@ -61,9 +66,14 @@ async function decide(model: Model, options: MutantOptions): Promise<Checked> {
   for (const strategy of checkStrategies) {
     const attempt = newAttempt(strategy.name, hidesStates(problem));
     if (isAuxiliary(attempt)) continue;
-    const isLate = coversBehaviours(attempt) && attempt.engine !== lead;
-    const delay = isLate ? workSeconds / 2 : coversBehaviours(attempt) || isProver(attempt) ? concreteHeadStart : 0;
+    const delay = delayOf(attempt, options);
     portfolio.add({ strategy, options: optionsOf(strategy.name, strategyOptions, 1) }, delay, attempt);
   }
   return conclude(model, posed, await portfolio.run(), run);
+}
+
+/** Returns when a strategy starts. The concrete searches go first, since they kill most mutants at once. */
+function delayOf(attempt: Attempt, { lead, workSeconds }: MutantOptions): number {
+  if (coversBehaviours(attempt) && attempt.engine !== lead) return workSeconds / 2;
+  return coversBehaviours(attempt) || isProver(attempt) ? tuning.mutation.concreteHeadStart : 0;
 }

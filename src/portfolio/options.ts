@@ -46,6 +46,8 @@ export interface Options extends PlainOptions {
 
 /** The options that are plain data, and so can be sent to a worker or stored in a job. */
 export interface PlainOptions {
+  // Resources
+
   /** The time limit; undecided checks are `unknown`. Default: no limit. */
   readonly timeoutSeconds?: number;
   /** Threads to use. Default: up to one for each processor. */
@@ -65,6 +67,8 @@ export interface PlainOptions {
   readonly checkpointSeconds?: number;
   /** True: a checkpoint must exist. False: discard it. Default: resume if there is one. */
   readonly resume?: boolean;
+
+  // Searches and proofs
 
   /** The maximum number of steps; 0 checks only the initial states. Default 10, and 100 for `simulate` and `dfs`. For
    *  `induct`, the k of k-induction; default 1. */
@@ -115,6 +119,8 @@ export interface PlainOptions {
   /** Collect the state graph of `explore`, for a drawing. Default false. */
   readonly graph?: boolean;
 
+  // Random walks
+
   /** Walks to take, in all threads together. Default: 1000 uniform walks; guided ones while coverage grows, up to the time
    *  limit or else about a minute's work. */
   readonly walks?: number;
@@ -124,6 +130,8 @@ export interface PlainOptions {
   /** "quick" cuts the loops and needless steps of a walk's counterexample; "full", the default, also searches for a
    *  shorter one. */
   readonly minimize?: "none" | "quick" | "full";
+
+  // Options of single commands
 
   /** The conjuncts of the candidate invariant of `induct`, as names or expressions. */
   readonly candidate?: readonly string[];
@@ -159,6 +167,8 @@ export interface PlainOptions {
   /** Let `merge` trust results from other builds; counterexamples are still replayed. Default false. */
   readonly acceptOtherBuilds?: boolean;
 
+  // Internal options
+
   /** Set by `talus apalache`, where values are typed: an undefined condition or integer may be any. Default false. */
   readonly choosesUndefined?: boolean;
   /** Set by `talus apalache`: the number of symbolic runs of the bounded search, each with a random action per step. */
@@ -169,7 +179,10 @@ export interface PlainOptions {
   readonly bound?: number;
   /** Set by a portfolio: the maximum number of steps of a walk. Default 100. */
   readonly walkLength?: number;
-  /** Set by a portfolio: another engine checks the POSTCONDITION. Default false. */
+  /**
+   * Set by a portfolio: other engines run in parallel, so this one may leave checks such as the POSTCONDITION to them.
+   * Default false.
+   */
   readonly besideOthers?: boolean;
   /** Set by a portfolio: the walks run in parallel with a breadth-first search, so `TLCGet("config").mode` is "bfs".
    *  Default false. */
@@ -178,6 +191,7 @@ export interface PlainOptions {
   readonly isChosen?: boolean;
 }
 
+/** The options that are not plain data. The type forces an entry for each of them. */
 const liveOptions: Readonly<Record<Exclude<keyof Options, keyof PlainOptions>, true>> = {
   signal: true,
   poll: true,

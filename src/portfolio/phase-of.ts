@@ -1,3 +1,6 @@
+// Divides the processors among the strategies of `check`. A run passes through phases, and each phase has its own
+// weight for each strategy. The phase depends mostly on the forecast of the explicit search, which estimates from the
+// sizes of its breadth-first levels how much work is left.
 import type { EngineName } from "../answer/index.ts";
 import { tuning } from "../runtime/index.ts";
 import { type Attempt, isBounded, isGrowing, lengthOf, violationsIn } from "./attempt.ts";
@@ -16,25 +19,26 @@ export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: numbe
   const violations = violationsIn(attempts);
   if (violations.some(isMinimizing)) return "minimizing";
   if (violations.length > 0) return lengthOf(violations[0]) > goal.length ? "deepShortening" : "shortening";
-  const [symbolic, explicit] = [attempts.find(coversBehaviours), attempts.find(coversStates)];
+  const symbolic = attempts.find(coversBehaviours);
+  const explicit = attempts.find(coversStates);
   const forecast = explicit?.isRunning === true ? explicit.forecast : null;
   const isPastBound = explicit !== undefined && isBounded(explicit);
-  const isNear = forecast !== null && forecast.seconds / forecast.threads <= lead * Math.max(1, seconds);
-  if (isNear && forecast.trend !== "growing") return "converging";
-  const isHopeless = explicit !== undefined && hasNoEnd(explicit);
+  const endsSoon = forecast !== null && forecast.seconds / forecast.threads <= lead * Math.max(1, seconds);
+  if (endsSoon && forecast.trend !== "growing") return "converging";
+  const isHopeless = explicit !== undefined && isUnlikelyToFinish(explicit);
   if (seconds < openingSeconds && !isHopeless) return "opening";
-  const isGuided = goal.asksFor === "all" && attempts.some(isGrowing) && seconds < extensions.maxGuided;
-  const fits = forecast !== null && forecast.seconds <= extensions.growing.maxLeft;
-  if (isNear || (fits && (isPastBound || forecast.trend !== "growing"))) return "promising";
-  if (isGuided && seconds >= endOfBudget(attempts, { ...goal, hasTimeLimit: false })) return "guided";
+  const isCoverageGrowing = goal.asksFor === "all" && attempts.some(isGrowing) && seconds < extensions.maxGuided;
+  const isAffordable = forecast !== null && forecast.seconds <= extensions.growing.maxLeft;
+  if (endsSoon || (isAffordable && (isPastBound || forecast.trend !== "growing"))) return "promising";
+  if (isCoverageGrowing && seconds >= endOfBudget(attempts, { ...goal, hasTimeLimit: false })) return "guided";
   if (isPastBound && !isHopeless) return "beyondBound";
-  const isBehind =
+  const isSymbolicBehind =
     seconds > forecastAfter &&
     explicit?.isThorough === true &&
     symbolic?.isRunning === true &&
     workTo(goal.length, symbolic) > farBehind * workTo(goal.length, explicit);
-  if (isBehind) return "explicitAhead";
-  return isHopeless || (isGuided && seconds >= guidedAfter) ? "hopeless" : "searching";
+  if (isSymbolicBehind) return "explicitAhead";
+  return isHopeless || (isCoverageGrowing && seconds >= guidedAfter) ? "hopeless" : "searching";
 }
 
 /**
@@ -43,11 +47,16 @@ export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: numbe
  */
 export function weightIn(phase: Phase, attempts: readonly Attempt[], engine: EngineName): number {
   const { weights, auxiliary } = tuning.check;
-  const sum = (engines: readonly EngineName[]): number => engines.reduce((all, one) => all + weights[phase][one], 0);
-  const running = mainEngines.filter((name) => attempts.some((one) => one.engine === name && one.isRunning));
+  const totalWeight = (engines: readonly EngineName[]): number =>
+    engines.reduce((sum, name) => sum + weights[phase][name], 0);
+  const running = mainEngines.filter((name) =>
+    attempts.some((attempt) => attempt.engine === name && attempt.isRunning),
+  );
   if (!isAuxiliary({ engine }) || running.length === 0) return weights[phase][engine];
-  const isLate = attempts.some((one) => one.engine === engine && one.spent > auxiliary.work);
-  return weights[phase][engine] * (sum(running) / sum(mainEngines)) * (isLate ? auxiliary.laterWeight : 1);
+  const isLate = attempts.some((attempt) => attempt.engine === engine && attempt.spent > auxiliary.work);
+  return (
+    weights[phase][engine] * (totalWeight(running) / totalWeight(mainEngines)) * (isLate ? auxiliary.laterWeight : 1)
+  );
 }
 
 /**
@@ -66,13 +75,14 @@ export const explicitThreads = (attempts: readonly Attempt[]): number =>
   attempts.find(coversStates)?.forecast?.threads ?? 1;
 
 /**
- * Returns the second at which each strategy starts, given the trial run of the explicit search. Each start costs about
- * a second of JIT warm-up, so the likely winners go first.
+ * Returns the second at which each strategy starts. `trial` is the attempt of the explicit search, and `wasTried` says
+ * whether it has had its short trial in the calling thread. Each start costs about a second of JIT warm-up, so the
+ * likely winners go first.
  */
 export function delaysAfter(trial: Attempt | undefined, wasTried: boolean): Readonly<Record<EngineName, number>> {
   const { delays, lead } = tuning.check;
   if (trial === undefined) return delays.hopeless;
-  if (hasNoEnd(trial)) return isBounded(trial) ? delays.symbolic : delays.hopeless;
+  if (isUnlikelyToFinish(trial)) return isBounded(trial) ? delays.symbolic : delays.hopeless;
   if (wasTried && trial.depth < 0 && trial.forecast === null) return delays.symbolic;
   const { forecast } = trial;
   return forecast === null || (forecast.trend !== "growing" && forecast.seconds <= 2 * lead)
@@ -84,7 +94,7 @@ export function delaysAfter(trial: Attempt | undefined, wasTried: boolean): Read
  * Whether the explicit search is unlikely to finish: it has far too many states, or its levels have long kept their
  * size.
  */
-const hasNoEnd = ({ forecast, depth }: Attempt): boolean =>
+const isUnlikelyToFinish = ({ forecast, depth }: Attempt): boolean =>
   forecast === null ? depth > tuning.forecast.steadyLevels : forecast.seconds > tuning.check.hopeless;
 
 /**
@@ -96,6 +106,9 @@ function workTo(length: number, { finished, isRunning }: Attempt): number {
   if (last >= length) return 0;
   if (last < 3 || !isRunning) return Infinity;
   const step = finished[last] - finished[last - 1];
-  const growth = Math.max(1.001, Math.sqrt(step / Math.max(0.001, finished[last - 2] - finished[last - 3])));
+  const twoStepsEarlier = finished[last - 2] - finished[last - 3];
+  // the factor per step; the two lower limits prevent a division by zero
+  const growth = Math.max(1.001, Math.sqrt(step / Math.max(0.001, twoStepsEarlier)));
+  // the remaining steps form a geometric series
   return (step * growth * (growth ** (length - last) - 1)) / (growth - 1);
 }

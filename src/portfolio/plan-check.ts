@@ -1,3 +1,4 @@
+// Turns the user's options into a plan for `check`: which engines run, with which options and how many threads.
 import { type EngineName, engineNames } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
@@ -8,14 +9,14 @@ import { runDiagnostic } from "./run/catalogue.ts";
 import { defaultLength } from "./run/options.ts";
 import { coversBehaviours, mainEngines, onlyFindsViolations, type SpecialOption, traits } from "./traits.ts";
 
-/** The flag of each special option, and its default. */
-const special: Readonly<Record<SpecialOption, { readonly flag: string; readonly standard?: unknown }>> = {
-  maxErrors: { flag: "max-error", standard: 1 },
+/** The command-line flag and the default of each option that only some engines honour. */
+const special: Readonly<Record<SpecialOption, { readonly flag: string; readonly default?: unknown }>> = {
+  maxErrors: { flag: "max-error", default: 1 },
   view: { flag: "view" },
-  solver: { flag: "solver", standard: "auto" },
-  encoding: { flag: "encoding", standard: "auto" },
-  profile: { flag: "profile", standard: false },
-  undefinedValues: { flag: "undefined", standard: "error" },
+  solver: { flag: "solver", default: "auto" },
+  encoding: { flag: "encoding", default: "auto" },
+  profile: { flag: "profile", default: false },
+  undefinedValues: { flag: "undefined", default: "error" },
 };
 
 const specialNames: readonly SpecialOption[] = [
@@ -29,12 +30,14 @@ const specialNames: readonly SpecialOption[] = [
 
 /** Returns the special options that differ from their defaults. */
 export const givenOptions = (options: Options): readonly SpecialOption[] =>
-  specialNames.filter((name) => options[name] !== undefined && options[name] !== special[name].standard);
+  specialNames.filter((name) => options[name] !== undefined && options[name] !== special[name].default);
 
 /**
- * Returns the engines that `check` runs, in table order unless the user lists them. `--solver` and `--profile` concern
- * the bounded search, which the other engines might pre-empt, so it then runs alone, with W732. An option that none of
- * the engines honours gets W733. An auxiliary engine is left out beside a cluster, and if memory is short.
+ * Returns the engines that `check` runs, in table order unless the user lists them.
+ * - `--solver` and `--profile` concern the bounded search. Another engine might answer first, so it then runs alone,
+ *   with the warning W732.
+ * - An option that none of the engines honours gets the warning W733.
+ * - Auxiliary engines are left out if a cluster takes part, or if memory is short.
  */
 export function chooseEngines(options: Options): {
   readonly names: readonly EngineName[];
@@ -45,8 +48,9 @@ export function chooseEngines(options: Options): {
     options.engines === undefined ? given.find((name) => name === "solver" || name === "profile") : undefined;
   const { memoryMegabytes = Infinity, elsewhere } = options;
   const hasRoom = elsewhere === undefined && memoryMegabytes >= tuning.check.auxiliary.minMegabytes;
-  const standard = hasRoom ? engineNames : mainEngines;
-  const names = options.engines ?? standard.filter((engine) => exclusive === undefined || coversBehaviours({ engine }));
+  const defaultEngines = hasRoom ? engineNames : mainEngines;
+  const names =
+    options.engines ?? defaultEngines.filter((engine) => exclusive === undefined || coversBehaviours({ engine }));
   const ignored = given.filter((option) => !names.some((engine) => honours(engine, option, names.length > 1)));
   return {
     names,
@@ -76,9 +80,15 @@ export const boundOf = ({ length, beyondLength = false }: Options): number | und
 /** Collects the options that determine when `check` ends. */
 export function goalOf(options: Options): Goal {
   const { length = defaultLength, maxErrors = 1, timeoutSeconds, waitsForSearch } = options;
-  const asksFor = boundOf(options) !== undefined ? "length" : length === defaultLength ? "all" : "beyond";
-  const [hasTimeLimit, hasListedEngines] = [timeoutSeconds !== undefined, options.engines !== undefined];
-  return { length, asksFor, hasTimeLimit, maxErrors, waitsForSearch, hasListedEngines };
+  const withoutBound = length === defaultLength ? "all" : "beyond";
+  return {
+    length,
+    asksFor: boundOf(options) === undefined ? withoutBound : "length",
+    hasTimeLimit: timeoutSeconds !== undefined,
+    maxErrors,
+    waitsForSearch,
+    hasListedEngines: options.engines !== undefined,
+  };
 }
 
 /** Returns how many of the `workers` threads a strategy starts with. */

@@ -24,7 +24,10 @@ export interface Policy<Name extends string> {
   readonly react: (portfolio: Portfolio<Name>, attempt: Attempt<Name>, event: StrategyEvent) => void;
 }
 
-/** Runs strategies under one scheduler, and records what each has found so far. */
+/**
+ * Runs strategies concurrently under one scheduler, and records what each has found so far as its `Attempt`. The policy
+ * makes all decisions, and the executor determines where a strategy runs.
+ */
 export class Portfolio<Name extends string> {
   readonly #scheduler: Scheduler<StrategyEvent>;
   readonly #executor: StrategyExecutor<Name>;
@@ -44,6 +47,7 @@ export class Portfolio<Name extends string> {
     return vetoProofs([...this.#attempts.values()]);
   }
 
+  /** The time of the schedule. It advances with counted work, so it does not depend on the load of the machine. */
   get seconds(): number {
     return this.#scheduler.seconds;
   }

@@ -7,10 +7,18 @@ import { largeConstants } from "../transforms/resize/large-constants.ts";
 export interface ProofTraits {
   /** Whether it runs unless the user names strategies. Default: always. */
   readonly applies?: (problem: Problem, options: PlainOptions) => boolean;
-  /** "infers": it finds the finite domains, and takes the spare threads. "needs": it is useless without them. */
+  /**
+   * Its relation to the finite domains of the variables. "infers": it finds them, and takes the spare threads. "needs":
+   * it is useless without them.
+   */
   readonly domains?: "infers" | "needs";
-  /** Where its candidate lemmas come from: the invariants alone, all predicates of the spec, templates, or a
-   *  search from counterexamples to induction. */
+  /**
+   * The source of its candidate lemmas:
+   * - "invariants": the invariants of the model alone.
+   * - "stated": all state predicates of the spec.
+   * - "mined": templates that hold in sampled states.
+   * - "searched": a search that starts from counterexamples to induction.
+   */
   readonly candidates?: "invariants" | "stated" | "mined" | "searched";
   /** How it may improve a known proof: "size" with a proof for any size, "length" with a shorter invariant. */
   readonly improves?: "size" | "length";
@@ -19,10 +27,11 @@ export interface ProofTraits {
    * one.
    */
   readonly ownThreads?: (workers: number) => number;
-  /** If the model has wide integers, it starts at once ("first") or with a head start ("sooner"). */
+  /** If the model has large or unbounded integers, it starts at once ("first") or with a head start ("sooner"). */
   readonly ifWide?: "first" | "sooner";
 }
 
+/** The traits of each strategy. `provers.ts` has their implementations. */
 const table: Readonly<Record<ProofEngineName, ProofTraits>> = {
   ic3: { domains: "infers" },
   guards: { domains: "needs", improves: "length", ownThreads: (workers) => (workers > 2 ? 1 : 0) },

@@ -27,7 +27,7 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
   /** Houdini over the predicates that the spec states; then IC3 with the inductive ones as lemmas. */
   houdini: async (task) => {
     const { model, problem, options, run, onPartial } = task;
-    const { report, lemmas } = await proveByStated(model, problem(), options, silentOptions(run), publisher(task));
+    const { report, lemmas } = await proveByStated(model, problem(), options, silentOptions(run), lemmaReporter(task));
     if (report !== null || lemmas.length === 0) return report;
     onPartial(noProof); // its weight drops from here on
     return proveWithGuards(model, problem(), options, silentOptions(run), lemmas);
@@ -40,7 +40,9 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
     const reporter = { ...run.reporter, step: silentReporter.step };
     return proveSmaller(model, problem(), options, { ...run, reporter }, options.workers ?? 1);
   },
-  /** Houdini over mined candidates; then Spacer with the inductive ones as lemmas. */
+  /**
+   * Houdini over mined candidates with up to 0, 1 and then 2 premises; then Spacer with the inductive ones as lemmas.
+   */
   mining: (task) => overIntegers(task, [0, 1, 2]),
   /** Spacer with only a type invariant. */
   spacer: (task) => overIntegers(task, ["types"]),
@@ -54,16 +56,17 @@ export const provers: Readonly<Record<ProofEngineName, (task: Task) => Promise<P
   lemmas: async (task) => {
     const { model, problem, options, run } = task;
     const { proveByLemmas } = await import("./proof/lemmas/prove-by-lemmas.ts");
-    const own = engineOptions(model, problem(), options, silentOptions(run));
-    return proveByLemmas(model, problem(), { ...own, given: options.lemmas, onLearned: publisher(task) });
+    const lemmaOptions = engineOptions(model, problem(), options, silentOptions(run));
+    return proveByLemmas(model, problem(), { ...lemmaOptions, given: options.lemmas, onLearned: lemmaReporter(task) });
   },
 };
 
 /** Returns a function that reports inductive lemmas as a partial result. Only `prove` prints them. */
-const publisher = ({ options, onPartial }: Task): LemmaOptions["onLearned"] =>
+const lemmaReporter = ({ options, onPartial }: Task): LemmaOptions["onLearned"] =>
   options.besideOthers === true ? undefined : (learned) => onPartial({ ...noProof, details: { learned } });
 
-const refuted: StepProgress = { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true };
+/** The progress report that tells `check` that Houdini is still refuting candidates, so that it waits longer. */
+const refutationProgress: StepProgress = { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true };
 
 /**
  * Runs the strategies for unbounded integers. Unless the user chose them, they run only if integers are wide, so that
@@ -78,7 +81,7 @@ async function overIntegers(task: Task, stages: readonly Templates[]): Promise<P
     ...engineOptions(model, problem(), options, silentOptions(run)),
     besideOthers: options.besideOthers,
     given: options.lemmas,
-    onLearned: publisher(task),
-    onRefuted: options.besideOthers === true ? () => run.reporter.step(refuted) : undefined,
+    onLearned: lemmaReporter(task),
+    onRefuted: options.besideOthers === true ? () => run.reporter.step(refutationProgress) : undefined,
   });
 }

@@ -8,6 +8,7 @@ const strengths = ["violated", "complete", "bounded", "unknown"] as const;
 /** The strength of a verdict, strongest first. */
 export type Strength = (typeof strengths)[number];
 
+/** Classifies a verdict: an error of the spec, no error at any depth, no error up to a bound, or nothing known. */
 export function strengthOf(verdict: Verdict): Strength {
   switch (verdict.kind) {
     case "proved":
@@ -48,9 +49,11 @@ export function skipsStates(verdict: Verdict): boolean {
  * of the strategy table.
  */
 export function compareResults(a: Result<Details>, b: Result<Details>): number {
-  const [left, right] = [keyOf(a), keyOf(b)];
-  const at = left.findIndex((key, i) => key !== right[i]);
-  return at < 0 ? 0 : left[at] < right[at] ? -1 : 1;
+  const left = keyOf(a);
+  const right = keyOf(b);
+  const firstDifference = left.findIndex((key, i) => key !== right[i]);
+  if (firstDifference < 0) return 0;
+  return left[firstDifference] < right[firstDifference] ? -1 : 1;
 }
 
 /**

@@ -24,10 +24,12 @@ export function alsoRemote(local: StrategyExecutor<EngineName>, remote: StartEng
     });
     const emit = (event: StrategyEvent, at?: number): void => {
       if (!isLast(event) || decides(event)) return listener.emit(event, at);
-      if (undecided.push(event) < 2) return onAwaited();
+      undecided.push(event);
+      if (undecided.length === 1) return onAwaited(); // the other run may still decide
       const answers = undecided.filter((result) => result.kind === "answer");
       listener.emit(answers.sort((a, b) => compareResults(a.answer, b.answer)).at(0) ?? event, at);
     };
+    // after the local run has ended, it owes no more work, so the schedule does not wait for it
     const running = local(request, { emit, worked: listener.worked, ended: () => listener.worked(Infinity) });
     const endRemote = remote(request.strategy.name, request.options, emit, awaited);
     return { ...running, stop: async () => void (await Promise.all([running.stop(), endRemote()])) };

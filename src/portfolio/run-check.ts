@@ -18,7 +18,7 @@ import { afterTurn, alsoRemote } from "./remote-executor.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
 import { workersFor } from "./run/workers.ts";
 import { checkStrategies } from "./strategies.ts";
-import type { StrategyEvent } from "./strategy.ts";
+import type { Strategy, StrategyEvent } from "./strategy.ts";
 import { coversStates, traits } from "./traits.ts";
 
 /** The model of `check`, with its problem and a copy for workers. */
@@ -35,15 +35,11 @@ export async function runCheck(
 ): Promise<Checked> {
   const { model, posed, problem, run, copy } = subject;
   const { memoryMegabytes = defaultMegabytes(), elsewhere, turn } = options;
-  const [workers, goal] = [workersFor(options.workers, memoryMegabytes), goalOf(options)];
+  const workers = workersFor(options.workers, memoryMegabytes);
+  const goal = goalOf(options);
   const requests = checkStrategies
     .filter(({ name }) => names.includes(name))
-    .map((strategy): Request<EngineName> => {
-      const { name } = strategy;
-      const megabytes = heapOfWorker(memoryMegabytes, 1 / traits[name].heap);
-      const own = { options: optionsOf(name, options, workers), threads: threadsOf(name, options, workers) };
-      return { strategy, ...own, megabytes, ...(traits[name].shortens ? { start: "first" } : {}) };
-    });
+    .map((strategy) => requestOf(strategy, options, workers, memoryMegabytes));
   const tried = elsewhere === undefined && turn === undefined ? await tryExplicitSearch(subject, requests) : null;
   const inWorkers = workerExecutor(copy, heapOfWorker(memoryMegabytes, requests.length));
   const local = turn === undefined ? inWorkers : afterTurn(inWorkers, turn);
@@ -51,6 +47,7 @@ export async function runCheck(
     tried?.isFinished === true && request === tried.request ? replayTrial(tried, listener) : local(request, listener);
   const answerOf = (attempts: readonly Attempt[]): Checked =>
     reportBound(conclude(model, posed, attempts, run), boundOf(options));
+  // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();
   const attempts = await runCheckPortfolio({
     requests,
@@ -72,6 +69,7 @@ export async function runCheck(
   const answer = answerOf(attempts);
   const laterSeconds = knownSince.get(strengthOf(answer.verdict))?.() ?? 0;
   const [found] = violationsIn(attempts);
+  // several counterexamples were requested, but the answer comes from an engine that finds only one
   const lacksErrors =
     found !== undefined && !findsMoreErrors(found, goal) && attempts.some((a) => findsMoreErrors(a, goal));
   const completion = goal.asksFor === "all" ? completionOf(answer, attempts, workers) : undefined;
@@ -80,6 +78,23 @@ export async function runCheck(
     warnings: [...answer.warnings, ...(lacksErrors ? [runDiagnostic("W734", {}, noSpan)] : [])],
     details: { ...answer.details, ...(completion === undefined ? {} : { completion }) },
     stats: run.measured({ ...answer.stats, laterSeconds }),
+  };
+}
+
+/** Returns the request for the first start of a strategy, with its share of the threads and the memory. */
+function requestOf(
+  strategy: Strategy<EngineName>,
+  options: Options,
+  workers: number,
+  memoryMegabytes: number,
+): Request<EngineName> {
+  const { name } = strategy;
+  return {
+    strategy,
+    options: optionsOf(name, options, workers),
+    threads: threadsOf(name, options, workers),
+    megabytes: heapOfWorker(memoryMegabytes, 1 / traits[name].heap),
+    ...(traits[name].shortens ? { start: "first" } : {}),
   };
 }
 

@@ -7,7 +7,7 @@ import type { Run } from "./run/options.ts";
 import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
 import type { PlainOptions } from "./options.ts";
 
-/** The input of a strategy. `run` has its own budget and reporter. */
+/** The input of a strategy. Each strategy gets a `run` with a budget and a reporter of its own. */
 export interface Task {
   readonly model: Model;
   /** Returns the problem of the model. A worker builds it only on demand. */
@@ -47,6 +47,7 @@ export type StrategyEvent =
   | { readonly kind: "answer"; readonly answer: Result<Details> }
   | ({ readonly kind: "failure" } & Failure);
 
+/** An event after which the strategy emits no other. */
 export type LastEvent = Extract<StrategyEvent, { readonly kind: "answer" | "failure" }>;
 
 export const isLast = (event: StrategyEvent): event is LastEvent => event.kind === "answer" || event.kind === "failure";

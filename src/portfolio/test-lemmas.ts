@@ -1,3 +1,4 @@
+// When an induction fails, its lemmas are either false or too weak. Searching the reachable states tells which.
 import type { Checked, EngineName, LemmaTest } from "../answer/index.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../core/ir/ir.ts";
@@ -27,12 +28,16 @@ export interface LemmaSearch {
   readonly workSeconds: number;
   /** Whether to skip the steps that violate an ACTION_CONSTRAINT. */
   readonly isWithin: boolean;
-  /** If present, only this engine runs, until it has covered this depth. */
+  /** If present, only this engine runs, and it stops once it has covered this depth. */
   readonly only?: { readonly engine: EngineName; readonly depth: number } | undefined;
 }
 
-/** Tests state predicates on the reachable states of the problem, with the searches of `check` in this thread.
- *  Preconditions: the names of the lemmas are distinct, and no ASSUME is false. */
+/**
+ * Tests state predicates on the reachable states of the problem, with the searches of `check` in this thread. After
+ * each false lemma, the searches start again for the remaining ones.
+ *
+ * Preconditions: the names of the lemmas are distinct, and no ASSUME is false.
+ */
 export async function testLemmas(
   model: Model,
   problem: Problem,
@@ -50,9 +55,12 @@ export async function testLemmas(
     const { verdict } = answer;
     const lemma = "property" in verdict ? open.find(({ name }) => name === verdict.property) : undefined;
     if (lemma === undefined || !isCounterexample(verdict))
-      return [...tests, ...open.map((one) => unrefuted(one, answer, isWithin ? constraintsOf(problem) : null))];
+      return [
+        ...tests,
+        ...open.map((survivor) => unrefuted(survivor, answer, isWithin ? constraintsOf(problem) : null)),
+      ];
     tests.push({ lemma, status: "false", counterexample: verdict, mayLeaveConstraint });
-    open = open.filter((one) => one !== lemma);
+    open = open.filter((other) => other !== lemma);
   }
   return tests;
 }
@@ -68,7 +76,7 @@ function withinActionConstraints(problem: Problem): Problem {
 function withEvaluableAssumptions(problem: Problem): Problem {
   const { program, checkDeadlock } = problem;
   const { evaluator } = createLevelled(program, { deadlock: checkDeadlock });
-  const assumptions = program.assumptions.filter((one) => wrongWith(one, evaluator) === null);
+  const assumptions = program.assumptions.filter((assumption) => wrongWith(assumption, evaluator) === null);
   return assumptions.length === program.assumptions.length
     ? problem
     : { ...problem, program: { ...program, assumptions } };
@@ -82,6 +90,7 @@ function withLemmasAsInvariants(problem: Problem, lemmas: readonly Check[]): Pro
   return { ...problem, ...dropped, checks, liveness: [], fairness: [], checkDeadlock: false };
 }
 
+/** Runs the searches of `check`, without the provers, until an invariant is violated or the work is spent. */
 async function search(
   given: Model,
   problem: Problem,
@@ -97,8 +106,10 @@ async function search(
     endsAt: ({ attempts }) => {
       const end = endOfRun(attempts, goal);
       if (only !== undefined && depthOf(attempts) >= only.depth) return 0;
-      const found = violationsIn(attempts).map(({ seconds }) => seconds);
-      return Math.min(end, found.length === 0 ? workSeconds : Math.min(...found) + workSeconds / 2);
+      const violationTimes = violationsIn(attempts).map(({ seconds }) => seconds);
+      if (violationTimes.length === 0) return Math.min(end, workSeconds);
+      // half the budget again, to find a shorter trace
+      return Math.min(end, Math.min(...violationTimes) + workSeconds / 2);
     },
     weight: (_, name) => weights[name],
     react: () => {},
@@ -129,6 +140,9 @@ function abandonedAfter(strategy: Strategy<EngineName>, seconds: number): Strate
   return { ...strategy, run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned };
 }
 
+/**
+ * Returns the result for a lemma that the search has not refuted. It is "untested" if another error ended the search.
+ */
 function unrefuted(
   lemma: NamedExpr,
   { verdict, depth, details }: Checked,
@@ -139,7 +153,7 @@ function unrefuted(
     lemma,
     status: strengthOf(verdict) === "complete" ? "true" : "unrefuted",
     depth,
-    engine: details.engines?.find((one) => depth > 0 && one.depth === depth)?.engine,
+    engine: details.engines?.find((summary) => depth > 0 && summary.depth === depth)?.engine,
     states: details.engines?.find(coversStates)?.states?.distinct ?? 0,
     walks: details.coverage?.walks ?? 0,
     within: within ?? ("within" in verdict ? (verdict.within ?? []) : []),

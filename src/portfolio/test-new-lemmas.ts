@@ -9,11 +9,16 @@ import { keptSample } from "./proof/lemmas/reachable-sample.ts";
 import type { Run } from "./run/options.ts";
 import { type LemmaSearch, testLemmas } from "./test-lemmas.ts";
 
-/** Like `testLemmas`, but a lemma that has survived a test in an earlier run is not tested again. A false one is: the
- *  labels of its behaviour point into the text of the spec.
+/**
+ * Like `testLemmas`, but reuses the work of earlier runs of `induct`.
  *
- *  A test mostly generates the same states as before. If the new lemmas hold in the kept sample, that replaces as much
- *  of the walks as it has cost, and of the exhaustive searches only the one that went deepest is repeated. */
+ * A lemma that has survived an earlier test is not tested again. A false lemma is, because its trace refers to
+ * positions in the text of the spec.
+ *
+ * A new test would mostly generate the same states as the last one. So the new lemmas are first evaluated on the cached
+ * sample of reachable states. If they hold there, the walks are shortened by the cost of that sample, and only the
+ * exhaustive search that went deepest is repeated.
+ */
 export async function testNewLemmas(
   model: Model,
   problem: Problem,
@@ -24,29 +29,29 @@ export async function testNewLemmas(
 ): Promise<readonly LemmaTest[]> {
   const entryOf = ({ expr }: NamedExpr): Entry<Omit<UnrefutedLemma, "lemma">> =>
     cache.reachableEntry(["lemma test", search.isWithin, constraintsOf(problem)], [expr]);
-  const kept = lemmas.flatMap((lemma) => {
+  const cached = lemmas.flatMap((lemma) => {
     const known = entryOf(lemma).get();
     return known === undefined ? [] : [{ ...known, lemma }];
   });
-  const fresh = lemmas.filter((lemma) => !kept.some((test) => test.lemma === lemma));
-  if (fresh.length === 0) return kept;
-  const deepest = cache.reachableEntry<LemmaSearch["only"]>(["deepest search", search.isWithin]);
-  const only = deepest.get();
-  const sampled = only === undefined ? 0 : confirmingStates(problem, fresh, cache);
-  const testWith = (some: readonly NamedExpr[], plan: Partial<LemmaSearch>): Promise<readonly LemmaTest[]> =>
-    testLemmas(model, problem, some, run, { ...search, ...plan });
-  const tests = await (sampled === 0
-    ? testWith(fresh, {})
-    : testBeyondSample(fresh, search.workSeconds, only, testWith));
+  const untested = lemmas.filter((lemma) => !cached.some((test) => test.lemma === lemma));
+  if (untested.length === 0) return cached;
+  const deepestSearch = cache.reachableEntry<LemmaSearch["only"]>(["deepest search", search.isWithin]);
+  const only = deepestSearch.get();
+  const sampledStates = only === undefined ? 0 : confirmingStates(problem, untested, cache);
+  const testWith = (subset: readonly NamedExpr[], plan: Partial<LemmaSearch>): Promise<readonly LemmaTest[]> =>
+    testLemmas(model, problem, subset, run, { ...search, ...plan });
+  const tests = await (sampledStates === 0
+    ? testWith(untested, {})
+    : testBeyondSample(untested, search.workSeconds, only, testWith));
   const results = tests.map((test): LemmaTest => {
     if (test.status === "false" || test.status === "untested" || run.budget.spent() !== null) return test;
-    const { lemma, ...result } = { ...test, states: Math.max(test.states, sampled) };
+    const { lemma, ...result } = { ...test, states: Math.max(test.states, sampledStates) };
     entryOf(lemma).set(result);
     const { status, engine, depth } = result;
-    if (sampled === 0 && status === "unrefuted" && engine !== undefined) deepest.set({ engine, depth });
+    if (sampledStates === 0 && status === "unrefuted" && engine !== undefined) deepestSearch.set({ engine, depth });
     return { ...result, lemma };
   });
-  return [...kept, ...results];
+  return [...cached, ...results];
 }
 
 /** Runs one exhaustive search and then the walks, each with its usual share of the work. */
@@ -62,9 +67,11 @@ async function testBeyondSample(
   const open = searched.filter(({ status }) => status === "unrefuted").map(({ lemma }) => lemma);
   const walks = { engine: "walks", depth: Infinity } as const;
   const walked = await test(open, { only: walks, workSeconds: shares.walks * (workSeconds - minWork) });
-  return searched.map((first) => {
-    const second = walked.find(({ lemma }) => lemma.name === first.lemma.name) ?? first;
-    return first.status === "unrefuted" && second.status === "unrefuted" ? { ...first, walks: second.walks } : second;
+  return searched.map((fromSearch) => {
+    const fromWalks = walked.find(({ lemma }) => lemma.name === fromSearch.lemma.name) ?? fromSearch;
+    return fromSearch.status === "unrefuted" && fromWalks.status === "unrefuted"
+      ? { ...fromSearch, walks: fromWalks.walks }
+      : fromWalks;
   });
 }
 

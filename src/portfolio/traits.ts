@@ -9,9 +9,10 @@ export interface Traits {
   /** The verdicts that it can reach. One that only finds violations never ends by itself. */
   readonly decides: readonly Strength[];
   /**
-   * What it has covered after each step. "behaviours": all behaviours, including lassos, regardless of VIEW, and
-   * without enumerating every choice. "states": all states, except those that a VIEW or a hidden input merges. Null: it
-   * does not work step by step.
+   * The part of the model that it has covered after each step:
+   * - "behaviours": all behaviours, including lassos, regardless of VIEW, and without enumerating every choice.
+   * - "states": all states, except those that a VIEW or a hidden input merges.
+   * - null: it does not search step by step.
    */
   readonly covers: "behaviours" | "states" | null;
   readonly honours: readonly SpecialOption[];
@@ -30,6 +31,10 @@ export interface Traits {
   readonly isAuxiliary?: true;
 }
 
+/**
+ * The traits of each strategy. "bounded" is bounded model checking, "explore" the explicit breadth-first search,
+ * "walks" guided random search, "proof" the provers, and "chained" a bounded search in layers of actions.
+ */
 export const traits: Readonly<Record<EngineName, Traits>> = {
   bounded: {
     decides: ["violated", "complete", "bounded"],
@@ -78,8 +83,10 @@ interface Named {
   readonly engine: EngineName;
 }
 
+/** Whether it is the bounded search. */
 export const coversBehaviours = ({ engine }: Named): boolean => traits[engine].covers === "behaviours";
 
+/** Whether it is the explicit search. */
 export const coversStates = ({ engine }: Named): boolean => traits[engine].covers === "states";
 
 export const onlyFindsViolations = ({ engine }: Named): boolean => !traits[engine].decides.includes("complete");

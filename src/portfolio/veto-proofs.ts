@@ -1,3 +1,5 @@
+// IC3 can find that an error is reachable before any strategy has a trace to it. From then on, no other strategy's
+// claim that there is no error may be reported: it is vetoed.
 import { allUnchecked } from "../eval/verdict/obligation.ts";
 import type { ProofResult } from "../engines/prover/prove-options.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
@@ -6,15 +8,20 @@ import type { Attempt } from "./attempt.ts";
 import { strengthOf } from "./rank.ts";
 import type { Run } from "./run/options.ts";
 
-/** Returns the attempts with every unbounded success turned into `unknown`, if a strategy knows that an error is
- *  reachable. It does not know which obligation fails until it has the trace, so the veto covers all of them. */
+/**
+ * Returns the attempts with every unbounded success turned into `unknown`, if a strategy knows that an error is
+ * reachable. Without the trace it is not known which obligation fails, so the veto covers all of them.
+ */
 export function vetoProofs<Name extends string>(attempts: readonly Attempt<Name>[]): readonly Attempt<Name>[] {
   if (!attempts.some((attempt) => attempt.isErrorReachable === true)) return attempts;
   return attempts.map((attempt) => ({ ...attempt, proved: [], answer: attempt.answer && vetoed(attempt.answer) }));
 }
 
-/** Extends the veto to searches that follow one another, such as those for a more general proof or for a temporal
- *  property. `veto` rejects a success if the last finding reported to the returned run is that an error is reachable. */
+/**
+ * Extends the veto to searches that follow one another, such as those for a more general proof or for a temporal
+ * property. The returned run watches their progress reports. `veto` turns a success into `unknown` if the latest report
+ * on the matter says that an error is reachable.
+ */
 export function withVeto(run: Run): { readonly run: Run; readonly veto: (result: ProofResult) => ProofResult } {
   let isErrorReachable = false;
   const step: Run["reporter"]["step"] = (progress) => {
@@ -27,19 +34,19 @@ export function withVeto(run: Run): { readonly run: Run; readonly veto: (result:
   };
 }
 
-const detail = "one strategy found that an error is reachable, but has no trace for it; another found no error";
+const vetoReason = "one strategy found that an error is reachable, but has no trace for it; another found no error";
 
 function vetoed<D>(result: Result<D>): Result<D | Record<string, never>> {
   const { verdict, obligations } = result;
-  const isSafe = verdict.kind === "unknown" && verdict.otherwise === "no error";
-  if (strengthOf(verdict) !== "complete" && !isSafe) return result;
-  const unknown: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", detail };
+  const claimsNoError = verdict.kind === "unknown" && verdict.otherwise === "no error";
+  if (strengthOf(verdict) !== "complete" && !claimsNoError) return result;
+  const unknown: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", detail: vetoReason };
   return {
     ...result,
     verdict: unknown,
     others: [],
     depth: -1,
     details: {},
-    ...(obligations === undefined ? {} : { obligations: allUnchecked(obligations, detail) }),
+    ...(obligations === undefined ? {} : { obligations: allUnchecked(obligations, vetoReason) }),
   };
 }

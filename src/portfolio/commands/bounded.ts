@@ -33,8 +33,8 @@ export async function bounded(given: Model, options: Options = {}): Promise<Chec
   const model = await withView(given, options);
   const run = begin(options);
   const { undefinedValues, view } = options;
-  const can = { traceInvariants: true, generators: true, checks: ["_POSSIBLE"], undefinedValues } as const;
-  const posed = pose(model, can, view === undefined ? [] : [view]);
+  const abilities = { traceInvariants: true, generators: true, checks: ["_POSSIBLE"], undefinedValues } as const;
+  const posed = pose(model, abilities, view === undefined ? [] : [view]);
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const report = await search(model, posed, problem, options, run);
@@ -57,6 +57,7 @@ export async function withExplanation(answer: Checked, problem: Problem, options
   if (verdict.trace.variables.length < problem.program.variables.length)
     return answerWith({ refused: "the model has trace invariants" });
   if (verdict.trace.states.some(({ values }) => values.some(hasSummary))) return answerWith({ refused: summaryReason });
+  // the bounded search has replaced random draws by choices, so its trace belongs to that problem
   const searched = answer.engine === "bmc" ? withRandomChoices(problem, "once")?.problem : undefined;
   return explainVerdict(searched ?? problem, verdict, answer.model, options, run, answerWith);
 }
@@ -91,23 +92,12 @@ export async function search(
     const report = await run.engine(problem.program, async (common) => {
       const checkOptions: CheckOptions = {
         ...common,
-        length: options.length ?? defaultLength,
-        maxErrors: options.maxErrors ?? 1,
+        ...searchOptions(options, run),
         view: resolvedView?.expr ?? problem.view,
-        seed: options.seed ?? 1,
-        crossCheck: run.crossCheck,
-        findVacuous: options.findVacuous ?? true,
-        solver,
         findLemmas: lemmas?.advance,
-        encoding: options.encoding ?? "auto",
-        choosesUndefined: options.choosesUndefined,
-        runs: options.symbolicRuns,
-        stutters: options.stutters,
-        workers: workersFor(options.workers, options.memoryMegabytes),
-        eagerThreads: options.eagerThreads,
       };
       const searched = hasHistory ? { ...problem, liveness: [] } : problem;
-      const chosen = await withinRanges(searched, posed, checkOptions, run.reporter);
+      const ranged = await withinRanges(searched, posed, checkOptions, run.reporter);
       const confirmed = (found: Result): Result => mapVerdicts(found, (one) => confirmGenerated(one, posed.strict));
       const onFound = (partial: Result): void =>
         options.onDraft?.(
@@ -115,25 +105,41 @@ export async function search(
           run.budget.millisecondsLeft(),
         );
       const found = await checkBounded(
-        chosen.problem,
+        ranged.problem,
         { ...checkOptions, ...(checkOptions.maxErrors > 1 ? { onFound } : {}) },
         run.reporter,
       );
-      return posed.generated ? withGenCaveat(confirmed(found), chosen.isAll) : found;
+      return posed.generated ? withGenCaveat(confirmed(found), ranged.isAll) : found;
     });
-    return judge(
-      withoutHistory(infinityAsLimit(report, report.depth)),
-      refusalsOf({
-        ...withoutChecks(problem, "possible"),
-        ...(hasHistory ? {} : { liveness: [] }),
-        ...(options.besideOthers === true ? { postcondition: null } : {}),
-      }),
-    );
+    const unsupported = refusalsOf({
+      ...withoutChecks(problem, "possible"),
+      ...(hasHistory ? {} : { liveness: [] }),
+      ...(options.besideOthers === true ? { postcondition: null } : {}),
+    });
+    return judge(withoutHistory(infinityAsLimit(report, report.depth)), unsupported);
   } catch (error) {
     return unusableSolver(solver, error);
   } finally {
     await lemmas?.stop();
   }
+}
+
+/** Returns the engine's options that follow from the user's, with their defaults. */
+function searchOptions(options: Options, run: Run): Omit<CheckOptions, "budget" | "view"> {
+  return {
+    length: options.length ?? defaultLength,
+    maxErrors: options.maxErrors ?? 1,
+    seed: options.seed ?? 1,
+    crossCheck: run.crossCheck,
+    findVacuous: options.findVacuous ?? true,
+    solver: options.solver ?? "auto",
+    encoding: options.encoding ?? "auto",
+    choosesUndefined: options.choosesUndefined,
+    runs: options.symbolicRuns,
+    stutters: options.stutters,
+    workers: workersFor(options.workers, options.memoryMegabytes),
+    eagerThreads: options.eagerThreads,
+  };
 }
 
 /** Starts Houdini and Spacer as a side task that finds lemmas, on a share of the bounded search's work. */
@@ -147,7 +153,7 @@ function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): 
   return sideTask(find, tuning.integerProofs.lemmas, run.budget.signal);
 }
 
-/** Qualifies a success: it covers only the values of Gen that were encoded. */
+/** Qualifies a success: it covers only the values of Apalache's `Gen` operator that were encoded. */
 function withGenCaveat(report: Result, hasAllIntegers: boolean): Result {
   const literals = hasAllIntegers ? "strings or keys" : "strings, keys or integers";
   const except = `values of Gen that are larger, have a different structure, or contain further ${literals}`;

@@ -12,8 +12,9 @@ import { begin } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 
 /**
- * Searches for a violation of at most `maxSteps` steps in chained layers, and minimizes its trace. If it finds none,
- * the verdict is `unknown`. `onFound` gets a counterexample before it is minimized.
+ * Searches for a violation of at most `maxSteps` steps, and minimizes its trace. The search is symbolic and unrolls
+ * chained layers, in each of which every action has one optional turn (docs/internals/chained-layers.md). If it finds
+ * no violation, the verdict is `unknown`. `onFound` gets a counterexample before it is minimized.
  */
 export async function chained(model: Model, options: Options, maxSteps = Infinity): Promise<Checked> {
   const run = begin(options);
@@ -32,8 +33,8 @@ export async function chained(model: Model, options: Options, maxSteps = Infinit
   const { encoding = "auto", minimize = "full", seed = 1, timeoutSeconds } = options;
   const workSeconds = timeoutSeconds === undefined ? tuning.chained.maxWork : Infinity;
   const onFound = (result: Result): void => options.onFound?.(answerOf(result));
-  const own = { maxSteps, encoding, workSeconds, onFound, budget: run.budget };
-  const result = await searchChained(problem, own, run.reporter);
+  const searchOptions = { maxSteps, encoding, workSeconds, onFound, budget: run.budget };
+  const result = await searchChained(problem, searchOptions, run.reporter);
   if (minimize === "none") return answerOf(result);
   const verdict = await minimizeVerdict(problem, result.verdict, run.budget.child(), { mode: "bfs", seed }, minimize);
   return answerOf({ ...result, verdict });

@@ -3,7 +3,12 @@ import type { Model } from "../../frontend/model/index.ts";
 import { withinBound } from "./length-bound.ts";
 import type { Options } from "../options.ts";
 
-/** The entry point of each engine. Its code is loaded when it is called. */
+/**
+ * The entry point of each engine. Its code is loaded when it is called.
+ *
+ * Only the bounded search stops at the user's `--length` by itself. For the others, `withinBound` takes two ways to run
+ * the engine: first without a limit, and then limited to the bound.
+ */
 export const engines: Readonly<Record<EngineName, (model: Model, options: Options) => Promise<Checked>>> = {
   bounded: async (model, options) => (await import("./bounded.ts")).bounded(model, options),
   explore: async (model, options) => {
@@ -38,8 +43,8 @@ export const engines: Readonly<Record<EngineName, (model: Model, options: Option
     if (options.bound === undefined) return chained(model, { ...options, onFound: options.onBound });
     return withinBound(
       options,
-      (own) => chained(model, { ...own, minimize: own.minimize ?? "quick" }),
-      (own) => chained(model, own, own.bound),
+      (engineOptions) => chained(model, { ...engineOptions, minimize: engineOptions.minimize ?? "quick" }),
+      (engineOptions) => chained(model, engineOptions, engineOptions.bound),
     );
   },
 };

@@ -8,11 +8,15 @@ import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { isSolverName, SolverUnavailable } from "../../solver/index.ts";
-import type { Run } from "../run/options.ts";
+import { defaultLength, type Run } from "../run/options.ts";
 import type { Options } from "../options.ts";
 
-/** Returns the answer with an explanation of its counterexample. Finding the choices that force the error may take
- *  long, so `options.onDraft` first receives the explanation without them. */
+/**
+ * Explains a counterexample, and passes the explanation to `answer`, which builds the result.
+ *
+ * The slow part is a solver's search for the choices that force the error: every behaviour that makes those choices
+ * ends in it. So `options.onDraft` first receives the explanation without them.
+ */
 export async function explainVerdict(
   problem: Problem,
   verdict: Counterexample,
@@ -22,12 +26,12 @@ export async function explainVerdict(
   answer: (explanation: NonNullable<Details["explanation"]>) => Checked,
 ): Promise<Checked> {
   const explained = inLanguageOf(model, () => explainCounterexample(problem, verdict, model.sources));
-  const from = options.trace === undefined ? { length: options.length ?? 10 } : { trace: options.trace };
-  const unknown = (reason: string): Checked => answer({ explained, choices: { kind: "unknown", reason }, from });
-  if (explained.why.kind === "fair") return unknown("they are not computed for liveness violations");
+  const from = options.trace === undefined ? { length: options.length ?? defaultLength } : { trace: options.trace };
+  const withoutChoices = (reason: string): Checked => answer({ explained, choices: { kind: "unknown", reason }, from });
+  if (explained.why.kind === "fair") return withoutChoices("they are not computed for liveness violations");
   if (verdict.trace.hypothesis !== undefined)
-    return unknown("a counterexample to induction need not start in an initial state");
-  options.onDraft?.(unknown("there was not enough time"), run.budget.millisecondsLeft());
+    return withoutChoices("a counterexample to induction need not start in an initial state");
+  options.onDraft?.(withoutChoices("there was not enough time"), run.budget.millisecondsLeft());
   const workSpent = workwatch();
   const maxWork = run.budget.deadline.left() === null ? tuning.budgets.choices : Infinity;
   const { solver = "auto", encoding = "mixed" } = options;
@@ -41,7 +45,7 @@ export async function explainVerdict(
       }),
     );
   } catch (error) {
-    if (error instanceof SolverUnavailable) return unknown(error.message);
+    if (error instanceof SolverUnavailable) return withoutChoices(error.message);
     throw error;
   }
   return answer({ explained, choices, from });

@@ -46,6 +46,7 @@ function isFinished({ verdict, others, details: { search } }: Checked): boolean 
   return (search?.whole === true && search.distinct > 0) || [verdict, ...others].some(endsSearch);
 }
 
+/** Runs the search on opened storage. `gap` is the reason why a resumed checkpoint lacks some states, if it does. */
 async function searchWithStorage(
   { problem, disk, checkpoints, gap }: Storage,
   model: Model,
@@ -57,6 +58,7 @@ async function searchWithStorage(
   const workers = searchThreads(options, memoryMegabytes, run);
   const bytes = (share: number): number => Math.floor(share * memoryMegabytes * 2 ** 20);
   const { growing, converging } = tuning.check.statesShare;
+  // In a portfolio, the scheduler grants the threads, and the search gets only a share of the memory.
   const grant = options.eagerThreads === true ? undefined : threadGrant();
   const resources =
     grant !== undefined
@@ -69,7 +71,7 @@ async function searchWithStorage(
     liveness: [],
     postcondition: problem.init === null ? problem.postcondition : null,
   });
-  const answer = (qualified: Result, details: Details, isPartial = run.isPartial): Checked =>
+  const answerOf = (qualified: Result, details: Details, isPartial = run.isPartial): Checked =>
     checked("explore", model, problem, qualified, diagnostics, { ...run, isPartial }, details);
   const report = await run.engine(problem.program, (common) =>
     exploreProblem(
@@ -86,21 +88,21 @@ async function searchWithStorage(
         checkpoints,
         onInitialStates: options.onInitialStates,
         maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
-        onViolations: (partial) => options.onDraft?.(answer(partial, {}), run.budget.millisecondsLeft()),
+        onViolations: (partial) => options.onDraft?.(answerOf(partial, {}), run.budget.millisecondsLeft()),
         seed: options.seed ?? 1,
         ...(onBound === undefined
           ? {}
-          : { bound: { steps, tell: (seen) => onBound(answer(judge(seen, refusals), {}, true)) } }),
+          : { bound: { steps, tell: (seen) => onBound(answerOf(judge(seen, refusals), {}, true)) } }),
       },
       run.reporter,
     ),
   );
   const qualified = judge(withMissedStates(await withShorterLasso(problem, report, options, run), gap), refusals);
   const search = { ...report.details.search, whole: isExhaustive(report, allVerdicts(qualified)) };
-  if (options.graph !== true) return answer(qualified, { search });
+  if (options.graph !== true) return answerOf(qualified, { search });
   const graph = await drawnGraph(problem, qualified.verdict);
   const graphWarnings = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
-  return answer({ ...qualified, warnings: [...qualified.warnings, ...graphWarnings] }, { search, graph });
+  return answerOf({ ...qualified, warnings: [...qualified.warnings, ...graphWarnings] }, { search, graph });
 }
 
 /** Returns the threads of the search, with a note if the memory allows fewer than requested. */
@@ -113,6 +115,7 @@ function searchThreads(options: Options, megabytes: number, run: Run): number {
 
 /**
  * If a search has missed states, for the reason `detail`, turns all its verdicts except counterexamples into `unknown`.
+ * It also drops W603, which says that an action is never taken.
  */
 function withMissedStates(report: Result, detail: string | undefined): Result {
   if (detail === undefined) return report;
@@ -128,15 +131,15 @@ function withMissedStates(report: Result, detail: string | undefined): Result {
  */
 async function withShorterLasso(problem: Problem, report: Result, { seed = 1 }: Options, run: Run): Promise<Result> {
   const verdicts = allVerdicts(report);
-  const at = verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");
-  if (at < 0 || problem.postcondition !== null) return report;
+  const lassoIndex = verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");
+  if (lassoIndex < 0 || problem.postcondition !== null) return report;
   const { minimizeVerdict } = await import("../../engines/simulation/minimize-verdict.ts");
   const budget = run.budget.child();
-  const shorter = await minimizeVerdict(problem, verdicts[at], budget, { mode: "bfs", seed });
-  return { ...report, ...splitVerdicts(verdicts.with(at, shorter)) };
+  const shorter = await minimizeVerdict(problem, verdicts[lassoIndex], budget, { mode: "bfs", seed });
+  return { ...report, ...splitVerdicts(verdicts.with(lassoIndex, shorter)) };
 }
 
-/** Whether the search has expanded every state. */
+/** Whether the search has expanded every state: its queue is empty, and no verdict has ended it early. */
 function isExhaustive({ details: { search, isDone } }: ExploreResult, verdicts: readonly Verdict[]): boolean {
   if (search.queue > 0 || isDone === false) return false;
   return verdicts.every(

@@ -11,9 +11,13 @@ import type { Options } from "../options.ts";
 
 type RunEngine = (options: Options) => Promise<Checked>;
 
-/** Runs an engine so that its verdict is about behaviours of up to `options.bound` steps. `limited` stops at the bound.
- *  `unlimited` runs first if the engine `looksBeyond`, since it may find a complete answer. A longer violation says
- *  nothing about the bound: it goes to `details.beyond`, and `limited` decides. */
+/**
+ * Runs an engine so that its verdict is about behaviours of up to `options.bound` steps.
+ *
+ * `limited` runs the engine up to the bound. With `looksBeyond`, `unlimited` runs first, since it may find a complete
+ * answer. If that finds a violation beyond the bound, the violation goes to `details.beyond`, and `limited` decides the
+ * verdict.
+ */
 export async function withinBound(options: Options, unlimited: RunEngine, limited: RunEngine): Promise<Checked> {
   const { bound, looksBeyond = false } = options;
   if (bound === undefined) return unlimited(options);
@@ -53,14 +57,15 @@ function deferIfBeyondBound(answer: Checked, bound: number): Checked {
   const { verdict, obligations = [] } = answer;
   if (!isCounterexample(verdict) || boundFor(verdict) <= bound) return answer;
   const detail = "the search stopped at an error beyond the bound";
-  const isTalusLimit = verdict.kind === "evaluation-error" && isUnlistable(verdict.diagnostic);
+  // a set that cannot be enumerated is a limit of Talus, not an error of the spec
+  const isEnumerationLimit = verdict.kind === "evaluation-error" && isUnlistable(verdict.diagnostic);
   return {
     ...answer,
     verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
     others: [],
     depth: -1,
     obligations: allUnchecked(obligations, detail),
-    details: isTalusLimit ? {} : { beyond: verdict },
+    details: isEnumerationLimit ? {} : { beyond: verdict },
   };
 }
 
@@ -85,6 +90,7 @@ export function reportBound(answer: Checked, bound: number | undefined): Checked
   return { ...atBound, warnings: [...answer.warnings, warning] };
 }
 
+/** Lowers the depth of a bounded success, and of its obligations, to `depth`. */
 function truncateAt(answer: Checked, verdict: Extract<Verdict, { kind: "holds" }>, depth: number): Checked {
   const obligations = answer.obligations?.map((obligation) =>
     obligation.result.status === "holds" && obligation.result.depth > depth

@@ -29,14 +29,14 @@ export async function pastUndefined(
     undefinedValues: undefined,
     onDraft: (partial, left) => (statesToUndefined(partial) === null ? options.onDraft?.(partial, left) : undefined),
   });
-  const states = statesToUndefined(first);
-  if (states === null) return first;
-  const isBound = options.length !== undefined && options.beyondLength !== true;
-  const length = Math.max(options.length ?? defaultLength, isBound ? 0 : states);
+  const traceStates = statesToUndefined(first);
+  if (traceStates === null) return first;
+  const isLengthFixed = options.length !== undefined && options.beyondLength !== true;
+  const length = Math.max(options.length ?? defaultLength, isLengthFixed ? 0 : traceStates);
   const timeoutSeconds = budget.deadline.left() ?? undefined;
   const second = await engines.bounded(model, { ...options, length, timeoutSeconds });
   const { verdict } = second;
-  if (verdict.kind !== "unknown" || verdict.reason !== "incomplete" || verdict.depth >= states) return second;
+  if (verdict.kind !== "unknown" || verdict.reason !== "incomplete" || verdict.depth >= traceStates) return second;
   const reason = headline(verdict, { brief: true }).replace(/\.$/, "");
   return { ...first, warnings: [...first.warnings, runDiagnostic("W735", { reason }, verdict.span ?? noSpan)] };
 }

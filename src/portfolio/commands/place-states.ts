@@ -5,8 +5,13 @@ import { shorten } from "../../core/trace/index.ts";
 const maxStates = 100;
 const maxEdges = 400;
 
+/** A state with more variables than this shows only its number. */
 const maxLines = 8;
 const maxCharacters = 34;
+
+/** Estimated sizes of text, in pixels. */
+const stateText = { characterWidth: 7.3, lineHeight: 16, horizontalPadding: 16, verticalPadding: 12 };
+const labelText = { characterWidth: 6.6, height: 14 };
 
 /**
  * Computes a layered layout of a small graph, in pixels for a font size of 12; undefined if it is too large to read.
@@ -23,19 +28,22 @@ export async function placeStates({ states, edges }: StateGraph): Promise<GraphP
       : values.map((value, v) => `${states.variables[v]} = ${shorten(value, maxCharacters)}`),
   );
   texts.forEach((lines, i) => {
-    const width = 16 + 7.3 * Math.max(...lines.map((line) => line.length));
-    graph.setNode(String(i), { width, height: 12 + 16 * lines.length });
+    const { characterWidth, lineHeight, horizontalPadding, verticalPadding } = stateText;
+    const width = horizontalPadding + characterWidth * Math.max(...lines.map((line) => line.length));
+    graph.setNode(String(i), { width, height: verticalPadding + lineHeight * lines.length });
   });
-  const lines = mergeParallelEdges(edges);
-  for (const { from, to, label } of lines)
-    graph.setEdge(String(from), String(to), { width: 6.6 * label.length, height: 14, labelpos: "c" });
+  const merged = mergeParallelEdges(edges);
+  for (const { from, to, label } of merged) {
+    const width = labelText.characterWidth * label.length;
+    graph.setEdge(String(from), String(to), { width, height: labelText.height, labelpos: "c" });
+  }
   layout(graph);
   const { width = 0, height = 0 } = graph.graph();
   return {
     width,
     height,
     states: texts.map((lines, i) => ({ ...rectangle(graph.node(String(i))), lines })),
-    edges: lines.map((edge) => {
+    edges: merged.map((edge) => {
       const { points, x = 0, y = 0 } = graph.edge(String(edge.from), String(edge.to));
       return {
         ...edge,
@@ -49,13 +57,13 @@ export async function placeStates({ states, edges }: StateGraph): Promise<GraphP
 
 /** Merges all steps from one state to another into one edge. */
 function mergeParallelEdges(edges: readonly GraphEdge[]): readonly GraphEdge[] {
-  const lines = new Map<string, GraphEdge>();
+  const byEndpoints = new Map<string, GraphEdge>();
   for (const edge of edges) {
     const key = `${edge.from} ${edge.to}`;
-    const known = lines.get(key);
-    lines.set(key, known === undefined ? edge : { ...edge, label: `${known.label}, ${edge.label}` });
+    const known = byEndpoints.get(key);
+    byEndpoints.set(key, known === undefined ? edge : { ...edge, label: `${known.label}, ${edge.label}` });
   }
-  return [...lines.values()].map((edge) => ({ ...edge, label: truncateLabel(edge.label) }));
+  return [...byEndpoints.values()].map((edge) => ({ ...edge, label: truncateLabel(edge.label) }));
 }
 
 const truncateLabel = (label: string): string =>

@@ -30,56 +30,53 @@ export async function prove(given: Model, options: Options = {}): Promise<Checke
   const { problem, diagnostics } = problemToProve(model, options);
   if (problem === null) return refused("prove", model, diagnostics, run);
   const workers = options.profile === true ? 1 : workersFor(options.workers);
-  const refusals = ({ verdict }: ProofResult): Refusals => {
-    // without a proof, only the state graph checks liveness
-    const liveness = verdict.kind === "holds" && verdict.temporal === undefined ? problem.liveness : [];
-    const { postcondition } = options.besideOthers === true ? { postcondition: null } : problem;
-    return { ...refusalsOf({ ...problem, liveness, postcondition }), diagnostics: [] };
+  const answer = ({ report, certificates }: WithBehaviours, details: Details): Checked => {
+    const result = infinityAsLimit(crossChecked(problem, report, run));
+    const qualified = judge(result, skippedChecks(problem, report, options));
+    const liveness = certificates.length === 0 ? {} : { liveness: certificates };
+    return checked("prove", model, problem, qualified, diagnostics, run, { ...details, ...liveness });
   };
-  const answer = (whole: WithBehaviours, details: Checked["details"]): Checked =>
-    checked(
-      "prove",
-      model,
-      problem,
-      judge(infinityAsLimit(crossChecked(problem, whole.report, run)), refusals(whole.report)),
-      diagnostics,
-      run,
-      {
-        ...details,
-        ...(whole.certificates.length === 0 ? {} : { liveness: whole.certificates }),
-      },
-    );
-  const detailsOf = (certificate: Certificate): Checked["details"] => ({
+  const detailsOf = (certificate: Certificate): Details => ({
     certificate: { ...certificate, config: certificateText(certificate, problem, model).config },
   });
   const reportPartial = (partial: ProofResult): void => {
     const { certificate } = partial.details;
     if (certificate !== undefined && problem.liveness.length > 0) return; // `withBehaviours` reports them
-    const whole = answer(
-      { report: partial, certificates: [] },
-      certificate === undefined ? learnedIn(partial) : detailsOf(certificate),
-    );
-    options.onDraft?.(whole, run.budget.millisecondsLeft());
+    const details = certificate === undefined ? learnedIn(partial) : detailsOf(certificate);
+    const draft = answer({ report: partial, certificates: [] }, details);
+    options.onDraft?.(draft, run.budget.millisecondsLeft());
   };
   const report = veto(await proveModel(model, problem, options, run, { workers, onKnown: reportPartial }));
   const { certificate } = report.details;
   const task = { model, problem, options, run, workers };
-  const withSafety = (whole: WithBehaviours, details: Checked["details"]): Checked => {
+  // like `answer`, but a liveness violation does not hide the safety properties that `report` has proved
+  const answerKeepingSafety = (whole: WithBehaviours, details: Details): Checked => {
     const found = answer(whole, details);
     return whole.report !== report && violatesLiveness(found.verdict)
       ? withProofsOf(answer({ report, certificates: [] }, {}), found)
       : found;
   };
   if (certificate === undefined || !allVerdicts(report).some((v) => v.kind === "proved"))
-    return withSafety({ report: await afterCompleteSearch(report, task), certificates: [] }, learnedIn(report));
+    return answerKeepingSafety(
+      { report: await afterCompleteSearch(report, task), certificates: [] },
+      learnedIn(report),
+    );
   const theorem = await theoremOfCertificate(certificate, problem, model, report);
   const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };
   if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
   run.reporter.note("Safety is proved. Checking the temporal properties.");
   const whole = await withBehaviours(report, task, (partial) =>
-    options.onDraft?.(withSafety(partial, details), run.budget.millisecondsLeft()),
+    options.onDraft?.(answerKeepingSafety(partial, details), run.budget.millisecondsLeft()),
   );
-  return withSafety({ ...whole, report: veto(whole.report) }, details);
+  return answerKeepingSafety({ ...whole, report: veto(whole.report) }, details);
+}
+
+/** Returns the checks of the problem that this result does not cover. */
+function skippedChecks(problem: Problem, { verdict }: ProofResult, options: Options): Refusals {
+  // without a proof, only the state graph checks liveness
+  const liveness = verdict.kind === "holds" && verdict.temporal === undefined ? problem.liveness : [];
+  const postcondition = options.besideOthers === true ? null : problem.postcondition;
+  return { ...refusalsOf({ ...problem, liveness, postcondition }), diagnostics: [] };
 }
 
 /**
@@ -96,6 +93,7 @@ function requestedProblem({ request }: Model, problem: Problem): Problem {
   return request.invariants === undefined || request.properties !== undefined ? problem : { ...problem, liveness: [] };
 }
 
+/** Returns the model with the names and expressions of `--lemma` in scope. */
 async function withLemmas(model: Model, lemmas: readonly string[] = []): Promise<Model> {
   if (lemmas.length === 0) return model;
   const { givenFor, including } = await import("../../frontend/model/read-model.ts"); // loads the parser

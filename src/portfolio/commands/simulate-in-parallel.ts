@@ -24,11 +24,25 @@ interface Threads {
   readonly megabytes: number | undefined;
 }
 
+/** The state of a parallel run. The main search is the one in this thread. */
+interface Outcome {
+  mainReport?: SimulateResult;
+  /** The first failure of any search. */
+  failure?: Failure;
+  /** The main search has ended, and the run need not wait for the remaining walks of the others. */
+  isMainDone?: boolean;
+  /** The main search is done, and no thread is still minimizing a counterexample. */
+  isOver?: boolean;
+}
+
 /** The seeds of consecutive jobs differ by one, so the seeds of threads are spaced far apart to avoid overlap. */
 const seedDistance = 1_000_003;
 
-/** Runs independent searches with different seeds: the first in this thread, the others in workers. The first errors in
- *  counted work win, so load does not change them. Without a number of walks, all end with the first search. */
+/**
+ * Runs independent random searches with different seeds: the first in this thread, the others in workers. Errors are
+ * ordered by the counted work at which they were found, so the load of the machine does not change the result. Unless
+ * the number of walks is limited, all searches end with the first one.
+ */
 export async function simulateInParallel(
   problem: Problem,
   options: SimulateOptions,
@@ -45,7 +59,7 @@ export async function simulateInParallel(
   const errors = new MergedErrors(maxErrors);
   const report = (verdicts: readonly Verdict[], warnings: SimulateResult["warnings"]): SimulateResult =>
     errorsReport(verdicts, coverage(), warnings, maxErrors > 1 ? errors.verdicts.length : undefined);
-  const outcome: { own?: SimulateResult; failure?: Failure; isMainDone?: boolean; isOver?: boolean } = {};
+  const outcome: Outcome = {};
   const receive = (thread: number, event: StrategyEvent): void => {
     if (event.kind === "note") return reporter.note(event.text);
     if (event.kind === "failure") return void (outcome.failure ??= event);
@@ -55,33 +69,35 @@ export async function simulateInParallel(
       return thread === 0 ? reporter.step(walksProgress(coverage(), elapsed())) : undefined;
     const { verdict, others, stats } = event.answer;
     const found = [verdict, ...others].filter(isCounterexample);
-    errors.update(thread, found, event.kind === "bound" && found.length > (stats.violations ?? 0));
+    const isMinimizing = event.kind === "bound" && found.length > (stats.violations ?? 0);
+    errors.update(thread, found, isMinimizing);
     if (errors.isFull) for (const [other, cancel] of cancels.entries()) if (!errors.minimizing.has(other)) cancel();
     if (event.kind === "bound") options.onFound?.(report(errors.verdicts, []));
-    else if (thread === 0) outcome.isMainDone = !hasWalkLimit || outcome.own?.details.isMiss !== true;
+    else if (thread === 0) outcome.isMainDone = !hasWalkLimit || outcome.mainReport?.details.isMiss !== true;
     outcome.isOver ||= outcome.isMainDone && errors.minimizing.size === 0;
   };
   const cancels: readonly (() => void)[] = Array.from({ length: threads.threads }, (_, thread) => {
     const share = walks === undefined ? undefined : Math.ceil((walks - thread) / threads.threads);
-    const own = { ...options, walks: share, seed: options.seed + thread * seedDistance };
+    const threadOptions = { ...options, walks: share, seed: options.seed + thread * seedDistance };
     return scheduler.add({
       delay: thread === 0 ? 0 : tuning.secondsAlone,
       weight: () => 1,
       onEvent: (event) => receive(thread, event),
       start: (listener) =>
         thread === 0
-          ? startInThisThread(problem, own, listener, (own) => (outcome.own = own))
-          : startWorker(own, threads, listener),
+          ? startInThisThread(problem, threadOptions, listener, (result) => (outcome.mainReport = result))
+          : startWorker(threadOptions, threads, listener),
     });
   });
   await scheduler.run(() => (outcome.isOver === true || outcome.failure !== undefined ? 0 : Infinity));
-  const { own, failure } = outcome;
-  const warnings = own?.warnings.filter(({ code }) => code !== "W608") ?? [];
+  const { mainReport, failure } = outcome;
+  // W608 lists the actions that were never taken, but another thread may have taken them
+  const warnings = mainReport?.warnings.filter(({ code }) => code !== "W608") ?? [];
   const otherVerdicts =
-    own?.details.isMiss === false ? allVerdicts(own).filter((verdict) => !isCounterexample(verdict)) : [];
+    mainReport?.details.isMiss === false ? allVerdicts(mainReport).filter((verdict) => !isCounterexample(verdict)) : [];
   if (errors.verdicts.length > 0) return report([...errors.verdicts, ...otherVerdicts].slice(0, maxErrors), warnings);
   if (failure !== undefined && failure.failure !== "memory") throw failure.error ?? new InternalError(failure.message);
-  if (own !== undefined && !own.details.isMiss) return own;
+  if (mainReport !== undefined && !mainReport.details.isMiss) return mainReport;
   return missReport(problem, failure === undefined ? options.budget.spent() : "memory", coverage(), warnings);
 }
 

@@ -53,8 +53,9 @@ export async function simulate(model: Model, options: Options = {}): Promise<Che
   return answerOf(report);
 }
 
+/** Returns the number of threads. Unless the user sets it, each thread must have enough walks to repay its start. */
 function threadsFor({ workers, memoryMegabytes, walks, uniform, profile }: Options): number {
-  const total = walks ?? (uniform === true ? tuning.simulate.uniformWalks : Infinity);
-  const useful = workers === undefined ? Math.ceil(total / tuning.simulate.walksPerThread) : total;
-  return profile === true ? 1 : Math.min(workersFor(workers, memoryMegabytes), useful);
+  const totalWalks = walks ?? (uniform === true ? tuning.simulate.uniformWalks : Infinity);
+  const usefulThreads = workers === undefined ? Math.ceil(totalWalks / tuning.simulate.walksPerThread) : totalWalks;
+  return profile === true ? 1 : Math.min(workersFor(workers, memoryMegabytes), usefulThreads);
 }

@@ -15,7 +15,7 @@ const maxStates = 5_000;
 export function stateGraph(problem: Problem, verdict: Verdict): StateGraph {
   const states: TraceState[] = [];
   const edges = new Map<string, GraphEdge>(); // the evaluator may repeat a step
-  let initial = 0;
+  let initialCount = 0;
   for (const { source, arrivals } of traverseGraph(problem)) {
     if (source?.index === maxStates) break;
     try {
@@ -23,7 +23,7 @@ export function stateGraph(problem: Problem, verdict: Verdict): StateGraph {
         if (status === "excluded" || to >= maxStates) continue;
         if (status === "new") states.push({ values, action: null });
         const label = action === null ? "" : actionText(action);
-        if (source === null) initial = states.length;
+        if (source === null) initialCount = states.length;
         else edges.set(`${source.index} ${to} ${label}`, { from: source.index, to, label });
       }
     } catch (error) {
@@ -32,13 +32,14 @@ export function stateGraph(problem: Problem, verdict: Verdict): StateGraph {
   }
   return {
     states: { variables: problem.program.variables.map((v) => v.name), states },
-    initial,
+    initial: initialCount,
     edges: [...edges.values()],
     path: isCounterexample(verdict) ? indicesOf(verdict.trace, states) : [],
     isWhole: states.length < maxStates,
   };
 }
 
+/** Returns the graph nodes that the trace visits, in order. A lasso ends with the state that it returns to. */
 function indicesOf({ states, loop }: Trace, nodes: readonly TraceState[]): readonly number[] {
   const path = loop === undefined ? states : [...states, states[loop]];
   return path.map(({ values }) => nodes.findIndex((node) => sameState(node.values, values))).filter((i) => i >= 0);

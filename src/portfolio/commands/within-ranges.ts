@@ -5,9 +5,13 @@ import { allVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Posed } from "../../frontend/model/index.ts";
 
-/** Restricts the integers that `Gen` chooses to the ranges that the spec states, so that the SAT solver, which is far
- *  faster than Z3 here, can answer. Z3 first checks whether Init allows other integers; if so, the problem is returned
- *  unchanged. `isAll` is true only if the result is known to cover all integers that Init allows. */
+/**
+ * Restricts the integers that Apalache's `Gen` chooses to the ranges that the spec states. The SAT solver can then
+ * answer, and it is far faster than Z3 here. `near` has the restricted problem and those ranges.
+ *
+ * Z3 first checks the ranges as invariants of the initial states. If Init allows other integers, the problem is
+ * returned unchanged. `isAll` is true only if the result is known to cover all integers that Init allows.
+ */
 export async function withinRanges(
   problem: Problem,
   { near }: Posed,

@@ -1,3 +1,5 @@
+// An obligation is one thing that a run was asked to check, such as an invariant, a temporal property or an ASSUME.
+// This file derives the status of each from an engine's verdicts.
 import type { Checked, Induction } from "../../answer/index.ts";
 import type { Obligation, ObligationKind, ObligationResult } from "../../eval/verdict/obligation.ts";
 import { falseLemmas } from "../../answer/lemma-test.ts";
@@ -9,6 +11,7 @@ import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 /** The part of one engine's answer that decides obligations. Stored answers of every release have these fields. */
 export type Evidence = Pick<Checked, "verdict" | "others" | "details"> & Partial<Pick<Checked, "command">>;
 
+/** A verdict that claims the absence of errors, at least up to some depth. */
 type Claim = Extract<Verdict, { kind: "holds" | "proved" | "unknown" }>;
 
 /**
@@ -17,18 +20,21 @@ type Claim = Extract<Verdict, { kind: "holds" | "proved" | "unknown" }>;
  * from.
  */
 export function decideObligations(list: readonly Obligation[], evidence: Evidence): readonly Obligation[] {
-  return list.map((one) => {
-    const result = resultOf(one, evidence);
-    if (result !== null) return { ...one, result };
-    return one.required ? { ...one, result: { status: "unchecked", reason: whyOpen(one, evidence) } } : one;
+  return list.map((obligation) => {
+    const result = resultOf(obligation, evidence);
+    if (result !== null) return { ...obligation, result };
+    return obligation.required
+      ? { ...obligation, result: { status: "unchecked", reason: whyUnchecked(obligation, evidence) } }
+      : obligation;
   });
 }
 
 const proved: ObligationResult = { status: "proved", within: [] };
 
+/** Returns the result that the evidence supports; null if it says nothing about this obligation. */
 function resultOf(obligation: Obligation, evidence: Evidence): ObligationResult | null {
   const { command, verdict, others, details } = evidence;
-  if (details.induction !== undefined) return ofInduction(obligation, details.induction, verdict);
+  if (details.induction !== undefined) return resultOfInduction(obligation, details.induction, verdict);
   if ("trace" in verdict && verdict.trace.hypothesis !== undefined) return null; // it need not be reachable
   const verdicts = [verdict, ...others];
   if (verdicts.some((one) => violates(one, obligation))) return { status: "violated" };
@@ -41,13 +47,13 @@ function resultOf(obligation: Obligation, evidence: Evidence): ObligationResult 
     case "property":
     case "deadlock":
       if (success !== undefined)
-        return success.kind === "holds" || success.properties.includes(name) ? claimOf(success) : null;
+        return success.kind === "holds" || success.properties.includes(name) ? resultOfClaim(success) : null;
       // with `otherwise`, some choices were left out at every depth
       return verdict.kind === "unknown" && verdict.otherwise === undefined && verdict.depth >= 0
-        ? claimOf(verdict)
+        ? resultOfClaim(verdict)
         : null;
     case "temporal":
-      return success !== undefined && temporalOf(success).includes(name) ? claimOf(success) : null;
+      return success !== undefined && temporalOf(success).includes(name) ? resultOfClaim(success) : null;
     case "postcondition":
       return success !== undefined && details.search?.whole === true ? proved : null;
     case "possible": // these searches report `unknown` until they have a witness for each
@@ -60,23 +66,26 @@ function resultOf(obligation: Obligation, evidence: Evidence): ObligationResult 
   }
 }
 
-/** A counterexample to induction need not be reachable, so only a lemma test can violate an invariant. */
-function ofInduction(
+/**
+ * Returns the result according to `induct`. A counterexample to induction need not be reachable, so an invariant counts
+ * as violated only if the test of a lemma has found a real behaviour.
+ */
+function resultOfInduction(
   { kind, name, required }: Obligation,
   induction: Induction,
   verdict: Verdict,
 ): ObligationResult | null {
   if (kind === "assumption") return required ? proved : null;
   const { obligations, parts } = induction;
-  const steps = obligations.filter((one) => one.kind !== "safety");
-  if (kind === "inductive" && steps.some((one) => one.answer === "fails")) return { status: "violated" };
-  const isFalse = falseLemmas(induction.lemmaTests).some(
+  const steps = obligations.filter((step) => step.kind !== "safety");
+  if (kind === "inductive" && steps.some((step) => step.answer === "fails")) return { status: "violated" };
+  const isRefutedByTest = falseLemmas(induction.lemmaTests).some(
     ({ invariants = [], counterexample }) => invariants.includes(name) && counterexample.kind === "violated",
   );
-  if (kind === "invariant" && isFalse) return { status: "violated" };
+  if (kind === "invariant" && isRefutedByTest) return { status: "violated" };
   const isCovered = required || (kind === "invariant" && parts.includes(name));
   const isProved = verdict.kind === "proved" && obligations.every((one) => one.answer === "holds");
-  return isCovered && isProved ? claimOf(verdict) : null;
+  return isCovered && isProved ? resultOfClaim(verdict) : null;
 }
 
 const violatedKinds: Readonly<Record<Extract<Verdict, { kind: "violated" }>["of"], ObligationKind>> = {
@@ -87,24 +96,27 @@ const violatedKinds: Readonly<Record<Extract<Verdict, { kind: "violated" }>["of"
 };
 
 /** The verdict "assumption" also stands for a false POSTCONDITION or _POSSIBLE; its code tells them apart. */
-const afterSearch: Readonly<Partial<Record<string, ObligationKind>>> = { E535: "postcondition", E538: "possible" };
+const kindByCode: Readonly<Partial<Record<string, ObligationKind>>> = { E535: "postcondition", E538: "possible" };
 
 function violates(verdict: Verdict, { kind, name }: Obligation): boolean {
   if (verdict.kind === "violated") return verdict.property === name && violatedKinds[verdict.of] === kind;
   if (verdict.kind === "assumption")
-    return verdict.name === name && (afterSearch[verdict.diagnostic.code] ?? "assumption") === kind;
+    return verdict.name === name && (kindByCode[verdict.diagnostic.code] ?? "assumption") === kind;
   return verdict.kind === "deadlock" && kind === "deadlock";
 }
 
 /** Whether the verdict shows that the assumptions hold. Every engine evaluates them before its first state. */
 function isPastAssumptions(verdict: Verdict): boolean {
-  if (verdict.kind === "assumption") return verdict.diagnostic.code in afterSearch;
+  if (verdict.kind === "assumption") return verdict.diagnostic.code in kindByCode;
   return verdict.kind === "unknown" ? verdict.depth >= 0 : verdict.kind !== "error";
 }
 
-function claimOf(claim: Claim): ObligationResult {
+/** Returns "proved" or "holds up to a depth", with the restrictions under which the claim was made. */
+function resultOfClaim(claim: Claim): ObligationResult {
   const within = [
-    ...(claim.within ?? []).filter((one) => !isFirstStepsRestriction(one)).map((one) => restrictionText([one])),
+    ...(claim.within ?? [])
+      .filter((restriction) => !isFirstStepsRestriction(restriction))
+      .map((restriction) => restrictionText([restriction])),
     ...(claim.kind === "holds" && claim.except !== undefined ? ["the generated values"] : []),
     ...(claim.kind !== "proved" && claim.sampled !== undefined ? ["the visited states"] : []),
   ];
@@ -113,9 +125,9 @@ function claimOf(claim: Claim): ObligationResult {
     : { status: "holds", depth: Math.max(0, claim.depth), within };
 }
 
-const limits = { timeout: "the time limit was reached", memory: "memory ran out", interrupted: "interrupted" };
+const limitTexts = { timeout: "the time limit was reached", memory: "memory ran out", interrupted: "interrupted" };
 
-function whyOpen({ kind }: Obligation, { verdict, details }: Evidence): string {
+function whyUnchecked({ kind }: Obligation, { verdict, details }: Evidence): string {
   if (kind === "periodic") return "_PERIODIC is not supported";
   if (details.induction !== undefined && verdict.kind !== "unknown") return "the induction failed";
   if ("trace" in verdict && verdict.trace.hypothesis !== undefined) return "the trace need not be reachable";
@@ -125,6 +137,6 @@ function whyOpen({ kind }: Obligation, { verdict, details }: Evidence): string {
   if (kind === "postcondition") return "it needs a finished explicit search";
   if (verdict.kind !== "unknown") return "no engine decided it";
   if (details.walks !== undefined) return "random walks are not a proof";
-  if (verdict.reason !== "incomplete") return limits[verdict.reason];
+  if (verdict.reason !== "incomplete") return limitTexts[verdict.reason];
   return verdict.cause === "skipped" ? "this engine does not support it" : verdict.detail;
 }

@@ -12,9 +12,14 @@ export interface InductionGoals {
   readonly unchecked?: readonly string[] | undefined;
 }
 
-/** Everything that a command is asked to check, all of it still unchecked. Precondition: `problem` is the one that the
- *  model poses, before an engine has removed anything. A name of the request or the configuration that the problem has
- *  lost is listed as a temporal property, which only a verdict that names it can decide. */
+/**
+ * Returns everything that a command is asked to check, all of it still unchecked.
+ *
+ * If the request or the configuration names a property that the problem lacks, it is listed as a temporal property.
+ * Only a verdict that names it can decide such a property, so it cannot be dropped silently.
+ *
+ * Precondition: `problem` is the one that the model poses, before an engine has removed anything.
+ */
 export function listObligations(command: CommandName, model: Model, problem: Problem): readonly Obligation[] {
   const { request, config } = model;
   const { program, liveness, postcondition, periodic, checkDeadlock, next } = problem;
@@ -23,40 +28,43 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
     ...(request.invariants ?? config?.invariants.map(({ text }) => text) ?? []),
     ...(request.properties ?? config?.properties.map(({ text }) => text) ?? []),
   ];
-  // comparing the steps of a mutant asks nothing of the temporal properties
-  const asked = request.comparesSteps === true ? [] : named;
-  const lost = asked.filter((name) => ![...checks, ...liveness].some((one) => one.name === name));
+  // the comparison of a mutant's steps with the original's does not check the named properties
+  const requested = request.comparesSteps === true ? [] : named;
+  const missing = requested.filter((name) => ![...checks, ...liveness].some((check) => check.name === name));
   const skipsLiveness = command === "prove" && request.invariants !== undefined && request.properties === undefined;
-  const temporal = liveness.map(({ name }) => open("temporal", name));
+  const temporal = liveness.map(({ name }) => required("temporal", name));
   const all = [
-    ...checks.map(({ name, about }) => open(about === "state" ? "invariant" : "property", name)),
-    ...(skipsLiveness ? temporal.map((one) => notAsked(one, "only --inv was requested")) : temporal),
-    ...lost.map((name) => open("temporal", name)),
-    ...(checkDeadlock && next !== null ? [open("deadlock", "no deadlock")] : []),
-    ...(postcondition === null ? [] : [open("postcondition", postcondition.name)]),
-    ...checksOf(problem, "possible").map(({ name }) => open("possible", name)),
-    ...(periodic === null ? [] : [open("periodic", periodic)]),
-    ...program.assumptions.map(({ name }) => open("assumption", name)),
+    ...checks.map(({ name, about }) => required(about === "state" ? "invariant" : "property", name)),
+    ...(skipsLiveness ? temporal.map((obligation) => notRequired(obligation, "only --inv was requested")) : temporal),
+    ...missing.map((name) => required("temporal", name)),
+    ...(checkDeadlock && next !== null ? [required("deadlock", "no deadlock")] : []),
+    ...(postcondition === null ? [] : [required("postcondition", postcondition.name)]),
+    ...checksOf(problem, "possible").map(({ name }) => required("possible", name)),
+    ...(periodic === null ? [] : [required("periodic", periodic)]),
+    ...program.assumptions.map(({ name }) => required("assumption", name)),
   ];
   return mergeObligations([all], "weakest");
 }
 
-/** The obligations of an induction: its goals and the assumptions. The model's others stay listed, as not required. */
-export function forInduction(ofModel: readonly Obligation[], goals: InductionGoals): readonly Obligation[] {
-  const own = [open("inductive", goals.candidate), ...goals.safety.map((name) => open("invariant", name))];
-  const others = ofModel.map((one) => {
-    if (one.kind !== "assumption") return notAsked(one, "not part of the induction");
-    return goals.unchecked?.includes(one.name) === true
-      ? notAsked(one, "undecided, and not used by the induction")
-      : one;
+/**
+ * Returns the obligations of an induction: its goals and the assumptions. The model's other obligations stay listed,
+ * but are not required.
+ */
+export function forInduction(modelObligations: readonly Obligation[], goals: InductionGoals): readonly Obligation[] {
+  const own = [required("inductive", goals.candidate), ...goals.safety.map((name) => required("invariant", name))];
+  const others = modelObligations.map((obligation) => {
+    if (obligation.kind !== "assumption") return notRequired(obligation, "not part of the induction");
+    return goals.unchecked?.includes(obligation.name) === true
+      ? notRequired(obligation, "undecided, and not used by the induction")
+      : obligation;
   });
   return mergeObligations([own, others], "weakest");
 }
 
-function open(kind: ObligationKind, name: string): Obligation {
+function required(kind: ObligationKind, name: string): Obligation {
   return { kind, name, required: true, result: { status: "unchecked", reason: "no engine decided it" } };
 }
 
-function notAsked(obligation: Obligation, reason: string): Obligation {
+function notRequired(obligation: Obligation, reason: string): Obligation {
   return { ...obligation, required: false, result: { status: "unchecked", reason } };
 }

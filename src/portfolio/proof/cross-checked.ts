@@ -7,8 +7,11 @@ import { makeSet, modelValue } from "../../core/value/index.ts";
 import { withValues } from "../../transforms/resize/with-values.ts";
 import type { Run } from "../run/options.ts";
 
-/** Cross-checks the report's proof or complete search, if any, on the configured model, and returns the report. Throws
- *  `Disagreement` on a mismatch. `claimed` is the same model with only the checks that the proof covers. */
+/**
+ * Tests the report's proof or complete search, if it has one, against random behaviours of the configured model, and
+ * returns the report. A proof for any size is also tested on a slightly larger model. Throws `Disagreement` if a
+ * behaviour contradicts the claim. `claimed` is the same model with only the checks that the proof covers.
+ */
 export function crossChecked<R extends Result>(problem: Problem, report: R, run: Run, claimed = problem): R {
   const proof = allVerdicts(report).find((v) => v.kind === "proved" || (v.kind === "holds" && v.complete));
   if ((proof?.kind !== "proved" && proof?.kind !== "holds") || !run.crossCheck) return report;
@@ -19,15 +22,18 @@ export function crossChecked<R extends Result>(problem: Problem, report: R, run:
   return { ...report, stats: { ...report.stats, crossCheckedStates: sample.states } };
 }
 
-/** The problem with one more element in each of these sets, to test a proof for any size. Null if there are none, or
- *  if the assumptions are not known to allow that size. */
+/**
+ * Returns the problem with one more element in each of these sets. Returns null if there are no sets, or if the
+ * assumptions are not known to allow that size.
+ */
 function enlarged(problem: Problem, names: readonly string[]): Problem | null {
   if (names.length === 0) return null;
   const values = freeSets(problem.program)
     .filter(({ name }) => names.includes(name))
     .map(({ name, definition, elements }) => {
       const added = `another ${name}`; // not an identifier, so no configuration has it
-      return [definition, makeSet([...elements, typeof elements[0] === "string" ? added : modelValue(added)])] as const;
+      const element = typeof elements[0] === "string" ? added : modelValue(added);
+      return [definition, makeSet([...elements, element])] as const;
     });
   const larger = { ...problem, program: withValues(problem.program, new Map(values)), checkDeadlock: false };
   return assumptionsHold(larger) ? larger : null;

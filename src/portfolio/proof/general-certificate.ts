@@ -30,24 +30,35 @@ export async function generalCertificate(
   const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected" || read.model.lowered === null || read.again.next === null) return null;
-  const { again, candidate } = read;
+  const { again: parsed, candidate } = read; // the problem and the invariant, as read back from the certificate
+  // the candidates: the certificate's conjuncts, the spec's own predicates, and "an effect implies its guard"
   const claims = [
     ...read.claims,
-    ...statedPredicates(read.model.lowered, again).filter(({ span }) => span.file !== candidate.span.file),
-    ...effectLemmas(again.program, read.again.next).map((expr) => ({ ...candidate, expr })),
+    ...statedPredicates(read.model.lowered, parsed).filter(({ span }) => span.file !== candidate.span.file),
+    ...effectLemmas(parsed.program, read.again.next).map((expr) => ({ ...candidate, expr })),
   ];
   const budget = shareOfRun(run.budget, maxSeconds);
   const isOver = (): boolean => budget.spent() !== null;
-  const inductive = await inductivePart(again, claims, budget);
+  // Houdini runs twice: first at the configured sizes, and then in first-order logic for all sizes
+  const inductive = await inductivePart(parsed, claims, budget);
   if (inductive === null) return null;
-  const holds = new Set(inductive.conjuncts.map(({ expr }) => expr));
-  const known = claims.filter((claim) => splitConjuncts(again.program, claim).every(({ expr }) => holds.has(expr)));
-  const free = freeSets(again.program).filter(({ name }) => sets.includes(name));
+  const inductiveExprs = new Set(inductive.conjuncts.map(({ expr }) => expr));
+  const inductiveClaims = claims.filter((claim) =>
+    splitConjuncts(parsed.program, claim).every(({ expr }) => inductiveExprs.has(expr)),
+  );
+  const resizable = freeSets(parsed.program).filter(({ name }) => sets.includes(name));
   const solver = await quantifiedSolver(budget.signal);
   try {
-    const part = await partForAll(again, known, free, createEvaluator(again.program), solver.refutes, isOver);
-    const conjuncts = part?.map(({ expr }) => expr);
-    return conjuncts === undefined ? null : withOnly(certificate, again.program, conjuncts);
+    const general = await partForAll(
+      parsed,
+      inductiveClaims,
+      resizable,
+      createEvaluator(parsed.program),
+      solver.refutes,
+      isOver,
+    );
+    const conjuncts = general?.map(({ expr }) => expr);
+    return conjuncts === undefined ? null : withOnly(certificate, parsed.program, conjuncts);
   } finally {
     solver.dispose();
   }

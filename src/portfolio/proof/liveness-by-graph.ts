@@ -14,8 +14,11 @@ export type GraphResult =
   | { readonly kind: "holds"; readonly warnings: readonly Diagnostic[] }
   | { readonly kind: "violated"; readonly property: string; readonly verdict: Verdict };
 
-/** Checks the temporal properties on the state graph, without VIEW and SYMMETRY. Null: a small budget or half of the
- *  remaining time does not suffice, a formula cannot be checked, or the spec reads more than its state. */
+/**
+ * Checks the temporal properties on the state graph, without VIEW and SYMMETRY. Returns null if the spec reads more
+ * than its state, if a formula cannot be checked, or if the graph needs more than a small work budget or half of the
+ * remaining time.
+ */
 export async function livenessByGraph(problem: Problem, seed: number, run: Run): Promise<GraphResult | null> {
   if (hiddenInput(problem) !== null || asksForQueue(problem)) return null;
   const { seconds, bytes } = tuning.prove.stateGraph;

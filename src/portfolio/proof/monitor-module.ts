@@ -1,3 +1,5 @@
+// The liveness-to-safety reduction adds a monitor to the spec: further variables, with a new Init, Next and invariant.
+// A certificate for a temporal property must contain the monitor as TLA+ text, which this file prints.
 import { invariant } from "../../base/invariant.ts";
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
 import { certificateConfig } from "../../certificate/validate/certificate-config.ts";
@@ -18,8 +20,10 @@ export interface MonitorModule {
   readonly textOf: (certificate: Certificate) => CertificateText;
 }
 
-/** Prints what `monitored` adds to the program of `spec`. Validation compares the parsed text with `monitored`. Throws
- *  NoMonitor if it is unprintable. */
+/**
+ * Prints the variables and definitions that `monitored` adds to the program of `spec`. The printer is not trusted:
+ * validation parses the text and compares it with `monitored`. Throws `NoMonitor` if it cannot be printed.
+ */
 export function monitorModule(model: Model, spec: Problem, monitored: Problem): MonitorModule {
   const { program } = monitored;
   const added = program.definitions

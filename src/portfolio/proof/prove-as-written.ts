@@ -22,18 +22,24 @@ import { hasWideIntegers } from "./integers/has-wide-integers.ts";
 import { type ProofModule, proofModule } from "./integers/proof-module.ts";
 import { reportOf } from "./prove-stated.ts";
 
-/** Proves the problem if its invariants are inductive as written, given types for the variables that they leave open.
- *  Null otherwise, within the budgets of `tuning.asWritten`. Z3 is loaded only for wide integers, and only if there is
- *  no counterexample to induction with small ones. `proved` requires that `recheck` validates the text. */
+/**
+ * Proves the problem if its invariants are already inductive, once each variable has a type. Returns null if they are
+ * not, or if the budgets of `tuning.asWritten` do not suffice.
+ *
+ * A cheap SAT query comes first, so Z3 is loaded only for wide (large or unbounded) integers, and only if there is no
+ * counterexample to induction with small ones. The verdict `proved` requires that `recheck` validates the certificate's
+ * text.
+ */
 export async function proveAsWritten(model: Model, posed: Problem, options: ProveOptions): Promise<ProofResult | null> {
   const seconds = stopwatch();
   const problem = { ...posed, liveness: [] };
-  const { length } = checksOf(problem, "required", "state");
-  if (length === 0 || problem.program.variables.length === 0) return null;
+  const invariantCount = checksOf(problem, "required", "state").length;
+  if (invariantCount === 0 || problem.program.variables.length === 0) return null;
   if ((await settledAtFirst(problem, options, silentReporter)) !== null) return null;
   const module = proofModule(model, problem);
   const isWide = hasWideIntegers(posed);
-  const types = module.invariants.length < length ? null : missingTypes(module, posed, isWide);
+  if (module.invariants.length < invariantCount) return null; // some invariant cannot be printed
+  const types = missingTypes(module, posed, isWide);
   if (types === null) return null;
   const conjuncts = [...types, ...module.invariants.map(({ expr }) => expr)];
   const budget = options.budget.child({ timeoutSeconds: null }); // the scheduler enforces the time limit
@@ -47,9 +53,13 @@ export async function proveAsWritten(model: Model, posed: Problem, options: Prov
   return checked.proved ? { ...reportOf(problem, certificate, checked, seconds()), engine: "induction" } : null;
 }
 
-/** Returns the conjuncts that give each variable a type. These are none if the invariants already do, else a predicate
- *  of the spec that holds in the sampled states, else the types of those states. Returns null if the integers are
- *  narrow, because IC3 then infers better types. `posed` is the problem that the cross-check samples too. */
+/**
+ * Returns the conjuncts that give a type to each variable that the invariants leave without one. It prefers a predicate
+ * of the spec that holds in the sampled states. Otherwise it infers the types from those states, but only if the
+ * integers are wide: for narrow ones IC3 infers better types, and the result is null.
+ *
+ * It takes the original problem, `posed`, in order to share its sample with the cross-check.
+ */
 function missingTypes({ model, glossary }: ProofModule, posed: Problem, isWide: boolean): readonly Expr[] | null {
   const { program } = posed;
   const untypedWith = (...more: readonly NamedExpr[]): readonly number[] => {
@@ -73,8 +83,10 @@ function missingTypes({ model, glossary }: ProofModule, posed: Problem, isWide: 
   );
 }
 
-/** One SAT query for a counterexample to induction, or an error in a state of the conjuncts. Wide integers are cut to a few
- *  bits, so for them it can only refute. */
+/**
+ * Runs one SAT query for a counterexample to induction, or for an error in a state that satisfies the conjuncts. Wide
+ * integers are cut to a few bits, so for them the result is true unless the query finds a counterexample.
+ */
 async function mayBeInductive(
   module: ProofModule,
   conjuncts: readonly Expr[],
@@ -93,9 +105,9 @@ async function mayBeInductive(
     // the validation of a truncated set or sequence needs Z3
     if (result === undefined || (!isWide && result.isTruncated)) return false;
     const { system, type } = result;
-    const broken = (["initial", "next"] as const).map((at) => terms.and(system[at].when, not(type[at])));
+    const violations = (["initial", "next"] as const).map((at) => terms.and(system[at].when, not(type[at])));
     const limits = { budget, workSeconds: tuning.asWritten.query };
-    const { kind } = await solver.check([terms.any([...broken, system.badInitially, system.bad])], limits);
+    const { kind } = await solver.check([terms.any([...violations, system.badInitially, system.bad])], limits);
     return isWide ? kind !== "sat" : kind === "unsat";
   } catch (error) {
     if (isUnsupported(error)) return false;

@@ -19,10 +19,13 @@ export interface WithBehaviours {
 
 type BehavioursTask = Omit<LivenessTask, "seconds" | "modules">;
 
-/** Adds the results for the temporal properties to the report of a model with no safety error: either a violation, or
- *  the properties that hold and an `unknown` for the others. If the state graph has decided them, the search for a
- *  certificate or a shortest lasso gets a small budget. `onPartial` receives the partial result before each property,
- *  in case the run ends there. */
+/**
+ * Adds the results for the temporal properties to the report of a model with no safety error. The result is either a
+ * violation, or the properties that hold and an `unknown` for the others.
+ *
+ * The state graph is tried first. If it decides the properties, the search for a certificate or a shortest lasso gets
+ * only a small budget. `onPartial` receives the result so far before each property, in case the run ends there.
+ */
 export async function withBehaviours(
   report: ProofResult,
   task: BehavioursTask,
@@ -32,9 +35,9 @@ export async function withBehaviours(
   const { proveLiveness } = await import("./prove-liveness.ts");
   const certificates: NonNullable<Details["liveness"]>[number][] = [];
   const undecided = new Map<string, Undecided>();
-  const resultSoFar = (from: number, graph: GraphResult | null): WithBehaviours => {
+  const resultSoFar = (nextProperty: number, graph: GraphResult | null): WithBehaviours => {
     if (graph?.kind === "violated") return violatedBy(graph.verdict, report);
-    const rest = problem.liveness.slice(from).map(({ name, span }) => [name, { ...cutShort, span }] as const);
+    const rest = problem.liveness.slice(nextProperty).map(({ name, span }) => [name, { ...cutShort, span }] as const);
     const open = new Map<string, Undecided>([...rest, ...undecided]);
     const certified = certificates.filter((c) => !open.has(c.proves));
     return { report: mergeResults(report, problem, open, graph), certificates: certified };
@@ -51,8 +54,8 @@ export async function withBehaviours(
         : `Looking for a fair behaviour that violates ${name}.`,
     );
     const modules = certificates.map((c) => c.module);
-    const left = run.budget.deadline.left();
-    const seconds = left === null ? null : left / (problem.liveness.length - i);
+    const secondsLeft = run.budget.deadline.left();
+    const seconds = secondsLeft === null ? null : secondsLeft / (problem.liveness.length - i);
     const budget = graph === null ? run.budget : run.budget.child({ workSeconds: tuning.prove.afterStateGraph });
     const found = await proveLiveness(property, { ...task, run: { ...run, budget }, seconds, modules });
     if (found.kind === "violated") {
@@ -113,10 +116,10 @@ function mergeResults(
   };
   const known = mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, ...decided } : v));
   if (graph !== null) return { ...known, warnings: [...report.warnings, ...graph.warnings] };
-  const open = constraintsOf(problem);
+  const constraints = constraintsOf(problem);
   return {
     ...report,
-    ...splitVerdicts([...verdictsOf(uncertified).map((v) => restricted(v, open)), ...allVerdicts(known)]),
+    ...splitVerdicts([...verdictsOf(uncertified).map((v) => restricted(v, constraints)), ...allVerdicts(known)]),
   };
 }
 
@@ -127,14 +130,14 @@ type Undecided = Extract<LivenessResult, { kind: "unknown" }> & { readonly span:
 
 /** Returns one `unknown` verdict for each distinct reason, naming the properties that it affects. */
 function verdictsOf(undecided: ReadonlyMap<string, Undecided>): readonly Verdict[] {
-  const byReason = new Map<string, [string, Undecided][]>();
-  for (const entry of undecided) {
-    const key = `${entry[1].reason} ${entry[1].detail}`;
-    byReason.set(key, [...(byReason.get(key) ?? []), entry]);
+  const byReason = new Map<string, (Undecided & { readonly name: string })[]>();
+  for (const [name, result] of undecided) {
+    const key = `${result.reason} ${result.detail}`;
+    byReason.set(key, [...(byReason.get(key) ?? []), { ...result, name }]);
   }
   return [...byReason.values()].map((list) => {
-    const [[, { reason, cause, detail, span }]] = list;
-    const names = `${list.map(([name]) => name).join(", ")} ${list.length === 1 ? "was" : "were"} not decided`;
+    const { reason, cause, detail, span } = list[0];
+    const names = `${list.map(({ name }) => name).join(", ")} ${list.length === 1 ? "was" : "were"} not decided`;
     return {
       kind: "unknown",
       depth: 0,

@@ -21,7 +21,8 @@ export function proveByStated(
   const problem = { ...posed, liveness: [] };
   const stated = statedLemmas(model, posed, options.lemmas);
   const engine = engineOptions(model, posed, options, searchOptions);
-  const onWeak: PartOptions["onWeak"] = async ({ conjuncts, isTruncated }, queries) => {
+  // called if the inductive predicates are too weak to imply the invariants
+  const reportLemmas: PartOptions["onWeak"] = async ({ conjuncts, isTruncated }, queries) => {
     const lemmas = regrouped(problem.program, stated, conjuncts).map(({ expr }) => expr);
     // an unprintable conjunct is missing from `lemmas`, and the others may depend on it
     const isExact = !isTruncated && conjuncts.every(({ expr }) => isPrintable(problem.program, expr));
@@ -29,7 +30,7 @@ export function proveByStated(
     const learned = await learnedFrom(module, { types: [], lemmas }, queries, { ...engine, isExact });
     if (learned !== null) onLearned?.(learned);
   };
-  // in `check`, the mined candidates deal with unbounded sets
+  // Unbounded sets and sequences are cut to this size. In `check`, such specs are left to the mined candidates.
   const size = options.besideOthers === true ? 0 : tuning.integerProofs.searchSize;
-  return proveStated(problem, stated, engine, searchOptions.reporter, { size, onWeak: onLearned && onWeak });
+  return proveStated(problem, stated, engine, searchOptions.reporter, { size, onWeak: onLearned && reportLemmas });
 }

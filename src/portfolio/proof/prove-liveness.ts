@@ -1,3 +1,6 @@
+// Proves one temporal property by the liveness-to-safety reduction. A monitor is added to the spec, with an invariant
+// that is violated exactly when a fair cycle violates the property. IC3 or Houdini then proves that invariant. An
+// inexact monitor may also report cycles that do not violate the property.
 import type { Details } from "../../answer/index.ts";
 import { ReplayRefused } from "../../eval/verdict/confirm.ts";
 import { confirmLasso } from "../../eval/lasso/index.ts";
@@ -49,16 +52,17 @@ export interface LivenessTask {
   readonly modules: readonly string[];
 }
 
-/** Decides a temporal property by the liveness-to-safety reduction: it is an invariant of the spec with a monitor. */
+/** Decides a temporal property. It may need several monitors, and holds if the invariants of all are proved. */
 export async function proveLiveness(property: NamedExpr, task: LivenessTask): Promise<LivenessResult> {
   const { model, problem, options, modules } = task;
   const certificates: LivenessCertificate[] = [];
   try {
     for (const monitor of monitorsOf(problem, property, takenNames(model), createEvaluator(problem.program))) {
-      const others = [...modules, ...certificates.map((c) => c.module)];
-      const { verdict, details } = await proveMonitor(monitor, property, { ...task, modules: others });
+      const takenModules = [...modules, ...certificates.map((c) => c.module)];
+      const { verdict, details } = await proveMonitor(monitor, property, { ...task, modules: takenModules });
       const { certificate } = details;
-      if (verdict.kind === "violated") return violation(monitor, problem, property, verdict, options.seed ?? 1);
+      if (verdict.kind === "violated")
+        return confirmedViolation(monitor, problem, property, verdict, options.seed ?? 1);
       if (verdict.kind === "unknown") return { kind: "unknown", reason: verdict.reason, detail: verdict.detail };
       if (verdict.kind !== "proved" || certificate === undefined)
         return unknown("the property or a fairness condition cannot be evaluated in some state");
@@ -80,7 +84,10 @@ function proveMonitor(monitor: Monitor, property: NamedExpr, task: LivenessTask)
   const module = monitorModule(task.model, task.problem, problem);
   const provers = {
     ic3: async (subtask: LivenessTask) =>
-      withConfig(await prove(problem, optionsOf(monitor, module, property, subtask), subtask.run.reporter), module),
+      withCertificateConfig(
+        await prove(problem, optionsOf(monitor, module, property, subtask), subtask.run.reporter),
+        module,
+      ),
     houdini: (subtask: LivenessTask) => proveByProgress(monitor, property, subtask),
   };
   const requests = (["ic3", "houdini"] as const).map((name): ProofRequest => {
@@ -111,10 +118,10 @@ export async function proveByProgress(
   const module = monitorModule(model, spec, problem);
   const stated = statedPredicates({ ...model.lowered, program: problem.program }, problem);
   const { report } = await proveStated(problem, stated, optionsOf(monitor, module, property, task), silentReporter);
-  return report && withConfig(report, module);
+  return report && withCertificateConfig(report, module);
 }
 
-function withConfig(report: ProofResult, { textOf }: MonitorModule): ProofResult {
+function withCertificateConfig(report: ProofResult, { textOf }: MonitorModule): ProofResult {
   const { certificate } = report.details;
   if (certificate === undefined) return report;
   return {
@@ -123,7 +130,7 @@ function withConfig(report: ProofResult, { textOf }: MonitorModule): ProofResult
   };
 }
 
-/** Returns the options of an engine whose certificates start with `module`. */
+/** Returns the options of a proof engine whose certificates start with the monitor's declarations. */
 function optionsOf(
   monitor: Monitor,
   { lines, names, textOf }: MonitorModule,
@@ -142,7 +149,7 @@ function optionsOf(
     expressions: { definitions: lines, nameOf: (text) => text },
     about: {
       module: `${name}_${/^\w+$/.test(property.name) ? property.name : "Property"}_proof`,
-      head: headOf(name, property.name, monitor),
+      head: headerComment(name, property.name, monitor),
     },
     recheck: async (certificate, limits) => {
       const { recheckCertificate } = await import("../../certificate/validate/recheck-certificate.ts"); // with the parser
@@ -153,7 +160,8 @@ function optionsOf(
   };
 }
 
-function headOf(spec: string, property: string, { problem, parts }: Monitor): readonly string[] {
+/** Returns the comment at the top of the certificate, which explains the reduction to its reader. */
+function headerComment(spec: string, property: string, { problem, parts }: Monitor): readonly string[] {
   const [marked, mark] = [parts.marked, parts.mark].map(({ variable }) => problem.program.variables[variable].name);
   const goal = problem.checks[0].name;
   return [
@@ -168,7 +176,7 @@ function headOf(spec: string, property: string, { problem, parts }: Monitor): re
 }
 
 /** Turns a counterexample of the monitored spec into a lasso, and confirms it against the property's definition. */
-function violation(
+function confirmedViolation(
   monitor: Monitor,
   problem: Problem,
   property: NamedExpr,

@@ -48,19 +48,22 @@ export async function proveModel(
   const budget = (): Budget => run.budget.child({ workSeconds: isForAll ? generalizingSmaller : effort });
   const generalized = async (found: ProofResult): Promise<ProofResult> => {
     if (allVerdicts(found).some((v) => v.kind === "proved" && v.anySize !== undefined)) return found;
-    const generalizing = workwatch();
+    const workSpent = workwatch();
     return forAnySize(model, problem, found, run, effort, async () => {
-      if (options.profile === true || (generalizing() > 1.5 * effort && !isForAll)) return null;
+      if (options.profile === true || (workSpent() > 1.5 * effort && !isForAll)) return null;
       return proveWithGuards(model, problem, options, { ...silentOptions(run, workers), budget: budget() });
     });
   };
   const best = await generalized(report);
+  // A proof by the invariants as written fixes the candidate. An inferred one may hold for more sizes, so the other
+  // strategies get a turn.
   const requests = plan.requests.filter(({ strategy }) => proofTraits(strategy.name).candidates !== "invariants");
-  const isGeneral = countAnySize(best) === freeSets(problem.program).length;
-  if (report.engine !== "induction" || isGeneral || requests.length === 0 || hasWideIntegers(problem)) return best;
-  // an inferred invariant may hold for more sizes than the written one
-  const rest = { ...run, budget: budget() };
-  const inferred = await generalized(await runProofPortfolio({ model, problem, run: rest }, { ...plan, requests }));
+  const coversAllSets = countAnySize(best) === freeSets(problem.program).length;
+  if (report.engine !== "induction" || coversAllSets || requests.length === 0 || hasWideIntegers(problem)) return best;
+  const limitedRun = { ...run, budget: budget() };
+  const inferred = await generalized(
+    await runProofPortfolio({ model, problem, run: limitedRun }, { ...plan, requests }),
+  );
   return countAnySize(inferred) > countAnySize(best) || isCounterexample(inferred.verdict) ? inferred : best;
 }
 
@@ -71,11 +74,14 @@ async function hasWideQuorums(model: Model, problem: Problem, { besideOthers, st
   return hasQuorums(proofModule(model, problem));
 }
 
+/** Returns the number of constant sets that the report's proof allows to have any size. */
 const countAnySize = (report: ProofResult): number =>
   allVerdicts(report).find((v) => v.kind === "proved")?.anySize?.sets.length ?? 0;
 
-/** The strategies that apply, with the threads of each. A second thread goes to the smaller model if there is one, and
- *  otherwise to IC3; a third to the guards. */
+/**
+ * Returns the strategies that apply, with the delay and the threads of each. A second thread goes to the smaller model
+ * if there is one, and otherwise to IC3. A third goes to IC3 with guards.
+ */
 function planOf(problem: Problem, options: Options, workers: number, hasQuorums: boolean): ProofPortfolioOptions {
   const names =
     options.strategies ?? proofEngineNames.filter((name) => proofTraits(name).applies?.(problem, options) ?? true);
@@ -83,15 +89,18 @@ function planOf(problem: Problem, options: Options, workers: number, hasQuorums:
   const ownThreads = (name: string): number => proofTraits(name).ownThreads?.(workers) ?? 0;
   const inWorker = strategies.findLast(({ name }) => ownThreads(name) > 0)?.name;
   const workerThreads = inWorker === undefined ? 0 : ownThreads(inWorker);
-  const threadsOf = (name: string): number =>
-    name === inWorker ? workerThreads : proofTraits(name).domains === "infers" ? workers - workerThreads : 1;
+  const threadsOf = (name: string): number => {
+    if (name === inWorker) return workerThreads;
+    return proofTraits(name).domains === "infers" ? workers - workerThreads : 1;
+  };
   const isWide = hasWideIntegers(problem);
   const headStart = isWide && startsWide(problem) ? tuning.integerProofs.headStart : 0;
   const delayOf = ({ name, delay }: ProofStrategy): number => {
     const { ifWide, candidates } = proofTraits(name);
     if (candidates === "stated" && (options.lemmas?.length ?? 0) > 0) return 0;
     if (candidates === "searched" && hasQuorums) return tuning.lemmas.quorumDelay;
-    return ifWide === "first" && isWide ? 0 : ifWide === "sooner" ? delay - headStart : delay;
+    if (ifWide === "first" && isWide) return 0;
+    return ifWide === "sooner" ? delay - headStart : delay;
   };
   // the portfolio applies these options itself
   const sharedOptions = {
@@ -120,24 +129,25 @@ async function forAnySize(
 ): Promise<ProofResult> {
   const sizes = await sizesOf(model, problem, report, seconds, run);
   if (sizes === null) return report;
-  const known = withSize(report, sizes);
-  const named = sizes.isOpen ? setsNamedBy(report, problem) : [];
-  const possible = [...named, ...sizes.possible];
-  if (possible.length === sizes.anySize.sets.length) return known;
+  const sized = withSize(report, sizes);
+  const namedSets = sizes.isOpen ? setsNamedBy(report, problem) : [];
+  const possible = [...namedSets, ...sizes.possible];
+  if (possible.length === sizes.anySize.sets.length) return sized;
   run.reporter.note(`Proved. Looking for an invariant for any number of elements in ${possible.join(" and ")}.`);
   const ifMoreGeneral = async (found: ProofResult | null): Promise<ProofResult | null> => {
-    const more = found === null ? null : await sizesOf(model, problem, found, seconds, run);
-    if (found === null || more === null) return null;
-    return more.anySize.sets.length > sizes.anySize.sets.length ? withSize(found, more) : null;
+    const foundSizes = found === null ? null : await sizesOf(model, problem, found, seconds, run);
+    if (found === null || foundSizes === null) return null;
+    return foundSizes.anySize.sets.length > sizes.anySize.sets.length ? withSize(found, foundSizes) : null;
   };
-  const general = async (from: ProofResult): Promise<ProofResult | null> =>
+  const generalizeInvariant = async (from: ProofResult): Promise<ProofResult | null> =>
     ifMoreGeneral(await proveGenerally(model, problem, from, possible, seconds, run));
-  const first = named.length > 0 ? null : await general(report);
-  if (first !== null) return first;
-  const other = sizes.isOpen ? await searchAgain() : null;
-  if (other === null) return known;
-  if (isCounterexample(other.verdict)) return other;
-  return (await ifMoreGeneral(other)) ?? (named.length > 0 ? await general(other) : null) ?? known;
+  // if the invariant names elements of a set, a second search comes first, and its invariant is generalized instead
+  const generalized = namedSets.length > 0 ? null : await generalizeInvariant(report);
+  if (generalized !== null) return generalized;
+  const second = sizes.isOpen ? await searchAgain() : null;
+  if (second === null) return sized;
+  if (isCounterexample(second.verdict)) return second;
+  return (await ifMoreGeneral(second)) ?? (namedSets.length > 0 ? await generalizeInvariant(second) : null) ?? sized;
 }
 
 /** Generalizes the invariant of `report` to any size of these sets, and validates it. Returns null if that fails. */
@@ -180,9 +190,9 @@ export async function sizesOf(
   const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected") return null;
-  const { again, candidate, claims } = read;
+  const { again: parsed, candidate, claims } = read;
   const named = certificate.constants.map(({ value }) => value.name);
   // invariants as written may spread the types over several conjuncts
-  const isSpread = report.engine === "induction" && untypedVariables(again.program, claims[0]).length > 0;
-  return provedSizes(again, candidate, run, { types: isSpread ? candidate : claims[0], named, maxSeconds });
+  const hasSpreadTypes = report.engine === "induction" && untypedVariables(parsed.program, claims[0]).length > 0;
+  return provedSizes(parsed, candidate, run, { types: hasSpreadTypes ? candidate : claims[0], named, maxSeconds });
 }

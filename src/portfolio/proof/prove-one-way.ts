@@ -8,6 +8,7 @@ import type { EngineOptions, Run } from "../run/options.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import type { Options } from "../options.ts";
 
+/** The resources of a single proof search, as opposed to a portfolio of them. */
 export interface OneWayOptions extends EngineOptions {
   readonly reporter: Reporter;
   /** Threads for the search. */
@@ -26,17 +27,20 @@ export function silentOptions({ budget, now, reporter: { step } }: Run, workers 
   return { budget, now, reporter, searching: workers, workers };
 }
 
-/** Runs one proof search on the unreduced model. `guarded` gives predicates for its clauses, and known invariants. */
+/**
+ * Runs one proof search, k-induction and then IC3, for the safety properties of the model. `hints` has predicates that
+ * its clauses may use, and invariants that it may assume.
+ */
 export function proveOneWay(
   model: Model,
   problem: Problem,
   options: Options,
-  guarded: Pick<EngineProveOptions, "predicates" | "lemmas"> | null,
+  hints: Pick<EngineProveOptions, "predicates" | "lemmas"> | null,
   searchOptions: OneWayOptions,
 ): Promise<ProofResult> {
   return prove(
     { ...problem, liveness: [] },
-    { ...engineOptions(model, problem, options, searchOptions), ...guarded },
+    { ...engineOptions(model, problem, options, searchOptions), ...hints },
     searchOptions.reporter,
   );
 }
@@ -63,7 +67,10 @@ export function engineOptions(
   };
 }
 
-/** Runs a proof search whose clauses may use the action guards, assuming `lemmas`. Null if there are neither. */
+/**
+ * Runs a proof search whose clauses may use the guards of the actions, assuming `lemmas`. Returns null if there are
+ * neither guards nor lemmas.
+ */
 export async function proveWithGuards(
   model: Model,
   problem: Problem,

@@ -19,9 +19,13 @@ import type { Options } from "../options.ts";
 /** The set sizes to try, in this order. */
 const smallSizes = [3, 4];
 
-/** Proves a large model through a smaller one, whose certificate holds for all sizes or also for the configured one.
- *  Returns null if it finds no such proof. Requires the precondition of `smallerProblem`, and that the assumptions hold
- *  for the configured constants. Only the certificate carries over; see `transferred`. */
+/**
+ * Proves a model with large constant sets by proving a smaller instance. That proof counts if it holds for sets of any
+ * size, or if its certificate is also valid at the configured size. Returns null if there is no such proof.
+ *
+ * The strategy applies only if `smallerProblem` can shrink the model, and the assumptions hold for the configured
+ * constants. Only the certificate carries over; see `transferred`.
+ */
 export async function proveSmaller(
   model: Model,
   problem: Problem,
@@ -29,42 +33,55 @@ export async function proveSmaller(
   run: Run,
   workers: number,
 ): Promise<ProofResult | null> {
-  const sized = largeConstants(problem.program);
-  if (sized.length === 0) return null;
+  const large = largeConstants(problem.program);
+  if (large.length === 0) return null;
   if (checkAssumptions(problem) !== null) return null;
-  const names = sized.map((c) => c.name);
-  let last: ProofResult | null = null;
+  const names = large.map((c) => c.name);
+  let smallerReport: ProofResult | null = null;
   for (const size of smallSizes) {
-    const smaller = smallerProblem(problem, sized, size);
+    const smaller = smallerProblem(problem, large, size);
     if (smaller === null) return null;
     run.reporter.note(`Trying a smaller instance with ${size} elements in ${names.join(" and ")}.`);
     // an error of the smaller instance need not be one of the model
     const note = (text: string): void => run.reporter.note(`Smaller instance: ${text}`);
     const smallerRun = { ...run, reporter: { ...run.reporter, note } };
-    last = await proveModel(smallerModel(model, smaller), smaller.problem, options, smallerRun, {
+    smallerReport = await proveModel(smallerModel(model, smaller), smaller.problem, options, smallerRun, {
       workers,
       isForAll: true,
     });
-    const proof = allVerdicts(last).find((v) => v.kind === "proved");
+    const proof = allVerdicts(smallerReport).find((v) => v.kind === "proved");
     if (proof === undefined) return null;
-    // the certificate's configuration assigns `I!S` as S; two sets of one name are not free
+    // The certificate's configuration calls the set `I!S` just S. That is unambiguous, since sets that share a name are
+    // never given any size.
     const sets = proof.anySize?.sets.map((set) => names.find((name) => name.endsWith(`!${set}`)) ?? set) ?? [];
     if (proof.anySize !== undefined && names.every((name) => sets.includes(name)))
-      return transferred(last, { anySize: { ...proof.anySize, sets }, restsOn: "first-order-encoding" });
+      return transferred(smallerReport, { anySize: { ...proof.anySize, sets }, restsOn: "first-order-encoding" });
   }
-  if (last?.details.certificate === undefined) return null;
+  return smallerReport === null ? null : validateAtConfiguredSize(model, problem, smallerReport, options, run, workers);
+}
+
+/** Returns the smaller instance's proof if its certificate is also valid for the configured model; otherwise null. */
+async function validateAtConfiguredSize(
+  model: Model,
+  problem: Problem,
+  smallerReport: ProofResult,
+  options: Options,
+  run: Run,
+  workers: number,
+): Promise<ProofResult | null> {
+  if (smallerReport.details.certificate === undefined) return null;
   run.reporter.note("Checking the invariant at the configured size.");
   const limits = { budget: run.budget, crossCheck: run.crossCheck, workers };
-  const { proved } = await recheckInModel(last.details.certificate, problem, model, limits, run.reporter);
+  const { proved } = await recheckInModel(smallerReport.details.certificate, problem, model, limits, run.reporter);
   if (!proved) return null;
   if (checksOf(problem, "required", "initial state").length > 0) {
-    // a certificate does not cover these
+    // a certificate does not cover properties of the initial states
     const search = { ...limits, view: null, seed: options.seed ?? 1, solver: "auto", encoding: "auto" };
     if ((await settledAtFirst(problem, search, silentReporter)) !== null) return null;
   }
-  const report = transferred(last, {});
+  const report = transferred(smallerReport, {});
   // other sets were generalized with the large ones fixed at the smaller size
-  const wasGeneral = allVerdicts(last).some((v) => v.kind === "proved" && (v.anySize?.sets.length ?? 0) > 0);
+  const wasGeneral = allVerdicts(smallerReport).some((v) => v.kind === "proved" && (v.anySize?.sets.length ?? 0) > 0);
   const sizes = wasGeneral ? await sizesOf(model, problem, report, tuning.prove.generalizing, run) : null;
   return sizes === null ? report : withSize(report, sizes);
 }

@@ -40,6 +40,7 @@ export async function proveStated(
   });
   if (part === null) return noResult;
   const conjuncts = regrouped(problem.program, stated, part.conjuncts);
+  // if unbounded sets or sequences were cut for the search, the conjuncts are not known to be inductive
   const lemmas = part.isTruncated ? [] : conjuncts;
   if (!part.isSafe) return { report: null, lemmas };
   const certificate = certificateOf(problem, conjuncts, options);
@@ -79,6 +80,7 @@ export function reportOf(
   const untaken = actions.map((action) => ({
     name: action.name,
     span: action.span,
+    // null: the action is never taken; 0: nothing is known about it
     steps: impossibleKeys.has(keyOf(action)) ? null : 0,
   }));
   const verdict = { kind: "proved", invariant: certificate.text, properties: provedNames(problem) } as const;
@@ -94,23 +96,26 @@ export function reportOf(
   };
 }
 
-/** Returns the stated predicates that consist of conjuncts of `part`, and the printable conjuncts that are in none. */
+/**
+ * Houdini splits the `stated` predicates into conjuncts, and keeps those in `part`. This reassembles them, so that a
+ * certificate can use the spec's names. It returns the predicates whose conjuncts were all kept, followed by the
+ * remaining conjuncts that can be printed.
+ */
 export function regrouped(
   program: Program,
   stated: readonly NamedExpr[],
   part: readonly NamedExpr[],
 ): readonly NamedExpr[] {
-  const holds = new Set(part.map(({ expr }) => expr));
-  const others = new Set(holds);
+  const kept = new Set(part.map(({ expr }) => expr));
+  const uncovered = new Set(kept);
   const whole: NamedExpr[] = [];
-  const found = stated.map((predicate) => ({
-    one: predicate,
-    items: splitConjuncts(program, predicate).map(({ expr }) => expr),
-  }));
-  for (const { one, items } of found.sort((a, b) => b.items.length - a.items.length)) {
-    if (!items.every((item) => holds.has(item)) || !items.some((item) => others.has(item))) continue;
-    whole.push(one);
-    for (const item of items) others.delete(item);
+  const largestFirst = stated
+    .map((predicate) => ({ predicate, conjuncts: splitConjuncts(program, predicate).map(({ expr }) => expr) }))
+    .sort((a, b) => b.conjuncts.length - a.conjuncts.length);
+  for (const { predicate, conjuncts } of largestFirst) {
+    if (!conjuncts.every((e) => kept.has(e)) || !conjuncts.some((e) => uncovered.has(e))) continue;
+    whole.push(predicate);
+    for (const conjunct of conjuncts) uncovered.delete(conjunct);
   }
-  return [...whole, ...part.filter(({ expr }) => others.has(expr) && isPrintable(program, expr))];
+  return [...whole, ...part.filter(({ expr }) => uncovered.has(expr) && isPrintable(program, expr))];
 }

@@ -27,7 +27,10 @@ interface SizeOptions {
   readonly maxSeconds?: number;
 }
 
-/** Finds the constant sets that can have any size while the invariant stays inductive. */
+/**
+ * Finds the constant sets that can have any size while the invariant stays inductive, by Z3 queries in first-order
+ * logic. It tries all sets together. If that fails, it adds one set at a time, and keeps those that succeed.
+ */
 export async function provedSizes(
   problem: Problem,
   candidate: NamedExpr,
@@ -50,22 +53,24 @@ export async function provedSizes(
     possible: encodable.map((s) => s.name),
     isOpen: next !== null && choosesQuorums(program, next),
   });
-  const free = encodable.filter((set) => !set.elements.some((v) => named.includes(printValue(v))));
-  if (free.length === 0) return sizes([], []);
+  const unnamed = encodable.filter((set) => !set.elements.some((v) => named.includes(printValue(v))));
+  if (unnamed.length === 0) return sizes([], []);
   const solver = await quantifiedSolver(budget.signal);
   const checkSets = (sets: readonly FreeSet[]): ReturnType<typeof holdForAll> =>
     holdForAll(problem, candidate, sets, evaluator, solver.refutes, isOver);
   try {
-    const whole = await checkSets(free);
-    if (whole.kind === "holds") return sizes(free, whole.quorums);
-    let known: readonly FreeSet[] = [];
+    const allTogether = await checkSets(unnamed);
+    if (allTogether.kind === "holds") return sizes(unnamed, allTogether.quorums);
+    let provedSets: readonly FreeSet[] = [];
     let quorums: readonly string[] = [];
-    for (const set of free.length === 1 ? [] : free) {
+    for (const set of unnamed.length === 1 ? [] : unnamed) {
       attempt = newAttempt();
-      const found = await checkSets([...known, set]);
-      if (found.kind === "holds") [known, quorums] = [[...known, set], found.quorums];
+      const found = await checkSets([...provedSets, set]);
+      if (found.kind !== "holds") continue;
+      provedSets = [...provedSets, set];
+      quorums = found.quorums;
     }
-    return sizes(known, quorums);
+    return sizes(provedSets, quorums);
   } finally {
     solver.dispose();
   }

@@ -20,13 +20,18 @@ export function smallerModel(model: Model, { problem, values }: Smaller): Model 
   return { ...model, config, lowered: { ...lowered, program, find } };
 }
 
-/** Changes the entry that gives the definition its value, in place since entries order the model values; or adds
- *  one. */
+/**
+ * Returns the configuration in which the definition has this value. An existing entry is changed in place, because the
+ * order of the entries determines the order of the model values.
+ */
 function withConstant(config: Config, { name, body, instance }: Definition, value: Value): Config {
+  // the name without its instance prefix: S for `I!S`
   const text = name.slice(name.lastIndexOf("!") + 1);
-  const given = body.kind === "literal" ? printValue(body.value) : null;
-  const at = config.constants.findIndex((c) => c.name.text.split("!").at(-1) === text && printValue(c.value) === given);
-  if (at >= 0) return { ...config, constants: config.constants.with(at, { ...config.constants[at], value }) };
+  const oldValue = body.kind === "literal" ? printValue(body.value) : null;
+  const index = config.constants.findIndex(
+    (c) => c.name.text.split("!").at(-1) === text && printValue(c.value) === oldValue,
+  );
+  if (index >= 0) return { ...config, constants: config.constants.with(index, { ...config.constants[index], value }) };
   const module = instance === undefined ? null : { text: instance.module, span };
   return {
     ...config,

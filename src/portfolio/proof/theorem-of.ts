@@ -9,8 +9,10 @@ import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 
-/** Returns a TLAPS proof that an invariant of the model is inductive and implies the others. Returns null if that holds
- *  only for the configured sizes, or if the proof cannot be printed. */
+/**
+ * Returns a TLAPS proof that `invariant` is inductive and implies the invariants in `implied`. Returns null if that is
+ * known only for the configured sizes, or if the proof cannot be printed.
+ */
 export function theoremOf(
   model: Model,
   { program, init, next }: Problem,
@@ -35,6 +37,12 @@ export async function theoremOfCertificate(
   const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected") return null;
-  const { again, model: proof } = read;
-  return theoremOf(proof, again, certificate.invariant, checksOf(again, "required", "state"), anySize);
+  const { again: parsedProblem, model: parsedModel } = read;
+  return theoremOf(
+    parsedModel,
+    parsedProblem,
+    certificate.invariant,
+    checksOf(parsedProblem, "required", "state"),
+    anySize,
+  );
 }

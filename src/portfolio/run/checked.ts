@@ -15,7 +15,7 @@ import { forInduction, listObligations } from "../obligations/list-obligations.t
 import { requireObligations } from "../obligations/require-obligations.ts";
 
 /**
- * Builds the answer of a command from an engine's result (ordered by `judge`), the model, and the model's diagnostics
+ * Builds the answer of a command from an engine's result (ordered by `judge`), the model, and the model's
  * `found`. Only `untaken` is copied from the engine's details; the command passes all others in `details`.
  */
 export function checked(
@@ -23,7 +23,7 @@ export function checked(
   model: Model,
   problem: Problem,
   { verdict, others, depth, engine, solver, warnings, stats, details: { untaken } }: Result,
-  found: readonly Diagnostic[],
+  diagnostics: readonly Diagnostic[],
   run: Run,
   details: Details = {},
 ): Checked {
@@ -37,7 +37,7 @@ export function checked(
     depth,
     engine,
     solver,
-    warnings: [...found, ...unchecked(command, model, problem, verdict), ...warnings],
+    warnings: [...diagnostics, ...unchecked(command, model, problem, verdict), ...warnings],
     stats: run.measured(stats),
     shown: aliasOf(problem),
     details: {
@@ -49,8 +49,8 @@ export function checked(
   };
   if (command === "export") return answer;
   const marked = markSampled(answer, problem);
-  const listed = { ...marked, obligations: decideObligations(obligationsOf(answer, problem), marked) };
-  return run.isPartial ? listed : requireObligations(listed);
+  const withObligations = { ...marked, obligations: decideObligations(obligationsOf(answer, problem), marked) };
+  return run.isPartial ? withObligations : requireObligations(withObligations);
 }
 
 function obligationsOf({ command, model, details: { induction } }: Checked, problem: Problem): readonly Obligation[] {

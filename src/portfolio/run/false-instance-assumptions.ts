@@ -20,8 +20,9 @@ function evaluateAll({ program, instances }: Lowered): readonly Diagnostic[] {
   return instances.assumptions.flatMap(({ module, definition, through }) => {
     const { body, level, span } = definitions[definition];
     try {
-      if (level > 0 || metered(tuning.instanceAssumptionTicks, () => evaluator.constant(body)).result !== false)
-        return [];
+      if (level > 0) return []; // it is not a constant formula
+      const { result } = metered(tuning.instanceAssumptionTicks, () => evaluator.constant(body));
+      if (result !== false) return [];
     } catch (error) {
       if (error instanceof EvaluationError) return [];
       throw error;

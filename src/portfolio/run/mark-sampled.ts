@@ -7,8 +7,12 @@ import type { PlainAnswer } from "../result.ts";
 /** The engines that enumerate states. The symbolic ones model the level exactly, and reject other hidden inputs. */
 const enumerating: readonly (string | null)[] = ["explicit", "depth-first", "random-walks"];
 
-/** Withdraws every claim of completeness from an enumeration that was only a sample, see `hiddenInput`. Counterexamples
- *  stay. A search still succeeds, as in TLC; a proof does not. */
+/**
+ * Withdraws every claim of completeness from an enumeration that was only a sample. That is the case if the spec reads
+ * a hidden input, which is something besides its state, such as a random value or a TLC register.
+ *
+ * Counterexamples stay. A search still succeeds, as in TLC, but a proof becomes `unknown`.
+ */
 export function markSampled<A extends PlainAnswer>(answer: A, problem: Problem): A {
   if (!enumerating.includes(answer.engine)) return answer;
   const { generated, distinct } = answer.stats;
@@ -16,6 +20,7 @@ export function markSampled<A extends PlainAnswer>(answer: A, problem: Problem):
   if (sampled === null) return answer;
   const unknown = (detail: string): Verdict => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
   const mark = (verdict: Verdict): Verdict => {
+    // E538 says that nothing satisfies a _POSSIBLE predicate
     if (verdict.kind === "assumption" && verdict.diagnostic.code === "E538")
       return unknown(`no visited state or step makes ${verdict.name} true, but the spec depends on ${sampled}`);
     if (verdict.kind === "unknown")
@@ -25,6 +30,7 @@ export function markSampled<A extends PlainAnswer>(answer: A, problem: Problem):
       ? unknown(`the spec depends on ${sampled}`)
       : { ...verdict, complete: false, sampled };
   };
+  // a sample cannot show that an action is never taken (W603)
   const { untaken: _, ...details } = answer.details;
   return {
     ...mapVerdicts(answer, mark),

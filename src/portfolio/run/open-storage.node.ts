@@ -62,6 +62,7 @@ function requireWritable(folder: string): void {
   fs.accessSync(folder, fs.constants.W_OK);
 }
 
+/** Locks the checkpoint folder, and reads its checkpoint if there is one. `close` releases the lock. */
 function openFolder(
   model: Model,
   problem: Problem,
@@ -91,6 +92,10 @@ function openFolder(
   }
 }
 
+/**
+ * Returns the means to save checkpoints, and the saved search. Throws `CannotResume` if that search belongs to another
+ * model, or is already deeper than the requested bound.
+ */
 function checkpointsIn(
   model: Model,
   problem: Problem,

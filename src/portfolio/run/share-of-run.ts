@@ -9,5 +9,5 @@ export function shareOfRun(budget: Budget, maxSeconds: number): Budget {
   return share.child({ signal: timeoutSignal(share.deadline.left()) });
 }
 
-/** Converts seconds to counted work. It adds the cost of one Z3 query, which is charged in advance. */
+/** Converts intended seconds to work seconds. It adds the cost of one Z3 query, which is charged in advance. */
 export const workOf = (seconds: number): number => seconds * tuning.budgets.margin + tuning.z3.quantifiedQuery;

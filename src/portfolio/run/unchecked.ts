@@ -17,6 +17,7 @@ export function unchecked(
   verdict: Verdict,
 ): readonly Diagnostic[] {
   if (lowered === null) return [];
-  const vacuous = searches.has(command) && weightOf(verdict) !== 2 ? nothingToCheck(lowered, config, problem) : [];
+  const hasError = weightOf(verdict) === 2; // the greatest weight, above unknown and success
+  const vacuous = searches.has(command) && !hasError ? nothingToCheck(lowered, config, problem) : [];
   return [...falseInstanceAssumptions(lowered), ...vacuous];
 }

@@ -6,8 +6,11 @@ import { SolverUnavailable } from "../../../solver/index.ts";
 import { InvariantSearch } from "./invariant-search.ts";
 import { proofModule } from "./proof-module.ts";
 
-/** Returns Horn clauses over integer and Boolean cells that are satisfiable exactly if the problem has no error; or the
- *  reason why they would not be exact. */
+/**
+ * Returns Horn clauses in SMT-LIB that are satisfiable exactly if the problem has no error. Their relation has one
+ * argument for each cell, which is an integer or Boolean part of the state. If the clauses would not be exact, it
+ * returns a string with the reason instead.
+ */
 export async function exportIntegers(
   model: Model,
   problem: Problem,

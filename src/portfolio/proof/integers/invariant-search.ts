@@ -32,8 +32,11 @@ const maxMiningRounds = 12;
 /** A type that was widened this often will not converge, like that of a function that keeps gaining keys. */
 const maxWidenings = 16;
 
-/** Houdini over mined candidates. Each counterexample to induction joins the sampled states, from
- *  which the next round infers wider types and weaker candidates. Methods throw `Unsupported`. */
+/**
+ * Searches for an inductive invariant over unbounded integers. It infers types and mines candidates from sampled
+ * states, and runs Houdini on them. Each counterexample to induction joins the sample, so the next round has wider
+ * types and weaker candidates. Its methods throw `Unsupported` if the spec cannot be encoded.
+ */
 export class InvariantSearch {
   readonly #module: ProofModule;
   readonly #budget: Budget;
@@ -47,26 +50,29 @@ export class InvariantSearch {
     this.#houdini = new Houdini(module, createMachine(module.problem.program, "integers"), limits, this.#budget);
   }
 
-  /** Returns the largest inductive set of candidates. Null: `budget` has ended,
-   *  or the solver cannot decide the type invariant. `onRefuted`: after each round that finds a counterexample. */
+  /**
+   * Returns the largest inductive set of candidates. Returns null if `budget` has ended, or if no inductive type
+   * invariant is found. `onRefuted` is called after each round that finds a counterexample.
+   */
   async houdini(templates: Templates, budget: Budget = this.#budget, onRefuted?: () => void): Promise<Mined | null> {
     const { glossary } = this.#module;
     const states = await this.#reachableStates();
-    let [round, widenings] = [0, 0];
+    let round = 0;
+    let widenings = 0;
     let types: readonly StateType[] = [];
     let exprs: readonly Expr[] = [];
-    const propose: Propose = (last) => {
-      if (states.length === 0 || (last.isTypeRefuted && (last.states.length === 0 || ++widenings > maxWidenings)))
-        return null;
-      states.push(...last.states);
-      if (last.states.length > 0) onRefuted?.();
-      const columns = glossary.variables.map((_, v) => states.map((state) => state[v]));
-      types = columns.map((values) => typeOf(values, glossary.sets));
+    const propose: Propose = (lastRound) => {
+      if (states.length === 0) return null;
+      if (lastRound.isTypeRefuted && (lastRound.states.length === 0 || ++widenings > maxWidenings)) return null;
+      states.push(...lastRound.states);
+      if (lastRound.states.length > 0) onRefuted?.();
+      const valuesByVariable = glossary.variables.map((_, v) => states.map((state) => state[v]));
+      types = valuesByVariable.map((values) => typeOf(values, glossary.sets));
       if (templates !== "types" && round++ < maxMiningRounds + widenings) {
         this.#stated ??= this.#statedPredicates();
         exprs = mineCandidates(types, states, this.#stated, glossary, templates);
       }
-      exprs = exprs.filter(last.survives).slice(0, tuning.integerProofs.candidates);
+      exprs = exprs.filter(lastRound.survives).slice(0, tuning.integerProofs.candidates);
       return { types: typeInvariant(types, glossary), exprs };
     };
     const found = await this.#houdini.run(propose, budget.child({ timeoutSeconds: null }));
@@ -88,7 +94,7 @@ export class InvariantSearch {
     return { cells, omitted, clauses: integerHornClauses(queries.typed.system, cells, assumption) };
   }
 
-  /** The states of random walks, or one initial state from the solver where random choices do not satisfy Init. */
+  /** Returns the states of random walks. If random choices do not satisfy Init, the solver finds one initial state. */
   async #reachableStates(): Promise<Row[]> {
     const { problem } = this.#module;
     const sampled = sampleOf(problem).walks.flatMap(statesWithin);

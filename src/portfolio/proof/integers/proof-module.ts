@@ -13,22 +13,26 @@ import { type Glossary, glossaryOf } from "../../../transforms/integers/glossary
 import { NameSupply } from "../../../transforms/text/name-supply.ts";
 import { givenLemmas, statedLemmas } from "../lemmas/given-lemmas.ts";
 
-/** A problem with all that is needed to build candidate invariants for it, and to write them down. */
+/** A problem, together with the means to build candidate invariants for it and to print them as a certificate. */
 export interface ProofModule {
   readonly model: Model;
   readonly problem: Problem;
+  /** The predicate that constrains constants without a value, as given by `--cinit`; null if there is none. */
   readonly constantInit: NamedExpr | null;
+  /** The variables and constants that candidates may mention. */
   readonly glossary: Glossary;
   /** The printable invariants of the problem. */
   readonly invariants: readonly NamedExpr[];
-  /** `given` holds the user's lemmas. `stated` returns them followed by the state predicates of the spec. */
+  /** The lemmas that the user has given. */
   readonly given: readonly NamedExpr[];
+  /** Returns the given lemmas, followed by the state predicates of the spec. */
   readonly stated: () => readonly NamedExpr[];
   /** Prints an expression on one line. This and `certificate` throw `Unsupported` if an operator is overridden. */
   readonly textOf: (e: Expr) => string;
   readonly certificate: (conjuncts: readonly Expr[]) => Certificate;
 }
 
+/** Prepares a proof of the problem. `lemmas` are the names and expressions of `--lemma`. */
 export function proofModule(model: Model, problem: Problem, lemmas: readonly string[] = []): ProofModule {
   const { program } = problem;
   const { variables } = program;
@@ -41,7 +45,7 @@ export function proofModule(model: Model, problem: Problem, lemmas: readonly str
     if (printed.kind === "printed") return printed.text;
     throw new Unsupported(`a candidate invariant cannot be written: ${printed.reason}`, e.span);
   };
-  const frame = {
+  const certificateContext = {
     program,
     variables,
     definitions: writtenExpressions(model).definitions,
@@ -51,8 +55,8 @@ export function proofModule(model: Model, problem: Problem, lemmas: readonly str
     length: 1,
   };
   const certificate = (conjuncts: readonly Expr[]): Certificate => {
-    conjuncts.forEach(textOf);
-    return statedCertificate(frame, conjuncts);
+    conjuncts.forEach(textOf); // throws if one cannot be printed
+    return statedCertificate(certificateContext, conjuncts);
   };
   const invariants = checksOf(problem, "required", "state").flatMap((check) => {
     const definition = model.lowered?.find(check.name);

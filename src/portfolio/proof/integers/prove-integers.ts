@@ -14,9 +14,11 @@ import { type LemmaOptions, learnedFrom } from "../lemmas/learned.ts";
 import { InvariantSearch, type Mined, type Templates } from "./invariant-search.ts";
 import { type ProofModule, proofModule } from "./proof-module.ts";
 
-/** Proves a problem over unbounded integers, or finds a counterexample: Houdini with each of the `stages` in turn, then
- *  Spacer with Houdini's lemmas. Nothing of the search is trusted: `proved` requires that `recheck` validates the
- *  text. */
+/**
+ * Proves a problem over unbounded integers, or finds a counterexample. It runs Houdini with each of the `stages` of
+ * templates in turn, and then Spacer with Houdini's lemmas. If neither succeeds, a bounded search looks for an error.
+ * The search is not trusted: `proved` requires that `recheck` validates the certificate's text.
+ */
 export async function proveOverIntegers(
   model: Model,
   posed: Problem,
@@ -44,7 +46,9 @@ class IntegerProof {
   readonly #module: ProofModule;
   readonly #options: ProveOptions & LemmaOptions;
   readonly #seconds = stopwatch();
-  #reason = "no inductive invariant was found; state one for talus induct, or bound the integers with a CONSTRAINT";
+  /** The explanation of an `unknown` verdict. A more specific one may replace it. */
+  #failureReason =
+    "no inductive invariant was found; state one for talus induct, or bound the integers with a CONSTRAINT";
 
   constructor(module: ProofModule, options: ProveOptions & LemmaOptions) {
     this.#module = module;
@@ -59,14 +63,14 @@ class IntegerProof {
       if (report !== null) return report;
     } catch (error) {
       if (!isUnsupported(error) && !(error instanceof SolverUnavailable)) throw error;
-      this.#reason = error.message;
+      this.#failureReason = error.message;
     } finally {
       search.dispose();
     }
-    const report = await this.#search(tuning.integerProofs.deepSearch);
+    const report = await this.#boundedSearch(tuning.integerProofs.deepSearch);
     if (hasError(report)) return report;
     const reason = budget.spent() ?? "incomplete";
-    const detail = reason === "incomplete" ? this.#reason : "the proof was not finished";
+    const detail = reason === "incomplete" ? this.#failureReason : "the proof was not finished";
     return {
       ...report,
       engine: "spacer",
@@ -77,6 +81,7 @@ class IntegerProof {
     };
   }
 
+  /** Returns a proof or a counterexample, or null. A shallow bounded search follows the first stage of templates. */
   async #prove(search: InvariantSearch, stages: readonly Templates[]): Promise<ProofResult | null> {
     const budget = this.#options.budget.child({ workSeconds: tuning.integerProofs.houdini });
     let found: Mined | null = null;
@@ -90,20 +95,20 @@ class IntegerProof {
       const report = stronger === null ? null : await this.#certify(stronger, "houdini");
       if (report !== null) return report;
       if (stronger !== null && templates === 0 && stronger.lemmas.length <= tuning.lemmas.maxReported)
-        await this.#report(stronger);
+        await this.#reportLemmas(stronger);
       const isSearchDue = templates === 0 && this.#options.besideOthers !== true;
-      const shallow = isSearchDue ? await this.#search(tuning.integerProofs.shallowSearch) : null;
+      const shallow = isSearchDue ? await this.#boundedSearch(tuning.integerProofs.shallowSearch) : null;
       if (shallow !== null && hasError(shallow)) return shallow;
     }
     found ??= await search.houdini("types");
     const solved = found === null ? null : await search.spacer(found);
     const report = solved === null ? null : await this.#certify(solved, "spacer");
-    if (report === null && found !== null && !stages.includes("types")) await this.#report(found);
+    if (report === null && found !== null && !stages.includes("types")) await this.#reportLemmas(found);
     return report;
   }
 
   /** Reports the lemmas, unless they would need a validation: that would delay the search for a proof. */
-  async #report({ queries, lemmas }: Mined): Promise<void> {
+  async #reportLemmas({ queries, lemmas }: Mined): Promise<void> {
     const { onLearned, budget } = this.#options;
     const { types, isTruncated } = queries.typed;
     if (onLearned === undefined || isTruncated || budget.spent() !== null) return;
@@ -119,17 +124,17 @@ class IntegerProof {
    *  deadlock freedom or larger sets may need more. */
   async #certify({ queries, lemmas }: Mined, engine: string): Promise<ProofResult | null> {
     const { budget, recheck } = this.#options;
-    const validate = async (some: readonly Candidate[]): Promise<ProofResult | null> => {
-      const certificate = this.#module.certificate([...queries.typed.types, ...some.map(({ expr }) => expr)]);
+    const validate = async (chosen: readonly Candidate[]): Promise<ProofResult | null> => {
+      const certificate = this.#module.certificate([...queries.typed.types, ...chosen.map(({ expr }) => expr)]);
       const limits = {
         budget: budget.child({ workSeconds: tuning.integerProofs.validation, timeoutSeconds: null }),
         encoding: "integers",
       };
       const checked = await recheck(certificate, limits);
       if (checked.proved) return { ...reportOf(this.#module.problem, certificate, checked, this.#seconds()), engine };
-      const open = checked.obligations.find((o) => o.answer !== "holds");
-      if (open?.reason != null && !limits.budget.signal.aborted)
-        this.#reason = `a candidate invariant was found, but not validated: ${open.reason}`;
+      const undecided = checked.obligations.find((o) => o.answer !== "holds");
+      if (undecided?.reason != null && !limits.budget.signal.aborted)
+        this.#failureReason = `a candidate invariant was found, but not validated: ${undecided.reason}`;
       return null;
     };
     const minimal = await queries.minimalProof(lemmas);
@@ -138,7 +143,13 @@ class IntegerProof {
     return report !== null || minimal.length === lemmas.length ? report : validate(await queries.irredundant(lemmas));
   }
 
-  async #search({ length, seconds }: { readonly length: number; readonly seconds: number }): Promise<ProofResult> {
+  async #boundedSearch({
+    length,
+    seconds,
+  }: {
+    readonly length: number;
+    readonly seconds: number;
+  }): Promise<ProofResult> {
     const budget = this.#options.budget.child({ workSeconds: seconds });
     const limits = { length, maxErrors: 1, crossCheck: false, encoding: "integers", budget };
     return checkBounded(this.#module.problem, { ...this.#options, ...limits, unwinds: false }, silentReporter);

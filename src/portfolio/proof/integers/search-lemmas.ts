@@ -15,30 +15,37 @@ import { InvariantSearch, type Mined } from "./invariant-search.ts";
 import { proofModule } from "./proof-module.ts";
 import { isRefutedBySample } from "./prove-integers.ts";
 
-/** Returns invariants for a bounded search, found by a short run of Houdini and Spacer and validated from their text; null if there
- *  are none. Precondition: `problem` is `pose(model)`. There are none with an ACTION_CONSTRAINT, since the search also
- *  checks the state after a step outside it. */
+/**
+ * Returns invariants that a bounded search may assume; null if none are found. They come from a short run of Houdini
+ * and Spacer, and are validated from their text. A model with an ACTION_CONSTRAINT gets none, since the search also
+ * checks the state after a step that violates it.
+ *
+ * Precondition: `problem` is `pose(model)`.
+ */
 export async function searchLemmas(model: Model, problem: Problem, run: Run): Promise<Lemmas | null> {
   if (checksOf(problem, "restriction", "step").length > 0 || !hasWideIntegers(problem) || isRefutedBySample(problem))
     return null;
   const module = proofModule(model, problem);
   const budget = run.budget.child({ workSeconds: tuning.integerProofs.houdiniForLemmas });
   const search = new InvariantSearch(module, budget);
-  let lemmas = new Set<string>();
+  let lemmaKeys = new Set<string>();
   let certificate: Certificate | null = null;
   try {
     let found: Mined | null = null;
+    // Houdini with candidates of 0 and then 1 premise, then Spacer; a proof of all invariants ends the search
     for (const stage of [0, 1, "spacer"] as const) {
       if (stage !== "spacer") found = await search.houdini(stage);
       else if (found !== null) found = await search.spacer(found);
       if (found === null) break;
       const { queries } = found;
       const proof = await queries.minimalProof(found.lemmas);
-      const own = (proof ?? (await queries.irredundant(found.lemmas))).map(({ expr }) => expr);
+      const inductive = (proof ?? (await queries.irredundant(found.lemmas))).map(({ expr }) => expr);
       const implied = proof === null ? [] : module.invariants.map(({ expr }) => expr);
-      const all = new Map([...queries.typed.types, ...own, ...implied].map((expr) => [expressionKey(expr), expr]));
-      certificate = module.certificate([...all.values()]);
-      lemmas = new Set(all.keys());
+      const byKey = new Map(
+        [...queries.typed.types, ...inductive, ...implied].map((expr) => [expressionKey(expr), expr]),
+      );
+      certificate = module.certificate([...byKey.values()]);
+      lemmaKeys = new Set(byKey.keys());
       if (proof !== null) break;
     }
   } catch (error) {
@@ -54,10 +61,9 @@ export async function searchLemmas(model: Model, problem: Problem, run: Run): Pr
     isLemma: true,
   };
   if (!(await recheckInModel(certificate, problem, model, limits, silentReporter)).proved) return null;
-  const proved = module.invariants.filter(({ expr }) => lemmas.has(expressionKey(expr))).map(({ name }) => name);
-  run.reporter.note(
-    `Proved ${lemmas.size} lemmas${proved.length === 0 ? "" : `, including ${proved.join(", ")}`}. The search assumes them.`,
-  );
+  const proved = module.invariants.filter(({ expr }) => lemmaKeys.has(expressionKey(expr))).map(({ name }) => name);
+  const including = proved.length === 0 ? "" : `, including ${proved.join(", ")}`;
+  run.reporter.note(`Proved ${lemmaKeys.size} lemmas${including}. The search assumes them.`);
   // the search assumes the validated text, so that the printer need not be trusted
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   return read.kind === "rejected" ? null : { program: read.again.program, exprs: read.claims.map(({ expr }) => expr) };

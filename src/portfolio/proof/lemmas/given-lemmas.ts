@@ -4,6 +4,7 @@ import { sampleOf, statesWithin } from "../../../certificate/cross-check/sample.
 import type { Diagnostic } from "../../../core/diagnostic/index.ts";
 import { reference } from "../../../core/ir/build.ts";
 import type { NamedExpr, Problem } from "../../../core/ir/ir.ts";
+import type { TraceState } from "../../../core/trace/index.ts";
 import { nonBooleanKind } from "../../../frontend/config/non-boolean.ts";
 import { type Model, resolve } from "../../../frontend/model/index.ts";
 import { isPrintable } from "../../../frontend/print/index.ts";
@@ -42,10 +43,11 @@ export function lemmaErrors({ lowered }: Model, texts: readonly string[] = []): 
 export function refutedLemmas(model: Model, problem: Problem, texts?: readonly string[]): readonly Diagnostic[] {
   return givenLemmas(model, texts).flatMap((lemma) => {
     const probe = new Probe(problem);
+    // a state in which the lemma is too costly to evaluate does not refute it
+    const refutes = ({ values }: TraceState, i: number): boolean =>
+      (probe.truth(lemma, i + 1, values) ?? true) !== true;
     const depths = sampleOf(problem)
-      .walks.map((walk) =>
-        statesWithin(walk).findIndex(({ values }, i) => (probe.truth(lemma, i + 1, values) ?? true) !== true),
-      )
+      .walks.map((walk) => statesWithin(walk).findIndex(refutes))
       .filter((depth) => depth >= 0);
     return depths.length === 0
       ? []

@@ -1,3 +1,4 @@
+// Caches the lemmas that `induct` suggests, so that the next run on an edited spec need not mine them again.
 import { keyOf, type Obligation } from "../../../certificate/induction/obligation.ts";
 import type { ResultCache } from "../../../certificate/induction/result-cache.ts";
 import type { Expr, Program } from "../../../core/ir/ir.ts";
@@ -28,13 +29,17 @@ interface PortableExpr {
 
 interface CachedConjectures extends Pick<Conjectures, "stoppedAfter"> {
   readonly found: readonly PortableExpr[];
+  /** Identifies the counterexamples that the miner used. */
   readonly counterexamples: string;
 }
 
-/** Returns the conjectures of the last run, and otherwise those of `mine`, which returns null if it was interrupted.
+/**
+ * Returns the cached conjectures of the last run if they still apply, and otherwise those of `mine`, which returns null
+ * if it was interrupted.
  *
- *  Precondition of a hit: Init, Next and the counterexamples that were looked at are the same, each conjecture reaches
- *  the same definitions, and it still `isPlausible`. Mining again might prefer a predicate that the spec has gained. */
+ * They apply if Init, Next and the counterexamples that the miner used are unchanged, and each conjecture reaches the
+ * same definitions and still `isPlausible`. Mining again might prefer a predicate that the spec has gained since.
+ */
 export async function keptConjectures(
   program: Program,
   cache: ResultCache,
@@ -42,21 +47,25 @@ export async function keptConjectures(
   isPlausible: (conjecture: Expr) => boolean,
   mine: () => Promise<Conjectures | null>,
 ): Promise<readonly Expr[]> {
-  const textOf = ({ stoppedAfter }: Pick<Conjectures, "stoppedAfter">): string =>
+  const counterexampleKey = ({ stoppedAfter }: Pick<Conjectures, "stoppedAfter">): string =>
     JSON.stringify(
       failed
         .slice(0, stoppedAfter ?? Infinity)
         .map(({ obligation, state }) => [keyOf(obligation), state.map(exactText)]),
     );
   const entry = cache.reachableEntry<CachedConjectures>(["conjectures"]);
-  const kept = entry.get();
-  if (kept !== undefined && kept.counterexamples === textOf(kept)) {
-    const found = kept.found.flatMap((portable) => fromPortable(program, portable, cache) ?? []);
-    if (found.length === kept.found.length && found.every(isPlausible)) return found;
+  const cached = entry.get();
+  if (cached !== undefined && cached.counterexamples === counterexampleKey(cached)) {
+    const found = cached.found.flatMap((portable) => fromPortable(program, portable, cache) ?? []);
+    if (found.length === cached.found.length && found.every(isPlausible)) return found;
   }
   const mined = await mine();
   if (mined === null) return [];
-  entry.set({ ...mined, found: mined.found.map((e) => toPortable(program, e, cache)), counterexamples: textOf(mined) });
+  entry.set({
+    ...mined,
+    found: mined.found.map((e) => toPortable(program, e, cache)),
+    counterexamples: counterexampleKey(mined),
+  });
   return mined.found;
 }
 

@@ -20,9 +20,13 @@ export interface LemmaOptions {
   readonly onLearned?: ((learned: Learned) => void) | undefined;
 }
 
-/** Returns the conjuncts as a partial result, with a counterexample to induction that they do not exclude. Returns null
- *  if they cannot be written in the spec, or are not inductive. Unless `isExact`, they are known to be inductive only
- *  in a smaller system, and are validated as a certificate first. */
+/**
+ * Returns inductive lemmas that do not suffice for a proof as a partial result, together with a counterexample to
+ * induction that they do not exclude. Returns null if they cannot be written in the spec, or are not inductive.
+ *
+ * If `isExact` is false, they are known to be inductive only in a smaller system, so they are first validated as a
+ * certificate.
+ */
 export async function learnedFrom(
   module: ProofModule,
   { types, lemmas }: { readonly types: readonly Expr[]; readonly lemmas: readonly Expr[] },
@@ -37,15 +41,18 @@ export async function learnedFrom(
   if (!isExact && !(await recheck(module.certificate(all), limits)).proved) return null;
   const keysOf = (expr: Expr): readonly string[] =>
     splitConjuncts(problem.program, { name: "", expr, span: expr.span }).map((part) => expressionKey(part.expr));
-  const known = new Set(all.flatMap(keysOf));
+  const provedKeys = new Set(all.flatMap(keysOf));
   return {
     name: namesFor(model, problem.program).global("Learned"),
     conjuncts: [...new Set(conjuncts)],
-    unproved: given.filter(({ expr }) => !keysOf(expr).every((key) => known.has(key))).map(({ name }) => name),
+    unproved: given.filter(({ expr }) => !keysOf(expr).every((key) => provedKeys.has(key))).map(({ name }) => name),
     blocked: await blockingStep(module, lemmas, queries),
   };
 }
 
+/**
+ * Returns a step that breaks an invariant although the lemmas and all invariants hold before it; null if none is found.
+ */
 async function blockingStep(
   { problem, invariants }: ProofModule,
   lemmas: readonly Expr[],
@@ -73,15 +80,13 @@ function describeStep(problem: Problem, invariant: NamedExpr, before: Row, after
     label !== undefined || probe.truth({ name: "Next", expr: next, span: next.span }, 1, before, after) === true;
   if (!isStep || probe.truth(invariant, 2, after) !== false) return null;
   const args = label?.arguments.map(({ value }: { readonly value: Row[number] }) => printValue(value)) ?? [];
-  const texts = (state: Row, variables: typeof program.variables): Record<string, string> =>
+  const printVariables = (state: Row, variables: typeof program.variables): Record<string, string> =>
     Object.fromEntries(variables.map(({ id, name }) => [name, printValue(state[id])]));
+  const changed = program.variables.filter(({ id }) => !equalValues(before[id], after[id]));
   return {
     property: invariant.name,
     action: `${label?.name ?? "Next"}${args.length === 0 ? "" : `(${args.join(", ")})`}`,
-    before: texts(before, program.variables),
-    after: texts(
-      after,
-      program.variables.filter(({ id }) => !equalValues(before[id], after[id])),
-    ),
+    before: printVariables(before, program.variables),
+    after: printVariables(after, changed),
   };
 }

@@ -1,3 +1,4 @@
+// Sets up lemma mining for a model: the types of its variables, the miner, and a printer for the lemmas.
 import { sampleOf, statesWithin } from "../../../certificate/cross-check/sample.ts";
 import { namedValues } from "../../../certificate/invariant/named-values.ts";
 import type { Expr, Problem } from "../../../core/ir/ir.ts";
@@ -20,6 +21,7 @@ import type { ProofModule } from "../integers/proof-module.ts";
  *  module that the spec lacks. */
 export type SpecPrinter = (e: Expr) => string | null;
 
+/** Returns a printer that uses only names which the spec already has. */
 export function specPrinter(model: Model, { program }: Problem): SpecPrinter {
   const { names, made } = namedValues(program, namesFor(model, program));
   const nameOf = (v: Value): string | null => {
@@ -36,18 +38,25 @@ export function specPrinter(model: Model, { program }: Problem): SpecPrinter {
 export const namesFor = (model: Model, { variables }: Problem["program"]): NameSupply =>
   new NameSupply(new Set([...takenNames(model), ...variables.map(({ name }) => name)]));
 
+/** The number of states that are inspected to recognize the domains of functions, and sets of quorums. */
+const statesForDomains = 20;
+const statesForQuorums = 12;
+
 /** Returns the types of the states. Integers are finite only where they index a variable, as process numbers do. */
 export function sampledTypes(glossary: Glossary, states: readonly Row[]): readonly StateType[] {
-  const some = spread(states, 20);
+  const inspected = spread(states, statesForDomains);
   const isDomain = (set: Value): boolean =>
     glossary.variables.some((_, v) =>
-      some.every(({ [v]: f }) => isFunction(f) && equalValues(makeSet(domainList(f)), set)),
+      inspected.every((state) => isFunction(state[v]) && equalValues(makeSet(domainList(state[v])), set)),
     );
   const sets = glossary.sets.filter((set) => !set.elements.some(isInteger) || isDomain(set));
   return glossary.variables.map((_, v) => typeOf([...new Set(states.map((state) => state[v]))], sets));
 }
 
-/** A predicate written by the spec's author costs less than any mined one; one derived from an action does not. */
+/**
+ * The miner prefers cheap formulas. A predicate that the spec's author wrote costs less than any mined one. A predicate
+ * that is derived from the effect of an action costs more than most.
+ */
 const costs = { stated: 0.5, effect: 3.5 };
 
 /** Returns a miner whose clauses compete with the spec's own predicates, the effects of its actions and `more`. */
@@ -65,7 +74,7 @@ export function minerFor(
     ...effects.map((expr) => ({ expr, cost: costs.effect })),
     ...more,
   ].filter(({ expr }) => !hasEffect(problem.program, expr));
-  const language = specLanguage(problem, glossary, spread(samples, 12), canPrint);
+  const language = specLanguage(problem, glossary, spread(samples, statesForQuorums), canPrint);
   return new LemmaMiner({ language: { ...language, isBasic }, types, samples, given, canPrint });
 }
 

@@ -42,9 +42,13 @@ const maxWidenings = 4;
 /** A given formula below this cost was written by the user. */
 const statedCost = 1;
 
-/** Proves the problem by quantified lemmas, which it mines from sampled states and selects by counterexamples to
- *  induction among small values. Returns null if it finds no proof; `onLearned` gets the inductive lemmas along the
- *  way. The search is not trusted: `proved` requires that `recheck` validates the certificate. */
+/**
+ * Proves the problem by quantified lemmas. It finds a counterexample to induction among small values, mines a lemma
+ * that excludes it and holds in all sampled states, and repeats until the lemmas are inductive.
+ *
+ * Returns null if it finds no proof; `onLearned` gets the inductive lemmas along the way. The search is not trusted:
+ * `proved` requires that `recheck` validates the certificate.
+ */
 export async function proveByLemmas(
   model: Model,
   posed: Problem,
@@ -70,9 +74,11 @@ class LemmaProof {
   readonly #worked = workwatch();
   /** States that the types must admit, besides the sample. */
   readonly #outliers: Row[] = [];
-  #sampling = 0;
-  #reportAt: number = tuning.lemmas.firstReport;
-  #reported: string | null = null;
+  /** The work seconds that were spent on the sample. */
+  #samplingWork = 0;
+  #nextReportAt: number = tuning.lemmas.firstReport;
+  /** Identifies the lemmas of the last report. */
+  #reportedKey: string | null = null;
 
   constructor(module: ProofModule, sample: StateSample, options: ProveOptions & LemmaOptions) {
     this.#module = module;
@@ -83,13 +89,16 @@ class LemmaProof {
   }
 
   async run(): Promise<ProofResult | null> {
-    while (this.#sampling < tuning.lemmas.sample.first && (await this.#grow()) !== null);
+    while (this.#samplingWork < tuning.lemmas.sample.first) {
+      if ((await this.#growSample()) === null) break;
+    }
     if (this.#sample.states.length === 0) return null;
-    for (let i = 0; i < stages.length && this.#outliers.length <= maxWidenings; ) {
-      const ended = await this.#attempt(stages[i]);
+    for (let stage = 0; stage < stages.length && this.#outliers.length <= maxWidenings; ) {
+      const ended = await this.#attempt(stages[stage]);
       if (ended === null || "verdict" in ended) return ended;
+      // a state outside the inferred types repeats the stage with wider ones
       if (ended.kind === "untyped") this.#outliers.push(ended.state);
-      else i++;
+      else stage++;
     }
     return null;
   }
@@ -102,7 +111,8 @@ class LemmaProof {
     const samples = this.#sample.states;
     const states = [...samples, ...this.#outliers];
     const sampled = sampledTypes(glossary, states);
-    const types = searchTypes(sampled, states, glossary, checksOf(problem, "restriction").length > 0 ? 1 : 0);
+    const slack = checksOf(problem, "restriction").length > 0 ? 1 : 0; // a step may leave a CONSTRAINT
+    const types = searchTypes(sampled, states, glossary, slack);
     const print = specPrinter(module.model, problem);
     const miner = minerFor(module, sampled, samples, (e) => print(e) !== null, { isBasic });
     const invariants = checksOf(problem, "required", "state").map(({ expr }) => expr);
@@ -117,7 +127,7 @@ class LemmaProof {
     const search = new Strengthening({ typed, miner, concrete, type, invariants, maxLiterals, budget: this.#budget });
     try {
       for (const conjecture of miner.plausible(statedCost)) await search.add(conjecture);
-      const turn = await this.#turns(search, miner, types);
+      const turn = await this.#runTurns(search, miner, types);
       if (this.#budget.spent() !== null) return null;
       const proof = turn.kind === "inductive" ? await this.#validate(types, turn.lemmas) : null;
       if (proof === null && turn.kind !== "untyped") await this.#report(search, types);
@@ -127,28 +137,32 @@ class LemmaProof {
     }
   }
 
-  /** Runs turns until one ends the search. Between them the sample grows, and inductive lemmas are reported. */
-  async #turns(search: Strengthening, miner: LemmaMiner, types: SearchTypes): Promise<Turn> {
+  /**
+   * Runs turns of the strengthening loop until one ends the search. Between turns the sample grows, and inductive
+   * lemmas are reported.
+   */
+  async #runTurns(search: Strengthening, miner: LemmaMiner, types: SearchTypes): Promise<Turn> {
     const type = junction("and", types.proved);
     for (;;) {
       const turn = await search.turn();
       if (turn.kind !== "progress" || this.#budget.spent() !== null) return turn;
-      const added = (this.#sampling < tuning.lemmas.sample.share * this.#worked() ? await this.#grow() : null) ?? [];
-      const state = added.find((one) => !miner.holds(type, one));
+      const isSamplingDue = this.#samplingWork < tuning.lemmas.sample.share * this.#worked();
+      const added = (isSamplingDue ? await this.#growSample() : null) ?? [];
+      const state = added.find((sampled) => !miner.holds(type, sampled));
       if (state !== undefined) return { kind: "untyped", state };
       search.dropRefuted(added);
-      if (this.#worked() >= this.#reportAt) await this.#report(search, types);
+      if (this.#worked() >= this.#nextReportAt) await this.#report(search, types);
     }
   }
 
   /** Extends the sample by one portion, and returns the new states; null if it cannot grow. */
-  async #grow(): Promise<readonly Row[] | null> {
+  async #growSample(): Promise<readonly Row[] | null> {
     const { portion, states: maxStates } = tuning.lemmas.sample;
     const { states, isExhausted } = this.#sample;
     const { length } = states;
     if (isExhausted || length >= maxStates || this.#budget.spent() !== null) return null;
     this.#sample.grow(portion, maxStates);
-    this.#sampling += portion;
+    this.#samplingWork += portion;
     await checkpoint(this.#budget.signal);
     return states.slice(length);
   }
@@ -161,25 +175,29 @@ class LemmaProof {
     return { ...reportOf(this.#module.problem, certificate, checked, this.#seconds()), engine: "lemmas" };
   }
 
+  /** Passes the lemmas that are inductive so far to `onLearned`, unless they are those of the last report. */
   async #report(search: Strengthening, { proved: types }: SearchTypes): Promise<void> {
     const lemmas = (await search.inductivePart()).map(({ expr }) => expr);
     const key = lemmas.map(expressionKey).join();
     const budget = this.#budget.child({ workSeconds: Math.max(tuning.lemmas.firstReport, this.#worked() / 2) });
     const options = { ...this.#options, budget, isExact: false };
     const learned =
-      key === this.#reported ? null : await learnedFrom(this.#module, { types, lemmas }, search.queries, options);
+      key === this.#reportedKey ? null : await learnedFrom(this.#module, { types, lemmas }, search.queries, options);
     if (learned !== null) this.#options.onLearned?.(learned);
-    this.#reported = key;
-    this.#reportAt = 3 * this.#worked();
+    this.#reportedKey = key;
+    this.#nextReportAt = 3 * this.#worked();
   }
 }
 
+/**
+ * Returns the explicit evaluation that the search needs: the samples, successors within the constraints, and random
+ * numbers.
+ */
 function concreteOf(problem: Problem, samples: readonly Row[]): Concrete {
   const probe = new Probe(problem, tuning.crossCheck.ticksAtOnce, Infinity);
   const { next } = problem;
-  const [stateConstraints, actionConstraints] = (["state", "step"] as const).map((about) =>
-    checksOf(problem, "restriction", about),
-  );
+  const stateConstraints = checksOf(problem, "restriction", "state");
+  const actionConstraints = checksOf(problem, "restriction", "step");
   const successors = (state: Row): readonly Row[] => {
     if (next === null || !stateConstraints.every((check) => probe.truth(check, 1, state) === true)) return [];
     const found = probe.successors(next, state);

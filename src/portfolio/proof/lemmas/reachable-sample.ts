@@ -7,26 +7,30 @@ import { StateSample } from "../../../engines/simulation/state-sample.ts";
 import { tuning } from "../../../runtime/index.ts";
 import type { Row } from "../../../transforms/integers/scopes.ts";
 
-/** Returns a function that gives distinct states in which every lemma must hold: a sample of the reachable states, and
- *  then the behaviours that have refuted a lemma in `tests` or in an earlier run. The sample is taken on demand. */
+/**
+ * Returns a function that gives distinct states in which every lemma must hold. These are a sample of the reachable
+ * states, followed by the states of behaviours that have refuted a lemma, in `tests` or in an earlier run. The sample
+ * is taken at the first call, and cached for later runs.
+ */
 export function reachableSample(
   problem: Problem,
   cache: ResultCache,
   tests: readonly LemmaTest[] = [],
 ): () => readonly Row[] {
   const entry = cache.reachableEntry<readonly Row[]>(["refuting states"]);
-  const found = falseLemmas(tests).flatMap(({ counterexample: { trace }, mayLeaveConstraint }) =>
+  const newlyRefuting = falseLemmas(tests).flatMap(({ counterexample: { trace }, mayLeaveConstraint }) =>
     // lemmas need not hold after a step outside an ACTION_CONSTRAINT
     trace.states.slice(0, mayLeaveConstraint === true ? -1 : undefined).map(({ values }) => values),
   );
-  const refuting = distinct([...(entry.get() ?? []), ...found].toReversed())
-    .slice(0, Math.max(found.length, tuning.keptResults.refutingStates))
+  // keep the latest states
+  const refuting = withoutDuplicates([...(entry.get() ?? []), ...newlyRefuting].toReversed())
+    .slice(0, Math.max(newlyRefuting.length, tuning.keptResults.refutingStates))
     .toReversed();
-  if (found.length > 0) entry.set(refuting);
+  if (newlyRefuting.length > 0) entry.set(refuting);
   let states: readonly Row[] | undefined;
   return () => {
-    states ??= keptSample(cache) ?? sampled(problem, cache);
-    return refuting.length === 0 ? states : distinct([...states, ...refuting]);
+    states ??= keptSample(cache) ?? takeSample(problem, cache);
+    return refuting.length === 0 ? states : withoutDuplicates([...states, ...refuting]);
   };
 }
 
@@ -38,14 +42,14 @@ export const keptSample = remember(
   new WeakMap<ResultCache, readonly Row[] | null>(),
 );
 
-function sampled(problem: Problem, cache: ResultCache): readonly Row[] {
+function takeSample(problem: Problem, cache: ResultCache): readonly Row[] {
   const sample = new StateSample(problem);
   sample.grow(tuning.lemmas.suggest.sample, tuning.lemmas.suggest.states);
   sampleEntry(cache).set(sample.states);
   return sample.states;
 }
 
-function distinct(states: readonly Row[]): readonly Row[] {
+function withoutDuplicates(states: readonly Row[]): readonly Row[] {
   const seen = new StateMap<true>();
   return states.filter((state) => {
     const isNew = seen.get(state) === undefined;

@@ -7,9 +7,11 @@ import type { Glossary } from "../../../transforms/integers/glossary.ts";
 import { elementsIn, type Row } from "../../../transforms/integers/scopes.ts";
 import { typeInvariant } from "../../../transforms/integers/type-invariant.ts";
 
-/** The type conjuncts of a proof, and the finite ones within which the SAT solver searches for it. */
+/** Two type invariants for a proof by lemmas. */
 export interface SearchTypes {
+  /** The conjuncts that the certificate states. */
   readonly proved: readonly Expr[];
+  /** The same conjuncts with small bounds on integers and lengths, so that the SAT solver can search within them. */
   readonly searched: readonly Expr[];
   /** Whether `proved` is already finite, and thus equal to `searched`. */
   readonly isFinite: boolean;
@@ -27,7 +29,8 @@ export function searchTypes(
   const [min, max] = integerRange(states);
   const isSmall = min >= -maxFinite && max <= maxFinite;
   const [low, high] = isSmall ? [min, max + slack] : [-1, maxInteger];
-  const finite: Glossary = {
+  // prints the range low..high in place of Int, and 0..high in place of Nat
+  const boundedGlossary: Glossary = {
     ...glossary,
     standard: (name, ...args) =>
       name === "Seq" ? glossary.standard(name, ...args) : call("..", literal(name === "Nat" ? 0 : low), literal(high)),
@@ -41,12 +44,13 @@ export function searchTypes(
     }),
   );
   return {
-    proved: typeInvariant(proved, isSmall ? finite : glossary),
-    searched: typeInvariant(searched, finite),
+    proved: typeInvariant(proved, isSmall ? boundedGlossary : glossary),
+    searched: typeInvariant(searched, boundedGlossary),
     isFinite,
   };
 }
 
+/** Returns the smallest range that contains 0 and all integers of the states. */
 function integerRange(states: readonly Row[]): readonly [min: number, max: number] {
   let [min, max] = [0, 0];
   const visit = (v: Value): void => {
@@ -58,6 +62,10 @@ function integerRange(states: readonly Row[]): readonly [min: number, max: numbe
   return [min, max];
 }
 
+/**
+ * Applies `change` to the maximum length of each sequence in the type, except within sets and other sequences. An
+ * undefined length is unbounded.
+ */
 function withLengths(type: StateType, change: (maxLength: number | undefined) => number | undefined): StateType {
   return type.map((variant): Variant => {
     if (variant.kind === "sequence") return { ...variant, maxLength: change(variant.maxLength) };

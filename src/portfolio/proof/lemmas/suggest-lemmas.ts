@@ -14,13 +14,16 @@ import { mineCandidates } from "../../../transforms/integers/mine-candidates.ts"
 import type { Row } from "../../../transforms/integers/scopes.ts";
 import { typeInvariant } from "../../../transforms/integers/type-invariant.ts";
 import { badVariants } from "../../../transforms/lemmas/bad-variants.ts";
-import type { LemmaMiner, Penalty } from "../../../transforms/lemmas/lemma-miner.ts";
+import type { Conjecture, LemmaMiner, Penalty } from "../../../transforms/lemmas/lemma-miner.ts";
 import { spread } from "../../../transforms/lemmas/vocabulary.ts";
 import { proofModule } from "../integers/proof-module.ts";
 import { type Conjectures, type Failed, keptConjectures } from "./kept-conjectures.ts";
 import { minerFor, namesFor, sampledTypes, specPrinter } from "./lemma-module.ts";
 
-/** The cost of a linear template. Those ignore sorts, so they win only if no clause of two literals does as well. */
+/**
+ * The miner prefers cheap formulas; a comparison costs 1. Linear inequalities may compare unrelated numbers, so they
+ * are priced to win only if no clause of two literals does as well.
+ */
 const linearCost = 2.6;
 const maxLiterals = 4;
 /** An atom about a variable that the counterexample does not read costs as much as two other atoms. */
@@ -75,11 +78,12 @@ async function mineLemmas(
 ): Promise<Conjectures | null> {
   const limits = tuning.lemmas.suggest;
   const print = specPrinter(model, problem);
-  let left = limits.seconds * ticksPerSecond;
+  let ticksLeft = limits.seconds * ticksPerSecond;
+  /** Runs a part of the search on the remaining work; undefined if that runs out, or the spec is not supported. */
   const limited = <T>(run: () => T): T | undefined => {
-    const { result, ticks } =
-      left > 0 && budget.spent() === null ? metered(left, () => unlessUnsupported(run)) : { ticks: 0 };
-    left -= ticks;
+    if (ticksLeft <= 0 || budget.spent() !== null) return undefined;
+    const { result, ticks } = metered(ticksLeft, () => unlessUnsupported(run));
+    ticksLeft -= ticks;
     return result;
   };
   const miner = limited(() => {
@@ -89,7 +93,8 @@ async function mineLemmas(
     const more = linear.slice(0, tuning.integerProofs.candidates).map((expr) => ({ expr, cost: linearCost }));
     return minerFor(module, types, samples, (e) => print(e) !== null, { more });
   });
-  if (miner === undefined) return budget.spent() === null ? { found: [], stoppedAfter: left <= 0 ? 0 : null } : null;
+  if (miner === undefined)
+    return budget.spent() === null ? { found: [], stoppedAfter: ticksLeft <= 0 ? 0 : null } : null;
   const probe = new Probe(problem);
   const found: Expr[] = [];
   let addressed = 0;
@@ -103,21 +108,30 @@ async function mineLemmas(
       addressed++;
       const isBad = counterexampleTest(problem, candidate, obligation, miner, probe);
       const bad = badVariants(state, samples, isBad, (limit) => probe.sampler.below(limit));
-      const subjects: (readonly VariableId[])[] = [];
-      let tried = 0;
-      for (const { expr } of miner.against(bad, maxLiterals, unreadPenalty(model, problem, obligation))) {
-        const subject = [...mentionedVariables(problem.program, expr)];
-        // a lemma about all variables of an earlier one is mostly a rewording or a special case of it
-        if (!subjects.some((earlier) => earlier.every((v) => subject.includes(v)))) {
-          found.push(expr);
-          subjects.push(subject);
-        }
-        if (subjects.length === limits.count || ++tried === 2 * limits.count) break;
-      }
+      const conjectures = miner.against(bad, maxLiterals, unreadPenalty(model, problem, obligation));
+      for (const lemma of diverseLemmas(problem, conjectures)) found.push(lemma);
     });
-    if (addressed === limits.obligations || left <= 0) stoppedAfter ??= i + 1;
+    if (addressed === limits.obligations || ticksLeft <= 0) stoppedAfter ??= i + 1;
   }
   return budget.spent() === null ? { found, stoppedAfter } : null;
+}
+
+/**
+ * Yields the first few conjectures that are about different variables. One that mentions all variables of an earlier
+ * one is mostly a rewording or a special case of it.
+ */
+function* diverseLemmas({ program }: Problem, conjectures: Iterable<Conjecture>): Generator<Expr, void, void> {
+  const { count } = tuning.lemmas.suggest;
+  const subjects: (readonly VariableId[])[] = [];
+  let tried = 0;
+  for (const { expr } of conjectures) {
+    const subject = [...mentionedVariables(program, expr)];
+    if (!subjects.some((earlier) => earlier.every((v) => subject.includes(v)))) {
+      yield expr;
+      subjects.push(subject);
+    }
+    if (subjects.length === count || ++tried === 2 * count) return;
+  }
 }
 
 /** Returns type conjuncts for these variables that hold in a sample of the reachable states; none if one of them cannot
@@ -132,9 +146,9 @@ export function suggestTypes(
   const { glossary } = proofModule(model, problem);
   const types = sampledTypes(glossary, samples);
   if (variables.some((v) => types[v].length === 0)) return [];
-  const open = { ...glossary, variables: variables.map((v) => glossary.variables[v]) };
-  const own = variables.map((v) => types[v]);
-  const texts = (unlessUnsupported(() => typeInvariant(own, open)) ?? []).map(specPrinter(model, problem));
+  const restricted = { ...glossary, variables: variables.map((v) => glossary.variables[v]) };
+  const ownTypes = variables.map((v) => types[v]);
+  const texts = (unlessUnsupported(() => typeInvariant(ownTypes, restricted)) ?? []).map(specPrinter(model, problem));
   return texts.every((text) => text !== null) ? texts : [];
 }
 
@@ -149,6 +163,7 @@ function unlessUnsupported<T>(run: () => T): T | undefined {
   }
 }
 
+/** Returns the state before the step of a counterexample to induction; null if the obligation has no such state. */
 function firstState({ kind, answer, counterexamples: [verdict] }: Obligation, { program }: Problem): Row | null {
   if (kind === "initiation" || answer !== "fails" || verdict === undefined || !("trace" in verdict)) return null;
   const { variables, states } = verdict.trace;
