@@ -1,3 +1,5 @@
+// Horn clause solvers know only integers and Booleans, so a state must be flattened into such parts, called cells. A
+// type is a union of variants. Throughout, `when` lists the conditions under which an expression is defined.
 import type { Expr } from "../../core/ir/ir.ts";
 import { call, conditional, field, junction, literal, select } from "../../core/ir/build.ts";
 import { makeRecord, makeTuple, type Value } from "../../core/value/index.ts";
@@ -25,16 +27,17 @@ export function cellsOf(types: readonly StateType[], glossary: Glossary): Cells 
   const cells: Cell[] = [];
   const omitted: Expr[] = [];
   const addBoolean = (...conjuncts: Expr[]): unknown => cells.push({ sort: "Bool", expr: junction("and", conjuncts) });
+  // where the integer is not defined, its cell is 0
   const addInteger = (e: Expr, when: readonly Expr[]): unknown =>
     cells.push({ sort: "Int", expr: when.length === 0 ? e : conditional(junction("and", when), e, literal(0)) });
-  const visit = (e: Expr, type: StateType, when: readonly Expr[]): void => {
+  const visitType = (e: Expr, type: StateType, when: readonly Expr[]): void => {
     for (const variant of type) {
       const test = variantTest(e, variant, type);
       if (test.length > 0) addBoolean(...when, ...test);
-      split(e, variant, [...when, ...test]);
+      visitVariant(e, variant, [...when, ...test]);
     }
   };
-  const split = (e: Expr, variant: Variant, when: readonly Expr[]): unknown => {
+  const visitVariant = (e: Expr, variant: Variant, when: readonly Expr[]): unknown => {
     switch (variant.kind) {
       case "finite":
         if (variant.values.elements.every((v) => typeof v === "boolean")) return addBoolean(...when, e);
@@ -51,20 +54,20 @@ export function cellsOf(types: readonly StateType[], glossary: Glossary): Cells 
         // the type invariant bounds only sequences that are always present
         if (variant.maxLength === undefined || when.length > 0) return omitted.push(e);
         for (let i = 1; i <= variant.maxLength; i++)
-          visit(field(e, i), variant.element, [call("\\geq", call("Len", e), literal(i))]);
+          visitType(field(e, i), variant.element, [call("\\geq", call("Len", e), literal(i))]);
         return;
       case "record":
-        return variant.keys.forEach((key, i) => visit(field(e, key), variant.fields[i], when));
+        return variant.keys.forEach((key, i) => visitType(field(e, key), variant.fields[i], when));
       case "function":
         for (const key of variant.keys.elements.map(literal)) {
           const present = variant.isPartial ? [...when, call("\\in", key, call("DOMAIN", e))] : when;
           if (variant.isPartial) addBoolean(...present);
-          visit(select(e, key), variant.range, present);
+          visitType(select(e, key), variant.range, present);
         }
         return;
     }
   };
-  types.forEach((type, v) => visit(glossary.variables[v], type, []));
+  types.forEach((type, v) => visitType(glossary.variables[v], type, []));
   return { cells, omitted };
 }
 

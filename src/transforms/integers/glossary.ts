@@ -1,7 +1,7 @@
 import type { Lowered } from "../../frontend/lower/index.ts";
 import { localLimit } from "../../core/ir/shift-locals.ts";
 import { call, literal } from "../../core/ir/build.ts";
-import type { BoundVariable, Expr, LocalId, Problem } from "../../core/ir/ir.ts";
+import type { Argument, BoundVariable, Expr, LocalId, Problem, Program } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import type { TypeSetOptions } from "../../frontend/types/type-set.ts";
@@ -16,11 +16,14 @@ export interface Glossary extends TypeSetOptions {
   readonly variables: readonly Expr[];
   /** Small constant sets of scalars, smallest first. */
   readonly sets: readonly SetValue[];
-  /** Positive constants, by name if they have one. */
+  /** Integer constants above 1, each with the expression that names it, or else its literal. */
   readonly numbers: ReadonlyMap<bigint, Expr>;
   /** The spec multiplies or divides by a value that is not constant. */
   readonly isNonlinear: boolean;
-  /** Returns a variable to bind within `scope`, named after a letter or a set. Its id depends only on the depth. */
+  /**
+   * Returns a new variable to bind inside the variables of `scope`. Its name is derived from `after`, which is a letter
+   * or the set that it ranges over. Its id depends only on the nesting depth.
+   */
   readonly bound: (after: string | Expr, scope: readonly BoundVariable[]) => BoundVariable;
 }
 
@@ -37,23 +40,10 @@ export function glossaryOf(
 ): Glossary {
   const roots = [...checks.map((c) => c.expr), next, init].filter((e) => e !== null);
   const parts = [...new Set(roots.flatMap((root) => [...reachable(root, (e) => evaluatedParts(e, program))]))];
-  const [constant, isLarge] = [constantValues(program, maxEvaluations), unenumerated(createEvaluator(program))];
+  const constant = constantValues(program, maxEvaluations);
+  const isLarge = unenumerated(createEvaluator(program));
   const valueOf = (e: Expr): Value | null => (levelOf(program, e) > 0 || isLarge(e) ? null : constant(e));
-  const sets = new Set<SetValue>();
-  const numbers = new Map<bigint, Expr>();
-  const inConstants = new Set<unknown>();
-  for (const e of parts) {
-    const definition = e.kind === "apply" && e.arguments.length === 0 ? program.definitions[e.definition] : null;
-    const expr = definition?.body ?? (e.kind === "literal" ? e : e.kind === "function" ? e.bindings[0].set : null);
-    const value = expr === null || inConstants.has(e) ? null : valueOf(expr);
-    if (expr === null || value === null) continue;
-    for (const part of reachable(expr)) if (part.kind === "literal") inConstants.add(part);
-    const isVisible = e.kind === "apply" && program.namespace.definitions.has(e.definition);
-    if (isInteger(value) && value > 1 && numbers.size < maxNumbers && !numbers.has(BigInt(value)))
-      numbers.set(BigInt(value), isVisible ? e : literal(value));
-    if (typeof value === "object" && value.kind === "set" && value.elements.length <= maxSetSize)
-      if (value.elements.every((v) => typeof v !== "object" || v.kind === "model")) sets.add(value);
-  }
+  const { sets, numbers } = constantsIn(program, parts, valueOf);
   const isNonlinear = parts.some(
     (e) =>
       e.kind === "builtin" &&
@@ -81,4 +71,35 @@ export function glossaryOf(
       return { id: (firstId + scope.length) as LocalId, name, tuple: null }; // the brand's constructor
     },
   };
+}
+
+/** Collects the small sets of scalars and the integers among the parts. `valueOf` is null for all but constants. */
+function constantsIn(
+  program: Program,
+  parts: readonly Argument[],
+  valueOf: (e: Expr) => Value | null,
+): { readonly sets: ReadonlySet<SetValue>; readonly numbers: ReadonlyMap<bigint, Expr> } {
+  const sets = new Set<SetValue>();
+  const numbers = new Map<bigint, Expr>();
+  // a literal within a constant does not count on its own
+  const coveredLiterals = new Set<unknown>();
+  for (const e of parts) {
+    const expr = possibleConstant(program, e);
+    const value = expr === null || coveredLiterals.has(e) ? null : valueOf(expr);
+    if (expr === null || value === null) continue;
+    for (const part of reachable(expr)) if (part.kind === "literal") coveredLiterals.add(part);
+    const hasName = e.kind === "apply" && program.namespace.definitions.has(e.definition);
+    if (isInteger(value) && value > 1 && numbers.size < maxNumbers && !numbers.has(BigInt(value)))
+      numbers.set(BigInt(value), hasName ? e : literal(value));
+    if (typeof value === "object" && value.kind === "set" && value.elements.length <= maxSetSize)
+      if (value.elements.every((v) => typeof v !== "object" || v.kind === "model")) sets.add(value);
+  }
+  return { sets, numbers };
+}
+
+/** Returns the body of a name, a literal itself, or the domain of a function constructor; null for anything else. */
+function possibleConstant(program: Program, e: Argument): Expr | null {
+  if (e.kind === "apply" && e.arguments.length === 0) return program.definitions[e.definition].body;
+  if (e.kind === "literal") return e;
+  return e.kind === "function" ? e.bindings[0].set : null;
 }

@@ -7,9 +7,14 @@ import { FALSE, type Term } from "../../solver/term/term-table.ts";
 import type { Cell } from "./cells.ts";
 import type { IntegerSystem } from "./integer-system.ts";
 
-/** Returns the system as constrained Horn clauses in SMT-LIB, over a relation `reachable` on the cells; they are satisfiable
- *  if nothing bad is reachable. Preconditions: the machine has the "integers" encoding, and the type invariant together
- *  with `lemmas`, a condition on the current state, is inductive. Parts of the state without cells are arbitrary in each step. */
+/**
+ * Returns the system as constrained Horn clauses in SMT-LIB. They define a relation `reachable` on the cells, which are
+ * the integer and Boolean parts of the state, and are satisfiable if no error is reachable. Parts of the state that
+ * have no cells are arbitrary in each step.
+ *
+ * Preconditions: the machine has the "integers" encoding, and the type invariant together with `lemmas`, a condition on
+ * the current state, is inductive.
+ */
 export function integerHornClauses(system: IntegerSystem, cells: readonly Cell[], lemmas: Term): readonly string[] {
   const { machine } = system;
   const { m } = machine;
@@ -23,14 +28,15 @@ export function integerHornClauses(system: IntegerSystem, cells: readonly Cell[]
       const { value } = m.integers.fresh("cell", { low: null, high: null });
       return { name: `i${value}`, sort, definition: equal(cx, m.integer(value), evaluate(cx, expr), expr.span) };
     });
+  // `reachable(from) /\ condition => reachable(to)`; null stands for TRUE on the left, and for FALSE on the right
   const clause = (from: readonly Argument[] | null, condition: Term, to: readonly Argument[] | null): string[] => {
     const text = new SmtLibText(m.terms);
-    const own = [...(from ?? []), ...(to ?? [])];
-    const body = [condition, ...own.map(({ definition }) => definition)].map((t) => text.term(t));
+    const allArguments = [...(from ?? []), ...(to ?? [])];
+    const body = [condition, ...allArguments.map(({ definition }) => definition)].map((t) => text.term(t));
     const premise = `(and ${from === null ? "true" : reachable(from)} ${body.join(" ")})`;
     return condition === FALSE
       ? []
-      : [closed(text.lines, own, `(=> ${premise} ${to === null ? "false" : reachable(to)})`)];
+      : [universalClosure(text.lines, allArguments, `(=> ${premise} ${to === null ? "false" : reachable(to)})`)];
   };
   const current = argumentsIn(system.current.state);
   return [
@@ -52,12 +58,15 @@ interface Argument extends Pick<Cell, "sort"> {
 const reachable = (args: readonly Argument[]): string =>
   args.length === 0 ? "reachable" : `(reachable ${args.map(({ name }) => name).join(" ")})`;
 
+/** Matches `(declare-const NAME SORT)` or `(define-fun NAME () SORT VALUE)`. */
+const declarationOrDefinition = /^\((?:declare-const (.*)|define-fun (\w+) \(\) \w+ (.*))\)\n$/;
+
 /** Asserts `body` with the declared constants universally quantified, and the definitions bound by `let`. */
-function closed(lines: readonly string[], args: readonly Argument[], body: string): string {
+function universalClosure(lines: readonly string[], args: readonly Argument[], body: string): string {
   const variables = new Set(args.map(({ name, sort }) => `(${name} ${sort})`));
   const lets: string[] = [];
   for (const line of lines) {
-    const [, declared, name, value] = /^\((?:declare-const (.*)|define-fun (\w+) \(\) \w+ (.*))\)\n$/.exec(line) ?? [];
+    const [, declared, name, value] = declarationOrDefinition.exec(line) ?? [];
     invariant(declared !== undefined || name !== undefined, "a line declares or defines a constant");
     if (declared === undefined) lets.push(`(let ((${name} ${value}))\n`);
     else variables.add(`(${declared})`);

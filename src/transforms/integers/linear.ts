@@ -3,14 +3,14 @@ import type { Expr } from "../../core/ir/ir.ts";
 import { call, chain, literal } from "../../core/ir/build.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 
-/** A sum of terms with their coefficients. Null stands for 1. */
+/** A sum of terms with their coefficients. A null term stands for the constant 1. */
 export type Linear = readonly (readonly [term: Expr | null, coefficient: bigint])[];
 
 const magnitude = (n: bigint): bigint => (n < 0n ? -n : n);
 
 export type Relation = "=" | "#" | "<" | ">" | "\\leq" | "\\geq";
 
-/** Returns the sum; that of no terms is 0. */
+/** Returns the sum as an expression. An empty sum is 0. */
 export function sumOf(sum: Linear): Expr {
   const terms = sum.map(([e, c]) => {
     const factor = literal(makeInteger(c));
@@ -19,7 +19,7 @@ export function sumOf(sum: Linear): Expr {
   return terms.length === 0 ? literal(0) : chain("+", terms);
 }
 
-/** Returns `sum relation 0` with positive coefficients on both sides. */
+/** Returns `sum relation 0`, with the negative terms moved to the right, and a constant last on its side. */
 export function comparison(sum: Linear, relation: Relation): Expr {
   const ordered = sum.toSorted(([a], [b]) => Number(a === null) - Number(b === null));
   const side = (sign: bigint): Expr => sumOf(ordered.flatMap(([e, c]) => (c * sign > 0n ? [[e, c * sign]] : [])));
@@ -36,14 +36,15 @@ export function nullSpace(
   for (const row of rows) {
     if (basis.length === 0) break;
     spend(basis.length * columns.length * ticks.element);
+    // eliminate one basis vector, and make the others orthogonal to this row
     const products = basis.map((vector) =>
       vector.reduce((sum, c, i) => (c === 0n ? sum : sum + c * columns[i][row]), 0n),
     );
-    const at = products.findIndex((p) => p !== 0n);
-    if (at < 0) continue;
-    const pivot = basis[at];
+    const pivotIndex = products.findIndex((p) => p !== 0n);
+    if (pivotIndex < 0) continue;
+    const pivot = basis[pivotIndex];
     basis = basis.flatMap((vector, k) =>
-      k === at ? [] : [reduced(vector.map((c, i) => c * products[at] - pivot[i] * products[k]))],
+      k === pivotIndex ? [] : [reduced(vector.map((c, i) => c * products[pivotIndex] - pivot[i] * products[k]))],
     );
   }
   return basis;

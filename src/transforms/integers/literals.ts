@@ -1,3 +1,6 @@
+// The atomic formulas from which candidate invariants are mined. A scope is a quantifier prefix with its operands, and
+// a row is one instance of that prefix in a sampled state (`scopes.ts`). `uses` is always a bit mask of the binders
+// that a formula mentions.
 import type { Expr } from "../../core/ir/ir.ts";
 import { call, chain, literal } from "../../core/ir/build.ts";
 import { equalValues, isElement, type Value } from "../../core/value/index.ts";
@@ -12,7 +15,7 @@ export interface Literal {
   readonly uses: number;
   /** A bit for each row of the scope in which it is true. */
   readonly rows: Int32Array;
-  /** It is a candidate only without a premise. */
+  /** Whether it may be used only on its own, and not as the conclusion of an implication. */
   readonly isUnguarded?: boolean;
 }
 
@@ -35,6 +38,7 @@ export interface Column {
 const maxSummands = 6;
 const maxColumns = 16;
 
+/** Returns a bit vector of the rows of the scope that satisfy `holds`. */
 export function rowsWhere({ rows }: Scope, holds: (row: Row, i: number) => boolean): Int32Array {
   spend(rows.length);
   const bits = new Int32Array((rows.length + 31) >> 5);
@@ -42,7 +46,10 @@ export function rowsWhere({ rows }: Scope, holds: (row: Row, i: number) => boole
   return bits;
 }
 
-/** Returns the integer operands, except those that name the keys of a function. Sums stay outside quantifiers. */
+/**
+ * Returns the integer operands, except those that range over the keys of a function. The sum of a function's values is
+ * used only outside quantifiers.
+ */
 export function columnsOf({ binders, operands, rows }: Scope): readonly Column[] {
   const domains = operands.flatMap(({ type: [t] }) => (t?.kind === "function" ? [t.keys] : []));
   const isKey = ({ type: [t] }: Operand): boolean =>
@@ -82,12 +89,13 @@ export function finiteTests(scope: Pick<Scope, "operands">, { sets }: Glossary):
     }
     // processes are interchangeable, so none is singled out
     const isProcess = (v: Value): boolean => (typeof v === "object" ? sets : domains).some((set) => isElement(v, set));
-    for (const v of elements.length === 2 && secondVariant === undefined && !elements.some(isProcess)
-      ? [elements[0]]
-      : elements)
-      if (!isProcess(v)) compare(a, literal(v), 0, () => v);
+    // with two values, the second test would only negate the first
+    const isTwoValued = elements.length === 2 && secondVariant === undefined && !elements.some(isProcess);
+    for (const v of isTwoValued ? [elements[0]] : elements) if (!isProcess(v)) compare(a, literal(v), 0, () => v);
     for (const [j, b] of scope.operands.entries()) {
-      const [other] = b.type[0]?.kind === "set" && b.type.length === 1 ? b.type[0].element : j > i ? b.type : [];
+      // `a` is tested for membership in every set, but each pair of scalars is compared only once
+      const elementType = b.type[0]?.kind === "set" && b.type.length === 1 ? b.type[0].element : null;
+      const [other] = elementType ?? (j > i ? b.type : []);
       if (other?.kind !== "finite" || !(isSubset(type.values, other.values) || isSubset(other.values, type.values)))
         continue;
       const isMember = (row: Row): boolean => elementsIn(b.at(row)).some((v) => equalValues(v, a.at(row)));
@@ -102,7 +110,18 @@ export function finiteTests(scope: Pick<Scope, "operands">, { sets }: Glossary):
 const [zero, one] = [0, 1].map(literal);
 const atMost = (left: Expr, ...summands: readonly Expr[]): Expr => call("\\leq", left, chain("+", summands));
 
-/** Returns bounds on the columns, their differences and their sums. In each chain, a literal implies the next. */
+/** A comparison `expr`, which is true in the rows where some linear term is at most `limit`. */
+interface Bound extends Pick<Literal, "expr" | "isUnguarded"> {
+  readonly limit: bigint;
+}
+
+const bound = (limit: bigint, expr: Expr): Bound => ({ limit, expr });
+const unguardedBound = (limit: bigint, expr: Expr): Bound => ({ limit, expr, isUnguarded: true });
+
+/**
+ * Returns bounds on the columns, their differences and their sums. The bounds on one term form a chain, in which each
+ * literal implies the next.
+ */
 export function comparisonChains(
   scope: Scope,
   columns: readonly Column[],
@@ -111,12 +130,11 @@ export function comparisonChains(
   const constants = [...numbers].sort(([a], [b]) => (a < b ? -1 : 1));
   const allBinders = 2 ** scope.binders.length - 1;
   const chains: Literal[][] = [];
-  type Bound = readonly [limit: bigint, expr: Expr, isUnguarded?: boolean];
-  const add = (uses: number, valueAt: (i: number) => bigint, bounds: readonly Bound[]): void => {
-    const values = scope.rows.map((_, i) => valueAt(i));
-    const useful = bounds.filter(([, , isUnguarded]) => isUnguarded !== true || uses === allBinders);
+  const addChain = (uses: number, termAt: (row: number) => bigint, bounds: readonly Bound[]): void => {
+    const values = scope.rows.map((_, i) => termAt(i));
+    const useful = bounds.filter(({ isUnguarded }) => isUnguarded !== true || uses === allBinders);
     chains.push(
-      useful.map(([limit, expr, isUnguarded]) => ({
+      useful.map(({ limit, expr, isUnguarded }) => ({
         expr,
         uses,
         isUnguarded,
@@ -124,33 +142,40 @@ export function comparisonChains(
       })),
     );
   };
-  const upTo = (left: Expr, ...right: readonly Expr[]): readonly Bound[] =>
-    constants.map(([c, named]) => [c, atMost(left, ...right, named), true]);
+  /** Returns `left <= right + c` for each constant `c` of the spec. */
+  const upToConstants = (left: Expr, ...right: readonly Expr[]): readonly Bound[] =>
+    constants.map(([c, named]) => unguardedBound(c, atMost(left, ...right, named)));
   for (const [k, a] of columns.entries()) {
-    add(a.uses, (i) => a.values[i], [[0n, atMost(a.expr, zero)], [1n, atMost(a.expr, one), true], ...upTo(a.expr)]);
-    add(a.uses, (i) => -a.values[i], [
-      ...constants.toReversed().map(([c, named]): Bound => [-c, call("\\geq", a.expr, named), true]),
-      [-1n, call(">", a.expr, zero)],
-      [0n, call("\\geq", a.expr, zero)],
-      [1n, call("\\geq", call("+", a.expr, one), zero), true],
+    addChain(a.uses, (i) => a.values[i], [
+      bound(0n, atMost(a.expr, zero)),
+      unguardedBound(1n, atMost(a.expr, one)),
+      ...upToConstants(a.expr),
+    ]);
+    // a lower bound on `a` is an upper bound on `-a`
+    addChain(a.uses, (i) => -a.values[i], [
+      ...constants.toReversed().map(([c, named]) => unguardedBound(-c, call("\\geq", a.expr, named))),
+      bound(-1n, call(">", a.expr, zero)),
+      bound(0n, call("\\geq", a.expr, zero)),
+      unguardedBound(1n, call("\\geq", call("+", a.expr, one), zero)),
     ]);
     for (const [j, b] of columns.entries()) {
       const uses = a.uses | b.uses;
       if (a === b || (uses !== allBinders && scope.binders.length > 1)) continue;
-      add(uses, (i) => a.values[i] - b.values[i], [
-        [-1n, call("<", a.expr, b.expr)],
-        [0n, atMost(a.expr, b.expr)],
-        [1n, atMost(a.expr, b.expr, one), true],
-        ...upTo(a.expr, b.expr),
+      addChain(uses, (i) => a.values[i] - b.values[i], [
+        bound(-1n, call("<", a.expr, b.expr)),
+        bound(0n, atMost(a.expr, b.expr)),
+        unguardedBound(1n, atMost(a.expr, b.expr, one)),
+        ...upToConstants(a.expr, b.expr),
       ]);
-      if (j < k) continue;
+      if (j < k) continue; // the remaining templates are symmetric in `a` and `b`
       if (a.uses !== b.uses && a.uses !== 0)
-        add(uses, (i) => (a.values[i] === b.values[i] ? 1n : 0n), [[0n, call("#", a.expr, b.expr)]]);
+        addChain(uses, (i) => (a.values[i] === b.values[i] ? 1n : 0n), [bound(0n, call("#", a.expr, b.expr))]);
       if (columns.length > maxSummands || scope.binders.length > 1) continue;
       const sum = chain("+", [a.expr, b.expr]);
-      add(uses, (i) => a.values[i] + b.values[i], upTo(sum));
+      const sumAt = (i: number): bigint => a.values[i] + b.values[i];
+      addChain(uses, sumAt, upToConstants(sum));
       for (const c of columns.filter((other) => other !== a && other !== b))
-        add(uses | c.uses, (i) => a.values[i] + b.values[i] - c.values[i], [[0n, atMost(sum, c.expr), true]]);
+        addChain(uses | c.uses, (i) => sumAt(i) - c.values[i], [unguardedBound(0n, atMost(sum, c.expr))]);
     }
   }
   return chains;

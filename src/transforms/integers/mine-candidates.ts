@@ -1,3 +1,6 @@
+// Guesses invariants from sampled states, as candidates for Houdini. Each has the form `\A binders : premise =>
+// conclusion`. A scope is such a quantifier prefix, and its rows are its instances in the samples (`scopes.ts`). A
+// literal carries a bit vector of the rows in which it is true, so an implication is tested by comparing bits.
 import type { Expr } from "../../core/ir/ir.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
 import { bind, call, chain, implication } from "../../core/ir/build.ts";
@@ -14,7 +17,7 @@ export interface Stated {
   readonly holdsIn: (state: Row) => boolean;
 }
 
-/** A conjunction of finite literals, and the conjunctions with one literal less. */
+/** A conjunction of tests on finite operands. `weaker` has the conjunctions with one literal less. */
 interface Premise extends Pick<Literal, "uses" | "rows"> {
   readonly literals: readonly Literal[];
   readonly weaker: readonly Premise[];
@@ -26,9 +29,11 @@ const maxCoefficient = 100n;
 const maxFactors = 6;
 const maxGuards = 40;
 
-/** Returns the strongest instances of the templates that hold in all the states, simplest first (compare Daikon; Ernst
- *  et al., 2001). With one more state, a refuted candidate gives way to weaker ones. `maxPremises`: literals left of
- *  `=>`. */
+/**
+ * Returns the strongest instances of the templates that hold in all the states, simplest first (compare Daikon; Ernst
+ * et al., 2001). If one more state refutes a candidate, the next call returns weaker ones in its place. `maxPremises`
+ * limits the number of literals to the left of `=>`.
+ */
 export function mineCandidates(
   types: readonly StateType[],
   states: readonly Row[],
@@ -37,12 +42,12 @@ export function mineCandidates(
   maxPremises: number,
 ): readonly Expr[] {
   const found = scopesOf(types, states, glossary).flatMap((scope) => {
-    const own = (scope.binders.length === 0 ? stated : []).map(({ expr, holdsIn }) => ({
+    const statedLiterals = (scope.binders.length === 0 ? stated : []).map(({ expr, holdsIn }) => ({
       expr,
       uses: 0,
       rows: rowsWhere(scope, holdsIn),
     }));
-    return clausesIn(scope, own, glossary, maxPremises).map((clause) => ({
+    return clausesIn(scope, statedLiterals, glossary, maxPremises).map((clause) => ({
       expr: clauseOf(scope, clause),
       size: 2 * clause.literals.length + scope.binders.length,
     }));
@@ -55,6 +60,7 @@ interface Clause {
   readonly conclusion: Expr;
 }
 
+/** Whether `b` is true in all rows in which `a` is. */
 function implies(a: Pick<Literal, "rows">, b: Pick<Literal, "rows">): boolean {
   spend(1);
   return a.rows.every((word, i) => (word & ~b.rows[i]) === 0);
@@ -74,52 +80,54 @@ function clausesIn(
   const columns = columnsOf(scope);
   const chains = [...stated.map((literal) => [literal]), ...comparisonChains(scope, columns, glossary)];
   const keys = scope.operands.filter((o) => o.isKey === true).map((o) => o.expr);
-  const [same, different] = [call("=", ...keys), call("#", ...keys)].map(expressionKey);
-  const distinct = finite.find(({ expr }) => expressionKey(expr) === different);
-  const guards = finite.filter(({ expr }) => expressionKey(expr) !== same);
+  const [keysEqual, keysDiffer] = [call("=", ...keys), call("#", ...keys)].map(expressionKey);
+  const distinctKeys = finite.find(({ expr }) => expressionKey(expr) === keysDiffer);
+  const guards = finite.filter(({ expr }) => expressionKey(expr) !== keysEqual);
   const equalities = new Map<Premise, readonly Pick<Literal, "expr" | "uses">[]>();
-  return premisesOf(scope, guards, distinct, maxPremises).flatMap((premise) => {
+  return premisesOf(scope, guards, distinctKeys, maxPremises).flatMap((premise) => {
     const { literals, weaker, uses } = premise;
     const isUnguarded = literals.length === 0;
-    // a clause of finite literals is written once, with the last as its conclusion
-    const laterLiterals = finite.slice(Math.max(-1, ...literals.map((l) => finite.indexOf(l) | 1)) + 1).map((l) => [l]);
+    // A clause of finite literals is written once, with the last as its conclusion. Each test is followed by its
+    // negation, so `| 1` gives the end of that pair.
+    const lastInPremise = Math.max(-1, ...literals.map((l) => finite.indexOf(l) | 1));
+    const laterLiterals = finite.slice(lastInPremise + 1).map((l) => [l]);
     const strongest = [...chains, ...laterLiterals]
       .flatMap((chain) => chain.find((l) => (isUnguarded || l.isUnguarded !== true) && implies(premise, l)) ?? [])
       .filter((l) => !weaker.some((other) => implies(other, l)));
     const products = isUnguarded && glossary.isNonlinear ? productsOf(columns) : [];
-    const equal = literals.length > 1 ? [] : equalitiesUnder(premise, scope, [...columns, ...products], glossary);
-    equalities.set(premise, equal);
-    const known = weaker.flatMap((other) => equalities.get(other) ?? []).map(({ expr }) => expressionKey(expr));
-    return [...equal.filter(({ expr }) => !known.includes(expressionKey(expr))), ...strongest]
+    const linear = literals.length > 1 ? [] : equalitiesUnder(premise, scope, [...columns, ...products], glossary);
+    equalities.set(premise, linear);
+    const inherited = weaker.flatMap((other) => equalities.get(other) ?? []).map(({ expr }) => expressionKey(expr));
+    return [...linear.filter(({ expr }) => !inherited.includes(expressionKey(expr))), ...strongest]
       .filter((l) => (l.uses | uses) === allBinders)
       .map(({ expr }) => ({ literals, conclusion: expr }));
   });
 }
 
-/** Returns the satisfiable, irredundant conjunctions, weakest first. `distinct`, as in `p # q`, is not counted. */
+/**
+ * Returns the conjunctions of up to `max` guards, weakest first. Each is true in some row, and each of its literals
+ * excludes some row. The guard `distinctKeys`, as in `p # q`, does not count towards `max`.
+ */
 function premisesOf(
   scope: Scope,
   guards: readonly Literal[],
-  distinct: Literal | undefined,
+  distinctKeys: Literal | undefined,
   max: number,
 ): readonly Premise[] {
-  const ordered = [...guards.filter((g) => g === distinct), ...guards.filter((g) => g !== distinct)];
+  const ordered = [...guards.filter((g) => g === distinctKeys), ...guards.filter((g) => g !== distinctKeys)];
   const keyOf = (literals: readonly Literal[]): string => literals.map(({ expr }) => expressionKey(expr)).join("\n");
   const found = new Map<string, Premise>([
     ["", { literals: [], weaker: [], uses: 0, rows: rowsWhere(scope, () => true) }],
   ]);
+  // the loop also visits the premises that it adds
   for (const premise of found.values()) {
-    if (premise.literals.filter((l) => l !== distinct).length >= max) continue;
+    if (premise.literals.filter((l) => l !== distinctKeys).length >= max) continue;
     for (const guard of ordered.slice(ordered.findLastIndex((g) => premise.literals.includes(g)) + 1)) {
       const literals = [...premise.literals, guard];
       const rows = premise.rows.map((word, i) => word & guard.rows[i]);
       const weaker = literals.flatMap((_, i) => found.get(keyOf(literals.toSpliced(i, 1))) ?? []);
-      if (
-        weaker.length < literals.length ||
-        rows.every((word) => word === 0) ||
-        weaker.some((w) => implies(w, { rows }))
-      )
-        continue;
+      const isSatisfiable = rows.some((word) => word !== 0);
+      if (weaker.length < literals.length || !isSatisfiable || weaker.some((w) => implies(w, { rows }))) continue;
       found.set(keyOf(literals), { literals, weaker, rows, uses: premise.uses | guard.uses });
     }
   }
@@ -161,7 +169,10 @@ function equalitiesUnder(
     }));
 }
 
-/** Returns the clause under the binders from `first` on; `pending` are the premises of earlier ones. */
+/**
+ * Returns the clause as a formula, quantified by the binders from `first` on. `pending` has the premises of earlier
+ * binders that are not written yet.
+ */
 export function clauseOf(
   scope: Pick<Scope, "binders">,
   clause: Clause,
@@ -176,6 +187,6 @@ export function clauseOf(
   const body = clauseOf(scope, clause, first + 1, [...inside, ...premises]);
   if (bound === null) return body;
   const isSameSet = body.kind === "forall" && expressionKey(body.bindings[0].set) === expressionKey(bound.set);
-  const allBinders = isSameSet ? bind("forall", [bound, ...body.bindings], body.body) : bind("forall", [bound], body);
-  return implication(outside, allBinders);
+  const quantified = isSameSet ? bind("forall", [bound, ...body.bindings], body.body) : bind("forall", [bound], body);
+  return implication(outside, quantified);
 }

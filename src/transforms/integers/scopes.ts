@@ -1,3 +1,6 @@
+// Enumerates the quantifier prefixes under which invariants are mined. For `msgs \subseteq [to: Node, term: Nat]`, one
+// prefix is `\A m \in msgs`. Its binder is `m`, its operands include `m.to`, `m.term` and the variables, and it has a
+// row for each message of each sampled state. A type is a union of variants, such as the kinds of message.
 import type { Binding, BoundVariable, Expr } from "../../core/ir/ir.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
 import { call, chain, field, literal, local, select } from "../../core/ir/build.ts";
@@ -28,6 +31,7 @@ export interface Operand {
   readonly type: StateType;
   /** Bit i is set if it depends on binder i. */
   readonly uses: number;
+  /** Returns its value in a row. */
   readonly at: (row: Row) => Value;
   /** It is the key of a function, and has no meaning as a number. */
   readonly isKey?: true;
@@ -43,15 +47,17 @@ export interface Scope {
   readonly rows: readonly Row[];
 }
 
+/** One quantifier of a prefix, with the premises that select a variant of its type. */
 export interface Binder {
   /** Equal for binders over the same values. */
   readonly key: string;
-  /** Null: it only narrows an operand to one variant of its type. */
+  /** The variable and its set. Null if the binder has no quantifier, and only narrows an operand to one variant. */
   readonly bound: Binding | null;
   readonly premises: readonly Expr[];
   readonly operands: readonly Operand[];
+  /** Returns the values that it takes, given a row of the enclosing scope. */
   readonly values: (row: Row) => readonly Value[];
-  /** The earlier binders that it depends on. */
+  /** A bit mask of the earlier binders that it depends on. */
   readonly uses: number;
 }
 
@@ -75,6 +81,7 @@ export function scopesOf(
   const roots = types.map((type, v): Operand => ({ expr: glossary.variables[v], type, uses: 0, at: (row) => row[v] }));
   const scopes: Scope[] = [{ binders: [], operands: closure(roots), rows: states }];
   const seen = new Set<string>();
+  // the loop also visits the scopes that it adds
   for (const scope of scopes) {
     const { length } = scope.binders;
     for (const binder of scope.operands.flatMap((operand) => bindersOver(operand, scope, glossary))) {
@@ -84,11 +91,9 @@ export function scopesOf(
         .sort()
         .join();
       const isRepeated = scope.binders.some((b) => b.key === binder.key);
-      const isAllowed =
-        length < 2 ||
-        binder.uses === 2 ** length - 1 ||
-        (isRepeated && binder.uses === 2 ** (length - 1) - 1) ||
-        isAlsoAllowed(binder, scope.binders);
+      const usesAllOuter = binder.uses === 2 ** length - 1;
+      const repeatsLast = isRepeated && binder.uses === 2 ** (length - 1) - 1;
+      const isAllowed = length < 2 || usesAllOuter || repeatsLast || isAlsoAllowed(binder, scope.binders);
       if (binders.filter((b) => b.bound !== null).length > maxBound) continue;
       if (!isAllowed || seen.has(key) || (isRepeated && binder.bound === null) || scopes.length >= maxScopes) continue;
       seen.add(key);
@@ -111,6 +116,7 @@ const keysIn = (v: Value): readonly Value[] => (isFunction(v) ? domainList(v) : 
 
 export const numberIn = (v: Value): bigint => (isInteger(v) ? BigInt(v) : 0n);
 
+/** Whether all values of the type are integers. */
 export const isNumeric = ([only, other]: StateType): boolean =>
   other === undefined &&
   (only?.kind === "integers" || (only?.kind === "finite" && only.values.elements.every(isInteger)));
@@ -142,32 +148,36 @@ export function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): r
   };
   if (whole.type.length !== 1)
     return byVariant(null, whole.type, (row) => [whole.at(row)]).filter((_, i) => whole.type[i].kind !== "finite");
-  const [only] = whole.type;
-  if (only.kind === "set")
-    return byVariant({ variable: fresh(whole.expr), set: whole.expr }, only.element, (row) =>
+  const [variant] = whole.type;
+  if (variant.kind === "set")
+    return byVariant({ variable: fresh(whole.expr), set: whole.expr }, variant.element, (row) =>
       elementsIn(whole.at(row)),
     );
-  if (only.kind !== "function" && only.kind !== "sequence") return [];
-  const isTotal = only.kind === "function" && !only.isPartial;
-  const set = isTotal ? finiteSet(only.keys) : call("DOMAIN", whole.expr);
+  if (variant.kind !== "function" && variant.kind !== "sequence") return [];
+  const isTotal = variant.kind === "function" && !variant.isPartial;
+  const set = isTotal ? finiteSet(variant.keys) : call("DOMAIN", whole.expr);
   const bound = { variable: fresh(isTotal ? set : "i"), set };
   const expr = local(bound.variable);
   const binder = { key: expressionKey(set), bound, premises: [], values: (row: Row) => keysIn(whole.at(row)) };
   const key: Operand =
-    only.kind === "function"
-      ? { expr, type: [{ kind: "finite", values: only.keys }], uses: isTotal ? 1 << index : uses, at, isKey: true }
+    variant.kind === "function"
+      ? { expr, type: [{ kind: "finite", values: variant.keys }], uses: isTotal ? 1 << index : uses, at, isKey: true }
       : { expr, type: natural, uses, at };
   if (isTotal) return [{ ...binder, uses: 0, operands: [key] }];
-  const type = only.kind === "function" ? only.range : only.element;
+  const type = variant.kind === "function" ? variant.range : variant.element;
   const item: Operand = { expr: select(whole.expr, expr), type, uses, at: (row) => valueAt(whole.at(row), at(row)) };
+  // a second index into the same sequence ranges over the later positions only
   const twin = scope.binders.findIndex((b) => b.key === binder.key);
-  if (twin < 0 || only.kind === "function") return [{ ...binder, uses: whole.uses, operands: [key, item] }];
+  if (twin < 0 || variant.kind === "function") return [{ ...binder, uses: whole.uses, operands: [key, item] }];
   const earlier = scope.binders[twin].operands[0];
   const values = (row: Row): readonly Value[] => binder.values(row).slice(Number(earlier.at(row)));
   return [{ ...binder, uses: whole.uses, operands: [key, item], premises: [call("<", earlier.expr, expr)], values }];
 }
 
-/** Adds the fields, lengths, sizes and sums of the operands, and the values of functions at the others. */
+/**
+ * Returns the operands together with all that derive from them: fields, lengths, sizes, sums, and the value of each
+ * function at the other operands.
+ */
 export function closure(roots: readonly Operand[]): readonly Operand[] {
   const expand = (operand: Operand, keys: readonly Operand[]): readonly Operand[] => [
     operand,
@@ -181,39 +191,41 @@ export function closure(roots: readonly Operand[]): readonly Operand[] {
  *  their sum. */
 function partsOf({ expr, type, uses, at }: Operand, keys: readonly Operand[]): readonly Operand[] {
   if (type.length !== 1) return [];
-  const [only] = type;
-  const count = (own: Expr, of: (v: Value) => Value): Operand => ({
+  const [variant] = type;
+  const naturalOperand = (own: Expr, of: (v: Value) => Value): Operand => ({
     expr: own,
     type: natural,
     uses,
     at: (row) => of(at(row)),
   });
-  if (only.kind === "sequence") return [count(call("Len", expr), (v) => keysIn(v).length)];
-  if (only.kind === "set")
-    return valuesOf(only.element) === null ? [] : [count(call("Cardinality", expr), (v) => elementsIn(v).length)];
-  if (only.kind === "record")
-    return only.keys.map((key, i) => ({
+  if (variant.kind === "sequence") return [naturalOperand(call("Len", expr), (v) => keysIn(v).length)];
+  if (variant.kind === "set")
+    return valuesOf(variant.element) === null
+      ? []
+      : [naturalOperand(call("Cardinality", expr), (v) => elementsIn(v).length)];
+  if (variant.kind === "record")
+    return variant.keys.map((key, i) => ({
       expr: field(expr, key),
-      type: only.fields[i],
+      type: variant.fields[i],
       uses,
       at: (row) => valueAt(at(row), key),
     }));
-  if (only.kind !== "function" || only.isPartial) return [];
+  if (variant.kind !== "function" || variant.isPartial) return [];
   const applied = keys
     .filter(
-      ({ type: [key, other] }) => other === undefined && key?.kind === "finite" && isSubset(key.values, only.keys),
+      ({ type: [key, other] }) => other === undefined && key?.kind === "finite" && isSubset(key.values, variant.keys),
     )
     .map(
       (key): Operand => ({
         expr: select(expr, key.expr),
-        type: only.range,
+        type: variant.range,
         uses: uses | key.uses,
         at: (row) => valueAt(at(row), key.at(row)),
       }),
     );
-  if (!isNumeric(only.range) || only.keys.elements.length > maxInstances || uses !== 0) return applied;
-  const terms = only.keys.elements.map((key) => select(expr, literal(key)));
+  if (!isNumeric(variant.range) || variant.keys.elements.length > maxInstances || uses !== 0) return applied;
+  const terms = variant.keys.elements.map((key) => select(expr, literal(key)));
   const sum = (f: Value): Value =>
     makeInteger((isFunction(f) ? rangeList(f) : []).reduce((s: bigint, v) => s + numberIn(v), 0n));
-  return [...applied, { ...count(chain("+", terms), sum), isSum: true }];
+  return [...applied, { ...naturalOperand(chain("+", terms), sum), isSum: true }];
 }

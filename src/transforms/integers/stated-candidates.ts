@@ -11,19 +11,22 @@ import { isPrintable } from "../../frontend/print/index.ts";
 
 const maxCandidates = 40;
 
-/** Returns printable candidates from the spec: the conjuncts of its invariants and of the `stated` predicates, and the
- *  comparisons in its guards with their negations. */
+/**
+ * Returns printable candidate invariants that are taken from the text of the spec. These are the conjuncts of its
+ * invariants and of the `stated` predicates, except those of Init, and the comparisons in its guards with their
+ * negations.
+ */
 export function statedCandidates(problem: Problem, stated: readonly NamedExpr[]): readonly Expr[] {
   const { program, init, next } = problem;
   const partsOf = (e: Expr | null): readonly Argument[] =>
     e === null ? [] : [...reachable(e, (x) => evaluatedParts(x, program))];
-  const initial = new Set(partsOf(init));
-  const names = new Map(
+  const partsOfInit = new Set(partsOf(init));
+  const referenceByBody = new Map(
     program.definitions.filter((d) => d.parameters.length === 0).map((d) => [d.body, reference(d)]),
   );
   const conjuncts = [...checksOf(problem, "required", "state"), ...stated]
     .flatMap((predicate) => splitConjuncts(program, predicate))
-    .flatMap(({ expr }) => (initial.has(expr) ? [] : [names.get(expr) ?? expr]));
+    .flatMap(({ expr }) => (partsOfInit.has(expr) ? [] : [referenceByBody.get(expr) ?? expr]));
   const guards = partsOf(next)
     .filter((e) => e.kind === "builtin")
     .filter((e) => ["<", ">", "\\leq", "\\geq"].includes(e.operator) && freeLocals(e).size === 0)

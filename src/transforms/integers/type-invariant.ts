@@ -1,14 +1,15 @@
 import { bind, call, field, literal, local, select } from "../../core/ir/build.ts";
 import type { BoundVariable, Expr } from "../../core/ir/ir.ts";
-import { makeSet } from "../../core/value/index.ts";
+import { makeSet, type Value } from "../../core/value/index.ts";
 import type { StateType, Variant } from "../../frontend/types/state-type.ts";
 import { finiteSet, typeSet } from "../../frontend/types/type-set.ts";
 import type { Glossary } from "./glossary.ts";
 
-/** Returns the conjuncts of the type invariant. */
+/** Returns the conjuncts of the type invariant. `types` has the type of each variable, which is a union of variants. */
 export function typeInvariant(types: readonly StateType[], glossary: Glossary): readonly Expr[] {
   return types.flatMap((type, v) => {
-    const [variable, [first]] = [glossary.variables[v], type];
+    const variable = glossary.variables[v];
+    const [first] = type;
     const membership =
       type.length === 1 && first.kind === "set"
         ? call("\\subseteq", variable, typeSet(first.element, glossary))
@@ -40,13 +41,17 @@ export function variantTest(e: Expr, variant: Variant, type: StateType): readonl
   const excluded = type.flatMap((v) => (v.kind === "finite" ? [call("\\notin", e, finiteSet(v.values))] : []));
   const others = type.filter((v) => v !== variant).filter((v) => v.kind === "record");
   if (variant.kind !== "record" || others.length === 0) return excluded;
+  // prefer a tag, as in `m.type = "ack"`: a field with one value here, which no other variant has
   for (const key of variant.keys) {
-    const [own, ...rest] = [variant, ...others].map(({ keys, fields }) => {
-      const [tag, more] = fields[keys.indexOf(key)] ?? [];
-      return tag?.kind === "finite" && more === undefined ? tag.values.elements : null;
-    });
-    if (own?.length === 1 && rest.every((tags) => tags?.includes(own[0]) === false))
-      return [...excluded, call("=", field(e, key), literal(own[0]))];
+    const tags = finiteValuesAt(variant, key);
+    if (tags?.length === 1 && others.every((other) => finiteValuesAt(other, key)?.includes(tags[0]) === false))
+      return [...excluded, call("=", field(e, key), literal(tags[0]))];
   }
   return [...excluded, call("=", call("DOMAIN", e), literal(makeSet(variant.keys)))];
+}
+
+/** Returns the possible values of a record's field; null if the field is missing, or its type is not a finite set. */
+function finiteValuesAt({ keys, fields }: Extract<Variant, { kind: "record" }>, key: Value): readonly Value[] | null {
+  const [first, second] = fields[keys.indexOf(key)] ?? [];
+  return first?.kind === "finite" && second === undefined ? first.values.elements : null;
 }

@@ -20,19 +20,23 @@ type Mapping = Parameters<typeof domainList>[0];
 
 export const isSubset = (a: SetValue, b: SetValue): boolean => a.elements.every((v) => isElement(v, b));
 
-/** Returns a type that contains the values. `named`: the small constant sets of the spec, smallest first. */
+/**
+ * Infers a type that contains the sampled values. A type is a union of variants, with one for each kind of value.
+ * `named` has the small constant sets of the spec, smallest first; a finite variant is widened to one of them.
+ */
 export function typeOf(values: readonly Value[], named: readonly SetValue[]): StateType {
   spend(values.length * ticks.element);
   const numbers = values.filter(isInteger);
   const sets = values.filter((v) => typeof v === "object" && v.kind === "set");
   const atoms = values.filter((v) => (typeof v === "object" ? v.kind === "model" : !isInteger(v)));
-  const isNamed = named.some(
+  // integers count as finite if they are more than half of a constant set, as process numbers are
+  const fillsNamedSet = named.some(
     (set) => isSubset(makeSet(numbers), set) && 2 * new Set(numbers).size > set.elements.length,
   );
   const finite = (some: readonly Value[]): Variant => ({ kind: "finite", values: enclosing(makeSet(some), named) });
   const found: Variant[] = [];
   if (atoms.length > 0) found.push(finite(atoms.every((v) => typeof v === "boolean") ? [false, true] : atoms));
-  if (isNamed) found.push(finite(numbers));
+  if (fillsNamedSet) found.push(finite(numbers));
   else if (numbers.length > 0) found.push({ kind: "integers", isNatural: numbers.every((n) => n >= 0) });
   if (sets.length > 0)
     found.push({
@@ -45,7 +49,10 @@ export function typeOf(values: readonly Value[], named: readonly SetValue[]): St
   return [...found, ...functionTypes(values.filter(isFunction), named)];
 }
 
-/** A single value is more likely a tag than a sample of a set. */
+/**
+ * Returns the smallest named set that contains the values, or else the values. A single value is not widened, since it
+ * is more likely a tag than a sample of a set.
+ */
 const enclosing = (values: SetValue, named: readonly SetValue[]): SetValue =>
   (values.elements.length > 1 ? named.find((set) => isSubset(values, set)) : undefined) ?? values;
 
@@ -57,13 +64,13 @@ function functionTypes(functions: readonly Mapping[], named: readonly SetValue[]
   const { length } = keys.elements;
   const isPartial = functions.some((f) => domainList(f).length < length);
   const range = (): StateType => typeOf(functions.flatMap(rangeList), named);
-  const isNamed = named.some((set) => equalValues(set, keys));
+  const hasNamedDomain = named.some((set) => equalValues(set, keys));
   if (functions.every((f) => f.kind === "tuple")) {
     if (isPartial || length === 0)
       return [{ kind: "sequence", element: range(), maxLength: length > maxBoundedLength ? undefined : length }];
-    if (length > 1 && (range().length > 1 || !isNamed)) return [recordType(functions, named)];
+    if (length > 1 && (range().length > 1 || !hasNamedDomain)) return [recordType(functions, named)];
   }
-  if (!isNamed && functions.every((f) => f.kind === "record" && f.fields.every(isFieldName))) {
+  if (!hasNamedDomain && functions.every((f) => f.kind === "record" && f.fields.every(isFieldName))) {
     const fieldsOf = (f: Mapping): string => domainList(f).join();
     const kinds = [...new Set(functions.map(fieldsOf))].sort();
     return kinds.map((kind) =>

@@ -1,11 +1,15 @@
+// The atomic formulas from which lemmas are mined. They are built for one scope, which is a quantifier prefix with the
+// expressions that are defined under it (`integers/scopes.ts`). `uses` is always a bit mask of the prefix's binders
+// that a formula mentions.
 import { bind, call, junction, literal } from "../../core/ir/build.ts";
 import { noSpan as span } from "../../base/span.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { equalValues, isElement, isInteger, type Value } from "../../core/value/index.ts";
 import { finiteTests, type Test } from "../integers/literals.ts";
-import { bindersOver, closure, elementsIn, isNumeric, type Row, type Scope } from "../integers/scopes.ts";
+import { bindersOver, closure, elementsIn, isNumeric, type Operand, type Row, type Scope } from "../integers/scopes.ts";
 import { isSubset } from "../integers/type-of.ts";
+import type { Sort } from "./sorts.ts";
 import type { SpecLanguage } from "./spec-language.ts";
 import { isCollection, type Term, termsOf } from "./terms.ts";
 
@@ -13,20 +17,28 @@ import { isCollection, type Term, termsOf } from "./terms.ts";
 export interface Atom extends Test {
   /** 1 for a comparison; more for a formula that is harder to read, or more likely true by accident. */
   readonly cost: number;
-  /** Whether its negation is as informative about a quorum as the atom itself. This holds for `<`, but not for `=`. */
+  /**
+   * Whether "all members of some quorum satisfy its negation" is a useful atom too. That holds for `<`, but not for
+   * `=`.
+   */
   readonly isTwoSided: boolean;
   /** Whether few proofs need it, so that the basic language omits it. */
   readonly isRare?: boolean;
 }
 
-/** A sort with more literals is not an enumeration. */
+/** If the spec uses more integer literals with a sort, it is not an enumeration, and is not compared with them. */
 const maxConstants = 6;
 /** The maximum number of patterns for the elements of one set. */
 const maxPatterns = 24;
+const maxTermsPerField = 3;
 
+/** The amounts that each feature adds to the cost of an atom. */
 const costs = { guard: 0.3, constant: 0.2, operator: 0.1, collection: 0.1, pattern: 0.8 };
 
-/** Returns the atoms over the terms of a scope. Values are compared only within a sort. `rows`: see `termsOf`. */
+/**
+ * Returns the atoms over the terms of a scope. Two terms are compared only if they have the same sort. `rows` are a few
+ * instances of the scope in reachable states.
+ */
 export function atomsOf(scope: Omit<Scope, "rows">, rows: readonly Row[], language: SpecLanguage): readonly Atom[] {
   const { values, predicates } = termsOf(scope, rows, language);
   const atoms = [
@@ -35,7 +47,7 @@ export function atomsOf(scope: Omit<Scope, "rows">, rows: readonly Row[], langua
       cost: 1,
       isTwoSided: test.expr.kind !== "builtin" || test.expr.operator === "\\in",
     })),
-    ...values.flatMap((a, i) => [...testsOf(a), ...values.slice(i + 1).flatMap((b) => comparisons(a, b))]),
+    ...values.flatMap((a, i) => [...constantTests(a), ...values.slice(i + 1).flatMap((b) => comparisons(a, b))]),
     ...predicates.map(({ expr, uses, at }) => ({
       expr,
       negated: call("~", expr),
@@ -44,13 +56,14 @@ export function atomsOf(scope: Omit<Scope, "rows">, rows: readonly Row[], langua
       cost: 1 + costs.operator,
       isTwoSided: true,
     })),
-    ...(scope.binders.length > 3 ? [] : patterns(scope, values, language)),
+    ...(scope.binders.length > 3 ? [] : patternAtoms(scope, values, language)),
   ];
   const distinct = new Map<string, Atom>();
   for (const atom of atoms) if (!distinct.has(expressionKey(atom.expr))) distinct.set(expressionKey(atom.expr), atom);
   return [...distinct.values()].filter(({ isRare }) => isRare !== true || !language.isBasic);
 }
 
+/** The operator that negates each relation; null if there is none. */
 const negations = { "=": "#", "<": "\\geq", "\\in": "\\notin", "\\subseteq": null } as const;
 
 const meanings: Readonly<Record<keyof typeof negations, (x: Value, y: Value) => boolean>> = {
@@ -60,12 +73,15 @@ const meanings: Readonly<Record<keyof typeof negations, (x: Value, y: Value) => 
   "\\subseteq": (x, y) => elementsIn(x).every((v) => meanings["\\in"](v, y)),
 };
 
+/** One operand of a relation. It is defined only where its guard holds. */
 type Side = Pick<Term, "expr" | "uses" | "guard" | "at">;
 
+/** Returns the atom `a operator b`, conjoined with the guards of its operands. */
 function relation(operator: keyof typeof negations, a: Side, b: Side, extraCost = 0): Atom {
   const guards = [a.guard, b.guard].filter((guard) => guard !== null);
   const expr = junction("and", [...guards, call(operator, a.expr, b.expr)]);
-  const [negation, meaning] = [guards.length > 0 ? null : negations[operator], meanings[operator]];
+  const negation = guards.length > 0 ? null : negations[operator];
+  const meaning = meanings[operator];
   const operators = [a, b].filter((side) => side.expr.kind === "apply").length;
   return {
     expr,
@@ -80,10 +96,15 @@ function relation(operator: keyof typeof negations, a: Side, b: Side, extraCost 
   };
 }
 
-const fixed = (value: Value, expr: Expr = literal(value)): Side => ({ expr, uses: 0, guard: null, at: () => value });
+const constantSide = (value: Value, expr: Expr = literal(value)): Side => ({
+  expr,
+  uses: 0,
+  guard: null,
+  at: () => value,
+});
 
 /** Returns the comparisons of a term with the constants of its sort. */
-function testsOf(a: Term): readonly Atom[] {
+function constantTests(a: Term): readonly Atom[] {
   const [only] = a.type;
   if (only?.kind === "set" && a.type.length === 1) {
     const empty: Side = { expr: { kind: "set", elements: [], span }, uses: 0, guard: null, at: a.at };
@@ -92,11 +113,12 @@ function testsOf(a: Term): readonly Atom[] {
   const { constants, isOrdered } = a.sort.root;
   const isIndex = a.expr.kind === "local" && isNumeric(a.type);
   if (!isNumeric(a.type) || isIndex || constants.size > maxConstants) return [];
-  return [...constants].map((c) => ({ ...relation("=", a, fixed(c), costs.constant), isRare: isOrdered }));
+  return [...constants].map((c) => ({ ...relation("=", a, constantSide(c), costs.constant), isRare: isOrdered }));
 }
 
 const isEmpty = (set: Value | undefined): boolean => set !== undefined && elementsIn(set).length === 0;
 
+/** Returns the memberships, equalities, orders and inclusions between two terms that their sorts allow. */
 function comparisons(a: Term, b: Term): readonly Atom[] {
   const isSize = ({ expr }: Term): boolean => expr.kind === "builtin" && expr.operator === "Cardinality";
   if ((a.guard !== null && b.guard !== null) || (isSize(a) && isSize(b))) return [];
@@ -119,8 +141,11 @@ function comparisons(a: Term, b: Term): readonly Atom[] {
   return isNew && a.type[0].kind === b.type[0].kind ? [relation("=", a, b)] : [];
 }
 
-/** Returns `\E m \in msgs : m.type = "ack" /\ m.from = n` for each set of records, with terms for some of the fields. */
-function patterns(scope: Omit<Scope, "rows">, terms: readonly Term[], language: SpecLanguage): readonly Atom[] {
+/**
+ * Returns patterns for each set of records in the scope. A pattern says that some element has given values in some
+ * fields, as in `\E m \in msgs : m.type = "ack" /\ m.from = n`.
+ */
+function patternAtoms(scope: Omit<Scope, "rows">, terms: readonly Term[], language: SpecLanguage): readonly Atom[] {
   const { glossary, sorts } = language;
   const scalars = terms.filter(({ guard, expr }) => guard === null && expr.kind !== "builtin" && expr.kind !== "apply");
   const sets = scope.operands.filter(({ type }) => type.length === 1 && type[0].kind === "set");
@@ -133,34 +158,41 @@ function patterns(scope: Omit<Scope, "rows">, terms: readonly Term[], language: 
       const fields = closure(operands).filter(
         ({ expr }) => expr.kind === "select" && expr.function === operands[0].expr,
       );
-      let choices: (readonly Atom[])[] = [[]];
+      // each pattern has at most one equation for each field
+      let patterns: (readonly Atom[])[] = [[]];
       for (const field of fields) {
-        const [type] = field.type;
-        const sort = sorts.of(field.expr, element);
-        const isTag = type?.kind === "finite" && type.values.elements.every((v) => typeof v === "string");
-        const fits = ({ type: [other], ...term }: Term): boolean =>
-          term.sort.root === sort.root ||
-          (type?.kind === "finite" && other?.kind === "finite" && isSubset(other.values, type.values));
-        const own: Side = { ...field, uses: 0, guard: null };
-        // the latest binders first, since a smaller scope has the patterns of the others
-        const matches = scalars.filter(fits).toSorted((x, y) => y.uses - x.uses);
-        const tags = isTag && type.values.elements.length > 1 ? type.values.elements.map((v) => fixed(v)) : [];
-        const options = [...tags, ...(isTag ? [] : matches.slice(0, 3))].map((side) => relation("=", own, side));
-        choices = choices
-          .flatMap((chosen) => [...options.map((one) => [...chosen, one]), chosen])
+        const equations = fieldEquations(field, sorts.of(field.expr, element), scalars);
+        patterns = patterns
+          .flatMap((pattern) => [...equations.map((equation) => [...pattern, equation]), pattern])
           .slice(0, 4 * maxPatterns);
       }
-      const useful = choices.filter((chosen) => chosen.some(({ uses }) => uses !== 0));
-      return useful.slice(0, maxPatterns).map((chosen): Atom => {
-        const expr = bind("exists", [bound], junction("and", [...premises, ...chosen.map((one) => one.expr)]));
+      const useful = patterns.filter((pattern) => pattern.some(({ uses }) => uses !== 0));
+      return useful.slice(0, maxPatterns).map((pattern): Atom => {
+        const expr = bind("exists", [bound], junction("and", [...premises, ...pattern.map((test) => test.expr)]));
         const holds = (row: Row): boolean =>
           values(row).some((v) => {
             const inner = [...row, v];
-            return chosen.every((one) => one.holds(inner));
+            return pattern.every((test) => test.holds(inner));
           });
-        const uses = chosen.reduce((all, one) => all | one.uses, set.uses);
+        const uses = pattern.reduce((mask, test) => mask | test.uses, set.uses);
         return { expr, negated: call("~", expr), uses, holds, cost: 1 + costs.pattern, isTwoSided: false };
       });
     }),
   );
+}
+
+/** Returns equations for a field in a pattern. A string field is compared with its values, any other with terms. */
+function fieldEquations(field: Operand, sort: Sort, scalars: readonly Term[]): readonly Atom[] {
+  const [type] = field.type;
+  const fieldSide: Side = { ...field, uses: 0, guard: null };
+  if (type?.kind === "finite" && type.values.elements.every((v) => typeof v === "string")) {
+    const tags = type.values.elements.length > 1 ? type.values.elements : [];
+    return tags.map((tag) => relation("=", fieldSide, constantSide(tag)));
+  }
+  const fits = ({ type: [other], sort: otherSort }: Term): boolean =>
+    otherSort.root === sort.root ||
+    (type?.kind === "finite" && other?.kind === "finite" && isSubset(other.values, type.values));
+  // the latest binders first, since a smaller scope has the patterns of the others
+  const matches = scalars.filter(fits).toSorted((x, y) => y.uses - x.uses);
+  return matches.slice(0, maxTermsPerField).map((term) => relation("=", fieldSide, term));
 }

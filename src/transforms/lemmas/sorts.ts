@@ -1,3 +1,5 @@
+// Sort inference for the lemma miner. Election terms and log indices are both integers, but a spec never compares one
+// with the other, so lemmas should not either. Values get the same sort if the spec relates them.
 import { children } from "../../core/ir/children.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Binding, DefId, Definition, Expr, LocalId, Problem, Program } from "../../core/ir/ir.ts";
@@ -5,10 +7,13 @@ import { isInteger } from "../../core/value/index.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 
-/** A class of values that the spec assigns to or compares with each other, such as terms or log indices. */
+/** A class of values that the spec assigns to or compares with each other. It is a node of a union-find structure. */
 export class Sort {
   #parent: Sort | null = null;
-  /** "element" of a set, "size" of a set, "key" and "value" of a function, and the fields of records and tuples. */
+  /**
+   * The sorts of its parts: "element" and "size" of a set, "key" and "value" of a function, and ".name" or ".1" for a
+   * field of a record or tuple.
+   */
   readonly #parts = new Map<string, Sort>();
   /** The integer literals among its values. Read it and `isOrdered` on the root. */
   readonly constants = new Set<number>();
@@ -20,6 +25,7 @@ export class Sort {
     return this.#parent ?? this;
   }
 
+  /** Returns the sort of a part, and creates it if it is new. */
   part(name: string): Sort {
     const parts = this.root.#parts;
     const part = parts.get(name) ?? new Sort();
@@ -28,6 +34,7 @@ export class Sort {
     return part.root;
   }
 
+  /** Merges the two sorts and their parts, and returns the result. */
   unify(other: Sort): Sort {
     const [kept, merged] = [this.root, other.root];
     if (kept === merged) return kept;
@@ -46,19 +53,24 @@ export class Sort {
   }
 }
 
+/** The meaning of each local name: a sort for a value, and a function on sorts for an operator. */
 export type SortScope = ReadonlyMap<LocalId, Sort | Operator>;
 type Operator = (args: readonly (Sort | Operator)[]) => Sort;
 
 /** The maximum number of expressions in one traversal, which expands each definition at each use. */
 const maxSteps = 200_000;
+/** The maximum number of argument lists that are recorded for one definition. */
+const maxUses = 32;
 
 /** Infers sorts by unification over Init, Next and the checks. They only select which values a lemma compares, so a
  *  wrong sort costs a lemma or time, and never a verdict. */
 export class Sorts {
   readonly #program: Program;
   readonly #variables: readonly Sort[];
+  /** For each definition, the distinct lists of argument sorts with which it is applied. */
   readonly #uses = new Map<DefId, (readonly (Sort | Operator)[])[]>();
-  readonly #open = new Set<unknown>();
+  /** The definitions that are being expanded, so that a recursion ends. */
+  readonly #expanding = new Set<unknown>();
   #steps = 0;
 
   constructor({ program, init, next, checks }: Problem) {
@@ -86,23 +98,23 @@ export class Sorts {
 
   #call(definition: Definition, args: readonly (Sort | Operator)[]): Sort {
     const uses = this.#uses.get(definition.id) ?? [];
-    if (!uses.some((known) => known.every((a, i) => sortIn(a).root === sortIn(args[i]).root)) && uses.length < 32)
-      this.#uses.set(definition.id, [...uses, args]);
+    const isKnown = uses.some((known) => known.every((a, i) => sortIn(a).root === sortIn(args[i]).root));
+    if (!isKnown && uses.length < maxUses) this.#uses.set(definition.id, [...uses, args]);
     return this.#operator(definition, new Map())(args);
   }
 
   #operator(definition: Pick<Definition, "parameters" | "body">, scope: SortScope): Operator {
     return (args) => {
-      if (this.#open.has(definition)) return new Sort();
-      this.#open.add(definition);
+      if (this.#expanding.has(definition)) return new Sort();
+      this.#expanding.add(definition);
       const bound = definition.parameters.map(({ id }, i) => [id, args[i]] as const);
       const result = this.#of(definition.body, new Map([...scope, ...bound]));
-      this.#open.delete(definition);
+      this.#expanding.delete(definition);
       return result;
     };
   }
 
-  #within(bindings: readonly Binding[], outer: SortScope): Map<LocalId, Sort | Operator> {
+  #bind(bindings: readonly Binding[], outer: SortScope): Map<LocalId, Sort | Operator> {
     const scope = new Map(outer);
     for (const { variable, set } of bindings) {
       scope.set(variable.id, this.#of(set, outer).part("element"));
@@ -130,7 +142,7 @@ export class Sorts {
         return typeof operator === "function" ? operator(e.arguments.map(argument)) : new Sort();
       }
       case "builtin":
-        return this.#builtin(
+        return this.#ofBuiltin(
           e,
           e.arguments.map((a) => sortIn(argument(a))),
         );
@@ -149,11 +161,12 @@ export class Sorts {
         for (const { guard } of e.arms) of(guard);
         return unified([...e.arms.map(({ value }) => value), ...(e.other === null ? [] : [e.other])].map(of));
       default:
-        return this.#structure(e, scope);
+        return this.#ofStructure(e, scope);
     }
   }
 
-  #structure(e: Expr, scope: SortScope): Sort {
+  /** Returns the sort of an expression that binds variables, or builds or accesses a collection. */
+  #ofStructure(e: Expr, scope: SortScope): Sort {
     const of = (part: Expr): Sort => this.#of(part, scope);
     const at = (f: Sort, key: Expr): Sort => {
       if (key.kind === "literal" && typeof key.value !== "object") return f.part(`.${key.value}`);
@@ -164,16 +177,16 @@ export class Sorts {
       case "forall":
       case "exists":
       case "map":
-        return setOf(this.#of(e.body, this.#within(e.bindings, scope)));
+        return setOf(this.#of(e.body, this.#bind(e.bindings, scope)));
       case "function": {
-        const inner = this.#within(e.bindings, scope);
+        const inner = this.#bind(e.bindings, scope);
         const keys = e.bindings.map(({ variable }) => sortIn(inner.get(variable.id)));
         return withParts({ key: keys.length === 1 ? keys[0] : tupleOf(keys), value: this.#of(e.body, inner) });
       }
       case "filter":
       case "choose": {
         const binding = e.kind === "filter" ? e.binding : e.set && { variable: e.variable, set: e.set };
-        const inner = this.#within(binding === null ? [] : [binding], scope);
+        const inner = this.#bind(binding === null ? [] : [binding], scope);
         this.#of(e.body, inner);
         const element = sortIn(binding === null ? undefined : inner.get(binding.variable.id));
         return e.kind === "filter" ? setOf(element) : element;
@@ -202,7 +215,7 @@ export class Sorts {
     }
   }
 
-  #builtin(e: Extract<Expr, { kind: "builtin" }>, args: readonly Sort[]): Sort {
+  #ofBuiltin(e: Extract<Expr, { kind: "builtin" }>, args: readonly Sort[]): Sort {
     const [a, b] = args;
     const ordered = (): Sort => {
       // the 1 of `n + 1` and the bound of `n < 5` are not values that `n` is known to take
@@ -254,6 +267,7 @@ const arithmetic: ReadonlySet<string> = new Set(["+", "-", "*", "%", "\\div", "<
 /** Operators whose operands have one sort, which is also that of the result unless it is Boolean. */
 const preserving: ReadonlySet<string> = new Set(["=", "#", "\\subseteq", "\\union", "\\intersect", "\\", "\\o", "@@"]);
 
+/** Returns the sort of a value, and a fresh one for an operator or an unknown name. */
 const sortIn = (known: Sort | Operator | undefined): Sort => (known instanceof Sort ? known : new Sort());
 
 const unified = (sorts: readonly Sort[]): Sort => sorts.reduce((a, b) => a.unify(b), new Sort());

@@ -2,7 +2,7 @@ import { noSpan as span } from "../../base/span.ts";
 import { literal, reference, variable } from "../../core/ir/build.ts";
 import { builtin } from "../../core/ir/builtins.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
-import type { Definition, Expr, LocalId, Problem, VariableId } from "../../core/ir/ir.ts";
+import type { Definition, Expr, LocalId, Problem, Program, VariableId } from "../../core/ir/ir.ts";
 import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
@@ -20,6 +20,7 @@ export interface Quorums {
   /** The free local of `expr`, which stands for a member, as `i` does in `Quorums(config[i])`; null if there is
    *  none. */
   readonly owner: LocalId | null;
+  /** The set of nodes from which the quorums are drawn. */
   readonly members: SetValue;
 }
 
@@ -57,11 +58,36 @@ export function specLanguage(
   canPrint: (e: Expr) => boolean,
 ): SpecLanguage {
   const { program } = problem;
+  const compile = compilerFor(program);
+  const isUsable = (e: Expr): boolean => !hasEffect(program, e) && canPrint(e);
+  const operators = program.definitions.filter(
+    (d) =>
+      d.level <= 1 && // it has no primes
+      [1, 2].includes(d.parameters.length) &&
+      d.parameters.every(({ arity }) => arity === 0) &&
+      !d.recursive &&
+      !d.span.file.startsWith("<") && // it is not from a built-in module
+      program.namespace.definitions.has(d.id) &&
+      isUsable({ kind: "apply", definition: d.id, arguments: d.parameters.map(() => literal(0)), span }),
+  );
+  const quorums = quorumsOf(problem, glossary, states, isUsable, (e) => compile(e, { binders: [] }));
+  return {
+    glossary,
+    isBasic: false,
+    sorts: new Sorts(problem),
+    quorums,
+    operators: operators.slice(0, maxOperators),
+    compile,
+  };
+}
+
+/** Returns the `compile` function of a language. An expression whose first evaluation is too costly is never defined. */
+function compilerFor(program: Program): SpecLanguage["compile"] {
   const first = program.variables.length;
   // a row holds the binders after the variables, so the evaluator treats them as further variables
   const slots = Array.from({ length: maxBinders }, (_, i) => ({ id: (first + i) as VariableId, name: `_${i}`, span }));
   const evaluator = createEvaluator({ ...program, variables: [...program.variables, ...slots] });
-  const compile: SpecLanguage["compile"] = (e, { binders }) => {
+  return (e, { binders }) => {
     const bound = binders.flatMap((b, i) => (b.bound ? [[b.bound.variable.id, variable(slots[i])] as const] : []));
     const closed = substitute(e, new Map(bound));
     spend(ticks.compilation);
@@ -76,29 +102,10 @@ export function specLanguage(
       }
     };
     return (row) => {
+      // the array distinguishes an undefined value from an exhausted budget
       isCheap ??= metered(maxTicks, () => [evaluate(row)]).result !== undefined;
       return isCheap ? evaluate(row) : undefined;
     };
-  };
-  const isUsable = (e: Expr): boolean => !hasEffect(program, e) && canPrint(e);
-  const operators = program.definitions.filter(
-    (d) =>
-      d.level <= 1 &&
-      [1, 2].includes(d.parameters.length) &&
-      d.parameters.every(({ arity }) => arity === 0) &&
-      !d.recursive &&
-      !d.span.file.startsWith("<") &&
-      program.namespace.definitions.has(d.id) &&
-      isUsable({ kind: "apply", definition: d.id, arguments: d.parameters.map(() => literal(0)), span }),
-  );
-  const quorums = quorumsOf(problem, glossary, states, isUsable, (e) => compile(e, { binders: [] }));
-  return {
-    glossary,
-    isBasic: false,
-    sorts: new Sorts(problem),
-    quorums,
-    operators: operators.slice(0, maxOperators),
-    compile,
   };
 }
 
@@ -121,9 +128,9 @@ function quorumsOf(
     if (expr.kind !== "apply" || freeLocals(expr).size > 1 || mentionsPrime(program, expr)) continue;
     const [owner = null] = freeLocals(expr).keys();
     for (const members of sets.filter(({ elements }) => elements.length > 1)) {
-      const at = (v: Value): Expr => (owner === null ? expr : substitute(expr, new Map([[owner, literal(v)]])));
-      if (found.size >= maxQuorums || !isUsable(at(0))) break;
-      const evaluate = compile(at(members.elements[0]));
+      const withOwner = (v: Value): Expr => (owner === null ? expr : substitute(expr, new Map([[owner, literal(v)]])));
+      if (found.size >= maxQuorums || !isUsable(withOwner(0))) break;
+      const evaluate = compile(withOwner(members.elements[0]));
       if (!areQuorums(evaluate(states[0]), members)) continue;
       const values = states.flatMap((state) => evaluate(state) ?? []);
       const key = values.map((v) => printValue(v)).join();
@@ -134,6 +141,7 @@ function quorumsOf(
   return [...found.values()];
 }
 
+/** Whether the value is a non-empty set of subsets of `members` that intersect pairwise. */
 function areQuorums(family: Value | undefined, members: SetValue): boolean {
   const quorums = family === undefined ? [] : elementsIn(family).map(elementsIn);
   if (quorums.length > maxFamily) return false;

@@ -1,3 +1,5 @@
+// The terms that atoms compare. A scope is a quantifier prefix, and its operands are the expressions that are always
+// defined under it (`integers/scopes.ts`). A row holds the values of the variables and of the binders.
 import { noSpan as span } from "../../base/span.ts";
 import { call, field, select } from "../../core/ir/build.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
@@ -17,6 +19,7 @@ export interface Term {
   readonly uses: number;
   /** The condition under which it is defined; null if it always is. */
   readonly guard: Expr | null;
+  /** Returns its value in a row; undefined where it has none. */
   readonly at: (row: Row) => Value | undefined;
 }
 
@@ -54,10 +57,10 @@ export function termsOf(scope: Omit<Scope, "rows">, rows: readonly Row[], langua
     const distinct = new Map(lists.map((list) => [list.map(({ expr }) => expressionKey(expr)).join(), list]));
     for (const list of [...distinct.values()].slice(0, maxUses)) {
       const expr: Expr = { kind: "apply", definition: definition.id, arguments: list.map((a) => a.expr), span };
-      const use = { expr, uses: list.reduce((uses, a) => uses | a.uses, 0), at: cached(compile(expr, scope)) };
-      if (rows.every((row) => typeof use.at(row) === "boolean")) predicates.push(use);
-      else if (rows.every((row) => isInteger(use.at(row) ?? false)))
-        values.push({ ...use, type: [{ kind: "integers" }], guard: null, sort: sorts.of(expr, bound) });
+      const application = { expr, uses: list.reduce((uses, a) => uses | a.uses, 0), at: cached(compile(expr, scope)) };
+      if (rows.every((row) => typeof application.at(row) === "boolean")) predicates.push(application);
+      else if (rows.every((row) => isInteger(application.at(row) ?? false)))
+        values.push({ ...application, type: [{ kind: "integers" }], guard: null, sort: sorts.of(expr, bound) });
     }
   }
   // the operands of a variant come last, and replace those of the whole type
@@ -67,6 +70,7 @@ export function termsOf(scope: Omit<Scope, "rows">, rows: readonly Row[], langua
 export const isCollection = ([only, other]: StateType): boolean =>
   other === undefined && (only?.kind === "set" || only?.kind === "sequence");
 
+/** Returns all lists of distinct terms that have the wanted sorts. */
 function argumentLists(wanted: readonly Sort[], terms: readonly Term[]): readonly (readonly Term[])[] {
   return wanted.reduce<readonly (readonly Term[])[]>(
     (lists, sort) =>
@@ -77,7 +81,10 @@ function argumentLists(wanted: readonly Sort[], terms: readonly Term[]): readonl
   );
 }
 
-/** Returns `f[k]`, or its fields, for each key of the right sort that may lie outside the domain. */
+/**
+ * If `f` is a sequence or a partial function, returns `f[k]` and its fields for each term `k` of the key's sort. They
+ * are guarded by `k \in DOMAIN f`.
+ */
 function lookups(f: Term, terms: readonly Term[]): readonly Term[] {
   const [only, other] = f.type;
   const isPartial = only?.kind === "sequence" || (only?.kind === "function" && only.isPartial === true);
@@ -117,7 +124,10 @@ function cached(at: Term["at"]): Term["at"] {
   let last: Row | null = null;
   let value: Value | undefined;
   return (row) => {
-    if (row !== last) [last, value] = [row, at(row)];
+    if (row !== last) {
+      value = at(row);
+      last = row;
+    }
     return value;
   };
 }

@@ -1,18 +1,24 @@
+// All sets of atoms and of rows in this file are bit vectors, with 32 bits in each word of an Int32Array: item `i` is
+// in word `i >> 5`. JavaScript takes shift counts modulo 32, so `1 << i` is its bit within that word.
 import { spend } from "../../runtime/index.ts";
 
+/** Returns bit `i` of a vector, as 0 or 1. */
 export const bitOf = (bits: Int32Array, i: number): number => (bits[i >> 5] >>> i) & 1;
 
 /** The maximum number of separators for one row, and of rows inspected to find the one with the fewest branches. */
 const maxFound = 200;
 const maxInspected = 200;
 
-/** The distinct valuations of some atoms in the states that every lemma must admit, stored both by rows and by
- *  columns. */
+/**
+ * The truth values of some atoms in the states that every lemma must admit. Each row is a distinct valuation of the
+ * atoms. The table is also stored by columns: for each atom, the set of rows in which it is true.
+ */
 export class TruthTable {
   readonly #atoms: number;
   readonly #rows: Int32Array[] = [];
   readonly #known = new Set<string>();
   #columns: Int32Array[];
+  /** The number of rows that the columns have room for. */
   #capacity = 32;
 
   constructor(atoms: number) {
@@ -30,11 +36,11 @@ export class TruthTable {
 
   add(rows: readonly Int32Array[]): void {
     for (const row of this.novel(rows)) {
-      const r = this.#rows.push(row) - 1;
+      const rowIndex = this.#rows.push(row) - 1;
       this.#known.add(row.join());
-      if (r === this.#capacity) this.#grow();
+      if (rowIndex === this.#capacity) this.#grow();
       spend(this.#atoms >> 2);
-      for (let a = 0; a < this.#atoms; a++) this.#columns[a][r >> 5] |= bitOf(row, a) << r;
+      for (let a = 0; a < this.#atoms; a++) this.#columns[a][rowIndex >> 5] |= bitOf(row, a) << rowIndex;
     }
   }
 
@@ -47,8 +53,13 @@ export class TruthTable {
     });
   }
 
-  /** Returns sets of `size` atoms on which no row agrees with `bad`: hitting sets of the differences. The search
-   *  branches on a row that differs in few atoms. `lastOf` gives the atoms that may complete a set; `first`, if given, is in each. */
+  /**
+   * Returns sets of `size` atoms that separate `bad` from the table: every row differs from `bad` on some atom of the
+   * set. These are hitting sets of the differences, so the search picks a row that is not separated yet, and branches
+   * on the atoms in which it differs.
+   *
+   * `lastOf` returns the atoms that may complete a set. The atom `first`, if given, is in every set.
+   */
   separators(
     bad: Int32Array,
     size: number,
@@ -56,6 +67,7 @@ export class TruthTable {
     first = -1,
   ): readonly (readonly number[])[] {
     const width = (this.#rows.length + 31) >> 5;
+    // agreeing[k]: the rows that agree with `bad` on the first k chosen atoms; at first, all rows
     const agreeing = Array.from({ length: size }, () => new Int32Array(width));
     agreeing[0].fill(-1);
     if (this.#rows.length % 32 !== 0) agreeing[0][width - 1] = (1 << this.#rows.length) - 1;
@@ -68,7 +80,8 @@ export class TruthTable {
         ? this.#commonDifferences(rows, bad, allowed, lastOf(chosen))
         : this.#fewestDifferences(rows, bad, allowed);
       if (chosen.length === 0 && first >= 0) branches.fill(0)[first >> 5] = 1 << first;
-      const left = isLast ? allowed : allowed.slice();
+      // an atom that one branch has tried is left out of the later ones, so that no set is found twice
+      const untried = isLast ? allowed : allowed.slice();
       for (let w = 0; w < branches.length; w++)
         for (let rest = branches[w]; rest !== 0; rest &= rest - 1) {
           const atom = 32 * w + lowestBit(rest);
@@ -76,11 +89,13 @@ export class TruthTable {
             if (atom < this.#atoms) found.push([...chosen, atom]);
             continue;
           }
-          left[w] &= ~(1 << atom);
-          const [flip, column, into] = [bitOf(bad, atom) - 1, this.#columns[atom], agreeing[chosen.length + 1]];
+          untried[w] &= ~(1 << atom);
+          const flip = bitOf(bad, atom) - 1; // all ones if the atom is false in `bad`, which inverts its column
+          const column = this.#columns[atom];
+          const into = agreeing[chosen.length + 1];
           spend(10 + (width >> 3));
           for (let i = 0; i < width; i++) into[i] = rows[i] & (column[i] ^ flip);
-          extend([...chosen, atom], left);
+          extend([...chosen, atom], untried);
         }
     };
     extend([], new Int32Array(bad.length).fill(-1));
@@ -106,7 +121,9 @@ export class TruthTable {
 
   /** Picks a row that differs from `bad` on few allowed atoms, and returns those atoms. */
   #fewestDifferences(rows: Int32Array, bad: Int32Array, allowed: Int32Array): Int32Array {
-    let [best, min, inspected] = [bad, Infinity, 0];
+    let best = bad;
+    let min = Infinity;
+    let inspected = 0;
     for (let w = 0; w < rows.length && inspected < maxInspected; w++)
       for (let rest = rows[w]; rest !== 0; rest &= rest - 1) {
         const row = this.#rows[32 * w + lowestBit(rest)];
@@ -121,4 +138,5 @@ export class TruthTable {
   }
 }
 
+/** Returns the position of the lowest set bit. `word &= word - 1` clears that bit. */
 const lowestBit = (word: number): number => 31 - Math.clz32(word & -word);

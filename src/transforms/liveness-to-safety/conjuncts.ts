@@ -11,15 +11,19 @@ export interface Quantified {
   readonly expr: Expr;
 }
 
-/** The conjuncts of a temporal formula, seen through names, LET and `\A`. Their conjunction is equivalent to it. A
- *  conjunct drops the bindings that it does not use, which requires non-empty sets: `\A` over an empty set is TRUE and
- *  yields no conjunct. Throws EvaluationError where a set cannot be evaluated. */
+/**
+ * Splits a temporal formula into conjuncts, looking through definitions, LET and `\A`. Their conjunction is equivalent
+ * to the formula. Each conjunct keeps only the bindings that it uses. That is sound only for non-empty sets, so `\A`
+ * over an empty set, which is TRUE, yields no conjunct. Throws `EvaluationError` if a set cannot be evaluated.
+ */
 export function conjunctsOf(program: Program, formula: Expr, evaluator: Evaluator): readonly Quantified[] {
   const found: Quantified[] = [];
   const split = (part: Part, bindings: readonly Binding[]): void => {
     const { expr, frames } = part;
     const inner = (next: Expr): Part => ({ expr: next, frames });
-    if (levelOf(program, close(part)) === 3) {
+    // `frames` holds the definitions and arguments around `expr`, and `close` makes it independent of them
+    const isTemporal = levelOf(program, close(part)) === 3;
+    if (isTemporal) {
       if (expr.kind === "and") return expr.items.forEach((item) => split(inner(item), bindings));
       if (expr.kind === "forall") {
         const closedBindings = expr.bindings.map((b) => ({ ...b, set: close({ expr: b.set, frames }) }));

@@ -27,9 +27,11 @@ export function lassoOf(
     if (before === undefined) walk.push({ values, action: null });
     else if (values.some((value, v) => !equalValues(value, before.values[v])))
       walk.push({ values, action: actionOfStep(next, evaluator, before.values, values) });
+    // the step that sets `marked` saves the state before it, so the loop begins there
     if (i === firstMarked - 1) loop = walk.length - 1;
   });
   const last = walk.length - 1;
+  // Either the lasso stutters in its last state, or that state repeats the start of the loop and is dropped.
   return loop === last
     ? { variables: names, states: walk, loop }
     : { variables: names, states: walk.slice(0, last), loop, back: walk[last].action };

@@ -1,4 +1,6 @@
-// Builds the formulas of the liveness-to-safety monitor: its Init, its Next and its invariant.
+// Builds the formulas of the liveness-to-safety monitor: its Init, its Next and its invariant. The monitor waits, and
+// at some point saves the current state. From then on its flags record the events that a fair, violating cycle needs.
+// The invariant says that the saved state is never reached again with all those events recorded.
 import { noSpan as span } from "../../base/span.ts";
 import {
   bind,
@@ -43,11 +45,13 @@ export interface MonitorParts {
   readonly mark: VariableUse;
   /** Whether the violation can start in the initial state; null: it always can. */
   readonly relevant: Flag | null;
+  /** Formulas that must hold in every state of the behaviour. */
   readonly throughout: readonly Expr[];
   /** Records whether the violation has begun (see `Onset`); null if it has no such starting state. */
   readonly begun: { readonly variable: Expr; readonly start: readonly Expr[]; readonly since: readonly Expr[] } | null;
   /** Records whether `Onset.before` has held; null if there is no such formula. */
   readonly ready: Flag | null;
+  /** Formulas that must hold throughout the cycle. */
   readonly persistent: readonly Expr[];
   readonly conditions: readonly Condition[];
 }
@@ -116,6 +120,7 @@ export function monitorNext(parts: MonitorParts, next: Expr): Expr {
   );
 }
 
+/** Returns the condition for a step in which the violation begins, or continues if it has begun. */
 function beginsViolation({ begun, ready }: MonitorParts): Expr {
   if (begun === null) return literal(true);
   const needed = [...variablesOf(ready).map(prime), ...begun.start].map((event) => or(begun.variable, event));

@@ -38,12 +38,14 @@ export interface Monitor {
 /** Thrown if no monitor can be built for a property. The message gives the reason, worded as the end of a sentence. */
 export class NoMonitor extends Error {}
 
-/** Returns the monitors for one property; all of them have to be proved. Their names are not `taken`. Throws NoMonitor,
- *  NotCheckable and EvaluationError.
+/**
+ * Returns the monitors for one property: one for each way to violate one of its conjuncts. All of them have to be
+ * proved. Their new names avoid those in `taken`. Throws NoMonitor, NotCheckable and EvaluationError.
  *
- *  Precondition: every fair behaviour that violates the property leads some monitor to a state that violates its
- *  invariant. So fairness and the negated property may be weakened (`isExact`), but never strengthened. The caller
- *  ensures that the certificate confines each variable to a finite set: otherwise a violation need not be a lasso. */
+ * Soundness requires that every fair behaviour that violates the property leads some monitor to a state that violates
+ * its invariant. So fairness and the negated property may be weakened (`isExact`), but never strengthened. The caller
+ * ensures that the certificate confines each variable to a finite set: otherwise a violation need not be a lasso.
+ */
 export function monitorsOf(
   problem: Problem,
   property: NamedExpr,
@@ -68,9 +70,10 @@ export function monitorsOf(
 /** The expressions that stand for the free variables of a formula. */
 type Arguments = ReadonlyMap<LocalId, Expr>;
 
-/** Whether an expression is evaluated in a state that is not one of the behaviour. */
+/** Whether an expression evaluates a part in a state outside the behaviour, as ENABLED and action composition do. */
 const hasOtherState = reaches((e) => e.kind === "enabled" || (e.kind === "builtin" && e.operator === "\\cdot"));
 
+/** Builds one monitor, by adding its variables and definitions to the program. */
 class MonitorBuilder {
   readonly #problem: Problem;
   readonly #extension: ProgramExtension;
@@ -90,10 +93,11 @@ class MonitorBuilder {
     if (init === null || next === null) throw new NoMonitor("there is no next-state relation");
     const extension = this.#extension;
     const parts = this.#parts(violation, bindings, fairness);
-    const [first, step] = [this.#define("InitOfSpec", init), this.#define("NextOfSpec", next)];
+    const specInit = this.#define("InitOfSpec", init);
+    const specNext = this.#define("NextOfSpec", next);
     const monitored = {
-      init: extension.define("WatchedInit", 1, monitorInit(parts, first)),
-      next: extension.define("WatchedNext", 2, monitorNext(parts, step)),
+      init: extension.define("WatchedInit", 1, monitorInit(parts, specInit)),
+      next: extension.define("WatchedNext", 2, monitorNext(parts, specNext)),
     };
     const goal = extension.invariant("NoReturn", noReturn(parts));
     const problem: Problem = {
@@ -112,6 +116,7 @@ class MonitorBuilder {
     return { problem, parts, isExact: this.#isExact && violation.isExact };
   }
 
+  /** Declares the monitor's variables. Each `\A` around the property becomes one that guesses the violating value. */
   #parts(violation: Violation, bindings: readonly Binding[], fairness: readonly Quantified[]): MonitorParts {
     const extension = this.#extension;
     const { first, moment } = violation;
@@ -125,7 +130,7 @@ class MonitorBuilder {
       formulas.length === 0 ? [] : [this.#predicate(preferredName, table.and(formulas), substitution)];
     const flag = (name: string, preferredName: string, formulas: readonly Formula[] = []): Flag | null =>
       formulas.length === 0 ? null : this.#flag(name, preferredName, table.and(formulas), substitution);
-    const own = {
+    const stateParts = {
       relevant: flag("relevant", "First", first),
       throughout: predicates("Throughout", violation.throughout),
       begun: moment && {
@@ -140,7 +145,7 @@ class MonitorBuilder {
     for (const conjunct of fairness) this.#addFairness(conjunct);
     this.#addCycleConditions(violation, [], substitution);
     const state = this.#problem.program.variables.map((v) => ({ name: v.name, value: variable(v) }));
-    return { ...own, state, chosen, persistent: this.#persistent, conditions: this.#conditions };
+    return { ...stateParts, state, chosen, persistent: this.#persistent, conditions: this.#conditions };
   }
 
   /**
@@ -184,8 +189,11 @@ class MonitorBuilder {
     return { variable: this.#extension.variable(name), event: this.#predicate(preferredName, f, substitution) };
   }
 
-  /** A variable of the monitor stands for a constant only in states of the behaviour: under ENABLED, its next value is
-   *  arbitrary. Such a predicate is given the current value, as in `\E i \in {some_i} : P(i)`. */
+  /**
+   * Defines a formula, and returns its use. A monitor variable that stands for a quantified constant is arbitrary in
+   * the next state of an ENABLED. So such a formula is given the current value instead, as in `\E i \in {some_i} :
+   * P(i)`.
+   */
   #predicate(preferredName: string, f: Formula, substitution: Arguments): Expr {
     const body = this.#expression(f);
     if (!hasOtherState(this.#problem.program, body)) return this.#define(preferredName, body, substitution);
@@ -217,6 +225,7 @@ class MonitorBuilder {
     return { kind: "apply", definition: id, arguments: used.map(({ argument }) => argument), span };
   }
 
+  /** Converts a formula without temporal operators back to an expression. */
   #expression(f: Formula): Expr {
     if (f.kind === "literal") {
       const { expr } = this.#translator.atoms[f.atom];

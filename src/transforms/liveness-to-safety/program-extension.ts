@@ -22,6 +22,7 @@ export class ProgramExtension {
   readonly #base: Program;
   readonly #variables: Variable[];
   readonly #definitions: Definition[];
+  /** The added definitions that are visible in the namespace. */
   readonly #named: Definition[] = [];
   readonly #supply: NameSupply;
   readonly #span: Span;
@@ -30,8 +31,10 @@ export class ProgramExtension {
   readonly #localRange: number;
   #nextLocal: number;
 
-  /** `formulas`: those outside the program whose parts are copied. `taken`: names to avoid besides those of the
-   *  program. `span`: the location of all that is added. */
+  /**
+   * `formulas` are the expressions outside the program whose parts may be copied. New names avoid those of the program
+   * and those in `taken`. `span` is the location of everything that is added.
+   */
   constructor(program: Program, formulas: readonly Expr[], taken: readonly string[], span: Span) {
     this.#base = program;
     this.#variables = [...program.variables];
@@ -93,6 +96,7 @@ export class ProgramExtension {
     };
   }
 
+  /** Renumbers the locals of the parts into a fresh range, so that no two definitions share a local. */
   #withOwnLocals<T>(parts: T): T {
     this.#nextLocal += this.#localRange;
     return shiftLocals(parts, this.#nextLocal - this.#localRange);

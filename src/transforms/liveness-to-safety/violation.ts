@@ -13,6 +13,7 @@ export interface Violation {
   readonly persistent: readonly Formula[];
   /** Formulas that hold infinitely often: `[]<>F`. */
   readonly recurring: readonly Formula[];
+  /** Conditions of the form of strong fairness: `[]<>enabled => []<>taken`. */
   readonly strong: readonly Strong[];
   /** False if some behaviours that satisfy all parts do not violate the property. */
   readonly isExact: boolean;
@@ -47,6 +48,7 @@ export function violationOf({ recurring, persistent, strong, rest }: Conditions)
   return { first, throughout, moment, persistent, recurring, strong, isExact };
 }
 
+/** Matches the body of a `<>` against the form of `Onset`; null if it does not fit. */
 function onsetOf(body: Formula): Onset | null {
   const start: Formula[] = [];
   const since: Formula[] = [];

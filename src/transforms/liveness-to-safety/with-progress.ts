@@ -10,10 +10,15 @@ import type { Monitor } from "./monitor.ts";
 import { type MonitorParts, stateRecord } from "./monitor-formulas.ts";
 import { ProgramExtension } from "./program-extension.ts";
 
-/** Returns the problem of a monitor with further state predicates, as Houdini candidates: an action property of `spec`
- *  such as `[][count' < count]_vars` often relates the saved and the current state too. `types` has a finite set for
- *  each variable of the spec; they become an invariant, so a proof implies that there are finitely many states. Null:
- *  there is no such property, or the cycle has more than one condition. */
+/**
+ * Returns the monitor's problem with further definitions, as candidates for Houdini. They come from the action
+ * properties of `spec`: one such as `[][count' < count]_vars` often relates the monitor's saved state to the current
+ * state too, which shows that there is no cycle.
+ *
+ * `types` has a finite set for each variable of the spec. These become an invariant, so a proof also shows that there
+ * are finitely many states. Returns null if there is no suitable action property, or unless the cycle has exactly one
+ * condition, without quantifiers or strong fairness.
+ */
 export function withProgress(
   { problem, parts }: Monitor,
   spec: Problem,
@@ -30,7 +35,7 @@ export function withProgress(
     .filter((action) => !isUnconvertible(program, action));
   if (actions.length === 0) return null;
   const extension = new ProgramExtension(program, [...actions, ...types], taken, problem.checks[0].span);
-  const candidate = (preferredName: string, body: Expr): Expr =>
+  const addCandidate = (preferredName: string, body: Expr): Expr =>
     reference(extension.copy(preferredName, { level: 1, parameters: [], body }));
   const sets = types.map((body, i) =>
     body.kind === "apply" && body.arguments.length === 0
@@ -40,8 +45,8 @@ export function withProgress(
   const typing = extension.invariant("WatchedTypes", typeInvariant(parts, sets));
   if (relevant !== null) {
     // a condition on the initial state often holds in all others
-    candidate("Chosen", call("=>", marked, relevant.variable));
-    candidate("Lasting", call("=>", relevant.variable, relevant.event));
+    addCandidate("Chosen", call("=>", marked, relevant.variable));
+    addCandidate("Lasting", call("=>", relevant.variable, relevant.event));
   }
   const { variable: met, event } = condition.met;
   // the condition may also be met in a state without successors
@@ -53,13 +58,13 @@ export function withProgress(
     (item) => !mentionsPrime(program, item),
   );
   const metWithoutStep = stateDisjuncts.length === 0 ? [] : [junction("and", stateConditions)];
-  for (const step of actions.map(relationsTo(mark, program, extension))) {
+  for (const progress of actions.map(relationsTo(mark, program, extension))) {
     const claims = [
       call("=>", met, marked),
-      call("=>", marked, junction("or", [call("=", mark, stateRecord(parts)), step])),
-      call("=>", met, junction("or", [step, ...metWithoutStep])),
+      call("=>", marked, junction("or", [call("=", mark, stateRecord(parts)), progress])),
+      call("=>", met, junction("or", [progress, ...metWithoutStep])),
     ];
-    candidate("Progress", junction("and", claims));
+    addCandidate("Progress", junction("and", claims));
   }
   return { ...problem, program: extension.program(), checks: [typing, ...problem.checks] };
 }
@@ -83,8 +88,11 @@ const isUnconvertible = reaches(
     (e.kind === "apply" && definitions[e.definition].recursive && definitions[e.definition].level > 0),
 );
 
-/** Returns a function from an action to a predicate of the saved and the current state: `count' < count` becomes `count
- *  < mark.count`. It need not be exact for primed parameters, since candidates are checked. */
+/**
+ * Returns a function that converts an action to a predicate of the saved state `mark` and the current state. For
+ * example, `count' < count` becomes `count < mark.count`. The conversion need not be exact for primed parameters, since
+ * Houdini checks all candidates.
+ */
 function relationsTo(mark: Expr, program: Program, extension: ProgramExtension): (action: Expr) => Expr {
   const copies = new Map<DefId, DefId>();
   const relation = (e: Expr): Expr => {

@@ -1,3 +1,5 @@
+// Tracks the sets that an action's parameters range over, while a pass descends from Next into the actions. A guard can
+// then be closed by quantifying its parameters over those sets.
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Binding, Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import { substitute } from "../../core/ir/substitute.ts";
@@ -5,7 +7,7 @@ import { substitute } from "../../core/ir/substitute.ts";
 /** The bound variables and parameters of an action that range over named sets. */
 export type ActionScope = ReadonlyMap<LocalId, Binding>;
 
-/** Returns the scope within `\E x \in S`. */
+/** Returns the scope inside `\E x \in S`. Only variables, closed definitions and built-in sets count as named sets. */
 export function withBindings(bindings: readonly Binding[], scope: ActionScope): ActionScope {
   const isNamedSet = (set: Expr): boolean =>
     set.kind === "variable" ||
@@ -27,6 +29,7 @@ export function unfoldAction(
     const argument = e.arguments[i];
     const known = argument.kind === "local" ? outer.get(argument.id) : undefined;
     if (known !== undefined) scope.set(id, { variable: { id, name, tuple: null }, set: known.set });
+    // the first `captured` parameters are those of an enclosing INSTANCE
     if (i < captured && argument.kind !== "lambda" && freeLocals(argument).size === 0)
       instanceArguments.set(id, argument);
   }

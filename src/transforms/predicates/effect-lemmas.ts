@@ -10,13 +10,24 @@ import { type ActionScope, bindingsIn, unfoldAction, withBindings } from "./acti
 /** Limits on the number of candidates and on the nodes of a guard. Beyond them, the cost outweighs the benefit. */
 const maxLemmas = 40;
 const maxGuardSize = 40;
+/** The search through Next ends at this nesting depth. */
+const maxDepth = 20;
 
-/** Returns printable candidate invariants which say that an action's guards still hold wherever its effect does: `\A v
- *  \in Value : v \in decision => \E Q \in Quorum : <<Q, v>> \in decide`. They quantify over quorums, whereas a search
- *  on state bits names the members. */
+/**
+ * Returns printable candidate invariants which say that an action's guards still hold wherever its effect does. For
+ * example, if an action adds `v` to `decision` once a quorum has voted for it:
+ *
+ * `\A v \in Value : v \in decision => \E Q \in Quorum : <<Q, v>> \in decide`
+ *
+ * Such candidates quantify over quorums, whereas a search on state bits names their members.
+ */
 export function effectLemmas(program: Program, next: Expr): readonly Expr[] {
   const found = new Map<string, Expr>(); // keyed by text, since several actions may give the same lemma
 
+  /**
+   * Adds `effect => concluded`. The locals of the effect are quantified universally. Any other local is replaced by its
+   * definition in the guards, or else quantified existentially.
+   */
   const addLemma = (effect: Expr, concluded: readonly Expr[], guards: readonly Expr[], scope: ActionScope): void => {
     const known = new Set(freeLocals(effect).keys());
     const conclusion = junction("and", concluded);
@@ -25,7 +36,8 @@ export function effectLemmas(program: Program, next: Expr): readonly Expr[] {
       otherLocals.flatMap((id) => definitionsOf(id, guards, known).map((value) => [id, value] as const)),
     );
     const open = otherLocals.filter((id) => !values.has(id));
-    const [universal, existential] = [bindingsIn(scope, known), bindingsIn(scope, open)];
+    const universal = bindingsIn(scope, known);
+    const existential = bindingsIn(scope, open);
     if (universal === null || existential === null || found.size >= maxLemmas) return;
     const lemma = bind(
       "forall",
@@ -45,7 +57,7 @@ export function effectLemmas(program: Program, next: Expr): readonly Expr[] {
   };
 
   const walk = (e: Expr, scope: ActionScope, guards: readonly Expr[], depth: number): void => {
-    if (depth > 20 || !mentionsPrime(program, e)) return;
+    if (depth > maxDepth || !mentionsPrime(program, e)) return;
     if (e.kind === "exists") return walk(e.body, withBindings(e.bindings, scope), guards, depth + 1);
     if (e.kind === "apply") {
       const inner = unfoldAction(program, e, scope);
@@ -70,6 +82,7 @@ function effectsOf(e: Expr): readonly Expr[] {
   return right.updates.flatMap(({ path, value }) => effectsAt(path.reduce(at, left.body), value));
 }
 
+/** Returns the facts that hold after `target` is assigned a literal, or a union with listed elements. */
 function effectsAt(target: Expr, value: Expr): readonly Expr[] {
   if (value.kind === "literal") return [call("=", target, value)];
   if (value.kind !== "builtin" || value.operator !== "\\union") return [];

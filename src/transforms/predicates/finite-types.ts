@@ -13,7 +13,7 @@ import { statedPredicates } from "./stated-predicates.ts";
 export function finiteTypes(lowered: Lowered, problem: Problem, evaluator: Evaluator): readonly Expr[] | null {
   const { program } = problem;
   const found = new Map<VariableId, Expr>();
-  const sizeOf = (set: Expr): number => inlineText(program, set)?.length ?? Infinity;
+  const textLength = (set: Expr): number => inlineText(program, set)?.length ?? Infinity;
   const isFinite = (set: Expr): boolean => {
     try {
       return evaluator.constant(call("IsFiniteSet", set)) === true;
@@ -22,14 +22,16 @@ export function finiteTypes(lowered: Lowered, problem: Problem, evaluator: Evalu
       throw error;
     }
   };
-  for (const { expr } of statedPredicates(lowered, problem).flatMap((one) => splitConjuncts(program, one))) {
+  for (const { expr } of statedPredicates(lowered, problem).flatMap((predicate) =>
+    splitConjuncts(program, predicate),
+  )) {
     if (expr.kind !== "builtin" || (expr.operator !== "\\in" && expr.operator !== "\\subseteq")) continue;
     const [left, right] = expr.arguments;
     if (left.kind !== "variable" || right.kind === "lambda") continue;
     const set = expr.operator === "\\in" ? right : call("SUBSET", right);
     if (levelOf(program, set) > 0 || !isFinite(set)) continue;
     const known = found.get(left.variable);
-    if (known === undefined || sizeOf(set) < sizeOf(known)) found.set(left.variable, set);
+    if (known === undefined || textLength(set) < textLength(known)) found.set(left.variable, set);
   }
   const types = program.variables.flatMap(({ id }) => found.get(id) ?? []);
   return types.length === program.variables.length ? types : null;

@@ -9,19 +9,26 @@ import type { Predicate } from "./with-predicates.ts";
 
 /** The maximum number of predicates. More cost more than they help. */
 const maxGuards = 16;
+/** The maximum number of bound variables in a guard. */
 const maxBound = 3;
+/** The search through Next ends at this nesting depth. */
+const maxDepth = 20;
 
-/** Returns the guards of the actions as closed, printable expressions, such as `[n \in Node |-> \E Q \in Quorum : Q
- *  \subseteq votes[n]]`. They help because an action waits for a whole quorum, about which a clause over single votes
- *  says little. The bound variables of a guard become arguments, except at most one, which is quantified. */
+/**
+ * Returns the guards of the actions as closed, printable expressions, such as
+ * `[n \in Node |-> \E Q \in Quorum : Q \subseteq votes[n]]`.
+ *
+ * They help IC3 because an action waits for a whole quorum, about which a clause over single votes says little. The
+ * bound variables of a guard become the arguments of a function, except at most one, which is quantified.
+ */
 export function guardPredicates({ program, next }: Problem): readonly Predicate[] {
   const found = new Map<string, Predicate>(); // by text, since several actions may have the same guard
 
   const addGuard = (e: Expr, scope: ActionScope, action: string): void => {
     const bound = bindingsIn(scope, freeLocals(e).keys());
     if (bound === null || bound.length > maxBound || mentionedVariables(program, e).size === 0) return;
-    for (const quantified of [[], ...bound.map((one) => [one])]) {
-      const keys = bound.filter((one) => !quantified.includes(one));
+    for (const quantified of [[], ...bound.map((binding) => [binding])]) {
+      const keys = bound.filter((binding) => !quantified.includes(binding));
       const expr = bind("function", keys, bind("exists", quantified, e));
       const printed = found.size < maxGuards ? printExpression(program, expr) : null;
       if (printed?.kind === "printed" && !found.has(printed.text))
@@ -30,11 +37,12 @@ export function guardPredicates({ program, next }: Problem): readonly Predicate[
   };
 
   const walk = (e: Expr, scope: ActionScope, action: string, depth: number): void => {
-    if (depth > 20) return;
+    if (depth > maxDepth) return;
     if (!mentionsPrime(program, e)) return addGuard(e, scope, action);
     if (e.kind === "exists") return walk(e.body, withBindings(e.bindings, scope), action, depth + 1);
     if (e.kind === "apply") {
       const inner = unfoldAction(program, e, scope);
+      // the action's name without its instance prefix
       const name = /^(?:\w+!)*(\w+)$/.exec(program.definitions[e.definition].name)?.[1] ?? action;
       return inner === null ? undefined : walk(inner.body, inner.scope, name, depth + 1);
     }

@@ -8,6 +8,7 @@ import { isPrintable } from "../../frontend/print/index.ts";
  *  Next uses. Other instances, such as the target of a refinement, describe another system. */
 export function statedPredicates({ program }: Lowered, problem: Problem): readonly NamedExpr[] {
   const { definitions } = problem.program;
+  // "I!J!" for `I!J!Op`, "" for a name of the root module, and null for a name that is not an identifier
   const instanceOf = (name: string): string | null => /^((?:\w+!)*)\w+$/.exec(name)?.[1] ?? null;
   const used = [...reachableDefinitions(definitions, problem.next === null ? [] : [problem.next])];
   const instances = new Set(["", ...used.flatMap((id) => instanceOf(definitions[id].name) ?? [])]);
@@ -15,7 +16,8 @@ export function statedPredicates({ program }: Lowered, problem: Problem): readon
     const { name, level, parameters, recursive, instance, body, span } = definition;
     const path = instanceOf(name);
     if (level !== 1 || parameters.length > 0 || recursive || instance?.isVariable === true) return [];
-    if (path === null || !instances.has(path) || span.file.startsWith("<")) return [];
+    const isBuiltIn = span.file.startsWith("<");
+    if (path === null || !instances.has(path) || isBuiltIn) return [];
     const expr = reference(definition);
     return nonBooleanKind(program, body) === null && isPrintable(program, expr) ? [{ name, expr, span }] : [];
   });

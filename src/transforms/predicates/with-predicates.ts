@@ -42,13 +42,14 @@ export async function withPredicates(
   for (const { preferredName, expr } of predicates) {
     const values = valuesOf(machine, system, expr);
     if (values === null) continue;
+    // the finite domain of the predicate's value, and a fresh state bit for each of its parts
     const shape = await grow(m, emptyShape, values.current, TRUE, () => Promise.resolve(true));
     const id = variables.length as VariableId; // the next unused id
     const generic = genericValue(m, id, preferredName, shape);
     const current = extractBits(m, shape, values.current);
-    const added = result.bits.length - system.bits.length + generic.bits.length;
+    const extraBits = result.bits.length - system.bits.length + generic.bits.length;
     const isRedundant = current.every((t) => isCube(m.terms, t)) || !hasPlainKeys(shape);
-    if (isRedundant || added > Math.max(minExtraBits, system.bits.length)) continue;
+    if (isRedundant || extraBits > Math.max(minExtraBits, system.bits.length)) continue;
     const name = supply.global(preferredName);
     variables.push({ id, name, span: expr.span });
     definitions.push({ name, expr, span: expr.span });
@@ -92,6 +93,7 @@ const hasPlainKeys = (shape: Shape): boolean =>
 
 /** Whether `t` is a conjunction of literals, or the negation of one. */
 function isCube(table: TermTable, t: Term): boolean {
+  // a term is twice its node's index, plus 1 if it is negated
   const isConjunction = (u: Term): boolean => {
     const node = u >> 1;
     const kind = table.kind(node);

@@ -1,3 +1,5 @@
+// A draw is a call of a random operator, such as RandomElement or RandomSubset. This file gives the set of values that
+// each may return, so that the draw can be replaced by a nondeterministic choice from that set.
 import { call, conditional, junction, literal, local } from "../../core/ir/build.ts";
 import { builtin } from "../../core/ir/builtins.ts";
 import type { Argument, BoundVariable, Expr, Program } from "../../core/ir/ir.ts";
@@ -16,8 +18,11 @@ export const unused: Expr = { kind: "set", elements: [literal(0)], span: literal
 
 const operandsOf = (draw: Draw): readonly Expr[] => draw.arguments.filter((a) => a.kind !== "lambda");
 
-/** Returns a non-empty set for the variable `chosen`, and the value of the draw in terms of it; null if the operator has
- *  none. The draw itself stays where it is an error. `bound` is a fresh variable. */
+/**
+ * Returns a non-empty set for the variable `chosen`, and the value of the draw in terms of that variable. Returns null
+ * for an operator that cannot be rewritten. Where the draw would be an error, the value is still a draw, so the error
+ * is preserved. `bound` is a fresh variable.
+ */
 export function choiceOf(
   program: Program,
   draw: Draw,
@@ -33,7 +38,9 @@ export function choiceOf(
     return { set: conditional(isEmpty, unused, first), value: conditional(isEmpty, failure, local(chosen)) };
   }
   if (draw.operator !== "RandomSubset") return null;
-  const [size, isNegative] = [call("Cardinality", local(bound)), call("<", first, literal(0))];
+  // RandomSubset(k, S) is a subset of S with k elements, or all of S if that is smaller
+  const size = call("Cardinality", local(bound));
+  const isNegative = call("<", first, literal(0));
   const isWhole = junction("and", [call("<", size, first), call("=", size, call("Cardinality", second))]);
   const body = junction("or", [isNegative, call("=", size, first), isWhole]);
   return {
@@ -42,8 +49,11 @@ export function choiceOf(
   };
 }
 
-/** Returns the union of all sets that `e` may draw, which is all that matters to a choice from it; null for any other
- *  expression. With unusual arguments it is the draw itself. */
+/**
+ * Returns the union of all sets that `e` may draw; null unless it is a RandomSubset or RandomSetOfSubsets. If an
+ * element is then chosen from the drawn set, only this union matters. For unusual arguments, such as a count of 0, the
+ * result evaluates to the draw itself.
+ */
 export function unionOfDraws(e: Argument): Expr | null {
   if (e.kind !== "builtin" || (e.operator !== "RandomSubset" && e.operator !== "RandomSetOfSubsets")) return null;
   const [count, second, third] = operandsOf(e);

@@ -1,3 +1,5 @@
+// A draw is a call of a random operator such as RandomElement. Hoisting replaces it by a fresh variable, and collects
+// the binding `variable \in set` in `choices`, so that the caller can put `\E` around the enclosing formula.
 import { bind, call, conditional, local, select } from "../../core/ir/build.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Binding, BoundVariable, Definition, Expr, LocalId, Program } from "../../core/ir/ir.ts";
@@ -9,8 +11,11 @@ import { choiceOf, isDraw, mayDraw, unused } from "./draws.ts";
 
 type Of<Kind extends Expr["kind"]> = Extract<Expr, { kind: Kind }>;
 
-/** How often a LET definition or an argument draws. TLC and the explicit evaluator do either, depending on the position.
- *  Every behaviour of "once" is one of any mixture, and "each use" includes all of those. */
+/**
+ * How often a LET definition or an argument draws: once for all its uses, or at each use. TLC and the explicit
+ * evaluator mix both, depending on the position. "once" allows a subset of the behaviours of any such mixture, and
+ * "each use" a superset.
+ */
 export type Sharing = "once" | "each use";
 
 const primesLocal = reaches((e) => (e.kind === "prime" || e.kind === "unchanged") && freeLocals(e).size > 0);
@@ -18,14 +23,16 @@ const primesLocal = reaches((e) => (e.kind === "prime" || e.kind === "unchanged"
 const mentions = (e: Expr, ids: readonly { readonly id: LocalId }[]): boolean =>
   ids.some(({ id }) => freeLocals(e).has(id));
 
-/** Replaces the draws of a value by variables, and collects their sets. Precondition, for each draw: it is evaluated in
- *  the state of the whole value, once for each element of the finite sets around it. Any other draw stays. */
+/**
+ * Replaces the draws of a value by variables, and collects their sets. A draw is replaced only if it is evaluated in
+ * the same state as the whole value, once for each element of the finite sets around it. Any other draw stays.
+ */
 export class Hoister {
   /** The variables that stand for draws. */
   readonly chosen = new Set<LocalId>();
-  /** A LET definition or an argument got one value for all its uses. */
+  /** Whether a LET definition or an argument got one value for all its uses. */
   hasShared = false;
-  /** A set may be evaluated where its draw is not, so an error in it may be spurious. */
+  /** Whether a hoisted set may be evaluated where its draw is not, so that an error in it may be spurious. */
   isEager = false;
   readonly #program: Program;
   readonly #sharing: Sharing;
@@ -78,11 +85,11 @@ export class Hoister {
       case "exists": {
         if (e.kind === "function" && e.self !== null) return e;
         const bindings = e.bindings.map((b) => ({ ...b, set: this.value(b.set, choices) }));
-        return { ...e, bindings, body: this.#under(bindings, e.body, choices) };
+        return { ...e, bindings, body: this.#underBindings(bindings, e.body, choices) };
       }
       case "filter": {
         const binding = { ...e.binding, set: this.value(e.binding.set, choices) };
-        return { ...e, binding, body: this.#under([binding], e.body, choices) };
+        return { ...e, binding, body: this.#underBindings([binding], e.body, choices) };
       }
       default:
         return e;
@@ -117,7 +124,10 @@ export class Hoister {
     if (this.#sharing === "each use" || primesLocal(this.#program, scope)) return e;
     const before = choices.length;
     const value = this.value(e, choices);
-    if (choices.length > before) [this.hasShared, this.isEager] = [true, true];
+    if (choices.length > before) {
+      this.hasShared = true;
+      this.isEager = true;
+    }
     return value;
   }
 
@@ -128,36 +138,39 @@ export class Hoister {
   #builtin(e: Of<"builtin">, choices: Binding[]): Expr {
     // TLCEval keeps the value of a constant
     if (["TLCEval", "\\cdot"].includes(e.operator) || e.arguments.some(({ kind }) => kind === "lambda")) return e;
+    // `choiceOf` leaves a draw from {} in place, to preserve its error
     const isRewritten =
       e.operator === "RandomElement" && e.arguments[0].kind === "set" && e.arguments[0].elements.length === 0;
     if (isRewritten) return e;
     this.isEager ||= e.operator === "=>" || e.operator === "Assert";
-    const own = { ...e, arguments: e.arguments.map((a) => (a.kind === "lambda" ? a : this.value(a, choices))) };
-    if (!isDraw(e)) return own;
+    const rewritten = { ...e, arguments: e.arguments.map((a) => (a.kind === "lambda" ? a : this.value(a, choices))) };
+    if (!isDraw(e)) return rewritten;
     const variable = this.choice();
-    const choice = choiceOf(this.#program, own, variable, this.#fresh());
-    if (choice === null) return own;
+    const choice = choiceOf(this.#program, rewritten, variable, this.#fresh());
+    if (choice === null) return rewritten;
     choices.push({ variable, set: choice.set });
     return choice.value;
   }
 
+  /** A draw whose set mentions `@` cannot be moved out of the EXCEPT, so that part stays as it is. */
   #except(e: Of<"except">, choices: Binding[]): Expr {
-    const olds = e.updates.map(({ at }) => ({ id: at }));
+    const atSymbols = e.updates.map(({ at }) => ({ id: at }));
     return mapParts(e, (part) => {
-      const own: Binding[] = [];
-      const value = this.value(part, own);
-      if (own.some(({ set }) => mentions(set, olds))) return part;
-      this.isEager ||= own.length > 0;
-      choices.push(...own);
+      const inner: Binding[] = [];
+      const value = this.value(part, inner);
+      if (inner.some(({ set }) => mentions(set, atSymbols))) return part;
+      this.isEager ||= inner.length > 0;
+      choices.push(...inner);
       return value;
     });
   }
 
+  /** Hoists the draws of one branch of an IF. `guard` replaces their sets by a dummy where the branch is not taken. */
   #guarded(e: Expr, guard: (set: Expr) => Expr, choices: Binding[]): Expr {
-    const own: Binding[] = [];
-    const value = this.value(e, own);
-    this.isEager ||= own.length > 0; // the condition is evaluated earlier
-    choices.push(...own.map((choice) => ({ ...choice, set: guard(choice.set) })));
+    const inner: Binding[] = [];
+    const value = this.value(e, inner);
+    this.isEager ||= inner.length > 0; // the condition is evaluated earlier
+    choices.push(...inner.map((choice) => ({ ...choice, set: guard(choice.set) })));
     return value;
   }
 
@@ -167,31 +180,34 @@ export class Hoister {
     const body: Expr = rest.length === 0 ? e.body : { ...e, definitions: rest };
     if (first.parameters.length === 0)
       return this.value(substitute(body, new Map([[first.id, this.named(first.body, body, choices)]])), choices);
-    const own: Binding[] = [];
-    const value = this.value(body, own);
-    if (own.some(({ set }) => mentions(set, [first]))) return e;
-    choices.push(...own);
+    const inner: Binding[] = [];
+    const value = this.value(body, inner);
+    if (inner.some(({ set }) => mentions(set, [first]))) return e;
+    choices.push(...inner);
     return { ...e, definitions: [first], body: value };
   }
 
-  /** Under a bound variable, the variable of a draw is a function on its set. */
-  #under(bindings: readonly Binding[], body: Expr, choices: Binding[]): Expr {
-    const own: Binding[] = [];
-    const value = this.value(body, own);
-    const variables = own.map(({ variable }) => variable);
-    if (bindings.some(({ variable }) => variable.tuple !== null) || own.some(({ set }) => mentions(set, variables)))
+  /**
+   * Hoists the draws of a body that is evaluated for each value of the bindings. Each evaluation draws anew, so the
+   * variable of a draw becomes a function of the bound variables.
+   */
+  #underBindings(bindings: readonly Binding[], body: Expr, choices: Binding[]): Expr {
+    const inner: Binding[] = [];
+    const value = this.value(body, inner);
+    const variables = inner.map(({ variable }) => variable);
+    if (bindings.some(({ variable }) => variable.tuple !== null) || inner.some(({ set }) => mentions(set, variables)))
       return body;
-    this.isEager ||= own.length > 0;
-    const values = own.map(({ set, variable }): [LocalId, Expr] => {
+    this.isEager ||= inner.length > 0;
+    const values = inner.map(({ set, variable }): [LocalId, Expr] => {
       const whole = this.choice();
-      choices.push({ variable: whole, set: bindings.reduceRight((range, b) => this.#functions(b, range), set) });
+      choices.push({ variable: whole, set: bindings.reduceRight((range, b) => this.#functionSet(b, range), set) });
       return [variable.id, bindings.reduce((f, b) => select(f, local(b.variable)), local(whole))];
     });
     return substitute(value, new Map(values));
   }
 
   /** The functions that map each element of the binding into `range`, which may depend on it. */
-  #functions(binding: Binding, range: Expr): Expr {
+  #functionSet(binding: Binding, range: Expr): Expr {
     const { span } = binding.set;
     if (!mentions(range, [binding.variable])) return { ...call("->", binding.set, range), span };
     const f = this.#fresh();

@@ -10,30 +10,36 @@ export type { Sharing };
 
 type Of<Kind extends Expr["kind"]> = Extract<Expr, { kind: Kind }>;
 
+/** A problem whose draws, the calls of random operators, have been replaced by choices. */
 export interface Rewritten extends Readonly<Pick<Hoister, "hasShared" | "isEager">> {
   readonly problem: Problem;
   /** The variables that stand for draws. */
   readonly chosen: ReadonlySet<LocalId>;
 }
 
-/** NOTE(random choices): `x' = RandomElement(S) + 1` becomes `\E r \in S : x' = r + 1`, so the behaviours are those of all
- *  seeds together. That preserves invariants and action properties, but not deadlock, ENABLED and fairness. The
- *  definitions on the way are copied, so checks and ENABLED still see the draws. Returns null if no draw was rewritten. */
+/**
+ * NOTE(random choices): `x' = RandomElement(S) + 1` becomes `\E r \in S : x' = r + 1`, so the behaviours are those of
+ * all seeds together. That preserves invariants and action properties, but not deadlock, ENABLED and fairness.
+ *
+ * The definitions that Init and Next use are copied before they are rewritten, so checks and ENABLED still see the
+ * original draws. Returns null if no draw was rewritten.
+ */
 export function withRandomChoices(problem: Problem, sharing: Sharing): Rewritten | null {
   const { program, init, next } = problem;
   if (init === null || next === null || ![init, next].some((e) => mayDraw(program, e))) return null;
   const definitions = [...program.definitions];
-  const growing = { ...program, definitions };
+  const extended = { ...program, definitions };
   const others = [...problem.checks.map(({ expr }) => expr), ...problem.fairness];
-  const hoister = new Hoister(growing, sharing, localLimit(program, [init, next, ...others]));
-  const actions = new Actions(growing, definitions, hoister);
-  const rewritten = { ...problem, init: actions.formula(init), next: actions.formula(next) };
+  const hoister = new Hoister(extended, sharing, localLimit(program, [init, next, ...others]));
+  const rewriter = new ActionRewriter(extended, definitions, hoister);
+  const rewritten = { ...problem, init: rewriter.formula(init), next: rewriter.formula(next) };
   const { chosen, hasShared, isEager } = hoister;
   if (chosen.size === 0) return null;
   return { problem: { ...rewritten, program: { ...program, definitions } }, chosen, hasShared, isEager };
 }
 
-class Actions {
+/** Descends through the logical structure of an action, and leaves the values within it to the `Hoister`. */
+class ActionRewriter {
   readonly #program: Program;
   readonly #definitions: Definition[];
   readonly #hoister: Hoister;
@@ -56,6 +62,7 @@ class Actions {
     );
   }
 
+  /** Rewrites the parts of `e`. The draws that must be quantified around `e` itself are added to `choices`. */
   #inner(e: Expr, choices: Binding[]): Expr {
     const value = (part: Expr): Expr => this.#hoister.value(part, choices);
     switch (e.kind) {
@@ -126,6 +133,9 @@ class Actions {
     return inlined === null ? e : this.formula(inlined);
   }
 
+  /**
+   * Returns the id of a copy of the definition with its draws rewritten, or the original id if there is no need or way.
+   */
   #copied(original: Definition): DefId {
     if (original.recursive || !mayDraw(this.#program, original.body)) return original.id;
     const known = this.#copies.get(original.id);

@@ -10,9 +10,13 @@ export interface Smaller {
   readonly values: ReadonlyMap<DefId, Value>;
 }
 
-/** Returns the problem in which each of the sets has its first `size` elements, 3 or 4, and listed quorums are majorities.
- *  Null unless the precondition holds: the listed quorums intersect pairwise, and no other definition names an element
- *  that is dropped. Only an inductive invariant carries over, and it must be validated for the larger sets. */
+/**
+ * Returns the problem in which each of the sets keeps only its first `size` elements, 3 or 4. Listed quorums over such
+ * a set become its subsets that lack one element.
+ *
+ * Returns null unless the listed quorums intersect pairwise, and no other definition names a dropped element. Only an
+ * inductive invariant carries over to the original problem, and it must be validated there.
+ */
 export function smallerProblem(problem: Problem, sets: readonly FreeSet[], size: number): Smaller | null {
   const quorums = listedQuorums(problem.program, sets);
   if (quorums.some((a) => quorums.some((b) => !haveCommonMembers(a.elements, b.elements)))) return null;

@@ -26,8 +26,8 @@ export function asymmetricConstant(
     return new Asymmetry("their type prefix", problem.symmetry?.span ?? noSpan);
   const { definitions } = problem.program;
   const analysis = new Analysis(problem.program);
-  const known = new Map<DefId, Asymmetry | null>();
-  const open = new Set<DefId>();
+  const cache = new Map<DefId, Asymmetry | null>();
+  const visiting = new Set<DefId>();
   const isFixed = (value: Value): boolean => group.every((p) => equalValues(permute(value, p), value));
   const isFixedAsWhole = (e: Expr): boolean => {
     if (!analysis.isConstant(e)) return false;
@@ -38,23 +38,25 @@ export function asymmetricConstant(
       throw error;
     }
   };
+  // `name` says in the message where a literal occurs
   const findIn = (e: Argument, name: string): Asymmetry | null => {
     if (e.kind === "literal") return isFixed(e.value) ? null : new Asymmetry(name, e.span);
     let found = e.kind === "apply" ? findInDefinition(e.definition) : null;
     if (e.kind === "builtin" && !allowsSymmetry(e))
       found = new Asymmetry(e.operator === "OutsideValue" ? name : e.operator, e.span);
-    if (found !== null && found.span.file.startsWith("<")) found = new Asymmetry(found.construct, e.span); // report the call of a library operator
+    // an asymmetry inside a built-in module is reported at the spec's call
+    if (found?.span.file.startsWith("<") === true) found = new Asymmetry(found.construct, e.span);
     for (const part of children(e)) found ??= findIn(part, name);
     return found === null || (e.kind !== "lambda" && isFixedAsWhole(e)) ? null : found;
   };
   const findInDefinition = (id: DefId): Asymmetry | null => {
-    const before = known.get(id);
-    if (before !== undefined) return before;
-    if (open.has(id)) return null; // a recursion adds nothing
-    open.add(id);
+    const cached = cache.get(id);
+    if (cached !== undefined) return cached;
+    if (visiting.has(id)) return null; // a recursion adds nothing
+    visiting.add(id);
     const found = findIn(definitions[id].body, `'${definitions[id].name}'`);
-    open.delete(id);
-    if (!definitions[id].recursive) known.set(id, found);
+    visiting.delete(id);
+    if (!definitions[id].recursive) cache.set(id, found);
     return found;
   };
   for (const e of rootsOf(problem)) {

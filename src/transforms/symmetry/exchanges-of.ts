@@ -12,8 +12,11 @@ import { NotCheckable, Translator } from "../../eval/temporal/translate.ts";
 
 /**
  * Returns the groups of model values for which the bounded search may use symmetry breaking. That is sound only if the
- * problem is invariant under all permutations of each group. This function checks the static part; the search must also
- * refute every `Doubt` before it reports a depth as free of errors. A declared SYMMETRY is neither needed nor trusted.
+ * problem is invariant under all permutations of each group.
+ *
+ * This function checks the static part. An operation whose result may depend on the order of the values, such as
+ * CHOOSE, raises a `Doubt` during the search, which must refute it before it reports a depth as free of errors. A
+ * declared SYMMETRY is neither needed nor trusted.
  */
 export function exchangesOf(problem: Problem): readonly Exchange[] {
   const evaluator = createEvaluator(problem.program);
@@ -32,8 +35,11 @@ export function exchangesOf(problem: Problem): readonly Exchange[] {
     });
 }
 
-/** The explicit evaluator expands the quantifiers and constants of temporal formulas, so they raise no `Doubt`. This
- *  runs the expansion under that evaluator's guards, assuming that a permutation can produce any order. */
+/**
+ * Whether the temporal formulas are symmetric. Their quantifiers and constants are expanded by the explicit evaluator
+ * before the search, so they raise no `Doubt`. This repeats the expansion with that evaluator's symmetry checks
+ * enabled, assuming that a permutation can produce any order.
+ */
 function expandsSymmetrically({ program, liveness, fairness }: Problem, group: Interchange): boolean {
   if (liveness.length === 0) return true;
   const interchange: Interchange = {
@@ -67,9 +73,9 @@ const swap = (a: ModelValue, b: ModelValue): Permutation =>
 function classesOf<T>(values: readonly T[], areAlike: (a: T, b: T) => boolean): readonly (readonly T[])[] {
   const classes: T[][] = [];
   for (const value of values) {
-    const own = classes.find(([first]) => areAlike(first, value));
-    if (own === undefined) classes.push([value]);
-    else own.push(value);
+    const ownClass = classes.find(([first]) => areAlike(first, value));
+    if (ownClass === undefined) classes.push([value]);
+    else ownClass.push(value);
   }
   return classes;
 }

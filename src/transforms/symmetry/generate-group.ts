@@ -12,7 +12,7 @@ export interface PermutationGroup {
   readonly generators: readonly Permutation[];
 }
 
-/** A permutation of 0..n-1. */
+/** A permutation of 0..n-1, as the list of the images of 0, 1, and so on. */
 type Images = readonly number[];
 
 /** Returns the group that `permutations` generate, by Dimino's algorithm: a permutation that is not in the group so far
@@ -33,12 +33,12 @@ export function generateGroup(permutations: readonly Permutation[]): Permutation
     const generator = points.map((point, i) => indexes.get(permutation.get(point) ?? point) ?? i);
     if (known.has(keyOf(generator))) continue;
     generators.push(generator);
-    const size = elements.length;
+    const subgroupSize = elements.length;
     // The first element of each coset represents it.
-    for (let coset = 0; coset < elements.length; coset += size)
+    for (let coset = 0; coset < elements.length; coset += subgroupSize)
       for (const representative of generators.map((g) => compose(elements[coset], g))) {
         if (known.has(keyOf(representative))) continue;
-        for (let i = 0; i < size; i++) {
+        for (let i = 0; i < subgroupSize; i++) {
           const element = compose(elements[i], representative);
           known.add(keyOf(element));
           elements.push(element);

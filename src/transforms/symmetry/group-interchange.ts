@@ -8,9 +8,12 @@ import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { type Permutation, permute } from "./symmetry.ts";
 
 /**
- * Returns the `Interchange` with which the evaluator detects order-dependent operations when states are identified up
- * to these permutations. Undefined for an empty group. `comparesOrders`: such an operation is accepted if the evaluation
- * around it has the same result in all orders; `group` must then be a whole group.
+ * Returns the `Interchange` of a symmetry group; undefined for an empty group. With it, the evaluator detects
+ * operations such as CHOOSE whose result depends on the order of permuted values, which would make symmetry reduction
+ * unsound.
+ *
+ * If `comparesOrders` is true, such an operation is accepted if the evaluation around it has the same result in all
+ * orders. `group` must then be a whole group, and not only its generators.
  */
 export function interchangeOf(group: readonly Permutation[], comparesOrders = false): Interchange | undefined {
   return group.length === 0 ? undefined : new GroupInterchange(group, comparesOrders);
@@ -76,7 +79,10 @@ class GroupInterchange implements Interchange {
     return this.#orders.get(values, () => this.#variants(values, (compare) => values.map((_, i) => i).sort(compare)));
   }
 
-  /** Applies `operation` to the order of each permutation, which is given as a comparison of positions in `values`. */
+  /**
+   * Applies `operation` to the order that each permutation induces, which is given as a comparison of positions in
+   * `values`. `all` gets the distinct results, and `indexes` the result of each permutation, with the identity first.
+   */
   #variants<T extends number | readonly number[]>(
     values: readonly Value[],
     operation: (compare: (i: number, j: number) => number) => T,

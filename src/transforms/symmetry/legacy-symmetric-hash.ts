@@ -6,7 +6,8 @@ import type { Value } from "../../core/value/value.ts";
 import type { Permutation } from "./symmetry.ts";
 
 /**
- * The id of a `LegacySymmetricHash`, then two hash words per permutation. A plain array, since typed arrays are slow to
+ * The hash of a value under all permutations. The first item is the id of the `LegacySymmetricHash` that computed it.
+ * Each permutation then has two 32-bit words, called lanes. It is a plain array, since typed arrays are slow to
  * allocate.
  */
 type Lanes = readonly number[];
@@ -14,8 +15,10 @@ type Lanes = readonly number[];
 /** The maximum number of primitive values whose hashes are cached. */
 const maxPrimitives = 1 << 16;
 
-/** The fingerprints under symmetry in checkpoints of format 1, with the weakness of `legacy-hash.ts`. Must never
- *  change. */
+/**
+ * Computes fingerprints under symmetry as in checkpoints of format 1, so that those can still be resumed. It has the
+ * weakness that `legacy-hash.ts` describes. Its results, and so its arbitrary seeds, must never change.
+ */
 export class LegacySymmetricHash {
   /** Ids from -1 upwards belong to other hashes. */
   static #nextId = -2;
@@ -67,6 +70,7 @@ export class LegacySymmetricHash {
     return computed;
   }
 
+  /** Returns a hash with the same two words for every permutation. */
   #uniform(a: number, b: number): number[] {
     const lanes = new Array<number>(1 + 2 * this.#group.length);
     lanes[0] = this.#id;
