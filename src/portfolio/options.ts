@@ -25,10 +25,14 @@ export interface Options extends PlainOptions {
   readonly onNote?: (text: string) => void;
   /** With `profile`: called with the measurements so far, about once a second. */
   readonly onProfile?: (profile: Profile) => void;
-  /** Called with the partial result, in case the run is stopped, and with the milliseconds that the run may still take. */
+  /**
+   * Called with the partial result, in case the run is stopped, and with the milliseconds that the run may still take.
+   */
   readonly onDraft?: (answer: Checked, milliseconds: number) => void;
-  /** Called once there is no error within `length` steps; the search continues. `explore` does not call it with a VIEW or
-   *  temporal properties. */
+  /**
+   * Called once there is no error within `length` steps; the search continues. `explore` does not call it with a VIEW
+   * or temporal properties.
+   */
   readonly onBound?: (answer: Checked) => void;
   /** Called by `simulate` with the counterexamples so far: before each is minimized, and before the walks continue. */
   readonly onFound?: (answer: Checked) => void;
@@ -52,7 +56,9 @@ export interface PlainOptions {
   readonly timeoutSeconds?: number;
   /** Threads to use. Default: up to one for each processor. */
   readonly workers?: number;
-  /** `explore` and the bounded search use all threads from the start. It is slower, and meant for tests. Default false. */
+  /**
+   * `explore` and the bounded search use all threads from the start. It is slower, and meant for tests. Default false.
+   */
   readonly eagerThreads?: boolean;
   /** Memory for states and formulas, shared by all threads. Default: 60 % of the machine's. */
   readonly memoryMegabytes?: number;
@@ -80,8 +86,10 @@ export interface PlainOptions {
   readonly looksBeyond?: boolean;
   /** False: `check` does not extend its budget for an explicit search that is forecast to end. Default true. */
   readonly waitsForSearch?: boolean;
-  /** The maximum number of steps of `explore` and `tests`: states at that depth are checked but not expanded. Default: no
-   *  limit. */
+  /**
+   * The maximum number of steps of `explore` and `tests`: states at that depth are checked but not expanded. Default:
+   * no limit.
+   */
   readonly depth?: number;
   /** Engines that `check` runs in parallel. Default: all. A single engine answers as its own command does. */
   readonly engines?: readonly EngineName[];
@@ -92,8 +100,10 @@ export interface PlainOptions {
   /** Distinct counterexamples to look for; for `simulate`, errors of different causes. Default 1. For `explore` with
    *  `continue`, the number of traces; default 100, and the first violation of each property always gets one. */
   readonly maxErrors?: number;
-  /** The name or expression that distinguishes counterexamples. Default: the VIEW of the configuration, or else the whole
-   *  state. */
+  /**
+   * The name or expression that distinguishes counterexamples. Default: the VIEW of the configuration, or else the
+   * whole state.
+   */
   readonly view?: string;
   /** Continue after violated invariants and action properties, like TLC's -continue: `others` has the later ones. A
    *  deadlock or an evaluation error still ends the search. Default false. */
@@ -108,9 +118,11 @@ export interface PlainOptions {
   readonly crossCheck?: boolean;
   /** Warn if the check is vacuous. Default true. */
   readonly findVacuous?: boolean;
-  /** The treatment of undefined values such as `f[x]` outside the domain. "error": the run ends, as in TLC. "skip": an operand
-   *  that cannot affect the result may be undefined, and the bounded search skips steps that need such a value; it then
-   *  reports a counterexample or the undefined value, never a success. Default "error". */
+  /**
+   * The treatment of undefined values such as `f[x]` outside the domain. "error": the run ends, as in TLC. "skip": an
+   * operand that cannot affect the result may be undefined, and the bounded search skips steps that need such a value;
+   * it then reports a counterexample or the undefined value, never a success. Default "error".
+   */
   readonly undefinedValues?: "error" | "skip";
   /** Also explain the first counterexample. Default false. */
   readonly explain?: boolean;
@@ -121,11 +133,15 @@ export interface PlainOptions {
 
   // Random walks
 
-  /** Walks to take, in all threads together. Default: 1000 uniform walks; guided ones while coverage grows, up to the time
-   *  limit or else about a minute's work. */
+  /**
+   * Walks to take, in all threads together. Default: 1000 uniform walks; guided ones while coverage grows, up to the
+   * time limit or else about a minute's work.
+   */
   readonly walks?: number;
-  /** Uniform random walks instead of guided search. Specs that use registers, statistics or random values always get them.
-   *  Default false. */
+  /**
+   * Uniform random walks instead of guided search. Specs that use registers, statistics or random values always get
+   * them. Default false.
+   */
   readonly uniform?: boolean;
   /** "quick" cuts the loops and needless steps of a walk's counterexample; "full", the default, also searches for a
    *  shorter one. */
@@ -139,8 +155,10 @@ export interface PlainOptions {
   readonly safety?: readonly string[];
   /** Path of a trace to replay or explain, in the Informal Trace Format or in TLC's JSON. */
   readonly trace?: string;
-  /** Paths of the logs to validate: JSON lines, a JSON array, or a trace in the Informal Trace Format. The disk host also
-   *  reads gzip, and standard input for "-". */
+  /**
+   * Paths of the logs to validate: JSON lines, a JSON array, or a trace in the Informal Trace Format. The disk host
+   * also reads gzip, and standard input for "-".
+   */
   readonly logs?: readonly string[];
   /** Steps that a log may leave out before each line. Default 0. */
   readonly unlogged?: number;

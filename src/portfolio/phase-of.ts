@@ -42,8 +42,8 @@ export function phaseOf(attempts: readonly Attempt[], goal: Goal, seconds: numbe
 }
 
 /**
- * Returns the weight of a strategy in a phase. An auxiliary one does not inherit the share of those that have ended, and
- * its own drops once it has had its chance.
+ * Returns the weight of a strategy in a phase. An auxiliary one does not inherit the share of those that have ended,
+ * and its own drops once it has had its chance.
  */
 export function weightIn(phase: Phase, attempts: readonly Attempt[], engine: EngineName): number {
   const { weights, auxiliary } = tuning.check;

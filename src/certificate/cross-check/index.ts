@@ -1,7 +1,10 @@
 // cross-check: tests a symbolic "no error" against real behaviours. Input: a problem before any reduction, and a claim
-// about it. Output: nothing, or a `Disagreement`. The behaviours are random walks of the explicit evaluator on a counted
-// budget, so passing is a test and not a proof. Start reading at `sample.ts`, then `test-claim.ts` and `lost-path.ts`.
-// Walks miss the unreachable states of an induction: `test-formulas.ts` evaluates its formulas under random inputs.
+// about it. Output: nothing, or a `Disagreement`. The behaviours are random walks of the explicit evaluator on a
+// counted budget, so passing is a test and not a proof. Start reading at `sample.ts`, then `test-claim.ts` and
+// `lost-path.ts`.
+//
+// An induction also covers unreachable states, which no walk visits. For those, `test-formulas.ts` evaluates the
+// induction's formulas under random inputs.
 export { Disagreement } from "./disagreement.ts";
 export { coveringPaths, type Encoding, lostPath, pathsIn } from "./lost-path.ts";
 export { Probe } from "./probe.ts";

@@ -1,3 +1,5 @@
+// If an encoding wrongly excludes a real path, a search can miss an error. So sampled paths are given to the solver,
+// which must find each of them satisfiable.
 import { tuning } from "../../runtime/index.ts";
 import type { Answer, CheckLimits } from "../../solver/solver.ts";
 import type { Machine, StateSym } from "../../eval/symbolic/index.ts";
@@ -22,8 +24,12 @@ export interface Encoding {
   readonly check: (assumptions: readonly Term[], limits: CheckLimits) => Promise<Pick<Answer, "kind">>;
 }
 
-/** Returns a disagreement for the first real path that the encoding excludes under every permutation of the values
- *  whose symmetry it breaks; null if there is none. Precondition: each path has as many states as the encoding. */
+/**
+ * Returns a disagreement for the first real path that the encoding excludes; null if there is none. If the encoding
+ * breaks a symmetry, it need only admit some permutation of each path.
+ *
+ * Precondition: each path has as many states as the encoding.
+ */
 export async function lostPath(encoding: Encoding, paths: readonly Trace[]): Promise<Disagreement | null> {
   if (paths.length === 0) return null;
   const { m } = encoding.machine;
@@ -35,14 +41,15 @@ export async function lostPath(encoding: Encoding, paths: readonly Trace[]): Pro
   const marks = { seen: new Uint8Array(0) };
   const isSupported = (t: Term): boolean => {
     if (encoding.hasIntegers || !hasIntegers(m.terms, [t], marks)) return true;
+    // the marks of a traversal that ended early cannot be reused
     marks.seen.fill(0);
     return false;
   };
   for (const path of paths) {
-    const fixed = path.states.flatMap(({ values }, i) =>
+    const equalities = path.states.flatMap(({ values }, i) =>
       encoding.states[i].flatMap((s, v) => (s === null ? [] : [matcher.matches(s, values[v])])),
     );
-    const query = m.terms.all([matcher.isPermutation, ...fixed.filter(isSupported)]);
+    const query = m.terms.all([matcher.isPermutation, ...equalities.filter(isSupported)]);
     const kind = query === FALSE ? "unsat" : (await encoding.check([query], limits)).kind;
     if (kind === "unsat") return new Disagreement("the encoding excludes real states or steps", path);
     if (kind === "unknown") break;
@@ -60,6 +67,7 @@ export function coveringPaths(paths: readonly Trace[]): readonly Trace[] {
     for (const { action } of path.states.slice(1)) if (action !== null) actions.add(keyOf(action));
     if (actions.size > size && chosen.size < tuning.crossCheck.maxPaths) chosen.add(path);
   }
+  // add evenly spaced paths until there are enough
   const stride = Math.max(1, Math.floor(distinct.length / tuning.crossCheck.minPaths));
   for (let i = 0; i < distinct.length && chosen.size < tuning.crossCheck.minPaths; i += stride) chosen.add(distinct[i]);
   return [...chosen];

@@ -18,20 +18,22 @@ export class Matcher {
   readonly #m: SymTable;
   /** For each value of a group, the condition under which it is mapped to each other one. */
   readonly #images = new Map<Value, ReadonlyMap<Value, Term>>();
-  readonly #known = remember((s: Sym) => remember((value: Value) => this.#encode(s, value)));
+  readonly #cachedMatch = remember((s: Sym) => remember((value: Value) => this.#encode(s, value)));
 
   constructor(m: SymTable, groups: readonly (readonly Value[])[]) {
     this.#m = m;
-    const lines = groups.flatMap((group) => {
+    // a permutation is a Boolean matrix with exactly one true entry in each row and column
+    const rowsAndColumns = groups.flatMap((group) => {
       const rows = group.map(() => group.map(() => m.terms.fresh()));
       for (const [i, from] of group.entries()) this.#images.set(from, new Map(group.map((to, j) => [to, rows[i][j]])));
       return [...rows, ...group.map((_, j) => rows.map((row) => row[j]))];
     });
-    this.isPermutation = m.terms.all(lines.map((line) => exactlyOne(m.terms, line)));
+    this.isPermutation = m.terms.all(rowsAndColumns.map((line) => exactlyOne(m.terms, line)));
   }
 
+  /** Returns the condition that the symbolic value equals the permuted concrete one. */
   matches(s: Sym, value: Value): Term {
-    return this.#known(s)(value);
+    return this.#cachedMatch(s)(value);
   }
 
   #encode(s: Sym, value: Value): Term {
@@ -66,6 +68,7 @@ export class Matcher {
     }
   }
 
+  /** Returns the condition that the permutation maps `value` to `image`. */
   #ground(image: Value, value: Value): Term {
     const { terms } = this.#m;
     const images = this.#images.get(value);
@@ -78,7 +81,9 @@ export class Matcher {
       if (value.kind !== "set" || image.kind !== "set" || value.elements.length !== image.elements.length) return FALSE;
       return this.#cover(present(image.elements), value.elements, (c, e) => this.#ground(image.elements[c.value], e));
     }
-    const [keys, range, wanted] = [domainList(image), rangeList(image), rangeList(value)];
+    const keys = domainList(image);
+    const range = rangeList(image);
+    const wanted = rangeList(value);
     if (range.length !== wanted.length) return FALSE;
     return this.#cover(present(keys), domainList(value), (cell, key, i) => {
       const isKey = this.#ground(keys[cell.value], key);
@@ -87,7 +92,8 @@ export class Matcher {
   }
 
   /**
-   * Encodes that each present cell is one of the values, and each value is in a present cell. Size: cells times values.
+   * Encodes the equality of two collections: each present cell is one of the values, and each value is in a present
+   * cell. The formula grows with cells times values, so a large collection matches anything.
    */
   #cover<C extends { readonly guard: Term }>(
     cells: readonly C[],

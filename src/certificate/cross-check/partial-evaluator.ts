@@ -5,7 +5,10 @@ import { floorDiv, floorMod } from "../../solver/term/interval.ts";
 import { nodeKind, type Term, type TermTable } from "../../solver/term/term-table.ts";
 import type { Age } from "../../solver/term/younger.ts";
 
-/** An unknown value: the node of a free Boolean input that it depends on, or `undecidable`. */
+/**
+ * An unknown value. It is the node of a free Boolean input that the value depends on, so that a case split on that
+ * input may decide it. It is `undecidable` if no such split helps.
+ */
 type Unknown = number;
 
 const undecidable: Unknown = 0;
@@ -13,7 +16,10 @@ const undecidable: Unknown = 0;
 /** Deeper terms are unknown, since they would overflow the stack. */
 const maxDepth = 1000;
 
-/** Evaluates the terms of a step in three-valued logic: the state before it is fixed, and its own inputs are free. */
+/**
+ * Evaluates the terms of a step in three-valued logic, without a solver: the state before the step is fixed, and the
+ * step's own inputs are free. A term is twice the index of its node, plus 1 if it is negated.
+ */
 export class PartialEvaluator {
   readonly #terms: TermTable;
   readonly #model: Evaluator;
@@ -23,7 +29,7 @@ export class PartialEvaluator {
   #booleans = new Map<number, boolean | Unknown>();
   #integers = new Map<IntegerTerm, bigint | Unknown>();
 
-  /** `model` evaluates the terms that are older than `age`. */
+  /** `age` marks the size of the term table before the step was encoded. `model` evaluates the older terms. */
   constructor(terms: TermTable, model: Evaluator, age: Age) {
     this.#terms = terms;
     this.#model = model;
@@ -37,11 +43,12 @@ export class PartialEvaluator {
   }
 
   /**
-   * Returns true only if no inputs that agree with `fixed` make all the terms true. It splits into at most a few cases.
+   * Returns true only if no inputs that agree with `fixed` make all the terms true. It splits on free inputs, and gives
+   * up with false after a few cases.
    */
   excludes(all: readonly Term[], fixed: (node: number) => boolean | undefined = () => undefined): boolean {
     const cases = [fixed];
-    for (let left: number = tuning.crossCheck.cases; left > 0; left--) {
+    for (let casesLeft: number = tuning.crossCheck.cases; casesLeft > 0; casesLeft--) {
       const assumed = cases.pop();
       if (assumed === undefined) return true;
       this.#beginCase(assumed);

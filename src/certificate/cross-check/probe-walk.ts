@@ -6,12 +6,17 @@ import type { Probe, Probed } from "./probe.ts";
 
 /** A behaviour from an initial state. As in TLC, only its last state and step may be outside the constraints. */
 export interface Walk extends Trace {
-  /** "open": it could go on, or that is not known. "outside": the last state or step is not known to satisfy the
-   *  constraints. An error: evaluating Next in the last state fails, or Init where there are no states. */
+  /**
+   * Why the walk ended:
+   * - "open": it could go on, or that is not known.
+   * - "outside": the last state or step is not known to satisfy the constraints.
+   * - "deadlock": the last state has no successor.
+   * - An error: evaluating Next in the last state fails, or evaluating Init if there are no states.
+   */
   readonly end: "open" | "outside" | "deadlock" | EvaluationError;
 }
 
-/** Chooses the next state of a walk, or its first. Undefined ends the walk. */
+/** Chooses the next state of a walk, or its first. Null means that there is none, and undefined just ends the walk. */
 export type NextState = (states: readonly TraceState[]) => Probed<TraceState | null>;
 
 /** Takes one walk within the constraints. It shares no code with the engines, which its walks cross-check. */

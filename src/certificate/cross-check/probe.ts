@@ -24,7 +24,11 @@ export interface Successors {
   readonly isComplete: boolean;
 }
 
-/** The explicit evaluator with random choices, on a counted budget. `level` is the value of TLCGet("level"). */
+/**
+ * The explicit evaluator with random choices, on a counted budget. A method returns undefined if it cannot tell the
+ * result: the budget has run out, or the error may be only a limit of the evaluator. The parameter `level` is the value
+ * of TLCGet("level").
+ */
 export class Probe {
   readonly sampler = new Sampler(1);
   readonly levelled: Levelled;
@@ -78,7 +82,8 @@ export class Probe {
       found = { values: values.slice(), action: state === null ? null : { name, span, arguments: [] } };
       throw stopSearch;
     });
-    return typeof isComplete !== "boolean" ? isComplete : (found ?? (isComplete ? null : undefined));
+    if (typeof isComplete !== "boolean") return isComplete; // an error, or no result
+    return found ?? (isComplete ? null : undefined);
   }
 
   /** Returns all successors of `state`, or some if there are many. */
@@ -107,7 +112,10 @@ export class Probe {
   }
 }
 
-/** Charges for the size of a value. Otherwise one that doubles with each step would cost only one tick to build. */
+/**
+ * Counts work in proportion to the size of a value. Without this, a value that doubles with each step would be almost
+ * free to build, and the budget would not stop it.
+ */
 function spendSize(value: Value): void {
   const size =
     typeof value === "bigint" ? value.toString(32).length : typeof value === "string" ? 1 + (value.length >> 5) : 1;

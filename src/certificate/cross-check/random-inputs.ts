@@ -1,3 +1,5 @@
+// Random inputs for a Boolean circuit. A term is twice the index of its node, plus 1 if it is negated: `t >> 1` is the
+// node, and `t & 1` the sign.
 import type { Sampler } from "../../eval/explicit/index.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { Evaluator } from "../../solver/term/evaluate.ts";
@@ -11,6 +13,7 @@ export type Requirements = ReadonlyMap<number, readonly Term[]>;
 export function requirementsIn(terms: TermTable, constraints: readonly Term[]): Requirements {
   const found = new Map<number, Term[]>();
   for (const t of constraints) {
+    // an implication is stored as ~(input /\ ~term)
     if ((t & 1) === 0 || terms.kind(t >> 1) !== nodeKind.and) continue;
     const [a, b] = [terms.first(t >> 1), terms.second(t >> 1)];
     for (const [input, other] of [
@@ -23,22 +26,31 @@ export function requirementsIn(terms: TermTable, constraints: readonly Term[]): 
   return found;
 }
 
+/** The values of a node during steering. */
+const unset = 0;
+const setTrue = 1;
+const setFalse = 2;
+
 /** Deeper terms are evaluated without steering, which would overflow the stack. */
 const maxDepth = 400;
 
 /** The maximum depth of nested sums that are searched for an integer input. */
 const maxSumDepth = 6;
 
-/** A random assignment to the inputs of a circuit. Uniform bits hardly ever pick a valid element of each of fifty sets, so
- *  `steer` walks down from a term and sets the inputs that it meets, like the backtrace of PODEM (Goel, 1981) but without
- *  backtracking. An input is set once; those that are still free when `model` reads them are drawn then. */
+/**
+ * A random assignment to the inputs of a circuit. Uniform bits hardly ever pick a valid element of each of fifty sets.
+ * So `steer` walks down from a term that should hold, and sets the inputs that it meets. This is the backtrace of PODEM
+ * (Goel, 1981), without backtracking.
+ *
+ * An input is set only once. Those that are still free when `model` reads them are drawn then.
+ */
 export class RandomInputs {
   /** Evaluates terms independently of the steering. */
   readonly model: Evaluator;
   readonly #terms: TermTable;
   readonly #random: Sampler;
   readonly #requirements: Requirements;
-  /** By node: 0 if it is open, 1 if it is true, 2 if it is false. */
+  /** The value of each node: `unset`, `setTrue` or `setFalse`. */
   readonly #known: Uint8Array;
   readonly #integers = new Map<number, bigint>();
 
@@ -47,28 +59,31 @@ export class RandomInputs {
     this.#random = random;
     this.#requirements = requirements;
     this.#known = new Uint8Array(terms.size);
-    this.#known[0] = 1;
+    this.#known[0] = setTrue; // node 0 is the constant TRUE
     const density = 1 + random.below(7); // in eighths, for both sparse and dense sets
     this.model = new Evaluator(terms, {
-      boolean: (node) => (this.#known[node] ||= random.below(8) < density ? 1 : 2) === 1,
+      boolean: (node) => (this.#known[node] ||= random.below(8) < density ? setTrue : setFalse) === setTrue,
       integer: (variable) => this.#setOnce(variable, this.#distance() - this.#distance()),
     });
   }
 
   /** Tries to make `t` true by setting free inputs. Returns whether it is true. Cost: each node is visited once. */
   steer(t: Term, depth = 0): boolean {
-    const [node, isWanted] = [t >> 1, (t & 1) === 0];
-    if (this.#known[node] === 0) {
+    const node = t >> 1;
+    const isWanted = (t & 1) === 0;
+    if (this.#known[node] === unset) {
       spend(ticks.termVisit);
       const value = depth > maxDepth ? this.model.truth(t) === isWanted : this.#steerNode(t, isWanted, depth + 1);
-      this.#known[node] ||= value ? 1 : 2;
+      this.#known[node] ||= value ? setTrue : setFalse;
     }
-    return (this.#known[node] === 1) === isWanted;
+    return (this.#known[node] === setTrue) === isWanted;
   }
 
   /** Returns the value of the node of `t`, which is `wanted` if possible. */
   #steerNode(t: Term, wanted: boolean, depth: number): boolean {
-    const [terms, node] = [this.#terms, t >> 1];
+    const terms = this.#terms;
+    const node = t >> 1;
+    /** Steers `u` toward a value, and returns the value that it has. */
     const toward = (u: Term, value: boolean): boolean => this.steer(value ? u : not(u), depth) === value;
     const kind = terms.kind(node);
     if (kind === nodeKind.variable)
@@ -77,9 +92,12 @@ export class RandomInputs {
       this.#steerAtom(node, wanted);
       return this.model.truth(t) === wanted;
     }
-    const [a, b, coin] = [terms.first(node), terms.second(node), this.#random.below(2) === 0];
+    const a = terms.first(node);
+    const b = terms.second(node);
+    const coin = this.#random.below(2) === 0;
     if (kind === nodeKind.ite) return toward(toward(a, coin) ? b : terms.third(node), wanted);
     if (kind === nodeKind.and) return toward(coin ? a : b, wanted) && toward(coin ? b : a, wanted);
+    // the remaining kind is exclusive or
     const first = toward(a, coin);
     return first !== toward(b, first !== wanted);
   }

@@ -16,16 +16,18 @@ export interface Sample {
   readonly states: number;
 }
 
-/** Returns random walks of up to `length` steps that prefer rarely taken actions and new states. They depend on Init,
- *  Next and the constraints only, and are the same in every run. */
+/**
+ * Returns random walks of up to `length` steps that prefer rarely taken actions and new states. They depend only on
+ * Init, Next and the constraints, and are the same in every run.
+ */
 export function sampleBehaviours(problem: Problem, length = Infinity): Sample {
   const { init, next } = problem;
   if (init === null || next === null) return { walks: [], states: 0 };
   const walker = new Walker(problem, init, next);
   const walks: Walk[] = [];
-  for (let left: number = tuning.crossCheck.states; left > 0; ) {
+  for (let statesLeft: number = tuning.crossCheck.states; statesLeft > 0; ) {
     const walk = walker.walk(Math.min(length, tuning.crossCheck.length));
-    left -= Math.max(minWalkCost, walk.states.length);
+    statesLeft -= Math.max(minWalkCost, walk.states.length);
     if (walk.states.length > 0 || walk.end instanceof EvaluationError) walks.push(walk);
   }
   return { walks, states: walks.reduce((sum, walk) => sum + walk.states.length, 0) };
@@ -66,6 +68,7 @@ class Walker {
   /** Tries the actions, rarely taken ones first, until one leads to a new state from which the walk can go on. */
   #step(states: readonly TraceState[], seen: StateMap<true>): ReturnType<Probe["successor"]> {
     const { sampler } = this.#probe;
+    // a random order, in which an action tends to come later the more often it was taken
     const ranked = this.#actions.map((action) => ({ action, rank: sampler.below(1000 * (action.taken + 1)) }));
     let fallback: TraceState | null | undefined = null;
     for (const { action } of ranked.sort((a, b) => a.rank - b.rank)) {

@@ -24,8 +24,11 @@ export interface Claim {
   readonly allowsUndefined?: boolean;
 }
 
-/** Throws `Disagreement` if a sampled behaviour has an error that `problem` asks about, or contradicts the claim.
- *  Precondition: no walk is longer than the bound of the result. */
+/**
+ * Throws `Disagreement` if a sampled behaviour has an error that the problem checks for, or contradicts the claim.
+ *
+ * Precondition: no walk is longer than the bound of the result.
+ */
 export function testClaim(problem: Problem, sample: Sample, claim: Claim): void {
   const { temporal = [], untaken = [], maxSteps = Infinity, stutters = true, allowsUndefined = false } = claim;
   const isAllowed = ({ diagnostic }: EvaluationError): boolean => allowsUndefined && isUndefinedValue(diagnostic);
@@ -64,6 +67,7 @@ function testChecks(
 ): void {
   for (const [i, { values }] of states.entries())
     for (const check of checks) {
+      // no step leads to the first state, and only the first state is initial
       if (check.about === (i === 0 ? "step" : "initial state")) continue;
       const truth =
         check.about === "step"
@@ -75,6 +79,7 @@ function testChecks(
     }
 }
 
+/** Throws `Disagreement` if the walk takes the action, within the steps in which it is claimed to be never taken. */
 function testUntaken(action: Untaken, walk: Walk): void {
   const step = statesWithin(walk).findIndex((s) => s.action !== null && keyOf(s.action) === keyOf(action));
   if (step >= 0 && step <= (action.steps ?? Infinity)) throw new Disagreement(`${action.name} is taken`, walk);

@@ -1,3 +1,5 @@
+// Cross-checks the encoding of an induction. Random inputs give its formulas a value and select concrete states, on
+// which the explicit evaluator must give the same results for the predicates, the steps, the errors and deadlock.
 import { remember } from "../../base/remember.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
@@ -23,8 +25,12 @@ import { PartialEvaluator } from "./partial-evaluator.ts";
 import type { Probe } from "./probe.ts";
 import { RandomInputs, type Requirements, requirementsIn } from "./random-inputs.ts";
 
-/** The formulas that a part of an induction gave to its solver. Precondition: the machine has pruned nothing with a
- *  solver and has no `cuts`, so they are exact in every state of the first step, whether the candidate holds or not. */
+/**
+ * The formulas that a part of an induction gave to its solver.
+ *
+ * Precondition: the machine has pruned nothing with a solver, and has left no elements out of large sets (`cuts`). The
+ * formulas are then exact in every state of the candidate's types, whether the candidate holds there or not.
+ */
 export interface Formulas {
   readonly machine: Machine;
   /** The first picks any state of the candidate's types; the others are steps of Next. */
@@ -82,10 +88,14 @@ const definiteFailures: ReadonlySet<FailureKind> = new Set([
   "assert",
 ]);
 
+/** Compares the formulas with the explicit evaluator, on one random path in each round. */
 class Comparison {
   readonly #formulas: Formulas;
   readonly #action: Expr;
-  /** A copy of the action, which may exceed its budget as a predicate without ending the search for successors. */
+  /**
+   * A copy of the action, for evaluating it as a predicate. The probe gives up on an expression that was once too
+   * costly, and that must not end the search for successors.
+   */
   readonly #next: NamedExpr;
   readonly #probe: Probe;
   readonly #requirements: Requirements;
@@ -117,7 +127,7 @@ class Comparison {
     const { sampler } = this.#probe;
     const inputs = new RandomInputs(machine.m.terms, this.#requirements, sampler);
     const [outcome] = sampler.shuffled(steps.at(1)?.selectors ?? []);
-    // a third of the states each are free, enable a random action, or give a random predicate a random value
+    // rounds take turns: a free state, one that enables a random action, and one that decides a random predicate
     if (round % 3 === 1) inputs.steer(outcome?.guard ?? steps.at(1)?.taken ?? TRUE);
     if (round % 3 === 2) inputs.steer(this.#randomGoal());
     this.#states = [];
@@ -131,6 +141,7 @@ class Comparison {
     return this.#states.length > 0;
   }
 
+  /** Returns a random state predicate of the first state, or its negation. */
   #randomGoal(): Term {
     const { predicates, steps } = this.#formulas;
     const { sampler } = this.#probe;
@@ -155,12 +166,12 @@ class Comparison {
       const from = next === null ? i : i - 1;
       const named = this.#names.get(expr);
       if (named === undefined || (next ?? state) !== steps[i].state || state !== steps[from]?.state) continue;
-      const met = failures.filter((f) => model.truth(f.guard));
+      const metFailures = failures.filter((f) => model.truth(f.guard));
       // a needless failure weakens a conclusion, but removes a state from the hypothesis
       const isAssumed = (): boolean => i === 0 && hypothesis.includes(named);
-      if (met.length > 0 && !(isAssumed() && met.every((f) => definiteFailures.has(f.kind)))) continue;
+      if (metFailures.length > 0 && !(isAssumed() && metFailures.every((f) => definiteFailures.has(f.kind)))) continue;
       const truth = this.#probe.truth(named, 1, this.#states[from].values, next && this.#states[i].values);
-      if (met.length > 0) {
+      if (metFailures.length > 0) {
         if (truth === true) this.#refute(`${named.name} is TRUE, but is encoded as an error`);
       } else if (truth instanceof EvaluationError) {
         if (!machine.omitsErrors) this.#refute(`the encoding of ${named.name} omits an error: ${truth.message}`);
@@ -174,23 +185,24 @@ class Comparison {
   #compareStep(model: Evaluator, i: number, encoded: TraceState | null): void {
     const { machine, steps, usesEnabled } = this.#formulas;
     if (model.truth(this.#fails[i])) return;
-    const [step, { values }] = [steps[i], this.#states[i - 1]];
+    const step = steps[i];
+    const { values } = this.#states[i - 1];
     const partial = new PartialEvaluator(machine.m.terms, model, step.age);
     // other inputs may meet a failure, after which the formulas mean nothing
     const neverFails = (): boolean => partial.excludes([this.#fails[i]]);
-    const real = this.#probe.successors(this.#action, values);
-    if (real === undefined) return;
-    if (real instanceof EvaluationError) {
-      if (!machine.omitsErrors && neverFails()) this.#refute(`the encoding of Next omits an error: ${real.message}`);
+    const actual = this.#probe.successors(this.#action, values);
+    if (actual === undefined) return;
+    if (actual instanceof EvaluationError) {
+      if (!machine.omitsErrors && neverFails()) this.#refute(`the encoding of Next omits an error: ${actual.message}`);
       return;
     }
-    if (encoded !== null && !real.states.some((s) => sameState(s, encoded.values))) {
-      if (real.isComplete || this.#probe.truth(this.#next, 1, values, encoded.values) === false)
+    if (encoded !== null && !actual.states.some((s) => sameState(s, encoded.values))) {
+      if (actual.isComplete || this.#probe.truth(this.#next, 1, values, encoded.values) === false)
         this.#refute("the encoding allows a step that Next does not", encoded);
     }
-    const successor = real.states.at(this.#probe.sampler.below(real.states.length));
+    const successor = actual.states.at(this.#probe.sampler.below(actual.states.length));
     if (successor === undefined) {
-      if (usesEnabled && real.isComplete && partial.excludes([not(step.enabled)]) && neverFails())
+      if (usesEnabled && actual.isComplete && partial.excludes([not(step.enabled)]) && neverFails())
         this.#refute("a deadlock is encoded as a state with a successor");
     } else if (usesEnabled && !step.enabledIsDoubtful && partial.excludes([step.enabled]) && neverFails()) {
       this.#refute("a state with a successor is encoded as a deadlock", { values: successor, action: null });

@@ -10,22 +10,25 @@ import { type Sample, statesWithin } from "./sample.ts";
 
 type Lasso = Trace & { readonly loop: number };
 
-/** Throws `Disagreement` if a fair lasso among the sampled behaviours violates a temporal property. Both are evaluated
- *  by their definitions, without a tableau or a monitor. */
+/**
+ * Throws `Disagreement` if a fair lasso among the sampled behaviours violates a temporal property. Fairness and the
+ * property are evaluated by their definitions, without a tableau or a monitor. If `stutters` is false, only lassos that
+ * a step of Next closes are tested.
+ */
 export function testLassos(problem: Problem, { walks }: Sample, property: NamedExpr, stutters = true): void {
   const probe = new Probe(problem);
   const satisfies = lassoEvaluator(problem.program, probe.levelled.evaluator, probe.levelled.atLevel);
-  const has = ({ states, loop }: Lasso, formula: Expr, truth: boolean): boolean =>
+  const evaluatesTo = ({ states, loop }: Lasso, formula: Expr, truth: boolean): boolean =>
     probe.attempt(formula, () => satisfies({ states: states.map((s) => s.values), loop }, formula)) === truth;
   // Cycles and final states are the likeliest to be fair; stuttering elsewhere is fair only where fairness is missing.
-  const stays = (walk: Walk): readonly Lasso[] => (stutters ? stutteringLassos(walk) : []);
-  const likeliest = walks.flatMap((walk) => [...cyclesOf(walk), ...stays(walk).slice(-1)]);
-  const lassos = [likeliest, walks.flatMap(stays)].flatMap((all) =>
+  const stutteringIfAllowed = (walk: Walk): readonly Lasso[] => (stutters ? stutteringLassos(walk) : []);
+  const likeliest = walks.flatMap((walk) => [...cyclesOf(walk), ...stutteringIfAllowed(walk).slice(-1)]);
+  const lassos = [likeliest, walks.flatMap(stutteringIfAllowed)].flatMap((all) =>
     [...probe.sampler.shuffled(all)].slice(0, tuning.crossCheck.lassos / 2),
   );
   try {
     for (const lasso of lassos)
-      if (has(lasso, property.expr, false) && problem.fairness.every((f) => has(lasso, f, true)))
+      if (evaluatesTo(lasso, property.expr, false) && problem.fairness.every((f) => evaluatesTo(lasso, f, true)))
         throw new Disagreement(`a fair behaviour violates ${property.name}`, lasso);
   } catch (error) {
     if (!(error instanceof NoMeaning)) throw error;
@@ -44,6 +47,7 @@ function cyclesOf(walk: Walk): readonly Lasso[] {
   });
 }
 
+/** Returns, for each state of the walk, the lasso that stutters in it forever. */
 function stutteringLassos(walk: Walk): readonly Lasso[] {
   return statesWithin(walk).map((_, loop) => ({ ...walk, states: walk.states.slice(0, loop + 1), loop }));
 }

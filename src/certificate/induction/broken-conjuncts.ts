@@ -13,13 +13,13 @@ import { withGreatestWitness } from "./greatest-witness.ts";
  *  infinite set may be either true or false. */
 export interface Broken {
   readonly conjunct: NamedExpr;
-  /** The condition that it cannot be evaluated although all earlier conjuncts are true, or that its value is unknown. */
+  /** The condition that it is the first conjunct to fail with an evaluation error, or that its value is unknown. */
   readonly wrong: Term;
   /** The condition that it cannot be evaluated, regardless of the earlier conjuncts. */
   readonly error: Term;
   /** The conjuncts before it. */
   readonly preceding: readonly NamedExpr[];
-  /** The failures that are limits of the evaluator. */
+  /** The failures that are only limits of the evaluator. A model that meets one is not a counterexample. */
   readonly doubts: readonly Failure[];
   /** The condition that it evaluates to FALSE. */
   readonly false: Term;
@@ -36,28 +36,28 @@ const maxParts = 200;
 export const isDoubt = (failure: Failure): boolean => isInfinite(failure) || isLimit(failure);
 
 /** Encodes each conjunct of a predicate separately, so that all conjuncts that fail in the state can be found. */
-export function brokenConjuncts(machine: Machine, p: NamedExpr, state: StateSym): readonly Broken[] {
+export function brokenConjuncts(machine: Machine, candidate: NamedExpr, state: StateSym): readonly Broken[] {
   const { terms } = machine.m;
-  let before: Term = TRUE;
-  const earlier: Failure[] = [];
-  return splitConjuncts(machine.program, p).map((written, i, all) => {
+  let earlierHold: Term = TRUE;
+  const earlierUnknowns: Failure[] = [];
+  return splitConjuncts(machine.program, candidate).map((written, i, all) => {
     const conjunct = { ...written, expr: withGreatestWitness(machine.program, written.expr) };
     const { holds, fails, failures } = predicate(machine, conjunct.expr, state, null);
     const infinite = failures.filter(isInfinite);
     const isUnknown = terms.any(infinite.map(({ guard }) => guard));
-    const wrong = terms.or(terms.and(fails, before), isUnknown);
+    const wrong = terms.or(terms.and(fails, earlierHold), isUnknown);
     // an error counts only if it is certain that evaluation reaches this conjunct
-    const unreached = earlier.map((f) => ({ ...f, guard: terms.and(f.guard, fails) }));
-    before = terms.all([before, terms.or(holds, isUnknown), terms.or(not(fails), isUnknown)]);
-    earlier.push(...infinite);
+    const unreached = earlierUnknowns.map((f) => ({ ...f, guard: terms.and(f.guard, fails) }));
+    earlierHold = terms.all([earlierHold, terms.or(holds, isUnknown), terms.or(not(fails), isUnknown)]);
+    earlierUnknowns.push(...infinite);
     // the greatest witness may fail where the written conjunct is only false
-    const own = conjunct.expr === written.expr ? failures.filter(isDoubt) : failures;
+    const ownDoubts = conjunct.expr === written.expr ? failures.filter(isDoubt) : failures;
     return {
       conjunct,
       wrong,
       error: fails,
       preceding: all.slice(0, i),
-      doubts: [...own, ...unreached.filter(({ guard }) => guard !== FALSE)],
+      doubts: [...ownDoubts, ...unreached.filter(({ guard }) => guard !== FALSE)],
       false: terms.and(not(holds), not(fails)),
       cases: [[wrong], ...grouped(terms, disjuncts(terms, not(holds))).map((t) => [t, not(fails)])],
     };

@@ -20,6 +20,7 @@ export interface Assumptions {
   readonly unchecked: readonly NamedExpr[];
 }
 
+/** Whether the error says only that enumeration is impossible, so that Z3 may still decide the formula. */
 const needsSolver = (d: Diagnostic): boolean => isUnlistable(d) || isInfiniteValue(d) || d.code === "E522";
 
 /** Like `checkAssumptions`, but Z3 decides the conjuncts that cannot be enumerated. An induction does not depend on the
@@ -31,18 +32,18 @@ export async function decideAssumptions(problem: Problem, budget: Budget, cache?
   const unchecked = new Set<NamedExpr>();
   for (const assumption of program.assumptions) {
     const { name, span } = assumption;
-    const whole = wrongWith(assumption, evaluator);
-    if (whole === null) continue;
-    const conjuncts = needsSolver(whole) ? splitConjuncts(program, assumption) : [assumption];
+    const wholeError = wrongWith(assumption, evaluator);
+    if (wholeError === null) continue;
+    const conjuncts = needsSolver(wholeError) ? splitConjuncts(program, assumption) : [assumption];
     for (const { expr } of conjuncts) {
       const conjunct = { name, expr, span };
-      let diagnostic = conjuncts.length === 1 ? whole : wrongWith(conjunct, evaluator);
+      let diagnostic = conjuncts.length === 1 ? wholeError : wrongWith(conjunct, evaluator);
       if (diagnostic !== null && needsSolver(diagnostic)) {
         const truth = await cachedTruthOf(conjunct, problem, budget, cache);
         if (truth === null) unchecked.add(assumption);
         diagnostic = truth === false ? evaluationDiagnostic("E534", { name }, span) : null;
       }
-      // an undecided conjunct may guard a later one against an evaluation error
+      // An undecided conjunct may guard a later one against an evaluation error, so then only FALSE (E534) counts.
       if (diagnostic === null || (unchecked.has(assumption) && diagnostic.code !== "E534")) continue;
       return { wrong: limitVerdict(diagnostic, -1) ?? { kind: "assumption", name, diagnostic }, unchecked: [] };
     }

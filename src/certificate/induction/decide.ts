@@ -27,30 +27,27 @@ export async function decide<C extends Claim>(
   solvers: Lanes,
   check: (claim: C, terms: readonly Term[], solver: Solver, limits: CheckLimits) => Promise<Answer>,
 ): Promise<ReadonlyMap<C, Decided>> {
-  const known = new Map<C, Decided>(claims.map((c) => [c, { answer: { kind: "unsat", core: [] }, seconds: 0 }]));
-  let open = claims.map((claim) => ({ claim, terms: claim.bad, splits: claim.splits }));
-  while (open.length > 0) {
-    const parts: typeof open = [];
-    await solvers.each(open, async ({ claim, terms, splits: [split, ...splits] }, solver, limits) => {
-      if (known.get(claim)?.answer.kind === "sat") return;
+  // a claim is unsatisfiable until one of its cases says otherwise
+  const results = new Map<C, Decided>(claims.map((c) => [c, { answer: { kind: "unsat", core: [] }, seconds: 0 }]));
+  let pending = claims.map((claim) => ({ claim, terms: claim.bad, splits: claim.splits }));
+  while (pending.length > 0) {
+    const nextRound: typeof pending = [];
+    await solvers.each(pending, async ({ claim, terms, splits: [split, ...splits] }, solver, limits) => {
+      if (results.get(claim)?.answer.kind === "sat") return;
       const elapsed = stopwatch();
-      const answer = await check(
-        claim,
-        terms,
-        solver,
-        split === undefined ? limits : { ...limits, conflicts: conflictsBeforeSplit },
-      );
+      const limitsBeforeSplit = split === undefined ? limits : { ...limits, conflicts: conflictsBeforeSplit };
+      const answer = await check(claim, terms, solver, limitsBeforeSplit);
       const needsSplit = split !== undefined && answer.kind === "unknown" && answer.reason === "timeout";
-      if (needsSplit) parts.push(...split.map((part) => ({ claim, terms: [...part, ...terms], splits })));
-      const before = known.get(claim) ?? { answer, seconds: 0 };
-      known.set(claim, {
-        answer: needsSplit || priority[answer.kind] < priority[before.answer.kind] ? before.answer : answer,
-        seconds: before.seconds + elapsed(),
+      if (needsSplit) nextRound.push(...split.map((part) => ({ claim, terms: [...part, ...terms], splits })));
+      const previous = results.get(claim) ?? { answer, seconds: 0 };
+      results.set(claim, {
+        answer: needsSplit || priority[answer.kind] < priority[previous.answer.kind] ? previous.answer : answer,
+        seconds: previous.seconds + elapsed(),
       });
     });
-    open = parts;
+    pending = nextRound;
   }
-  return known;
+  return results;
 }
 
 /** The answer to a claim is the answer of highest priority among its cases. */

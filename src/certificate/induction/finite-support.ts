@@ -1,3 +1,5 @@
+// The support of an obligation is the set of lemmas, conjuncts of the candidate invariant, that its proof needs. It
+// shows the user which lemmas are unneeded, and tells the cache which edits leave a proof valid.
 import { groupBy } from "../../base/group-by.ts";
 import { remember } from "../../base/remember.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
@@ -33,10 +35,13 @@ interface Lemma {
   readonly holds: readonly Term[];
 }
 
-/** Computes and caches the support of the proved obligations in one part of an induction of length 1. The support of an
- *  obligation is the set of lemmas that its proof needs. The solvers that decide obligations have the candidate
- *  asserted, which is faster than assuming its conjuncts but gives no unsat cores. So the cores come from a separate
- *  solver, which also makes them independent of the number of workers. */
+/**
+ * Computes and caches the support of the proved quantifier-free obligations in one part of an induction of length 1.
+ *
+ * The solvers that decide obligations have the candidate asserted, which is faster than assuming its conjuncts but
+ * gives no unsat cores. So this class records their assertions, and replays them to a separate solver that finds the
+ * cores. That also makes the cores independent of the number of workers.
+ */
 export class FiniteSupport {
   readonly #problem: Problem;
   readonly #machine: Machine;
@@ -82,15 +87,16 @@ export class FiniteSupport {
 
   /** Records the proved obligations of a batch. `results` is in the order of `batch`. */
   record(batch: readonly Query[], results: readonly Obligation[]): void {
-    const broken = new Set<string | null>();
+    const brokenActions = new Set<string | null>();
     const subjects: Subject[] = [];
     for (const [i, query] of batch.entries()) {
       const { answer, isCached, action, kind } = results[i];
-      if (answer !== "holds") broken.add(action);
+      if (answer !== "holds") brokenActions.add(action);
       if (answer !== "holds" || isCached === true || kind === "initiation") continue;
       this.#proved.push({ ...query, asserted: this.#asserted.length });
       const subject = this.#subjectOf(query);
-      const mayHideError = query.error !== FALSE && broken.has(action);
+      // if the action breaks another conjunct, an evaluation error of this one may have been blamed on that
+      const mayHideError = query.error !== FALSE && brokenActions.has(action);
       if (subject !== null) subjects.push(mayHideError ? afterPreceding(subject, query) : subject);
     }
     this.#options.cache?.record(subjects);
@@ -148,6 +154,7 @@ export class FiniteSupport {
     return core && [...own, ...core];
   }
 
+  /** Returns the cache's description of a query; null if its result is not cached. */
   #subjectOf({ question, error }: Query): Subject | null {
     const { kind, conjunct, action } = question;
     const isAboutNext = error === undefined && conjunct.name === nextIsEvaluable;

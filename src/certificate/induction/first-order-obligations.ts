@@ -1,3 +1,6 @@
+// States an induction as goals in first-order logic, so that it holds for unbounded sets, sequences and integers.
+// `SizeQuestions` encodes a goal and queries Z3; it throws `NotLifted` for a construct that has no encoding.
+// `goal-prover.ts` decides which goals are tried, and with which lemmas.
 import { invariant } from "../../base/invariant.ts";
 import { call, literal } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
@@ -43,6 +46,7 @@ export interface Goal {
 
 /** The hypothesis of one query. */
 export interface Assumed extends Hypothesis {
+  /** The name of a Boolean selector for each lemma, from which an unsat core is read; null if no core is wanted. */
   readonly selectors: readonly string[] | null;
 }
 
@@ -77,8 +81,10 @@ function premisesOf({ types, lemmas, selectors }: Assumed, more: readonly Expr[]
   return { kind: "selected", always: and([...types, ...more]), selected };
 }
 
-/** Lists the obligations without running a query. The preconditions are those of `holdForAll`, but a CONSTRAINT is
- *  assumed, and an ACTION_CONSTRAINT is only evaluated. */
+/**
+ * Lists the obligations without running a query. The preconditions are those of `holdForAll`, except that constraints
+ * are allowed: a CONSTRAINT is assumed before a step, and an ACTION_CONSTRAINT only has to be evaluable.
+ */
 export function firstOrderObligations(
   problem: Problem,
   options: InductOptions,
@@ -98,13 +104,14 @@ export function firstOrderObligations(
     ...(complete ? checksOf(problem, "required", "step") : []),
   ];
   const successor = [{ ...candidate, name: noDeadlock, expr: { kind: "enabled", body: next, span } } as const];
+  const stateClaims = [...safety.map((p) => splitConjuncts(program, p)), ...constraints.map((c) => [evaluable(c)])];
   const groups = [
     stateGroup("initiation", conjuncts, (queries, _, claim) => queries.holdsAtFirst(claim)),
     ...(complete && problem.checkDeadlock
       ? [stateGroup("deadlock", successor, (queries, assumed) => queries.hasSuccessor(premisesOf(assumed, within)))]
       : []),
-    ...[...safety.map((p) => splitConjuncts(program, p)), ...constraints.map((c) => [evaluable(c)])].map((parts) =>
-      stateGroup("steps", parts, (queries, assumed, claim) => queries.follows(premisesOf(assumed), claim)),
+    ...stateClaims.map((claims) =>
+      stateGroup("steps", claims, (queries, assumed, claim) => queries.follows(premisesOf(assumed), claim)),
     ),
     ...splitNext(program, next).map((action) => actionGroup(program, action, conjuncts, stepChecks, within)),
   ];
@@ -120,12 +127,14 @@ export function firstOrderObligations(
   };
 }
 
+/** Returns the claim `c => TRUE`, which holds exactly where `c` can be evaluated. */
 const evaluable = (c: NamedExpr): NamedExpr => ({
   ...c,
   name: `${c.name} can be evaluated`,
   expr: call("=>", c.expr, truth),
 });
 
+/** Returns the goals for claims about a single state. */
 function stateGroup(
   section: ObligationGroup["section"],
   claims: readonly NamedExpr[],
@@ -144,6 +153,7 @@ function stateGroup(
   return { section, evaluable: null, goals, together: (queries, assumed) => proves(queries, assumed, all) };
 }
 
+/** Returns the goals for one action: it can be evaluated, preserves each conjunct, and satisfies each step check. */
 function actionGroup(
   program: Program,
   action: NamedExpr,
@@ -175,6 +185,7 @@ function actionGroup(
 const frameOf = (program: Program, e: Expr): Pick<Claimed, "frame"> =>
   readsOnlyState(program, e) ? { frame: [...mentionedVariables(program, e)] } : {};
 
+/** Returns the conjuncts of the candidate that can be encoded. A dry run without a solver tests each of them. */
 async function hypothesisOf(problem: Problem, options: InductOptions, evaluator: Evaluator): Promise<Hypothesis> {
   const { program } = problem;
   const assumed = assumedBy(options);
@@ -204,6 +215,10 @@ async function hypothesisOf(problem: Problem, options: InductOptions, evaluator:
   return { types: [...types, ...constantFacts], lemmas };
 }
 
+/**
+ * Tests the encoding on a few sampled steps. If it proves that the first state of such a step always leads to a state
+ * other than the second, it has excluded a real step.
+ */
 async function crossCheck(
   { program }: Problem,
   { sample }: InductOptions,
@@ -218,10 +233,8 @@ async function crossCheck(
     );
   // early states are small
   const walks = sample.walks.map((walk) => ({ ...walk, states: walk.states.slice(0, 2 * tuning.integerProofs.size) }));
-  for (const path of coveringPaths(pathsIn({ ...sample, walks }, 2, "anywhere")).slice(
-    0,
-    tuning.integerProofs.admittedSteps,
-  )) {
+  const steps = coveringPaths(pathsIn({ ...sample, walks }, 2, "anywhere"));
+  for (const path of steps.slice(0, tuning.integerProofs.admittedSteps)) {
     const [from, to] = path.states.map(({ values }) => isState(values));
     if (await proves(from, { name: "another successor", expr: call("~", to), span, primed: true }))
       throw new Disagreement("the first-order encoding excludes a real step", path);

@@ -30,26 +30,30 @@ export interface GoalContext {
   readonly groups: readonly ObligationGroup[];
 }
 
-/** One query for a goal. `lemmas` selects the hypotheses: "own" is the claim itself, and "related" are the lemmas that
- *  read only variables of the claim and the action. With `hasCore` each lemma gets a selector, which yields an unsat
- *  core but keeps Z3 from simplifying with the lemma. */
+/** The settings of one query for a goal. */
 interface Attempt {
+  /**
+   * The hypotheses: "own" is the claim itself, and "related" the lemmas that read only variables of the claim and the
+   * action.
+   */
   readonly lemmas: "own" | "related" | "all";
   readonly seconds: number;
+  /** Whether each lemma gets a selector. That yields an unsat core, but keeps Z3 from simplifying with the lemma. */
   readonly hasCore: boolean;
 }
 
 const { shortQuery, longQuery } = tuning.integerProofs;
 const usualQuery = tuning.z3.quantifiedQuery;
-const own: Attempt = { lemmas: "own", seconds: shortQuery, hasCore: false };
-const plain: Attempt = { lemmas: "all", seconds: usualQuery, hasCore: false };
+const ownLemmaOnly: Attempt = { lemmas: "own", seconds: shortQuery, hasCore: false };
+const allLemmas: Attempt = { lemmas: "all", seconds: usualQuery, hasCore: false };
+/** The attempts of each round. Later rounds retry the goals that are still open, with more work. */
 const rounds = {
   short: [
-    own,
+    ownLemmaOnly,
     { lemmas: "related", seconds: shortQuery, hasCore: true },
     { lemmas: "all", seconds: shortQuery, hasCore: true },
   ],
-  usual: [{ lemmas: "related", seconds: usualQuery, hasCore: true }, plain],
+  usual: [{ lemmas: "related", seconds: usualQuery, hasCore: true }, allLemmas],
   long: [
     { lemmas: "related", seconds: longQuery / 2, hasCore: true },
     { lemmas: "all", seconds: longQuery, hasCore: false },
@@ -87,6 +91,7 @@ export class GoalProver {
         },
       );
     if (options.budget.spent() === null) onProgress();
+    // the goals of an action count only if it can be evaluated, so that is proved first
     await tryAll(groups.flatMap((group) => group.evaluable ?? []));
     await tryAll(groups.flatMap((group) => (this.#isProved(group.evaluable) ? group.goals : [])));
   }
@@ -97,11 +102,11 @@ export class GoalProver {
     await this.#cx.pool.each([this.#cx.groups], async (groups, solver) => {
       for (const group of groups) {
         const goals = goalsOf(group);
-        const whole = await this.#prove({ ...goals[0], proves: group.together }, [plain], solver);
+        const whole = await this.#prove({ ...goals[0], proves: group.together }, [allLemmas], solver);
         const isDecided = whole.answer === "holds" || goals.length === 1;
         for (const goal of goals) {
           const shared = { ...whole, seconds: whole.seconds / goals.length };
-          this.#outcomes.set(goal, isDecided ? shared : await this.#prove(goal, [own, plain], solver));
+          this.#outcomes.set(goal, isDecided ? shared : await this.#prove(goal, [ownLemmaOnly, allLemmas], solver));
           isComplete = this.#isProved(goal);
           if (!isComplete) return;
         }
@@ -135,10 +140,15 @@ export class GoalProver {
     }
     const actions = groups.flatMap((group) => group.evaluable ?? []);
     if (actions.length === 0) return results;
+    // merge the goals "this action can be evaluated" into one obligation
     const outcomes = actions.map(outcome);
     const shown = outcomes.find((o) => o.isCached) ?? outcomes[0];
-    const all = outcomes.find((o) => o.answer !== "holds") ?? { ...shown, support: jointSupport(outcomes) };
-    results.steps?.push({ ...actions[0].question, ...all, seconds: outcomes.reduce((sum, o) => sum + o.seconds, 0) });
+    const merged = outcomes.find((o) => o.answer !== "holds") ?? { ...shown, support: jointSupport(outcomes) };
+    results.steps?.push({
+      ...actions[0].question,
+      ...merged,
+      seconds: outcomes.reduce((sum, o) => sum + o.seconds, 0),
+    });
     return results;
   }
 
@@ -146,6 +156,7 @@ export class GoalProver {
     return goal === null || this.#outcomes.get(goal)?.answer === "holds";
   }
 
+  /** Runs the attempts in order until one proves the goal. */
   async #prove(goal: Goal, attempts: readonly Attempt[], solver: QuantifiedSolver): Promise<Outcome> {
     const { problem, proof, options } = this.#cx;
     const elapsed = stopwatch();

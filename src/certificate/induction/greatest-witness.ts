@@ -9,31 +9,37 @@ import { isInfiniteValue } from "../../eval/explicit/evaluation-error.ts";
 import { createEvaluator, EvaluationError, isUnlistable } from "../../eval/explicit/index.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 
-/** Returns an equivalent of `\E A \in SUBSET S : x = F(A)` that enumerates no subsets, and any other formula unchanged.
+/**
+ * Rewrites `\E A \in SUBSET S : x = F(A)` so that it tests a single witness instead of all subsets. Returns any other
+ * formula unchanged.
  *
- *  Precondition, checked on the syntax: F is built by functions and records from sets that are additive, so that
- *  `G(A) = G({}) \union UNION {G({a}) : a \in A}`. Let W be the set of those `a` for which each set in F({a}) is a subset of
- *  the same part of x. Any witness A is a subset of W, and F(A) <= F(W) <= x, so W is a witness if there is one.
+ * F must be built by functions and records from additive sets, which is checked on the syntax. A set G is additive if
+ * `G(A) = G({}) \union UNION {G({a}) : a \in A}`. Let W be the set of those `a` for which each set in F({a}) is a
+ * subset of the same part of x. Any witness A is a subset of W, and F(A) <= F(W) <= x, so W is a witness if there is
+ * one.
  *
- *  The result applies F to every element, while the formula stops at its first witness. So F(S) must be a constant
- *  without an evaluation error. The result may still fail where x is another kind of value than F(A). */
+ * The result applies F to every element, while the original stops at its first witness. So F(S) must be a constant
+ * without an evaluation error. The result may still fail where x is another kind of value than F(A).
+ */
 export function withGreatestWitness(program: Program, e: Expr): Expr {
   if (e.kind !== "exists") return e;
   const { span } = e;
   const body = e.body.kind === "and" && e.body.items.length === 1 ? e.body.items[0] : e.body;
   if (body.kind !== "builtin" || body.operator !== "=") return e;
   const ids = e.bindings.map(({ variable }) => variable.id);
+  // whether a part mentions none of the quantified subsets
   const isIndependent = (part: Argument): boolean => !ids.some((id) => freeLocals(part).has(id));
   const [x, image] = isIndependent(body.arguments[0]) ? body.arguments : body.arguments.toReversed();
   const bases = e.bindings.flatMap((binding) => baseOf(program, binding) ?? []);
   if (x.kind === "lambda" || image.kind === "lambda" || !isIndependent(x) || bases.length < ids.length) return e;
   const containment = containmentOf(image, x, isIndependent);
   if (containment === null || !bases.every(isIndependent)) return e;
-  const whole = e.bindings.map((b, i): Binding => ({ ...b, set: { kind: "set", elements: [bases[i]], span } }));
-  if (!isDefinedConstant(program, bind("map", whole, image))) return e;
-  const first = localLimit(program, [e]);
+  const fullSets = e.bindings.map((b, i): Binding => ({ ...b, set: { kind: "set", elements: [bases[i]], span } }));
+  if (!isDefinedConstant(program, bind("map", fullSets, image))) return e;
+  const firstFreeId = localLimit(program, [e]);
+  // each `A \in SUBSET S` becomes `A \in {W}`
   const bindings = e.bindings.map(({ variable }, i): Binding => {
-    const element = { id: (first + i) as LocalId, name: "a", tuple: null }; // an unused id
+    const element = { id: (firstFreeId + i) as LocalId, name: "a", tuple: null }; // an unused id
     const singleton = new Map<LocalId, Expr>(
       ids.map((id) => [id, { kind: "set", elements: id === variable.id ? [local(element)] : [], span }]),
     );
@@ -90,6 +96,7 @@ function containmentOf(image: Expr, x: Expr, isIndependent: IsIndependent): Expr
   return isAdditive(image, isIndependent) ? { ...call("\\subseteq", image, x), span } : null;
 }
 
+/** Whether the set distributes over unions of the quantified subsets, as far as its syntax shows. */
 function isAdditive(set: Argument, isIndependent: IsIndependent): boolean {
   if (isIndependent(set) || set.kind === "local") return true;
   if (set.kind === "filter") return isIndependent(set.body) && isAdditive(set.binding.set, isIndependent);

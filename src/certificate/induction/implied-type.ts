@@ -1,3 +1,5 @@
+// Derives the type of a variable from the conjuncts of a candidate invariant, called facts, if none of them has the
+// plain form `x \in S`.
 import { call, field, local, select } from "../../core/ir/build.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
@@ -85,7 +87,7 @@ function typeOfAll(
   const quantified = facts.flatMap((fact) => {
     if (fact.kind !== "forall") return [];
     const [{ variable, set }, ...others] = fact.bindings;
-    if (!sets.some((one) => isSame(program, one, set))) return [];
+    if (!sets.some((candidate) => isSame(program, candidate, set))) return [];
     const body = others.length === 0 ? factsIn(program, fact.body) : [{ ...fact, bindings: others }];
     return [{ variable, body }];
   });
@@ -97,6 +99,7 @@ function typeOfAll(
   return impliedType(program, part(key), aboutKey);
 }
 
+/** Returns each `e` for which `left operator e` is a fact. For `=`, it looks at both sides. */
 function rightSides(program: Program, operator: string, left: Expr, facts: readonly Expr[]): readonly Expr[] {
   return facts.flatMap((fact) => {
     if (fact.kind !== "builtin" || fact.operator !== operator) return [];

@@ -1,3 +1,5 @@
+// An induction over unbounded values is tried by two methods: a quantifier-free check up to a size, and first-order
+// logic. It has three sections: initiation, the steps with safety, and deadlock. This file merges the results.
 import type { Parts } from "./check-inductive.ts";
 import type { ObligationGroup } from "./first-order-obligations.ts";
 import {
@@ -22,24 +24,25 @@ export function joinProofs(parts: Parts, results: FirstOrderResults, length: num
   const [initiation, ...others] = parts;
   const steps = others.flatMap((part) => part.obligations);
   const isDeadlock = (o: Obligation): boolean => o.conjunct.name === noDeadlock;
-  const [deadlock, rest] = [steps.filter(isDeadlock), steps.filter((o) => !isDeadlock(o))];
+  const deadlock = steps.filter(isDeadlock);
+  const rest = steps.filter((o) => !isDeadlock(o));
   const isPartial =
     others.some((part) => part.isTruncated || part.result === null) || rest.some((o) => o.reason === infiniteSet);
-  const first = needsSteps(parts, length) && !isProved(results.steps) ? undefined : results.initiation;
+  const initiationResults = needsSteps(parts, length) && !isProved(results.steps) ? undefined : results.initiation;
   const joined = [
-    ...joinSection(initiation.obligations, first, initiation.result === null),
+    ...joinSection(initiation.obligations, initiationResults, initiation.result === null),
     ...joinSection(rest, results.steps, isPartial),
     // a state in which Next cannot be evaluated is not counted as a deadlock
     ...joinSection(deadlock, results.deadlock, isPartial || rest.some(isOpen)),
   ];
-  return joined.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+  return joined.toSorted((a, b) => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind));
 }
 
 /** Whether a first-order proof of initiation is valid only together with a first-order proof of the steps. */
 export const needsSteps = (parts: Parts, length: number): boolean =>
   length > 1 || parts.some((part) => part.assumesLimits);
 
-const order: readonly Obligation["kind"][] = ["initiation", "consecution", "safety"];
+const kindOrder: readonly Obligation["kind"][] = ["initiation", "consecution", "safety"];
 
 const isProved = (results: readonly Obligation[] | undefined): boolean =>
   results?.every((o) => o.answer === "holds") ?? false;
@@ -60,6 +63,8 @@ function joinSection(
   const keys = new Set(shown.map(keyOf));
   const missing = isPartial && hasProgress ? results.filter((o) => !keys.has(keyOf(o)) && isWorthListing(o)) : [];
   const joined = [...updated, ...missing];
+  // If the quantifier-free check did not prove the section and the first-order proof is incomplete, some obligation
+  // must stay undecided.
   const obstacle = results.find((o) => o.answer !== "holds");
   const isUnproved = joined.some((o) => isOpen(o) || o.answer === "fails");
   if (obstacle === undefined || isUnproved || !(isPartial || listed.some(isOpen))) return joined;
@@ -68,10 +73,12 @@ function joinSection(
 
 /** Updates an open obligation from the first-order results that cover it. */
 function withFirstOrderResult(o: Obligation, results: readonly Obligation[]): Obligation {
-  const own = results.filter((result) => keyOf(result) === keyOf(o));
+  const sameKey = results.filter((result) => keyOf(result) === keyOf(o));
   const sameConjunct = results.filter(({ kind, conjunct }) => kind === o.kind && conjunct.name === o.conjunct.name);
-  const needed = o.isPlaceholder === true ? results : ([own, sameConjunct].find((some) => some.length > 0) ?? results);
-  const seconds = own.reduce((sum, result) => sum + result.seconds, o.seconds);
+  // the methods may name actions differently, so without an exact match, a wider set of results must all hold
+  const narrowest = [sameKey, sameConjunct].find((matches) => matches.length > 0) ?? results;
+  const needed = o.isPlaceholder === true ? results : narrowest;
+  const seconds = sameKey.reduce((sum, result) => sum + result.seconds, o.seconds);
   if (isProved(needed)) {
     const { size, ...rest } = o;
     const isCached = needed.some((result) => result.isCached) || undefined;

@@ -2,7 +2,9 @@ import type { Assignment } from "../../../encodings/integer-encoding.ts";
 import { FALSE, not, type Term, type TermTable, TRUE } from "../../solver/term/term-table.ts";
 import type { Magnitude, StateCosts } from "./state-costs.ts";
 
-/** Returns a model of the query under these further assumptions; null if there is none, or it takes too long to find. */
+/**
+ * Returns a model of the query under these further assumptions; null if there is none, or it takes too long to find.
+ */
 export type FindModel = (assumptions: readonly Term[]) => Promise<Assignment | null>;
 
 /** Integers up to this magnitude are minimized together, and larger ones one by one. */
@@ -12,9 +14,15 @@ const maxSmall = 4n;
  *  worth. */
 const maxGates = 200_000;
 
-/** Returns a model of the same query that is lexicographically minimal, as far as `find` answers: the fewest large
- *  integers, the fewest elements, the fewest locations that differ from an initial state, and then the smallest integers.
- *  Each objective is a search for the least satisfiable bound, which is then kept as an assumption. */
+/**
+ * Returns a model of the same query that makes a more readable counterexample. It minimizes these objectives in order:
+ * 1. the number of large integers;
+ * 2. for each state, the elements of sets and sequences, and then the locations that differ from an initial state;
+ * 3. the integers themselves.
+ *
+ * For each objective it searches for the least satisfiable bound, which it then keeps as an assumption. The result may
+ * not be minimal if `find` gives up.
+ */
 export async function minimizeModel(
   terms: TermTable,
   costs: readonly StateCosts[],
@@ -22,8 +30,8 @@ export async function minimizeModel(
   find: FindModel,
 ): Promise<Assignment> {
   const descent = new Descent(terms, model, find);
-  const magnitudes = costs.flatMap((one) => one.magnitudes);
-  const above = (bound: bigint): readonly Term[] => [...new Set(magnitudes.map((one) => one.exceeds(bound)))];
+  const magnitudes = costs.flatMap((state) => state.magnitudes);
+  const above = (bound: bigint): readonly Term[] => [...new Set(magnitudes.map(({ exceeds }) => exceeds(bound)))];
   // this comes first, so that a search that runs out of work has at least removed the large numbers
   await descent.minimizeCount(above(maxSmall));
   for (const { elements, changes } of costs) {
@@ -52,6 +60,7 @@ class Descent {
   async minimizeCount(given: readonly Term[]): Promise<void> {
     const counted = given.filter((t) => t !== TRUE && t !== FALSE);
     const count = (): bigint => BigInt(counted.filter((t) => this.model.truth(t)).length);
+    // if a counter would be too large, only keep the terms false that are false now
     const atMost = (bound: bigint): Term =>
       counted.length * Number(bound) <= maxGates
         ? not(exceedsCount(this.#terms, counted, Number(bound)))
@@ -72,7 +81,8 @@ class Descent {
   async #minimize(minimum: bigint, cost: () => bigint, atMost: (bound: bigint) => Term): Promise<void> {
     let low = minimum;
     while (low < cost()) {
-      const [middle, doubled] = [(low + cost()) / 2n, 2n * low];
+      const middle = (low + cost()) / 2n;
+      const doubled = 2n * low;
       const bound = doubled < middle ? doubled : middle;
       const limit = atMost(bound);
       const found = limit === FALSE ? null : await this.#find([...this.#kept, limit]);

@@ -3,7 +3,9 @@ import { differs } from "../../eval/unrolling/differs.ts";
 import type { Value } from "../../core/value/index.ts";
 import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
 
-/** Returns the condition that the steps go through these states; FALSE if the encoding cannot hold them. */
+/**
+ * Returns the condition that the symbolic steps go through these states; FALSE if the encoding cannot represent them.
+ */
 export function passesThrough(machine: Machine, steps: readonly Step[], states: readonly (readonly Value[])[]): Term {
   if (states.length !== steps.length) return FALSE;
   const variables = machine.program.variables.map(({ name }) => name);

@@ -7,7 +7,9 @@ import type { InductOptions } from "./check-inductive.ts";
 import { keyOf, type Question, supportOf } from "./obligation.ts";
 import type { Entry, ResultCache } from "./result-cache.ts";
 
-/** An obligation, with the formulas that it reads besides the candidate. */
+/**
+ * The identity of an obligation in the cache: its description, and the formulas that it reads besides the candidate.
+ */
 export interface Subject {
   readonly method: "finite" | "first-order";
   readonly question: Question;
@@ -28,10 +30,13 @@ interface Conjunct extends NamedExpr {
   readonly isType: boolean;
 }
 
-/** Looks up and records the proofs and counterexamples of obligations.
+/**
+ * Looks up and records the proofs and counterexamples of obligations, between runs of `induct`.
  *
- *  Precondition for reusing a proof, besides that of `ResultCache`: the claim, the action and the options are the same,
- *  and the candidate still has the types and the support of the proof. */
+ * A proof is stored with its support: the conjuncts of the candidate that it assumes. It is reused if the claim, the
+ * action and the options are the same, and the candidate still has the types and that support. The conditions of
+ * `ResultCache` apply too.
+ */
 export class ProofCache {
   readonly #results: ResultCache;
   readonly #settings: readonly unknown[];
@@ -74,7 +79,8 @@ export class ProofCache {
       const proof = { needs: used.flatMap(({ digest }) => digest ?? []), size: subject.size };
       const entry = this.#proofsOf(subject);
       const known = entry.latest() ?? [];
-      if (proof.needs.length < used.length || known.some((other) => subsumes(other, proof))) continue;
+      const hasUncacheableConjunct = proof.needs.length < used.length;
+      if (hasUncacheableConjunct || known.some((other) => subsumes(other, proof))) continue;
       entry.set([...known.filter((other) => !subsumes(proof, other)), proof].slice(-tuning.keptResults.proofs));
     }
   }
@@ -97,4 +103,5 @@ function applies(proof: CachedProof, assumed: ReadonlySet<string>, size: number 
   return (proof.size ?? Infinity) >= (size ?? Infinity) && proof.needs.every((digest) => assumed.has(digest));
 }
 
+/** Whether proof `a` applies wherever `b` does. */
 const subsumes = (a: CachedProof, b: CachedProof): boolean => applies(a, new Set(b.needs), b.size);

@@ -17,7 +17,9 @@ import { stateCosts } from "./state-costs.ts";
 
 /** A query for a counterexample. */
 export interface Refutable {
+  /** The terms that are all true in a counterexample. */
   readonly bad: readonly Term[];
+  /** Returns the error that a model stands for, which the replay must confirm. */
   readonly claimOf: (model: Assignment) => Wrong;
   /** The problem that replays the counterexample. */
   readonly problem: Problem;
@@ -50,7 +52,8 @@ export async function refute(
   const counterexamples: Verdict[] = [];
   let reason: string | null = null;
   while (counterexamples.length < maxErrors) {
-    const [query, worked] = [[...bad, ...blocked], workwatch()];
+    const query = [...bad, ...blocked];
+    const worked = workwatch();
     const answer = await check(query);
     if (answer.kind === "unknown") reason = answer.detail ?? answer.reason;
     if (answer.kind === "unsat" && counterexamples.length === 0 && doubt !== FALSE) reason = reasonFor(doubts);
@@ -68,8 +71,9 @@ export async function refute(
     else if (verdict.kind === "evaluation-error" && isInfiniteValue(verdict.diagnostic)) reason = infiniteSet;
     else counterexamples.push(verdict);
     if (reason !== null) break;
-    const guarded = steps.map((s) => s.state);
-    blocked.push(differs(machine, view, guarded, trace));
+    // the next counterexample must differ from this one
+    const symbolicStates = steps.map((s) => s.state);
+    blocked.push(differs(machine, view, symbolicStates, trace));
   }
   return { answer: counterexamples.length > 0 ? "fails" : "unknown", counterexamples, reason };
 }
@@ -84,7 +88,8 @@ function minimized(
   check: Check,
 ): Promise<Assignment> {
   const { minQuery, queries } = tuning.counterexamplesToInduction;
-  const [workSeconds, worked] = [Math.max(minQuery, modelWork), workwatch()];
+  const workSeconds = Math.max(minQuery, modelWork);
+  const worked = workwatch();
   const costs = steps.map(({ state }) => stateCosts(m, state, preferred));
   return minimizeModel(m.terms, costs, model, async (bounds) => {
     if (worked() > queries * workSeconds) return null;

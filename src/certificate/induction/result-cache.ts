@@ -25,17 +25,20 @@ export interface Entry<T> {
 
 const noEntry = { get: () => undefined, latest: () => undefined, set: () => {} };
 
-/** Gives one run access to the results of earlier runs. Without `kept`, it finds and stores nothing.
+/**
+ * Gives one run access to the results of earlier runs. Without `kept`, it finds and stores nothing.
  *
- *  Precondition of a hit: the variables, the model values, the ASSUMEs, the constraints and the formulas that the
- *  caller names are the same, with all definitions that they reach. Constants, overrides and INSTANCE substitutions
- *  are among those. A result that reads a file, the environment, a register or a random choice is never kept. */
+ * A key is a digest of the variables, the model values, the ASSUMEs, the constraints and the formulas that the caller
+ * names, with all definitions that they reach. That covers constants, overrides and INSTANCE substitutions. A result
+ * that reads a file, the environment, a register or a random choice is never kept.
+ */
 export class ResultCache {
   /** Whether a cached result was used in place of a proof. Such a run must not answer `proved`. */
   isTrusted = false;
   readonly #problem: Problem;
   readonly #kept: KeptResults | undefined;
   readonly #added = new Map<string, string>();
+  /** The digest of the parts of the model that are in every key; null if nothing can be cached. */
   readonly #context: string | null;
 
   constructor(problem: Problem, kept: KeptResults | undefined) {

@@ -13,8 +13,10 @@ import type { Choice, FunctionSym, IntegerTerm, SetSym, Sym } from "../../eval/s
 import type { SymTable } from "../../eval/symbolic/sym-table.ts";
 import { FALSE, not, type Term, TRUE } from "../../solver/term/term-table.ts";
 
-/** The objectives that make a symbolic state easy to read. They only rank the models of a query, so no verdict depends on
- *  them. */
+/**
+ * The objectives that make a symbolic state easy to read. They only rank the models of a query, so no verdict depends
+ * on them.
+ */
 export interface StateCosts {
   /** One term for each element of a set or sequence that the initial value lacks: true where it is present. */
   readonly elements: readonly Term[];
@@ -44,6 +46,7 @@ const isSet = (value: Value | undefined): value is Extract<Value, { kind: "set" 
 const valueAtKey = (f: Value | undefined, key: Value): Value | undefined =>
   typeof f === "object" && isFunction(f) ? applyFunction(f, key) : undefined;
 
+/** Traverses symbolic values and collects their costs. `initial` is always the preferred value of the current part. */
 class CostWalk implements StateCosts {
   readonly elements: Term[] = [];
   readonly changes: Term[] = [];
@@ -73,7 +76,8 @@ class CostWalk implements StateCosts {
       case "function":
         return this.#function(s, guard, initial);
       case "union":
-        for (const one of s.alternatives) this.visit(one.value, terms.and(guard, one.guard), initial);
+        for (const alternative of s.alternatives)
+          this.visit(alternative.value, terms.and(guard, alternative.guard), initial);
         return;
       case "pointwise":
         if (s.form.kind === "known") this.visit(s.form.f, guard, initial);
@@ -102,17 +106,23 @@ class CostWalk implements StateCosts {
     }
   }
 
+  /** A choice is one of several concrete values, each with its guard. */
   #choice({ alternatives }: Choice, guard: Term, initial: Value | undefined): void {
     const { terms } = this.#m;
-    const where = (test: (value: Value) => boolean): Term =>
-      terms.and(guard, terms.any(alternatives.filter(({ value }) => test(value.value)).map((one) => one.guard)));
+    const whereValue = (test: (value: Value) => boolean): Term =>
+      terms.and(
+        guard,
+        terms.any(alternatives.filter(({ value }) => test(value.value)).map((alternative) => alternative.guard)),
+      );
     const sizeOf = (value: Value | undefined): bigint =>
       value !== undefined && value !== initial && isInteger(value) ? abs(BigInt(value)) : 0n;
-    if (initial !== undefined) this.changes.push(where((value) => !equalValues(value, initial)));
+    if (initial !== undefined) this.changes.push(whereValue((value) => !equalValues(value, initial)));
     this.magnitudes.push({
-      exceeds: (bound) => where((value) => sizeOf(value) > bound),
+      exceeds: (bound) => whereValue((value) => sizeOf(value) > bound),
       valueIn: (model) =>
-        model.truth(guard) ? sizeOf(alternatives.find((one) => model.truth(one.guard))?.value.value) : 0n,
+        model.truth(guard)
+          ? sizeOf(alternatives.find((alternative) => model.truth(alternative.guard))?.value.value)
+          : 0n,
     });
   }
 
@@ -145,15 +155,15 @@ class CostWalk implements StateCosts {
 
   #function({ cells, sequence }: FunctionSym, guard: Term, initial: Value | undefined): void {
     const { terms } = this.#m;
-    for (const { key, value, guard: own } of cells) {
-      const before = key.kind === "ground" ? valueAtKey(initial, key.value) : undefined;
-      const present = terms.and(guard, own);
+    for (const { key, value, guard: cellGuard } of cells) {
+      const initialValue = key.kind === "ground" ? valueAtKey(initial, key.value) : undefined;
+      const present = terms.and(guard, cellGuard);
       // a record with more fields is not a larger value
       const isField = key.kind === "ground" && typeof key.value === "string";
-      if (before !== undefined) this.changes.push(terms.and(guard, not(own)));
-      else if (sequence || (own !== TRUE && !isField)) this.elements.push(present);
+      if (initialValue !== undefined) this.changes.push(terms.and(guard, not(cellGuard)));
+      else if (sequence || (cellGuard !== TRUE && !isField)) this.elements.push(present);
       if (key.kind !== "ground") this.visit(key, present, undefined);
-      this.visit(value, present, before);
+      this.visit(value, present, initialValue);
     }
   }
 }

@@ -21,17 +21,21 @@ export interface TypedCandidate {
   readonly annotations: Types;
 }
 
-/** Adds a type for each variable that the candidate leaves open: one that it implies, or else that of a `@type`
- *  annotation. A conjunct `x = Gen(n)` is dropped, since a proof has no size bound. Nothing here is trusted: the added
- *  conjuncts are proved like the others. */
+/**
+ * An induction starts from an arbitrary state of the candidate, so each variable needs a conjunct `x \in S`. This adds
+ * one for each variable that has none: a type that the candidate implies, or else that of Apalache's `@type`
+ * annotation. A conjunct `x = Gen(n)` is dropped, since a proof has no size bound.
+ *
+ * Nothing here is trusted: the added conjuncts are proved like the others.
+ */
 export function typedCandidate(program: Program, given: NamedExpr, annotations: () => Types): TypedCandidate {
   const all = splitConjuncts(program, given);
   const kept = all.filter(({ expr }) => !isGenerated(program, expr));
-  const rest = { ...given, expr: conjunction([literal(true), ...kept.map(({ expr }) => expr)], given) };
-  const open = untypedVariables(program, rest);
-  const facts = open.length === 0 ? [] : factsIn(program, rest.expr);
-  const types = open.length === 0 ? new Map<string, Type>() : annotations();
-  const added = open.flatMap((variable) => typeConjunct(program, variable, facts, types.get(variable.name)) ?? []);
+  const withoutGen = { ...given, expr: conjunction([literal(true), ...kept.map(({ expr }) => expr)], given) };
+  const untyped = untypedVariables(program, withoutGen);
+  const facts = untyped.length === 0 ? [] : factsIn(program, withoutGen.expr);
+  const types = untyped.length === 0 ? new Map<string, Type>() : annotations();
+  const added = untyped.flatMap((variable) => typeConjunct(program, variable, facts, types.get(variable.name)) ?? []);
   const conjuncts = [...kept, ...added];
   if (conjuncts.length === 0 || (added.length === 0 && kept.length === all.length))
     return { program, candidate: given, isEquivalent: true, annotations: new Map() };
@@ -77,11 +81,13 @@ export function withoutWellTyped(o: Obligation, { variables }: Program, annotati
 /** False only if the value is certainly outside the type. An annotation need not list exactly the fields of a
  *  record. */
 function mayHaveType(value: Value, type: Type): boolean {
+  // a name in lower case is a type variable or an alias
   if (type.kind === "variant" || (type.kind === "name" && /^[a-z]/.test(type.name))) return true;
   if (typeof value !== "object") return type.kind === "name" && scalarTypes(value).includes(type.name);
   if (value.kind === "model") return type.kind === "name" && type.name !== "Int" && type.name !== "Bool";
   if (value.kind === "set") return type.kind === "Set" && value.elements.every((v) => mayHaveType(v, type.element));
-  const [keys, values] = [domainList(value), rangeList(value)];
+  const keys = domainList(value);
+  const values = rangeList(value);
   switch (type.kind) {
     case "name":
     case "Set":
@@ -110,6 +116,7 @@ function scalarTypes(value: boolean | number | bigint | string): readonly string
   return typeof value === "boolean" ? ["Bool"] : ["Int", "Real"];
 }
 
+/** Returns the type of a string. In Apalache, "a_OF_NODE" has the uninterpreted type NODE. */
 const typeOfString = (text: string): string => /_OF_([A-Z_][A-Z0-9_]*)$/.exec(text)?.[1] ?? "Str";
 
 const conjunction = (items: readonly Expr[], { span }: NamedExpr): Expr => ({ kind: "and", items, span });
@@ -122,6 +129,7 @@ function isGenerated(program: Program, e: Expr): boolean {
   return /(?:^|!):?=$/.test(name) && right?.kind === "apply" && isGenerator(program, right.definition);
 }
 
+/** Returns the conjunct `type(x)` if the facts imply one, else `@type(x)` from the annotation, else null. */
 function typeConjunct(
   program: Program,
   { id, name, span }: Variable,

@@ -1,3 +1,5 @@
+// Induction over unbounded integers, sets and sequences. The quantifier-free check finds counterexamples, but covers
+// collections only up to a size; its parts are then truncated. A proof for any size needs first-order logic.
 import type { Problem } from "../../core/ir/ir.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import { NotLifted } from "../../eval/first-order/lifted.ts";
@@ -19,10 +21,14 @@ type Pass = (
   skipped: ReadonlySet<string>,
 ) => Promise<Parts>;
 
-/** Returns the obligations of the parts. Those that are undecided, or decided only up to a size, are first tried in
- *  first-order logic with arithmetic. If no proof is found soon, `partsWith` looks for larger counterexamples. The
- *  first-order proof has its own list of obligations, because a truncated part omits the actions and errors that need
- *  larger values. */
+/**
+ * Returns the obligations, given the quantifier-free results for the `smallest` size. Those that are undecided, or
+ * decided only up to a size, are first tried in first-order logic with arithmetic. If no proof is found soon,
+ * `partsWith` looks for larger counterexamples.
+ *
+ * The first-order proof has its own list of obligations, because a truncated part omits the actions and errors that
+ * need larger values.
+ */
 export async function decideUnbounded(
   problem: Problem,
   options: InductOptions,
@@ -30,77 +36,118 @@ export async function decideUnbounded(
   partsWith: Pass,
 ): Promise<readonly Obligation[]> {
   const { program, init, next } = problem;
-  const { budget, length, onDecided } = options;
+  const { budget, length } = options;
   const evaluator = createEvaluator(program);
   const assumed = assumedBy(options);
-  const isTruncated = smallest.some((part) => part.isTruncated);
   const formulas = [assumed.expr, init, next, ...options.safety.map(({ expr }) => expr)].filter((e) => e !== null);
   const isEncodable = (): boolean =>
     untypedVariables(program, assumed).length === 0 && formulas.some(mentionsWideSet(evaluator));
-  let parts = smallest;
-  const listed = (): readonly Obligation[] => parts.flatMap((part) => part.obligations);
-  const isRefuted = (): boolean => listed().some((o) => o.answer === "fails");
-  const isOver = (): boolean => budget.spent() !== null;
-  const { size: maxSize = 1, triesAll = false } = options;
-  let size = isTruncated ? 1 : maxSize;
-  // `induct` raises the size one step at a time: each size costs several times the previous one, and most
-  // counterexamples are small
-  const enlarge = async (workSeconds = Infinity, proved: ReadonlySet<string> = new Set()): Promise<void> => {
-    const limited = (seconds: number): Budget => (seconds < Infinity ? budget.child({ workSeconds: seconds }) : budget);
-    const unrefuted = limited(workSeconds);
-    let refuted: Budget | undefined;
-    while (size < maxSize && !isOver()) {
-      const share = isRefuted() ? (refuted ??= limited(furtherWork(listed()))) : unrefuted;
-      const larger = triesAll ? size + 1 : maxSize;
-      const failed = listed().filter((o) => o.counterexamples.length >= options.maxErrors);
-      const skipped = searchedBefore(listed());
-      const found = await partsWith(larger, share, failed, new Set([...skipped, ...proved]));
-      const isCut = (share.spent() !== null || hasSkipped(found, skipped)) && !isOver();
-      if (isCut && !isRefuted() && !found.some((part) => part.obligations.some((o) => o.answer === "fails"))) return;
-      const wasSkipped = (o: Obligation): boolean => isCut || proved.has(keyOf(o));
-      parts = [
-        mergeSizes(parts[0], found[0], wasSkipped),
-        mergeSizes(parts[1], found[1], wasSkipped),
-        mergeSizes(parts[2], found[2], wasSkipped),
-      ];
-      size = larger;
-      if (isCut) return;
-    }
-  };
-  if (!isTruncated && !isEncodable()) return listed();
-  if (isRefuted()) await enlarge();
-  if (isRefuted()) return listed();
-  if (isOver()) return listed().map((o) => (isOpen(o) ? { ...o, reason: budget.spent() } : o));
+  const search = new SizeSearch(options, smallest, partsWith);
+  if (!smallest.some((part) => part.isTruncated) && !isEncodable()) return search.obligations();
+  if (search.isRefuted()) await search.enlarge();
+  if (search.isRefuted()) return search.obligations();
+  if (budget.spent() !== null)
+    return search.obligations().map((o) => (isOpen(o) ? { ...o, reason: budget.spent() } : o));
   const pool = new QuantifiedPool(budget.signal, options.firstOrderWorkers ?? 1, options.secondsAlone ?? 0);
   try {
     const proof = firstOrderObligations(problem, options, evaluator);
-    const groups = proof.groups.filter(({ section }) => isNeeded(section, parts, length));
+    const groups = proof.groups.filter(({ section }) => isNeeded(section, search.parts, length));
     const prover = new GoalProver({ problem, options, evaluator, pool, proof, groups });
-    const joined = (): readonly Obligation[] => joinProofs(parts, prover.results(), length);
-    if (options.triesAll === true) {
-      const onProgress = (): void => onDecided?.(joined());
-      await prover.round("short", onProgress);
-      if (!prover.isComplete()) await enlarge(tuning.integerProofs.earlySearch, provedSteps(joined()));
-      if (isRefuted()) return joined();
-      await prover.round("usual", onProgress);
-      await prover.round("long", onProgress);
-    } else if (!(await prover.untilFailure())) {
-      await enlarge();
-      return joined();
-    }
-    const { steps = [] } = prover.results();
-    if (steps.length > 0 && steps.every((o) => o.answer === "holds")) await prover.crossCheck();
-    else await enlarge(Infinity, provedSteps(joined()));
-    return joined();
+    return await proveOrRefute(prover, search, options);
   } catch (error) {
     if (!(error instanceof NotLifted)) throw error;
     // the cross-check did not finish, so the proof does not count
     const reason = budget.spent() ?? error.message;
-    return listed().map((o) => (isOpen(o) ? { ...o, reason } : o));
+    return search.obligations().map((o) => (isOpen(o) ? { ...o, reason } : o));
   } finally {
     pool.dispose();
   }
 }
+
+/** Alternates between the first-order proof and the search for larger counterexamples, and merges their results. */
+async function proveOrRefute(
+  prover: GoalProver,
+  search: SizeSearch,
+  { length, onDecided, triesAll }: InductOptions,
+): Promise<readonly Obligation[]> {
+  const joined = (): readonly Obligation[] => joinProofs(search.parts, prover.results(), length);
+  if (triesAll === true) {
+    const onProgress = (): void => onDecided?.(joined());
+    await prover.round("short", onProgress);
+    if (!prover.isComplete()) await search.enlarge(tuning.integerProofs.earlySearch, provedSteps(joined()));
+    if (search.isRefuted()) return joined();
+    await prover.round("usual", onProgress);
+    await prover.round("long", onProgress);
+  } else if (!(await prover.untilFailure())) {
+    await search.enlarge();
+    return joined();
+  }
+  const { steps = [] } = prover.results();
+  if (steps.length > 0 && steps.every((o) => o.answer === "holds")) await prover.crossCheck();
+  else await search.enlarge(Infinity, provedSteps(joined()));
+  return joined();
+}
+
+/** The quantifier-free search for counterexamples with ever larger sets and sequences. */
+class SizeSearch {
+  /** The merged results of all sizes so far. */
+  parts: Parts;
+  #size: number;
+  readonly #maxSize: number;
+  readonly #options: InductOptions;
+  readonly #partsWith: Pass;
+
+  constructor(options: InductOptions, smallest: Parts, partsWith: Pass) {
+    this.parts = smallest;
+    this.#maxSize = options.size ?? 1;
+    // if nothing was truncated, a larger size would give the same results
+    this.#size = smallest.some((part) => part.isTruncated) ? 1 : this.#maxSize;
+    this.#options = options;
+    this.#partsWith = partsWith;
+  }
+
+  obligations(): readonly Obligation[] {
+    return this.parts.flatMap((part) => part.obligations);
+  }
+
+  isRefuted(): boolean {
+    return hasFailure(this.parts);
+  }
+
+  /**
+   * Raises the size towards the maximum. `workSeconds` limits the search for a first counterexample; further ones get
+   * a budget of their own. The obligations with the keys in `proved` are skipped.
+   */
+  async enlarge(workSeconds = Infinity, proved: ReadonlySet<string> = new Set()): Promise<void> {
+    const { budget, maxErrors, triesAll = false } = this.#options;
+    const limited = (seconds: number): Budget => (seconds < Infinity ? budget.child({ workSeconds: seconds }) : budget);
+    const budgetForFirst = limited(workSeconds);
+    let budgetForFurther: Budget | undefined;
+    while (this.#size < this.#maxSize && budget.spent() === null) {
+      const known = this.obligations();
+      const share = this.isRefuted() ? (budgetForFurther ??= limited(furtherWork(known))) : budgetForFirst;
+      // `induct` raises the size one step at a time: each size costs several times the previous one, and most
+      // counterexamples are small
+      const larger = triesAll ? this.#size + 1 : this.#maxSize;
+      const failed = known.filter((o) => o.counterexamples.length >= maxErrors);
+      const skipped = searchedBefore(known);
+      const found = await this.#partsWith(larger, share, failed, new Set([...skipped, ...proved]));
+      const isCutShort = (share.spent() !== null || hasSkipped(found, skipped)) && budget.spent() === null;
+      // keep the size, so that a later call repeats this pass
+      if (isCutShort && !this.isRefuted() && !hasFailure(found)) return;
+      const wasSkipped = (o: Obligation): boolean => isCutShort || proved.has(keyOf(o));
+      this.parts = [
+        mergeSizes(this.parts[0], found[0], wasSkipped),
+        mergeSizes(this.parts[1], found[1], wasSkipped),
+        mergeSizes(this.parts[2], found[2], wasSkipped),
+      ];
+      this.#size = larger;
+      if (isCutShort) return;
+    }
+  }
+}
+
+const hasFailure = (parts: Parts): boolean => parts.some((part) => part.obligations.some((o) => o.answer === "fails"));
 
 /** Returns the keys of the obligations for which an earlier run has already searched for larger counterexamples. Empty
  *  unless some obligation fails, since only then is that search optional. */
@@ -122,11 +169,15 @@ const provedSteps = (obligations: readonly Obligation[]): ReadonlySet<string> =>
 const hasSkipped = (parts: Parts, skipped: ReadonlySet<string>): boolean =>
   parts.some((part) => part.obligations.some((o) => o.reason === "interrupted" && skipped.has(keyOf(o))));
 
+/** Whether this section of the first-order proof must be tried, given what the quantifier-free check has left open. */
 function isNeeded(section: ObligationGroup["section"], parts: Parts, length: number): boolean {
-  const [first, ...others] = parts.map((part) => part.obligations.filter(isOpen));
-  if (section === "initiation") return first.length > 0;
+  const [openInitiation, ...others] = parts.map((part) => part.obligations.filter(isOpen));
+  if (section === "initiation") return openInitiation.length > 0;
   if (section === "deadlock" || parts.some((part) => part.isTruncated)) return true;
-  return others.flat().some((o) => o.conjunct.name !== noDeadlock) || (first.length > 0 && needsSteps(parts, length));
+  return (
+    others.flat().some((o) => o.conjunct.name !== noDeadlock) ||
+    (openInitiation.length > 0 && needsSteps(parts, length))
+  );
 }
 
 /** Merges the results for two sizes: those of the larger part, unless only the smaller part has decided the obligation.

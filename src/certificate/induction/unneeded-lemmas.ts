@@ -22,6 +22,8 @@ export function unneededLemmas(
   const conjuncts = splitConjuncts(program, written);
   const unneeded = new Set(conjuncts.map(({ name }) => name));
   for (const conjunct of conjuncts) if (!isRemovable(conjunct)) unneeded.delete(conjunct.name);
+  // A lemma is needed if it is in the support of a safety obligation, or of the consecution of a needed conjunct. An
+  // unknown support counts as all lemmas. Repeat until nothing changes.
   for (let before = Infinity; unneeded.size < before; ) {
     before = unneeded.size;
     for (const { kind, conjunct, support = [...unneeded] } of obligations)

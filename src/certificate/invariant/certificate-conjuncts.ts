@@ -5,6 +5,10 @@ import { invariant } from "../../base/invariant.ts";
 import type { Certificate } from "./certificate-module.ts";
 import { moduleEnd } from "./module-text.ts";
 
+/** Matches `Name ==` on a line of its own, with the indented lines of its body. */
+const definitionPattern = /^(\w+) ==\n(?: .*\n|\n(?= ))+\n?/gm;
+const constantsLine = /^CONSTANTS .*\n\n/m;
+
 /** Returns the certificate with only these conjuncts, and the definitions and constants that they need. `program` is
  *  the parsed certificate, so the conjuncts may use its definitions. */
 export function withOnly(certificate: Certificate, program: Program, conjuncts: readonly Expr[]): Certificate {
@@ -14,13 +18,12 @@ export function withOnly(certificate: Certificate, program: Program, conjuncts: 
     /^EXTENDS (.*)$/m,
     (_, list: string) => `EXTENDS ${extendsList([...list.split(", "), ...modules])}`,
   );
-  const needed = head.replace(/^(\w+) ==\n(?: .*\n|\n(?= ))+\n?/gm, (definition: string, name: string) =>
+  const needed = head.replace(definitionPattern, (definition: string, name: string) =>
     isNamed(name, head.replace(definition, "") + body) ? definition : "",
   );
-  const list = /^CONSTANTS .*\n\n/m;
-  const constants = certificate.constants.filter(({ name }) => isNamed(name, needed.replace(list, "") + body));
-  const line = constants.length === 0 ? "" : `CONSTANTS ${constants.map(({ name }) => name).join(", ")}\n\n`;
-  const text = `${needed.replace(list, () => line)}${body}`;
+  const constants = certificate.constants.filter(({ name }) => isNamed(name, needed.replace(constantsLine, "") + body));
+  const declaration = constants.length === 0 ? "" : `CONSTANTS ${constants.map(({ name }) => name).join(", ")}\n\n`;
+  const text = `${needed.replace(constantsLine, () => declaration)}${body}`;
   return { ...certificate, text, constants, clauses: conjuncts.length };
 }
 

@@ -15,22 +15,26 @@ export interface CertificateClaim {
 /** Returns the lines of a certificate's header comment. */
 export function certificateHead({ spec, length, within, properties }: CertificateClaim): readonly string[] {
   return [
-    ...(length === 1
-      ? [
-          "(* Found by Talus. The invariant holds in all initial states of",
-          ...(within.length === 0
-            ? [`   ${spec}, every step preserves it, and it implies:`]
-            : [`   ${spec}, every step ${restrictedSteps(within)}`, "   preserves it, and it implies:"]),
-        ]
-      : [
-          `(* Found by Talus. The invariant holds in the first ${length} states of each`,
-          `   behaviour of ${spec}, and after any ${length} consecutive states`,
-          "   that satisfy it (k-induction). It implies:",
-        ]),
+    ...(length === 1 ? inductionText(spec, within) : kInductionText(spec, length)),
     ...wrapped(properties, 70).map((line) => `   ${line}`),
     ...(within.length === 0 ? [] : [`   This applies only to behaviours within ${restrictionText(within)}.`]),
     ...(length === 1 ? [] : [`   To validate it: talus induct --length ${length}`]),
     "*)",
+  ];
+}
+
+function inductionText(spec: string, within: readonly Restriction[]): readonly string[] {
+  const first = "(* Found by Talus. The invariant holds in all initial states of";
+  return within.length === 0
+    ? [first, `   ${spec}, every step preserves it, and it implies:`]
+    : [first, `   ${spec}, every step ${restrictedSteps(within)}`, "   preserves it, and it implies:"];
+}
+
+function kInductionText(spec: string, length: number): readonly string[] {
+  return [
+    `(* Found by Talus. The invariant holds in the first ${length} states of each`,
+    `   behaviour of ${spec}, and after any ${length} consecutive states`,
+    "   that satisfy it (k-induction). It implies:",
   ];
 }
 
@@ -42,6 +46,7 @@ function restrictedSteps(within: readonly Restriction[]): string {
     .join(" and ");
 }
 
+/** Lists the words with commas and a final full stop, in lines of up to `width` characters. */
 function wrapped(words: readonly string[], width: number): readonly string[] {
   const lines: string[] = [];
   words.forEach((word, i) => {

@@ -9,8 +9,11 @@ interface Rows {
   readonly rows: readonly (readonly Value[])[];
 }
 
-/** Prints a set of tuples and records as a union of products, as in `[rm : RM, type : {"Prepared"}] \union (Node \X
- *  Node)`. Null if it is not a union of a few products, or if enumerating it is shorter. */
+/**
+ * Prints a set of tuples and records as a union of products, as in
+ * `[rm : RM, type : {"Prepared"}] \union (Node \X Node)`.
+ * Returns null if it is not a union of a few products, or if listing its elements is shorter.
+ */
 export function productsText(values: readonly Value[], names: Names): string | null {
   const groups = new Map<string, Rows & { readonly rows: (readonly Value[])[] }>();
   const others: Value[] = [];
@@ -54,6 +57,7 @@ function productsOf(group: Rows): readonly Rows[] | null {
   return null;
 }
 
+/** Whether the rows, which are distinct, are all combinations of their columns' values. */
 const isProduct = (rows: readonly (readonly Value[])[]): boolean =>
   rows.length === columnsOf(rows).reduce((n, column) => n * column.size, 1);
 

@@ -27,13 +27,13 @@ export async function typeConjuncts(
   const taken = new Set([...names, ...program.variables.map((v) => v.name)]);
   const supply = new NameSupply(taken);
   const named = namedValues(program, supply);
-  const own = {
+  const textOptions = {
     names: named.names,
     supply,
     scope: [],
     domains: functionDomains(system, []),
     lengths: hasLengths(taken),
   };
-  const conjuncts = variables.flatMap((variable) => shapeConjuncts(program, system, variable, own));
+  const conjuncts = variables.flatMap((variable) => shapeConjuncts(program, system, variable, textOptions));
   return named.made().length > 0 ? [] : conjuncts; // the spec has no names for some values
 }

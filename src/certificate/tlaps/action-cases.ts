@@ -20,8 +20,10 @@ export interface ActionCases {
 /** A longer disjunct is referred to by the name of its enclosing definition. */
 const maxWidth = 80;
 
-/** Returns the disjuncts of a next-state relation with their texts. One that cannot be written on a line stays a part
- *  of the definition around it; null if that fails too. */
+/**
+ * Splits a next-state relation into its disjuncts, looking through `\E` and definitions, and prints each. If a disjunct
+ * cannot be printed on one line, the definition around it stays one case. Returns null if that fails too.
+ */
 export function actionCases(program: Program, next: Expr): ActionCases | null {
   const unfolded = new Set<string>();
 
@@ -32,12 +34,12 @@ export function actionCases(program: Program, next: Expr): ActionCases | null {
     }
     if (e.kind === "exists") {
       const inner = new Map(locals);
-      const more = e.bindings.flatMap(({ variable: { id, name, tuple }, set }) => {
+      const newBindings = e.bindings.flatMap(({ variable: { id, name, tuple }, set }) => {
         const text = tuple === null ? inlineText(program, set, Infinity, locals) : null;
         inner.set(id, freshName(name, program, inner));
         return text === null ? [] : [`${inner.get(id)} \\in ${text}`];
       });
-      return more.length < e.bindings.length ? null : casesOf(e.body, [...bound, ...more], inner);
+      return newBindings.length < e.bindings.length ? null : casesOf(e.body, [...bound, ...newBindings], inner);
     }
     const text = inlineText(program, e, e.kind === "apply" ? Infinity : maxWidth, locals);
     const whole = text === null ? null : [{ bound, text, expr: e }];
@@ -49,6 +51,7 @@ export function actionCases(program: Program, next: Expr): ActionCases | null {
     if (recursive || captured > 0 || values.size < parameters.length || !program.namespace.definitions.has(id))
       return whole;
     const cases = casesOf(substitute(body, values), bound, locals);
+    // unfold the definition only if that gives several cases, or binds further variables
     if (cases === null || (cases.length < 2 && cases[0]?.bound.length === bound.length)) return whole;
     unfolded.add(name);
     return cases;

@@ -20,21 +20,23 @@ export function behaviourOf(model: Model, init: Expr, next: Expr): Behaviour | n
   const { config, lowered } = model;
   if (lowered === null) return null;
   const { program } = lowered;
-  const [first, step] = [init, next].map((e) => inlineText(program, e));
-  if (first === null || step === null) return null;
-  const whole = { init: first, next: step };
+  const initText = inlineText(program, init);
+  const nextText = inlineText(program, next);
+  if (initText === null || nextText === null) return null;
+  const initAndNext = { init: initText, next: nextText };
   const spec = config?.specification?.text ?? null;
   const definition = spec === null ? null : lowered.find(spec);
   if (definition === null) {
     const variables = program.variables.map((v) => v.name).join(", ");
-    return { ...whole, subscript: `<<${variables}>>`, parts: [], spec: null };
+    return { ...initAndNext, subscript: `<<${variables}>>`, parts: [], spec: null };
   }
+  // take the subscript of the first `[Next]_vars` in the specification
   for (const e of partsOf(program, definition.body)) {
     if (e.kind !== "box-action") continue;
     const subscript = inlineText(program, e.subscript);
     if (subscript === null) return null;
     return {
-      ...whole,
+      ...initAndNext,
       subscript,
       parts: definitionsIn(program, partsOf(program, e.subscript)).map((d) => d.name),
       spec,

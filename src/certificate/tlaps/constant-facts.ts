@@ -16,25 +16,29 @@ export interface ConstantFacts {
   readonly opaque: ReadonlySet<DefId>;
 }
 
-/** Returns the assumptions for a proof in which the sets `free` have any size. Quorums are subsets that intersect
- *  wherever the configured ones do, and every other constant keeps its value. `used` are the definitions that the proof
- *  needs, and `given` the names of the configured constants. The last argument has three fresh names for bound
- *  variables. */
+/**
+ * Returns the assumptions for a proof in which the sets `free` have any size. Quorums become arbitrary subsets that
+ * intersect wherever the configured ones do, and every other constant keeps its value.
+ *
+ * `used` are the definitions that the proof needs, `given` the names of the configured constants, and `boundNames`
+ * three fresh names for bound variables.
+ */
 export function constantFacts(
   { modelValues }: Program,
   used: readonly Definition[],
   given: ReadonlySet<string>,
   free: readonly FreeSet[],
   evaluator: Evaluator,
-  [q, r, x]: readonly string[],
+  boundNames: readonly string[],
 ): ConstantFacts {
   const facts: string[] = [];
   const opaque = new Set(free.map(({ definition }) => definition));
   const named = new Map<ModelValue, string>();
   const quorums: FreeSet[] = [];
   for (const { id, name, parameters, body, level } of used) {
-    if (opaque.has(id) || parameters.length > 0 || !(given.has(name) || (level === 0 && chosenFrom(body) !== null)))
-      continue;
+    if (opaque.has(id) || parameters.length > 0) continue;
+    // a constant that the spec defines matters only if it may be a set of quorums
+    if (!given.has(name) && (level !== 0 || chosenFrom(body) === null)) continue;
     const value = evaluator.constant(body);
     const superset = free.find((set) => areSubsets(value, set));
     if (superset !== undefined && typeof value === "object" && value.kind === "set" && value.elements.length > 0) {
@@ -49,17 +53,26 @@ export function constantFacts(
     }
     opaque.add(id);
   }
-  quorums.forEach((a, i) => {
-    for (const b of quorums.slice(i))
-      if (haveCommonMembers(a.elements, b.elements))
-        facts.push(`\\A ${q} \\in ${a.name}, ${r} \\in ${b.name} : \\E ${x} \\in ${q} : ${x} \\in ${r}`);
-  });
-  const names = [...named];
-  names.forEach(([value, name], i) => {
-    for (const set of free)
-      facts.push(`${name} ${isElement(value, makeSet(set.elements)) ? "\\in" : "\\notin"} ${set.name}`);
-    for (const [, other] of names.slice(i + 1)) facts.push(`${name} # ${other}`);
-  });
-  const declared = names.map(([, name]) => name).filter((name) => !given.has(name));
+  facts.push(...intersectionFacts(quorums, boundNames), ...modelValueFacts(named, free));
+  const declared = [...named.values()].filter((name) => !given.has(name));
   return { declared, facts, hasQuorums: quorums.length > 0, opaque };
+}
+
+/** States that any two quorums intersect, for each pair of quorum sets for which the configured ones do. */
+function intersectionFacts(quorums: readonly FreeSet[], [q, r, x]: readonly string[]): readonly string[] {
+  return quorums.flatMap((a, i) =>
+    quorums
+      .slice(i)
+      .filter((b) => haveCommonMembers(a.elements, b.elements))
+      .map((b) => `\\A ${q} \\in ${a.name}, ${r} \\in ${b.name} : \\E ${x} \\in ${q} : ${x} \\in ${r}`),
+  );
+}
+
+/** States which of the sets each named model value belongs to, and that the model values are distinct. */
+function modelValueFacts(named: ReadonlyMap<ModelValue, string>, sets: readonly FreeSet[]): readonly string[] {
+  const entries = [...named];
+  return entries.flatMap(([value, name], i) => [
+    ...sets.map((set) => `${name} ${isElement(value, makeSet(set.elements)) ? "\\in" : "\\notin"} ${set.name}`),
+    ...entries.slice(i + 1).map(([, other]) => `${name} # ${other}`),
+  ]);
 }

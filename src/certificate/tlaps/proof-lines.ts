@@ -23,6 +23,7 @@ export interface Proof {
   readonly step: string;
   /** Definitions to expand: of the invariant, of Init, of Next down to its cases, and of the implied invariants. */
   readonly names: Readonly<Record<"invariant" | "init" | "next" | "implied", readonly string[]>>;
+  /** Returns the definitions to expand for one action. */
   readonly namesOf: (action: ActionCase) => readonly string[];
 }
 
@@ -30,8 +31,9 @@ export interface Proof {
 export function proofLines(proof: Proof): readonly string[] {
   const { init, next, vars, parts, spec, invariant, goals, facts, cases, initial, step, names } = proof;
   const goal = goals.length === 1 ? goals[0] : `(${goals.join(" /\\ ")})`;
-  const labels = [...cases, null].map((_, i) => `<1>${i + 1}`);
-  const last = labels[cases.length];
+  // one step for each action, and a last one for stuttering
+  const labels = Array.from({ length: cases.length + 1 }, (_, i) => `<1>${i + 1}`);
+  const stutteringLabel = labels[cases.length];
   return [
     `LEMMA ${initial} == ${init} => ${invariant}`,
     ...byClause("  BY", facts, [...names.invariant, ...names.init]),
@@ -42,8 +44,8 @@ export function proofLines(proof: Proof): readonly string[] {
     "    OBVIOUS",
     ...byClause("  <1> USE", facts, names.invariant),
     ...cases.flatMap((action, i) => caseLines(labels[i], action, proof)),
-    `  ${last}. CASE UNCHANGED ${vars}`,
-    ...byClause("    BY", [last], parts),
+    `  ${stutteringLabel}. CASE UNCHANGED ${vars}`,
+    ...byClause("    BY", [stutteringLabel], parts),
     "  <1> QED",
     ...byClause("    BY", labels, names.next),
     "",
@@ -61,15 +63,15 @@ function caseLines(
   action: ActionCase,
   { invariant, conjuncts, names, namesOf }: Proof,
 ): readonly string[] {
-  const more = namesOf(action).filter((name) => !names.invariant.includes(name));
+  const actionDefinitions = namesOf(action).filter((name) => !names.invariant.includes(name));
   const steps = conjuncts.map((_, i) => `<2>${i + 1}`);
   return [
     ...listed(`  ${label}. ASSUME `, [...action.bound.map((b) => `NEW ${b}`), action.text]),
     `        PROVE  ${invariant}'`,
     ...(conjuncts.length < 2
-      ? byClause("    BY", [label], more)
+      ? byClause("    BY", [label], actionDefinitions)
       : [
-          ...byClause("    <2> USE", [label], more),
+          ...byClause("    <2> USE", [label], actionDefinitions),
           ...conjuncts.map((name, i) => `    ${steps[i]}. ${name}'  OBVIOUS`),
           ...byClause("    <2> QED BY", steps, []),
         ]),

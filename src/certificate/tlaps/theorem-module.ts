@@ -40,11 +40,12 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
   const [inductive, ...others] = [claim.invariant, ...implied].map((name) => lowered.find(name));
   if (behaviour === null || actions === null || inductive === null || others.includes(null)) return null;
 
+  // Decide what the proof assumes about the constants, and which definitions it expands.
   const given = [...(config?.constants ?? []), ...(config?.replacements ?? [])].map((c) => c.name.text);
   const declared = new Set(given.filter((name) => scope.includes(name)));
   const free = freeSets(program).filter(({ name }) => claim.sets.includes(name));
-  const implications = others.flatMap((d) => d?.body ?? []);
-  const whole: Expr = { kind: "and", items: [init, next, inductive.body, ...implications], span: next.span };
+  const impliedBodies = others.flatMap((d) => d?.body ?? []);
+  const whole: Expr = { kind: "and", items: [init, next, inductive.body, ...impliedBodies], span: next.span };
   const used = definitionsIn(program, partsOf(program, whole));
   const supply = new NameSupply(new Set([...scope, ...program.variables.map((v) => v.name)]));
   const bound: string[] = [];
@@ -61,22 +62,20 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
       .map((d) => d.name);
   const usesCardinality = needed.some((e) => e.kind === "builtin" && e.operator === "Cardinality");
 
+  // Name the parts of the module, and print it. An optional part is a list of at most one name.
   const module = supply.global(`${program.name.replace(/_proof$/, "")}_theorem`);
   const hasStrings = needed.some((e) => e.kind === "literal" && typeof e.value === "string");
-  const claims = [...constants.facts, ...(hasStrings ? notStringFacts(free, bound[2]) : [])];
-  const facts = claims.length === 0 ? [] : [supply.global("Constants")];
+  const assumptions = [...constants.facts, ...(hasStrings ? notStringFacts(free, bound[2]) : [])];
+  const facts = assumptions.length === 0 ? [] : [supply.global("Constants")];
   const atMostOne = usesCardinality ? [supply.global("AtMostOne")] : [];
-  const subscriptName = /^\w+$/.test(behaviour.subscript) ? null : supply.global("Variables"); // a name for the subscript
+  const subscriptName = /^\w+$/.test(behaviour.subscript) ? null : supply.global("Variables");
   const goals = implied.length === 0 ? [claim.invariant] : implied;
   const lines = [
-    `(* Proof that ${goals.join(", ")} ${goals.length === 1 ? "holds" : "hold"} in every reachable state. Check it with TLAPS:`,
-    `     tlapm ${module}.tla`,
-    "   Talus has not run TLAPS. If a backend prover fails on a step, split that step.",
-    "*)",
+    ...headerComment(module, goals),
     `EXTENDS ${[program.name, "TLAPS", ...(usesCardinality ? ["FiniteSetTheorems"] : [])].join(", ")}`,
     "",
     ...(constants.declared.length === 0 ? [] : [`CONSTANTS ${constants.declared.join(", ")}`, ""]),
-    ...facts.flatMap((name) => [`ASSUME ${name} ==`, ...claims.map((claim) => `  /\\ ${claim}`), ""]),
+    ...facts.flatMap((name) => [`ASSUME ${name} ==`, ...assumptions.map((fact) => `  /\\ ${fact}`), ""]),
     ...atMostOne.flatMap((name) => countingLemma(name, bound)),
     ...(subscriptName === null ? [] : [`${subscriptName} == ${behaviour.subscript}`, ""]),
     ...proofLines({
@@ -95,12 +94,22 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
         invariant: [claim.invariant, ...namesIn(inductive.body)],
         init: namesIn(init),
         next: [...actions.unfolded],
-        implied: [...implied, ...namesIn(...implications)],
+        implied: [...implied, ...namesIn(...impliedBodies)],
       },
       namesOf: ({ expr }) => namesIn(expr),
     }),
   ];
   return { module, text: moduleText(module, lines) };
+}
+
+function headerComment(module: string, goals: readonly string[]): readonly string[] {
+  const subject = `${goals.join(", ")} ${goals.length === 1 ? "holds" : "hold"}`;
+  return [
+    `(* Proof that ${subject} in every reachable state. Check it with TLAPS:`,
+    `     tlapm ${module}.tla`,
+    "   Talus has not run TLAPS. If a backend prover fails on a step, split that step.",
+    "*)",
+  ];
 }
 
 /** States that model values differ from strings such as `"nobody"`. This is omitted for sets that consist of

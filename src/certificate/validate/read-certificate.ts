@@ -9,10 +9,14 @@ import type { CertificateText } from "./certificate-text.ts";
 
 export interface ReadCertificate {
   readonly kind: "read";
+  /** The certificate's inductive invariant. */
   readonly candidate: NamedExpr;
   /** The invariant's conjuncts, in source order. The first is the type invariant. */
   readonly claims: readonly NamedExpr[];
-  /** Equal to the posed problem, with the certificate's invariant or property as a further check. */
+  /**
+   * The problem as it was read back. It equals the posed one, with the certificate's invariant or property as a further
+   * check.
+   */
   readonly again: Problem;
   readonly constantInit: NamedExpr | null;
   /** The certificate as a spec of its own. */

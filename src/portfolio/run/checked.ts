@@ -15,8 +15,8 @@ import { forInduction, listObligations } from "../obligations/list-obligations.t
 import { requireObligations } from "../obligations/require-obligations.ts";
 
 /**
- * Builds the answer of a command from an engine's result (ordered by `judge`), the model, and the model's
- * `found`. Only `untaken` is copied from the engine's details; the command passes all others in `details`.
+ * Builds the answer of a command from an engine's result, whose verdicts `judge` has ordered, and from the model and
+ * its `diagnostics`. Only `untaken` is copied from the engine's details; the command passes all others in `details`.
  */
 export function checked(
   command: CommandName,

@@ -81,7 +81,9 @@ export function specLanguage(
   };
 }
 
-/** Returns the `compile` function of a language. An expression whose first evaluation is too costly is never defined. */
+/**
+ * Returns the `compile` function of a language. An expression whose first evaluation is too costly is never defined.
+ */
 function compilerFor(program: Program): SpecLanguage["compile"] {
   const first = program.variables.length;
   // a row holds the binders after the variables, so the evaluator treats them as further variables

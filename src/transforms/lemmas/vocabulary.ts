@@ -43,7 +43,9 @@ const trialRows = 24;
 /** The amount that the quantifiers over a quorum add to the cost of a test. */
 const quorumCost = 0.6;
 
-/** Returns the vocabularies, smallest prefix first. Precondition: the `states`, a few reachable ones, have the types. */
+/**
+ * Returns the vocabularies, smallest prefix first. Precondition: the `states`, a few reachable ones, have the types.
+ */
 export function vocabulariesOf(
   types: readonly StateType[],
   states: readonly Row[],

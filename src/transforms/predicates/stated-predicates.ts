@@ -4,8 +4,10 @@ import { nonBooleanKind } from "../../frontend/config/non-boolean.ts";
 import { type Lowered, reachableDefinitions } from "../../frontend/lower/index.ts";
 import { isPrintable } from "../../frontend/print/index.ts";
 
-/** Returns the printable state predicates that are defined without parameters, in the root module or in an instance that
- *  Next uses. Other instances, such as the target of a refinement, describe another system. */
+/**
+ * Returns the printable state predicates that are defined without parameters, in the root module or in an instance that
+ * Next uses. Other instances, such as the target of a refinement, describe another system.
+ */
 export function statedPredicates({ program }: Lowered, problem: Problem): readonly NamedExpr[] {
   const { definitions } = problem.program;
   // "I!J!" for `I!J!Op`, "" for a name of the root module, and null for a name that is not an identifier

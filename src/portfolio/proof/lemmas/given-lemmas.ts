@@ -11,7 +11,9 @@ import { isPrintable } from "../../../frontend/print/index.ts";
 import { statedPredicates } from "../../../transforms/predicates/stated-predicates.ts";
 import { runDiagnostic } from "../../run/catalogue.ts";
 
-/** Returns the lemmas that the user has given. Precondition: the model was read with them, and `lemmaErrors` is empty. */
+/**
+ * Returns the lemmas that the user has given. Precondition: the model was read with them, and `lemmaErrors` is empty.
+ */
 export function givenLemmas({ lowered }: Model, texts: readonly string[] = []): readonly NamedExpr[] {
   return texts.flatMap((name) => {
     const definition = lowered?.find(name);

@@ -171,8 +171,10 @@ function firstState({ kind, answer, counterexamples: [verdict] }: Obligation, { 
   return values.length === program.variables.length ? values : null;
 }
 
-/** Returns a penalty for formulas about variables that the obligation's counterexample does not read. Minimization gives
- *  those their initial values, which contradict the rest of the state by accident. */
+/**
+ * Returns a penalty for formulas about variables that the obligation's counterexample does not read. Minimization gives
+ * those their initial values, which contradict the rest of the state by accident.
+ */
 function unreadPenalty({ sources }: Model, problem: Problem, obligation: Obligation): Penalty {
   const [verdict] = obligation.counterexamples;
   if (verdict.kind !== "violated") return () => 0;
