@@ -1,4 +1,4 @@
-// The counted work of strategies that run in workers.
+// The counted work of strategies that run in workers. Work is counted in ticks, which must not depend on timing.
 import { expect, test } from "vitest";
 import { invariant } from "../../src/base/invariant.ts";
 import { copyOf } from "../../src/frontend/model/index.ts";
@@ -7,7 +7,7 @@ import { checkStrategies } from "../../src/portfolio/strategies.ts";
 import { ticksSpent } from "../../src/runtime/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 
-test("the trace of a worker costs no work in the task that has the thread when it arrives", async () => {
+test("receiving a worker's trace counts no work in the main thread", async () => {
   const lines = ["VARIABLE s", "Init == s = {0}", "Next == s' = s \\cup {Cardinality(s)}", "P == 5 \\notin s"];
   const copy = copyOf(modelOfLines(lines, "INIT Init NEXT Next INVARIANT P"));
   const strategy = checkStrategies.find(({ name }) => name === "walks");
@@ -23,14 +23,15 @@ test("the trace of a worker costs no work in the task that has the thread when i
   expect([verdicts, ticksSpent() - before]).toEqual([["violated"], 0]);
 });
 
-test("a restarted strategy has its warm worker, and the same counted work after each such restart", async () => {
+test("a restart reuses the strategy's worker, and the work of first starts and of restarts is reproducible", async () => {
   const lines = ["VARIABLE x", "Init == x = 0", "Next == \\E n \\in 1..3 : x' = x + n", "P == x * x # 49"];
   const copy = copyOf(modelOfLines(lines, "INIT Init NEXT Next INVARIANT P"));
   invariant(copy !== null, "the model can be copied");
   const executor = workerExecutor(copy, 512);
   let workers = 0;
-  const count = () => workers++;
-  process.on("worker", count);
+  const countWorker = () => workers++;
+  process.on("worker", countWorker);
+  /** Runs the bounded search to its end, and returns its work seconds at its last event. */
   const workOf = (start: "first" | "again") =>
     new Promise<number>((ended) => {
       let work = 0;
@@ -47,7 +48,7 @@ test("a restarted strategy has its warm worker, and the same counted work after 
     await workOf("again"),
   ];
   await executor.end();
-  process.off("worker", count);
-  expect(workers).toBe(2);
+  process.off("worker", countWorker);
+  expect(workers).toBe(2); // one for each "first"
   expect([coldAgain, warmAgain]).toEqual([cold, warm]);
 });

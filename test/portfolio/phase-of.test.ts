@@ -6,52 +6,55 @@ import { phaseOf } from "../../src/portfolio/phase-of.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { tuning } from "../../src/runtime/index.ts";
 
-/** A search that had completed each depth after the given processor seconds. */
+/** Returns the attempt of a search that has completed each depth after the given work seconds. */
 const search = (engine: EngineName, finished: readonly number[], hasView = false): Attempt => ({
   ...newAttempt(engine, hasView),
   finished,
   depth: finished.length - 1,
 });
 
+/** The work seconds after which a fast and a slow search have completed each depth. */
 const doubling = [0.1, 0.2, 0.4, 0.8, 1.6];
 const slow = [0.1, 0.5, 1.5, 4];
 
-test.each<{ readonly what: string; readonly states: readonly Attempt[]; readonly first: EngineName }>([
+test.each<{ readonly what: string; readonly attempts: readonly Attempt[]; readonly leader: EngineName }>([
   {
     what: "the explicit search is far ahead",
-    states: [search("bounded", slow), search("explore", doubling)],
-    first: "explore",
+    attempts: [search("bounded", slow), search("explore", doubling)],
+    leader: "explore",
   },
   {
     what: "the bounded search is ahead",
-    states: [search("bounded", doubling), search("explore", slow)],
-    first: "bounded",
+    attempts: [search("bounded", doubling), search("explore", slow)],
+    leader: "bounded",
   },
   {
     what: "both will be done at the same time",
-    states: [search("bounded", doubling), search("explore", doubling)],
-    first: "bounded",
+    attempts: [search("bounded", doubling), search("explore", doubling)],
+    leader: "bounded",
   },
   {
     what: "steps that a VIEW hides do not count",
-    states: [search("bounded", slow), search("explore", doubling, true)],
-    first: "bounded",
+    attempts: [search("bounded", slow), search("explore", doubling, true)],
+    leader: "bounded",
   },
   {
     what: "there is no forecast yet",
-    states: [search("bounded", [0.1]), search("explore", [0.1, 0.2])],
-    first: "bounded",
+    attempts: [search("bounded", [0.1]), search("explore", [0.1, 0.2])],
+    leader: "bounded",
   },
-])("$what", ({ states, first }) => {
-  const lead = (seconds: number) => {
-    const weights = tuning.check.weights[phaseOf(states, goalOf({}), seconds)];
+])("if $what, $leader gets the larger share", ({ attempts, leader }) => {
+  const boundedLead = (seconds: number) => {
+    const weights = tuning.check.weights[phaseOf(attempts, goalOf({}), seconds)];
     return weights.bounded - weights.explore;
   };
-  expect(lead(5) > 0 ? "bounded" : "explore").toBe(first);
-  expect(phaseOf(states, goalOf({}), 0.5)).toBe("opening"); // too early
+  expect(boundedLead(5) > 0 ? "bounded" : "explore").toBe(leader);
+  expect(phaseOf(attempts, goalOf({}), 0.5)).toBe("opening"); // in the first moments, the progress does not matter
 });
 
 test.each([
+  // Columns: the trend of the explicit search's levels, the work seconds that it has left, the current second, and the
+  // phase.
   ["converging", 20, 5, "converging"],
   ["slowing", 20, 5, "converging"],
   ["growing", 20, 5, "promising"],

@@ -15,11 +15,16 @@ import { checkpoint, spendSeconds } from "../../src/runtime/index.ts";
 import { bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 
-/** A strategy that finds a proof of `clauses` clauses after `seconds` of work. The proof of `smaller` is for any
- *  size. */
-type Script = readonly [name: string, seconds: number, clauses: number, text?: string];
+/** A strategy that finds a proof after `seconds` of work. The proof of the strategy "smaller" holds for any size. */
+interface Script {
+  readonly name: string;
+  readonly seconds: number;
+  /** The size of its invariant. Up to `tuning.prove.readableClauses`, which is 7, it counts as readable. */
+  readonly clauses: number;
+  readonly text?: string;
+}
 
-function requestOf([name, seconds, clauses, text = ""]: Script): Request {
+function requestOf({ name, seconds, clauses, text = "" }: Script): Request {
   const run: Strategy["run"] = async ({ run: { budget } }) => {
     for (let spent = 0; spent < seconds; spent += 0.05) {
       if (budget.signal.aborted) return bareResult({ kind: "unknown", depth: 0, reason: "interrupted", detail: "" });
@@ -43,10 +48,12 @@ async function reportOf(requests: readonly Request[], invariants: readonly strin
   return runProofPortfolio({ model, problem, run: begin({}) }, { requests });
 }
 
+/** Returns the name of the strategy whose proof is reported. The first script is that of the main strategy. */
 const winnerOf = async (...scripts: readonly Script[]): Promise<string | null> =>
   (await reportOf(scripts.map(requestOf))).engine;
 
 test.each([
+  // Columns: the values of `isErrorReachable` that IC3 reports in turn, and the verdict.
   [[], "proved"],
   [[true], "unknown"],
   [[true, false], "proved"],
@@ -57,7 +64,7 @@ test.each([
     return bareResult({ kind: "unknown", depth: 0, reason: "memory", detail: "" });
   };
   const claimant: Request = { strategy: { name: "ic3", delay: 0, weight: 1, run }, options: {} };
-  const { verdict, details } = await reportOf([claimant, requestOf(["smaller", 1, 2])]);
+  const { verdict, details } = await reportOf([claimant, requestOf({ name: "smaller", seconds: 1, clauses: 2 })]);
   expect([verdict.kind, details.certificate !== undefined]).toEqual([expected, expected === "proved"]);
 });
 
@@ -81,8 +88,8 @@ test("an error that the search for a more general proof finds reachable vetoes t
   expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining("an error is reachable") });
 });
 
-test("guided search finds the trace of a reachable error if the strategy itself is slow to", async () => {
-  const { strategy } = requestOf(["ic3", 100, 1]);
+test("guided search finds the trace of a reachable error if the prover takes too long", async () => {
+  const { strategy } = requestOf({ name: "ic3", seconds: 100, clauses: 1 });
   const run: Strategy["run"] = (task) => {
     task.run.reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable: true });
     return strategy.run(task);
@@ -92,20 +99,27 @@ test("guided search finds the trace of a reachable error if the strategy itself 
 });
 
 test.each(["ic3", "guards", "houdini"])("a long proof by %s waits for one of any size", async (first) => {
-  const others = ["ic3", "guards", "houdini"].map((name): Script => [name, name === first ? 1 : 100, 11]);
-  expect(await winnerOf(...others, ["smaller", 1.5, 12])).toBe("smaller");
-  expect(await winnerOf(...others, ["smaller", 50, 12])).toBe(first);
+  const others = ["ic3", "guards", "houdini"].map((name) => ({ name, seconds: name === first ? 1 : 100, clauses: 11 }));
+  expect(await winnerOf(...others, { name: "smaller", seconds: 1.5, clauses: 12 })).toBe("smaller");
+  expect(await winnerOf(...others, { name: "smaller", seconds: 50, clauses: 12 })).toBe(first);
 });
 
+const slowIc3: Script = { name: "ic3", seconds: 100, clauses: 11 };
+const readableGuards: Script = { name: "guards", seconds: 1, clauses: 3 };
+const laterSmaller: Script = { name: "smaller", seconds: 1.5, clauses: 2 };
+
 test("a readable proof ends the run", async () => {
-  expect(await winnerOf(["ic3", 100, 11], ["guards", 1, 3], ["smaller", 1.5, 2])).toBe("guards");
+  expect(await winnerOf(slowIc3, readableGuards, laterSmaller)).toBe("guards");
 });
 
 test("a readable proof that names an element waits for one of any size", async () => {
-  expect(await winnerOf(["ic3", 100, 11], ["guards", 1, 3, 'x # "a"'], ["smaller", 1.5, 2])).toBe("smaller");
+  expect(await winnerOf(slowIc3, { ...readableGuards, text: 'x # "a"' }, laterSmaller)).toBe("smaller");
 });
 
 test("only the main strategy's proof waits for a shorter one by the guards", async () => {
-  expect(await winnerOf(["ic3", 1, 20], ["guards", 1.5, 9], ["houdini", 100, 1])).toBe("guards");
-  expect(await winnerOf(["ic3", 100, 1], ["guards", 1.5, 9], ["houdini", 1, 20])).toBe("houdini");
+  const guards: Script = { name: "guards", seconds: 1.5, clauses: 9 };
+  const earlyAndLong = (name: string): Script => ({ name, seconds: 1, clauses: 20 });
+  const tooLate = (name: string): Script => ({ name, seconds: 100, clauses: 1 });
+  expect(await winnerOf(earlyAndLong("ic3"), guards, tooLate("houdini"))).toBe("guards");
+  expect(await winnerOf(tooLate("ic3"), guards, earlyAndLong("houdini"))).toBe("houdini");
 });

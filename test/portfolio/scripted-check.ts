@@ -3,8 +3,8 @@ import { vi } from "vitest";
 import type { Details, EngineName } from "../../src/answer/index.ts";
 import { noSpan } from "../../src/base/span.ts";
 import { noCoverage } from "../../src/eval/verdict/coverage.ts";
-import { silentReporter } from "../../src/eval/verdict/report.ts";
-import type { Verdict } from "../../src/eval/verdict/verdict.ts";
+import { type StepProgress, silentReporter } from "../../src/eval/verdict/report.ts";
+import type { Counterexample, Verdict } from "../../src/eval/verdict/verdict.ts";
 import type { Result } from "../../src/eval/verdict/result.ts";
 import { bestOf } from "../../src/portfolio/best-of.ts";
 import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
@@ -12,132 +12,161 @@ import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
+import { mainEngines } from "../../src/portfolio/traits.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
 
-/** The events of each engine, as pairs of a time in seconds and a text. A restarted engine continues in its list.
- *  - Progress: `step 3` (no error up to 3 steps), `frame 2`, `forecast 30 slowing` (work seconds left).
- *  - Partial results: `passed 10` (no error up to 10 steps), `found 5` (an error that is still being minimized).
- *  - Final results: `bounded 10`, `all 7`, `proved`, `wrong 5` (an error after 5 steps), `unlisted 5` (a set cannot be
- *    enumerated after 5 steps), `unknown`, `memory`. */
-export type Script = Readonly<Partial<Record<EngineName, readonly (readonly [number, string])[]>>>;
+/**
+ * The events of each engine, each written as "TIME: EVENT". For example, "4s: violation 7" means that the engine finds
+ * a violation of 7 steps in second 4. A restarted engine continues in its list. The events are explained in
+ * `progressOf`, `eventOf` and `verdictOf`.
+ */
+export type Script = Readonly<Partial<Record<EngineName, readonly string[]>>>;
 
-function verdictOf(text: string): Verdict {
-  const [what, number = "0"] = text.split(" ");
-  const depth = Number(number);
-  const state = { values: [], action: null };
-  switch (what) {
-    case "bounded":
-    case "passed":
-      return { kind: "holds", depth, complete: false };
-    case "all":
-      return { kind: "holds", depth, complete: true };
-    case "viewed":
-      return { kind: "holds", depth, complete: true, within: [{ kind: "VIEW", name: "V" }] };
-    case "sampled":
-      return { kind: "holds", depth, complete: false, sampled: "random values" };
-    case "refused":
-      return { kind: "error", diagnostics: [] };
-    case "proved":
-      return { kind: "proved", invariant: "", properties: [] };
-    case "undecided": // a temporal property
-      return { kind: "unknown", depth, reason: "incomplete", detail: "", otherwise: "no error" };
-    case "unlisted": // such as Nat
-      return {
-        kind: "evaluation-error",
-        in: "next",
-        property: null,
-        diagnostic: { code: "E514", severity: "error", message: "", span: noSpan },
-        trace: { variables: [], states: Array.from({ length: depth + 1 }, () => state) },
-      };
-    case "loop":
-    case "wrong": {
-      const trace = { variables: [], states: Array.from({ length: depth + 1 }, () => state) };
-      const of = what === "loop" ? "liveness" : "invariant";
-      return { kind: "violated", of, property: "Inv", conjunct: null, trace };
+interface ScriptedEvent {
+  readonly at: number;
+  readonly event: StrategyEvent;
+}
+
+function parseLine(line: string): ScriptedEvent {
+  const [time, name, argument = "0", trend] = line.split(" ");
+  return { at: Number.parseFloat(time), event: eventOf(name, Number(argument), trend) };
+}
+
+/** Returns the progress report with this name; null if the name is that of another kind of event. */
+function progressOf(name: string, argument: number, trendText: string | undefined): StepProgress | null {
+  const progress = { depth: 0, seconds: 0, terms: 0 };
+  switch (name) {
+    case "step": // a search has finished this depth without an error
+      return { ...progress, depth: argument, done: true };
+    case "frame": // IC3 has reached this frame
+      return { ...progress, depth: argument, unit: "frame" };
+    case "error-reachable": // IC3 knows of an error, but has no trace yet
+      return { ...progress, isErrorReachable: true };
+    case "candidates-refuted": // a round of Houdini has made progress
+      return { ...progress, hasRefutedCandidates: true };
+    case "forecast": {
+      // "forecast 30 slowing": the explicit search needs 30 more work seconds. A bare "forecast" withdraws it.
+      const trend = (["growing", "slowing", "converging"] as const).find((known) => known === trendText);
+      const forecast = trend === undefined ? null : { states: 1, seconds: argument, trend, threads: 1 };
+      return { ...progress, depth: 1, forecast };
     }
+    case "coverage-grows": // guided search still finds new kinds of states
+    case "coverage-flat":
+      return { ...progress, coverage: { ...noCoverage, guided: { cells: 1, isGrowing: name === "coverage-grows" } } };
     default:
-      return { kind: "unknown", depth: -1, reason: "incomplete", detail: text };
+      return null;
   }
 }
 
-function eventOf(text: string): StrategyEvent {
-  const [what, number] = text.split(" ");
-  if (what === "step")
-    return { kind: "progress", progress: { depth: Number(number), done: true, seconds: 0, terms: 0 } };
-  if (what === "reachable")
-    return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, isErrorReachable: true } };
-  if (what === "refuted")
-    return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true } };
-  if (what === "frame")
-    return { kind: "progress", progress: { depth: Number(number), unit: "frame", seconds: 0, terms: 0 } };
-  if (what === "forecast") {
-    const trend = (["growing", "slowing", "converging"] as const).find((one) => text.endsWith(one));
-    const forecast = trend === undefined ? null : { states: 1, seconds: Number(number), trend, threads: 1 };
-    return { kind: "progress", progress: { depth: 1, seconds: 0, terms: 0, forecast } };
+function eventOf(name: string, steps: number, trend: string | undefined): StrategyEvent {
+  const progress = progressOf(name, steps, trend);
+  if (progress !== null) return { kind: "progress", progress };
+  switch (name) {
+    case "out-of-memory":
+      return { kind: "failure", failure: "memory", message: "" };
+    // Partial results, after which the engine goes on:
+    case "holds-so-far":
+      return { kind: "bound", answer: resultOf(verdictOf("holds", steps)) };
+    case "unminimized": // a violation whose trace is still being minimized
+      return { kind: "bound", answer: resultOf(violation("invariant", steps)) };
+    case "beyond": // a violation beyond the user's length
+      return { kind: "bound", answer: resultOf(verdictOf("unknown", 0), { beyond: violation("invariant", steps) }) };
+    // Final results:
+    case "maybe-longer": // a violation from a search of only some behaviours
+      return { kind: "answer", answer: resultOf(violation("invariant", steps), { isShortest: false }) };
+    case "proved-but-postcondition": {
+      const result = { status: "unchecked", reason: "" } as const;
+      const obligations = [{ kind: "postcondition", name: "P", required: true, result }] as const;
+      return { kind: "answer", answer: { ...resultOf(verdictOf("proved", 0)), obligations } };
+    }
+    default:
+      return { kind: "answer", answer: resultOf(verdictOf(name, steps)) };
   }
-  if (what === "growing" || what === "levelled") {
-    const coverage = { ...noCoverage, guided: { cells: 1, isGrowing: what === "growing" } };
-    return { kind: "progress", progress: { depth: 0, seconds: 0, terms: 0, coverage } };
+}
+
+function verdictOf(name: string, depth: number): Verdict {
+  switch (name) {
+    case "holds": // no error up to the depth
+      return { kind: "holds", depth, complete: false };
+    case "complete": // no error in any state
+      return { kind: "holds", depth, complete: true };
+    case "complete-with-view":
+      return { kind: "holds", depth, complete: true, within: [{ kind: "VIEW", name: "V" }] };
+    case "sampled": // the search may have missed states
+      return { kind: "holds", depth, complete: false, sampled: "random values" };
+    case "proved":
+      return { kind: "proved", invariant: "", properties: [] };
+    case "violation":
+      return violation("invariant", depth);
+    case "lasso":
+      return violation("liveness", depth);
+    case "unenumerable": {
+      // a step needs the elements of a set such as Nat
+      const diagnostic = { code: "E514", severity: "error", message: "", span: noSpan } as const;
+      return { kind: "evaluation-error", in: "next", property: null, diagnostic, trace: traceOf(depth) };
+    }
+    case "rejected": // the engine does not support the model
+      return { kind: "error", diagnostics: [] };
+    case "liveness-open": // all states are free of errors, but a temporal property is undecided
+      return { kind: "unknown", depth, reason: "incomplete", detail: "", otherwise: "no error" };
+    case "unknown":
+      return { kind: "unknown", depth: -1, reason: "incomplete", detail: "" };
+    default:
+      throw new Error(`there is no scripted event '${name}'`);
   }
-  if (what === "memory" || what === "bug") return { kind: "failure", failure: what, message: "" };
-  const error = verdictOf(`wrong ${number}`);
-  const answer: Result<Details> = {
-    verdict: verdictOf(text),
-    others: [],
-    depth: 0,
-    engine: "an engine",
-    solver: null,
-    warnings: [],
-    stats: {},
-    details: {},
-  };
-  // an error beyond the bound; an error that a job found in a part; a proof that leaves the postcondition open
-  if (what === "beyond" && "trace" in error)
-    return { kind: "bound", answer: { ...answer, details: { beyond: error } } };
-  if (what === "found") return { kind: "bound", answer: { ...answer, verdict: error } };
-  if (what === "part") return { kind: "answer", answer: { ...answer, verdict: error, details: { isShortest: false } } };
-  if (text === "proved partly") {
-    const open = {
-      kind: "postcondition",
-      name: "P",
-      required: true,
-      result: { status: "unchecked", reason: "" },
-    } as const;
-    return { kind: "answer", answer: { ...answer, obligations: [open] } };
-  }
-  return { kind: what === "passed" ? "bound" : "answer", answer };
+}
+
+function traceOf(steps: number): Counterexample["trace"] {
+  return { variables: [], states: Array.from({ length: steps + 1 }, () => ({ values: [], action: null })) };
+}
+
+function violation(of: "invariant" | "liveness", steps: number): Counterexample {
+  return { kind: "violated", of, property: "Inv", conjunct: null, trace: traceOf(steps) };
+}
+
+function resultOf(verdict: Verdict, details: Details = {}): Result<Details> {
+  return { verdict, others: [], depth: 0, engine: "an engine", solver: null, warnings: [], stats: {}, details };
+}
+
+/** The user's side of a run. */
+export interface RunOptions {
+  readonly timeoutSeconds?: number | undefined;
+  /** The second in which Ctrl-C is pressed. */
+  readonly interruptAt?: number | undefined;
+  readonly hasView?: boolean;
+  /** The value of `--length`. Without one, the bound is 10 steps. */
+  readonly length?: number;
+  readonly maxErrors?: number;
 }
 
 export interface Outcome {
+  /** The kind of verdict and its number of steps. "or fewer" means that the trace may not be a shortest one. */
   readonly verdict: string;
+  /** The second in which the run ended. */
   readonly seconds: number;
-  readonly asked: readonly string[];
+  /** The engines that were started again, each with its new bound. */
+  readonly restarts: readonly string[];
 }
 
-/** Runs the policy of `check` on scripted strategies, under fake timers. */
-export async function run(
-  script: Script,
-  limit: number | null = null,
-  interrupt = Infinity,
-  hasView = false,
-  bound?: number,
-  maxErrors?: number,
-): Promise<Outcome> {
-  const left = Object.fromEntries(Object.entries(script).map(([engine, lines]) => [engine, [...lines]]));
-  const asked: string[] = [];
+/** Runs the policy of `check` on scripted strategies. The caller must have installed fake timers. */
+export async function run(script: Script, options: RunOptions = {}): Promise<Outcome> {
+  const { timeoutSeconds, interruptAt = Infinity, hasView = false, length: bound, maxErrors } = options;
+  const pending = Object.fromEntries(Object.entries(script).map(([engine, lines]) => [engine, lines.map(parseLine)]));
+  const starts: string[] = [];
   const { round, warmUp } = tuning.scheduler;
   let seconds = 0;
   const running = new Set<() => void>();
   // Each strategy has a processor, and works exactly as fast as the schedule.
   const executor: StrategyExecutor = ({ strategy: { name }, options: { length, walkLength } }, listener) => {
-    const lines = left[name] ?? [];
+    const events = pending[name] ?? [];
     const began = seconds + warmUp;
-    asked.push(`${name} ${length ?? walkLength ?? ""}`.trim());
+    starts.push(`${name} ${length ?? walkLength ?? ""}`.trim());
     const work = () => {
-      while (running.has(work) && lines.length > 0 && lines[0][0] <= seconds + 2 * round) {
-        const [[at, text]] = lines.splice(0, 1);
-        listener.emit(eventOf(text), at - began);
-        if (isLast(eventOf(text))) running.delete(work);
+      // the strategy runs two rounds ahead, so that the scheduler never waits for it
+      while (running.has(work) && events.length > 0 && events[0].at <= seconds + 2 * round) {
+        const [{ at, event }] = events.splice(0, 1);
+        listener.emit(event, at - began);
+        if (isLast(event)) running.delete(work);
       }
       listener.worked(seconds + 2 * round - began);
       if (!running.has(work)) listener.ended();
@@ -149,7 +178,7 @@ export async function run(
   const afterRound = async () => {
     seconds += round;
     vi.advanceTimersByTime(round * 1000);
-    if (seconds >= interrupt) abort.abort();
+    if (seconds >= interruptAt) abort.abort();
     for (const work of running) work();
   };
   const attempts = await runCheckPortfolio({
@@ -157,30 +186,35 @@ export async function run(
       strategy,
       options: strategy.name === "bounded" ? { length: 10, bound } : {},
     })),
-    goal: goalOf({ length: bound, timeoutSeconds: limit ?? undefined, maxErrors }),
+    goal: goalOf({ length: bound, timeoutSeconds, maxErrors }),
     hidesStates: hasView,
     executor,
     workers: checkStrategies.length,
     run: {
-      budget: new Budget({ signal: linkedSignal(abort.signal, abort.signal, afterRound), timeoutSeconds: limit }),
+      budget: new Budget({ signal: linkedSignal(abort.signal, abort.signal, afterRound), timeoutSeconds }),
       reporter: silentReporter,
     },
     onResult: () => {},
   });
-  const { verdict, details } = bestOf(attempts, abort.signal.aborted ? "interrupted" : "timeout");
-  const steps = "trace" in verdict ? verdict.trace.states.length - 1 : "depth" in verdict ? verdict.depth : "";
-  const reason = verdict.kind === "unknown" ? ` ${verdict.reason}` : "";
-  const longer = details.isShortest === false ? " or fewer" : "";
   return {
-    verdict: `${verdict.kind}${reason} ${steps}${longer}`.trim(),
+    verdict: verdictText(bestOf(attempts, abort.signal.aborted ? "interrupted" : "timeout")),
     seconds: Math.round(seconds),
-    asked: asked.filter((one) => one !== "chained").slice(4),
+    // skip the first start of each engine; that of "chained" may come after a restart
+    restarts: starts.filter((start) => start !== "chained").slice(mainEngines.length),
   };
 }
 
+function verdictText({ verdict, details }: Result<Details>): string {
+  const steps = "trace" in verdict ? verdict.trace.states.length - 1 : "depth" in verdict ? verdict.depth : "";
+  const reason = verdict.kind === "unknown" ? ` ${verdict.reason}` : "";
+  const orFewer = details.isShortest === false ? " or fewer" : "";
+  return `${verdict.kind}${reason} ${steps}${orFewer}`.trim();
+}
+
+/** A script in which no engine has a result for five minutes. Tests override the engines that matter to them. */
 export const slow: Script = {
-  bounded: [[300, "bounded 10"]],
-  explore: [[300, "memory"]],
-  walks: [[300, "unknown"]],
-  proof: [[300, "unknown"]],
+  bounded: ["300s: holds 10"],
+  explore: ["300s: out-of-memory"],
+  walks: ["300s: unknown"],
+  proof: ["300s: unknown"],
 };

@@ -9,10 +9,23 @@ import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { goalOf, threadsOf } from "../../src/portfolio/plan-check.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
 
-/** Simulates `workers` processors for ten seconds. Returns the mean number of threads of the explicit search in the
- *  last five, and the maximum number of busy threads. The strategies in `ending` give up immediately. */
-async function simulate(workers: number, forecast: Omit<Forecast, "states">, ending: readonly EngineName[] = []) {
-  const tick = 0.01;
+interface Threads {
+  /** The mean number of threads of the explicit search in the last five seconds. */
+  readonly explicit: number;
+  /** The maximum number of threads that were busy at once. */
+  readonly maxBusy: number;
+}
+
+/**
+ * Simulates `check` on `workers` processors for ten seconds. The explicit search reports this forecast, and the
+ * strategies in `ending` give up immediately.
+ */
+async function simulate(
+  workers: number,
+  forecast: Omit<Forecast, "states">,
+  ending: readonly EngineName[] = [],
+): Promise<Threads> {
+  const tick = 0.01; // seconds
   const tasks: { name: string; threads: number; work: (threads: number) => void }[] = [];
   const executor: StrategyExecutor<EngineName> = ({ strategy: { name } }, listener) => {
     let worked = 0;
@@ -49,14 +62,14 @@ async function simulate(workers: number, forecast: Omit<Forecast, "states">, end
     run: { budget: new Budget({ signal: abort.signal }), reporter: silentReporter },
     onResult: () => {},
   });
-  let [explicit, most] = [0, 0];
+  let explicit = 0;
+  let maxBusy = 0;
   for (let time = 0; time < 10; time += tick) {
+    // let the scheduler react
     for (let turn = 0; turn < 3; turn++) await new Promise(setImmediate);
     const working = tasks.filter(({ threads }) => threads > 0).map((task) => ({ ...task }));
-    most = Math.max(
-      most,
-      working.reduce((sum, { threads }) => sum + threads, 0),
-    );
+    const busy = working.reduce((sum, { threads }) => sum + threads, 0);
+    maxBusy = Math.max(maxBusy, busy);
     for (const { name, threads, work } of working) {
       if (name === "explore" && time >= 5) explicit += (threads * tick) / 5;
       work(threads);
@@ -64,16 +77,16 @@ async function simulate(workers: number, forecast: Omit<Forecast, "states">, end
   }
   abort.abort();
   await done;
-  return { explicit, most };
+  return { explicit, maxBusy };
 }
 
 test.each([
   [8, 6],
   [2, 1.5],
-])("of %d threads, a converging explicit search gets at least %d", async (workers, least) => {
-  const { explicit, most } = await simulate(workers, { seconds: 5, trend: "converging", threads: workers });
-  expect(explicit).toBeGreaterThanOrEqual(least);
-  expect(most).toBe(workers);
+])("of %d threads, a converging explicit search gets at least %d", async (workers, minThreads) => {
+  const { explicit, maxBusy } = await simulate(workers, { seconds: 5, trend: "converging", threads: workers });
+  expect(explicit).toBeGreaterThanOrEqual(minThreads);
+  expect(maxBusy).toBe(workers);
 });
 
 test("a hopeless explicit search yields, until the others end", async () => {

@@ -18,20 +18,23 @@ const model = (assumption: string, next = "\\E s \\in Seat : x' = s"): ReturnTyp
   );
 
 const options = { candidate: ["Inv"], workers: 1 };
+/** Neither can be enumerated. Z3 decides the first, but not the second. */
 const numbered = "\\E n \\in Nat : Seat = 1..n";
 const undecided = '\\A s \\in STRING : s # "" \\/ s = ""';
 
 test.each([
-  [numbered, "proved", "proved", []],
-  ["\\E n \\in Nat : Seat = 2..n", "assumption", "violated", []],
-  [undecided, "proved", "unchecked", ["W777"]],
-  [`(${undecided}) /\\ 4 \\in Seat`, "assumption", "violated", []],
-  ["1 \\div 0 = 1", "assumption", "violated", []],
-])("ASSUME %s: %s", async (assumption, kind, status, codes) => {
-  const { verdict, obligations, warnings } = await induct(model(assumption), options);
-  const own = obligations?.find(({ name }) => name === "A");
-  expect([verdict.kind, own?.result.status, warnings.map(({ code }) => code)]).toEqual([kind, status, codes]);
-  expect(own?.required).toBe(status !== "unchecked");
+  { assumption: numbered, verdict: "proved", status: "proved", warnings: [] },
+  { assumption: "\\E n \\in Nat : Seat = 2..n", verdict: "assumption", status: "violated", warnings: [] },
+  { assumption: undecided, verdict: "proved", status: "unchecked", warnings: ["W777"] },
+  { assumption: `(${undecided}) /\\ 4 \\in Seat`, verdict: "assumption", status: "violated", warnings: [] },
+  { assumption: "1 \\div 0 = 1", verdict: "assumption", status: "violated", warnings: [] },
+])("ASSUME $assumption is $status", async (expected) => {
+  const { verdict, obligations, warnings } = await induct(model(expected.assumption), options);
+  const assumption = obligations?.find(({ name }) => name === "A");
+  expect(verdict.kind).toBe(expected.verdict);
+  expect(assumption?.result.status).toBe(expected.status);
+  expect(warnings.map(({ code }) => code)).toEqual(expected.warnings);
+  expect(assumption?.required).toBe(expected.status !== "unchecked");
 });
 
 test("an unchecked assumption is not a hypothesis", async () => {

@@ -25,16 +25,21 @@ const run = (spec: readonly string[], config = plain, options: Partial<InductOpt
 const textOf = (answer: Answer, full = false): string => toText(answer, { color: false, width: 120, full });
 
 /** The first state of the first counterexample. */
-function assumed({ verdict }: Checked): string {
+function firstStateOf({ verdict }: Checked): string {
   if (!isCounterexample(verdict)) return verdict.kind;
   const { variables, states } = verdict.trace;
   return variables.map((name, v) => `${name} = ${printValue(states[0].values[v])}`).join(", ");
 }
 
-const statuses = ({ details }: Checked): Record<string, string> =>
+/**
+ * Returns the result of testing each failing lemma on the reachable states. A "false" lemma has a real counterexample.
+ * A "true" or "unrefuted" one may only be too weak to be inductive.
+ */
+const lemmaStatuses = ({ details }: Checked): Record<string, string> =>
   Object.fromEntries((details.induction?.lemmaTests ?? []).map(({ lemma, status }) => [lemma.name, status]));
 
-const post = [
+/** Inv is true but not inductive: it lacks the lemma that no ticket in `sent` exceeds `issued`. */
+const ticketSpec = [
   "VARIABLES issued, sent, got",
   "Init == issued = 0 /\\ sent = {} /\\ got = 0",
   "Issue == issued' = issued + 1 /\\ sent' = sent \\cup {issued + 1} /\\ UNCHANGED got",
@@ -44,7 +49,7 @@ const post = [
 ];
 
 describe("minimization", () => {
-  test("one message refutes a lemma over 36 possible ones", async () => {
+  test("the counterexample has one message, of 36 possible ones", async () => {
     const spec = [
       "CONSTANT Node",
       "VARIABLES net, level",
@@ -55,7 +60,7 @@ describe("minimization", () => {
       "Inv == /\\ net \\subseteq [from : Node, term : 0..2, tag : 0..3] /\\ level \\in [Node -> 0..2]",
       "       /\\ \\A m \\in net : m.term = level[m.from]",
     ];
-    expect(assumed(await run(spec, withNodes))).toMatch(
+    expect(firstStateOf(await run(spec, withNodes))).toMatch(
       /^net = \{\[from \|-> [abc], tag \|-> 0, term \|-> 0\]\}, level = \(a :> 0 @@ b :> 0 @@ c :> 0\)$/,
     );
   });
@@ -91,14 +96,14 @@ describe("minimization", () => {
       ],
       state: "log = <<0, 1>>, x = 0",
     },
-  ])("$name", async ({ spec, state }) => expect(assumed(await run(spec))).toBe(state));
+  ])("$name", async ({ spec, state }) => expect(firstStateOf(await run(spec))).toBe(state));
 
   test("an unbounded set is minimized, and no other obligation is left without a status", async () => {
-    const answer = await run(post);
-    expect(assumed(answer)).toBe("issued = 0, sent = {1}, got = 0");
+    const answer = await run(ticketSpec);
+    expect(firstStateOf(answer)).toBe("issued = 0, sent = {1}, got = 0");
     const all = answer.details.induction?.obligations.map(statusOf) ?? [];
     expect(all.filter((status) => status === "failed" || status === "undecided")).toEqual(["failed"]);
-    expect(statuses(answer)).toEqual({ "Inv.4": "unrefuted" });
+    expect(lemmaStatuses(answer)).toEqual({ "Inv.4": "unrefuted" });
     expect(textOf(answer)).toMatch(/Inv\.4 may only be weak: it holds up to \d+ steps/);
   });
 });
@@ -111,11 +116,14 @@ test("a failure that needs two elements is listed once", async () => {
     "Inv == s \\subseteq Nat /\\ x = 0",
   ];
   const answer = await run(spec);
-  expect(assumed(answer)).toBe("s = {0, 1}, x = 0");
-  expect(answer.details.induction?.obligations.map(statusOf).filter((one) => one !== "proved")).toEqual(["failed"]);
+  expect(firstStateOf(answer)).toBe("s = {0, 1}, x = 0");
+  expect(answer.details.induction?.obligations.map(statusOf).filter((status) => status !== "proved")).toEqual([
+    "failed",
+  ]);
 });
 
-describe("false or weak", () => {
+describe("telling false lemmas from weak ones", () => {
+  /** A token is passed between nodes. One is true but weak, and Somebody is false while the token is under way. */
   const relay = [
     "CONSTANT Node",
     "VARIABLES has, sent",
@@ -130,9 +138,9 @@ describe("false or weak", () => {
 
   test("a false lemma has a behaviour from Init, and a weak one has none", async () => {
     const answer = await run(relay, withNodes);
-    expect(statuses(answer)).toEqual({ One: "true", Somebody: "false" });
+    expect(lemmaStatuses(answer)).toEqual({ One: "true", Somebody: "false" });
     const { problem, details } = answer;
-    const refuted = details.induction?.lemmaTests?.find((one) => one.status === "false")?.counterexample.trace;
+    const refuted = details.induction?.lemmaTests?.find((result) => result.status === "false")?.counterexample.trace;
     expect(problem && refuted && replayTrace(problem, refuted).kind).toBe("accepted");
     expect(textOf(answer)).toContain("Somebody is false in a state reached after 1 step");
     expect(textOf(answer)).not.toMatch(/Counterexample to induction for .* => Somebody'/);
@@ -142,6 +150,7 @@ describe("false or weak", () => {
       property: "One",
       lemmaTests: [{ status: "true" }, { conjunct: "Somebody", status: "false", trace: { vars: ["has", "sent"] } }],
     });
+    /** Returns the files that `induct` saves for that spec, by name. */
     const saved = filesOf(answer, new Date(0), new Date(0)).find(({ name }) => name === "Spec_Trace1.txt");
     expect(saved?.text).toMatch(/^Invariant Somebody is violated after 1 step\./);
   });
@@ -151,9 +160,10 @@ describe("false or weak", () => {
     const spec = ["CONSTANTS Node", "VARIABLES h, s", "R == INSTANCE Relay WITH has <- h, sent <- s"];
     const names = ["Init == R!Init", "Next == R!Next", "Extra == TRUE", "Empty == s = {}", "Inv == R!Inv /\\ Extra"];
     const answer = await run([...spec, ...names], `${withNodes} Extra <- Empty`, {}, files);
-    expect(Object.entries(statuses(answer)).map(([, status]) => status)).toEqual(["false", "false"]);
+    expect(Object.entries(lemmaStatuses(answer)).map(([, status]) => status)).toEqual(["false", "false"]);
   });
 
+  /** x takes the even values below 40. */
   const counter = ["VARIABLE x", "Init == x = 0", "Next == x' = (x + 2) % 40", "Inv == x \\in 0..39"];
   test.each([
     { name: "a lemma that Init violates", candidate: ["Inv", "x > 0"], expected: { "x > 0": "false" } },
@@ -167,14 +177,14 @@ describe("false or weak", () => {
       expected: { "6 \\div (x - 4) < 9": "false" },
     },
   ])("$name", async ({ expected, name: _, ...options }) =>
-    expect(statuses(await run(counter, plain, options))).toEqual(expected),
+    expect(lemmaStatuses(await run(counter, plain, options))).toEqual(expected),
   );
 
   test("a VIEW hides no state from the test, and a CONSTRAINT qualifies it", async () => {
     const spec = [...counter, "View == 0", "Low == x < 10"];
     const options = { candidate: ["Inv", "x # 8", "x # 7"] };
     const answer = await run(spec, `${plain} VIEW View CONSTRAINT Low`, options);
-    expect(statuses(answer)).toEqual({ "x # 8": "false", "x # 7": "true" });
+    expect(lemmaStatuses(answer)).toEqual({ "x # 8": "false", "x # 7": "true" });
     expect(textOf(answer)).toContain("x # 7 holds in every reachable state within CONSTRAINT Low");
   });
 
@@ -182,7 +192,7 @@ describe("false or weak", () => {
     const spec = [...counter, "Slow == x' # 10", "NotTen == x # 10", "NotSix == x # 6"];
     const config = `${plain} ACTION_CONSTRAINT Slow`;
     const answer = await run(spec, config, { candidate: ["Inv", "x \\notin {9, 10}", "NotSix"], safety: ["NotTen"] });
-    expect(statuses(answer)).toEqual({ "x \\notin {9, 10}": "true", NotSix: "false", NotTen: "false" });
+    expect(lemmaStatuses(answer)).toEqual({ "x \\notin {9, 10}": "true", NotSix: "false", NotTen: "false" });
     expect(textOf(answer)).toContain("holds in every reachable state within ACTION_CONSTRAINT Slow");
   });
 
@@ -195,13 +205,13 @@ describe("false or weak", () => {
       "Even == Cardinality(s) # 1 => \\A t \\in SUBSET s : Cardinality(t) # 2 * n + 1",
     ];
     const answer = await run(spec, plain, { candidate: ["Inv", "Even"] });
-    expect(statuses(answer)).toEqual({ Even: "unrefuted" });
+    expect(lemmaStatuses(answer)).toEqual({ Even: "unrefuted" });
     expect(answer.stats.workSeconds).toBeLessThan(10);
   });
 
   test("an ASSUME that only a solver can decide does not end the test", async () => {
     const spec = [...counter, "ASSUME \\E n \\in Nat : n > 3"];
-    expect(statuses(await run(spec, plain, { candidate: ["Inv", "x # 8"] }))).toEqual({ "x # 8": "false" });
+    expect(lemmaStatuses(await run(spec, plain, { candidate: ["Inv", "x # 8"] }))).toEqual({ "x # 8": "false" });
   });
 
   test("a configured invariant that is false is listed as violated", async () => {
@@ -220,11 +230,11 @@ describe("false or weak", () => {
     const spec = [...counter, "INSTANCE Lib"];
     const statusOfLow = ({ obligations }: Checked) => obligations?.find(({ name }) => name === "Low")?.result.status;
 
-    test.each(["Low /\\ Lemmas", "Lemmas /\\ Low"])("a LOCAL one is tested apart in %s", async (lemmas) => {
+    test.each(["Low /\\ Lemmas", "Lemmas /\\ Low"])("a LOCAL one is tested separately in %s", async (lemmas) => {
       const lines = [...spec, "Low == x # 5", `All == Inv /\\ ${lemmas}`];
       const answer = await run(lines, `${plain} INVARIANT Low`, { candidate: ["All"] }, library("LOCAL Low == x # 4"));
-      expect(Object.values(statuses(answer)).toSorted()).toEqual(["false", "true"]);
-      expect(statuses(answer).Lemmas).toBe("false");
+      expect(Object.values(lemmaStatuses(answer)).toSorted()).toEqual(["false", "true"]);
+      expect(lemmaStatuses(answer).Lemmas).toBe("false");
       expect(statusOfLow(answer)).toBe("unchecked");
     });
 
@@ -236,7 +246,7 @@ describe("false or weak", () => {
         { candidate: ["Inv", "Lemmas"] },
         library("Low == x # 4"),
       );
-      expect(statuses(answer)).toEqual({ Low: "false", Odd: "true" });
+      expect(lemmaStatuses(answer)).toEqual({ Low: "false", Odd: "true" });
       expect(statusOfLow(answer)).toBe("unchecked");
     });
   });
@@ -250,11 +260,12 @@ describe("false or weak", () => {
 
   test("an error of the spec leaves the lemma untested", async () => {
     const spec = ["VARIABLE x", "Init == x = 0", 'Next == Assert(x # 2, "two") /\\ x\' = x + 1', "Inv == x \\in 0..5"];
-    expect(statuses(await run(spec))).toEqual({ Inv: "untested" });
+    expect(lemmaStatuses(await run(spec))).toEqual({ Inv: "untested" });
   });
 });
 
 describe("formats", () => {
+  /** Zero is not inductive, since Swap moves b into a. The variable `other` plays no part in that. */
   const pair = (inv = "TypeOK /\\ Zero"): readonly string[] => [
     "VARIABLES a, b, gate, other",
     "Init == a = 0 /\\ b = 0 /\\ gate = TRUE /\\ other = 0",
@@ -278,7 +289,8 @@ describe("formats", () => {
   });
 
   test("no format says that the invariant is violated from an initial state", async () => {
-    const [answer, files] = [await run(pair()), await saved()];
+    const answer = await run(pair());
+    const files = await saved();
     const finding = "Counterexample to induction: Zero is false after 1 step. The first state satisfies Inv";
     for (const end of ["txt", "itf.json", "tla"]) {
       expect(files[`Spec_CTI1.${end}`]).toContain("Counterexample to induction");

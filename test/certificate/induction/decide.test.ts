@@ -10,8 +10,9 @@ test.each([1, 2])("a hard query is decided by cases, in %i threads", async (thre
   const more = (isApart: boolean): ReturnType<typeof createSolver> => createSolver("sat", table, { isApart });
   const lanes = new Lanes(await more(false), { size: threads, secondsAlone: 0, more });
   const [a, b] = [table.fresh(), table.fresh()];
-  const hard = (): Term => pigeonhole(table, 8);
+  const hard = (): Term => pigeonhole(table, 8); // unsatisfiable, but only after many conflicts
   const byTruthOf = (t: Term): readonly (readonly Term[])[] => [[t], [not(t)]];
+  /** A query that may be split on the truth of each of the terms `by`, in turn. */
   const claim = (bad: readonly Term[], ...by: readonly Term[]) => ({ bad, splits: by.map(byTruthOf) });
   const claims = {
     easy: claim([a, not(b)], a),
@@ -19,20 +20,21 @@ test.each([1, 2])("a hard query is decided by cases, in %i threads", async (thre
     whole: claim([hard()]),
     cut: claim([table.or(table.and(a, hard()), table.and(not(a), hard()))], b),
   };
-  const asked: (readonly Term[])[] = [];
-  const cut = new Set<Term>([not(b)]);
-  const decided = await decide(Object.values(claims), lanes, async (one, terms, solver, limits) => {
-    asked.push(terms);
-    // simulates the end of the run's time
-    if (one === claims.cut && terms.some((t) => cut.has(t))) return { kind: "unknown", reason: "timeout" };
+  const queries: (readonly Term[])[] = [];
+  const decided = await decide(Object.values(claims), lanes, async (query, terms, solver, limits) => {
+    queries.push(terms);
+    // the run's time ends during one case of this query
+    if (query === claims.cut && terms.includes(not(b))) return { kind: "unknown", reason: "timeout" };
     return solver.check(terms, limits);
   });
   lanes.dispose();
-  const answers = Object.entries(claims).map(([name, one]) => [name, decided.get(one)?.answer.kind]);
+  const answers = Object.entries(claims).map(([name, query]) => [name, decided.get(query)?.answer.kind]);
   expect(Object.fromEntries(answers)).toEqual({ easy: "sat", impossible: "unsat", whole: "unsat", cut: "unknown" });
-  const partsOf = (bad: readonly Term[]): number => asked.filter((terms) => terms.at(-1) === bad.at(-1)).length;
-  expect(partsOf(claims.impossible.bad)).toBeGreaterThanOrEqual(3);
-  expect([partsOf(claims.easy.bad), partsOf(claims.whole.bad), partsOf(claims.cut.bad)]).toEqual([1, 1, 3]);
+  const queryCount = (bad: readonly Term[]): number => queries.filter((terms) => terms.at(-1) === bad.at(-1)).length;
+  expect(queryCount(claims.impossible.bad)).toBeGreaterThanOrEqual(3);
+  expect(queryCount(claims.easy.bad)).toBe(1);
+  expect(queryCount(claims.whole.bad)).toBe(1); // it has no split
+  expect(queryCount(claims.cut.bad)).toBe(3); // the whole query, and its two cases
 });
 
 test("one satisfiable case is enough", async () => {
@@ -41,13 +43,13 @@ test("one satisfiable case is enough", async () => {
   const lanes = new Lanes(await more(), { size: 1, secondsAlone: 0, more });
   const parts = [table.fresh(), table.fresh(), table.fresh()];
   const claim = { bad: [table.fresh()], splits: [parts.map((t) => [t])] };
-  const asked: Term[] = [];
+  const queries: Term[] = [];
   const decided = await decide([claim], lanes, async (_, terms) => {
-    asked.push(terms[0]);
+    queries.push(terms[0]);
     if (terms.length === 1) return { kind: "unknown", reason: "timeout" };
     return terms[0] === parts[1] ? { kind: "sat", model: new Map() as never } : { kind: "unsat", core: [] };
   });
   lanes.dispose();
   expect(decided.get(claim)?.answer.kind).toBe("sat");
-  expect(asked).toEqual([claim.bad[0], parts[0], parts[1]]); // the last case is not queried
+  expect(queries).toEqual([claim.bad[0], parts[0], parts[1]]); // the last case is not queried
 });

@@ -8,7 +8,8 @@ import { statusOf } from "../../../src/certificate/induction/obligation.ts";
 import { spendSeconds } from "../../../src/runtime/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
-// Below needs Lower in Copy. Weak is not inductive, so the proof stays unfinished.
+// The proof that Copy preserves Below needs Lower, which is thus in its support. Stray breaks Weak, so the induction
+// always fails, and each run can use the cache.
 const files = {
   spec: [
     "CONSTANT Max",
@@ -35,6 +36,7 @@ const files = {
 
 type Edit = readonly [from: string, to: string];
 
+/** Runs `induct` on the edited files, with the results in `store` as its cache. */
 function check(
   store: ResultStore | null,
   edits: readonly Edit[],
@@ -47,7 +49,11 @@ function check(
   return induct(model, { candidate: ["Inv"], workers: 1, crossCheck: false, keptResults, ...options });
 }
 
-function cells({ details }: Checked): Record<string, string> {
+/**
+ * Returns the status of each consecution obligation, under a key such as "Copy Below". A cached one is "cached" if it
+ * holds, and "still fails" otherwise.
+ */
+function stepStatuses({ details }: Checked): Record<string, string> {
   const steps = details.induction?.obligations.filter(({ kind }) => kind === "consecution") ?? [];
   return Object.fromEntries(
     steps.map((o) => [
@@ -58,6 +64,7 @@ function cells({ details }: Checked): Record<string, string> {
 }
 
 test.each<[string, Edit, string, string]>([
+  // Columns: the case, the edit, and the statuses of "Copy Below" and "Count Lower" after it.
   ["a comment", ["Gap ==", "\\* note\nGap =="], "cached", "cached"],
   ["a new lemma", ["/\\ Below", "/\\ (\\A k \\in {7} : x # k) /\\ Below"], "cached", "cached"],
   ["a lemma outside the support", ["z # 2", "z < 2"], "cached", "cached"],
@@ -72,30 +79,34 @@ test.each<[string, Edit, string, string]>([
   ["a CONSTRAINT", ["NEXT Next", "NEXT Next CONSTRAINT Lower"], "proved", "proved"],
 ])("%s changes only the obligations that read it", async (_, edit, below, lower) => {
   const store = new ResultStore();
-  expect(Object.values(cells(await check(store, [])))).not.toContain("cached");
-  const found = cells(await check(store, [edit]));
+  expect(Object.values(stepStatuses(await check(store, [])))).not.toContain("cached");
+  const found = stepStatuses(await check(store, [edit]));
   expect([found["Copy Below"], found["Count Lower"] ?? "absent"]).toEqual([below, lower]);
 });
 
 test("other options, and obligations that read the environment, do not use the cache", async () => {
   const store = new ResultStore();
   await check(store, []);
-  expect(Object.values(cells(await check(store, [], { solver: "sat" })))).not.toContain("cached");
+  expect(Object.values(stepStatuses(await check(store, [], { solver: "sat" })))).not.toContain("cached");
   const reading: Edit = ["Gap == 0", 'U == INSTANCE IOUtils\nGap == IF "GAP" \\in DOMAIN U!IOEnv THEN 1 ELSE 0'];
   await check(store, [reading]);
-  expect(cells(await check(store, [reading]))).toMatchObject({ "Copy Below": "proved", "Count Lower": "cached" });
+  expect(stepStatuses(await check(store, [reading]))).toMatchObject({
+    "Copy Below": "proved",
+    "Count Lower": "cached",
+  });
 });
 
 test("a wrong entry never becomes a proof", async () => {
   const store = new ResultStore();
   await check(store, []);
+  // claim that no cached proof needs any lemma
   const forged = new ResultStore();
   for (const [key, text] of store.entries) forged.add(key, text.replaceAll(/"needs":\[.*?\]/g, '"needs":[]'));
   const unsupported: Edit = ["Lower /\\ Below /\\ Weak", "Below"];
   const notes: string[] = [];
   const answer = await check(forged, [unsupported], { onNote: (note) => notes.push(note) });
   expect(notes).toEqual([expect.stringContaining("without the cache")]);
-  expect([answer.verdict.kind, cells(answer)["Copy Below"]]).toEqual(["violated", "failed"]);
+  expect([answer.verdict.kind, stepStatuses(answer)["Copy Below"]]).toEqual(["violated", "failed"]);
 });
 
 test("a proof up to a size is not reused for any size, and a first-order one is", async () => {
@@ -106,6 +117,7 @@ test("a proof up to a size is not reused for any size, and a first-order one is"
     ["z # 2", "2 \\notin z"],
   ];
   const store = new ResultStore();
+  // the status of "Copy Below", and whether it comes from the cache
   const statusAfter = async (edits: readonly Edit[]): Promise<readonly unknown[]> => {
     const obligations = (await check(store, edits)).details.induction?.obligations ?? [];
     const cell = obligations.find((o) => o.action === "Copy" && o.conjunct.name === "Below");
@@ -126,7 +138,7 @@ test("an obligation whose error is blamed on an earlier lemma is reused only aft
       "Inv == TypeOK /\\ Lower /\\ Below /\\ Weak",
       `Part == 6 \\div (2 - z) > 0\nInv == TypeOK /\\ ${lemmas}`,
     ];
-    return cells(await check(store, [edit]))["Stray Part"];
+    return stepStatuses(await check(store, [edit]))["Stray Part"];
   };
   expect(await after("Weak /\\ Part")).toBe("proved");
   expect(await after("Weak /\\ Part /\\ Lower")).toBe("cached");
@@ -134,6 +146,7 @@ test("an obligation whose error is blamed on an earlier lemma is reused only aft
 });
 
 test.each<[string, Edit, string]>([
+  // Columns: the case, the edit, and the status of "Stray Weak" after it.
   ["a lemma that admits it", ["/\\ Weak", "/\\ Weak /\\ y # 9"], "still fails"],
   ["a lemma that admits only another one", ["/\\ Weak", "/\\ Weak /\\ x + y + 1 # z"], "failed"],
   ["a lemma that excludes all", ["/\\ Weak", "/\\ Weak /\\ z # 1"], "proved"],
@@ -142,19 +155,20 @@ test.each<[string, Edit, string]>([
 ])("a kept counterexample is checked again after %s", async (_, edit, expected) => {
   const store = new ResultStore();
   await check(store, []);
-  expect(cells(await check(store, [edit]))["Stray Weak"]).toBe(expected);
+  expect(stepStatuses(await check(store, [edit]))["Stray Weak"]).toBe(expected);
 });
 
 test("a kept counterexample has the locations of the edited spec", async () => {
   const store = new ResultStore();
   await check(store, []);
   const moved: Edit = ["Gap ==", "\\* note\nGap =="];
-  const [kept, fresh] = [await check(store, [moved]), await check(null, [moved])];
-  expect(cells(kept)["Stray Weak"]).toBe("still fails");
+  const kept = await check(store, [moved]);
+  const fresh = await check(null, [moved]);
+  expect(stepStatuses(kept)["Stray Weak"]).toBe("still fails");
   expect(kept.verdict).toEqual(fresh.verdict);
 });
 
-const statuses = ({ details }: Checked): readonly string[] =>
+const lemmaStatuses = ({ details }: Checked): readonly string[] =>
   details.induction?.lemmaTests?.map(({ lemma, status }) => `${lemma.name} ${status}`) ?? [];
 
 test.each<[string, Edit]>([
@@ -163,8 +177,8 @@ test.each<[string, Edit]>([
   ["the lemma", ["z # 2", "z # 2 /\\ TRUE => x < 2"]],
 ])("a lemma is tested again after a change to %s", async (_, edit) => {
   const store = new ResultStore();
-  expect(statuses(await check(store, []))).toEqual(["Weak true"]);
-  expect(statuses(await check(store, [edit]))).toEqual(["Weak false"]);
+  expect(lemmaStatuses(await check(store, []))).toEqual(["Weak true"]);
+  expect(lemmaStatuses(await check(store, [edit]))).toEqual(["Weak false"]);
 });
 
 test("a further lemma is tested on the kept sample and as deep as before, and a false one is still found", async () => {
@@ -180,13 +194,16 @@ test("a further lemma is tested on the kept sample and as deep as before, and a 
     const onProgress = (): void => spendSeconds(work.pop() ?? 0);
     return (await check(store, edits, { onProgress })).details.induction?.lemmaTests?.at(-1);
   };
-  const [first, second] = [await after("TRUE"), await after("y <= x + z * (1 - x)")];
+  const first = await after("TRUE");
+  // the cached sample replaces the walks
+  const second = await after("y <= x + z * (1 - x)");
   expect(first).toMatchObject({ status: "unrefuted", walks: expect.toSatisfy((n) => n > 0) });
   expect(second).toMatchObject({ status: "unrefuted", walks: 0, states: expect.toSatisfy((n) => n > 100) });
   expect(second).toHaveProperty(
     "depth",
     expect.toSatisfy((n) => n >= 10),
   );
+  // after a costly induction, the test has more work than the sample was worth, so it takes walks again
   const longer = await after("y <= x + z * (2 - x)", 2.4);
   expect(longer).toMatchObject({ status: "unrefuted", walks: expect.toSatisfy((n) => n > 0) });
   expect(await after("x # 20")).toMatchObject({ status: "false" });
@@ -204,7 +221,7 @@ test("an ASSUME that the solver has decided is decided again before a proof", as
 });
 
 test("the store drops the oldest results, and never takes one that would displace most others", () => {
-  const store = new ResultStore(20);
+  const store = new ResultStore(20); // characters: room for three of these entries
   for (const key of ["a", "b", "c", "a", "d"]) store.add(key, "12345");
   store.add("e", "1234567890");
   expect([...store.entries.keys()]).toEqual(["c", "a", "d"]);

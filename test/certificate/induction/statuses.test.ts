@@ -8,7 +8,7 @@ import { modelOfLines } from "../../soundness/model-of-lines.ts";
 const proved = ({ details }: Checked): readonly string[] =>
   (details.induction?.obligations ?? []).filter((o) => statusOf(o) === "proved").map((o) => describe(o, "Inv"));
 
-// The obligation is false, but only because of a value from Nat.
+// In each row the obligation `wrong` is false, but only because of a value from Nat.
 test.each([
   {
     name: "a CONSTRAINT",
@@ -42,6 +42,7 @@ test.each([
 
 // In the initial state and after each step, Second is false, and Third is false or has no value.
 test.each([
+  // Columns: the conjuncts First and Third.
   ["\\E n \\in Nat : n > x", "\\E n \\in Nat : n < 2 * x"],
   ["\\E n \\in Nat : n > x", "6 \\div x > 0"],
   ["x > 0", "\\E n \\in Nat : n < 2 * x"],
@@ -51,5 +52,6 @@ test.each([
   const spec = ["VARIABLE x", "Init == x = 0", "Next == x' = 0", ...definitions, inv];
   const { details } = await induct(modelOfLines(spec, "INIT Init NEXT Next"), { candidate: ["Inv"], workers: 1 });
   const obligations = details.induction?.obligations.filter((o) => ["Second", "Third"].includes(o.conjunct.name));
+  // initiation and consecution, for Second and for Third
   expect(obligations?.map(statusOf)).toEqual(["undecided", "undecided", "undecided", "undecided"]);
 });

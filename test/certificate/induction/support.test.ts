@@ -6,8 +6,11 @@ import { toJson, toText } from "../../../src/api/report/index.ts";
 import { describe, statusOf } from "../../../src/certificate/induction/obligation.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
-// Sent needs Issued; Take can be evaluated only by Queued; nothing needs Idle.
-const post = (numbers: string, queue: string): readonly string[] => [
+/**
+ * A spec with the given types for its numbers and its queue. Get preserves Safe only given Issued, and Take can be
+ * evaluated only given Queued. Nothing needs Idle or Got.
+ */
+const specWith = (numbers: string, queue: string): readonly string[] => [
   "VARIABLES issued, sent, got, queue, idle",
   "Init == issued = 0 /\\ sent = {} /\\ got = {} /\\ queue = <<0>> /\\ idle = 0",
   `Send == issued + 1 \\in ${numbers} /\\ issued' = issued + 1 /\\ sent' = sent \\cup {issued} /\\ UNCHANGED <<got, queue, idle>>`,
@@ -27,16 +30,18 @@ function check(lines: readonly string[], options: Partial<InductOptions> = {}): 
   return induct(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Safe"), { candidate: ["Inv"], ...options });
 }
 
+/** Returns the description, the status and the support of each obligation. */
 const rows = ({ details }: Checked): readonly (readonly unknown[])[] =>
   (details.induction?.obligations ?? []).map((o) => [describe(o, "Inv"), statusOf(o), o.support]);
 
-const finite = post("0..3", "{<<>>, <<0>>}");
+const finite = specWith("0..3", "{<<>>, <<0>>}");
 
 test.each([
   { method: "finite", lines: finite },
-  { method: "first-order", lines: post("Nat", "Seq(Nat)") },
+  { method: "first-order", lines: specWith("Nat", "Seq(Nat)") },
 ])("a $method obligation has the same status and support for any number of workers", async ({ lines }) => {
-  const [alone, shared] = [await check(lines, { workers: 1 }), await check(lines, { workers: 2 })];
+  const alone = await check(lines, { workers: 1 });
+  const shared = await check(lines, { workers: 2 });
   expect(alone.verdict.kind).toBe("proved");
   expect(rows(shared)).toEqual(rows(alone));
   expect(rows(alone)).toContainEqual(["Inv /\\ Get => Safe'", "proved", ["Issued"]]);
@@ -54,6 +59,7 @@ test("the candidate is inductive without its unneeded lemmas, and not without an
 });
 
 test.each([
+  // Columns: the case, a conjunct about the type of x, and the conjunct that completes it.
   ["bounds a sequence", "x \\in Seq({0})", "Len(x) <= 1"],
   ["implies a type", "DOMAIN x = {1}", "\\A k \\in {1} : x[k] \\in 0..1"],
 ])("a conjunct that %s is needed", async (_, type, lemma) => {
@@ -64,10 +70,11 @@ test.each([
     "Safe == y = 0 /\\ (x # <<>> => Head(x) >= y)",
     `Inv == y \\in 0..1 /\\ ${type} /\\ (${lemma}) /\\ y < 2 /\\ Safe`,
   ]);
+  // only the fourth conjunct, y < 2, is unneeded
   expect([verdict.kind, details.induction?.unneeded]).toEqual(["proved", ["Inv.4"]]);
 });
 
-test("the terminal shows the open part of the table", async () => {
+test("the text report lists only the obligations that do not hold, unless it is full", async () => {
   const textOf = async (candidate: readonly string[], full = false): Promise<string> =>
     toText(await check(finite, { candidate }), { color: false, width: 100, full });
   expect(await textOf(["TypeOK", "Idle", "Queued", "Safe"])).toMatch(
@@ -77,14 +84,14 @@ test("the terminal shows the open part of the table", async () => {
   expect(await textOf(["Inv"], true)).toContain("Inv /\\ Get => Safe'  (by Issued)");
 });
 
-test("beside a failure over Nat, the other obligations say how far they hold", async () => {
-  const answer = await check(post("Nat", "Seq(Nat)"), { candidate: ["TypeOK", "Queued", "Safe"] });
+test("if an obligation over Nat fails, the others report the size up to which they hold", async () => {
+  const answer = await check(specWith("Nat", "Seq(Nat)"), { candidate: ["TypeOK", "Queued", "Safe"] });
   expect(rows(answer).filter(([, status]) => status === "undecided")).toEqual([]);
   expect(toText(answer, { color: false, width: 100 })).toMatch(/The other \d+ hold, \d+ of them up to size 3\./);
 });
 
 test("no step of an action is proved unless the action can be evaluated", async () => {
-  const lines = post("Nat", "Seq(Nat)").map((line) =>
+  const lines = specWith("Nat", "Seq(Nat)").map((line) =>
     line.replace("Head(queue)", "IF Len(queue) < 9 THEN 0 ELSE queue[10]"),
   );
   const answer = await check(lines, { workers: 1 });

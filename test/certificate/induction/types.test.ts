@@ -17,7 +17,10 @@ const files = {
   ].join("\n"),
 };
 
-/** `Next` sets x to `value`. */
+/**
+ * Runs `induct` on a spec in which x starts as `init`, and each step sets it to `value`. Returns the verdict after the
+ * name of the candidate, which shows the conjuncts that were added or dropped.
+ */
 async function check(declarations: readonly string[], inv: string, init: string, value: string): Promise<string> {
   const lines = [...declarations, `Init == x = ${init}`, `Next == x' = ${value}`, `Inv == ${inv}`];
   const answer = await induct(modelOfLines(lines, "INIT Init NEXT Next", files), { candidate: ["Inv"], workers: 1 });
@@ -26,8 +29,8 @@ async function check(declarations: readonly string[], inv: string, init: string,
 
 const rounds = "[r \\in 1..3 |-> {m \\in A : m[1] = r}]";
 
-// a type, an initial value, a value within the type, and one outside it
 test.each([
+  // Columns: the candidate, the initial value, a next value within the type, and one outside it.
   ["DOMAIN x = 1..2 /\\ \\A k \\in 1..2 : x[k] \\in 0..3", "<<0, 0>>", "<<x[2], 3>>", "<<x[2], x[1] + 1>>"],
   ["DOMAIN x = {1} /\\ \\A k \\in DOMAIN x : \\A m \\in x[k] : m \\in 0..3", "<<{}>>", "<<{3}>>", "<<x[1] \\cup {4}>>"],
   ['DOMAIN x = {"a"} /\\ x.a \\in 0..3', "[a |-> 0]", "[a |-> 3 - x.a]", "[a |-> 1 + x.a]"],
@@ -54,6 +57,7 @@ test.each([
 });
 
 test.each([
+  // Columns: the `@type` annotation of x, the candidate, the initial value, the next value, and the result.
   ["Bool", "x => x", "TRUE", "~x", "Inv /\\ @type(x): proved"],
   ["{ on: Bool, mode: Str }", 'x.mode # "b"', '[on |-> TRUE, mode |-> "a"]', "x", "Inv /\\ @type(x): proved"],
   ["Str", 'x # "b"', '"a"', 'IF x = "c" THEN "b" ELSE x', "Inv /\\ @type(x): violated"],
@@ -74,18 +78,21 @@ test.each([
 
 // TLC stops at the first witness, so only x = {1} reaches the division by zero.
 test.each([
+  // Columns: the first conjunct, an expression of A, the next value of x, and the result.
   ["TRUE", "{6 \\div (2 - a) : a \\in A}", "{3}", "Inv: proved"],
   ["x \\in {{}, {3}}", "{6 \\div (2 - a) : a \\in A}", "{3}", "Inv: proved"],
   ["x \\in {{}, {0}}", "{a \\in A : 6 \\div (2 - a) > 0}", "{0}", "Inv: proved"],
   ["x \\in {{}, {3}}", "{6 \\div (2 + Cardinality(x) * 0 - a) : a \\in A}", "{3}", "Inv: proved"],
   ["x \\in {{}, {1}}", "{6 \\div (2 - a) : a \\in A}", "{1}", "Inv: evaluation-error"],
   ["TRUE", "A", 'TLCModelValue("none")', "Inv: unknown"],
-])("with %s, the witness of x = %s adds no evaluation error", async (type, made, value, expected) => {
-  const inv = `${type} /\\ \\E A \\in SUBSET (0..2) : x = ${made}`;
+])("with %s, the witness of x = %s adds no evaluation error", async (type, image, value, expected) => {
+  const inv = `${type} /\\ \\E A \\in SUBSET (0..2) : x = ${image}`;
   expect(await check(["VARIABLE x"], inv, "{}", value)).toBe(expected);
 });
 
 test.each([
+  // Columns: an expression of A and B, the values of x, and whether `\E A, B : x = ...` is rewritten to a single
+  // witness.
   ["A \\cup {1}", "SUBSET (0..3)", true],
   ["{m % 2 : m \\in A \\ {1}} \\cup {m \\in B : m > 1}", "SUBSET (0..3)", true],
   ["[r \\in 0..1 |-> {m + r : m \\in A \\cap {0, 2}} \\cup B]", "[0..1 -> SUBSET (0..3)] \\cup {<<{}>>}", true],
@@ -94,9 +101,9 @@ test.each([
   ["A \\cap B", "SUBSET (0..3)", false],
   ["{a + b : a, b \\in A}", "SUBSET (0..4)", false],
   ["{m \\in A : m + 1 \\in A}", "SUBSET (0..3)", false],
-])("the greatest witness decides x = %s", (made, values, isRewritten) => {
+])("the greatest witness decides x = %s", (image, values, isRewritten) => {
   const lines = ["VARIABLE x", `Init == x \\in ${values}`, "Next == x' = x"];
-  const inv = `Inv == \\E A, B \\in SUBSET (0..2) : x = ${made}`;
+  const inv = `Inv == \\E A, B \\in SUBSET (0..2) : x = ${image}`;
   const { problem } = pose(modelOfLines([...lines, inv], "INIT Init NEXT Next"));
   const written = problem?.program.definitions.find(({ name }) => name === "Inv")?.body;
   if (problem?.init == null || written === undefined) throw new Error("the row is a spec");
@@ -107,5 +114,7 @@ test.each([
     const copy = [...state];
     truths.add(`${evaluator.state(written, copy)} ${evaluator.state(rewritten, copy)}`);
   });
-  expect([rewritten !== written, truths]).toEqual([isRewritten, new Set(["true true", "false false"])]);
+  expect(rewritten !== written).toBe(isRewritten);
+  // the two formulas always agree, and both truth values occur
+  expect(truths).toEqual(new Set(["true true", "false false"]));
 });

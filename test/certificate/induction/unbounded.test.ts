@@ -12,10 +12,11 @@ function check(lines: readonly string[], options: Partial<InductOptions> = {}): 
   return induct(model, { candidate: ["Inv"], workers: 1, ...options });
 }
 
+/** Returns the status of each obligation. `Inv.2` is the second conjunct; "bounded" means proved only up to a size. */
 const statuses = ({ details }: Checked): Record<string, string> =>
   Object.fromEntries((details.induction?.obligations ?? []).map((o) => [describe(o, "Inv"), statusOf(o)]));
 
-// in each spec, "guard" is needed for the invariant
+// Each invariant is inductive. Replacing the text `guard` by `mutant`, or else by TRUE, must prevent its proof.
 const specs = [
   {
     name: "a quantifier over Nat",
@@ -110,7 +111,7 @@ const specs = [
     ],
   },
   {
-    name: "a recursive sum beside a log",
+    name: "a recursive sum with a log",
     guard: "@ + a",
     mutant: "@ + 1",
     lines: [
@@ -194,7 +195,7 @@ test("each obligation has its own status, and no partial result is a proof", asy
 });
 
 test("the search for larger counterexamples skips the steps that are proved", async () => {
-  const asked: (string | undefined)[] = [];
+  const phases: (string | undefined)[] = [];
   const lines = [
     "Init == x = <<>> /\\ y = 0",
     "Push == x' = Append(x, y) /\\ y' = y + 1",
@@ -202,9 +203,10 @@ test("the search for larger counterexamples skips the steps that are proved", as
     "Next == Push \\/ Reset",
     "Inv == x \\in Seq(Nat) /\\ y \\in Nat /\\ \\A i \\in DOMAIN x : x[i] < y",
   ];
-  const answer = await check(lines, { onProgress: ({ phase }) => asked.push(phase) });
+  const answer = await check(lines, { onProgress: ({ phase }) => phases.push(phase) });
   expect(statuses(answer)).toMatchObject({ "Inv /\\ Push => Inv.3'": "proved", "Inv /\\ Reset => Inv.3'": "failed" });
-  expect(asked.filter((phase) => phase === "Inv /\\ Push => Inv.3'")).toHaveLength(1);
+  // it is queried at the smallest size only
+  expect(phases.filter((phase) => phase === "Inv /\\ Push => Inv.3'")).toHaveLength(1);
 });
 
 test("a search for further counterexamples that runs out of work leaves no undecided obligation", async () => {

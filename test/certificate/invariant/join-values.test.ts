@@ -1,4 +1,5 @@
-// `joinValues` merges cubes without changing the states that they cover.
+// `joinValues` merges cubes, which are conjunctions of literals over state bits, without changing the states that they
+// cover. Here bits 0 to 2 stand for the values of x, and bits 3 to 5 for those of y.
 import { expect, test } from "vitest";
 import { type Cube, bitLiteral, bitOf, isPositive, sortCube } from "../../../src/transforms/finite-domains/cube.ts";
 import { joinValues } from "../../../src/certificate/invariant/join-values.ts";
@@ -19,13 +20,14 @@ const values = [0, 1, 2];
 const both = (x: number, y: number): Cube => sortCube([bitLiteral(x, true), bitLiteral(values.length + y, true)]);
 
 /** Returns the states that the cubes cover. */
-function contained(cubes: readonly Cube[]): readonly string[] {
+function coveredStates(cubes: readonly Cube[]): readonly string[] {
   const has = (cube: Cube, x: number, y: number): boolean =>
     cube.every((l) => isPositive(l) === (bitOf(l) === x || bitOf(l) === values.length + y));
   return values.flatMap((x) => values.filter((y) => cubes.some((cube) => has(cube, x, y))).map((y) => `${x}${y}`));
 }
 
 test.each<[string, readonly Cube[], number]>([
+  // Columns: the case, the cubes, and the number of cubes after joining.
   ["one variable, for all values of the other", [both(0, 0), both(0, 1), both(0, 2), both(1, 0), both(2, 0)], 2],
   ["two variables, one after the other", [both(0, 0), both(0, 1), both(1, 0), both(1, 1)], 1],
   ["either variable", [both(0, 0), both(0, 1), both(1, 0)], 2],
@@ -37,7 +39,8 @@ test.each<[string, readonly Cube[], number]>([
   expect(built.system.bits.length).toBe(2 * values.length);
   const joined = joinValues(built.system, cubes);
   expect(joined.length).toBe(count);
-  expect(contained(joined)).toEqual(contained(cubes));
+  expect(coveredStates(joined)).toEqual(coveredStates(cubes));
+  // exchange the bits of x and y
   const swapped = joined.map((c) => sortCube(c.map((l) => bitLiteral((bitOf(l) + 3) % 6, isPositive(l)))).join());
   expect(swapped.sort(), "symmetry is preserved").toEqual(joined.map((c) => c.join()).sort());
 });

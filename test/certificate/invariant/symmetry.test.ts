@@ -34,13 +34,13 @@ CONSTANTS
 `;
 
 describe("IC3 with symmetry", () => {
-  const rows = [
-    [500, true],
-    [30, false],
-    [10, false],
-    [1, false],
-  ] as const;
-  test.each(rows)("with at most %i images per clause", async (limit, isSymmetric) => {
+  // the group has 3! * 3! * 2! = 72 permutations, so only the first limit is sure to admit all images of a clause
+  test.each([
+    { limit: 500, isSymmetric: true },
+    { limit: 30, isSymmetric: false },
+    { limit: 10, isSymmetric: false },
+    { limit: 1, isSymmetric: false },
+  ])("its clauses are inductive with at most $limit images of each", async ({ limit, isSymmetric }) => {
     const { problem } = provingOf(library, config);
     const built = await buildSystem(createMachine(problem.program, "bits", {}, null), problem, () => false);
     if (built.kind !== "system") return expect.unreachable("Next bounds the sets");
@@ -83,7 +83,7 @@ test.each([0, 3, 300])("a certificate is valid if time runs out after %i queries
   expect((await recheck(text)).proved).toBe(true);
 });
 
-/** Returns the conjuncts of the certificate that follow `Shape`, each on one line. */
+/** Returns the conjuncts of the certificate that follow its type invariant `Shape`, each on one line. */
 async function clausesOf(spec: string, constants: string): Promise<readonly string[]> {
   const {
     details: { certificate },
@@ -106,6 +106,7 @@ Inv == Cardinality(in) < 2
 `;
 
 test.each<[string, string, string, readonly string[]]>([
+  // Columns: the case, the spec, its configuration, and the conjuncts of the certificate.
   [
     "values of some of the sets",
     library,

@@ -94,9 +94,10 @@ Mutex == Cardinality(x) <= 1
   const model = readModel({ spec: "Lock.tla", constants: ["q = {a, b}"], init: "Init", next: "Next" }, host);
   const { details } = await induct(model, { candidate: ["Inv"], safety: ["Mutex"] });
   const text = details.theorem?.text ?? "";
+  // q, r and x are taken, so the proof binds y
   expect(text).toContain(String.raw`\A y \in q : y \notin STRING`);
-  const again = memoryHost({ "Lock.tla": lock, "Lock_theorem.tla": text });
-  const { diagnostics } = readModel({ spec: "Lock_theorem.tla", constants: ["q = {a, b}"] }, again);
+  const withTheorem = memoryHost({ "Lock.tla": lock, "Lock_theorem.tla": text });
+  const { diagnostics } = readModel({ spec: "Lock_theorem.tla", constants: ["q = {a, b}"] }, withTheorem);
   expect(diagnostics.filter((d) => d.severity === "error")).toEqual([]);
 });
 
@@ -114,10 +115,11 @@ Spec == E!Spec
   };
   const model = readModel({ spec: "Root.tla", deadlock: false }, memoryHost(files));
   const text = (await induct(model, { candidate: ["E!Inv"], safety: ["E!OneLeader"] })).details.theorem?.text ?? "";
+  // the root module has a variable n, so the bound n is renamed
   expect(text).toContain("ASSUME NEW n_2 \\in Member, NEW m \\in Member, E!Vote(n_2, m)\n");
-  const again = readModel(
+  const withTheorem = readModel(
     { spec: "Root_theorem.tla", config: "Root.cfg" },
     memoryHost({ ...files, "Root_theorem.tla": text }),
   );
-  expect(again.diagnostics.filter((d) => d.severity === "error")).toEqual([]);
+  expect(withTheorem.diagnostics.filter((d) => d.severity === "error")).toEqual([]);
 });

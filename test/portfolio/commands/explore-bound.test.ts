@@ -16,6 +16,7 @@ Low == n < 8
 Liveness == <>(n = 9)
 ====`;
 
+/** Runs the explicit search, and returns the partial results that it passes to `onBound`. */
 async function resultsAtBound(config: string, length: number): Promise<readonly Checked[]> {
   const files = { "Spec.tla": text, "Spec.cfg": `INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE\n${config}` };
   const answers: Checked[] = [];
@@ -32,6 +33,7 @@ test("the explicit search reports its result at the bound, and continues", async
 });
 
 test.each([
+  // Columns: the case, its entry in the configuration, and the bound.
   ["a violation before the bound", "INVARIANT Low", 8],
   ["a temporal property", "PROPERTY Liveness", 5],
   ["a VIEW", "VIEW n", 5],

@@ -1,5 +1,6 @@
 // A model that is copied to another thread keeps its meaning.
 import { expect, test } from "vitest";
+import type { Checked } from "../../../src/answer/index.ts";
 import { toJson } from "../../../src/api/report/index.ts";
 import { invariant } from "../../../src/base/invariant.ts";
 import { copyOf } from "../../../src/frontend/model/index.ts";
@@ -36,6 +37,12 @@ const files = {
   "most.json": "[6]",
 };
 
+/** Returns the answer as JSON, without the statistics, which differ from run to run. */
+function withoutStats(answer: Checked): Record<string, unknown> {
+  const { stats, ...rest } = JSON.parse(JSON.stringify(toJson(answer)));
+  return rest;
+}
+
 test.each(Object.entries({ bounded, explore, prove }))("%s gives the same answer for a copy", async (_, run) => {
   const environment = new Map([["PLACE", "memory"]]);
   const model = readModel(
@@ -44,10 +51,8 @@ test.each(Object.entries({ bounded, explore, prove }))("%s gives the same answer
   );
   const copy = copyOf(model);
   invariant(copy !== null, "other threads can read files in memory");
-  const answers = [await run(model), await run(reviveModel(structuredClone(copy), diskHost()))].map((answer) => {
-    const { stats, ...rest } = JSON.parse(JSON.stringify(toJson(answer)));
-    return rest;
-  });
-  expect(answers[1]).toEqual(answers[0]);
-  expect(answers[0].verdict).toBe("violated");
+  const original = withoutStats(await run(model));
+  const copied = withoutStats(await run(reviveModel(structuredClone(copy), diskHost())));
+  expect(copied).toEqual(original);
+  expect(original.verdict).toBe("violated");
 });

@@ -10,6 +10,7 @@ import { bestOf } from "../../../src/portfolio/best-of.ts";
 import { afterEvent, type Attempt, newAttempt } from "../../../src/portfolio/attempt.ts";
 import { dfs, explore, induct, prove, simulate } from "../../../src/api/index.ts";
 
+/** `key` alternates between 0 and 1, so Enter is never enabled. No state satisfies None. */
 const base = [
   "EXTENDS Integers, TLC",
   "VARIABLES inside, key",
@@ -36,16 +37,17 @@ const engines: Readonly<Record<string, (model: Model) => Promise<Checked>>> = {
   dfs,
   simulate: (model) => simulate(model, { walks: 3, length: 5 }),
 };
-const whole = "the action Enter cannot be taken in any reachable state";
-const everywhere = (warning: string): Readonly<Record<string, string>> =>
+const neverEntered = "the action Enter cannot be taken in any reachable state";
+const inEveryEngine = (warning: string): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.keys(engines).map((engine) => [engine, warning]));
 
 test.each<readonly [string, string, Readonly<Record<string, string>>]>([
+  // Columns: the case, the configuration, and the warning of each engine.
   [
     "an action that is never possible",
     `${behaviour}INVARIANT Mutex`,
     {
-      ...everywhere(`W603 ${whole}`),
+      ...inEveryEngine(`W603 ${neverEntered}`),
       bounded: "W603 the action Enter cannot be taken within 3 steps",
       simulate: "W608 the action Enter was not taken on any random walk",
     },
@@ -53,7 +55,7 @@ test.each<readonly [string, string, Readonly<Record<string, string>>]>([
   [
     "no initial state",
     "INIT None\nNEXT Next\nINVARIANT Mutex",
-    everywhere("W601 no state satisfies the initial predicate, so there is no behaviour to check"),
+    inEveryEngine("W601 no state satisfies the initial predicate, so there is no behaviour to check"),
   ],
 ])("%s, in every engine", async (_, config, expected) => {
   const model = modelOf(config);
@@ -65,13 +67,15 @@ test.each<readonly [string, string, Readonly<Record<string, string>>]>([
   }
 });
 
-const only = "W310 no invariant or property is configured: only deadlocks and evaluation errors are reported";
+const nothingConfigured =
+  "W310 no invariant or property is configured: only deadlocks and evaluation errors are reported";
 test.each<readonly [string, readonly string[], readonly string[]]>([
-  [behaviour, base, [`${only}; the spec defines TypeOK, Mutex, None, Never`]],
+  // Columns: the configuration, the spec, and the warnings.
+  [behaviour, base, [`${nothingConfigured}; the spec defines TypeOK, Mutex, None, Never`]],
   [
     behaviour,
     [...base, "Calm == key < 2", "Spec == Init /\\ [][Next]_key", "THEOREM Spec => [](Calm /\\ Mutex)"],
-    [`${only}; the spec defines Calm, Mutex, TypeOK, None, Never`],
+    [`${nothingConfigured}; the spec defines Calm, Mutex, TypeOK, None, Never`],
   ],
   [
     `${behaviour}CHECK_DEADLOCK FALSE`,
@@ -94,6 +98,7 @@ test("a missing invariant is not mentioned beside an error", async () => {
   expect([verdict.kind, warnings]).toEqual(["deadlock", []]);
 });
 
+/** An action that an engine has not taken within `steps` steps. Null stands for any number of steps. */
 const action = (name: string, steps: Untaken["steps"]): Untaken => ({
   name,
   span: { file: "M.tla", start: name.charCodeAt(0), end: 99 },
@@ -101,19 +106,20 @@ const action = (name: string, steps: Untaken["steps"]): Untaken => ({
 });
 
 test.each<readonly [string, readonly (readonly Untaken[])[], readonly string[]]>([
-  ["no engine knows", [], []],
+  // Columns: the case, the untaken actions of each engine, and the warnings.
+  ["no engine reports on actions", [], []],
   [
-    "one has seen it",
+    "an action that one engine has taken is not dead",
     [[action("A", 10), action("B", 10)], [action("B", null)]],
     ["B cannot be taken in any reachable state"],
   ],
-  ["one has seen all", [[action("A", 10)], []], []],
+  ["one engine has taken all actions", [[action("A", 10)], []], []],
   [
     "the longest search counts",
     [[action("A", 3)], [action("A", 10)], [action("A", 0)]],
     ["A cannot be taken within 10 steps"],
   ],
-  ["nothing is known", [[action("A", 0)]], []],
+  ["a search of 0 steps says nothing", [[action("A", 0)]], []],
   [
     "some never, some not yet",
     [[action("A", 1), action("B", null)]],
@@ -135,12 +141,13 @@ async function mergedWarnings(config: string, lines: readonly string[]): Promise
 }
 
 const counter = ["EXTENDS Integers", "VARIABLE n", "Init == n = 0", "Up == n < 6 /\\ n' = n + 1", "Inv == n < 9"];
+/** A counter up to 6, with an action that resets it at `from`. */
 const wrap = (from: number): readonly string[] => [...counter, `Wrap == n = ${from} /\\ n' = 0`, "Next == Up \\/ Wrap"];
 
 test.each<readonly [string, readonly string[], readonly string[]]>([
-  ["one engine sees an action beyond the bound of another", wrap(6), []],
+  ["an action that only the explicit search takes is not reported", wrap(6), []],
   [
-    "both do not see it",
+    "an action that no engine takes is reported once",
     [...wrap(7), "Stay == n = 6 /\\ UNCHANGED n", "Both == Next \\/ Stay"],
     ["W603 the action Wrap cannot be taken in any reachable state"],
   ],
@@ -150,6 +157,7 @@ test.each<readonly [string, readonly string[], readonly string[]]>([
 });
 
 test.each([
+  // Columns: the initial predicate, and the warnings.
   ["Init", ["W603 the action Enter cannot be taken in any reachable state"]],
   ["None", ["W601 no state satisfies the initial predicate, so there is no behaviour to check"]],
 ])("a vacuous proof by induction, from %s", async (init, expectedWarnings) => {

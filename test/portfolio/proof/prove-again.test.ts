@@ -1,3 +1,4 @@
+// `proveAgain` validates the certificate of an earlier proof without a new search.
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -19,6 +20,7 @@ test("a certificate proves its model again, and a weaker one does not", async ()
   const { certificate } = details;
   if (certificate === undefined) throw new Error("a proof has a certificate");
   expect(await proveAgain(model, certificate)).toBe(true);
+  // replace the inductive invariant by Odd alone, which a step from n = 1 breaks
   const weaker = certificate.text.replace(/^(InductiveInvariant ==)[^]*?(?=^===)/m, "$1 Odd\n");
   expect(weaker).not.toBe(certificate.text);
   expect(await proveAgain(model, { ...certificate, text: weaker })).toBe(false);

@@ -17,7 +17,7 @@ const lines = [
 const proofOf = (config: string, options: Parameters<typeof prove>[1] = {}): Promise<Checked> =>
   prove(modelOfLines(lines, `SPECIFICATION Spec ${config}`), { workers: 1, ...options });
 
-// the liveness-to-safety reduction does not support it, so only the graph decides
+// The liveness-to-safety reduction does not support an ACTION_CONSTRAINT, so only the state graph can decide.
 const constrained = "ACTION_CONSTRAINT Moves";
 
 test("a property without a certificate is reported as checked on the state graph", async () => {
@@ -37,13 +37,13 @@ test("a property with a safety part and a liveness part is listed once", async (
   expect(text).toContain("Proved: Spec, no deadlock, no evaluation error.\n");
 });
 
-test.each(["", "VIEW Parity"])("the state graph gives a lasso of whole states %s", async (view) => {
+test.each(["", "VIEW Parity"])("the state graph gives a lasso of 4 states, whatever the VIEW: '%s'", async (view) => {
   const { verdict } = await proofOf(`PROPERTIES Zero Settles ${constrained} ${view}`);
   expect(verdict).toMatchObject({ kind: "violated", of: "liveness", property: "Settles", trace: { loop: 0 } });
   expect("trace" in verdict && verdict.trace.states.length).toBe(4);
 });
 
-test("a certificate that is found soon is still given", async () => {
+test("a property that the graph has decided still gets a certificate, if one is found soon", async () => {
   const { verdict, details } = await proofOf("PROPERTY Zero");
   expect(verdict).toMatchObject({ kind: "proved", temporal: ["Zero"] });
   expect(verdict).not.toHaveProperty("byStateGraph");

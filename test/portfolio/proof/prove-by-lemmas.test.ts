@@ -13,8 +13,8 @@ const proofOf = (lines: readonly string[], options: ProveOptions, more = "", fil
 const codesOf = ({ warnings, verdict }: Checked): readonly string[] =>
   [...warnings, ...(verdict.kind === "error" ? verdict.diagnostics : [])].map(({ code }) => code);
 
-/** A leader is elected for a new term by a quorum, and writes one value in that term. */
-const owner = (quorum: string): readonly string[] => [
+/** A leader is elected for a new term by a quorum, and writes one value in that term. `quorum` says if Q is one. */
+const leaderSpec = (quorum: string): readonly string[] => [
   "VARIABLES term, leads, stamp, value",
   `Majority == {Q \\in SUBSET Node : ${quorum}}`,
   "Init == term = [n \\in Node |-> 0] /\\ leads = [n \\in Node |-> FALSE] /\\ stamp = term /\\ value = [n \\in Node |-> 0]",
@@ -36,23 +36,27 @@ const owner = (quorum: string): readonly string[] => [
 const majority = "2 * Cardinality(Q) > Cardinality(Node)";
 
 test("the search for lemmas proves a quorum protocol within a constraint", async () => {
-  const { verdict, engine, details } = await proofOf(owner(majority), { strategies: ["lemmas"] }, "CONSTRAINT Small");
+  const { verdict, engine, details } = await proofOf(
+    leaderSpec(majority),
+    { strategies: ["lemmas"] },
+    "CONSTRAINT Small",
+  );
   expect([verdict.kind, engine]).toEqual(["proved", "lemmas"]);
   expect(details.certificate?.text).toMatch(/\\E \w \\in Majority/);
 });
 
 nightlyTest("a quorum protocol with unbounded terms is proved without hints", async () => {
-  const { verdict, engine } = await proofOf(owner(majority), {});
+  const { verdict, engine } = await proofOf(leaderSpec(majority), {});
   expect([verdict.kind, engine]).toEqual(["proved", "lemmas"]);
 });
 
-nightlyTest("and behind an INSTANCE", async () => {
+nightlyTest("a quorum protocol with unbounded terms is proved behind an INSTANCE", async () => {
   const files = {
     "Owner.tla": [
       "---- MODULE Owner ----",
       "EXTENDS Integers, FiniteSets",
       "CONSTANT Node",
-      ...owner(majority),
+      ...leaderSpec(majority),
       "====",
     ].join("\n"),
   };
@@ -64,13 +68,13 @@ nightlyTest("and behind an INSTANCE", async () => {
   expect((await proofOf(lines, { strategies: ["lemmas"] }, "", files)).verdict.kind).toBe("proved");
 });
 
-test("it finds no proof if the quorums are disjoint", async () => {
-  const answer = await proofOf(owner("Q # {}"), { strategies: ["lemmas"] }, "CONSTRAINT Small");
+test("the search for lemmas finds no proof if quorums can be disjoint", async () => {
+  const answer = await proofOf(leaderSpec("Q # {}"), { strategies: ["lemmas"] }, "CONSTRAINT Small");
   expect(answer.verdict.kind).toBe("unknown");
 });
 
 /** `x` stays even, which no candidate expresses. */
-const even = (...more: readonly string[]): readonly string[] => [
+const evenSpec = (...more: readonly string[]): readonly string[] => [
   "VARIABLES x, y",
   "Init == x = 0 /\\ y = 0",
   "Next == x' = (x + 2) % 16 /\\ y' = x'",
@@ -82,28 +86,32 @@ const even = (...more: readonly string[]): readonly string[] => [
 const houdini = (lemmas: readonly string[]): ProveOptions => ({ strategies: ["houdini"], lemmas });
 
 test("a given lemma becomes a part of the proof", async () => {
-  const { verdict, details } = await proofOf(even(), houdini(["x % 2 = 0"]));
+  const { verdict, details } = await proofOf(evenSpec(), houdini(["x % 2 = 0"]));
   expect(verdict.kind).toBe("proved");
   expect(details.certificate?.text).toContain("x % 2 = 0");
 });
 
 test.each([["houdini"], ["mining"], ["lemmas"]] as const)("%s does not assume a false lemma", async (strategy) => {
-  const lines = even().map((line) => line.replace("x # 7", "x # 8"));
+  const lines = evenSpec().map((line) => line.replace("x # 7", "x # 8"));
   const answer = await proofOf(lines, { strategies: [strategy], lemmas: ["x < 8", "FALSE"] });
   expect(answer.verdict.kind).not.toBe("proved");
+  // W738 warns that a given lemma is false in a reachable state
   expect(codesOf(answer).filter((code) => code === "W738")).toHaveLength(2);
 });
 
 test.each([
-  ["Missing", "E702"],
-  ["Next", "E738"],
-  ["x + 1", "E738"],
+  ["Missing", "E702"], // an unknown name
+  ["Next", "E738"], // not a state predicate
+  ["x + 1", "E738"], // not Boolean
 ])("the lemma %s is rejected", async (lemma, code) => {
-  expect(codesOf(await proofOf(even(), houdini([lemma])))).toContain(code);
+  expect(codesOf(await proofOf(evenSpec(), houdini([lemma])))).toContain(code);
 });
 
-/** Lemmas about a set of unbounded numbers are not passed on to IC3, so Houdini alone is undecided. */
-const post = (...more: readonly string[]): readonly string[] => [
+/**
+ * Tickets are issued and then taken. Safe needs a lemma that no ticket in `sent` exceeds `issued`. Lemmas about a set
+ * of unbounded numbers are not passed on to IC3, so Houdini alone stays undecided without it.
+ */
+const ticketSpec = (...more: readonly string[]): readonly string[] => [
   "VARIABLES issued, sent, got",
   "Init == issued = 0 /\\ sent = {} /\\ got = 0",
   "Issue == issued' = issued + 1 /\\ sent' = sent \\cup {issued + 1} /\\ UNCHANGED got",
@@ -116,12 +124,12 @@ const post = (...more: readonly string[]): readonly string[] => [
 ];
 
 test("the spec's own invariant over an unbounded set is a proof", async () => {
-  const answer = await proofOf(post("Sent == \\A n \\in sent : n <= issued"), houdini([]));
+  const answer = await proofOf(ticketSpec("Sent == \\A n \\in sent : n <= issued"), houdini([]));
   expect([answer.verdict.kind, answer.engine]).toEqual(["proved", "houdini"]);
 });
 
 test("an undecided run prints lemmas that induct accepts, and the step that blocks the rest", async () => {
-  const answer = await proofOf(post(), houdini([]));
+  const answer = await proofOf(ticketSpec(), houdini([]));
   expect(toJson(answer)).toMatchObject({
     verdict: "unknown",
     learned: {
@@ -130,7 +138,7 @@ test("an undecided run prints lemmas that induct accepts, and the step that bloc
     },
   });
   const [pasted] = /^Learned ==\n(?: .*\n)+/m.exec(toText(answer, { color: false, width: 100 })) ?? [""];
-  const model = modelOfLines(["CONSTANT Node", ...post(pasted)], config());
+  const model = modelOfLines(["CONSTANT Node", ...ticketSpec(pasted)], config());
   expect((await induct(model, { candidate: ["Learned"], safety: [], workers: 1 })).verdict.kind).toBe("proved");
 });
 
@@ -142,7 +150,12 @@ test("an interrupted run keeps its lemmas, and lists a given one that is true bu
     stop.abort();
   };
   const lemmas = ["got < issued + 2"];
-  const answer = await proofOf(post(), { strategies: ["houdini", "spacer"], lemmas, signal: stop.signal, onDraft });
+  const answer = await proofOf(ticketSpec(), {
+    strategies: ["houdini", "spacer"],
+    lemmas,
+    signal: stop.signal,
+    onDraft,
+  });
   expect(answer.verdict.kind).toBe("unknown");
   expect([drafts[0], answer].map(({ details }) => details.learned?.unproved)).toEqual([lemmas, lemmas]);
 });

@@ -31,10 +31,12 @@ const down = "x > 0 /\\ x' = x - 1";
 test("a decreasing number reaches its lower bound", async () => {
   const { verdict, details } = await proofOf(specOf("0..2000", "2000", down), "Fair", "Less Ends", 60);
   expect(verdict).toMatchObject({ kind: "proved", temporal: ["Ends"] });
+  // `mark` is the state that the monitor has saved, so the invariant says that x has decreased since then
   expect(details.liveness?.[0].text).toContain("x < mark.x");
 }, 100_000);
 
 test.each([
+  // Columns: the case, the module, the SPECIFICATION, and the PROPERTIES.
   ["without fairness", specOf("0..2000", "2000", down), "Spec", "Less Ends"],
   ["where a step may skip the end", specOf("-1..2000", "2000", "x > 0 /\\ x' = x - 3"), "Fair", "Less Ends"],
   ["where steps only change the number", specOf("0..2000", "2000", "x' = 2001 - x"), "Fair", "Other Ends"],
@@ -44,7 +46,9 @@ test.each([
   async (_, text, spec, properties) => {
     const { verdict, others, details } = await proofOf(text, spec, properties);
     expect(["violated", "unknown"]).toContain(verdict.kind);
-    expect([verdict, ...others].some((one) => one.kind === "proved" && (one.temporal ?? []).length > 0)).toBe(false);
+    expect([verdict, ...others].some((found) => found.kind === "proved" && (found.temporal ?? []).length > 0)).toBe(
+      false,
+    );
     expect(details.liveness ?? []).toEqual([]);
   },
   100_000,

@@ -21,11 +21,12 @@ Inv == ${invariant}
 }
 
 test.each([
+  // Columns: the update of the counter, the invariant, and the counter's type.
   ["n' = n + 1", 'light # "green"', "Nat"],
   ["n' = n - 1", 'light # "green"', "Int"],
   ["n' = n + 1", 'light # "green" /\\ n \\in Nat', "Nat"],
 ])("with the step %s and the invariant %s, the certificate has n in %s", async (step, invariant, set) => {
-  const { verdict, details } = await proofOf(`${step}`, invariant);
+  const { verdict, details } = await proofOf(step, invariant);
   expect(verdict.kind).toBe("proved");
   expect(details.certificate?.text).toContain(`n \\in ${set}`);
 });

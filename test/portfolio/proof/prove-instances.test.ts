@@ -5,6 +5,7 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { prove } from "../../../src/portfolio/commands/prove.ts";
 import { isNightly } from "../../nightly.ts";
 
+/** An election by majority, whose proof for any size needs the guard of Seat. */
 const ballot = String.raw`EXTENDS FiniteSets, Naturals
 CONSTANT S
 VARIABLES x, y
@@ -24,6 +25,7 @@ Next == x' = x + 2 /\ y' = x
 Hints == x \in Int /\ y \in Int /\ x < 9 /\ \A First \in {x, y} : First % 2 = 0
 Inv == y # 7`;
 
+/** Unbounded counters, whose proof needs a mined linear lemma. */
 const counters = String.raw`EXTENDS Naturals
 CONSTANT S
 VARIABLES x, y
@@ -33,14 +35,17 @@ Inv == \A p \in S : \A q \in S \ {p} : x[p] + x[q] <= y`;
 
 const forwarded = (path: string): string => `First == ${path}Init\nStep == ${path}Next\nSafe == ${path}Inv`;
 
+/** The root modules: each instantiates the spec in a different way. */
 const roots = {
   named: `VARIABLES x, y\nM == INSTANCE Inner\n${forwarded("M!")}`,
   renaming: `VARIABLES u, v\nINSTANCE Inner WITH x <- u, y <- v\n${forwarded("")}`,
   LOCAL: `VARIABLES x, y\nLOCAL M == INSTANCE Inner WITH x <- y, y <- x\n${forwarded("M!")}`,
   parameterized: `VARIABLES x, y\nM(T) == INSTANCE Inner WITH S <- T\n${forwarded("M(S)!")}`,
 };
+/** For each strategy, a spec that it can prove. */
 const inners = { guards: ballot, houdini: stated, mining: counters };
 
+/** Pairs of a strategy and a kind of instance. Only the nightly run takes more than the first four. */
 const rows = [
   ["guards", "named"],
   ["houdini", "renaming"],

@@ -27,9 +27,10 @@ Inv == \\A a, b \\in leader : a = b
 const nodes = ["Node = {a, b, c}", "None = None", "Quorum = {{a, b}, {b, c}, {a, c}}"];
 
 test.each([
+  // Columns: the LOCAL definition, the spec, and its constants.
   ["a set", color, []],
   ["the guard of an action", election, nodes],
-])("%s is not named in a certificate", async (_, spec, constants) => {
+])("a spec is proved although %s is LOCAL", async (_, spec, constants) => {
   const model = readModel(
     { spec: "Spec.tla", invariants: ["Inv"], constants, deadlock: false },
     memoryHost({ "Spec.tla": spec }),

@@ -1,4 +1,5 @@
-// Temporal properties of modular specs are proved by monitors, whose certificates are models of their own.
+// Temporal properties of specs with INSTANCEs are proved by the liveness-to-safety reduction. Each certificate is a
+// model of its own, so the explicit search can confirm it.
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
@@ -50,6 +51,7 @@ test.each([
   expect(await check(`CONSTANT S\n${root}`, "CONSTANT S = {a, b}")).toBe("proved");
 });
 
+/** A root module that counts 6 minutes, and maps them to the 2 hours of Clock. `instance` names that instance. */
 const minutes = (fairness: string, instance: string, goal: string): string => `EXTENDS Naturals
 VARIABLE minute
 Step == minute' = (minute + 1) % 6
@@ -58,6 +60,7 @@ ${instance} == INSTANCE Clock WITH hour <- minute \\div 3
 ${goal}`;
 
 test.each([
+  // Columns: the fairness of the minutes, the name of the instance, the property, and the verdict.
   ["WF_minute(Step)", "C", "Goal == C!Spec", "proved"],
   ["WF_minute(Step)", "LOCAL C", "LOCAL Goal == C!Spec", "proved"],
   ["WF_minute(Step /\\ minute # 4)", "C", "Goal == C!Spec", "violated"],

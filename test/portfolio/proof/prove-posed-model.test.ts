@@ -26,14 +26,19 @@ const outcomeOf = ({ verdict }: Checked): string =>
 async function check(body: string, config: string, request: Partial<ModelRequest> = {}): Promise<string> {
   const files = filesOf(body, config);
   const answer = await prove(readModel({ ...request, spec: "Spec.tla" }, memoryHost(files)), options);
-  for (const one of [answer.details.certificate ?? [], answer.details.liveness ?? []].flat()) {
-    const host = memoryHost({ ...files, [`${one.module}.tla`]: one.text, [`${one.module}.cfg`]: one.config });
-    const { verdict } = await explore(readModel({ spec: `${one.module}.tla` }, host), { workers: 1 });
+  for (const certificate of [answer.details.certificate ?? [], answer.details.liveness ?? []].flat()) {
+    const host = memoryHost({
+      ...files,
+      [`${certificate.module}.tla`]: certificate.text,
+      [`${certificate.module}.cfg`]: certificate.config,
+    });
+    const { verdict } = await explore(readModel({ spec: `${certificate.module}.tla` }, host), { workers: 1 });
     if (answer.verdict.kind === "proved") expect(verdict.kind).toBe("holds");
   }
   return outcomeOf(answer);
 }
 
+/** A counter that ends at 3, unless MayRestart lets it return to 0 forever. */
 const retry = `Init == x = 0
 Next == (x < 3 /\\ x' = x + 1) \\/ (MayRestart /\\ x = 2 /\\ x' = 0) \\/ (x = 3 /\\ x' = x)
 Spec == Init /\\ [][Next]_x /\\ WF_x(Next)
@@ -41,6 +46,7 @@ Ends == <>(x = 3)
 Yes == TRUE`;
 
 test.each([
+  // Columns: the definition of MayRestart, its override in the configuration, and the verdict.
   ["LOCAL MayRestart == FALSE", "MayRestart = TRUE", "violated"],
   ["LOCAL MayRestart == FALSE", "MayRestart <- Yes", "violated"],
   ["LOCAL MayRestart == TRUE", "MayRestart = FALSE", "proved"],
@@ -48,7 +54,7 @@ test.each([
   ["LOCAL INSTANCE Flags", "MayRestart <- Yes", "violated"],
   ["LOCAL F == INSTANCE Flags\nMayRestart == F!MayRestart", "F!MayRestart = TRUE", "violated"],
   ["MayRestart == TRUE\nLOCAL No == FALSE", "MayRestart <- No", "proved"],
-])("a monitor keeps the override: %s, %s", async (definitions, entry, expected) => {
+])("a liveness proof respects the override: %s, %s", async (definitions, entry, expected) => {
   expect(await check(`${definitions}\n${retry}`, `SPECIFICATION Spec\nPROPERTY Ends\nCONSTANT ${entry}`)).toBe(
     expected,
   );
@@ -58,6 +64,7 @@ const dial = "Init == x = 0\nNext == x' = (x + 1) % 3\nInv == x < 3";
 const sum = "RECURSIVE Sum(_)\nLOCAL Sum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)";
 
 test.each<[string, string, string, Partial<ModelRequest>?]>([
+  // Columns: the case, the spec, the configuration, and further parts of the request.
   ["a Next with a parameter", `${dial.replace("Next", "Next(d)")}\nSpec == Init /\\ [][Next(1)]_x`, "INVARIANT Inv"],
   [
     "a Next that Spec does not use",
@@ -104,10 +111,20 @@ Grows == [][x' > x]_x
 Ends == <>(x = 3)`;
   const safety = "INVARIANT Inv\nPROPERTIES First Grows\nCONSTRAINT Low\nACTION_CONSTRAINT Slow";
 
-  /** Proves the model while later reads find `to` in place of `from`, once a note starts with `moment`. */
-  async function edited(from: string, to: string, config: string, more: Options, moment = ""): Promise<string> {
-    const cfg = `SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\nCONSTANT Node = {1}\n${config}`;
-    let files = filesOf(body, cfg.replace("{1}", more.strategies?.[0] === "smaller" ? "{n1, n2, n3, n4, n5}" : "{1}"));
+  /**
+   * Proves the model while its file is edited from `from` to `to`. The edit happens right after the model is read, or
+   * else at the first note that starts with `moment`.
+   */
+  async function outcomeAfterEdit(
+    from: string,
+    to: string,
+    config: string,
+    more: Options,
+    moment = "",
+  ): Promise<string> {
+    // the strategy "smaller" applies only to a large set
+    const nodes = more.strategies?.[0] === "smaller" ? "{n1, n2, n3, n4, n5}" : "{1}";
+    let files = filesOf(body, `SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\nCONSTANT Node = ${nodes}\n${config}`);
     const edit = (note: string): void => {
       if (note.startsWith(moment)) files = { ...files, "Spec.tla": filesOf(body.replace(from, to), "")["Spec.tla"] };
     };
@@ -117,6 +134,7 @@ Ends == <>(x = 3)`;
   }
 
   test.each([
+    // Columns: the old text, the new text, and the reason why the certificate is rejected.
     ["Step == 1", "Step == 1 + 0", "the next-state relation differs in Step"],
     ["x = 0", "x = 1", "the initial predicate differs in Init"],
     ["WF_x", "SF_x", "a fairness condition differs"],
@@ -128,11 +146,13 @@ Ends == <>(x = 3)`;
     ["ASSUME", "ASSUME TRUE ASSUME", "an assumption is missing or was added"],
     ["Inv ==", "Other ==", "the generated module has an error (E320"],
   ])("has no certificate: %s becomes %s", async (from, to, reason) => {
-    expect(await edited(from, to, safety, { strategies: ["ic3"] })).toContain(reason);
+    expect(await outcomeAfterEdit(from, to, safety, { strategies: ["ic3"] })).toContain(reason);
   });
 
   test.each(["guards", "houdini", "smaller", "mining"] as const)("has no proof by %s", async (name) => {
-    expect(await edited("Step == 1", "Step == 1 + 0", "INVARIANT Inv", { strategies: [name] })).toMatch(/^unknown/);
+    expect(await outcomeAfterEdit("Step == 1", "Step == 1 + 0", "INVARIANT Inv", { strategies: [name] })).toMatch(
+      /^unknown/,
+    );
   });
 
   test.each([
@@ -141,7 +161,7 @@ Ends == <>(x = 3)`;
     ["x < 9", "x < 8", "a constraint differs in Low"],
   ])("has no certificate for a monitor: %s becomes %s", async (from, to, reason) => {
     expect(
-      await edited(from, to, "PROPERTY Ends\nCONSTRAINT Low", { strategies: ["ic3"] }, "Safety is proved"),
+      await outcomeAfterEdit(from, to, "PROPERTY Ends\nCONSTRAINT Low", { strategies: ["ic3"] }, "Safety is proved"),
     ).toContain(reason);
   });
 });

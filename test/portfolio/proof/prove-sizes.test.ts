@@ -17,6 +17,7 @@ async function proofOf(body: readonly string[], size: number, more = ""): Promis
   return prove(await readFiles({ spec: "Spec.tla" }, { read: (path) => texts[path] ?? null }), { timeoutSeconds: 120 });
 }
 
+/** Returns the sets that may have any size according to a proof, and the kind of any other verdict. */
 const sizesOf = ({ verdict }: Checked): unknown => (verdict.kind === "proved" ? verdict.anySize : verdict.kind);
 
 /** Nodes hand a key to each other. */
@@ -75,7 +76,7 @@ test("the invariant mentions majorities, not their members", async () => {
 });
 
 /** Nodes mark values, a quorum's marks are filed, and filed values are read. */
-const files = (guard: string): readonly string[] => [
+const filing = (guard: string): readonly string[] => [
   "CONSTANTS Node, Value, Quorum",
   "VARIABLES marks, filed, read",
   "Init == marks = {} /\\ filed = {} /\\ read = {}",
@@ -89,10 +90,10 @@ const files = (guard: string): readonly string[] => [
 
 test("the invariant quantifies over quorums instead of listing their members", async () => {
   const constants = "CONSTANT Value = {v1, v2}\nCONSTANT Quorum = {{n1, n2}, {n1, n3}, {n2, n3}}";
-  const right = await proofOf(files("(\\A w \\in Value : <<n, w>> \\notin marks)"), 3, constants);
+  const right = await proofOf(filing("(\\A w \\in Value : <<n, w>> \\notin marks)"), 3, constants);
   expect(sizesOf(right)).toEqual({ sets: ["Node", "Value"], quorums: ["Quorum"] });
   expect(right.details.certificate?.text).toContain("v \\in read => \\E Q \\in Quorum : <<Q, v>> \\in filed");
-  const wrong = await proofOf(files("<<n, v>> \\notin marks"), 3, constants);
+  const wrong = await proofOf(filing("<<n, v>> \\notin marks"), 3, constants);
   expect(sizesOf(wrong)).toBe("violated");
 });
 
@@ -112,6 +113,7 @@ test("a smaller instance without the named node gives no proof", async () => {
   const spec = ["---- MODULE Spec ----", "CONSTANTS Node, Last", "VARIABLE in", "Init == in = {}"];
   const next = ["Next == \\E n \\in Node : in' = in \\union {n}", "Inv == Last \\notin in", "===="];
   const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANT Node = {n1, n2, n3, n4, n5, n6}\nCONSTANT Last = ";
+  // the smaller instance drops n6, whereas `other` is not a node at all
   for (const [last, kind] of [
     ["n6", undefined],
     ["other", "proved"],
@@ -127,9 +129,10 @@ test("a smaller instance without the named node gives no proof", async () => {
 });
 
 test.each([
+  // Columns: the guard of joining, the invariant, and the sets that may have any size.
   // the others can join only after First
   ["n = First \\/ First \\in in", "First \\in in \\/ in = {}", ["Node"]],
-  // proved as { n2, n3, ... }
+  // the inferred type lists the elements n2, n3, ..., which fixes the size
   ["n # First", "First \\notin in", []],
 ])("with the guard %s, the proof of %s is for any size of %j", async (guard, claim, sets) => {
   const next = `Next == \\E n \\in Node : (${guard}) /\\ in' = in \\union {n}`;

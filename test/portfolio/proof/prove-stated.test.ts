@@ -1,4 +1,4 @@
-// Houdini on the spec's own state predicates.
+// Houdini on the spec's own state predicates: it keeps their largest inductive subset, which may be a proof.
 import { Budget } from "../../../src/runtime/index.ts";
 import { certificatePrinter } from "../../../src/certificate/invariant/certificate-printer.ts";
 import { expect, test } from "vitest";
@@ -19,26 +19,34 @@ const host = (body: readonly string[], more: string): { readonly read: (path: st
 
 const modelOf = (body: readonly string[], more = ""): Model => readModel({ spec: "Spec.tla" }, host(body, more));
 
-/** Returns the verdict, or null if there is none, followed by the inductive conjuncts. */
-async function houdiniResult(body: readonly string[], more = ""): Promise<readonly unknown[]> {
+/** Returns the verdict, or null if there is no proof, and the conjuncts that are inductive. */
+async function houdiniResult(
+  body: readonly string[],
+  more = "",
+): Promise<{ verdict: string | null; inductive: readonly string[] }> {
   const model = modelOf(body, more);
   const { problem } = pose(model);
   if (problem === null) throw new Error(JSON.stringify(model.diagnostics));
   const limits = { budget: new Budget({ timeoutSeconds: 60 }), now: () => 0 };
-  const own = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
-  const { report, lemmas } = await proveByStated(model, problem, {}, own);
+  const searchOptions = { ...limits, searching: 1, workers: 1, reporter: silentReporter };
+  const { report, lemmas } = await proveByStated(model, problem, {}, searchOptions);
   const { print } = certificatePrinter(problem.program);
-  return [report?.verdict.kind ?? null, ...lemmas.map(({ expr }) => print(expr, ""))];
+  return { verdict: report?.verdict.kind ?? null, inductive: lemmas.map(({ expr }) => print(expr, "")) };
 }
 
 const counter = ["VARIABLE x", "Init == x = 0", "Next == x' = x + 1"];
 
-test.each<readonly [string, readonly string[], string, readonly unknown[]]>([
-  ["a counter without a bound", [...counter, "Inv == x \\in Nat"], "", ["proved", "Inv"]],
-  ["types", [...counter, "Type == x \\in Int", "Inv == x >= 0"], "", ["proved", "Type", "Inv"]],
-  [
-    "a bound on a sequence that gives way to a larger one",
-    [
+test.each([
+  { name: "a counter without a bound", spec: [...counter, "Inv == x \\in Nat"], verdict: "proved", inductive: ["Inv"] },
+  {
+    name: "types",
+    spec: [...counter, "Type == x \\in Int", "Inv == x >= 0"],
+    verdict: "proved",
+    inductive: ["Type", "Inv"],
+  },
+  {
+    name: "a bound on a sequence that gives way to a larger one",
+    spec: [
       "INSTANCE Sequences",
       "VARIABLE x",
       "Init == x = <<>>",
@@ -47,61 +55,92 @@ test.each<readonly [string, readonly string[], string, readonly unknown[]]>([
       "Short == Len(x) <= 1",
       "Inv == Len(x) <= 2",
     ],
-    "",
-    ["proved", "Type", "Inv"],
-  ],
-  [
-    "a type that is a disjunction",
-    ["VARIABLE x", "Init == x = 0", "Next == x' = 1 - x", "Inv == x = 0 \\/ x = 1"],
-    "",
-    ["proved", "Inv"],
-  ],
-  [
-    "an invariant that cannot be encoded over the types",
-    [...counter, "Type == x \\in Nat", "Inv == {2 * i : i \\in 0..x} # {}"],
-    "",
-    [null, "Type"],
-  ],
-  ["no type", [...counter, "Inv == x >= 0"], "", [null]],
-  [
-    "a part of a definition",
-    [...counter, "Type == x \\in Int /\\ x < 5", "Inv == x >= 0"],
-    "",
-    ["proved", "Inv", "x \\in Int"],
-  ],
-  ["an invariant that is not inductive", [...counter, "Type == x \\in Nat", "Inv == x # 7"], "", [null, "Type"]],
-  [
-    "a deadlock that the types do not exclude",
-    ["VARIABLE x", "Init == x = 0", "Next == x < 2 /\\ x' = 1 - x", "Inv == x \\in 0..2"],
-    "",
-    [null, "Inv"],
-  ],
-  ["no initial state", ["VARIABLE x", "Init == x \\in 1..0", "Next == x' = x", "Inv == x \\in 1..0"], "", [null]],
-  ["a false assumption", [...counter, "ASSUME 1 = 2", "Inv == x \\in Nat"], "", [null]],
-  ["an error in Init", ["VARIABLE x", "Init == x = 1 \\div 0", "Next == x' = x", "Inv == x \\in Nat"], "", [null]],
-  [
-    "an error in Next",
-    ["VARIABLE x", "Init == x = 0", "Next == x' = 6 \\div x", "Inv == x \\in Nat"],
-    "",
-    [null, "Init", "Inv"],
-  ],
-  ["an empty range", ["VARIABLE x", "Init == x = 0", "Next == x' = x", "Inv == x \\in 0..-1"], "", [null]],
-  [
-    "negative numbers",
-    ["VARIABLE x", "Init == x = -3", "Next == x' = IF x < 0 THEN x - 1 ELSE x", "Type == x \\in Int", "Inv == x < 0"],
-    "",
-    ["proved", "Type", "Inv"],
-  ],
-  ["LOCAL definitions", [...counter, "LOCAL Type == x \\in Int", "Inv == x >= 0"], "", ["proved", "x \\in Int", "Inv"]],
-  [
-    "a conjunct from an instantiated module",
-    ["VARIABLE x", "INSTANCE Other WITH y <- x", "Init == x = 0", "Next == x' = x + 1", "Inv == x \\in Nat"],
-    "",
-    ["proved", "Inv", "x >= 0"],
-  ],
-  [
-    "a conjunct whose names mean something else in the root module",
-    [
+    verdict: "proved",
+    inductive: ["Type", "Inv"],
+  },
+  {
+    name: "a type that is a disjunction",
+    spec: ["VARIABLE x", "Init == x = 0", "Next == x' = 1 - x", "Inv == x = 0 \\/ x = 1"],
+    verdict: "proved",
+    inductive: ["Inv"],
+  },
+  {
+    name: "an invariant that cannot be encoded over the types",
+    spec: [...counter, "Type == x \\in Nat", "Inv == {2 * i : i \\in 0..x} # {}"],
+    verdict: null,
+    inductive: ["Type"],
+  },
+  { name: "no type", spec: [...counter, "Inv == x >= 0"], verdict: null, inductive: [] },
+  {
+    name: "a part of a definition",
+    spec: [...counter, "Type == x \\in Int /\\ x < 5", "Inv == x >= 0"],
+    verdict: "proved",
+    inductive: ["Inv", "x \\in Int"],
+  },
+  {
+    name: "an invariant that is not inductive",
+    spec: [...counter, "Type == x \\in Nat", "Inv == x # 7"],
+    verdict: null,
+    inductive: ["Type"],
+  },
+  {
+    name: "a deadlock that the types do not exclude",
+    spec: ["VARIABLE x", "Init == x = 0", "Next == x < 2 /\\ x' = 1 - x", "Inv == x \\in 0..2"],
+    verdict: null,
+    inductive: ["Inv"],
+  },
+  {
+    name: "no initial state",
+    spec: ["VARIABLE x", "Init == x \\in 1..0", "Next == x' = x", "Inv == x \\in 1..0"],
+    verdict: null,
+    inductive: [],
+  },
+  { name: "a false assumption", spec: [...counter, "ASSUME 1 = 2", "Inv == x \\in Nat"], verdict: null, inductive: [] },
+  {
+    name: "an error in Init",
+    spec: ["VARIABLE x", "Init == x = 1 \\div 0", "Next == x' = x", "Inv == x \\in Nat"],
+    verdict: null,
+    inductive: [],
+  },
+  {
+    name: "an error in Next",
+    spec: ["VARIABLE x", "Init == x = 0", "Next == x' = 6 \\div x", "Inv == x \\in Nat"],
+    verdict: null,
+    inductive: ["Init", "Inv"],
+  },
+  {
+    name: "an empty range",
+    spec: ["VARIABLE x", "Init == x = 0", "Next == x' = x", "Inv == x \\in 0..-1"],
+    verdict: null,
+    inductive: [],
+  },
+  {
+    name: "negative numbers",
+    spec: [
+      "VARIABLE x",
+      "Init == x = -3",
+      "Next == x' = IF x < 0 THEN x - 1 ELSE x",
+      "Type == x \\in Int",
+      "Inv == x < 0",
+    ],
+    verdict: "proved",
+    inductive: ["Type", "Inv"],
+  },
+  {
+    name: "LOCAL definitions",
+    spec: [...counter, "LOCAL Type == x \\in Int", "Inv == x >= 0"],
+    verdict: "proved",
+    inductive: ["x \\in Int", "Inv"],
+  },
+  {
+    name: "a conjunct from an instantiated module",
+    spec: ["VARIABLE x", "INSTANCE Other WITH y <- x", "Init == x = 0", "Next == x' = x + 1", "Inv == x \\in Nat"],
+    verdict: "proved",
+    inductive: ["Inv", "x >= 0"],
+  },
+  {
+    name: "a conjunct whose names mean something else in the root module",
+    spec: [
       "VARIABLES x, y",
       "INSTANCE Other WITH y <- x",
       "Init == x = 0 /\\ y = -1",
@@ -109,15 +148,16 @@ test.each<readonly [string, readonly string[], string, readonly unknown[]]>([
       "Type == x \\in Int /\\ y \\in Int",
       "Inv == y < 0",
     ],
-    "",
-    ["proved", "Type", "Inv", "x >= 0", "y = -1"],
-  ],
-  [
-    "an invariant that holds within a constraint",
-    [...counter, "Type == x \\in Nat", "Inv == x <= 4", "Small == x < 4"],
-    "CONSTRAINT Small",
-    ["proved", "Type", "Inv"],
-  ],
-])("%s", async (_, body, more, expected) => {
-  expect(await houdiniResult(body, more)).toEqual(expected);
+    verdict: "proved",
+    inductive: ["Type", "Inv", "x >= 0", "y = -1"],
+  },
+  {
+    name: "an invariant that holds within a constraint",
+    spec: [...counter, "Type == x \\in Nat", "Inv == x <= 4", "Small == x < 4"],
+    config: "CONSTRAINT Small",
+    verdict: "proved",
+    inductive: ["Type", "Inv"],
+  },
+])("the inductive predicates of a spec with $name", async ({ spec, config = "", verdict, inductive }) => {
+  expect(await houdiniResult(spec, config)).toEqual({ verdict, inductive });
 });

@@ -1,4 +1,4 @@
-// The sets for whose every size an invariant is inductive.
+// `provedSizes` finds the constant sets that can have any size while an invariant stays inductive.
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
@@ -15,6 +15,7 @@ Inv == in \\in SUBSET Node
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANTS Node = {n1, n2}\nValue = {v1}";
 
 test.each([
+  // Columns: the elements that the invariant names, and the sets that may have any size.
   [[], ["Node", "Value"]],
   [["n2"], ["Value"]], // an invariant that names n2 does not apply to a set without it
 ])("with the names %j an invariant holds for any number of %j", async (named, sets) => {
@@ -25,6 +26,7 @@ test.each([
 });
 
 test.each([
+  // Columns: Init, the step, the invariant, and the sets that may have any size.
   ["in = {}", "in' = in \\union {n}", "in \\subseteq Node", ["Node", "Value"]],
   ["in \\subseteq Node", "in' \\subseteq in \\union {n}", "in \\subseteq Node", ["Node", "Value"]],
   // true of two nodes only

@@ -8,13 +8,14 @@ import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 
 const config = `INIT Init NEXT Next CONSTANT ${nodes(3)}`;
 
-const inducted = (lines: readonly string[], candidate: readonly string[], files = {}): Promise<Checked> =>
+const runInduct = (lines: readonly string[], candidate: readonly string[], files = {}): Promise<Checked> =>
   induct(modelOfLines(["CONSTANT Node", ...lines], config, files), { candidate, workers: 1 });
 
 const lemmasOf = ({ details }: Checked): readonly string[] =>
   details.induction?.suggestions?.lemmas.map(({ name, text }) => `${name} == ${text}`) ?? [];
 
-const post = (bound: string): readonly string[] => [
+/** Tickets are issued while `bound` holds, and then taken. Safe needs the lemma that no ticket exceeds `issued`. */
+const ticketSpec = (bound: string): readonly string[] => [
   "VARIABLES issued, sent, got",
   "Init == issued = 0 /\\ sent = {} /\\ got = 0",
   `Issue == ${bound} /\\ issued' = issued + 1 /\\ sent' = sent \\cup {issued + 1} /\\ UNCHANGED got`,
@@ -22,10 +23,14 @@ const post = (bound: string): readonly string[] => [
   "Next == Issue \\/ Take",
   "Safe == got <= issued",
 ];
-const smallPost = [...post("issued < 4"), "TypeOK == issued \\in 0..4 /\\ sent \\subseteq 0..4 /\\ got \\in 0..4"];
+const finiteTickets = [
+  ...ticketSpec("issued < 4"),
+  "TypeOK == issued \\in 0..4 /\\ sent \\subseteq 0..4 /\\ got \\in 0..4",
+];
 
 const majority = "Majority == {Q \\in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}";
 
+/** Safe needs the lemma that each leader has the votes of a majority. */
 const election = [
   "VARIABLES vote, leaders",
   majority,
@@ -37,6 +42,7 @@ const election = [
   "Safe == \\A n, m \\in leaders : n = m",
 ];
 
+/** Safe needs the lemma that each "ack" has its "ask". */
 const echo = [
   "VARIABLES msgs, done",
   "Init == msgs = {} /\\ done = {}",
@@ -49,16 +55,18 @@ const echo = [
 ];
 
 test.each([
-  ["a bound on the elements of a set", smallPost, /\\A \w \\in sent : issued >= \w/],
+  // Columns: the missing lemma, the spec, and the form of the first suggestion.
+  ["a bound on the elements of a set", finiteTickets, /\\A \w \\in sent : issued >= \w/],
   ["a quorum", election, /\\E \w \\in Majority : \\A/],
   ["a message that must have been sent", echo, /\\E \w \\in msgs : .*"ask"/],
-  ["the spec's own predicate", [...smallPost, "Sent == \\A n \\in sent : n <= issued"], /== Sent$/],
+  ["the spec's own predicate", [...finiteTickets, "Sent == \\A n \\in sent : n <= issued"], /== Sent$/],
 ])("pasting the first suggestion finishes a proof that lacks %s", async (_, lines, form) => {
-  const [lemma] = lemmasOf(await inducted(lines, ["TypeOK", "Safe"]));
+  const [lemma] = lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]));
   expect(lemma).toMatch(form);
-  expect((await inducted([...lines, lemma], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
+  expect((await runInduct([...lines, lemma], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
 });
 
+/** Safe needs the lemma that each accepted ballot was proposed. */
 const ballots = [
   "VARIABLES last, proposed, accepted, learned",
   "Init == last = 0 /\\ proposed = {} /\\ accepted = {} /\\ learned = {}",
@@ -77,13 +85,13 @@ test("a suggestion about the variables that the counterexample reads comes first
     "Started == accepted # {} => last # 0",
     "Late == last # 0 => accepted \\subseteq proposed",
   ];
-  const [first] = lemmasOf(await inducted(lines, ["TypeOK", "Safe", "Late"]));
+  const [first] = lemmasOf(await runInduct(lines, ["TypeOK", "Safe", "Late"]));
   expect(first).toMatch(/^Lemma1 == \\A \w \\in accepted : \w \\in proposed$/);
 });
 
 test("a special case of a suggestion is not suggested too", async () => {
   const lines = [...ballots, "Sent == accepted \\subseteq proposed", "SentAtFirst == learned = {} => Sent"];
-  const lemmas = lemmasOf(await inducted(lines, ["TypeOK", "Safe"]));
+  const lemmas = lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]));
   expect(lemmas[0]).toBe("Lemma1 == Sent");
   expect(lemmas.join()).not.toContain("SentAtFirst");
 });
@@ -92,7 +100,7 @@ test("a suggestion is written with the names of the root module, and takes none 
   const inner = [
     "---- MODULE Post ----",
     "EXTENDS Integers",
-    ...smallPost,
+    ...finiteTickets,
     "LOCAL Sent == \\A n \\in sent : n <= issued",
     "====",
   ];
@@ -102,13 +110,13 @@ test("a suggestion is written with the names of the root module, and takes none 
     "Init == P!Init  Next == P!Next  Inv == P!TypeOK /\\ P!Safe  Lemma1 == 1",
   ];
   const files = { "Post.tla": inner.join("\n") };
-  const [lemma] = lemmasOf(await inducted(lines, ["Inv"], files));
+  const [lemma] = lemmasOf(await runInduct(lines, ["Inv"], files));
   expect(lemma).toMatch(/^Lemma2 == /);
-  expect((await inducted([...lines, lemma], ["Inv", "Lemma2"], files)).verdict.kind).toBe("proved");
+  expect((await runInduct([...lines, lemma], ["Inv", "Lemma2"], files)).verdict.kind).toBe("proved");
 });
 
 test("a conjunct that is false in a reachable state gets no suggestion", async () => {
-  const answer = await inducted([...smallPost, "Low == got < 2"], ["TypeOK", "Low"]);
+  const answer = await runInduct([...finiteTickets, "Low == got < 2"], ["TypeOK", "Low"]);
   expect([answer.verdict.kind, lemmasOf(answer)]).toEqual(["violated", []]);
 });
 
@@ -140,15 +148,18 @@ function session(): (
 
 test("a kept suggestion follows the edits of the spec", async () => {
   const run = session();
-  const after = async (...lines: string[]): Promise<Checked> => run([...smallPost, ...lines], ["TypeOK", "Safe"]);
+  const after = async (...lines: string[]): Promise<Checked> => run([...finiteTickets, ...lines], ["TypeOK", "Safe"]);
   const sent = "Sent == \\A n \\in sent : n <= issued";
-  const [first, moved] = [await after(sent), await after("Before == 1", sent)];
+  const first = await after(sent);
+  // an unrelated definition leaves the cached suggestion valid, so nothing is mined again
+  const moved = await after("Before == 1", sent);
   expect([lemmasOf(first)[0], lemmasOf(moved)[0]]).toEqual(["Lemma1 == Sent", "Lemma1 == Sent"]);
   expect(moved.stats.workSeconds).toBeLessThan(first.stats.workSeconds / 4);
+  // once Sent means something else, a lemma is mined; then a definition takes the name of its bound variable
   const [mined] = lemmasOf(await after("Sent == TRUE"));
   const taken = `${/^Lemma1 == \\A (\w+)/.exec(mined)?.[1]} == 1`;
   const [renamed] = lemmasOf(await after(taken));
-  expect((await run([...smallPost, taken, renamed], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
+  expect((await run([...finiteTickets, taken, renamed], ["TypeOK", "Safe", "Lemma1"])).verdict.kind).toBe("proved");
 });
 
 test("a lemma that has been refuted is not suggested, in that run or a later one", async () => {
@@ -157,21 +168,23 @@ test("a lemma that has been refuted is not suggested, in that run or a later one
     const answer = await run(lottery, ["TypeOK", "Unpaid"], safety);
     return lemmasOf(answer).some((lemma) => /== (Rare|~won)$/.test(lemma));
   };
-  expect([await offersRare([]), await offersRare(["Rare"]), await offersRare([])]).toEqual([true, false, false]);
+  expect(await offersRare([])).toBe(true);
+  expect(await offersRare(["Rare"])).toBe(false); // this run tests Rare, and refutes it
+  expect(await offersRare([])).toBe(false);
 });
 
 test("a predicate with an effect is not a candidate", async () => {
-  const lines = [...smallPost, "Sent == PrintT(sent) /\\ TRUE => \\A n \\in sent : n <= issued"];
-  expect(lemmasOf(await inducted(lines, ["TypeOK", "Safe"]))[0]).toMatch(/== \\A /);
+  const lines = [...finiteTickets, "Sent == PrintT(sent) /\\ TRUE => \\A n \\in sent : n <= issued"];
+  expect(lemmasOf(await runInduct(lines, ["TypeOK", "Safe"]))[0]).toMatch(/== \\A /);
 });
 
 test("the JSON names the obligations that a suggestion addresses", async () => {
-  expect(toJson(await inducted(smallPost, ["TypeOK", "Safe"])).suggestions).toMatchObject({
+  expect(toJson(await runInduct(finiteTickets, ["TypeOK", "Safe"])).suggestions).toMatchObject({
     lemmas: expect.arrayContaining([expect.objectContaining({ excludes: [{ conjunct: "Safe", action: "Take" }] })]),
   });
 });
 
 test("counters get types too", async () => {
-  const { details } = await inducted(post("TRUE"), ["Safe"]);
+  const { details } = await runInduct(ticketSpec("TRUE"), ["Safe"]);
   expect(details.induction?.missing).toEqual(["issued \\in Nat", "sent \\subseteq Nat", "got \\in Nat"]);
 });

@@ -20,6 +20,7 @@ Only(l, x) == on[l] = x
 ====`;
 
 test.each([
+  // Columns: the fairness, the property, and the verdict.
   // a step that is always enabled, and one that is repeatedly disabled
   ["WF_vars(Count)", "[]<>(n = 0)", "proved"],
   ["TRUE", "[]<>(n = 0)", "violated"],
@@ -63,18 +64,15 @@ test("partial results report the safety proof before the temporal properties are
   const partialResults: unknown[] = [];
   await prove(readModel({ spec: "Lamps.tla" }, memoryHost(files)), {
     onDraft: ({ verdict, others, details }) =>
-      partialResults.push(
-        [verdict, ...others].map((v) => (v.kind === "unknown" ? v.detail : v.kind)),
-        details.liveness?.length,
-      ),
+      partialResults.push({
+        verdicts: [verdict, ...others].map((v) => (v.kind === "unknown" ? v.detail : v.kind)),
+        certificates: details.liveness?.length,
+      }),
   });
   expect(partialResults).toEqual([
-    ["One, Two were not decided: the run was cut short", "proved"],
-    undefined,
-    ["proved"], // the state graph has decided both
-    undefined,
-    ["proved"],
-    1,
+    { verdicts: ["One, Two were not decided: the run was cut short", "proved"], certificates: undefined },
+    { verdicts: ["proved"], certificates: undefined }, // the state graph has decided both
+    { verdicts: ["proved"], certificates: 1 },
   ]);
 });
 

@@ -28,17 +28,18 @@ test.each([
           return;
         }
         const expected = (await explore(model)).verdict;
-        const what = `${spec}\n${config}\n${details.liveness?.map((c) => c.text).join("\n") ?? ""}`;
+        const context = `${spec}\n${config}\n${details.liveness?.map((c) => c.text).join("\n") ?? ""}`;
         if (verdict.kind === "proved" || verdict.kind === "holds") {
           if (details.liveness !== undefined) answers.proved++;
-          expect(expected.kind, what).toBe("holds");
+          expect(expected.kind, context).toBe("holds");
         } else {
           answers.violated++;
-          expect(expected.kind, what).toBe(verdict.kind);
+          expect(expected.kind, context).toBe(verdict.kind);
         }
       }),
       { numRuns: runs },
     );
+    // the comparison means little unless both verdicts occur often
     expect(answers.unknown, "most formulas have a monitor").toBeLessThan(runs / 3);
     expect(answers.proved).toBeGreaterThan(runs / 10);
     expect(answers.violated).toBeGreaterThan(runs / 5);

@@ -1,3 +1,4 @@
+// `finiteTypes` reads a finite set for each variable from the predicates of a spec.
 import { expect, test } from "vitest";
 import { invariant } from "../../../src/base/invariant.ts";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
@@ -8,6 +9,7 @@ import { inlineText } from "../../../src/frontend/print/index.ts";
 import { finiteTypes } from "../../../src/transforms/predicates/finite-types.ts";
 
 test.each([
+  // Columns: the predicate, and the type of x; undefined if it gives no finite type.
   ["x \\in SUBSET {1, 2}", ["SUBSET {1, 2}"]],
   ["x \\subseteq {1, 2}", ["SUBSET {1, 2}"]],
   ["x \\subseteq Nat", undefined],

@@ -52,17 +52,19 @@ test("two states have one fingerprint exactly if the group maps one to the other
     fc.property(anyGenerators, anyValue, anyValue, anyPermutation, (given, a, b, permutation) => {
       const hash = new SymmetricHash([identity, ...generateGroup(given).elements]);
       const other = [a, b].map((value) => permute(value, permutation));
-      const [one, two] = [[a, b], other].map((state) => {
+      const fingerprintOf = (state: readonly Value[]): string => {
         const words = new Int32Array(2);
         hash.fingerprint(state, words);
         return words.join();
-      });
-      expect(one === two).toBe(orbitOf(makeTuple([a, b]), given).includes(printValue(makeTuple(other))));
+      };
+      const isInOrbit = orbitOf(makeTuple([a, b]), given).includes(printValue(makeTuple(other)));
+      expect(fingerprintOf([a, b]) === fingerprintOf(other)).toBe(isInOrbit);
     }),
     { numRuns: 300 },
   );
 });
 
+/** Returns the ticks of counted work that `run` spends. */
 function workOf(run: () => void): number {
   const before = ticksSpent();
   run();
@@ -78,10 +80,11 @@ test("the group of 8 values takes less than a work second, and all work on it is
   const building = workOf(() => {
     group = [identity, ...symmetryGroup(problem).elements];
   });
-  expect(group.length).toBe(40_320);
+  expect(group.length).toBe(40_320); // 8!
   expect(building).toBeGreaterThan(8 * group.length);
   expect(building).toBeLessThan(ticksPerSecond);
-  const [hash, words] = [new SymmetricHash(group), new Int32Array(2)];
+  const hash = new SymmetricHash(group);
+  const words = new Int32Array(2);
   hash.fingerprint(points, words); // hashes the model values themselves
   expect(workOf(() => hash.fingerprint([makeSet(points)], words))).toBeGreaterThan(points.length * group.length);
 });

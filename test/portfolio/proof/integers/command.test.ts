@@ -19,14 +19,15 @@ import { modelOfLines } from "../../../soundness/model-of-lines.ts";
 import { isNightly } from "../../../nightly.ts";
 
 const root = join(import.meta.dirname, "../../../..");
-const alone = { workers: 1 };
+const oneThread = { workers: 1 };
 
-const shipped = (name: string): Promise<Model> =>
+const exampleModel = (name: string): Promise<Model> =>
   readModel({
     spec: join(root, `specs/integers/${name.split("_")[0]}.tla`),
     config: join(root, `specs/integers/${name}.cfg`),
   });
 
+/** A spec with the variables n and x, whose steps may use any natural number d. `first` is the initial value of x. */
 const modelOf = (first: string, next: string, safe: string, config = "CHECK_DEADLOCK FALSE"): Model =>
   modelOfLines(
     [
@@ -41,7 +42,7 @@ const modelOf = (first: string, next: string, safe: string, config = "CHECK_DEAD
 
 test("prove finds a lemma about all elements of a set, and excludes deadlock", async () => {
   const next = "(d > n /\\ n' = d /\\ x' = x \\union {n}) \\/ (n \\in x /\\ n' = -1 /\\ x' = x)";
-  const { verdict } = await prove(modelOf("{}", next, "n >= 0", ""), { ...alone, encoding: "integers" });
+  const { verdict } = await prove(modelOf("{}", next, "n >= 0", ""), { ...oneThread, encoding: "integers" });
   expect(verdict).toMatchObject({ kind: "proved", invariant: expect.stringContaining("\\A y \\in x : y < n") });
 });
 
@@ -60,32 +61,36 @@ Next == a > 0 /\\ a' = a - 1 /\\ b' = b + 1
     deadlock: false,
   };
   const answer = await prove(await readModel(request, memoryHost({ "Spec.tla": text })), {
-    ...alone,
+    ...oneThread,
     strategies: ["spacer"],
   });
   expect(answer).toMatchObject({ verdict: { kind: "proved" }, engine: "spacer" });
 });
 
 test("prove refutes the ledger with self-payments", async () => {
-  expect((await prove(await shipped("Ledger_Buggy"), alone)).verdict).toMatchObject({
+  expect((await prove(await exampleModel("Ledger_Buggy"), oneThread)).verdict).toMatchObject({
     kind: "violated",
     trace: { states: { length: 3 } },
   });
 });
 
 test.each([
+  // Columns: the length of x beyond which a step breaks the candidate, and the verdict.
   [1, { kind: "violated" }],
   [5, { kind: "unknown", detail: expect.stringContaining("up to 3 elements") }],
 ])("induct does not prove a candidate that breaks with more than %i elements", async (size, verdict) => {
   const model = modelOf("<<>>", `x' = Append(x, d) /\\ n' = IF Len(x) > ${size} THEN 1 ELSE 0`, "n = 0");
-  expect((await induct(model, { ...alone, candidate: ["x \\in Seq(Nat)", "Safe"] })).verdict).toMatchObject(verdict);
+  expect((await induct(model, { ...oneThread, candidate: ["x \\in Seq(Nat)", "Safe"] })).verdict).toMatchObject(
+    verdict,
+  );
 });
 
 test.each([
+  // Columns: an entry of the configuration, the verdict, and whether the search assumes proved lemmas.
   ["", "holds", true],
   ["ACTION_CONSTRAINT Slow", "violated", false],
 ])("the bounded search with '%s' %s, with lemmas: %s", async (config, kind, hasLemmas) => {
-  // so short a search would leave no work for lemmas
+  // give the lemmas work at once; by default, so short a search would end before they start
   const defaults = { ...tuning.integerProofs.lemmas };
   onTestFinished(() => void Object.assign(tuning.integerProofs.lemmas, defaults));
   Object.assign(tuning.integerProofs.lemmas, { share: 100, delay: 0 });
@@ -97,7 +102,7 @@ test.each([
   );
   const notes: string[] = [];
   const { verdict } = await check(model, {
-    ...alone,
+    ...oneThread,
     engines: ["bounded"],
     length: 5,
     onNote: (note) => notes.push(note),
@@ -110,7 +115,7 @@ test.each([
   [2, "violated"],
   [3, "violated"],
 ])("the bounded search decides each instance of an invariant, with a bound of %i: %s", async (length, kind) => {
-  // the whole invariant is too easy to be split
+  // split at once; by default, the solver would decide this invariant as a whole
   const { beforeCases } = tuning.integers;
   onTestFinished(() => void Object.assign(tuning.integers, { beforeCases }));
   Object.assign(tuning.integers, { beforeCases: 0 });
@@ -119,14 +124,14 @@ test.each([
     "n' = n + 1 /\\ \\E i \\in 1..4 : x' = [x EXCEPT ![i] = 2 * d]",
     "\\A i, j \\in 1..4 : x[i] # x[j] + 1 /\\ (i = 2 /\\ j = 3 => x[i] # 2^70 \\/ x[j] # 2^71)",
   );
-  const { verdict } = await check(model, { ...alone, engines: ["bounded"], length });
+  const { verdict } = await check(model, { ...oneThread, engines: ["bounded"], length });
   expect(verdict).toMatchObject(kind === "holds" ? { kind } : { kind, trace: { states: { length: 3 } } });
 });
 
 test("a hard conjunct does not hide the violation of an easy one", async () => {
   const pigeons = "(\\A i \\in 1..13 : x[i] \\in 1..12) => \\E i, j \\in 1..13 : i < j /\\ x[i] = x[j]";
   const model = modelOf("[i \\in 1..13 |-> 0]", "n' = d /\\ x' \\in [1..13 -> Int]", `(${pigeons}) /\\ n # 10`);
-  const { verdict } = await check(model, { ...alone, engines: ["bounded"], length: 1, timeoutSeconds: 60 });
+  const { verdict } = await check(model, { ...oneThread, engines: ["bounded"], length: 1, timeoutSeconds: 60 });
   expect(verdict.kind).toBe("violated");
 });
 
@@ -148,8 +153,8 @@ test("an unbounded set is not exported", async () => {
 
 describe.runIf(isNightly)("whole specs", () => {
   test("the lease is proved, and refuted with a grace period", async () => {
-    expect((await prove(await shipped("Lease"), alone)).verdict.kind).toBe("proved");
-    expect((await prove(await shipped("Lease_Buggy"), alone)).verdict).toMatchObject({
+    expect((await prove(await exampleModel("Lease"), oneThread)).verdict.kind).toBe("proved");
+    expect((await prove(await exampleModel("Lease_Buggy"), oneThread)).verdict).toMatchObject({
       kind: "violated",
       trace: { states: { length: 5 } },
     });
@@ -165,9 +170,9 @@ describe.runIf(isNightly)("whole specs", () => {
       [broken, "violated"],
     ] as const) {
       const read = (file: string): Promise<Model> => readModel({ spec: file, config, constantInit }, host);
-      expect((await induct(await read(withInvariant), { ...alone, candidate: ["Ind"] })).verdict.kind).toBe(kind);
+      expect((await induct(await read(withInvariant), { ...oneThread, candidate: ["Ind"] })).verdict.kind).toBe(kind);
       // its invariant needs an existential quantifier, which no template has
-      if (name !== "Paxos") expect((await prove(await read(spec), alone)).verdict.kind).toBe(kind);
+      if (name !== "Paxos") expect((await prove(await read(spec), oneThread)).verdict.kind).toBe(kind);
     }
   });
 });

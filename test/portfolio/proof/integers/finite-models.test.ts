@@ -12,10 +12,12 @@ const modelOf = (next: string): Model =>
     "INIT Init NEXT Next INVARIANT Safe CHECK_DEADLOCK FALSE",
   );
 
-const bounded = { workers: 1, engines: ["bounded"], length: 5 } as const;
-const unbounded = "\\E n \\in Nat : x' = n + x";
+const boundedSearch = { workers: 1, engines: ["bounded"], length: 5 } as const;
+const unboundedChoice = "\\E n \\in Nat : x' = n + x";
 
-/** Returns whether Z3 has been requested since this call: each request raises the memory limit. */
+/**
+ * Returns a function that tells whether Z3 has been requested since this call. Each request raises the memory limit.
+ */
 function watchZ3(): () => boolean {
   const limit = residentLimit(0);
   const before = limit();
@@ -25,8 +27,9 @@ function watchZ3(): () => boolean {
 test.each(["x \\in Nat /\\ x' = (x + 1) % 8", "\\E n \\in 1..1000 : x' = n % 7"])(
   "%s does not load Z3",
   async (next) => {
-    const [isLoaded, model] = [watchZ3(), modelOf(next)];
-    expect((await check(model, bounded)).verdict.kind).toBe("holds");
+    const isLoaded = watchZ3();
+    const model = modelOf(next);
+    expect((await check(model, boundedSearch)).verdict.kind).toBe("holds");
     expect((await prove(model, { workers: 1 })).verdict.kind).toBe("proved");
     expect((await induct(model, { workers: 1, candidate: ["Safe"] })).verdict.kind).toBe("proved");
     expect(hasWideIntegers(pose(model).problem ?? expect.unreachable())).toBe(false);
@@ -36,11 +39,11 @@ test.each(["x \\in Nat /\\ x' = (x + 1) % 8", "\\E n \\in 1..1000 : x' = n % 7"]
 
 test("an unbounded choice loads Z3", async () => {
   const isLoaded = watchZ3();
-  await check(modelOf(unbounded), bounded);
+  await check(modelOf(unboundedChoice), boundedSearch);
   expect(isLoaded()).toBe(true);
 });
 
 test("IC3 marks an unbounded choice in its verdict", async () => {
-  const { verdict } = await prove(modelOf(unbounded), { workers: 1, strategies: ["ic3"] });
+  const { verdict } = await prove(modelOf(unboundedChoice), { workers: 1, strategies: ["ic3"] });
   expect(verdict).toMatchObject({ kind: "unknown", isUnbounded: true });
 });

@@ -13,6 +13,7 @@ import { typeOf } from "../../../../src/transforms/integers/type-of.ts";
 import { typeInvariant } from "../../../../src/transforms/integers/type-invariant.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";
 
+/** Prepares the proof of a spec with the variables n, which starts at 0, and x, which starts at `first`. */
 function moduleOf(first: string, next: string): ProofModule {
   const lines = ['P == {"a", "b"}', "VARIABLES n, x", `Init == n = 0 /\\ x = ${first}`, `Next == ${next}`];
   const model = modelOfLines(lines, "INIT Init NEXT Next");
@@ -21,6 +22,7 @@ function moduleOf(first: string, next: string): ProofModule {
   return proofModule(model, problem);
 }
 
+/** Infers the types of n and x. */
 const typesOf = (states: readonly Row[], { sets }: ProofModule["glossary"]) =>
   [0, 1].map((v) =>
     typeOf(
@@ -30,6 +32,7 @@ const typesOf = (states: readonly Row[], { sets }: ProofModule["glossary"]) =>
   );
 
 test.each([
+  // Columns: Next, and whether its integers are too large or too many for a bit encoding.
   ["n' \\in Nat /\\ x' = x", true],
   ["n' \\in 0..2^64 /\\ x' = x", true],
   ["n' = n + 1 /\\ x' = n", true],
@@ -44,6 +47,7 @@ test.each([
 });
 
 test.each([
+  // Columns: the initial value of x, its next value, its type, and a lemma.
   ["[p \\in P |-> 0]", "[x EXCEPT ![p] = @ + 1]", "x \\in [P -> Nat]", 'x["a"] + x["b"] = n'],
   ["{}", "x \\union {[by |-> p, at |-> n]}", "x \\subseteq [at : Nat, by : P]", "\\A y \\in x : y.at < n"],
   ["<<>>", "Append(x, -n)", "x \\in Seq(Int)", "\\A i, j \\in DOMAIN x : i < j => x[j] < x[i]"],
@@ -67,12 +71,14 @@ test("mining nests at most four quantifiers over a function into the subsets of 
 });
 
 test.each([
+  // Columns: a formula in SMT-LIB over the cells below, and its conjuncts in TLA+.
   ["(let ((a!1 (+ x (* (- 3) y)))) (and (not (>= a!1 11)) (not b)))", ["x <= 3 * n + 10", 'x # "in"']],
   ["(or (= (mod (+ x 1) 2) 0) (not b))", ['x = "in" => (x + 1) % 2 = 0']],
   ["(and (exists ((z Int)) (= x z)) (= b (<= x (- y))))", ['x = "in" <=> x + n <= 0']],
 ])("Spacer's solution %s is written in TLA+", (body, conjuncts) => {
   const { glossary, textOf } = moduleOf("0", "UNCHANGED <<n, x>>");
   const [n, x] = glossary.variables;
+  // the arguments x, y and b of the relation
   const cells = [
     { expr: x, sort: "Int" },
     { expr: n, sort: "Int" },
