@@ -17,7 +17,7 @@ import { givenLemmas, statedLemmas } from "../lemmas/given-lemmas.ts";
 export interface ProofModule {
   readonly model: Model;
   readonly problem: Problem;
-  /** The predicate that constrains constants without a value, as given by `--cinit`; null if there is none. */
+  /** The predicate that constrains the constants without a value; null if there is none. */
   readonly constantInit: NamedExpr | null;
   /** The variables and constants that candidates may mention. */
   readonly glossary: Glossary;
@@ -32,7 +32,7 @@ export interface ProofModule {
   readonly certificate: (conjuncts: readonly Expr[]) => Certificate;
 }
 
-/** Prepares a proof of the problem. `lemmas` are the names and expressions of `--lemma`. */
+/** Prepares a proof of the problem. `lemmas` are the names and expressions that the user has given. */
 export function proofModule(model: Model, problem: Problem, lemmas: readonly string[] = []): ProofModule {
   const { program } = problem;
   const { variables } = program;
