@@ -57,7 +57,7 @@ test("threads spill, and resume from checkpoints within levels, with the results
   expect(resultOf(resumed)).toEqual(resultOf(await explore(spec, { continue: true, workers: 1 })));
 });
 
-test("a violation in a candidate that is dropped is no error, and leaves the learned steps intact", async () => {
+test("a violation in a dropped candidate is not reported, and leaves the learned steps intact", async () => {
   const lines = [
     "---- MODULE Spec ----",
     "EXTENDS Integers",
