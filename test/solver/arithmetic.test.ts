@@ -1,8 +1,11 @@
+// The solvers for terms with integers: bit-blasting at each precision, and the switch to Z3.
 import { expect, onTestFinished, test } from "vitest";
 import { blastingSolver } from "../../src/solver/blasting-solver.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import { not, TermTable } from "../../src/solver/term/term-table.ts";
 
+// Columns: the precision, and its answers to the four queries below. "small" can confirm only values near 0, and
+// "skeleton" can refute only propositional contradictions.
 test.each([
   ["exact", ["sat", "sat", "unsat", "unsat"]],
   ["small", ["sat", "unknown", "unknown", "unknown"]],
@@ -10,11 +13,11 @@ test.each([
 ] as const)("%s bit-blasting gives only the answers that carry over", async (precision, expected) => {
   const table = new TermTable();
   const { value } = table.integers.fresh("x", { low: -1000n, high: 1000n });
-  const [small, large] = [-3n, 500n].map((n) => table.integers.eq(value, table.integers.constant(n)));
+  const [isSmall, isLarge] = [-3n, 500n].map((n) => table.integers.eq(value, table.integers.constant(n)));
   const solver = blastingSolver(table, precision);
+  const queries = [[isSmall], [isLarge], [isSmall, isLarge], [isSmall, not(isSmall)]];
   const kinds: string[] = [];
-  for (const query of [[small], [large], [small, large], [small, not(small)]])
-    kinds.push((await solver.check(query)).kind);
+  for (const query of queries) kinds.push((await solver.check(query)).kind);
   expect(kinds).toEqual(expected);
 });
 

@@ -17,6 +17,7 @@ function fakeSolver(answer: (assumptions: readonly Term[]) => Answer): Solver {
   };
 }
 
+/** Claims "unsat" for any query, rightly or not. */
 const unsat = (assumptions: readonly Term[]): Answer => ({ kind: "unsat", core: assumptions });
 
 test("a correct answer is confirmed, and a wrong one switches to the built-in solver for good", async () => {
@@ -26,6 +27,7 @@ test("a correct answer is confirmed, and a wrong one switches to the built-in so
   solver.assert(table.or(a, b));
   expect((await solver.check([table.and(a, table.implies(a, FALSE))])).kind).toBe("unsat");
   expect([solver.name, isProgram(solver.name)]).toEqual(["cadical, confirmed by talus-sat", false]);
+  // this query is satisfiable, so the fake's "unsat" is wrong
   const answer = await solver.check([b]);
   expect(answer.kind === "sat" && answer.model.truth(b)).toBe(true);
   expect([solver.name, isProgram(solver.name)]).toEqual(["talus-sat, after a wrong answer from cadical", false]);
@@ -46,30 +48,31 @@ test("a wrong model is rejected", async () => {
 
 test("after a wrong model, the built-in solver runs without a limit unless the caller sets one", async () => {
   const table = new TermTable();
-  const given: CheckLimits[] = [];
-  const own = satSolver(table);
+  const receivedLimits: CheckLimits[] = [];
+  const builtIn = satSolver(table);
   const solver = doubleChecked(
     fakeSolver(() => ({ kind: "sat", model: new Evaluator(table, { boolean: () => false, integer: () => 0n }) })),
     {
       ...fakeSolver(unsat),
-      assert: (t) => own.assert(t),
+      assert: (t) => builtIn.assert(t),
       check: (assumptions, limits = {}) => {
-        given.push(limits);
-        return own.check(assumptions, limits);
+        receivedLimits.push(limits);
+        return builtIn.check(assumptions, limits);
       },
     },
   );
   solver.assert(table.fresh("a"));
   expect((await solver.check([])).kind).toBe("sat");
-  expect(given).toEqual([{}]);
+  expect(receivedLimits).toEqual([{}]);
 });
 
 test("once a confirmation takes too long, the external solver is trusted", async () => {
   const table = new TermTable();
   const solver = doubleChecked(fakeSolver(unsat), satSolver(table));
-  solver.assert(pigeonhole(table, 12));
+  solver.assert(pigeonhole(table, 12)); // unsatisfiable, but too hard to confirm within the budget
   expect((await solver.check([])).kind).toBe("unsat");
   expect([solver.name, isProgram(solver.name)]).toEqual(["cadical", true]);
+  // later answers are no longer checked
   expect((await solver.check([table.fresh("a")])).kind).toBe("unsat");
   expect(solver.name).toBe("cadical");
 });

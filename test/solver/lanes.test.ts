@@ -4,8 +4,8 @@ import { createSolver, Lanes } from "../../src/solver/index.ts";
 import { type Term, TermTable } from "../../src/solver/term/term-table.ts";
 import { pigeonhole } from "./circuits.ts";
 
-/** Runs queries, every third of which is satisfiable, on a pool of `size` solvers. Returns the answers, and the number
- *  of solvers that were used. */
+/** Runs twelve queries on a pool of `size` solvers. Every third is satisfiable, and the others are pigeonhole formulas
+ *  of about `holes` holes. Returns the answers, and the number of solvers that were used. */
 async function runQueries(
   name: "auto" | "z3",
   size: number,
@@ -30,9 +30,9 @@ async function runQueries(
 }
 
 test.each(["auto", "z3"] as const)("%s gives the same answers in pools of one, two and four solvers", async (name) => {
-  const [alone, one] = await runQueries(name, 1, 7);
+  const [alone, solversAlone] = await runQueries(name, 1, 7);
   expect(alone).toEqual(Array.from({ length: 12 }, (_, i) => (i % 3 === 0 ? "sat" : "unsat")));
-  expect(one).toBe(1);
+  expect(solversAlone).toBe(1);
   for (const size of [2, 4]) {
     const [together, solvers] = await runQueries(name, size, 7);
     expect(together).toEqual(alone);
@@ -64,6 +64,7 @@ test("an error in a query ends the whole pool", async () => {
     if (query === 4) throw new Error("no");
   });
   await expect(failing).rejects.toThrow("no");
+  // most of the 100 queries are never started
   expect(asked.length).toBeLessThan(50);
   lanes.dispose();
 });

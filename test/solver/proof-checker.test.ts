@@ -19,9 +19,11 @@ test("a clause that needs a case split is rejected, but accepted after its inter
   const both = table.and(a, b);
   checker.define(both);
   expect(() => checker.derive([not(both)])).toThrow("follows from those before");
+  // a /\ b follows, but unit propagation shows that only once `a` is derived
   expect(checker.implies([both])).toBe(false);
   checker.derive([a]);
   expect(checker.implies([both])).toBe(true);
+  // the empty clause is implied only if the assertions are contradictory
   expect(checker.implies([])).toBe(false);
   checker.assert(not(both));
   expect(checker.implies([])).toBe(true);
@@ -58,6 +60,7 @@ test("clauses are implied only where truth tables say so", () => {
       for (const t of clause) checker.define(t);
       if (!checker.implies(clause)) continue;
       implied++;
+      // each row of the truth table assigns the six inputs by its bits
       for (let row = 0; row < 64; row++) {
         const value = (t: Term): boolean =>
           evaluate(table, t, {
@@ -70,7 +73,7 @@ test("clauses are implied only where truth tables say so", () => {
       if (random(2) === 0) checker.delete(clause);
     }
   }
-  expect(implied).toBeGreaterThan(200);
+  expect(implied).toBeGreaterThan(200); // so the test is not vacuous
 });
 
 test.each([false, true])("a refutation with thousands of conflicts has a proof (in a thread: %s)", async (isApart) => {

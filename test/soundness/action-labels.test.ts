@@ -2,7 +2,8 @@
 import { expect, test } from "vitest";
 import { check, induct, memoryHost, prove, readModel } from "../../src/index.ts";
 
-/** The dead actions that each symbolic engine reports. The cross-check throws where one is taken after all. */
+/** Returns the messages of all warnings about dead actions (W603) from three symbolic engines, each of which must
+ *  succeed. The cross-check throws if an action that they call dead is taken after all. */
 async function deadActions(body: string) {
   const files = {
     "M.tla": `---- MODULE M ----\nEXTENDS Naturals\n${body}\n====`,
@@ -18,8 +19,9 @@ async function deadActions(body: string) {
   return answers.flatMap(({ warnings }) => warnings.filter(({ code }) => code === "W603").map((w) => w.message)).join();
 }
 
-const head = "VARIABLE x\nInit == x = 0\nInv == x \\in 0..1\nFlip == x' = 1 - x\nBack == x = 1 /\\ x' = 0";
+const declarations = "VARIABLE x\nInit == x = 0\nInv == x \\in 0..1\nFlip == x' = 1 - x\nBack == x = 1 /\\ x' = 0";
 
+// Each row hides an action that is taken behind another construct.
 test.each([
   "Act == <<Flip>>_x\nNext == Act",
   "Act == [Flip]_x\nNext == Act",
@@ -35,7 +37,7 @@ test.each([
   "RECURSIVE Act(_)\nAct(n) == n < 2 /\\ (Flip \\/ Act(n + 1))\nNext == Act(0)",
   "Act(n) == x = n /\\ Flip\nNext == Act(5) \\/ (LET A == Act(0) IN A)",
 ])("an action that is taken is not called dead: %s", async (text) => {
-  expect(await deadActions(`${head}\n${text}`)).not.toContain("Act");
+  expect(await deadActions(`${declarations}\n${text}`)).not.toContain("Act");
 });
 
 test("Next is not called dead in a spec without variables", async () => {
@@ -43,5 +45,5 @@ test("Next is not called dead in a spec without variables", async () => {
 });
 
 test("a dead action is reported", async () => {
-  expect(await deadActions(`${head}\nAct == x = 2 /\\ Flip\nNext == Flip \\/ Act`)).toContain("Act");
+  expect(await deadActions(`${declarations}\nAct == x = 2 /\\ Flip\nNext == Flip \\/ Act`)).toContain("Act");
 });

@@ -7,13 +7,16 @@ import { counterModel } from "./counter-model.ts";
 
 const config = "INVARIANT P CHECK_DEADLOCK FALSE";
 const notNine = "\nP == x # 9";
-const late = `Next == x' = IF TLCGet("level") > 4 THEN 9 ELSE 1 - x${notNine}`;
+/** A violation that only a revisit of a known state, at a deeper level, would show. */
+const violatedWhenDeep = `Next == x' = IF TLCGet("level") > 4 THEN 9 ELSE 1 - x${notNine}`;
 
+// In each row, the successors or the invariant depend on more than the state: on random values, the level, the trace, a
+// register or a statistic.
 test.each([
   `Next == x = 0 /\\ x' = RandomElement(1..900)${notNine}`,
   `Next == x = 0 /\\ x' \\in RandomSubset(2, 1..900)${notNine}`,
   `Drawn == RandomElement(1..900)\nNext == x' = Drawn${notNine}`,
-  late,
+  violatedWhenDeep,
   `Next == x' = 1 - x\nP == TLCGet("level") < 5`,
   `Next == x' = 1 - x\nP == Len(Trace) < 5`,
   `ASSUME TLCSet(1, 0)\nNext == TLCSet(1, TLCGet(1) + 1) /\\ x' = IF TLCGet(1) > 4 THEN 9 ELSE 1 - x${notNine}`,
@@ -26,9 +29,10 @@ test.each([
       /^No error in the visited states\. The search is not exhaustive/,
     );
   }
-  expect(exitCodeOf(await prove(model, { workers: 1 }))).toBe(20);
+  expect(exitCodeOf(await prove(model, { workers: 1 }))).toBe(20); // unknown
 });
 
+// Each row uses such an operator harmlessly. Columns: the definitions, and further configuration.
 test.each([
   [`Next == x < 3 /\\ x' = TLCGet("level")`, ""],
   [`Next == PrintT(TLCGet("level")) /\\ x' = 1 - x`, ""],
@@ -39,8 +43,8 @@ test.each([
   expect(toJson(await explore(counterModel(text + notNine, `${config} ${more}`))).complete).toBe(true);
 });
 
-test("check goes on after a sample", async () => {
-  expect(exitCodeOf(await check(counterModel(late, config)))).toBe(12);
+test("check finds the violation that an incomplete enumeration misses", async () => {
+  expect(exitCodeOf(await check(counterModel(violatedWhenDeep, config)))).toBe(12); // an invariant is violated
 });
 
 test("a sampled search reports no action as impossible", async () => {
@@ -49,9 +53,10 @@ test("a sampled search reports no action as impossible", async () => {
   const model = counterModel(text, "CHECK_DEADLOCK FALSE");
   expect((await explore(model)).warnings.map(({ code }) => code)).not.toContain("W603");
   expect(toJson(await tests(model))).toMatchObject({ complete: false, sampled: "random values" });
-  expect(exitCodeOf(await explore(counterModel(text, "CHECK_DEADLOCK FALSE _POSSIBLE Nine")))).toBe(20);
+  expect(exitCodeOf(await explore(counterModel(text, "CHECK_DEADLOCK FALSE _POSSIBLE Nine")))).toBe(20); // unknown
 });
 
+// N604 notes that an invariant could not have been violated. Columns: the definitions, and the wording of the note.
 test.each([
   ["Next == x' \\in {0, x + 1}\nP == x < 14", "violated within 10 steps:"],
   ["Next == x' \\in {x + 1, x + 2}\nP == x < 25", "violated within 10 steps:"],

@@ -2,6 +2,8 @@
 import { expect, test } from "vitest";
 import { check, exitCodeOf, explore, memoryHost, type Model, readModel } from "../../src/index.ts";
 
+/** Builds a module M in which x cycles through 0, 1, 2. It extends L, where `Op` is the constant C and `Use` calls
+ *  `Op`. N instantiates L twice. `definitions` must include Spec and the property P. */
 function modelOf(definitions: readonly string[], constants = "", init?: string): Promise<Model> {
   const head = ["---- MODULE M ----", "EXTENDS Integers, L", "VARIABLE x", "Next == x' = (x + 1) % 3"];
   const host = memoryHost({
@@ -13,6 +15,8 @@ function modelOf(definitions: readonly string[], constants = "", init?: string):
   return readModel({ spec: "M.tla", init }, host);
 }
 
+// Columns: the body of Spec, the property, and the exit code: 0 if it holds, 12 for a violated invariant, 13 for
+// another property.
 test.each([
   ["Safe /\\ [](<>(x = 1) /\\ <>(x = 2))", "[]<>(x = 1)", 0],
   ["Safe /\\ <>(x = 1) /\\ <>(x = 2)", "[]<>(x = 1)", 13],
@@ -33,7 +37,8 @@ test.each([
   expect(exitCodeOf(await check(model, { engines: ["bounded"], length: 4, workers: 1 }))).toBe(code);
 });
 
-// The values are those that TLC computes.
+// Columns: the overrides, and the values of Op, Use, I!Op, I!Use, J!Op and J!Use, as TLC computes them. Without an
+// override they are 0, 0, 1, 1, 2, 2. A is 7, and B is 8.
 test.each([
   ["C <- A", "7, 7, 1, 1, 2, 2"],
   ["Op = 3 Op <- A", "7, 7, 1, 7, 2, 7"],
@@ -56,6 +61,7 @@ test.each([
   expect(await exitCodeWith("N", constants, claim)).toBe(0),
 );
 
+/** Checks the claim as an invariant, where I and J are instances of `module` with C = 1 and C = 2. */
 async function exitCodeWith(module: string, constants: string, claim: string): Promise<number> {
   const instances = [`I == INSTANCE ${module} WITH C <- 1`, `J == INSTANCE ${module} WITH C <- 2`];
   const model = await modelOf([...instances, "A == 7", "B == 8", "Spec == Safe", `P == [](${claim})`], constants);
@@ -64,5 +70,6 @@ async function exitCodeWith(module: string, constants: string, claim: string): P
 
 test("an ignored value and dropped fairness are reported", async () => {
   const model = await modelOf(["A == 7", "Spec == Safe /\\ WF_x(Next)", "P == <>(x = 0)"], "C <- A", "x = 1");
+  // `C <- A` makes the value of C unused, and a given Init replaces the SPECIFICATION with its fairness
   expect((await explore(model, { workers: 1 })).warnings.map(({ code }) => code)).toEqual(["W337", "W338"]);
 });

@@ -8,9 +8,11 @@ import { modelOfLines } from "./model-of-lines.ts";
 
 const r = String.raw;
 
+/** The names of the actions in the trace; without a trace, the kind of the verdict. */
 const actionsOf = ({ verdict }: Checked): readonly (string | undefined)[] =>
   "trace" in verdict ? verdict.trace.states.slice(1).map(({ action }) => action?.name) : [verdict.kind];
 
+/** After Start and Finish, the view is that of the initial state again, but `rounds` violates both Small and Budget. */
 const rounds = [
   "VARIABLES phase, rounds",
   r`Init == phase = "idle" /\ rounds = 0`,
@@ -34,18 +36,21 @@ test("the drawn graph has the states of the search under a CONSTRAINT on the lev
   expect([stats.distinct, problem && stateGraph(problem, verdict).states.states.length]).toEqual([3, 3]);
 });
 
-test("the state graph has no edge to such a state", async () => {
+test("the state graph marks a state outside the CONSTRAINT as excluded, although its VIEW is known", async () => {
   const answer = await explore(modelOfLines(rounds, "INIT Init NEXT Next VIEW View CONSTRAINT Small"));
   expect([...searchedGraph(answer, 1)].map(({ status }) => status)).toEqual(["new", "new", "excluded"]);
 });
 
 test("a CONSTRAINT is evaluated for every generated state, as in TLC", async () => {
   const lines = ["VARIABLE x", "ASSUME TLCSet(1, 0)", "Init == x = 0", r`Next == x' \in 0..3`];
+  // 17 states are generated: the initial one, and four successors of each of the four states
   const counting = ["Count == TLCSet(1, TLCGet(1) + 1)", "Post == TLCGet(1) = 17"];
   const model = modelOfLines([...lines, ...counting], "INIT Init NEXT Next CONSTRAINT Count POSTCONDITION Post");
   expect(exitCodeOf(await explore(model))).toBe(0);
 });
 
+// Crash and Work lead to the same view, but only Work is within the constraint, so the trace must not use Crash.
+// Columns: the section of the configuration, and the constraint.
 test.each([
   ["CONSTRAINT", "faults = 0"],
   ["ACTION_CONSTRAINT", "faults' = faults"],

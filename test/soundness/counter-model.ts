@@ -12,15 +12,16 @@ export function counterModel(definitions: string, config: string, request: Parti
   return readModel({ spec: "M.tla", ...request }, memoryHost({ "M.tla": text, "M.cfg": config }));
 }
 
-/** Splits a check into jobs, answers them in this thread, lets `edit` change the folder, and merges it. */
+/** Splits a check into jobs, runs them in this thread, and merges their answers. The job folder is a map from file
+ *  names to texts, which `edit` may change before the merge. */
 export async function splitAndMerge(
-  given: Model,
+  wholeModel: Model,
   options: Options,
   edit: (files: Map<string, string>) => unknown = () => {},
 ): Promise<Checked> {
-  const files = new Map(splitRun(given, options).map(({ name, text }) => [name, text]));
+  const files = new Map(splitRun(wholeModel, options).map(({ name, text }) => [name, text]));
   const read = (name: string): string | null => files.get(name) ?? null;
-  for (const name of [...files.keys()].filter((one) => one.startsWith("job-"))) {
+  for (const name of [...files.keys()].filter((file) => file.startsWith("job-"))) {
     const found = readJob(name, read);
     if ("code" in found) throw new Error(found.message);
     const { model, problem, shown, ...answer } = await answerJob(found.job, found.bundle);

@@ -1,4 +1,5 @@
-// The cross-check refutes false symbolic successes, and raises no false alarm.
+// The cross-check tests each symbolic success against behaviours that the explicit evaluator samples. It must refute
+// false successes, and raise no false alarm.
 import { describe, expect, test } from "vitest";
 import { createMachine } from "../../src/eval/unrolling/create-machine.ts";
 import {
@@ -37,6 +38,8 @@ function problemOf(body: string, config = "") {
   return { ...problem, init: problem.init, next: problem.next };
 }
 
+/** Cross-checks the claim that the model has no error within `length` steps. Throws if a sampled behaviour refutes
+ *  it. */
 function claimNoError(body: string, config = "", length = Infinity) {
   const problem = problemOf(`Init == x = 0\n${body}`, config);
   const sample = sampleBehaviours(problem, length);
@@ -48,6 +51,7 @@ const ring = "Next == x' = (x + 1) % 4";
 const fair = "Spec == Init /\\ [][Next]_x /\\ WF_x(Next)";
 const live = "SPECIFICATION Spec PROPERTY P";
 
+// Columns: the definitions, the configuration, and a part of the refutation's message.
 test.each([
   [`${ring}\nP == x < 3`, "INVARIANT P", "P is violated"],
   [`${ring}\nP == [][x' > x]_x`, "PROPERTY P", "P is violated"],
@@ -67,6 +71,7 @@ test.each([
   expect(() => claimNoError(body, config)).toThrow(reason);
 });
 
+// Columns: the case, the definitions, and the configuration. Each model is correct.
 test.each([
   ["beyond a constraint", `${ring}\nC == x < 2\nP == x < 3`, "INVARIANT P CONSTRAINT C"],
   ["beyond an action constraint", `${ring}\nC == x' < 2\nP == x < 3`, "INVARIANT P ACTION_CONSTRAINT C"],
@@ -89,6 +94,7 @@ test("errors beyond the bound do not count", () => {
 test("claims about dead actions and about the end of all behaviours are tested", () => {
   const problem = problemOf("Init == x = 0\nUp == x < 2 /\\ x' = x + 1\nBack == x = 2 /\\ x' = 0\nNext == Up \\/ Back");
   const sample = sampleBehaviours(problem);
+  // Back is first taken in step 3; `steps: null` claims that it is never taken
   const back = namedActions(problem.program, problem.next)[1];
   expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: 2 }] })).not.toThrow();
   expect(() => testClaim(problem, sample, { untaken: [{ ...back, steps: 3 }] })).toThrow("Back is taken");
@@ -110,6 +116,8 @@ test("a proof for any size is tested with one more element", () => {
 });
 
 describe("the encoding must admit real states", () => {
+  // Columns: the real Init, the encoded Init, whether model values may be permuted, and whether the encoding admits all
+  // real states.
   test.each([
     ["x \\in 0..3", "x \\in 0..3", false, true],
     ["x \\in 0..3", "x \\in 0..2", false, false],
@@ -131,6 +139,7 @@ describe("the encoding must admit real states", () => {
     expect(lost === null).toBe(isAdmitted);
   });
 
+  // The sample comes from a spec with another step, which simulates an encoding that has lost it.
   test.each([
     ["x' = (x + 2) % 4", "the encoding excludes"],
     ["x' = x + 1", "P is violated"],
@@ -138,8 +147,8 @@ describe("the encoding must admit real states", () => {
     const problem = problemOf(`Init == x = 0\n${ring}\nP == x \\in 0..3`, "INVARIANT P");
     const sample = sampleBehaviours(problemOf(`Init == x = 0\nNext == ${step}`));
     const task = { candidate: problem.checks[0], safety: [], complete: true, perAction: true, length: 1, maxErrors: 1 };
-    const means = { view: null, solver: "auto", encoding: "auto", budget: begin({}).budget };
-    await expect(checkInductive(problem, { ...task, ...means, sample }, silentReporter)).rejects.toThrow(reason);
+    const settings = { view: null, solver: "auto", encoding: "auto", budget: begin({}).budget };
+    await expect(checkInductive(problem, { ...task, ...settings, sample }, silentReporter)).rejects.toThrow(reason);
   });
 });
 

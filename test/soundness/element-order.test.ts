@@ -1,10 +1,13 @@
+// Which evaluation error an action meets depends on the order in which it visits a set. The symbolic evaluator must use
+// TLC's ascending order, also for elements that are symbolic.
 import { expect, test } from "vitest";
 import { problemOf } from "../fuzz/problem-of.ts";
 import { boundedVerdict, explicitVerdict } from "./search-verdicts.ts";
 
 const r = String.raw;
 
-// x and y are wide integers, so the cells of {x, y} are unordered. Only the element y divides by zero.
+// x and y are symbolic integers, so the encoding of {x, y} is not sorted. Only the element y divides by zero, and x
+// ends the evaluation if it comes first. Each pair of Next and an invariant runs with both orders.
 test.each(
   [
     ["UNCHANGED <<x, y>>", r`ENABLED (\E k \in {x, y} : 1 \div (k - y) < 2 /\ x' = k)`],

@@ -25,6 +25,7 @@ Next == ${next}
 Inv == ${invariant}
 ====`;
 
+/** The verdicts of the bounded (symbolic) and of the explicit search. */
 const verdicts = async (problem: Problem): Promise<readonly string[]> => [
   await boundedVerdict(problem),
   await explicitVerdict(problem),
@@ -62,7 +63,8 @@ test.each(systems)("Init == %s, Next == %s, Inv == %s: %s", async (init, next, i
   expect(await verdicts(problemOf(spec, config))).toEqual([verdict, verdict]);
   const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config }));
   // an infinite set is an error of the evaluators, and a limit of the command
-  const expected = verdict === "holds" ? "proved" : next.includes("IsFiniteSet({k \\in Nat") ? "unknown" : verdict;
+  const failure = next.includes("IsFiniteSet({k \\in Nat") ? "unknown" : verdict;
+  const expected = verdict === "holds" ? "proved" : failure;
   expect((await prove(model)).verdict.kind).toBe(expected);
 });
 
@@ -71,6 +73,7 @@ test("a choice from more than 2^53 integers is replayed", async () => {
   expect(await boundedVerdict(problemOf(spec, config))).toBe("violated");
 });
 
+// Laws about integers beyond 2^53, and about functions whose keys are of mixed kinds.
 test.each([
   r`{k - Big : k \in Big..(Big + x)} = 0..x`,
   r`{k + 2^53 : k \in (-(2^53) - x)..(2 - 2^53)} = -x..2`,
@@ -84,12 +87,14 @@ test.each([
   r`[p \in All |-> x] \in {[p \in All |-> k] : k \in 0..2}`,
   r`[p \in Node \cup {0} |-> x] # [p \in Node \cup {0} |-> 3]`,
   r`\A S, T \in SUBSET All : ([p \in S |-> x] = [p \in T |-> x]) = (S = T)`,
-])("%s", async (invariant) => {
+])("both searches confirm %s", async (invariant) => {
   expect(await verdicts(problemOf(specOf(r`x \in 0..2`, "FALSE", invariant), config))).toEqual(["holds", "holds"]);
 });
 
 const wide = "(i + 6 * j + 18 * Cardinality(s))"; // more values than a choice holds
 
+// Each expression must have the same value or error in both evaluators. `disagreement` declares the variables that the
+// rows use, such as the Boolean b, the integers i and j, and the sets s and t.
 test.each([
   "Permutations(IF b THEN 1 ELSE {1})",
   `${wide} ^ 0`,
@@ -109,5 +114,6 @@ test.each([
   r`(IF b THEN (N :> 1) ELSE <<>>) @@ ("x" :> j) = (z :> 1) @@ (N :> 1)`,
 ])("both evaluators agree on %s", async (text) => {
   expect(await disagreement(text)).toBe(null);
+  // again with small limits, so that values stay symbolic instead of being enumerated
   expect(await disagreement(text, "", { expansion: 4, composites: 4 })).toBe(null);
 });

@@ -19,6 +19,8 @@ const gate = module(
   "Done == FALSE",
 );
 
+// Columns: the format, the configuration, and the outcome. That is the exit code, the warnings about checks that are
+// left out, and the names of the exported bad outputs. Exit code 13 is a violated property, and 75 an evaluation error.
 test.each([
   ["aiger", "INIT Init PROPERTY Zero", "13"],
   ["smtlib", "INIT Init PROPERTY Zero", "13"],
@@ -28,7 +30,7 @@ test.each([
   ["aiger", "INIT Init INVARIANT NotOne", "0, NotOne is violated"],
   ["aiger", "INIT Init PROPERTY Live", "0, W764, nothing can be bad"],
   ["aiger", "INIT Init POSTCONDITION Done _POSSIBLE NotOne", "0, W304, W304, nothing can be bad"],
-] as const)("%s, %s: %s", async (format, config, outcome) => {
+] as const)("the %s export of %s gives %s", async (format, config, outcome) => {
   const model = readModel({ spec: "Gate.tla" }, memoryHost({ "Gate.tla": gate, "Gate.cfg": `${config} NEXT Next` }));
   const answer = await exportModel(model, { format });
   const warned = answer.warnings.map(({ code }) => code).filter((code) => ["W304", "W764"].includes(code));

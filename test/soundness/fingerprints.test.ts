@@ -1,8 +1,10 @@
+// State fingerprints do not collide for large states that differ only at their beginning.
 import { expect, test } from "vitest";
 import { explore } from "../../src/portfolio/commands/explore.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 
-// The hash of Talus 0.2.0 is the same for these two memories.
+// The values 54050 and 117977 are chosen so that the two memories collide under the hash function of Talus 0.2.0. A
+// collision would hide the violating state. Each row is a further configuration entry.
 test.each(["", "SYMMETRY Symmetry", "VIEW View"])(
   "states that differ before a long tail are distinct: %j",
   async (config) => {

@@ -1,4 +1,5 @@
-// The axioms of the first-order encoding exclude no real state.
+// The axioms of the first-order encoding exclude no real state. An axiom that is false for some state would make every
+// claim about that state provable, so these tests check that false claims about k = 3 stay unproved.
 import { afterAll, expect, test } from "vitest";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
@@ -42,8 +43,11 @@ test.each([
   expect(await follows(claim)).toBe(true);
 });
 
+/** A condition that has no value for i = 3. */
 const undefinedAt3 = "SubSeq(<<k, k>>, 1, 2)[i] # k";
 
+// Each formula adds axioms, in most rows about an expression that is undefined for k = 3. Its conjunction with the
+// false `k # 3` must not be provable.
 test.each([
   "\\A d \\in 1..k : <<>> \\in {s \\in Seq({d}) : \\A i, j \\in DOMAIN s : s[i] = s[j] => s[i] > 0}",
   `k > 3 => (CHOOSE i \\in {3} \\union 4..k : ${undefinedAt3}) > 0`,
@@ -74,6 +78,7 @@ test("an unchanged integer needs no solver", async () => {
   const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), () =>
     Promise.resolve(false),
   );
+  // the solver above proves nothing, so only the frame rule can prove the claim
   const framed = { ...claim, primed: true, frame: problem.program.variables.map(({ id }) => id) };
   expect(await queries.holdsAfter(type.expr, problem.next ?? expect.unreachable(), [framed])).toBe(true);
 });

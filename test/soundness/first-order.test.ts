@@ -1,4 +1,5 @@
-// A proof for any size agrees with the model that has four nodes.
+// A proof for any number of nodes, made from a model with three, succeeds exactly if the model with four nodes has no
+// error.
 import { afterAll, expect, test } from "vitest";
 import { freeSets } from "../../src/eval/first-order/free-sets.ts";
 import { holdForAll } from "../../src/eval/first-order/hold-for-all.ts";
@@ -38,6 +39,7 @@ async function holdsForAnySize(model: Model): Promise<boolean> {
   return kind === "holds";
 }
 
+// Columns: the guard of the step that needs four nodes, and the explicit search's verdict with four nodes.
 test.each([
   // optional members of quorums
   ["\\E Q \\in Majority : leader \\in Q", "violated"],

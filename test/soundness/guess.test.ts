@@ -21,6 +21,7 @@ function modelOf(lines: readonly string[], config = "INIT Init NEXT Next"): Mode
   return readModel({ spec: "M.tla" }, memoryHost({ "M.tla": text, "M.cfg": config, "Lib.tla": library }));
 }
 
+/** Operators that reach Guess in various ways: through parameters, instances and recursion. */
 const definitions = [
   "Pick(S) == Guess(S)",
   "Constant == Guess({1, 2})",
@@ -35,7 +36,8 @@ const definitions = [
   "Down(n) == IF n = 0 THEN Step ELSE Down(n - 1)",
 ];
 
-/** The values of x after a step from 0, or the code of the error. */
+/** Returns the values of x after one step from 0. Returns "unknown" if a Guess cannot be made a choice there (E532),
+ *  and "error" for any other evaluation error. */
 function successors(next: string): string {
   const { problem, diagnostics } = pose(modelOf([...definitions, "Init == x = 0", `Next == ${next}`]));
   if (problem?.next == null) throw new Error(diagnostics.map(({ message }) => message).join("\n"));
@@ -48,6 +50,7 @@ function successors(next: string): string {
   }
 }
 
+// Columns: Next, and the expected result of `successors`.
 test.each([
   ["x' = Guess({1, 2})", "1 2"],
   ["x' := Guess(1..2)", "1 2"],
@@ -86,7 +89,7 @@ test.each([
   ["IF x = Guess({0, 1}) THEN x' = 1 ELSE x' = 2", "unknown"],
   ["ENABLED Step /\\ x' = 1", "unknown"],
   ["LET g == Guess({x, 5}) IN x' = 1 /\\ g' = 1", "unknown"],
-])("%s", (next, expected) => {
+])("the successors under %s are %j", (next, expected) => {
   expect(successors(next)).toBe(expected);
 });
 
@@ -105,6 +108,8 @@ const bounded = (model: Model) => check(model, { engines: ["bounded"], length: 3
 const explicit = (model: Model) => explore(model, { workers: 1 });
 const proved = (model: Model) => prove(model, { workers: 1 });
 
+// Columns: the command, the check, the exit code, and the function that runs the command. Exit code 0 is success, 12 a
+// violated invariant, 13 a violated property, and 20 unknown.
 test.each([
   ["bounded", "INVARIANT Small", 12, bounded],
   ["explore", "INVARIANT Small", 12, explicit],

@@ -1,4 +1,4 @@
-// Holding a counter constant hides no deadlock.
+// The prover may hold an unbounded counter constant to get finite domains. That must not hide a deadlock.
 import { expect, test } from "vitest";
 import { holdCounters, mayHideDeadlock } from "../../src/core/ir/hold-counters.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
@@ -11,8 +11,9 @@ import { defaultSystemLimits } from "../../src/transforms/finite-domains/build-s
 import { allVerdicts, bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
-/** A log that only reachability bounds, and a counter `n`; `last` is its part of the final action. */
-function subject(last: string, config = "") {
+/** Builds a model with a counter `n`, and a log that only reachability bounds. After one write, the only step left is
+ *  `last`, which decides the new value of n. */
+function modelEndingIn(last: string, config = "") {
   const lines = [
     "VARIABLES log, left, n",
     "Init == log = <<>> /\\ left = 1 /\\ n = 0",
@@ -24,8 +25,10 @@ function subject(last: string, config = "") {
   return { model, problem: pose(model).problem ?? expect.unreachable("the model is valid") };
 }
 
+/** A step that is contradictory, and so a deadlock, but that would be possible if `Count` left n unchanged. */
 const stuck = "Count /\\ UNCHANGED n";
 
+// Columns: the last step, further configuration, and whether a deadlock may be hidden.
 test.each([
   [stuck, "", true],
   ["Count /\\ \\E i \\in 1..2 : n' = 0", "", true],
@@ -33,7 +36,7 @@ test.each([
   [stuck, "CHECK_DEADLOCK FALSE", false],
   ["n \\in Nat /\\ (Count \\/ UNCHANGED n)", "", false],
 ])("holding the counter in %s %s may hide a deadlock: %s", (last, config, expected) => {
-  const { problem } = subject(last, config);
+  const { problem } = modelEndingIn(last, config);
   const { counters } = holdCounters(problem);
   expect(counters.size).toBe(1);
   expect(mayHideDeadlock(problem, counters)).toBe(expected);
@@ -43,7 +46,8 @@ test.each([
   [stuck, { kind: "unknown" }],
   ["Count", { kind: "holds", complete: true, isProved: true }],
 ])("a complete search with the counter held in %s gives %o", async (last, expected) => {
-  const { model, problem } = subject(last);
+  const { model, problem } = modelEndingIn(last);
+  // budgets so small that the prover falls back on a complete search
   const turns = [{ limits: { ...defaultSystemLimits, rounds: 3 }, queries: 0 }];
   const options = { ...engineOptions(model, problem, {}, silentOptions(begin({}))), turns };
   expect(allVerdicts(await prove(problem, options, silentReporter))).toMatchObject([expected]);
@@ -51,5 +55,5 @@ test.each([
 
 test("a complete search of a reduced model is cross-checked", () => {
   const report = bareResult({ kind: "holds", depth: 1, complete: true });
-  expect(() => crossChecked(subject(stuck).problem, report, begin({}))).toThrow("a deadlock is reachable");
+  expect(() => crossChecked(modelEndingIn(stuck).problem, report, begin({}))).toThrow("a deadlock is reachable");
 });

@@ -3,12 +3,14 @@ import { expect, test } from "vitest";
 import { induct } from "../../src/api/induct.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
+/** Returns the verdict of `induct` for the candidate `y \in 0..2 /\ candidate`. */
 async function check(init: string, next: string, candidate: string): Promise<string> {
   const lines = ["VARIABLES x, y", `Init == ${init}`, `Next == ${next}`, `Ind == y \\in 0..2 /\\ ${candidate}`];
   return (await induct(modelOfLines(lines, "INIT Init NEXT Next"), { candidate: ["Ind"], workers: 1 })).verdict.kind;
 }
 
-// y leaves its range once x has two elements, so no candidate is an invariant
+// y leaves its range once x has two elements, so no candidate is an invariant. An encoding that cut x too short would
+// prove it.
 test.each([
   ["Len(x) <= 2", "violated"],
   ["Len(x) \\in 0..2", "violated"],
@@ -32,6 +34,8 @@ test.each([
   expect(await check(init, next, `x \\in [1..2 -> [1..2 -> Seq({1})]] /\\ ${bound}`)).toBe(expected);
 });
 
+// Columns: a value of x from which y leaves its range, a type of x that includes it, and the verdict. No row may be
+// proved.
 test.each([
   ['"a"', "x \\in STRING", "unknown"],
   ['"a"', "x \\in IF y = 0 THEN STRING ELSE {}", "unknown"],

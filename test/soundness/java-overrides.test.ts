@@ -20,10 +20,13 @@ import { bundleHost, bundleOf } from "../../src/api/jobs/bundle.ts";
 
 type Files = Readonly<Record<string, string>>;
 
+/** A Java class that overrides the operator Ok of the module D. */
 const source = "import tlc2.value.impl.*;\npublic class D { public static Value Ok(final IntValue n) { } }";
+/** A Java file that overrides Ok in this module by an annotation. */
 const annotated = (module: string): Files => ({
   "tlc2/overrides/A.java": `package tlc2.overrides; @TLAPlusOperator(identifier = "Ok", module = "${module}")`,
 });
+/** The files of a model whose invariant calls Ok, which has this TLA+ body. */
 const filesOf = (body: string, more: Files): Files => ({
   "M.tla": `---- MODULE M ----
 EXTENDS D
@@ -38,10 +41,13 @@ Inv == n \\in 0..2 /\\ Ok(n)
   ...more,
 });
 
+/** Returns the codes of the model's diagnostics, then the exit code. W212 warns about a Java override; the exit code 20
+ *  is unknown. */
 async function outcome(model: Model): Promise<string> {
   return [...model.diagnostics.map(({ code }) => code), exitCodeOf(await explore(model, { workers: 1 }))].join(" ");
 }
 
+// Columns: the case, the body of Ok, further files, and the expected outcome.
 test.each<[string, string, Files, string]>([
   ["no override", "TRUE", {}, "0"],
   ["a placeholder", "TRUE", { "D.java": source }, "W212 20"],
@@ -56,6 +62,7 @@ test.each<[string, string, Files, string]>([
 ])("%s, here and in a job", async (_, body, more, expected) => {
   const model = await readModel({ spec: "M.tla" }, memoryHost(filesOf(body, more)));
   expect(await outcome(model)).toBe(expected);
+  // a job reads the model from a bundle, which must include the evidence of the override
   const { host, missing } = bundleHost(bundleOf(model));
   expect(await outcome(await readModel(model.request, host))).toBe(expected);
   expect(missing()).toBeNull();
@@ -75,6 +82,7 @@ test.each<[string, (model: Model) => Promise<Answer>]>([
 test("a compiled class on disk", async () => {
   const folder = mkdtempSync(join(tmpdir(), "talus-java-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
+  // the magic number of a class file, and two strings of its constant pool
   const files = filesOf("TRUE", { "D.class": "\xca\xfe\xba\xbe\x01\x00\x02Ok\x01\x00\x15tlc2/value/impl/Value" });
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text, "latin1");
   expect(await outcome(await readModel({ spec: join(folder, "M.tla") }))).toBe("W212 20");

@@ -1,3 +1,5 @@
+// A lazy function marks a key while it computes its value, to detect circular definitions. An unsupported operator in
+// the body must not leave that mark behind.
 import { expect, test } from "vitest";
 import { createMachine, initialStep, predicate } from "../../src/eval/symbolic/index.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
@@ -15,5 +17,5 @@ test.each([
   const { state } = initialStep(machine, init ?? expect.unreachable());
   const use = () => predicate(machine, checks[0].expr, state, null);
   expect(use).toThrow("RandomElement");
-  expect(use).toThrow("RandomElement");
+  expect(use).toThrow("RandomElement"); // the same error again
 });

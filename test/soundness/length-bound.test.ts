@@ -10,7 +10,7 @@ import { counterModel, splitAndMerge } from "./counter-model.ts";
 
 const cycle = "Next == x' = (x + 1) % 5\n";
 
-/** Errors, each with the smallest bound at which it occurs. */
+/** Columns: the error, the definitions, the configuration, the smallest bound at which it occurs, and its exit code. */
 const errors = [
   ["an invariant", `${cycle}P == x < 3`, "INVARIANT P", 3, 12],
   ["an action property", `${cycle}P == [][x' < 3]_x`, "PROPERTY P", 3, 13],
@@ -19,18 +19,21 @@ const errors = [
   ["an Assert in an invariant", `${cycle}P == Assert(x < 3, "high")`, "INVARIANT P", 3, 14],
 ] as const;
 
-test.each(errors)("all engines agree on the bound of %s", async (_, text, config, least, code) => {
+test.each(errors)("all engines agree on the bound of %s", async (_, text, config, minBound, code) => {
   const model = counterModel(text, config);
   for (const engine of engineNames)
     for (const looksBeyond of [false, true]) {
-      const at = async (bound: number): Promise<number> =>
+      const resultAt = async (bound: number): Promise<number> =>
         exitCodeOf(await engines[engine](model, { length: bound, bound, looksBeyond, walks: 1, workers: 1 }));
-      expect([await at(least - 1), await at(least)], engine).toEqual([onlyFindsViolations({ engine }) ? 20 : 0, code]);
+      const codeWithoutError = onlyFindsViolations({ engine }) ? 20 : 0; // unknown, or success
+      expect([await resultAt(minBound - 1), await resultAt(minBound)], engine).toEqual([codeWithoutError, code]);
     }
 });
 
-const tank = counterModel(`${cycle}P == x < 4`, "INVARIANT P");
+const violatedAtFour = counterModel(`${cycle}P == x < 4`, "INVARIANT P");
 
+// Columns: the options, and the expected JSON. A violation beyond the bound is reported only under `beyond`, unless
+// `beyondLength` is set.
 test.each([
   [
     { length: 2 },
@@ -42,8 +45,8 @@ test.each([
     { verdict: "violated", depth: 4 },
   ],
 ])("check and merge with %j", async (options, expected) => {
-  expect(toJson(await check(tank, { ...options, timeoutSeconds: 100 }))).toMatchObject(expected);
-  expect(toJson(await splitAndMerge(tank, { ...options, parts: 1 }))).toMatchObject(expected);
+  expect(toJson(await check(violatedAtFour, { ...options, timeoutSeconds: 100 }))).toMatchObject(expected);
+  expect(toJson(await splitAndMerge(violatedAtFour, { ...options, parts: 1 }))).toMatchObject(expected);
 });
 
 test("a lasso beyond the bound is a warning", async () => {
@@ -51,10 +54,10 @@ test("a lasso beyond the bound is a warning", async () => {
     `${cycle}Spec == Init /\\ [][Next]_x /\\ WF_x(Next)\nP == <>[](x = 0)`,
     "SPECIFICATION Spec PROPERTY P",
   );
-  const at = async (length: number): Promise<unknown> =>
+  const resultAt = async (length: number): Promise<unknown> =>
     toJson(await check(model, { length, engines: ["bounded", "explore"], timeoutSeconds: 100 }));
-  expect(await at(4)).toMatchObject({ verdict: "holds", beyond: { property: "P" } });
-  expect(await at(5)).toMatchObject({ verdict: "violated" });
+  expect(await resultAt(4)).toMatchObject({ verdict: "holds", beyond: { property: "P" } });
+  expect(await resultAt(5)).toMatchObject({ verdict: "violated" });
 });
 
 test("a proof under a bound is `holds`, and complete", async () => {
@@ -69,6 +72,7 @@ const files = {
   "talus.json": JSON.stringify({ models: { "M.cfg": { length: 2, verdict: "holds", steps: 2 } } }),
 };
 
+// Columns: the command line, its exit code (12: an invariant is violated), and a part of its output.
 test.each([
   ["check M.tla", 12, "Invariant P is violated"],
   ["check M.tla --length 0", 0, "Warning, beyond the bound: Invariant P is violated"],

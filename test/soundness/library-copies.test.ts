@@ -7,7 +7,10 @@ import { module } from "../apps/cli/talus.ts";
 const generated = "x = Gen(2) /\\ x \\subseteq {1}";
 const fold = "RECURSIVE ApaFoldSet(_, _, _)\nApaFoldSet(Op(_, _), v, S) == v";
 
-/** The copy, how the spec imports it, an Init that violates `x = Own` only with the built-in operator, and the outcome. */
+/** Columns: the module's name, the project's copy of it, how the spec imports it, Init, and the outcome.
+ *
+ *  `Own` is the value that the copy's definition gives. So "12 N214" means that the built-in operator was used:
+ *  `x = Own` is violated (exit code 12), with a note about the replacement. "0" means that the copy was used. */
 test.each([
   ["Apalache", "Gen(bound) == {}\nOwn == {}", "EXTENDS Apalache", generated, "12 N214"],
   ["Apalache", "Gen(bound) == {}\nOwn == {}", "LOCAL INSTANCE Apalache", generated, "12 N214"],
@@ -27,7 +30,7 @@ test.each([
   ["Variants", "Variant(t, v) == <<t, v>>\nOwn == <<1, 2>>", "EXTENDS Variants", "x = Variant(1, 2)", "0"],
   ["Apalache", "Gen(a, b) == {}\nOwn == {}", "EXTENDS Apalache", "x = Gen(1, 2)", "0"],
   ["Mine", "Gen(n) == {}\nOwn == {}", "EXTENDS Mine", generated, "0"],
-])("%s with %j, by %j", async (name, copy, imports, init, outcome) => {
+])("a copy of %s that defines %j, imported by %j", async (name, copy, imports, init, outcome) => {
   const host = memoryHost({
     [`${name}.tla`]: module(name, copy),
     "M.tla": module("M", imports, "VARIABLE x", `Init == ${init}`, "Next == x' = x", "Inv == x = Own"),

@@ -9,6 +9,8 @@ import { proveByProgress, proveLiveness } from "../../src/portfolio/proof/prove-
 import { monitorsOf } from "../../src/transforms/liveness-to-safety/monitor.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
+/** Nodes send, and a delivery sets `got`. `Reliable` is configured as the empty set, so quantifiers over it are
+ *  vacuous. */
 const network = [
   "CONSTANTS Node, Reliable, First",
   "VARIABLES sent, got",
@@ -24,6 +26,8 @@ const network = [
 ];
 const config = "SPECIFICATION Spec PROPERTY Live CONSTANTS Node = {a, b} Reliable = {} First = a";
 
+// Columns: the fairness condition, the property, and the verdict of `prove`. The explicit search must agree with a
+// decided verdict.
 test.each([
   ["\\A n \\in Reliable : WF_vars(Send(n)) /\\ WF_vars(Deliver)", "Arrives", "violated"],
   ["\\A n \\in Node : WF_vars(Send(n)) /\\ WF_vars(Deliver)", "Arrives", "proved"],
@@ -55,6 +59,8 @@ test.each([
   expect((await explore(model, { workers: 1 })).verdict.kind).toBe(expected === "proved" ? "holds" : expected);
 });
 
+// Columns: the type of x, and the verdict; undefined if the method does not apply. The instance has a finite S of its
+// own, which must not be mistaken for the root module's.
 test.each([
   ["0..3", "proved"],
   ["Nat", undefined],
@@ -75,9 +81,9 @@ test.each([
   const model = modelOfLines(lines, "SPECIFICATION Spec PROPERTIES Up Stops", { "Inner.tla": inner });
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
   const [property] = problem.liveness;
-  const [watched] = monitorsOf(problem, property, [], createEvaluator(problem.program));
+  const [monitor] = monitorsOf(problem, property, [], createEvaluator(problem.program));
   const task = { model, problem, options: {}, run: begin({}), workers: 1, seconds: null, modules: [] };
-  expect((await proveByProgress(watched, property, task))?.verdict.kind).toBe(expected);
+  expect((await proveByProgress(monitor, property, task))?.verdict.kind).toBe(expected);
 });
 
 test.each([
@@ -85,6 +91,7 @@ test.each([
   ["<>(x = 1)", "proved"],
 ])("entries for undeclared names override nothing in a monitor or certificate: %s is %s", async (live, expected) => {
   const lines = ["VARIABLE x", "Spec == x = 0 /\\ [][x' = 1 - x]_x /\\ WF_x(x' = 1 - x)", `Live == ${live}`];
+  // the spec declares none of these names, but the generated modules define them
   const stale = "CONSTANTS NoReturn = TRUE WatchedNext = FALSE InductiveInvariant = TRUE Shape = 3";
   const model = modelOfLines(lines, `SPECIFICATION Spec PROPERTY Live ${stale}`);
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");

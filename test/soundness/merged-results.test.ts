@@ -15,15 +15,18 @@ import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { endOfRun } from "../../src/portfolio/end-of-run.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 
+/** A model in which x cycles through 0..3. The invariants P and Q hold, and R is violated. */
 const ring = (invariants: string) =>
   counterModel(
     "Next == x' = (x + 1) % 4\nP == x < 4\nQ == x < 5\nR == x < 3",
     `INIT Init NEXT Next INVARIANT ${invariants}`,
   );
 
+// a result with this message is "refuted": the cross-check has found a fault in the engine
 const { message } = new Disagreement("a step is lost", { variables: [], states: [] });
 const unknown = (detail: string): Verdict => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
 
+/** Returns an edit of the job folder that replaces the first job's answer by this verdict. */
 const firstJobSays = (verdict: Verdict) => (files: Map<string, string>) => {
   const found = readJob("job-1.json", (name) => files.get(name) ?? null);
   if ("code" in found) throw new Error(found.message);
@@ -77,16 +80,16 @@ test("walks get a finite budget once every other strategy has given up", () => {
 
 test("a search that runs out of memory beyond its bound gives the verdict and the obligations the same depth", () => {
   const model = ring("P CHECK_DEADLOCK FALSE");
-  const own = {
+  const obligation = {
     kind: "invariant",
     name: "P",
     required: true,
     result: { status: "holds", depth: 10, within: [] },
   } as const;
-  const passed = { ...bareResult({ kind: "holds", depth: 10, complete: false }), obligations: [own] };
-  const full = bareResult({ kind: "unknown", depth: 30, reason: "memory", detail: "" });
+  const passed = { ...bareResult({ kind: "holds", depth: 10, complete: false }), obligations: [obligation] };
+  const outOfMemory = bareResult({ kind: "unknown", depth: 30, reason: "memory", detail: "" });
   const bounded = afterEvent(newAttempt("explore"), { kind: "bound", answer: passed }, 1);
-  const ended = afterEvent(bounded, { kind: "answer", answer: full }, 2);
+  const ended = afterEvent(bounded, { kind: "answer", answer: outOfMemory }, 2);
   const { verdict, obligations } = conclude(model, pose(model, checkAbilities), [ended], begin({}));
   expect(verdict).toMatchObject({ kind: "holds", depth: 30 });
   expect(obligations?.find(({ name }) => name === "P")?.result).toMatchObject({ status: "holds", depth: 30 });
@@ -99,6 +102,7 @@ test("the original of `mutate` does not wait for a converging search", () => {
     afterEvent(newAttempt("bounded"), { kind: "answer", answer: passed }, 1),
     { ...newAttempt("explore"), forecast },
   ];
+  // the explicit search is forecast to need 500 seconds, and `mutate` turns `waitsForSearch` off
   expect(endOfRun(attempts, goalOf({}))).toBeGreaterThan(500);
   expect(endOfRun(attempts, goalOf({ waitsForSearch: false }))).toBeLessThan(60);
 });

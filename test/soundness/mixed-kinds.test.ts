@@ -1,10 +1,12 @@
-// Variables that hold values of kinds that TLC cannot compare.
+// Variables that hold values of kinds that TLC cannot compare, such as 1 and "k". A certificate states the type of each
+// variable as a set, which TLC must be able to evaluate.
 import { expect, test } from "vitest";
 import { check, prove } from "../../src/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const r = String.raw;
 
+// Columns: the two values that x alternates between, and how the reason for `unknown` describes them.
 test.each([
   ["{1}", '{"k"}', 'a set with 1 and a set with "k"'],
   ["{[arg |-> 1]}", '{[arg |-> "k"]}', 'a set with [arg |-> 1] and a set with [arg |-> "k"]'],
@@ -24,6 +26,7 @@ test.each([
   expect((await prove(alternating(first, second))).verdict.kind).toBe("proved");
 });
 
+/** A model in which x alternates between two values, with an invariant that holds. */
 function alternating(first: string, second: string) {
   const lines = [
     "VARIABLES x, n",

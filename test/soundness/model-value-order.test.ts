@@ -6,7 +6,8 @@ import { type Checked, check, explore, type Model, memoryHost, readModel } from 
 
 const r = String.raw;
 
-/** The spec chooses from `set` in its first step, which violates the invariant. */
+/** Builds a model whose first step stores a CHOOSE from `set` in x. That violates the invariant, so the trace shows
+ *  which value is the least. */
 function chooser(constants: string, set = "S", definitions = ""): Promise<Model> {
   const module = r`---- MODULE Spec ----
 EXTENDS Naturals, Sequences, TLC, TLCExt
@@ -21,6 +22,7 @@ Inv == x = {}
   return readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": module, "Spec.cfg": config }));
 }
 
+/** The value of x after the first step of the counterexample. */
 const chosen = ({ verdict }: Checked): string =>
   verdict.kind === "violated" ? printValue(verdict.trace.states[1].values[1]) : verdict.kind;
 
@@ -44,7 +46,7 @@ test("each combination of a sweep has its own order", async () => {
   expect(seen).toEqual(["{up}", "{down}"]);
 });
 
-// The expected choices are TLC's.
+// Columns: the set, further definitions, and the choice that TLC makes.
 test.each([
   ['{TLCModelValue("late"), TLCModelValue("early")}', "", "{late}"],
   [r`{Id(10)} \union Node`, r`Node == {Id(i) : i \in 9..10}`, "{n9}"],

@@ -24,10 +24,13 @@ Nine == x = 9
 Right == TLCGet("distinct") = N
 Wrong == TLCGet("distinct") = 9`;
 
+/** A model in which x cycles through 0..2. The checks Nine and Wrong are false, and Up is an action; the others
+ *  hold. */
 const model = (config: string, request: Partial<ModelRequest> = {}): Model =>
   counterModel(definitions, `SPECIFICATION Spec CONSTANT N = 3 ${config}`, request);
 
-/** Returns the exit code and the line that lists the obligations. */
+/** Returns the exit code, followed by the line that lists the obligations. The codes are 0 for success, 10 for a false
+ *  postcondition, 12 for a violated invariant, and 20 for unknown. */
 const summarize = (answer: Checked): string =>
   `${exitCodeOf(answer)} ${/^Checks: (.*)\.$/m.exec(toText(answer, { color: false, width: 100 }))?.[1]}`;
 
@@ -35,6 +38,7 @@ const both = "INVARIANTS Type Low";
 const needsSearch = "not checked (it needs a finished explicit search)";
 const stopped = "not checked (the run stopped at an error)";
 
+// Columns: the configuration, the command, and the expected summary.
 test.each<[string, (model: Model) => Promise<Checked>, string]>([
   ["INVARIANT Low PROPERTY Live POSTCONDITION Right", check, "0 Low, Live, no deadlock, Right: proved"],
   ["POSTCONDITION Right", prove, `20 Right: ${needsSearch}; no deadlock: proved`],
@@ -68,8 +72,8 @@ test.each<[string, (model: Model) => Promise<Checked>, string]>([
     "0 Type, Low, no deadlock, Right: proved",
   ],
   [`${both} PROPERTY Live`, (m) => splitAndMerge(m, { engines: ["proof"] }), "0 Type, Low, Live, no deadlock: proved"],
-])("%s (%#)", async (config, ask, expected) => {
-  expect(summarize(await ask(model(config)))).toBe(expected);
+])("the obligations of %s are listed (row %#)", async (config, run, expected) => {
+  expect(summarize(await run(model(config)))).toBe(expected);
 });
 
 test("prove --inv lists the liveness that it skips", async () => {
@@ -82,7 +86,7 @@ test.each([{ candidate: ["Type"], safety: ["Up"] }, { candidate: ["Type", "Up"] 
   async (options) => {
     const answer = await induct(model(""), options);
     expect([exitCodeOf(answer), toJson(answer).reason]).toEqual([
-      64,
+      64, // a usage error
       expect.stringContaining("'Up' is not a state predicate"),
     ]);
   },

@@ -1,4 +1,5 @@
-// cvc5 and TLC confirm Talus's refutations and certificates.
+// Independent tools confirm Talus's results: cvc5 the queries that Z3 has refuted, and TLC the certificates. These
+// tests run only at night, and need those tools installed.
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -30,8 +31,10 @@ test.runIf(hasCvc5)("cvc5 confirms a recorded answer, and refutes a wrong one", 
   );
   const environment = { TALUS_UNSAT_FOLDER: folder };
   await talus.run(["induct", "Sent.tla", "--inv", "Inv"], { "Sent.tla": spec }, { environment });
+  // both kinds of recorded script must be present and confirmed
   for (const kind of [/^quantified/, /^incremental/])
     expect(confirmUnsat(folder, "cvc5", 60, kind)).toSatisfy(({ confirmed, open }) => confirmed > 0 && open === 0);
+  // a satisfiable script shows that the confirmation can fail
   const wrong = join(folder, "quantified-wrong.smt2");
   writeFileSync(wrong, "(set-logic ALL)\n(declare-const x Int)\n(assert (> x 0))\n(check-sat)\n");
   expect(confirmUnsat(folder, "cvc5", 60).refuted).toEqual([wrong]);
@@ -66,7 +69,7 @@ test.runIf(hasTlc)("TLC confirms the certificates of our specs, and refutes a we
   );
   expect([confirmed + open, refuted]).toEqual([readdirSync(folder).filter((f) => f.endsWith("_proof.tla")).length, []]);
   expect(confirmed).toBeGreaterThan(0);
-  // true in every reachable state, but not inductive
+  // this invariant is true in every reachable state, but not inductive, so TLC must refute it
   const weak = temporaryFolder();
   const body = ["VARIABLE x", "Init == x = 0", "Next == x' = 2 * x", "Inv == x \\in {0, 1}"];
   writeFileSync(join(weak, "Weak_proof.tla"), module("Weak_proof", "EXTENDS Naturals", ...body));

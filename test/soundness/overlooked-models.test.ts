@@ -4,13 +4,16 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { type Files, module, talus } from "../apps/cli/talus.ts";
 
+/** The files of a model with two states, 0 and `top`. Its invariant is violated if `top` is 4. */
 const tank = (folder: string, top: number): Files => ({
   [`${folder}/Tank.tla`]: module("Tank", "VARIABLE x", "Init == x = 0", `Next == x' = ${top}`, "Safe == x # 4"),
   [`${folder}/Tank.cfg`]: "INIT Init NEXT Next INVARIANT Safe",
 });
+/** Writes the files to a temporary folder, and returns its path. The command is run only for that effect. */
 const folderWith = async (files: Files): Promise<string> => (await talus.run(["--version"], files)).directory;
 
-/** The exit code, the status of each model, and the warnings. */
+/** Runs `talus test`, and returns its exit code, the status of each model, and the warnings. Exit code 21 means that a
+ *  model has failed. */
 async function check(directory: string, ...args: readonly string[]): Promise<readonly unknown[]> {
   const { code, stdout } = await talus.run(["test", "--json", ...args], {}, { directory });
   const { models, warnings }: Record<string, readonly Record<string, string>[]> = JSON.parse(stdout);
@@ -21,12 +24,15 @@ async function check(directory: string, ...args: readonly string[]): Promise<rea
   ];
 }
 
+/** Two models, with talus.json at the root. It expects 3 states of specs/a, which has 2, so that model fails exactly if
+ *  the file is found. */
 const repository: Files = {
   ...tank("specs/a", 3),
   ...tank("other", 3),
   "talus.json": JSON.stringify({ models: { "other/Tank.cfg": {}, "specs/a/Tank.cfg": { states: 3 } } }),
 };
 
+// Columns: the working directory, the path argument, and the expected statuses.
 test.each([
   ["specs", ".", ["a/Tank.cfg failed"]],
   ["specs/a", "Tank.tla", ["Tank.cfg failed"]],

@@ -1,4 +1,5 @@
-// The partial results that a run emits before it ends.
+// The partial results ("drafts") that a run emits before it ends. In their exit codes, 12 is a violated invariant, and
+// 20 is unknown.
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
 import { toText } from "../../src/api/report/index.ts";
@@ -13,6 +14,7 @@ const model = counterModel(
   "INIT Init NEXT Next INVARIANT Safe CONSTANT N = 1",
 );
 
+/** Runs a command, and returns the exit code of each draft. Every draft must be printable. */
 async function draftsOf(run: (options: Options) => Promise<Checked>): Promise<readonly number[]> {
   const codes: number[] = [];
   await run({
@@ -34,11 +36,12 @@ test("an induction emits its obligations so far, and keeps its first failure", a
 
 test("a partial sweep never holds, and a later combination's draft does not hide a violation", async () => {
   const codes = await draftsOf((options) =>
-    sweep(model, [["N=5"], ["N=1"], ["N=6"]], options, async (one, { onDraft }) => {
-      const answer = await check(one, { engines: ["explore"] });
+    sweep(model, [["N=5"], ["N=1"], ["N=6"]], options, async (combination, { onDraft }) => {
+      const answer = await check(combination, { engines: ["explore"] });
       onDraft?.(answer, Infinity);
       return answer;
     }),
   );
+  // only N=1 violates Safe, and every draft from that combination on reports it
   expect(codes).toEqual([20, 20, 12, 12, 12, 12]);
 });

@@ -6,6 +6,7 @@ import { findAlgorithm, type Options, translate, withTranslation } from "../../s
 const moduleOf = (algorithm: string, property: string): string =>
   `---- MODULE M ----\nEXTENDS Integers, Sequences, TLC\n(* ${algorithm} *)\nP == ${property}\n====\n`;
 
+/** Returns the module with the translation of its algorithm inserted. */
 function translated(text: string, options: Partial<Options> = {}): string {
   const found = findAlgorithm(text);
   const translation = found === null ? null : translate(text, "M.tla", found, options).translation;
@@ -13,7 +14,8 @@ function translated(text: string, options: Partial<Options> = {}): string {
   return withTranslation(text, found, translation);
 }
 
-/** The diagnostics about the algorithm and the module, then the exit code. */
+/** Returns the codes of the model's diagnostics, then the exit code of the explicit search: 0 for success, 12 and 13
+ *  for a violated invariant or property, and 14 for a failed assertion. */
 async function check(text: string): Promise<string> {
   const host = memoryHost({ "M.tla": text, "M.cfg": "SPECIFICATION Spec PROPERTY P" });
   const model = await readModel({ spec: "M.tla" }, host);
@@ -21,10 +23,12 @@ async function check(text: string): Promise<string> {
 }
 
 const withoutChecksums = (text: string): string => text.replace(/\(chksum.*/, "");
+/** Process 1 waits for x = 1, which process 2 keeps toggling. So it terminates only under strong fairness. */
 const waiting = `M { variable x = 0;
 fair+ process (w = 1) { a: await x = 1 }
 fair process (t = 2) { b: while (TRUE) { x := 1 - x } } }`;
 const done = '<>(pc[1] = "Done")';
+/** An algorithm whose meaning depends on the indentation of a bullet list. */
 const bullets = "M { variable x = FALSE; { a: x :=\n  /\\ FALSE\n  /\\ TRUE\n     \\/ TRUE } }";
 
 describe.each([
@@ -32,6 +36,9 @@ describe.each([
   ["a fair algorithm", "--fair algorithm", (text: string) => text],
   ["no checksums", "--algorithm", withoutChecksums],
 ])("an edit after translating, with %s", (_, start, prepare) => {
+  // Columns: the edit, the algorithm, a property that holds before the edit, the old and the new text, and the result
+  // after the edit. W207 means that the algorithm was edited, W208 that the translation was, and W211 that the
+  // algorithm no longer translates.
   test.each([
     ["parentheses", "M { variable x = 5; { a: x := x - (6 - 2) } }", "[](x >= 0)", "(6 - 2)", "6 - 2", "W207 12"],
     ["a blank in a string", 'M { variable x = ""; { a: x := "a b" } }', '[](x # "ab")', "a b", "ab", "W207 12"],
@@ -79,6 +86,8 @@ const walk = (label: string): string => `procedure Leaf() { l: return }
 procedure Walk(d = 0) { w: if (d = 0) { call Leaf(); ${label} return }; v: call Walk(d - 1); u: assert d = 1; return }
 { m: call Walk(1) }`;
 
+// Algorithms on which the translation has known pitfalls: a tail call in a recursive procedure (W141), and an initial
+// choice that depends on `self` (W142). Columns: the algorithm's body, and the expected result.
 test.each([
   [walk(""), "W141 14"],
   [walk("r:"), "0"],
@@ -87,4 +96,6 @@ test.each([
   ["process (p \\in 1..2) variables u = 2, y \\in 1..u; { a: assert y = 1 }", "14"],
   ["procedure Q() variable v \\in {1, 2}; { q: return } { a: call Q() }", "E159 150"],
   ["variable f = <<0, 0>>; { a: f[IF f[1] = 0 THEN 2 ELSE 1] := 1; assert f = <<0, 1>> }", "0"],
-])("%s", async (body, expected) => expect(await check(moduleOf(`--algorithm M { ${body} }`, "[]TRUE"))).toBe(expected));
+])("the algorithm %s gives %s", async (body, expected) =>
+  expect(await check(moduleOf(`--algorithm M { ${body} }`, "[]TRUE"))).toBe(expected),
+);

@@ -18,6 +18,8 @@ test("a model without behaviours prints its assumptions", async () => {
   expect(printed).toEqual(["2"]);
 });
 
+// Each command in a row must print exactly these lines: once for a constant expression, and once for each evaluation in
+// a step.
 test.each([
   { text: `ASSUME PrintT(7)\n${next}`, config: behaviour, lines: ["7"], commands: [check, threeThreads] },
   {

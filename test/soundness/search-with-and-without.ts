@@ -1,3 +1,4 @@
+// The oracle for symmetry reduction in the explicit search: the same search without SYMMETRY.
 import { expect } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { makeTuple, printValue, type Value } from "../../src/core/value/index.ts";
@@ -13,14 +14,15 @@ export interface SymmetricSearch {
   readonly verdict: Verdict["kind"];
   /** The construct for which SYMMETRY was dropped. */
   readonly culprit: string | null;
+  /** Whether the search with SYMMETRY kept fewer states. */
   readonly isReduced: boolean;
 }
 
-/**
- * Searches with and without SYMMETRY, and expects the same verdict and trace length. A complete search that keeps the
- * symmetry must find one state of each orbit of the reachable states; one that drops it must find them all.
- * Learned steps must not change the result: a hit must not skip the comparison of candidates.
- */
+/** Searches with and without SYMMETRY, and expects the same verdict and trace length. A complete search that keeps the
+ *  symmetry must find one state of each orbit of the reachable states; one that drops it must find them all.
+ *
+ *  A third search uses learned (cached) steps, and must give the same result, since a cache hit could skip the test of
+ *  whether a CHOOSE breaks the symmetry. `message` is shown if an expectation fails. */
 export async function searchWithAndWithout(problem: Problem, message?: string): Promise<SymmetricSearch> {
   const states: Value[] = [];
   const onState = (state: readonly Value[]): void => void states.push(makeTuple([...state]));
@@ -31,6 +33,7 @@ export async function searchWithAndWithout(problem: Problem, message?: string): 
   expect(summaryOf(learned), message).toEqual(summaryOf(reduced));
   const { verdict, warnings, details } = reduced;
   expect(outcomeOf(verdict), message).toEqual(outcomeOf(plain.verdict));
+  // W607 reports that SYMMETRY was dropped, and why
   const warning = warnings.find(({ code }) => code === "W607");
   const { distinct } = details.search;
   if (verdict.kind === "holds")
@@ -46,6 +49,7 @@ const outcomeOf = (verdict: Verdict): unknown => [
 
 const summaryOf = (result: ExploreResult): unknown => [told(result), result.warnings.map(({ code }) => code)];
 
+/** Counts the orbits by brute force: each state is represented by the least text among its permutations. */
 function countOrbits(states: readonly Value[], problem: Problem): number {
   const { elements } = symmetryGroup(problem);
   const least = (state: Value): string => [state, ...elements.map((p) => permute(state, p))].map(printValue).sort()[0];

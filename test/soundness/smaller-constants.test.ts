@@ -6,7 +6,8 @@ import { begin } from "../../src/portfolio/run/options.ts";
 import { proveSmaller } from "../../src/portfolio/proof/prove-smaller.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 
-/** Proves a model of six nodes through smaller ones, without the direct search that `prove` runs in parallel. */
+/** Proves a model of six nodes through smaller ones, without the direct search that `prove` runs in parallel. Returns
+ *  null if that gives no proof. Progress messages are appended to `notes`. */
 function check(lines: readonly string[], config = "", notes: string[] = []): Promise<ProofResult | null> {
   const model = modelOfLines(
     ["CONSTANT Node", "VARIABLE in", "Init == in = {}", "Join(S) == \\E n \\in S : in' = in \\union {n}", ...lines],
@@ -16,10 +17,15 @@ function check(lines: readonly string[], config = "", notes: string[] = []): Pro
   return proveSmaller(model, pose(model).problem ?? expect.unreachable("the model is valid"), {}, run, 1);
 }
 
-const joining = ["Next == Join(Node)", "Inv == in \\subseteq Node"];
+const typeInvariant = "Inv == in \\subseteq Node";
+const joining = ["Next == Join(Node)", typeInvariant];
 
 test("an action that needs more nodes is not reported as dead", async () => {
-  const report = await check(["Reset == Cardinality(in) > 4 /\\ in' = {}", "Next == Join(Node) \\/ Reset", joining[1]]);
+  const report = await check([
+    "Reset == Cardinality(in) > 4 /\\ in' = {}",
+    "Next == Join(Node) \\/ Reset",
+    typeInvariant,
+  ]);
   expect(report).toMatchObject({
     verdict: { kind: "proved", restsOn: "first-order-encoding" },
     others: [],
@@ -36,6 +42,7 @@ test.each([
 });
 
 test("other sets are generalized at the configured number of nodes", async () => {
+  // the invariant holds for two keys and six nodes, but not for more of either, so no set may be generalized
   const inv = "Inv == Cardinality(Node) > 4 => Cardinality(in) <= 2";
   const limited = await check(
     ["CONSTANT Key", "Next == Join(Key)", `${inv} /\\ Cardinality(Node) < 7`],
@@ -48,6 +55,7 @@ test("other sets are generalized at the configured number of nodes", async () =>
 test("an error of a smaller instance is not announced as one of the model", async () => {
   const notes: string[] = [];
   expect(await check(["Next == Cardinality(in) < 4 /\\ Join(Node)", "Inv == in # Node"], "", notes)).toBeNull();
+  // the note about the error must be prefixed with the instance that it belongs to
   expect(notes.filter((text) => text.includes("An error is reachable"))).not.toEqual([]);
   expect(notes.filter((text) => text.startsWith("An error is reachable"))).toEqual([]);
 });

@@ -1,3 +1,6 @@
+// SYMMETRY with operators that depend on the order of model values, such as CHOOSE. The explicit search tries every
+// candidate of such a choice. It keeps the symmetry if they all give the same result, and otherwise drops it and names
+// the operator (the "culprit"). `searchWithAndWithout` compares each result with an unreduced search.
 import { expect, test } from "vitest";
 import { explore } from "../../src/engines/bfs/explore.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
@@ -18,7 +21,9 @@ LOCAL Pick(S) == CHOOSE x \in S : TRUE
 Some == Pick(Set)
 ====`;
 
-/** Each node has a counter. The search finds the states in which the first nodes are ahead, and keeps those. */
+/** Builds a model in which each node has a counter. Under symmetry, the search keeps the states in which the first
+ *  nodes are ahead. So `Ahead(First)` is true in all kept states, though not in all reachable ones. `Best` is ahead in
+ *  every state. */
 function counters(definitions: readonly string[], config: string, values = "a, b, c"): Problem {
   const text = r`---- MODULE Case ----
 EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt, Folds
@@ -91,6 +96,7 @@ test.each<[string, ...Row]>([
   expect(await searchWithAndWithout(counters(definitions, config))).toMatchObject({ verdict, culprit: null });
 });
 
+// the culprits, as the warning names them
 const first = "the CHOOSE in 'First'";
 const pick = "the CHOOSE in 'Pick'";
 
@@ -198,6 +204,7 @@ test("a constant that names a value is symmetric only if it is the same in all o
   expect(found).toMatchObject({ verdict: "violated", culprit: first });
 });
 
+// Summing over n nodes tries all n! orders. That is within the limit for six nodes, but not for seven.
 test.each([
   ["a, b, c, d, e, g", null],
   ["a, b, c, d, e, g, h", pick],
@@ -225,6 +232,7 @@ test.each<readonly [string, readonly string[], readonly string[]]>([
   expect(printed).toEqual(expected);
 });
 
+/** A model of four logs, in which `best` can be set to the expression `adopted`. */
 const election = (adopted: string): Model =>
   modelOfLines(
     [

@@ -47,6 +47,7 @@ const guarded: Readonly<Record<GuardedName, string>> = {
   FoldElements: "n = FoldSet(LAMBDA k, q : Append(q, k), <<>>, N)[1]",
 };
 
+/** Predicates of `n` that single out the first node. */
 const isFirst: readonly string[] = [
   ...Object.values(guarded),
   "n = First",
@@ -60,6 +61,8 @@ const isFirst: readonly string[] = [
 
 const releasing: Parts = { next: r`Release \/ ${defaults.next}`, property: "[]<>(owner = {})" };
 
+/** The places where such a predicate can occur. Each gives a model that only another node than the first violates, so
+ *  an unsound reduction would miss the violation. */
 const positions: Readonly<Record<string, (predicate: string) => Parts>> = {
   invariant: (p) => ({ invariant: r`\A n \in owner : ${p}` }),
   action: (p) => ({ next: r`\E n \in N : ~(${p}) /\ Take(n)`, invariant: "owner = {}" }),
@@ -86,6 +89,7 @@ test("typed and untyped model values are not symmetric", async () => {
   expect([await boundedVerdict(problem), await explicitVerdict(problem)]).toEqual(Array(2).fill("evaluation-error"));
 });
 
+/** Zero unless n owns the lock, so whether a quantifier fails depends on which node it visits first. */
 const divisor = r`(IF n \in owner THEN 1 ELSE 0)`;
 
 test.each([
@@ -102,6 +106,7 @@ test("choices in a composition under \\A are not ordered", async () => {
   expect(await boundedVerdict(lock({ next, invariant: "owner = {}" }))).toBe("violated");
 });
 
+// Columns: the parts of the model, and the nodes that remain interchangeable.
 test.each<readonly [Parts, string]>([
   [{ property: r`\E n \in N : <>(n \in owner)`, fairness: r`\A n \in N : WF_owner(Take(n))` }, "a b c"],
   [{ assumption: r`First \in N` }, "a b c"],

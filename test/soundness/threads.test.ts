@@ -1,4 +1,5 @@
-// Explicit searches that need one thread, or that lose nothing with several.
+// An explicit search uses one thread if the spec depends on the order of evaluation, as with registers, statistics or
+// random values. Otherwise several threads must lose nothing.
 import { expect, test } from "vitest";
 import { pose } from "../../src/frontend/model/index.ts";
 import { check, explore } from "../../src/index.ts";
@@ -8,6 +9,7 @@ import { modelOfLines } from "./model-of-lines.ts";
 const r = String.raw;
 const counter = ["VARIABLE x", "ASSUME TLCSet(1, 0)", "Init == x = 0", "Next == x' = 1 - x"];
 
+// Columns: the section of the configuration, the body of P, and whether the search needs one thread.
 test.each([
   ["INVARIANT P", "x < 2", false],
   ["INVARIANT P", r`PrintT(x) /\ Assert(x < 2, "large")`, false],
@@ -59,6 +61,7 @@ test.each([
     "Few == TLCGet(1) < 100",
   ];
   const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Note POSTCONDITION Few CHECK_DEADLOCK FALSE");
+  // there are 100 states, so Few is false only if one register counts them all
   const options = { workers: 8, eagerThreads: true };
   expect((await run(model, options)).verdict).toMatchObject({ kind: "assumption", name: "Few" });
 });
@@ -72,5 +75,5 @@ test("threads lose no state whose sets hold values of TLCModelValue", async () =
     r`Next == members = Node /\ round < 4 /\ round' = round + 1 /\ UNCHANGED <<leader, members, job>>`,
   ];
   const model = modelOfLines(lines, "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
-  expect((await explore(model, { workers: 2, eagerThreads: true })).stats.distinct).toBe(100);
+  expect((await explore(model, { workers: 2, eagerThreads: true })).stats.distinct).toBe(100); // 20 jobs times 5 rounds
 });

@@ -1,3 +1,5 @@
+// The bounded search tries only short elements of `Seq(S)`. From the step with such a truncated choice on, no depth
+// counts as searched completely.
 import { expect, test } from "vitest";
 import { bounded } from "../../src/portfolio/commands/bounded.ts";
 import { counterModel } from "./counter-model.ts";
@@ -15,6 +17,7 @@ test("an interrupted search claims no depth beyond a truncated choice", async ()
       if (depth === 6) interrupt.abort();
     },
   });
+  // the search has gone on to depth 6, but reports only the depths before the choice
   expect(verdict).toMatchObject({ kind: "unknown", reason: "interrupted", depth: 1 });
   expect(finished).toEqual([0, 1]);
 });

@@ -1,4 +1,5 @@
-// `undefinedValues: "skip"`: which undefined values are excused, which steps are skipped, and what never follows from that.
+// `undefinedValues: "skip"`: an undefined operand is excused if it cannot affect the result, and a step that needs one
+// is skipped. After a skipped step, the search may report a counterexample (with warning W609), but never success.
 import { expect, test } from "vitest";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type Checked, check, type CheckOptions, memoryHost, type Model } from "../../src/index.ts";
@@ -33,6 +34,7 @@ function modelOf(next: string, invariant = "x < 9", more = ""): Model {
 
 const skip: CheckOptions = { undefinedValues: "skip", engines: ["bounded"], length: 4, findVacuous: false };
 
+/** The kind of the verdict, followed by the codes of the warnings. */
 const summary = ({ verdict, warnings }: Checked): string =>
   [verdict.kind, ...warnings.map(({ code }) => code)].join(" ");
 
@@ -68,14 +70,20 @@ test.each([
   expect([verdict.kind, depth]).toEqual(["evaluation-error", -1]);
 });
 
+// Columns: the case, Next, the invariant, and the expected summary.
 test.each([
   ["a skipped step is not a deadlock", "x' = At(x)", "x < 9", "evaluation-error"],
-  ["nor is one among wide choices", "\\E i \\in 0..100000 : i = 77 /\\ x' = i \\div x", "x < 9", "evaluation-error"],
-  ["a deadlock elsewhere is one", "x = 0 /\\ (x' = At(x) \\/ Up)", "x < 9", "deadlock W609"],
+  [
+    "a skipped step among wide choices is not a deadlock",
+    "\\E i \\in 0..100000 : i = 77 /\\ x' = i \\div x",
+    "x < 9",
+    "evaluation-error",
+  ],
+  ["a deadlock in another state is reported", "x = 0 /\\ (x' = At(x) \\/ Up)", "x < 9", "deadlock W609"],
   ["a skipped step is not a false ENABLED", "Up", "ENABLED (x' = At(x))", "evaluation-error"],
-  ["nor a true one", "Up", "x = 0 => ~ENABLED (x' = At(x))", "evaluation-error"],
+  ["a skipped step is not a true ENABLED", "Up", "x = 0 => ~ENABLED (x' = At(x))", "evaluation-error"],
   ["an undefined invariant is not violated", "Up", "At(x) > 0", "evaluation-error"],
-  ["and hides no violation", "Up", "At(x) < 2", "violated W609"],
+  ["an undefined invariant hides no later violation", "Up", "At(x) < 2", "violated W609"],
   ["a failed Assert is not excused", "(At(x) > 0 \\/ Assert(x # 0, 0) \\/ TRUE) /\\ Up", "x < 9", "assert"],
 ])("%s", async (_, next, invariant, expected) => {
   expect(summary(await check(modelOf(next, invariant), skip))).toBe(expected);
@@ -96,7 +104,7 @@ test("an engine that does not skip says so", async () => {
   expect(summary(answer)).toBe("evaluation-error W733");
 });
 
-test("so does a bounded search that cannot encode the spec", async () => {
+test("a bounded search that cannot encode the spec says that it could not skip", async () => {
   const model = modelOf("x' = At(x) \\/ x' = TLCEval(RandomElement({1, 2}))");
   expect(summary(await check(model, { ...skip, engines: ["bounded", "explore"] }))).toBe("evaluation-error W735");
 });

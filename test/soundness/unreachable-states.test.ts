@@ -17,7 +17,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** No step leaves `x <= 1`, so walks see nothing of a fault for larger values. */
+/** Builds a model whose reachable states have `x <= 1`, so walks see nothing of a fault for larger values. `large` is
+ *  the step from the unreachable states with `x >= 2`. The candidate Ind consists of the type of x and `claim`. */
 function modelOf(type: string, large: string, claim: string) {
   const lines = [
     "VARIABLES x, y",
@@ -28,6 +29,7 @@ function modelOf(type: string, large: string, claim: string) {
   return modelOfLines(lines, "INIT Init NEXT Next INVARIANT Ind");
 }
 
+/** The condition that the operator's first operand is at least 2. */
 const isLarge = (cx: Context, e: BuiltinExpr): Term => lessOrEqual(cx, cx.m.ground(2), valueOf(cx, e, 0), e.span);
 
 /** Plants a fault in the symbolic evaluator's rule for an operator. */
@@ -37,6 +39,7 @@ function plant<N extends string, R>(table: Record<N, Rule<R>>, name: N, faulty: 
   vi.spyOn(rules, String(name)).mockImplementation(faulty(rule));
 }
 
+/** The faults that can be planted. They take effect only in the unreachable states. */
 const faults = {
   "> is FALSE": () => plant(predicates, ">", (rule) => (cx, e) => cx.m.terms.and(rule(cx, e), not(isLarge(cx, e)))),
   "< is TRUE": () => plant(predicates, "<", (rule) => (cx, e) => cx.m.terms.or(rule(cx, e), isLarge(cx, e))),
@@ -49,6 +52,7 @@ const faults = {
     }),
 };
 
+/** Each candidate is not inductive, but the fault makes it seem so. `reason` is a part of the cross-check's message. */
 const rows: readonly (readonly [keyof typeof faults, large: string, claim: string, reason: string])[] = [
   ["> is FALSE", r`y' = 1`, r`~(x > 1) \/ y = 0`, "is FALSE, but is encoded as TRUE"],
   ["> is FALSE", r`y' = 1`, r`y = 0 /\ ~(x > 1 => x <= 1) = (2 <= x)`, "is TRUE, but is encoded as FALSE"],
@@ -91,6 +95,7 @@ test("random states refute a certificate that hides a deadlock beyond the walks"
   await expect(prove(model)).rejects.toThrow(/may be unreachable/);
 });
 
+// Columns: the case, the type of x, the step from the unreachable states, and the claim. No fault is planted.
 test.each([
   ["CHOOSE", "0..5", r`y' = CHOOSE v \in 0..1 : v <= x`, "TRUE"],
   ["a witness in Nat", "Nat", r`\E n \in Nat : n = x + 7 /\ y' = n % 2`, "TRUE"],

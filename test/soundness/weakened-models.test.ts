@@ -24,6 +24,7 @@ Few == Below(50000)
 Safe == x < 90000
 Back == []<>(x = 0)
 ====`;
+// `large` has more states than `talus test` counts, so its entry records the definitions that bound it
 const large = small.replace("Size == 9", "Size == 80000");
 const safety = "INIT Init NEXT Next INVARIANT Safe CONSTRAINT Few";
 const liveness = "SPECIFICATION Spec PROPERTY Back";
@@ -31,19 +32,23 @@ const liveness = "SPECIFICATION Spec PROPERTY Back";
 const modelOf = (spec: string, config: string): Promise<Model> =>
   readModel({ spec: "M.tla" }, memoryHost({ "M.tla": spec, "M.cfg": config }));
 
+/** Checks the model with one engine, and returns what `talus test` would compare with its entry. */
 async function run(engine: EngineName, spec: string, config = safety): Promise<Found> {
   const answer = await engines[engine](await modelOf(spec, config), { workers: 1, walks: 2, length: 3 });
   return withSize(foundOf(answer), answer);
 }
 
+/** The entry of talus.json that records this result. */
 const entryOf = (found: Found): Expectation => ({ ...expectationOf(found), partial: true });
 const withoutSize = (entry: Expectation): Expectation => ({ ...entry, reachable: undefined, bounds: undefined });
+/** The differences that make `talus test` fail; empty if the model passes. */
 const messages = (entry: Expectation, found: Found): string =>
   differences(entry, found)
     .map(({ message }) => message)
     .join("\n");
 
 describe.each<EngineName>(["explore", "bounded", "proof", "walks"])("%s", (engine) => {
+  // Columns: the old and the new text of the spec, and a pattern for the differences.
   test.each<[string, string, RegExp]>([
     ["Size == 9", "Size == 12", /^$/],
     ["Size == 9", "Size == 2", /fewer states .*: 2, previously 9/],
@@ -84,6 +89,7 @@ test.each([
     expect(warnings.filter(({ code }) => code === "W606").map(({ message }) => message)).toEqual(expected);
 });
 
+// Columns: the old and the new text of the spec, and the differences. An edit that changes no value gives none.
 test.each([
   ["Size == 80000", "Size == 40000", "changed: Size == 40000, previously Size == 80000"],
   ["Below(50000)", "Below(20000)", "changed: Few == Below(20000), previously Few == Below(50000)"],
@@ -121,6 +127,8 @@ test.each([
   expect(lines.map(({ text }) => text)).toContain(`PROPERTY Back${isTrue ? " (always TRUE)" : ""}`);
 });
 
+// Columns: the case, the spec, a change to its recorded entry, and the codes of the warnings: a vacuous pass (W741), no
+// recorded size (W742), or a field that was not measured (W743).
 test.each<[string, string, (entry: Expectation) => Expectation, readonly string[]]>([
   ["a full entry", large, (entry) => entry, []],
   ["no entry and no states", small.replace("0..1", "1..0"), () => ({}), ["W741"]],

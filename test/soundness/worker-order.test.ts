@@ -1,7 +1,9 @@
+// A worker thread must order model values as the main thread does: by their first mention in the configuration.
 import { expect, test } from "vitest";
 import { check, memoryHost, readModel } from "../../src/index.ts";
 
-// The module declares Last first, and the configuration names it last. TLC reports the violation.
+// The module declares Last first, but the configuration names its value last. So CHOOSE yields `former`, and TLC
+// reports the violation.
 const files = {
   "Order.tla": `---- MODULE Order ----
 CONSTANTS Last, S
@@ -17,6 +19,7 @@ test.each(["explore", "bounded"] as const)(
   "%s in a worker orders model values as the configuration does",
   async (engine) => {
     const model = await readModel({ spec: "Order.tla" }, memoryHost(files));
+    // with two engines, each runs in a worker
     expect((await check(model, { engines: [engine, "proof"] })).verdict.kind).toBe("violated");
   },
 );

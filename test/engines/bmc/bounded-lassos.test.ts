@@ -1,3 +1,4 @@
+// The bounded search for lassos: counterexamples to temporal properties that end in a loop.
 import { expect, test } from "vitest";
 import { closingOf } from "../../../src/engines/bmc/bounded-formula.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
@@ -24,7 +25,9 @@ Next == x' = (x + 1) % 6 \\/ x' = (x + 5) % 6`);
     assertions.assert(...step.inputs);
     states.push(assertions.take(step).state);
   }
-  expect(closingOf(machine, states).loops.map((loop) => loop !== FALSE)).toEqual([false, true, false, true, false]);
+  // state 5 can equal state i only if the loop length, 5 - i, is even
+  const canLoopBackTo = closingOf(machine, states).loops.map((loop) => loop !== FALSE);
+  expect(canLoopBackTo).toEqual([false, true, false, true, false]);
 });
 
 /** 0 and 1 lead to the cycle 2, 3, 4, which can be left at 3. */
@@ -36,9 +39,11 @@ Next == Move \\/ Leave \\/ (x = 5 /\\ UNCHANGED x)
 Weak == Init /\\ [][Next]_x /\\ WF_x(Move) /\\ WF_x(Leave)
 Strong == Weak /\\ SF_x(Leave)`;
 
+/** Matches a violation whose trace has `length` states, and loops back to the state with the index `loop`. */
 const lasso = (length: number, loop: number) => ({ kind: "violated", trace: { states: { length }, loop } });
 const holds = { kind: "holds" };
 
+// Columns: the specification, the property, and the expected verdict.
 test.each([
   ["Weak", "<>(x = 1)", holds],
   ["Weak", "<>[](x > 1)", holds],
@@ -51,7 +56,7 @@ test.each([
   ["Weak", "[](x = 0 => []<>(x = 1 \\/ x = 5))", lasso(5, 2)],
   ["Strong", "x = 0 ~> [](x > 2)", holds],
   ["Strong", "<>(x = 0) => []<>(x = 3)", lasso(5, 4)],
-])("%s, %s: the verdict of the explicit search, by a shortest lasso", async (behaviours, property, expected) => {
+])("under %s, %s gets the explicit verdict and a shortest lasso", async (behaviours, property, expected) => {
   const { problem } = specOf(`${track}\nP == ${property}`, `SPECIFICATION ${behaviours}\nPROPERTY P`);
   const options = { ...plainOptions, solver: "auto", encoding: "auto", length: 8, maxErrors: 1, view: null };
   expect(allVerdicts(await checkBounded(problem, options, silentReporter))).toMatchObject([expected]);

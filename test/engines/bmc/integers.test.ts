@@ -11,7 +11,7 @@ import type { Problem } from "../../../src/core/ir/ir.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { OpenChecks } from "../../../src/engines/bmc/open-checks.ts";
 
-/** `Big` has 2^60 elements; the invariants are separated by semicolons. */
+/** Builds a spec with one variable `x`. The set `Big` has 2^60 elements. `invariants` are separated by semicolons. */
 function problem(init: string, next: string, invariants: string, deadlock = false): Problem {
   const list = invariants.split(";");
   return problemOf(
@@ -28,6 +28,7 @@ ${list.map((text, i) => `Inv${i} == ${text}`).join("\n")}
   );
 }
 
+/** Runs the bounded search for two steps. */
 function search(posed: Problem, solver = "auto"): Promise<Result> {
   const options = {
     length: 2,
@@ -41,6 +42,7 @@ function search(posed: Problem, solver = "auto"): Promise<Result> {
   return checkBounded(posed, options, silentReporter);
 }
 
+/** Summarizes the verdict: its kind or error message, followed by the number of steps in its trace. */
 async function check(...spec: Parameters<typeof problem>): Promise<string> {
   const { verdict } = await search(problem(...spec));
   if (verdict.kind === "unknown") return `unknown after ${verdict.depth}: ${verdict.detail}`;
@@ -48,12 +50,14 @@ async function check(...spec: Parameters<typeof problem>): Promise<string> {
   return "trace" in verdict ? `${kind} ${verdict.trace.states.length - 1}` : kind;
 }
 
+/** Parses a table whose columns are separated by ` | `. */
 const rows = (table: string): string[][] =>
   table
     .trim()
     .split("\n")
     .map((row) => row.split(" | ").map((cell) => cell.trim()));
 
+// Columns: Init | Next | the invariant | the expected summary.
 test.each(
   rows(String.raw`
 x = 0 | \E n \in 0..(2^256 - 1) : x' = x + n | x < 2^256 | violated 2
@@ -81,6 +85,8 @@ x = {} | \E n \in Big : x' = x \cup {<<n>>} \/ x' = x \cup {<<0, n>>} | \A r \in
   expect(await check(init, next, invariant)).toBe(expected);
 });
 
+// Each row is a law about wide intervals. The symbolic evaluator must prove it. Its negation must be violated at x =
+// 2^40, which makes the explicit evaluator confirm the law in the replay.
 test.each(
   rows(String.raw`
 Cardinality(1..x) = x
@@ -98,6 +104,7 @@ Len(SubSeq(<<4, 5>>, x, 2)) = IF x > 2 THEN 0 ELSE 3 - x
   expect(await check("x \\in Big", "FALSE", `x = 2^40 => ~(${law})`)).toBe("violated 0");
 });
 
+// Columns: Init | Next | the invariants | a pattern for the start of the summary.
 test.each(
   rows(String.raw`
 x = Max | \E n \in 1..x : x' = x - n | TRUE | deadlock 1
@@ -112,6 +119,7 @@ x = 0 | x' = x + 1 | \A n \in Big : n % 8 # x \/ n % 4 = x; x < 9 | unknown afte
   expect(await check(init, next, invariants, true)).toMatch(new RegExp(`^${expected}`));
 });
 
+// Columns: the set, the solver option, and the solver that the report must name.
 test.each([
   ["1..1000", "auto", "talus-sat"],
   ["Big", "auto", "talus-sat"],
@@ -132,9 +140,10 @@ test("a set of messages grows by one cell in each step", () => {
   const machine = createMachine(program, "mixed");
   let { state } = initialStep(machine, init);
   for (let k = 0; k < 5; k++) ({ state } = nextStep(machine, next, state));
-  expect(state[0]).toHaveProperty("cells.length", 6);
+  expect(state[0]).toHaveProperty("cells.length", 6); // the initial message, and one for each step
 });
 
+// Columns: Next, and whether the replay accepts the step from 0 to -1.
 test.each([
   ["(\\E a, b \\in Big : x' = a + b) \\/ x' = -1", true],
   ["(\\E n \\in 1..5000 : n + x = 3000) /\\ x' = -1", true],
@@ -147,6 +156,8 @@ test.each([
   expect(replay(posed, createEvaluator(posed.program), trace, null).ok).toBe(ok);
 });
 
+// Columns: the invariant, the verdict, and `isShortest`. In the invariant, x stands for a counter that goes 1, 3, 9,
+// and Hard for a true condition whose first query is postponed.
 test.each([
   [String.raw`x # 9`, { kind: "violated" }, undefined],
   [String.raw`x # 9 /\ (x = 1 => Hard)`, { kind: "violated" }, false],

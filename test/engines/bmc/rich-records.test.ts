@@ -1,3 +1,4 @@
+// Messages that are encoded with symbolic fields ("rich records") give the same results as enumerated ones.
 import { expect, test } from "vitest";
 import { printValue } from "../../../src/core/value/print.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
@@ -6,7 +7,9 @@ import type { Result } from "../../../src/eval/verdict/result.ts";
 import { Budget } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
-const [always, never] = [0, Infinity].map((base) => ({ base, perStep: 0 }));
+// values of `maxRecords` that always and never switch to rich records
+const always = { base: 0, perStep: 0 };
+const never = { base: Infinity, perStep: 0 };
 
 /** Requests are answered once, and `log` has the value of the last answer that each node has received. */
 const protocol = `EXTENDS Integers, FiniteSets, Sequences, Bags, TLC
@@ -20,6 +23,8 @@ Learn(m) == /\\ m.type = "tell" /\\ msgs' = msgs \\ {m}
             /\\ log' = [log EXCEPT ![m.to] = m.value] /\\ bag' = bag (+) SetToBag({m})
 Steps == (\\E n \\in 1..2, v \\in Values : Request(n, v)) \\/ \\E m \\in msgs : Answer(m) \\/ Learn(m)`;
 
+/** Searches four steps of the protocol, with the further definitions in `lines` and message values from 1 to
+ *  `values`. */
 function search(lines: string, config: string, maxRecords: CheckOptions["maxRecords"], values = 3): Promise<Result> {
   const text = `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets, Sequences, Bags, TLC
@@ -47,9 +52,12 @@ function summary({ verdict, details }: Result): string {
 }
 
 const inv = "INVARIANT Inv";
-const step = (action: string): string => `Extra == (${action}) /\\ UNCHANGED <<log, bag>>\nNext == Steps \\/ Extra`;
-const keeps = "UNCHANGED msgs";
+/** Returns definitions that add this action, named Extra, to Next. */
+const withAction = (action: string): string =>
+  `Extra == (${action}) /\\ UNCHANGED <<log, bag>>\nNext == Steps \\/ Extra`;
+const keepsMessages = "UNCHANGED msgs";
 
+// Columns: the feature, further definitions, the configuration, and the expected summary.
 test.each([
   ["an invariant", "Inv == \\A m \\in msgs : m.value <= 4 /\\ Cardinality(msgs) <= 2", inv, "holds"],
   ["a violation", "Inv == log[1] # 4", inv, "violated 3"],
@@ -58,13 +66,23 @@ test.each([
   ["CHOOSE", "Inv == msgs # {} => \\A m \\in msgs : (CHOOSE k \\in msgs : TRUE).to <= m.to", inv, "holds"],
   [
     "an error for one message",
-    step(`\\E m \\in msgs : log[m.value \\div 4 + 2] = 9 /\\ ${keeps}`),
+    withAction(`\\E m \\in msgs : log[m.value \\div 4 + 2] = 9 /\\ ${keepsMessages}`),
     "",
     "evaluation-error E501 2",
   ],
-  ["a guarded error", step(`\\E m \\in msgs : m.value < 3 /\\ log[m.value] = 0 /\\ ${keeps}`), "", "holds"],
-  ["an untaken action", step(`\\E m \\in msgs : m.value = 5 /\\ ${keeps}`), "", "holds Extra"],
-  ["a negated choice", step(`${keeps} /\\ msgs # {} /\\ ~\\E m \\in msgs' : m.value > 0`), "", "holds Extra"],
+  [
+    "a guarded error",
+    withAction(`\\E m \\in msgs : m.value < 3 /\\ log[m.value] = 0 /\\ ${keepsMessages}`),
+    "",
+    "holds",
+  ],
+  ["an untaken action", withAction(`\\E m \\in msgs : m.value = 5 /\\ ${keepsMessages}`), "", "holds Extra"],
+  [
+    "a negated choice",
+    withAction(`${keepsMessages} /\\ msgs # {} /\\ ~\\E m \\in msgs' : m.value > 0`),
+    "",
+    "holds Extra",
+  ],
   ["ENABLED", 'Inv == (ENABLED \\E m \\in msgs : Learn(m)) <=> \\E m \\in msgs : m.type = "tell"', inv, "holds"],
   ["a deadlock", "Next == Steps /\\ \\A m \\in msgs' : m.value < 4", "", "deadlock 2"],
   [
@@ -89,10 +107,12 @@ test("a trace names the selected message as the argument of its action", async (
   ]);
 });
 
+// Columns: the reason, further definitions, the configuration, the expected summary, and optionally the number of
+// message values.
 test.each([
   [
     "elements may be incomparable",
-    step('log[1] = 4 /\\ msgs\' = msgs \\cup {[m EXCEPT !.value = "none"] : m \\in DOMAIN bag} \\cup DOMAIN bag'),
+    withAction('log[1] = 4 /\\ msgs\' = msgs \\cup {[m EXCEPT !.value = "none"] : m \\in DOMAIN bag} \\cup DOMAIN bag'),
     "",
     /^evaluation-error E\d+ 3$/,
   ],
@@ -118,7 +138,7 @@ test.each([
 test("few messages are enumerated; many share cells, and the formula is far smaller", async () => {
   expect((await search("", "", undefined)).stats.richShapes).toBeUndefined();
   // a variable that is used as an index is enumerated
-  const many = step("\\E v \\in 1..50 : Request(1, [i \\in 1..50 |-> i][v])");
+  const many = withAction("\\E v \\in 1..50 : Request(1, [i \\in 1..50 |-> i][v])");
   const [rich, enumerated] = [await search(many, "", undefined), await search(many, "", never)];
   expect([summary(rich), rich.stats.richShapes]).toEqual(["holds", 1]);
   expect(rich.stats.terms).toBeLessThan(enumerated.stats.terms / 2);

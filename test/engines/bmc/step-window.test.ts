@@ -1,3 +1,5 @@
+// The bounded search first tries to refute a query by the last steps alone (`StepWindow`). That must save work, and
+// change no verdict.
 import { expect, test } from "vitest";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
@@ -5,6 +7,8 @@ import { allVerdicts } from "../../../src/eval/verdict/result.ts";
 import { specOf } from "../../eval/explicit/spec.ts";
 import { plainOptions } from "../bfs/plain-options.ts";
 
+/** Searches nine steps of four logical clocks. `definition` is the body of P, which the configuration lists under
+ *  `section`. */
 function check(definition: string, section: string) {
   const { problem } = specOf(
     `VARIABLE clock
@@ -27,11 +31,13 @@ const grows = "[][\\A p \\in 1..4 : clock'[p] >= clock[p]]_clock";
 test("an inductive property needs no search in the whole unrolling", async () => {
   const { stats, ...result } = await check(grows, "PROPERTY");
   expect(allVerdicts(result)).toMatchObject([{ kind: "holds", depth: 9 }]);
+  // the main solver has next to nothing left to refute
   expect(stats.conflicts).toBeLessThan(20);
 });
 
 test("a property that the last steps prove for a while is still violated at its depth", async () => {
   const result = await check("[][\\A p \\in 1..4 : clock'[p] - clock[p] \\in 0..6]_clock", "PROPERTY");
+  // a clock can jump by 7 only after another has reached 6, so the trace has 7 steps
   expect(allVerdicts(result)).toMatchObject([{ kind: "violated", trace: { states: { length: 8 } } }]);
 });
 

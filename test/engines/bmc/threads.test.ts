@@ -1,3 +1,4 @@
+// The bounded search with helper threads: it finds the same results as alone, deterministically.
 import { expect, test } from "vitest";
 import { check } from "../../../src/api/check.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
@@ -5,7 +6,8 @@ import { bounded } from "../../../src/portfolio/commands/bounded.ts";
 import { optionsOf } from "../../../src/portfolio/plan-check.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 
-/** Each step adds one to a counter, so only counting shows that the total is at most the number of steps. */
+/** A model of `size` counters, whose invariant Few says that fewer than `limit` are done. A counter needs three steps
+ *  to be done. The solver can bound their number only by counting, which makes the queries hard enough to share. */
 const counters = (limit: number, size = 4): Model =>
   modelOfLines(
     [
@@ -25,7 +27,7 @@ test.each([1, 2, 8])("%i threads find the same depths, and each run repeats itse
   const options = { length: 7, workers, eagerThreads: true };
   expect((await bounded(counters(2), { ...options, length: 5 })).verdict).toMatchObject({ kind: "holds", depth: 5 });
   const [first, second] = [await bounded(counters(2), options), await bounded(counters(2), options)];
-  expect(first.verdict.kind === "violated" && first.verdict.trace.states.length).toBe(7);
+  expect(first.verdict.kind === "violated" && first.verdict.trace.states.length).toBe(7); // two counters need six steps
   expect(second.verdict).toEqual(first.verdict);
   expect(second.stats.workSeconds).toBe(first.stats.workSeconds);
   expect(second.stats.overlappedWorkSeconds).toBe(first.stats.overlappedWorkSeconds);

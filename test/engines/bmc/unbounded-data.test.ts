@@ -8,7 +8,9 @@ import { problemOf } from "../../fuzz/problem-of.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { toItf, valueToItf } from "../../../src/core/trace/to-itf.ts";
 
-/** The verdict within three steps, with the length of its trace, or its reason and the text that it points at. */
+/** Searches three steps, and summarizes the verdict: its kind or error code, followed by the number of steps in its
+ *  trace. For `unknown` it returns the reason, and the source text that it points at. With `skips`, undefined values
+ *  are skipped. */
 async function check(init: string, next: string, invariant: string, skips = false): Promise<string> {
   const text = String.raw`---- MODULE Spec ----
 EXTENDS Integers, Sequences, FiniteSets, TLC
@@ -31,7 +33,10 @@ Inv == ${invariant}
   return "trace" in verdict ? `${kind} ${verdict.trace.states.length - 1}` : kind;
 }
 
-/** Init and Next, then indented pairs of an invariant and the expected answer. */
+/** Each block starts with `Init | Next`. Its indented rows are `invariant | the start of the expected summary`.
+ *
+ *  The error codes are E501 (a key outside the domain), E514 and E528 (enumerating an infinite set or function), and
+ *  E531 (a random element of the empty set). */
 const table = String.raw`
 x = <<>> /\ y = 0 | (\E v \in 1..3 : x' = Append(x, v) /\ y' = y) \/ (\E n \in Nat : n > y /\ n <= Len(x) /\ y' = n /\ x' = x)
   \A i \in 1..y : x[i] > 0 | holds
@@ -244,6 +249,7 @@ test("a CHOOSE with a nonlinear condition is decided where the condition has one
   expect(await check(init, "UNCHANGED <<x, y>>", "x = 26 => y = 5")).toBe("holds");
 });
 
+/** A spec that instantiates Ledger, whose state is a function over Nat, and that also draws a random value. */
 const ledger = String.raw`VARIABLES x, n
 L == INSTANCE Ledger WITH balance <- x
 Init == L!Init /\ n = 0

@@ -1,3 +1,5 @@
+// The chained search, in which each layer gives every action one optional turn. It only finds errors, so `unknown` is
+// its answer for a correct model.
 import { expect, test } from "vitest";
 import { check } from "../../../src/api/check.ts";
 import type { Checked } from "../../../src/answer/index.ts";
@@ -5,6 +7,7 @@ import { printValue } from "../../../src/core/value/index.ts";
 import { chained } from "../../../src/portfolio/commands/chained.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
+/** Summarizes the verdict: the violated property or the kind of error, with the number of steps to it. */
 function outcomeOf({ verdict }: Checked): string {
   if (verdict.kind === "unknown") return `unknown: ${verdict.detail}`;
   const name = verdict.kind === "violated" ? verdict.property : verdict.kind;
@@ -17,6 +20,7 @@ const safety = `${behaviour} CHECK_DEADLOCK FALSE INVARIANT P`;
 /** One layer takes x from 0 to 3, although the actions are written in the reverse order. */
 const stairs = ["VARIABLE x", "Init == x = 0", "Up(n) == x = n /\\ x' = n + 1", "Stairs == Up(2) \\/ Up(1) \\/ Up(0)"];
 
+// Columns: the case, Next, further definitions, the configuration, and a part of the expected outcome.
 test.each([
   ["an invariant at the end of a layer", "Stairs", "P == x # 3", safety, "P after 3"],
   ["an invariant in the middle of a layer", "Stairs", "P == x # 1", safety, "P after 1"],
@@ -54,6 +58,7 @@ test.each([
   expect(outcomeOf(await chained(model, { minimize: "none" }, 6))).toContain(expected);
 });
 
+// Columns: Init, and the expected outcome. An error of Init has an empty trace, so it comes "after -1" steps.
 test.each([
   ["x \\in 0..1 /\\ y = 1 \\div x", "evaluation-error after -1"],
   ["x = 0", "evaluation-error after -1"],
@@ -93,7 +98,10 @@ test.each([
 ])("each process has a turn, and its data stay symbolic: %s", async (_, model) => {
   const answer = await check(model, { engines: ["chained"] });
   const { verdict, stats, details } = answer;
-  expect([outcomeOf(answer), stats["turns"], stats["layers"], details.isShortest]).toEqual(["P after 8", 4, 2, false]);
+  // each of the four writers writes twice, once in each layer
+  expect(outcomeOf(answer)).toBe("P after 8");
+  expect(stats).toMatchObject({ turns: 4, layers: 2 });
+  expect(details.isShortest).toBe(false);
   const steps = "trace" in verdict ? verdict.trace.states.slice(1) : [];
   const callers = steps.map(({ action }) => action && printValue(action.arguments[0].value));
   expect(callers.sort().join("")).toBe("11223344");
@@ -113,6 +121,7 @@ test("the solver drops steps by choosing other data", async () => {
     "Next == \\E p \\in 1..6, a \\in 1..100000 : paid[p] = 0 /\\ paid' = [paid EXCEPT ![p] = a]",
     "P == paid[1] + paid[2] + paid[3] + paid[4] + paid[5] + paid[6] # 123457",
   ];
+  // one payment is at most 100000, so two are needed for the sum
   expect(outcomeOf(await chained(modelOfLines(lines, safety), { minimize: "none" }))).toBe("P after 2");
 });
 

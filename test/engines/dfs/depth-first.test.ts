@@ -29,7 +29,7 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
   ],
   ["an assumption", spec(...counter, "ASSUME FALSE"), "", 100, "Assumption 1 is false."],
   [
-    "all states",
+    "a complete search",
     spec("Init == x = 0", "Next == x' = (x + 1) % 5"),
     "",
     100,
@@ -44,14 +44,14 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     "No error in any reachable state within CONSTRAINT Near: each is reached within 2 steps.",
   ],
   [
-    "the level of a step is that of its first state",
+    "the level in an action property, which is that of the step's first state",
     spec(...counter, 'Early == [][TLCGet("level") < 3]_x'),
     "PROPERTY Early",
     100,
     "Property Early is violated by step 3.",
   ],
   [
-    "the same in an action constraint",
+    "the level in an action constraint",
     spec(...counter, 'Early == TLCGet("level") < 3', "Inv == x < 4"),
     "INVARIANT Inv\nACTION_CONSTRAINT Early",
     100,
@@ -66,7 +66,7 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
   ],
   // the longer path to 3 is found first; the bound that cuts it must not hide what the shorter one reaches
   [
-    "a shorter path",
+    "a state that is reached again by a shorter path",
     spec(
       "Init == x = 0",
       "Next == (x < 6 /\\ x' = x + 1) \\/ (x = 0 /\\ x' = 10) \\/ (x = 10 /\\ x' = 3)",
@@ -76,12 +76,12 @@ test.each<readonly [what: string, text: string, config: string, length: number, 
     4,
     "Invariant Inv is violated after 4 steps.",
   ],
-])("%s", async (_, text, config, length, expected) => {
+])("depth-first search handles %s", async (_, text, config, length, expected) => {
   const host = memoryHost({ "Spec.tla": text, "Spec.cfg": `INIT Init\nNEXT Next\n${config}\n` });
   const model = readModel({ spec: "Spec.tla" }, host);
   expect(headline((await dfs(model, { length })).verdict)).toBe(expected);
-  const other = await bounded(model, { length: Math.min(length, 10) });
-  expect(other.verdict.kind).toBe((await dfs(model, { length })).verdict.kind);
+  const boundedResult = await bounded(model, { length: Math.min(length, 10) });
+  expect(boundedResult.verdict.kind).toBe((await dfs(model, { length })).verdict.kind);
 });
 
 test("registers that an ASSUME sets have their values in Next", async () => {

@@ -17,12 +17,14 @@ import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { isNightly } from "../../nightly.ts";
 
+/** Encodes the problem over finite domains; null if none are found. */
 async function systemOf(problem: Problem): Promise<TransitionSystem | null> {
   const machine = createMachine(problem.program, "bits", {}, null);
   const built = await buildSystem(machine, { ...problem, liveness: [] }, () => false);
   return built.kind === "system" ? built.system : null;
 }
 
+/** A `stop` callback that lets the search run to its end. */
 const never = (): Promise<boolean> => Promise.resolve(false);
 
 let epoch = 0;
@@ -36,7 +38,7 @@ async function takeTurns(system: Circuit, { images }: Symmetry, searches: number
   return Promise.all(
     Array.from({ length: searches }, async (_, thread) => {
       const log = new ClauseLog(clockOf(thread, searches), memory);
-      const bias = (literal: number): number => ((literal + 1) * thread * 0.37) % 1;
+      const bias = (literal: number): number => ((literal + 1) * thread * 0.37) % 1; // a different order for each search
       const stop = (): Promise<boolean> => new Promise((resolve) => setImmediate(resolve, false));
       return (await new Ic3(system, { images, log, bias, stop }).run()).kind;
     }),
@@ -63,10 +65,12 @@ test("searches that share clauses have the result of a single search on random s
     }),
     { numRuns: runs },
   );
+  // the random specs must cover both results
   expect(resultCounts.proved).toBeGreaterThan(runs / 2);
   expect(resultCounts.reachable).toBeGreaterThan(0);
 }, 600_000);
 
+/** A token ring with this invariant. `Alone` (mutual exclusion) holds. `Never` is violated once every node is done. */
 const ring = (size: number, goal: string): Problem =>
   problemOf(
     `---- MODULE Ring ----
@@ -119,6 +123,7 @@ test("a result from another thread ends this thread's search", async () => {
 test("threads find the same result after the same work, however slow one of them is", async () => {
   const system = await systemOf(ring(12, "Never"));
   if (system === null) return expect.unreachable("Next bounds the variables");
+  // thread 0 sleeps for `milliseconds` at every 20th step
   const search = async (workers: number, milliseconds: number) => {
     const steps = new Set<unknown>();
     const stop = (progress: unknown): Promise<boolean> => {
@@ -149,7 +154,7 @@ test("a thread that crashes fails the search", async () => {
 });
 
 test("the log delivers the other threads' entries complete and in order, until it is full", () => {
-  const first = new ClauseLog(clockOf(0, 2), new SharedArrayBuffer(4 * 80));
+  const first = new ClauseLog(clockOf(0, 2), new SharedArrayBuffer(4 * 80)); // room for only a few entries
   const second = new ClauseLog(clockOf(1, 2), first.memory);
   const cubes = [[bitLiteral(3, true)], [bitLiteral(4, false), bitLiteral(7, true)]];
   first.write({ level: 2, cubes, isOrbit: true });

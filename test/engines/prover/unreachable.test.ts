@@ -28,27 +28,27 @@ async function check(
 }
 
 // p is a linked list; mixing the values of two reachable states gives a cycle
-const list = [
+const linkedList = [
   "Init == p = <<2, 3, 0>>",
   "RECURSIVE End(_)",
   "End(n) == IF p[n] = 0 THEN n ELSE End(p[n])",
   "Inv == End(2) \\in {1, 3}",
 ];
 
-test("recursion that ends in all reachable states", async () => {
-  const { verdict, lines } = await check(list, "p' = IF p[1] = 2 THEN <<0, 1, 2>> ELSE <<2, 3, 0>>");
+test("a recursion that ends in all reachable states does not prevent a proof", async () => {
+  const { verdict, lines } = await check(linkedList, "p' = IF p[1] = 2 THEN <<0, 1, 2>> ELSE <<2, 3, 0>>");
   expect(verdict).toBe("proved");
   expect(lines).toEqual(expect.arrayContaining(["p[1] = 2 => p[2] = 3", "p[2] = 3 => p[3] = 0"]));
 });
 
-test("recursion that does not end in a reachable state", async () => {
-  const { verdict } = await check(list, "p' = IF p[1] = 2 THEN <<2, 1, 0>> ELSE <<2, 3, 0>>");
+test("a recursion that does not end in a reachable state gives unknown", async () => {
+  const { verdict } = await check(linkedList, "p' = IF p[1] = 2 THEN <<2, 1, 0>> ELSE <<2, 3, 0>>");
   expect(verdict).toBe(
     "unknown: recursive operators may be nested more than 8 levels deep (talus explore goes deeper)",
   );
 });
 
-test("sets whose elements are merged when one of them is chosen", async () => {
+test("CHOOSE from a set of sets, whose elements the encoding merges, does not prevent a proof", async () => {
   // a piece of a puzzle moves to the right
   const move = [
     "Init == p = {{<<r, c>> : c \\in 1..2} : r \\in 1..3}",
@@ -62,9 +62,9 @@ test("sets whose elements are merged when one of them is chosen", async () => {
 });
 
 test("a complete search is the answer if no certificate can be written", async () => {
-  // TLC cannot compare 0 with "a"
-  const verdict = async (most: number): Promise<string> => {
-    const claim = ["Init == p = <<0, 0, 0>>", `Inv == p[1] < ${most}`];
+  // p[3] is 0 or "a", which TLC cannot compare, so no certificate can state the type of p
+  const verdict = async (limit: number): Promise<string> => {
+    const claim = ["Init == p = <<0, 0, 0>>", `Inv == p[1] < ${limit}`];
     const next = 'p\' = IF p[2] = 0 THEN <<p[1] + 1, 1, "a">> ELSE <<p[1] - 1, 0, 0>>';
     return (await check(claim, next)).verdict;
   };
@@ -73,7 +73,7 @@ test("a complete search is the answer if no certificate can be written", async (
 });
 
 test("a second attempt keeps the result of a complete search", async () => {
-  const tagged = ["Init == p = <<2, 3, 0, 0>>", ...list.slice(1)]; // TLC cannot compare 0 with "a"
+  const tagged = ["Init == p = <<2, 3, 0, 0>>", ...linkedList.slice(1)]; // TLC cannot compare 0 with "a"
   const { verdict } = await check(tagged, 'p\' = IF p[1] = 2 THEN <<0, 1, 2, "a">> ELSE <<2, 3, 0, 0>>');
   expect(verdict).toBe("holds");
 });

@@ -12,7 +12,8 @@ import { simulate } from "../../../src/portfolio/commands/simulate.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 import type { SimulateOptions } from "../../../src/api/simulate.ts";
 
-/** `x` starts at 0 and `log` empty. `Note` is a wide action that is always enabled. */
+/** Builds a model in which `x` starts at 0 and `log` is empty. `To(n)` sets x. `Note` is a distraction: it is always
+ *  enabled, with 40 successors that only extend the log. */
 function model(text: string, config = "INVARIANT P"): Model {
   const note = "Note == \\E n \\in 1..40 : log' = Append(log, n) /\\ UNCHANGED x";
   const head = ["VARIABLES x, log", "Init == x = 0 /\\ log = <<>>", note, "To(n) == x' = n /\\ UNCHANGED log"];
@@ -22,14 +23,18 @@ function model(text: string, config = "INVARIANT P"): Model {
 const search = (given: Model, options: SimulateOptions = {}): Promise<Checked> =>
   simulate(given, { workers: 1, walks: 300, ...options });
 
+/** The kind of the verdict, followed by the number of steps in its trace. */
 const outcomeOf = ({ verdict }: Checked): string =>
   "trace" in verdict ? `${verdict.kind} ${verdict.trace.states.length - 1}` : verdict.kind;
 
 const counting = "Next == Note \\/ To(x + 1)\n";
+/** A combination lock: x advances on the one right digit out of four, and falls back to 0 on any other. */
 const lock = `Next == \\E k \\in 0..3 : log' = Append(log, k) /\\ x' = IF k = (x * x + x \\div 3) % 4 THEN x + 1 ELSE 0
 P == x < 24`;
 const huge = "1..4000000000";
 
+// Columns: the case, the definitions, the configuration (undefined: INVARIANT P), and the expected outcome. A search
+// without an error ends as `unknown`.
 test.each([
   ["a narrow action beside a wide one", `${counting}P == x < 25`, undefined, "violated 25"],
   ["an action property", `${counting}P == [][x' < 9]_x`, "PROPERTY P", "violated 9"],
@@ -118,6 +123,8 @@ test("an interruption during minimization keeps the counterexample", async () =>
   expect(abort.signal.aborted).toBe(true);
 });
 
+// Columns: the definitions, and whether the search is guided. It falls back to uniform walks if a walk cannot be
+// resumed from its state alone.
 test.each([
   ["ASSUME TLCSet(1, 0)\nNext == TLCSet(1, TLCGet(1) + 1) /\\ To(1 - x)", false],
   [`Next == TLCGet("stats").generated >= 0 /\\ To(1 - x)`, false],
@@ -128,6 +135,7 @@ test.each([
   expect([coverage?.walks, coverage?.guided !== undefined]).toEqual([3, isGuided]);
 });
 
+/** A model without errors, whose five states are soon covered. Its action Commit is never enabled. */
 const idle = model(
   "Spin == x' = (x + 1) % 5 /\\ UNCHANGED log\nCommit == x = 7 /\\ To(8)\nNext == Spin \\/ Commit",
   "",
@@ -154,6 +162,7 @@ test("threads share the walks, and the error of another seed counts", async () =
   const outcome = async (seed: number, walks: number, workers = 1): Promise<string> =>
     outcomeOf(await search(fork, { uniform: true, seed, walks, workers }));
   const secondThread = 1_000_003; // the distance between the seeds of two threads
+  // find a seed with which one thread misses the error, but the second thread's seed finds it
   let seed = 1;
   while ((await outcome(seed, 2)) !== "unknown" || (await outcome(seed + secondThread, 1)) === "unknown")
     expect(seed++).toBeLessThan(100);
@@ -177,7 +186,8 @@ test.each([nodes(3), `Node = {"a", "b", "c"}`, "Node = {1, 2, 3}", "Node = {0, 1
     const abstraction = new Abstraction(problem, values);
     const levels = abstraction.numberedLevels(values[0]);
     const hashes = evaluator.successors(problem.next, values).map((state) => abstraction.hash(state.values[0], levels));
-    expect([hashes.length, new Set(hashes).size]).toEqual([6, 2]);
+    expect(hashes).toHaveLength(6); // three nodes times two values
+    expect(new Set(hashes).size).toBe(2); // only the value counts
   },
 );
 
@@ -197,6 +207,7 @@ test.each([1, 2, 3])("variables with too many values guide the search by their s
 
 test("a full archive evicts its largest groups", () => {
   const archive = new Archive(100);
+  // feature 0 gets one cell, and features 1 to 5 get a thousand each
   archive.visit(0, 0, 0, { depth: 1 });
   for (let key = 0; key < 5000; key++) archive.visit(0, 1 + (key % 5), key, { depth: 2 });
   expect(archive.size).toBeLessThanOrEqual(100);

@@ -6,12 +6,14 @@ import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { sampleWalks } from "../../../src/api/sample-walks.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
+/** Builds a model from the definitions of Next, Fair (a further fairness condition) and the property P. */
 const model = (text: string, config = "PROPERTY P"): Model =>
   modelOfLines(
     ["VARIABLE x", text, "Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next) /\\ Fair"],
     `SPECIFICATION Spec CHECK_DEADLOCK FALSE ${config}`,
   );
 
+/** Prints the values of x in the trace, with "loop" before the state to which a lasso returns. */
 function traceOf({ verdict }: Checked): string {
   if (!("trace" in verdict)) return verdict.kind;
   const { states, loop } = verdict.trace;
@@ -24,6 +26,8 @@ const never = "P == <>(x = 99)\n";
 const fair = "Fair == WF_x(Next)\n";
 const wholeRing = "loop 0 1 2 3 4 5 6 7";
 
+// Columns: the case, the definitions, further configuration, and the expected trace. Where the short cycle is not a
+// valid counterexample, the whole ring must stay.
 test.each([
   ["takes the shorter cycle", never + fair, "", "0 loop 10 11"],
   ["still violates the property", `P == <>(x = 11)\n${fair}`, "", wholeRing],
@@ -37,6 +41,7 @@ test.each([
 
 const drift = "Next == x < 4 /\\ \\E d \\in {-1, 1} : x + d >= 0 /\\ x' = x + d\n";
 
+// Columns: the case, the definitions, the configuration, and a pattern for the trace.
 test.each([
   ["a cycle", `Next == \\E d \\in {1, 5} : x' = (x + d) % 6\n${never}`, "PROPERTY P", /^loop 0 [15]$/],
   ["stuttering", `${drift}P == []<>(x < 4)\n`, "PROPERTY P", /^0 1 2 3 loop 4$/],

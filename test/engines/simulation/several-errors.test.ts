@@ -9,7 +9,8 @@ import { simulate } from "../../../src/portfolio/commands/simulate.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import type { SimulateOptions } from "../../../src/api/simulate.ts";
 
-/** `Up` counts `x` to 9 and stays there; negative values are dead ends for the shallow errors. */
+/** Simulates a model in which `Up` counts x from 0 to 9. The invariant Deep is violated after 6 steps. Shallow is
+ *  violated at x = -1, where `Up` is disabled. */
 function search(text: string, config: string, options: SimulateOptions): Promise<Checked> {
   const head = [
     "VARIABLE x",
@@ -22,12 +23,14 @@ function search(text: string, config: string, options: SimulateOptions): Promise
   return simulate(modelOfLines([...head, text], `${init} NEXT Next ${config}`), { workers: 1, walks: 400, ...options });
 }
 
+/** The violated property or the kind of error, followed by the number of steps in the trace. */
 const textOf = (verdict: Verdict): string =>
   isCounterexample(verdict)
     ? `${verdict.kind === "violated" ? verdict.property : verdict.kind} ${verdict.trace.states.length - 1}`
     : verdict.kind;
 const errorsOf = ({ verdict, others }: Checked): string => [verdict, ...others].map(textOf).sort().join(", ");
 
+// actions that may leave the path of `Up` in the first step
 const fork = "Next == (x = 0 /\\ x' = -1) \\/ Up";
 const forks = "Next == (x = 0 /\\ x' \\in {-1, -2}) \\/ Up";
 const both = "INVARIANTS Shallow Deep";
@@ -38,6 +41,7 @@ describe.each([
   { uniform: false, workers: 2 },
   { uniform: true, workers: 2 },
 ])("uniform: $uniform, workers: $workers", (mode) => {
+  // Columns: the case, the definitions, the configuration, and all expected errors.
   test.each([
     ["two invariants", fork, both, "Deep 6, Shallow 1"],
     ["a deadlock", fork, "INVARIANT Deep", "Deep 6, deadlock 1"],
@@ -104,6 +108,7 @@ test("a cause belongs to the first search that reports it, which may still short
     return { kind: "violated", of: "invariant", property, conjunct: null, trace: { variables: [], states } };
   };
   const errors = new MergedErrors(2);
+  // search 1 reports A first, so search 0's shorter A is ignored, and C exceeds the limit of two errors
   errors.update(1, [violated("A", 9)], true);
   errors.update(0, [violated("A", 5), violated("B", 7), violated("C", 1)], true);
   expect([...errors.minimizing]).toEqual([1]);

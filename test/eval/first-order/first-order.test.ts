@@ -9,9 +9,10 @@ import { modelOfLines } from "../../soundness/model-of-lines.ts";
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(solver.dispose);
 
-/** Z3 never ends on a claim whose only counterexamples are infinite. */
+/** Calls Z3 on a small budget, because it never ends on a claim whose only counterexamples are infinite. */
 const refutes = (lines: readonly string[]): Promise<boolean> => solver.refutes(lines, 0.05);
 
+/** Whether the encoding proves the claim for every x in the type. */
 function follows(type: string, claim: string): Promise<boolean> {
   const lines = [
     "INSTANCE SequencesExt",
@@ -28,7 +29,7 @@ function follows(type: string, claim: string): Promise<boolean> {
   );
 }
 
-// a type, a claim that holds, and a similar one that is false or cannot be evaluated for some value
+// Columns: the type of x, a claim that holds, and a similar one that is false or cannot be evaluated for some x.
 test.each([
   ["Int", "x = -7 => x \\div 2 = -4 /\\ x % 2 = 1 /\\ 8 \\div x = 8 \\div (-7)", "1 \\div x = 1 \\div x"],
   ["Int \\ {0}", "x > 0 => 5 % x >= 0", "5 % x >= 0"],
@@ -136,6 +137,8 @@ test("a recursion that depends on the state is not unfolded forever", async () =
   await expect(follows("Nat", claim)).rejects.toThrow("the recursion of S is too deep, or depends on the state");
 });
 
+/** Whether the encoding proves that `type` implies the claim, in a spec with this Next. Next decides whether the sets
+ *  in a state may be assumed finite. */
 function followsFrom(next: string, type: string, claim: string): Promise<boolean> {
   const lines = [
     "VARIABLE x",
@@ -152,8 +155,10 @@ function followsFrom(next: string, type: string, claim: string): Promise<boolean
   return queries.follows(known.expr, goal);
 }
 
+/** A claim about a set of integers that is provable only if the set is known to be finite. */
 const hasMaximum = "x # {} => (CHOOSE k \\in x : \\A j \\in x : j <= k) \\in x";
 
+// Columns: Next, and whether it keeps x finite.
 test.each([
   ["\\E k \\in Nat : x' = x \\union {k}", true],
   ["\\E m \\in [a : Wide, b : Seq(Nat)] : x' = {m.a}", true],
@@ -207,6 +212,7 @@ test.each([
 );
 
 test("a definition is encoded once, however often it is used", async () => {
+  // without a cache, D20 would expand to 2^20 copies of D0
   const chain = Array.from({ length: 20 }, (_, i) => `D${i + 1} == D${i} /\\ D${i}`);
   expect(await follows("Seq(Nat)", `LET D0 == x = <<>> \\/ x[1] >= 0 ${chain.join(" ")} IN D20`)).toBe(true);
 });

@@ -22,7 +22,7 @@ CONSTANTS Node = {n1, n2, n3}
 
 /** Tries to prove `clause` inductive for any size of Node and Value, in a model with a set, a map and messages. Returns
  *  "holds" with the generalized quorums, or the reason for the failure. */
-async function proveForAnySize(next: string, clause: string, lines: string): Promise<string> {
+async function proveForAnySize(next: string, clause: string, extraConfig: string): Promise<string> {
   const text = `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets, TLC
 CONSTANTS Node, Value, Quorum, None, First
@@ -37,7 +37,7 @@ Next == ${next}
 Inv == /\\ in \\in SUBSET Node /\\ map \\in [Node -> Value \\union {None}] /\\ sent \\in SUBSET [by : Node, is : Value]
        /\\ ${clause}
 ====`;
-  const problem = problemOf(text, config + lines);
+  const problem = problemOf(text, config + extraConfig);
   const free = freeSets(problem.program);
   const [candidate] = checksOf(problem, "required", "state");
   const found = await holdForAll(problem, candidate, free, createEvaluator(problem.program), solver.refutes);
@@ -45,6 +45,7 @@ Inv == /\\ in \\in SUBSET Node /\\ map \\in [Node -> Value \\union {None}] /\\ s
 }
 
 const noDeadlockCheck = "CHECK_DEADLOCK FALSE";
+// Columns: Next, the fourth conjunct of the invariant (Inv.4), further configuration, and the expected result.
 test.each([
   ["Set", "\\A m \\in sent : map[m.by] # None", noDeadlockCheck, "holds"],
   ["Set", "\\A n \\in Node : map[n] = None \\/ [is |-> map[n], by |-> n] \\in sent", noDeadlockCheck, "holds"],
@@ -89,8 +90,8 @@ test.each([
     "Cardinality depends on the number of elements",
   ],
   ["Join", "TRUE", `${noDeadlockCheck}\nCONSTRAINT Inv`, "the search is restricted"],
-])("%s preserves %s (%s): %s", async (next, clause, lines, expected) => {
-  expect(await proveForAnySize(next, clause, lines)).toBe(expected);
+])("%s preserves %s (%s): %s", async (next, clause, extraConfig, expected) => {
+  expect(await proveForAnySize(next, clause, extraConfig)).toBe(expected);
 });
 
 test("the solver's input does not depend on the name of a set", async () => {
@@ -105,6 +106,7 @@ test("the solver's input does not depend on the name of a set", async () => {
     const problem = problemOf(text, `INIT Init NEXT Next INVARIANT Inv CONSTANT ${set} = {a, b}`);
     const [candidate] = checksOf(problem, "required", "state");
     const scripts: string[] = [];
+    // stands in for the solver: it records each script, and calls it refuted
     const record = async (script: readonly string[]): Promise<boolean> => scripts.push(script.join("\n")) > 0;
     await holdForAll(problem, candidate, freeSets(problem.program), createEvaluator(problem.program), record);
     return scripts;

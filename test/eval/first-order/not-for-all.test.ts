@@ -10,8 +10,11 @@ import { problemOf } from "../../fuzz/problem-of.ts";
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(() => solver.dispose());
 
-/** Returns the sets that can be resized, and the result of the proof. Nodes join, and may take further steps once there
- *  are four. The configuration has three nodes, so all invariants hold there. */
+/** Returns "sets: result", where the sets are those whose size is left open, and the result is "holds" or the reason
+ *  why the proof failed. So ": holds" means that nothing was generalized.
+ *
+ *  Nodes join, and may take further steps once there are four. The configuration has three nodes, so all invariants
+ *  hold there. */
 async function proveForAnySize(definitions: string, config: string): Promise<string> {
   const text = `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets
@@ -31,6 +34,7 @@ ${definitions}
 }
 
 const nodes = "CONSTANT Node = {n1, n2, n3}\n";
+// Columns: the case, the definitions, the configuration, and the expected result.
 test.each([
   [
     "a property of initial states",
@@ -93,11 +97,12 @@ test.each([
     `${nodes}CONSTANT Other = 0`,
     "Node: values of different kinds are compared",
   ],
-])("%s", async (_, definitions, config, expected) => {
+])("only sound generalizations are made for %s", async (_, definitions, config, expected) => {
   expect(await proveForAnySize(definitions, config)).toBe(expected);
 });
 
-// steps that only four nodes can take
+// Each step fails to evaluate, but only four nodes can take it, so the proof must fail. Columns: the case, the step,
+// and the reason for the failure.
 test.each([
   [
     "an update that uses the one before",
@@ -129,7 +134,7 @@ test.each([
     "k' = k /\\ in' = in /\\ \\E <<a, b>> \\in {<<k, 1, 2>>} : a = 7",
     "a value may not match a tuple pattern",
   ],
-])("%s", async (_, step, reason) => {
+])("an error that needs four nodes prevents the proof: %s", async (_, step, reason) => {
   const definitions = `Next == Join \\/ (AreFour /\\ ${step})\nInv == Types`;
   expect(await proveForAnySize(definitions, `${nodes}CONSTANT Other = 0`)).toBe(`Node: ${reason}`);
 });

@@ -12,6 +12,7 @@ const moduleOf = (definitions: readonly string[]): string =>
 
 const many = "[1..8 -> 1..4]"; // 65,536 functions
 
+// Columns: an expression, and its value, or null if `constantValues` must decline it.
 test.each([
   ["3 + 4", "7"],
   [`(CHOOSE f \\in ${many} : f[8] = 3)[8]`, "3"],
@@ -23,7 +24,7 @@ test.each([
   ['TLCGet("level")', null],
   ["Int", null],
   ["\\A f \\in [1..20 -> 1..20] : f[1] > 0", null], // takes too long
-])("%s", (text, expected) => {
+])("the constant value of %s is %s", (text, expected) => {
   const { program } = problemOf(
     moduleOf([`E == ${text}`, "Init == x = 1", "Next == x' = 1"]),
     "INIT Init\nNEXT Next\n",
@@ -33,6 +34,7 @@ test.each([
   expect(value === null ? null : printValue(value)).toBe(expected);
 });
 
+// Columns: the definitions, and the verdict. x alternates between 1 and 2, and Sum(600) is 180300.
 test.each([
   [[`Least == CHOOSE f \\in ${many} : \\A i \\in 1..8 : f[i] > 2`, "Inv == Least[x] = 3"], "holds"],
   [[`Least == CHOOSE f \\in ${many} : \\A i \\in 1..8 : f[i] > 2`, "Inv == Least[x] = x + 2"], "violated"],

@@ -26,6 +26,7 @@ const invariants: readonly (readonly [invariant: string, steps: number | null])[
   ],
 ];
 
+/** The options of both engines, for three steps. */
 const options = {
   length: 3,
   maxErrors: 1,
@@ -39,7 +40,7 @@ const options = {
   now: () => 0,
 };
 
-test.each(invariants)("%s", async (invariant, steps) => {
+test.each(invariants)("the explicit and the bounded search agree on %s", async (invariant, steps) => {
   const lines = [
     "EXTENDS Integers, FiniteSets",
     "VARIABLE s",
@@ -71,5 +72,6 @@ test("the choices on different branches of a step are merged into one value", ()
   if (init === null || next === null) throw new Error("there is something to unroll");
   const machine = createMachine(problem.program, "bits", { composites: 16 });
   const [a] = nextStep(machine, next, initialStep(machine, init).state).state;
+  // `a` has one symbolic element, not one for each i or for each of the 64 subsets
   expect(a).toMatchObject({ kind: "set", cells: [{ value: { kind: "set" } }] });
 });

@@ -9,6 +9,8 @@ import { createMachine, initialStep, nextStep, predicate } from "../../../src/ev
 import { allVerdicts } from "../../../src/eval/verdict/result.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
+/** x counts up from -1, and s collects its values. `Down` and `Sum` do not end for a negative argument, and `Free`
+ *  cannot be evaluated unless its argument is 0, so each is safe only under the guard of its call. */
 const spec = (invariant: string): string => `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets
 VARIABLES x, s
@@ -39,7 +41,7 @@ const invariants: readonly (readonly [invariant: string, steps: number | null])[
   ["\\A n \\in s : n > 0 \\/ Free(n)", null],
 ];
 
-test.each(invariants)("%s: %s", async (invariant, steps) => {
+test.each(invariants)("the bounded and the explicit search agree on %s: %s", async (invariant, steps) => {
   const problem = problemOf(spec(invariant), "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n");
   const limits = { budget: new Budget(), seed: 1 };
   const bounded = await checkBounded(
@@ -72,5 +74,6 @@ Inv == \\A r \\in s, t \\in s : Above(r.n, t.n) \\/ Above(t.n, r.n)
   for (let i = 0; i < 3; i++) ({ state } = nextStep(machine, next, state));
   const before = machine.m.terms.size;
   predicate(machine, checks[0].expr, state, null);
+  // the 16 possible records give 256 pairs, but only 16 different pairs of arguments
   expect(machine.m.terms.size - before).toBeLessThan(1500);
 });

@@ -1,3 +1,4 @@
+// The instances of a temporal quantifier share their atoms (state predicates and actions) where that is sound.
 import { expect, test } from "vitest";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
@@ -8,6 +9,7 @@ import { Budget } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { explicitVerdict } from "../../soundness/search-verdicts.ts";
 
+/** A spec in which x cycles through 0, 1, 2, with this temporal property. */
 const problemWith = (property: string) =>
   problemOf(
     `---- MODULE Spec ----
@@ -22,6 +24,8 @@ Live == ${property}
     "SPECIFICATION Spec PROPERTY Live CONSTANT a = a",
   );
 
+// Columns: the property, its number of distinct atoms, and the verdict. For example, `x = i ~> x = j` has one atom for
+// each i and one for each j.
 test.each([
   ["\\A i \\in 0..2, j \\in 0..2 : x = i ~> x = j", 6, "holds"],
   ["\\A i \\in 0..2, j \\in 0..3 : x = i ~> x = j", 7, "violated"],
@@ -46,6 +50,8 @@ test("all properties share the two atoms of a fairness condition", () => {
   expect(translator.atoms).toHaveLength(2);
 });
 
+// Columns: the property, and the kinds of all verdicts. `<<x>>[i]` is undefined unless i = 1, and x reaches 2 but never
+// 5.
 test.each([
   ["\\A i \\in {1, 5} : [](x = i => [](<<x>>[i] < 3))", ["holds"]],
   ["\\A i \\in {1, 5} : [](x = i => [](<<x>>[i] > 0))", ["violated"]],

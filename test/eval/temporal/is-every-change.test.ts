@@ -21,6 +21,8 @@ const spec = (next: string, fairness: string): string =>
     "====",
   ].join("\n");
 
+// Columns: Next, the fairness condition, and whether "every" change of the state is recognized as a step of its action,
+// or only "some".
 test.each([
   ["Both", "WF_vars(Both)", "every"],
   ["All", "WF_vars(Both)", "every"],
@@ -36,5 +38,6 @@ test.each([
   const { program, next: relation, fairness: conditions } = problemOf(spec(next, fairness), "SPECIFICATION Spec\n");
   const translator = new Translator(program, createEvaluator(program), relation);
   conditions.forEach((condition) => translator.translate(condition, true));
+  // the atoms are `ENABLED <<A>>_v` and `<<A>>_v`
   expect(translator.atoms.map((atom) => atom.change)).toEqual([expected === "every" ? "every" : null, expected]);
 });

@@ -4,7 +4,8 @@ import { createMachine } from "../../../src/eval/unrolling/create-machine.ts";
 import { initialStep, nextStep } from "../../../src/eval/symbolic/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
-/** Actions and their number of branches: one per element, or one in all. */
+/** Actions, each with its number of branches. There is one for each element if the variable selects a part of a
+ *  function, or is not a scalar; otherwise there is one in all. */
 const actions: readonly (readonly [action: string, branches: number])[] = [
   ["\\E v \\in 1..4 : x' = v /\\ f' = f", 1],
   ["\\E v \\in 1..4 : v > x /\\ x' = x + v /\\ f' = f", 1],
@@ -21,7 +22,7 @@ const actions: readonly (readonly [action: string, branches: number])[] = [
   ["\\E r \\in {[n |-> 1], [n |-> 2]} : x' = r.n /\\ f' = f", 2],
 ];
 
-test.each(actions)("%s: %i", (action, branches) => {
+test.each(actions)("%s has %i branches", (action, branches) => {
   const spec = `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets
 VARIABLES x, f

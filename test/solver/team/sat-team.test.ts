@@ -1,3 +1,4 @@
+// Parallel SAT solving: helpers that work on announced queries, or on branches of the current one, change no answer.
 import { expect, test } from "vitest";
 import { Budget, uncounted, workwatch } from "../../../src/runtime/index.ts";
 import { CnfWriter, role } from "../../../src/solver/cnf.ts";
@@ -10,11 +11,12 @@ import { FALSE, not, type Term, TermTable, TRUE } from "../../../src/solver/term
 import { pigeonhole, randomSource, randomTerms } from "../circuits.ts";
 
 /** A helper in this thread, which does each job at once and fails after `jobs` of them. */
-const inline =
+const inlineHelper =
   (jobs = Infinity): StartHelper =>
   async () => {
     const session = new HelperSession();
-    let [result, left]: [JobResult | null, number] = [null, jobs];
+    let result: JobResult | null = null;
+    let left = jobs;
     return {
       post: (job) => {
         result = left-- > 0 ? uncounted(() => session.run(job)) : null;
@@ -24,7 +26,8 @@ const inline =
     };
   };
 
-async function helpersOf(count: number, start: StartHelper = inline()): Promise<Helpers> {
+/** Starts helpers that take part in even the smallest query. */
+async function helpersOf(count: number, start: StartHelper = inlineHelper()): Promise<Helpers> {
   const helpers = new Helpers({ count, start, budget: new Budget(), isEager: true });
   await helpers.prepare();
   return helpers;
@@ -38,6 +41,7 @@ test.each([1, 3])("%i helpers and the cones of the queries change no answer on r
     const terms = randomTerms(table, random, inputs, 300).filter((t) => t !== TRUE && t !== FALSE);
     const pick = (): Term => (random(2) === 0 ? not : (t: Term) => t)(terms[random(terms.length)]);
     const asserted: Term[] = [];
+    // whether the circuit's inputs in a model satisfy the assertions and the query
     const satisfies = (value: (variable: number) => boolean, query: readonly Term[]): boolean => {
       const boolean = (node: number): boolean => cnf.variableOf(node) !== 0 && value(cnf.variableOf(node));
       const model = new Evaluator(table, { boolean, integer: () => 0n });
@@ -48,12 +52,13 @@ test.each([1, 3])("%i helpers and the cones of the queries change no answer on r
       seen.models++;
     };
     const team = new SatTeam({ stableFirst: true, isFocused: true, helpers: await helpersOf(count), onModel });
-    const [cnf, plain] = [new CnfWriter(table, team), satSolver(table)];
+    const [cnf, plainSolver] = [new CnfWriter(table, team), satSolver(table)];
+    // each round adds an assertion, announces ten queries, and checks their answers, models and cores
     for (let round = 0; round < 4; round++) {
       const fact = table.any([pick(), pick(), pick()]);
       team.forget();
       cnf.assert(fact);
-      plain.assert(fact);
+      plainSolver.assert(fact);
       asserted.push(fact);
       const queries = Array.from({ length: 10 }, () => [pick(), pick(), pick()]);
       team.expect(queries.map((query) => () => query.map((t) => cnf.assumption(t))));
@@ -61,7 +66,7 @@ test.each([1, 3])("%i helpers and the cones of the queries change no answer on r
         const literals = query.map((t) => cnf.assumption(t));
         team.advance();
         const answer = team.solve(literals, {});
-        expect(answer, `seed ${seed}`).toBe((await plain.check(query)).kind);
+        expect(answer, `seed ${seed}`).toBe((await plainSolver.check(query)).kind);
         if (answer === "sat")
           expect(
             satisfies((variable) => team.value(variable), query),
@@ -69,13 +74,14 @@ test.each([1, 3])("%i helpers and the cones of the queries change no answer on r
           ).toBe(true);
         else {
           const core = team.core().map((literal) => query[literals.indexOf(literal)]);
-          expect((await plain.check(core)).kind, `seed ${seed}`).toBe("unsat");
+          expect((await plainSolver.check(core)).kind, `seed ${seed}`).toBe("unsat");
         }
         if (answer === "unsat") cnf.assert(not(table.all(query)), role.lemma);
         seen[answer === "sat" ? "sat" : "unsat"]++;
       }
     }
   }
+  // each kind of result must have occurred often enough
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(20);
 });
 
@@ -101,7 +107,7 @@ test("threads give the same search as helpers that answer at once", async () => 
 });
 
 test.each<[string, StartHelper]>([
-  ["fails", inline(5)],
+  ["fails", inlineHelper(5)],
   ["does not start", async () => null],
   ["cannot be created", () => Promise.reject(new Error("no thread"))],
 ])("the solver goes on alone if a helper %s", async (_, start) => {
