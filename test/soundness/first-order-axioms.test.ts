@@ -78,7 +78,7 @@ test("an unchanged integer needs no solver", async () => {
   const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), () =>
     Promise.resolve(false),
   );
-  // the solver above proves nothing, so only the frame rule can prove the claim
+  // the solver above refutes no query, so only the frame rule can prove the claim
   const framed = { ...claim, primed: true, frame: problem.program.variables.map(({ id }) => id) };
   expect(await queries.holdsAfter(type.expr, problem.next ?? expect.unreachable(), [framed])).toBe(true);
 });
