@@ -12,8 +12,10 @@ const commands = ["check", "simulate", "parse", "typecheck"] as const;
 /** An Apalache command line as plain data. */
 export interface ApalacheRequest {
   readonly command: (typeof commands)[number];
+  /** The arguments without the JVM's options, for `run.txt`. */
   readonly args: readonly string[];
   readonly spec: string;
+  /** The module search path; "" is the working directory. */
   readonly libraries: readonly string[];
   readonly config: string | undefined;
   readonly init: string | undefined;
@@ -23,6 +25,7 @@ export interface ApalacheRequest {
   readonly properties: readonly string[] | undefined;
   /** If undefined, the configuration decides. */
   readonly noDeadlock: boolean | undefined;
+  /** The bound, in steps. */
   readonly length: number;
   readonly maxErrors: number;
   readonly maxRuns: number;
@@ -60,15 +63,19 @@ const ignoredValues = ["algo", "smt-encoding", "smt-solver", "timeout-smt", "fea
 const ignoredSwitches = ["discard-disabled", "smtprof", "profiling", "write-intermediate", "infer-poly", "debug"];
 const knownOptions = [...Object.keys(supportedOptions), ...ignoredValues, ...ignoredSwitches];
 const switches = [
-  ...Object.entries(supportedOptions).flatMap(([name, [v]]) => (v === "" ? [name] : [])),
+  ...Object.entries(supportedOptions).flatMap(([name, [placeholder]]) => (placeholder === "" ? [name] : [])),
   ...ignoredSwitches,
 ];
 
 /** Returns the help of `talus apalache`. */
 export function apalacheHelp(): string {
+  const optionLines = Object.entries(supportedOptions).map(([name, [placeholder, text]]) => {
+    const usage = placeholder === "" ? `--${name}` : `--${name}=${placeholder}`;
+    return `  ${usage.padEnd(28)}${text}`;
+  });
   return [
     `Usage: talus apalache ${commands.join("|")} [OPTIONS] SPEC.tla\n       talus apalache version\n`,
-    ...Object.entries(supportedOptions).map(([name, [v, text]]) => `  ${`--${name}${v && `=${v}`}`.padEnd(28)}${text}`),
+    ...optionLines,
     `\nIgnored: --${ignoredValues.join(" --")}\n         --${ignoredSwitches.join(" --")}\n`,
   ].join("\n");
 }
@@ -87,8 +94,10 @@ export function readApalacheArguments(
   const stored = readOptionsFile(given.get("config-file") ?? env.CONFIG_FILE);
   rejectUnknown(given, "");
   rejectUnknown(stored.options, ` in ${stored.path}`);
-  const text = (name: keyof typeof supportedOptions, variable?: string): string | undefined =>
-    (given.get(name) ?? (variable || stored.options.get(name)))?.replace(/^~(?=\/|$)/, homedir);
+  const text = (name: keyof typeof supportedOptions, fromEnvironment?: string): string | undefined => {
+    const value = given.get(name) ?? (fromEnvironment || stored.options.get(name));
+    return value?.replace(/^~(?=\/|$)/, homedir);
+  };
   const tuning = new Map([
     ...stored.tuning,
     ...readTuningFile(text("tuning-options-file")),
@@ -120,23 +129,23 @@ export function readApalacheArguments(
   };
 }
 
+/** Splits the arguments into positional `words` and the options that are `given`, by name. */
 function parse(args: readonly string[]): {
   readonly words: readonly string[];
   readonly given: ReadonlyMap<string, string>;
 } {
   // switches are parsed as strings, since yargs would read `--no-deadlock=yes` as false
-  const { _, ...options } = Parser(
-    args.map((word) => (switches.some((s) => word === `--${s}`) ? `${word}=true` : word)),
-    {
-      string: [...knownOptions],
-      configuration: { "boolean-negation": false, "camel-case-expansion": false, "dot-notation": false },
-    },
-  );
+  const withValues = args.map((word) => (switches.some((name) => word === `--${name}`) ? `${word}=true` : word));
+  const { _: positional, ...options } = Parser(withValues, {
+    string: [...knownOptions],
+    configuration: { "boolean-negation": false, "camel-case-expansion": false, "dot-notation": false },
+  });
   for (const [name, value] of Object.entries<unknown>(options)) {
     if (Array.isArray(value)) throw new UsageError(`--${name} is given twice`);
     if (value === "" && name !== "tuning-options") throw new UsageError(`--${name} needs a value`);
   }
-  return { words: _.map(String), given: new Map(Object.entries(options).map(([name, value]) => [name, `${value}`])) };
+  const given = new Map(Object.entries(options).map(([name, value]) => [name, `${value}`]));
+  return { words: positional.map(String), given };
 }
 
 function operands([name, ...files]: readonly string[]): Pick<ApalacheRequest, "command" | "spec"> {
@@ -167,5 +176,5 @@ function parseCount(name: string, text: string | undefined, min: number): number
 function parseBoolean(name: string, text: string | undefined): boolean | undefined {
   if (text === undefined) return undefined;
   if (!/^(true|yes|1|false|no|0)$/.test(text)) throw new UsageError(`${name} takes true or false, not '${text}'`);
-  return /^[ty1]/.test(text);
+  return text === "true" || text === "yes" || text === "1";
 }

@@ -1,3 +1,4 @@
+// Decides what `talus apalache check` and `simulate` report. Printing is left to `run-apalache.ts`.
 import { type Checked, isCounterexample, type Verdict } from "../../answer/index.ts";
 import { longestBehaviour } from "../../api/longest-behaviour.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
@@ -21,8 +22,11 @@ export interface Outcome {
   readonly isTooShort?: boolean;
 }
 
-/** Checks the properties within the bound, and then for deadlock: in Apalache's sense, no behaviour reaches the
- *  bound. */
+/**
+ * Checks the properties within the bound, and then checks for deadlock. Apalache's deadlock is not TLC's: it means that
+ * no behaviour is as long as the bound. So it is decided by a separate search for a longest behaviour, which also
+ * supplies the example trace of `check`.
+ */
 export async function findOutcome(model: Model, request: ApalacheRequest, given: Options): Promise<Outcome> {
   const options: Options = { ...given, undefinedValues: "skip" };
   const checksDeadlock = !(request.noDeadlock ?? model.config?.checkDeadlock === false);
@@ -30,12 +34,14 @@ export async function findOutcome(model: Model, request: ApalacheRequest, given:
   const simulated =
     request.command === "simulate" ? await simulateRuns(filteredModel, request, checksDeadlock, options) : null;
   const found = simulated ?? (await search(filteredModel, request, options));
-  const unfiltered = (name: string): string =>
-    model.request.invariants?.[filteredModel.request.invariants?.indexOf(name) ?? -1] ?? name;
-  const failures = found.failures.map((v) => (v.kind === "violated" ? { ...v, property: unfiltered(v.property) } : v));
+  const failures = found.failures.map((failure) => withOriginalName(failure, model, filteredModel));
   if (failures.length > 0 || found.isTooShort === false) return { ...found, failures };
+
   const longest = await longestBehaviour(model, request.length, { ...options, onProgress: undefined });
-  if ("kind" in longest) return checksDeadlock || request.outputTraces ? { ...found, failures: [longest] } : found;
+  if ("kind" in longest) {
+    // a verdict instead of a trace: the search failed, which matters only if its result was requested
+    return checksDeadlock || request.outputTraces ? { ...found, failures: [longest] } : found;
+  }
   const isTooShort = longest.states.length <= request.length;
   if (isTooShort && checksDeadlock) return { ...found, failures: [{ kind: "deadlock", trace: longest }] };
   return {
@@ -45,12 +51,20 @@ export async function findOutcome(model: Model, request: ApalacheRequest, given:
   };
 }
 
+/** The filter wraps each invariant in an IF. This names a violated one as the user wrote it. */
+function withOriginalName(verdict: Verdict, model: Model, filteredModel: Model): Verdict {
+  if (verdict.kind !== "violated") return verdict;
+  const index = filteredModel.request.invariants?.indexOf(verdict.property) ?? -1;
+  return { ...verdict, property: model.request.invariants?.[index] ?? verdict.property };
+}
+
 /** Runs `check` without its provers, and stops it once the properties hold up to the bound, which is all that Apalache
  *  checks. */
 async function search(model: Model, { length, maxErrors, view }: ApalacheRequest, options: Options): Promise<Outcome> {
   const decided = new AbortController();
   let earlySuccess: Checked | undefined;
   const problem = pose(model, { traceInvariants: true }).problem;
+  // without a SPECIFICATION, a lasso that violates a temporal property must be closed by a step of Next
   const stutters = model.config?.specification != null || (problem?.liveness.length ?? 0) === 0;
   const apalacheSemantics: Options = { stutters, choosesUndefined: true };
   const last = await check(model, {
@@ -63,12 +77,12 @@ async function search(model: Model, { length, maxErrors, view }: ApalacheRequest
     findVacuous: false,
     signal: AbortSignal.any([decided.signal, ...(options.signal === undefined ? [] : [options.signal])]),
     onDraft: (partial) => {
-      if (partial.verdict.kind !== "holds" || partial.verdict.depth < length || partial.verdict.sampled !== undefined)
-        return;
+      if (!holdsUpTo(partial.verdict, length)) return;
       earlySuccess ??= partial;
       decided.abort();
     },
   });
+  // the abort after an early success may turn the final verdict into `unknown`
   const { verdict, others, warnings } = last.verdict.kind === "unknown" ? (earlySuccess ?? last) : last;
   if (verdict.kind !== "holds")
     return { failures: [verdict, ...others.filter(isCounterexample)], warnings, caveat: "", examples: [] };
@@ -79,4 +93,8 @@ async function search(model: Model, { length, maxErrors, view }: ApalacheRequest
     caveat: unchecked === undefined ? "" : ` (not checked: ${unchecked})`,
     examples: [],
   };
+}
+
+function holdsUpTo(verdict: Verdict, length: number): boolean {
+  return verdict.kind === "holds" && verdict.depth >= length && verdict.sampled === undefined;
 }

@@ -8,6 +8,7 @@ import { UsageError } from "../cli/usage-error.ts";
 import { apalacheHelp, readApalacheArguments } from "./arguments.ts";
 import { apalacheCodes, exitLine } from "./exit-line.ts";
 
+/** Runs an Apalache command line, and returns Apalache's exit code. */
 export const main: DropInMain = async (args, terminal, signals) => {
   try {
     const request = readApalacheArguments(args, process.env);
@@ -18,6 +19,7 @@ export const main: DropInMain = async (args, terminal, signals) => {
     const supervision = { ...signals, megabytes: null, timeoutSeconds: null, onEvent: terminal.print };
     const ending = await supervise<string, number>("apalache-worker", request, supervision);
     if (ending.kind === "done") return ending.result;
+    // the child was killed; `detail` is shown only if the reason is a stack overflow
     const text = headline({ kind: "unknown", depth: -1, reason: ending.reason, detail: "the call stack overflowed" });
     terminal.print(`${text}\nThe outcome is: Unknown\n`);
   } catch (error) {

@@ -15,22 +15,34 @@ export interface StoredOptions {
 export function readOptionsFile(named: string | undefined): StoredOptions {
   const path = named ?? [".apalache.json", join(homedir(), ".tlaplus", "apalache.json")].find(existsSync);
   if (path === undefined) return { path, options: new Map(), tuning: new Map() };
-  const group = (json: unknown = {}): Readonly<Record<string, unknown>> => {
+  const asObject = (json: unknown = {}): Readonly<Record<string, unknown>> => {
     if (typeof json !== "object" || Array.isArray(json))
       throw new UsageError(`${path}: expected an object, found ${JSON.stringify(json)}`);
     return { ...json };
   };
-  const { checker, typechecker, server, source, ...common } = group(parseJson(path));
-  const { tuning, ...options } = { ...common, ...group(checker) };
-  const texts = (values: object): ReadonlyMap<string, string> =>
-    new Map(Object.entries(values).flatMap(([name, value]) => (`${value ?? ""}` === "" ? [] : [[name, `${value}`]])));
-  return { path, options: texts(options), tuning: texts(group(tuning)) };
+  // The options are at the top level and in the section `checker`. The other three sections are ignored.
+  const { checker, typechecker, server, source, ...common } = asObject(parseJson(path));
+  const { tuning, ...options } = { ...common, ...asObject(checker) };
+  return { path, options: asStrings(options), tuning: asStrings(asObject(tuning)) };
+}
+
+/** Converts the values to strings, and drops those that are null or empty. A list becomes comma-separated. */
+function asStrings(values: object): ReadonlyMap<string, string> {
+  const strings = new Map<string, string>();
+  for (const [name, value] of Object.entries(values)) {
+    const text = `${value ?? ""}`;
+    if (text !== "") strings.set(name, text);
+  }
+  return strings;
 }
 
 /** Reads the `key = value` lines of a Java properties file. Throws `UsageError`. */
 export function readTuningFile(path: string | undefined): readonly (readonly [string, string])[] {
-  return (path === undefined ? [] : textOf(path).split(/\r\n?|\n/)).flatMap((line, i) => {
-    if (/^\s*([#!]|$)/.test(line)) return [];
+  if (path === undefined) return [];
+  const lines = textOf(path).split(/\r\n?|\n/);
+  return lines.flatMap((line, i) => {
+    const isCommentOrBlank = /^\s*([#!]|$)/.test(line);
+    if (isCommentOrBlank) return [];
     const [, key, value] = /^\s*([\w.]+)\s*[=:](.*)$/.exec(line) ?? [];
     if (key === undefined) throw new UsageError(`${path}, line ${i + 1}: expected key=value, found '${line}'`);
     return [[key, value.trim().replaceAll("\\\\", "\\")]];
@@ -45,6 +57,7 @@ function parseJson(path: string): unknown {
   }
 }
 
+/** Reads a file without its byte order mark. */
 function textOf(path: string): string {
   const { text, reason } = readText(path);
   if (text === null) throw new UsageError(`cannot read ${path}: ${reason ?? "there is no such file"}`);

@@ -9,18 +9,18 @@ import type { InvariantFilter } from "./tuning.ts";
 /** Stands in for a configuration, so that neither SPEC.cfg nor MCSPEC.tla is picked up. */
 const noConfig = "(no configuration).cfg";
 
-/** Reads the model that Apalache would check. Its notion of deadlock is a separate query. */
+/** Reads the model that Apalache would check. TLC's deadlock check is off: `findOutcome` checks Apalache's notion. */
 export function readApalacheModel(request: ApalacheRequest): Model {
   const { command, spec, libraries, config, constantInit, invariants, properties } = request;
   const host = memoryHost({ [noConfig]: "CHECK_DEADLOCK TRUE" }, diskHost());
   const files: ModelRequest = { spec, libraries, config: config ?? noConfig };
   if (command === "parse" || command === "typecheck") return readModel(files, host);
-  const [init, next] =
-    config === undefined ? [request.init ?? "Init", request.next ?? "Next"] : [request.init, request.next];
+  const init = request.init ?? (config === undefined ? "Init" : undefined);
+  const next = request.next ?? (config === undefined ? "Next" : undefined);
   const checks = { init, next, constantInit, invariants, properties, deadlock: false };
   const model = readModel({ ...files, ...checks, typedItf: true, unrestricted: true, primedInit: true }, host);
   const configured = model.config?.invariants.map(({ text }) => text) ?? [];
-  // only a request can name action and trace invariants
+  // The configured invariants are copied to the request, because only there may they be action or trace invariants.
   return { ...model, request: { ...model.request, invariants: invariants ?? configured } };
 }
 
@@ -31,8 +31,9 @@ export function withInvariantFilter(model: Model, filter: InvariantFilter | null
   const invariants = model.request.invariants?.map((name) => {
     const definition = model.lowered?.find(name);
     if (definition == null || definition.parameters.length > 0) return name;
-    // an initial state has level 1, and a step has the level of its first state
-    const levels = definition.level === 2 ? filter.action : filter.state.map((step) => step + 1);
+    const isAction = definition.level === 2;
+    // TLCGet("level") is 1 in an initial state, and in a step it is the level of the step's first state
+    const levels = isAction ? filter.action : filter.state.map((step) => step + 1);
     return `IF ${levelText} \\in {${levels.join(", ")}} THEN ${name} ELSE TRUE`;
   });
   return readModel({ ...model.request, invariants }, model.host);

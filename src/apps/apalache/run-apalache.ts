@@ -1,3 +1,4 @@
+// The supervised half of `talus apalache`. Scripts match Apalache's lines and file names, so their wording is fixed.
 import { randomInt } from "node:crypto";
 import { basename, join, resolve } from "node:path";
 import { exitCodeOfVerdict, exitCodes } from "../../answer/exit-code.ts";
@@ -17,6 +18,7 @@ import { readApalacheModel } from "./read-apalache-model.ts";
 import { apalacheTraceFiles } from "./trace-files.ts";
 import { violationLine } from "./violation-line.ts";
 
+/** Everything that the steps of one run share. */
 interface Run extends Session {
   readonly request: ApalacheRequest;
   readonly model: Model;
@@ -30,8 +32,7 @@ interface Run extends Session {
 export async function runApalache(request: ApalacheRequest, session: Session): Promise<number> {
   const { command, outDir, runDir, spec } = request;
   const elapsed = stopwatch();
-  const time = timeText(new Date()).replace(" ", "T").replaceAll(":", "-");
-  const directory = resolve(outDir, basename(spec), `${time}_${randomInt(2 ** 47)}`);
+  const directory = newOutputDirectory(outDir, spec);
   let log = "";
   const print = (line: string): void => {
     log += `${line}\n`;
@@ -56,6 +57,12 @@ export async function runApalache(request: ApalacheRequest, session: Session): P
   }
   session.emit(exitLine(code));
   return code;
+}
+
+/** Names a directory as Apalache does: OUT_DIR/Spec.tla/TIME_RANDOM. */
+function newOutputDirectory(outDir: string, spec: string): string {
+  const time = timeText(new Date()).replace(" ", "T").replaceAll(":", "-");
+  return resolve(outDir, basename(spec), `${time}_${randomInt(2 ** 47)}`);
 }
 
 function printDiagnostics(diagnostics: readonly Diagnostic[], { model, print }: Run): void {
@@ -83,19 +90,18 @@ async function check(run: Run): Promise<number> {
     onProgress: ({ depth, done }) =>
       done === true && depth <= request.length ? print(`Step ${depth}: searched`) : undefined,
   });
-  // W731 reports a violation beyond the bound
-  printDiagnostics(
-    outcome.warnings.filter(({ code }) => code !== "W731"),
-    run,
-  );
-  if (request.outputTraces)
-    for (const [i, trace] of outcome.examples.entries()) writeTrace(trace, null, i + (isRandom ? 1 : 0), run);
+  // W731 reports a violation beyond the bound, which Apalache would not see
+  const warnings = outcome.warnings.filter(({ code }) => code !== "W731");
+  printDiagnostics(warnings, run);
+  if (request.outputTraces) {
+    const firstNumber = isRandom ? 1 : 0;
+    for (const [i, trace] of outcome.examples.entries()) writeTrace(trace, null, firstNumber + i, run);
+  }
   const { failures } = outcome;
   if (failures.length === 0) return reportSuccess(outcome, run);
   const counterexamples = failures.filter((verdict) => verdict.kind === "violated" || verdict.kind === "deadlock");
-  const codes = failures
-    .filter((v) => v.kind !== "violated" && v.kind !== "deadlock")
-    .map((v) => reportFailure(v, run));
+  const otherFailures = failures.filter(({ kind }) => kind !== "violated" && kind !== "deadlock");
+  const codes = otherFailures.map((verdict) => reportFailure(verdict, run));
   return counterexamples.length > 0 ? reportCounterexamples(counterexamples, run) : codes[0];
 }
 
@@ -140,13 +146,16 @@ function reportFailure(verdict: Verdict, run: Run): number {
   if ("diagnostic" in verdict) printDiagnostics([verdict.diagnostic], run);
   if ("trace" in verdict) print(printTrace(verdict.trace, { color: false, sources: model.sources, marks: false }));
   print(`The outcome is: ${verdict.kind === "unknown" ? "Unknown" : "RuntimeError"}`);
-  return verdict.kind === "unknown" && verdict.reason !== "incomplete" ? apalacheCodes.error : apalacheCodes.evaluation;
+  const wasStopped = verdict.kind === "unknown" && verdict.reason !== "incomplete";
+  return wasStopped ? apalacheCodes.error : apalacheCodes.evaluation;
 }
 
+/** Writes the files of a counterexample, or of an example if `verdict` is null. */
 function writeTrace(trace: Trace, verdict: Counterexample | null, number: number, { model, print, write }: Run): void {
   const { files, mistyped } = apalacheTraceFiles(trace, verdict, number, model);
   for (const name of mistyped)
     print(`Warning: a value of ${name} contradicts its @type, so it is written without a type.`);
   const paths = files.map(({ name, text }) => write(name, text));
-  print(`Check the trace in: ${paths.slice(0, paths.length / 2).join(", ")}`);
+  const numberedPaths = paths.slice(0, paths.length / 2); // the second half are copies without the number
+  print(`Check the trace in: ${numberedPaths.join(", ")}`);
 }

@@ -12,56 +12,68 @@ import type { Outcome } from "./find-outcome.ts";
 /** Whether the runs ended without finding a violation. */
 const foundNoViolation = ({ verdict }: Checked): boolean => verdict.kind === "unknown" && verdict.cause === "walks";
 
-/** Runs Apalache's `simulate`: chooses actions at random, and lets the solver choose their data. Concrete walks supply
- *  the example traces, and replace the solver where it cannot be used. Returns null if random runs cannot answer the
- *  request; the caller then uses the bounded search, which covers every run. */
+/**
+ * Runs Apalache's `simulate` in up to two phases:
+ * 1. Symbolic runs choose actions at random, and let the solver choose their data.
+ * 2. Concrete random walks supply the example traces, and replace the symbolic runs if the solver cannot be used.
+ *
+ * Returns null if random runs cannot answer the request. The caller then uses the bounded search, which covers every
+ * run.
+ */
 export async function simulateRuns(
   model: Model,
   request: ApalacheRequest,
   checksDeadlock: boolean,
   options: Options,
 ): Promise<Outcome | null> {
-  const { length, maxRuns, maxErrors, outputTraces, properties = model.config?.properties ?? [] } = request;
+  const { length, maxRuns, maxErrors, outputTraces } = request;
+  const properties = request.properties ?? model.config?.properties ?? [];
   if (maxErrors > 1 || properties.length > 0) return null;
+
   const withDeadlockCheck = { ...model, request: { ...model.request, deadlock: checksDeadlock } };
   const symbolic = await symbolicRuns(withDeadlockCheck, maxRuns, { ...options, length, choosesUndefined: true });
   const { verdict, stats } = symbolic;
   // W310 is about a configuration that checks only for deadlock
   const warnings = symbolic.warnings.filter(({ code }) => code !== "W310");
-  const failed = ({ verdict: failure }: Checked): Outcome => ({
-    failures: [failure],
-    warnings,
-    caveat: "",
-    examples: [],
-  });
-  if (verdict.kind !== "unknown") return verdict.kind === "holds" ? null : failed(symbolic);
+  if (verdict.kind === "holds") return null;
+  if (verdict.kind !== "unknown") return failure(symbolic, warnings);
   const isUndecided = !foundNoViolation(symbolic);
-  // if only a later run hits a limit, the cause is a set that is too large for concrete walks as well
-  if (isUndecided && (verdict.reason !== "incomplete" || stats.runs > 1)) return failed(symbolic);
+  // Walks help only if the first run was unsupported. If a later one is, a set has grown too large for them as well.
+  if (isUndecided && (verdict.reason !== "incomplete" || stats.runs > 1)) return failure(symbolic, warnings);
+
   const examples: Trace[] = [];
   const needsWalks = (outputTraces || isUndecided) && pose(model).problem !== null;
   const walked = needsWalks ? await walk(model, request, options, examples) : null;
-  const passed = (runs: string, longest: number | undefined): Outcome => ({
+  if (walked !== null && isWalkFailure(walked, isUndecided)) return failure(walked, warnings);
+
+  const success = (description: string, longestRun: number | undefined): Outcome => ({
     failures: [],
     warnings,
-    caveat: ` in ${runs} (this is not a proof)`,
+    caveat: ` in ${description} (this is not a proof)`,
     examples,
-    ...(longest === length ? { isTooShort: false } : {}),
+    ...(longestRun === length ? { isTooShort: false } : {}),
   });
-  // the walks stop at an undefined value, which the symbolic runs have already handled
-  const walksFailed = walked !== null && !foundNoViolation(walked) && !isUnsupportedByWalks(walked);
-  if (walksFailed && (isUndecided || walked.verdict.kind !== "evaluation-error")) return failed(walked);
-  if (!isUndecided) return passed(verdict.detail, stats.longest);
-  if (walked === null || !foundNoViolation(walked)) return failed(symbolic);
-  return passed(
-    `${plural(maxRuns, "random run")} with random data, because ${verdict.detail}`,
-    walked.details.walks?.longest,
-  );
+  if (!isUndecided) return success(verdict.detail, stats.longest);
+  if (walked === null || !foundNoViolation(walked)) return failure(symbolic, warnings);
+  const description = `${plural(maxRuns, "random run")} with random data, because ${verdict.detail}`;
+  return success(description, walked.details.walks?.longest);
 }
 
+function failure({ verdict }: Checked, warnings: Outcome["warnings"]): Outcome {
+  return { failures: [verdict], warnings, caveat: "", examples: [] };
+}
+
+/** Whether the walks found something to report. An evaluation error counts only if they replace the symbolic runs,
+ *  which otherwise have handled undefined values already. */
+function isWalkFailure(walked: Checked, replacesSymbolicRuns: boolean): boolean {
+  if (foundNoViolation(walked) || isUnsupportedByWalks(walked)) return false;
+  return replacesSymbolicRuns || walked.verdict.kind !== "evaluation-error";
+}
+
+/** Takes the concrete walks. With `--output-traces`, it adds each to `examples`. */
 async function walk(model: Model, request: ApalacheRequest, options: Options, examples: Trace[]): Promise<Checked> {
   const common = { ...options, walks: request.maxRuns, length: request.length };
-  return request.outputTraces
-    ? (await sampleWalks(model, { ...common, mode: "simulate", onWalk: (trace) => examples.push(trace) })).answer
-    : simulate(model, { ...common, uniform: true });
+  if (!request.outputTraces) return simulate(model, { ...common, uniform: true });
+  const sampled = await sampleWalks(model, { ...common, mode: "simulate", onWalk: (trace) => examples.push(trace) });
+  return sampled.answer;
 }

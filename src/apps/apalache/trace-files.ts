@@ -7,8 +7,11 @@ import type { Model } from "../../frontend/model/index.ts";
 import type { Type } from "../../core/trace/type.ts";
 import { elementType, modelValuePrefix } from "../../core/trace/typed-itf.ts";
 
-/** Returns Apalache's files of a trace, numbered and then once more without the number, and the variables whose values
- *  contradict their annotations. Without a verdict the trace is an example. */
+/**
+ * Returns the files that Apalache writes for a trace: `violation1.tla`, `MCviolation1.out` and `violation1.itf.json`,
+ * followed by copies without the number. If `verdict` is null, the trace is an example and the files are named so.
+ * `mistyped` lists the variables whose values contradict their type annotations.
+ */
 export function apalacheTraceFiles(
   original: Trace,
   verdict: Counterexample | null,
@@ -16,15 +19,18 @@ export function apalacheTraceFiles(
   given: Model,
 ): { readonly files: readonly OutFile[]; readonly mistyped: readonly string[] } {
   const { trace, model } = withConstants(original, given);
+  // ITF lists variables under `vars`, and constants under `params`
   const vars = model.lowered?.program.variables.map(({ name }) => name) ?? [];
   const params = trace.variables.filter((name) => !vars.includes(name));
   const description = verdict === null ? "An example run." : headline(verdict);
   const itf = toItf(trace, { source: model.request.spec, description }, model);
   const message = verdict === null ? { code: 1000, text: description } : tlcMessage(verdict);
   const run = { ...message, started: new Date(), finished: new Date(), files: [] };
-  const violation = verdict?.kind === "violated" && model.lowered?.find(verdict.property)?.parameters.length === 0;
+  // the module can refer to the property only if that is an operator without parameters
+  const canNegate = verdict?.kind === "violated" && model.lowered?.find(verdict.property)?.parameters.length === 0;
+  // by file name, in which # stands for the stem
   const texts = {
-    "#.tla": traceModule(trace, params, violation ? `~(${verdict.property})` : "TRUE", model),
+    "#.tla": traceModule(trace, params, canNegate ? `~(${verdict.property})` : "TRUE", model),
     "MC#.out": toTlcTool(trace, run, model.sources),
     "#.itf.json": `${JSON.stringify({ ...itf, vars, ...(params.length === 0 ? {} : { params }) }, null, 2)}\n`,
   };
@@ -38,11 +44,13 @@ export function apalacheTraceFiles(
   };
 }
 
-/** Apalache's states also have the constants that the configuration assigns. */
+/** Adds the constants that the configuration assigns to each state, as Apalache does, and their types to the model. */
 function withConstants(trace: Trace, model: Model): { readonly trace: Trace; readonly model: Model } {
-  const constants = (model.config?.constants ?? []).filter((c) => c.arguments === null && c.module === null);
+  const assignments = model.config?.constants ?? [];
+  const constants = assignments.filter((constant) => constant.arguments === null && constant.module === null);
+  const constantValues = constants.map(({ value }) => value);
   const variables = [...trace.variables, ...constants.map(({ name }) => name.text)];
-  const states = trace.states.map((s) => ({ ...s, values: [...s.values, ...constants.map(({ value }) => value)] }));
+  const states = trace.states.map((state) => ({ ...state, values: [...state.values, ...constantValues] }));
   const types = new Map(model.types);
   for (const { name, value } of constants) types.set(name.text, commonType([value]));
   return { trace: { ...trace, variables, states }, model: { ...model, types } };
@@ -53,19 +61,22 @@ function commonType(values: readonly Value[]): Type {
   const sets = values.filter((value) => typeof value === "object" && value.kind === "set");
   if (sets.length > 0) return { kind: "Set", element: commonType(sets.flatMap(({ elements }) => elements)) };
   const kind = typeof values[0];
-  return { kind: "name", name: kind === "boolean" ? "Bool" : kind === "number" || kind === "bigint" ? "Int" : "Str" };
+  if (kind === "boolean") return { kind: "name", name: "Bool" };
+  return { kind: "name", name: kind === "number" || kind === "bigint" ? "Int" : "Str" };
 }
 
+/** Returns the module `counterexample`, which has one definition for each state. */
 function traceModule(
   { variables, states, loop }: Trace,
   params: readonly string[],
   violation: string,
   model: Model,
 ): string {
-  const equations = (names: readonly string[], i: number): string => {
-    const all = names
-      .toSorted()
-      .map((name) => `${name} = ${apalacheText(states[i].values[variables.indexOf(name)], model.types?.get(name))}`);
+  const equations = (names: readonly string[], stateIndex: number): string => {
+    const all = names.toSorted().map((name) => {
+      const value = states[stateIndex].values[variables.indexOf(name)];
+      return `${name} = ${apalacheText(value, model.types?.get(name))}`;
+    });
     return all.length > 1 ? `\n  ${all.join("\n    /\\ ")}` : ` ${all[0] ?? "TRUE"}`;
   };
   return [

@@ -17,14 +17,18 @@ export function tuningPairs(text: string): readonly (readonly [string, string])[
 /** The supported tuning keys. Any other key may change what is checked, as search.transitionFilter does. */
 const supported = /^((z3|cvc5|smt|rewriter)\..*|search\.(invariant\.mode|invariantFilter|outputTraces|smt\.timeout))$/;
 
-/** A filter is supported only if it gives the same answer for all of these invariant numbers. */
+/** Apalache numbers the conjuncts of the invariants in its own way. So a filter is supported only if it ignores the
+ *  number, which is tested by trying all of these. */
 const invariantNumbers = [...Array(1000).keys()];
 
-/** Returns the meaning of search.invariantFilter, a regular expression over words such as `1->state0`; null without
- *  one. Throws `UsageError` for an unsupported key, and for a filter that depends on how Apalache numbers conjuncts. */
+/**
+ * Returns the steps that search.invariantFilter selects, or null if there is no filter. The filter is a regular
+ * expression over words such as `1->state0`, which means: after 1 step, check state invariant 0.
+ * Throws `UsageError` for an unsupported key, and for a filter that selects nothing or depends on the invariant.
+ */
 export function invariantFilter(tuning: ReadonlyMap<string, string>, length: number): InvariantFilter | null {
-  const other = [...tuning.keys()].find((key) => !supported.test(key));
-  if (other !== undefined) throw new UsageError(`the tuning option ${other} is not supported`);
+  const unsupportedKey = [...tuning.keys()].find((key) => !supported.test(key));
+  if (unsupportedKey !== undefined) throw new UsageError(`the tuning option ${unsupportedKey} is not supported`);
   const source = tuning.get("search.invariantFilter") ?? "";
   if (source === "") return null;
   const pattern = compile(source);

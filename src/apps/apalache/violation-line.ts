@@ -7,11 +7,13 @@ import { violatedConjunct } from "../../api/violated-conjunct.ts";
 export function violationLine(verdict: Extract<Verdict, { kind: "violated" }>, model: Model): string {
   const { of, property, trace } = verdict;
   const { invariants = [] } = model.request;
-  const steps = trace.states.length - (trace.loop === undefined ? 1 : 0); // with the step that closes a lasso
+  // a lasso has one more step, which leads back into the loop
+  const steps = trace.loop === undefined ? trace.states.length - 1 : trace.states.length;
+  // a trace invariant is an operator with one parameter, the sequence of states
   const traceInvariants = invariants.filter((name) => model.lowered?.find(name)?.parameters.length === 1);
   if (traceInvariants.includes(property))
     return `State ${steps}: trace invariant ${traceInvariants.indexOf(property)} violated.`;
-  const isAction = of === "action-property";
   const number = violatedConjunct(verdict, model, traceInvariants);
-  return `State ${isAction ? `${steps - 1}: action` : `${steps}: state`} invariant ${number} violated.`;
+  if (of === "action-property") return `State ${steps - 1}: action invariant ${number} violated.`;
+  return `State ${steps}: state invariant ${number} violated.`;
 }

@@ -1,6 +1,6 @@
 import { createInterface } from "node:readline";
 import { exitCodeOfErrors, exitCodes } from "../../answer/exit-code.ts";
-import { hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { type Diagnostic, hasErrors, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { pose } from "../../frontend/model/index.ts";
 import { valueFlowCatalogue } from "../../frontend/value-flow/catalogue.ts";
@@ -20,13 +20,16 @@ import { deadlineIn } from "../../runtime/clock.ts";
 export async function answerInput(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const { model } = await readSpec(settings.request, diskHost());
   const { diagnostics } = pose(model);
+  const report = (shown: readonly Diagnostic[]): void =>
+    terminal.tell(`${renderDiagnostics(shown, model.sources, { color: terminal.errorColor })}\n`);
   if (hasErrors(diagnostics)) {
-    terminal.tell(`${renderDiagnostics(diagnostics, model.sources, { color: terminal.errorColor })}\n`);
+    report(diagnostics);
     return exitCodeOfErrors(diagnostics);
   }
-  const impossible = diagnostics.filter(({ code }) => code in valueFlowCatalogue);
-  if (impossible.length > 0)
-    terminal.tell(`${renderDiagnostics(impossible, model.sources, { color: terminal.errorColor })}\n`);
+  // the only warnings shown are those about comparisons that can never be true
+  const valueWarnings = diagnostics.filter(({ code }) => code in valueFlowCatalogue);
+  if (valueWarnings.length > 0) report(valueWarnings);
+
   const run = startLiveRun(model, settings.options);
   if ("error" in run) {
     terminal.tell(`talus: ${run.error}\n`);
@@ -34,11 +37,11 @@ export async function answerInput(settings: Settings, terminal: Terminal, signal
   }
   const answer = answerLines(run);
   const lines = createInterface({ input: process.stdin });
-  const expired = new AbortController();
-  deadlineIn(settings.options.timeoutSeconds ?? null).onExpiry(() => expired.abort());
-  const end = AbortSignal.any([signals.soon, expired.signal]);
+  const end = endSignal(settings, signals);
   end.addEventListener("abort", () => lines.close(), { once: true });
-  let [allAccepted, checked, skipped] = [true, 0, 0];
+  let allAccepted = true;
+  let checked = 0;
+  let skipped = 0;
   for await (const line of lines) {
     const reply = answer(line);
     if (reply === null) continue;
@@ -48,10 +51,18 @@ export async function answerInput(settings: Settings, terminal: Terminal, signal
     for (const warning of reply.warnings ?? []) terminal.tell(`warning ${warning}\n`);
     terminal.print(`${JSON.stringify(reply)}\n`);
   }
+
   if (!allAccepted) return exitCodes.disagree.code;
   if (end.aborted) return exitCodes.unknown.code;
   const error = checked === 0 ? nothingChecked("-", skipped, run.reader) : run.reader.missingField();
   if (error === null) return exitCodes.ok.code;
   terminal.tell(`talus: ${error.message}\n`);
   return exitCodes.usage.code;
+}
+
+/** Returns a signal that aborts at Ctrl-C or at the time limit. */
+function endSignal({ options }: Settings, signals: Signals): AbortSignal {
+  const expired = new AbortController();
+  deadlineIn(options.timeoutSeconds ?? null).onExpiry(() => expired.abort());
+  return AbortSignal.any([signals.soon, expired.signal]);
 }

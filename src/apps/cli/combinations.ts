@@ -25,6 +25,8 @@ export function combinationsOf(values: readonly string[]): readonly (readonly st
   );
 }
 
+/** Expands a range `2..4` to its elements; any other text is one value. A huge range is cut off just above the limit,
+ *  which is enough for the caller to reject it. */
 function valuesIn(text: string): readonly string[] {
   const [, low, high] = /^(-?\d+)\s*\.\.\s*(-?\d+)$/.exec(text) ?? [];
   if (low === undefined) return [text];

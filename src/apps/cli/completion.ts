@@ -26,21 +26,23 @@ const spellings = (name: CommandName): readonly string[] => [...new Set([command
 const entries = Object.entries<OptionEntry>(options);
 const withChoices = entries.filter(([, entry]) => entry.choices !== undefined);
 
+/** The arms of a `case` on the previous word, which complete the value of an option. */
+const choiceArms = withChoices.map(([name, { choices }]) => `    --${name}) words="${choices?.join(" ")}" ;;`);
+
+/** The arms of a `case` on the command, which complete the name of an option. */
+const optionArms = names.map((name) => {
+  const flags = optionsOf(name).map(([option]) => `--${option}`);
+  return `      ${spellings(name).join("|")}) words="${flags.join(" ")}" ;;`;
+});
+
 /** If no word matches, `-o default` completes file names. */
 const bash = `_talus() {
   local word=\${COMP_WORDS[COMP_CWORD]} words=
   if [ "$COMP_CWORD" = 1 ]; then words="${words.join(" ")} help"
   else case "\${COMP_WORDS[COMP_CWORD-1]}" in
-${withChoices.map(([name, { choices }]) => `    --${name}) words="${choices?.join(" ")}" ;;`).join("\n")}
+${choiceArms.join("\n")}
     *) case "$word" in -*) case "\${COMP_WORDS[1]}" in
-${names
-  .map(
-    (name) =>
-      `      ${spellings(name).join("|")}) words="${optionsOf(name)
-        .map(([option]) => `--${option}`)
-        .join(" ")}" ;;`,
-  )
-  .join("\n")}
+${optionArms.join("\n")}
       esac ;; esac ;;
   esac; fi
   COMPREPLY=($(compgen -W "$words" -- "$word"))
@@ -50,22 +52,24 @@ complete -o default -F _talus talus
 
 const quoted = (text: string): string => `'${text.replace(/[\\']/g, "\\$&")}'`;
 
+/** Returns fish's `complete` command for one option. */
+function fishOption(name: string, { commands: acceptedBy, value, choices, text, alias }: OptionEntry): string {
+  const parts = [
+    "complete -c talus",
+    acceptedBy === undefined ? "" : `-n '__fish_seen_subcommand_from ${acceptedBy.flatMap(spellings).join(" ")}'`,
+    `-l ${name}`,
+    alias === undefined ? "" : `-s ${alias}`,
+    value === null ? "" : "-r",
+    choices === undefined ? "" : `-f -a '${choices.join(" ")}'`,
+    `-d ${quoted(text)}`,
+  ];
+  return parts.filter((part) => part !== "").join(" ");
+}
+
 const fish = [
   ...listCommands().map(
     ({ word, summary }) => `complete -c talus -n __fish_use_subcommand -a ${word} -d ${quoted(summary)}`,
   ),
-  ...entries.map(([name, { commands: takers, value, choices, text, alias }]) =>
-    [
-      "complete -c talus",
-      takers === undefined ? "" : `-n '__fish_seen_subcommand_from ${takers.flatMap(spellings).join(" ")}'`,
-      `-l ${name}`,
-      alias === undefined ? "" : `-s ${alias}`,
-      value === null ? "" : "-r",
-      choices === undefined ? "" : `-f -a '${choices.join(" ")}'`,
-      `-d ${quoted(text)}`,
-    ]
-      .filter((part) => part !== "")
-      .join(" "),
-  ),
+  ...entries.map(([name, entry]) => fishOption(name, entry)),
   "",
 ].join("\n");

@@ -15,11 +15,15 @@ import { killedWithin, type Scope } from "../../api/scope.ts";
 
 export type LimitReason = Extract<Verdict, { kind: "unknown" }>["reason"];
 
+/** The supervisor's record of what the child process reported before it was killed. */
 export interface KnownSoFar {
-  readonly depth: number; // last step reported as finished
+  /** The last step that was reported as finished; -1 if there is none. */
+  readonly depth: number;
+  /** The size of the largest formula. */
   readonly terms: number;
   readonly states: StateProgress | null;
-  readonly solver: string | null; // as named in its progress reports
+  readonly solver: string | null;
+  /** The checks that the run was to decide. */
   readonly scope?: Scope | null;
   /** The best answer so far. */
   readonly draft?: Outcome;
@@ -54,10 +58,7 @@ export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order:
   });
   const { profile, states } = known;
   const seconds = outcome.json.stats.wallSeconds;
-  const summary =
-    states === null
-      ? `${seconds} s`
-      : `${seconds} s, ${states.generated.toLocaleString("en")} states generated, ${states.distinct.toLocaleString("en")} distinct`;
+  const summary = states === null ? `${seconds} s` : `${seconds} s, ${stateCounts(states)}`;
   if (profile === null) return { ...outcome, summary };
   return {
     ...outcome,
@@ -68,6 +69,11 @@ export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order:
   };
 }
 
+function stateCounts({ generated, distinct }: StateProgress): string {
+  return `${generated.toLocaleString("en")} states generated, ${distinct.toLocaleString("en")} distinct`;
+}
+
+/** The reason `incomplete` stands for a stack overflow here. */
 const causes: Readonly<Record<LimitReason, string>> = {
   timeout: "the time limit was reached",
   interrupted: "the run was interrupted",
@@ -93,18 +99,20 @@ function outcomeOfPartial(reason: LimitReason, partial: Outcome, { color, width,
   const warning = cliDiagnostic("W705", { cause: causes[reason] }, noSpan);
   const wallSeconds = (epochMilliseconds() - startedAt) / 1000;
   const { json } = partial;
+  const isUnknown = json.verdict === "unknown";
   const advice = { timeout: partial.next, memory: memoryAdvice, interrupted: "", incomplete: "" };
   return {
     ...partial,
     messages: `${partial.messages}${renderDiagnostics([warning], new Map(), { color, width })}\n\n`,
     json: {
       ...json,
-      reason: json.verdict === "unknown" ? (json.reason ?? "").replace(/^\w*/, reason) : json.reason,
+      // the first word of the JSON field names the limit
+      reason: isUnknown ? (json.reason ?? "").replace(/^\w*/, reason) : json.reason,
       warnings: [...json.warnings, diagnosticToJson(warning, new Map())],
       stats: { ...json.stats, wallSeconds },
     },
     summary: `${wallSeconds} s`,
-    next: json.verdict === "unknown" ? advice[reason] : partial.next,
+    next: isUnknown ? advice[reason] : partial.next,
   };
 }
 

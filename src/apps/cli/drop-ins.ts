@@ -1,8 +1,10 @@
+// Drop-in replacements: `talus tlc` and `talus apalache` imitate the command lines of those tools.
 import type { Supervisor } from "../../runtime/serve-supervisor.node.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
 
-/** Runs another tool's command line and returns that tool's exit code. `talus` runs one of our own command lines. */
+/** Runs another tool's command line and returns that tool's exit code. It may call `talus` to delegate to an ordinary
+ *  Talus command. */
 export type DropInMain = (
   args: readonly string[],
   terminal: Terminal,
@@ -10,7 +12,7 @@ export type DropInMain = (
   talus: (args: readonly string[]) => Promise<number>,
 ) => Promise<number>;
 
-/** The supervised half of such a run. Its events are the text of standard output. */
+/** The link from a drop-in's child process to its supervisor, which prints each emitted string. */
 export type Session = Supervisor<string>;
 
 interface DropIn {

@@ -9,15 +9,18 @@ const graceSeconds = 0.3;
 /** Prints the counterexample of `check` while the run still looks for a shorter one. */
 export class EarlyCounterexample {
   readonly #terminal: Terminal;
+  /** The text of the newest counterexample. */
   #latest = "";
+  /** The text that was printed early; empty if none was. At most one is printed. */
   #shown = "";
+  /** Cancels the timer. It is set from the first counterexample on. */
   #cancel: (() => void) | undefined;
 
   constructor(terminal: Terminal) {
     this.#terminal = terminal;
   }
 
-  /** Receives a partial result. */
+  /** Receives a partial result. The first counterexample starts a timer, which prints the newest one. */
   offer({ counterexample }: Outcome): void {
     if (counterexample === undefined) return;
     this.#latest = counterexample;

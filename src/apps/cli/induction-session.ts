@@ -1,10 +1,12 @@
 import { ResultStore } from "../../api/result-store.ts";
 import { WarmChild } from "../../runtime/warm-child.node.ts";
 
-/** The state that a long-lived client keeps between runs of `induct`. The results outlive the child, which may be
- *  killed at any time. */
+/** The state that an editor, an MCP server or `--watch` keeps between runs of `induct`. The results are stored in the
+ *  parent process, because the child may be killed at any time. */
 export interface InductionSession {
+  /** The cached results of proof obligations. */
   readonly results: ResultStore;
+  /** A child process that stays alive between runs, to save its start-up time. */
   readonly child: WarmChild;
 }
 

@@ -15,12 +15,7 @@ export interface ListedCommand {
 export function listCommands(): readonly ListedCommand[] {
   const names = Object.keys(commandHelp) as CommandName[]; // the keys of a literal table
   const all = [
-    ...names.flatMap((name) => {
-      const command = listedCommand(name);
-      return command.word === name
-        ? [command]
-        : [command, { ...command, word: name, summary: `alias of ${command.word}` }];
-    }),
+    ...names.flatMap(withAlias),
     ...dropIns.map(({ name, summary }) => ({
       word: name,
       heading: commandGroups.integrate,
@@ -29,6 +24,13 @@ export function listCommands(): readonly ListedCommand[] {
     })),
   ];
   return Object.values(commandGroups).flatMap((heading) => all.filter((command) => command.heading === heading));
+}
+
+/** Returns a command under its preferred name and, if that differs from `name`, under `name` as an alias. */
+function withAlias(name: CommandName): readonly ListedCommand[] {
+  const command = listedCommand(name);
+  if (command.word === name) return [command];
+  return [command, { ...command, word: name, summary: `alias of ${command.word}` }];
 }
 
 /** Returns a command under its preferred name. */

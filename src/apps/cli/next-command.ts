@@ -18,14 +18,19 @@ type AdviceSettings = Pick<Settings, "out" | "options">;
 export function nextCommand(answer: Answer, settings: AdviceSettings): string {
   const documentedError = answer.warnings.find((d) => d.severity === "error" && codeExamples.has(d.code));
   if (documentedError !== undefined) return `To see an example: talus help ${documentedError.code}`;
-  const next = followUp(answer, settings);
-  if (isSkippable(answer, settings))
-    return `${next}${next && "\n"}To skip the steps that need this value: ${answer.command === "check" ? "add" : "use talus check with"} --undefined skip`;
-  return next !== "" && answer.kind === "checked" && answer.verdict.kind === "deadlock"
-    ? `${next}\nIf the spec may stop there, that is not an error: add --no-deadlock`
-    : next;
+  const advice = followUp(answer, settings);
+  if (isSkippable(answer, settings)) {
+    const how = answer.command === "check" ? "add" : "use talus check with";
+    const skipAdvice = `To skip the steps that need this value: ${how} --undefined skip`;
+    return advice === "" ? skipAdvice : `${advice}\n${skipAdvice}`;
+  }
+  const isDeadlock = answer.kind === "checked" && answer.verdict.kind === "deadlock";
+  if (advice !== "" && isDeadlock)
+    return `${advice}\nIf the spec may stop there, that is not an error: add --no-deadlock`;
+  return advice;
 }
 
+/** Whether a search stopped at an undefined value in Next, which `--undefined skip` would pass over. */
 function isSkippable(answer: Answer, { options }: AdviceSettings): boolean {
   if (answer.kind !== "checked" || options.undefinedValues === "skip") return false;
   const { command, verdict } = answer;
@@ -33,6 +38,7 @@ function isSkippable(answer: Answer, { options }: AdviceSettings): boolean {
   return isSearch && isAboutUndefined(verdict) && verdict.in === "next";
 }
 
+/** Chooses the advice by the verdict. `given` holds the options that a suggestion needs to check the same model. */
 function followUp(answer: Answer, settings: AdviceSettings): string {
   if (answer.kind !== "checked") return "";
   const { request } = answer.model;
@@ -43,13 +49,7 @@ function followUp(answer: Answer, settings: AdviceSettings): string {
   if (isCounterexample(answer.verdict)) return afterTrace(answer, given, settings.out);
   const completion = completionAdvice(answer, given);
   if (completion !== null) return completion;
-  if (isWorthMoreTime(answer)) {
-    const command = answer.command === "simulate" ? "simulate" : "check";
-    const longest = answer.details.coverage?.longest ?? 0;
-    const length: GivenOption[] = longest > tuning.simulate.length ? [["length", String(longest)]] : [];
-    const line = commandLine(command, [request.spec], [...given, ...length, ["timeout", longerTimeout(answer)]]);
-    return `Coverage was still growing. To run longer: ${line}`;
-  }
+  if (isWorthMoreTime(answer)) return moreWalksAdvice(answer, given);
   if (answer.verdict.kind === "unknown") return unknownAdvice(answer, answer.verdict, settings.options);
   return afterBound(answer, given);
 }
@@ -71,9 +71,18 @@ function completionAdvice(answer: Checked, given: readonly GivenOption[]): strin
 
 /** Whether more walks are the best next step: coverage is growing, and nothing else keeps the verdict open. */
 function isWorthMoreTime({ command, verdict, details }: Checked): boolean {
-  const isMiss = verdict.kind === "unknown" && (verdict.cause === "walks" || verdict.reason === "timeout");
-  const isOpen = verdict.kind === "holds" || (isMiss && command === "simulate");
+  const foundNothing = verdict.kind === "unknown" && (verdict.cause === "walks" || verdict.reason === "timeout");
+  const isOpen = verdict.kind === "holds" || (foundNothing && command === "simulate");
   return isOpen && details.beyond === undefined && details.coverage?.guided?.isGrowing === true;
+}
+
+/** Suggests a longer run, whose walks may be as long as the longest one so far. */
+function moreWalksAdvice(answer: Checked, given: readonly GivenOption[]): string {
+  const command = answer.command === "simulate" ? "simulate" : "check";
+  const longest = answer.details.coverage?.longest ?? 0;
+  const length: GivenOption[] = longest > tuning.simulate.length ? [["length", String(longest)]] : [];
+  const options: GivenOption[] = [...given, ...length, ["timeout", longerTimeout(answer)]];
+  return `Coverage was still growing. To run longer: ${commandLine(command, [answer.model.request.spec], options)}`;
 }
 
 /** Whether a command accepts all these options. Without them it would check something else. */
@@ -87,8 +96,8 @@ function afterTrace(answer: Checked, given: readonly GivenOption[], directory: s
   if (details.explanation !== undefined || command === "induct" || command === "export") return "";
   if (directory !== null && problem?.alias === null && takesAll("explain", given)) {
     const trace = inDirectory(directory, `${model.name}_Trace1.itf.json`);
-    const reading: GivenOption[] = problem.program.skipsUndefined === true ? [["undefined", "skip"]] : [];
-    return `To see why: ${commandLine("explain", [model.request.spec, trace], [...given, ...reading])}`;
+    const skipOption: GivenOption[] = problem.program.skipsUndefined === true ? [["undefined", "skip"]] : [];
+    return `To see why: ${commandLine("explain", [model.request.spec, trace], [...given, ...skipOption])}`;
   }
   return takesAll(command, [["explain", null]]) ? "To see why: add --explain" : "";
 }
@@ -99,7 +108,7 @@ function afterBound(answer: Checked, given: readonly GivenOption[]): string {
   if (command === "induct" || command === "export" || problem === null || problem.init === null) return "";
   if (verdict.kind !== "holds" || verdict.complete || verdict.depth < 0) return "";
   const files = [model.request.spec];
-  // no other command knows more than `check` with all its engines
+  // the portfolio has already tried the engines of `prove` and `explore`, so only more time can help
   if (details.engines !== undefined)
     return `To search deeper: ${commandLine("check", files, [...given, ["timeout", longerTimeout(answer)]])}`;
   return isProvable(problem)

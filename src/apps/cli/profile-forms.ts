@@ -10,6 +10,7 @@ export interface ProfileForms {
   readonly files: readonly OutFile[];
 }
 
+/** Formats a profile in the child process, so that the supervisor can still show it if the child is killed. */
 export function profileForms(profile: Profile, model: Model, order: RunOrder): ProfileForms {
   return {
     text: profileText(profile, model, order),

@@ -1,3 +1,5 @@
+// The child's side of a supervised run. `run-supervised.ts` sends it a `RunOrder`, the command with its settings, and
+// receives the messages that it emits.
 import type { Answer } from "../../answer/index.ts";
 import type { Options } from "../../api/options.ts";
 import { readSpec } from "../../api/read-spec.ts";
@@ -8,6 +10,7 @@ import { restrictDataAccess } from "../../frontend/model/data-access.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
 import { writingHost } from "../../frontend/model/writing-host.ts";
+import type { FileHost } from "../../frontend/module/loaded.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { rememberParsed } from "../language/remember-parsed.ts";
 import { commands } from "./commands.ts";
@@ -19,25 +22,24 @@ interface Supervisor extends Pick<Options, "signal" | "poll"> {
   readonly emit: (message: RunMessage) => void;
 }
 
-/** Keeps syntax trees between the runs of a warm child. */
+/** Caches syntax trees, for a child process that is reused for several runs. */
 const parse = rememberParsed();
 
 /** Reads the model, runs the command, and returns the formatted answer. */
 export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervisor): Promise<Outcome> {
-  const { command, settings, texts, kept } = order;
+  const { command, settings, kept } = order;
   if (order.access !== undefined) restrictDataAccess(order.access);
   const row = commands[command];
   invariant("ask" in row, "only a command that asks something of a model is supervised");
-  const disk = settings.writable.length === 0 ? diskHost() : writingHost(diskHost(), settings.writable);
-  const files = texts === undefined ? disk : memoryHost(texts, disk);
-  const host = kept === undefined ? files : { ...files, parse };
+  const host = hostOf(order);
   const { model, options: given } =
     row.read === undefined
       ? await readSpec(settings.request, host, { command, options: settings.options })
       : { model: await row.read(settings), options: settings.options };
   emit({ kind: "scope", scope: scopeOf(command, model, given) });
   const format = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());
-  const options = (): Options => ({
+  // a function, because the time that is left is computed anew for the explanation
+  const currentOptions = (): Options => ({
     ...given,
     timeoutSeconds: secondsLeft(order),
     signal,
@@ -48,12 +50,20 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
     keptResults: kept && { entries: kept, digest: hashOf, onResult: (key, text) => emit({ kind: "keep", key, text }) },
     onDraft: (draft) => emit({ kind: "draft", outcome: format(draft) }),
   });
-  const answer = await row.ask(model, options(), settings);
+  const answer = await row.ask(model, currentOptions(), settings);
   if (!settings.explain || answer.kind !== "checked") return format(answer);
   const { explainAnswer } = await import("../../api/explain-answer.ts");
-  return format(await explainAnswer(answer, options()));
+  return format(await explainAnswer(answer, currentOptions()));
 }
 
+/** Returns the file system of a run: the disk, overlaid with an editor's unsaved texts. */
+function hostOf({ settings, texts, kept }: RunOrder): FileHost {
+  const disk = settings.writable.length === 0 ? diskHost() : writingHost(diskHost(), settings.writable);
+  const files = texts === undefined ? disk : memoryHost(texts, disk);
+  return kept === undefined ? files : { ...files, parse };
+}
+
+/** Returns the rest of the time limit, which counts from `startedAt`. It is always positive. */
 function secondsLeft({ settings, startedAt }: RunOrder): number | undefined {
   const limit = settings.options.timeoutSeconds;
   return limit === undefined ? undefined : Math.max(0.001, limit - (epochMilliseconds() - startedAt) / 1000);

@@ -7,30 +7,34 @@ import type { Signals } from "./signals.ts";
 import type { Reporter } from "../../api/options.ts";
 import type { InductionSession } from "./induction-session.ts";
 
-/** Runs a command in a supervised child process. If a limit or Ctrl-C kills it, the outcome is its last partial result,
- *  else `unknown` up to the last step that it finished. Throws `InternalError` for a bug of Talus. `induct` reuses the
- *  results and the child of `session`. */
+interface RunHooks {
+  /** Receives each partial result. */
+  readonly onDraft?: ((outcome: Outcome) => void) | undefined;
+  /** Lets `induct` reuse the results and the child process of earlier runs. Other commands ignore it. */
+  readonly session?: InductionSession | undefined;
+}
+
+/**
+ * Runs a command in a supervised child process. If a limit or Ctrl-C kills the child, the outcome is its last partial
+ * result. Without one, it is `unknown` up to the last step that the child finished.
+ * Throws `InternalError` for a bug of Talus.
+ */
 export async function runSupervised(
   order: RunOrder,
   reporter: Reporter,
   signals: Signals,
-  {
-    onDraft,
-    session: given,
-  }: {
-    readonly onDraft?: ((outcome: Outcome) => void) | undefined;
-    readonly session?: InductionSession | undefined;
-  } = {},
+  { onDraft, session: givenSession }: RunHooks = {},
 ): Promise<Outcome> {
   let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
   const { options } = order.settings;
-  const session = order.command === "induct" ? given : undefined;
+  const session = order.command === "induct" ? givenSession : undefined;
   const input = session === undefined ? order : { ...order, kept: session.results.entries };
   const ending = await supervise<RunMessage, Outcome>("run-worker", input, {
     ...signals,
     warm: session?.child,
     megabytes: options.memoryMegabytes ?? null,
     timeoutSeconds: options.timeoutSeconds ?? null,
+    // the child needs extra time to write a last checkpoint
     graceSeconds: options.checkpointFolder === undefined ? undefined : tuning.disk.graceSeconds,
     onEvent: (message) => {
       if (message.kind === "note") return reporter.note(message.text);
@@ -45,6 +49,7 @@ export async function runSupervised(
   return (await import("./cut-short.ts")).outcomeOfCutShort(ending.reason, known, order);
 }
 
+/** Adds a message of the child to the record from which the outcome of a killed run is built. */
 function withMessage(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" | "keep" }>): KnownSoFar {
   if (message.kind === "profile") return { ...known, profile: message.forms };
   if (message.kind === "scope") return { ...known, scope: message.scope };

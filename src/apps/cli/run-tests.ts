@@ -31,19 +31,22 @@ const resultsFile = "results.json";
  */
 export async function runTests(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const run = (): Promise<number> => runOnce(settings, terminal, signals);
-  return settings.watch ? watchFiles(settings.paths, terminal, signals.soon, run) : (process.exitCode = await run());
+  if (settings.watch) return watchFiles(settings.paths, terminal, signals.soon, run);
+  const code = await run();
+  process.exitCode = code; // tells the signal listener that the result is printed
+  return code;
 }
 
 async function runOnce(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const { paths, request, options, json, quiet, fresh } = settings;
   const progress = json || quiet ? null : progressOn(terminal);
-  const results = fresh ? null : textOf(`${resultsFolder}/${resultsFile}`);
+  const cachedResults = fresh ? null : textOf(`${resultsFolder}/${resultsFile}`);
   let cacheErrors: readonly Diagnostic[] = [];
   const suite = await testModels({
     ...options,
     paths,
     libraries: request.libraries,
-    ...(results === null ? {} : { results }),
+    ...(cachedResults === null ? {} : { results: cachedResults }),
     signal: signals.soon,
     onResults: (text) => {
       cacheErrors = writeTo(resultsFolder, resultsFile, text);
@@ -52,6 +55,7 @@ async function runOnce(settings: Settings, terminal: Terminal, signals: Signals)
   });
   progress?.end();
   if (hasErrors(suite.diagnostics)) return reportInvalidSuite(suite, settings, terminal);
+
   const recorded = settings.update ? record(suite) : null;
   const shown = recorded?.suite ?? suite;
   const errors = [...(recorded?.errors ?? []), ...writeReports(shown, settings, terminal), ...cacheErrors];
@@ -64,11 +68,12 @@ async function runOnce(settings: Settings, terminal: Terminal, signals: Signals)
 
 /** Reports invalid expectations, which prevent any model from being checked, and returns the exit code. */
 function reportInvalidSuite(suite: Suite, { json }: Settings, terminal: Terminal): number {
-  if (json) terminal.print(`${JSON.stringify(suiteJson(suite))}\n`);
-  else
-    terminal.tell(
-      `${renderDiagnostics([...suite.diagnostics, ...allWarnings(suite)], suite.sources, { color: terminal.errorColor, width: terminal.width })}\n`,
-    );
+  if (json) {
+    terminal.print(`${JSON.stringify(suiteJson(suite))}\n`);
+  } else {
+    const style = { color: terminal.errorColor, width: terminal.width };
+    terminal.tell(`${renderDiagnostics([...suite.diagnostics, ...allWarnings(suite)], suite.sources, style)}\n`);
+  }
   return exitCodeOfSuite(suite);
 }
 

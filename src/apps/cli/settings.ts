@@ -16,10 +16,11 @@ export interface Changes extends Partial<ClientSettings> {
   readonly options?: PlainOptions;
 }
 
-/** The settings of the client itself: which function of the API it calls, and how it presents the answer. */
+/** The settings of the client itself: which function of the API it calls, and how it presents the answer. A field
+ *  without a comment holds the option of the same name; see the tables in `options/`. */
 interface ClientSettings {
-  /** The operands of `test`: folders, configurations and modules. The folder of `split` and `merge`, the job of `run-job`,
-   *  or the queue address of `worker`. */
+  /** The operands that are not a spec: the paths of `test`, the folder of `split` and `merge`, the job file of
+   *  `run-job`, or the queue address of `worker`. */
   readonly paths: readonly string[];
   /** The operand of `eval`. */
   readonly expression: string;
@@ -78,6 +79,7 @@ export const noSettings: Settings = {
   quiet: false,
 };
 
+/** Applies the changes. `request` and `options` are merged field by field. */
 export function withChanges(settings: Settings, changes: Changes): Settings {
   return {
     ...settings,

@@ -24,11 +24,11 @@ export function listenForSignals(): Signals {
   const soon = new AbortController();
   const now = new AbortController();
   const elapsed = stopwatch();
-  let last = -Infinity;
+  let lastSignalTime = -Infinity;
   const listener = (): void => {
     const time = elapsed() * 1000;
-    if (time - last < debounceMilliseconds) return;
-    last = time;
+    if (time - lastSignalTime < debounceMilliseconds) return;
+    lastSignalTime = time;
     if (!soon.signal.aborted) soon.abort();
     else if (!now.signal.aborted) now.abort();
     else if (process.exitCode !== undefined) process.exit();

@@ -5,7 +5,8 @@ import { type Outcome, outcomeOf } from "./outcome.ts";
 import type { RunOrder } from "./run-messages.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 
-/** Builds the outcome of a run that ended before its command had an answer. */
+/** Builds the outcome of a run that ended before its command had an answer. It makes up an empty answer with this
+ *  verdict and the `known` fields, so that the text and the JSON have their usual form. */
 export function unanswered(
   order: RunOrder,
   verdict: Verdict,

@@ -28,16 +28,19 @@ export function unknownAdvice(answer: Checked, verdict: Unknown, options: Option
   const deciding = decidingEngines(answer);
   if (deciding.some(wasCutOff)) return moreTime;
   if (deciding.some(ranOutOfMemory)) return memoryAdvice;
-  if (engineNames.some((name) => name !== "chained" && options.engines?.includes(name) === false))
-    return "To try the other engines: omit --engine";
-  if (details.engines !== undefined || !singleEngine.includes(command)) return "";
+  const omitsEngine = engineNames.some((name) => name !== "chained" && options.engines?.includes(name) === false);
+  if (omitsEngine) return "To try the other engines: omit --engine";
+  const ranPortfolio = details.engines !== undefined;
+  if (ranPortfolio || !singleEngine.includes(command)) return "";
   const purpose = verdict.cause === "walks" ? "To check all short behaviours" : "To try the other engines";
   return `${purpose}: ${commandLine("check", [model.request.spec], optionsOfRequest(model.request))}`;
 }
 
 /** Returns a time limit at least four times as long as this run, in multiples of ten minutes. */
 export function longerTimeout({ stats }: Checked): string {
-  return String(600 * Math.ceil(Math.max(1, stats["wallSeconds"] ?? 0) / 150));
+  const tenMinutes = 600;
+  const seconds = Math.max(1, stats["wallSeconds"] ?? 0);
+  return String(tenMinutes * Math.ceil((4 * seconds) / tenMinutes));
 }
 
 /** Advice for a check that no engine supports, so that no amount of time or memory decides it. */
@@ -58,6 +61,7 @@ function decidingEngines({ details, obligations }: Checked): readonly EngineSumm
   );
 }
 
+/** Whether an engine was still running when the time limit or a cancellation ended it. */
 function wasCutOff({ verdict, failure }: EngineSummary): boolean {
   if (verdict === null) return failure === null;
   return verdict.kind === "unknown" && (verdict.reason === "timeout" || verdict.reason === "interrupted");

@@ -11,8 +11,10 @@ const watched = /\.(?:tla|cfg|json|ndjson|csv)$/;
 /** The polling interval, in milliseconds. */
 const pollMilliseconds = 500;
 
-/** Calls `run`, and again after each change in these folders or beside these files. Returns its last exit code once
- *  `signal` is aborted. `written`: the absolute paths of the files that the runs write, which are not watched. */
+/**
+ * Calls `run`, and calls it again after each change in these folders or next to these files. Returns its last exit code
+ * once `signal` is aborted. `written` holds the absolute paths of the files that the runs write; they are not watched.
+ */
 export async function watchFiles(
   paths: readonly string[],
   terminal: Terminal,
@@ -30,9 +32,9 @@ export async function watchFiles(
   }
 }
 
-type Snapshot = readonly { readonly path: string; readonly changed: number }[];
+type Snapshot = readonly { readonly path: string; readonly modifiedAt: number }[];
 
-/** The files of these folders, and those beside single files. */
+/** Lists the watched files with their modification times: all below a folder, and the siblings of a file. */
 function snapshotOf(paths: readonly string[]): Snapshot {
   const files = paths.flatMap((path) => {
     const deep = kindOf(path) === "folder";
@@ -40,7 +42,7 @@ function snapshotOf(paths: readonly string[]): Snapshot {
   });
   return files
     .filter((path) => watched.test(path))
-    .map((path) => ({ path, changed: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }));
+    .map((path) => ({ path, modifiedAt: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }));
 }
 
 /** Waits until the snapshot of the files differs from `before`. Returns false if the signal is aborted first. */

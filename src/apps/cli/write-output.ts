@@ -23,6 +23,7 @@ export function writeOutput(path: string, parts: Iterable<string>): void {
 
 const blockCharacters = 1 << 16;
 
+/** Joins small parts into blocks of at least `blockCharacters`, to save system calls. */
 function* blocks(parts: Iterable<string>): Generator<Uint8Array> {
   let block = "";
   for (const part of parts) {

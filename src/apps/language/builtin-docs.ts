@@ -4,7 +4,8 @@ import type { BuiltinName } from "../../core/ir/builtins.ts";
 /** How an operator is written, and a sentence about it. */
 export type Doc = readonly [usage: string, text: string];
 
-/** Documentation of the operators without a TLA+ definition: those of the language and of the standard modules. */
+/** Documentation of the operators without a TLA+ definition: those of the language and of the standard modules.
+ *  Internal operators, which users never write, have null. */
 export const builtinDocs: Readonly<Record<BuiltinName, Doc | null>> = {
   "=": ["a = b", "TRUE if both values are equal."],
   "#": ["a # b", "TRUE if the values differ. Also written /=."],
@@ -92,7 +93,7 @@ export const builtinDocs: Readonly<Record<BuiltinName, Doc | null>> = {
 };
 
 /** Documentation of the operators that have their own syntax in the grammar. */
-const others: Readonly<Record<string, Doc>> = {
+const syntaxDocs: Readonly<Record<string, Doc>> = {
   "/\\": ["P /\\ Q", "Conjunction. A list of conjuncts has one /\\ before each, all in one column."],
   "\\/": ["P \\/ Q", "Disjunction. In an action, a nondeterministic choice between the disjuncts."],
   "\\X": ["S \\X T", "The Cartesian product: all pairs <<s, t>> with s \\in S and t \\in T."],
@@ -112,5 +113,5 @@ const others: Readonly<Record<string, Doc>> = {
 
 /** Returns the documentation of a built-in operator, or null if it has no entry. */
 export function docOf(name: string): Doc | null {
-  return ownValue(others, name) ?? ownValue(builtinDocs, name) ?? null;
+  return ownValue(syntaxDocs, name) ?? ownValue(builtinDocs, name) ?? null;
 }

@@ -4,9 +4,9 @@ import { describe } from "./describe.ts";
 import type { View } from "./view.ts";
 import { innermost } from "../../frontend/lower/symbol.ts";
 
-/** The application of an operator that is being written. */
+/** The operator application in which the cursor stands, for an editor's signature help. */
 export interface Call {
-  /** `Op(a, F(_))` */
+  /** The operator with its parameters, as in `Op(a, F(_))`. */
   readonly usage: string;
   readonly parameters: readonly string[];
   /** Index of the argument at the cursor. */
@@ -17,21 +17,25 @@ export interface Call {
 /** The maximum number of characters to scan before the cursor. */
 const maxScanned = 1000;
 
-/** Returns the innermost operator application around `offset`, or null if it applies no operator of the module. */
+/** Returns the innermost operator application around `offset`, or null if it applies no operator of the module. The
+ *  text may not parse yet, so this scans backwards for an unclosed parenthesis, and counts the commas on the way. */
 export function callAt(view: View, offset: number): Call | null {
-  let depth = 0;
-  let active = 0;
+  let depth = 0; // closing brackets whose opening bracket is still to come
+  let commas = 0;
   for (let i = offset - 1; i >= Math.max(0, offset - maxScanned); i--) {
     const pair = view.text.slice(i - 1, i + 1);
-    const char = pair === ">>" ? "}" : pair === "<<" ? "{" : view.text[i]; // count << >> like braces
-    if (pair === ">>" || pair === "<<") i--;
+    let char = view.text[i];
+    if (pair === "<<" || pair === ">>") {
+      char = pair === "<<" ? "{" : "}"; // tuple brackets nest like braces
+      i--;
+    }
     if (")]}".includes(char)) depth++;
     else if ("([{".includes(char) && depth > 0) depth--;
-    else if (char === "," && depth === 0) active++;
+    else if (char === "," && depth === 0) commas++;
     else if (char === "(") {
       const [name] = /\w+$/.exec(view.text.slice(Math.max(0, i - maxScanned), i)) ?? [];
-      return name === undefined ? null : callOf(view, name, active);
-    } else if ("[{".includes(char)) active = 0;
+      return name === undefined ? null : callOf(view, name, commas);
+    } else if ("[{".includes(char)) commas = 0; // those commas were inside an argument
   }
   return null;
 }
@@ -43,12 +47,17 @@ function callOf(view: View, name: string, active: number): Call | null {
   const { comment = "" } = describe({ kind: "symbol", symbol }, view, null) ?? {};
   if (symbol.kind === "builtin") {
     const usage = docOf(symbol.name)?.[0] ?? "";
-    const parameters = /^\w+\((.*)\)$/.exec(usage)?.[1].match(/\w+(?:\([^)]*\))?/g) ?? [];
-    return { usage, parameters, active, comment };
+    return { usage, parameters: parametersIn(usage), active, comment };
   }
   if (symbol.kind !== "definition" || !("parameters" in symbol.node)) return null;
   const parameters = symbol.node.parameters.map(
     ({ name: { text }, arity }) => text + (arity === 0 ? "" : `(${Array(arity).fill("_").join(", ")})`),
   );
   return { usage: `${name}(${parameters.join(", ")})`, parameters, active, comment };
+}
+
+/** Extracts `s` and `Test(_)` from `SelectSeq(s, Test(_))`. */
+function parametersIn(usage: string): readonly string[] {
+  const list = /^\w+\((.*)\)$/.exec(usage)?.[1];
+  return list?.match(/\w+(?:\([^)]*\))?/g) ?? [];
 }

@@ -8,7 +8,7 @@ import { lookup } from "../../frontend/lower/module-scope.ts";
 import type { Environment, View } from "./view.ts";
 import { symbolSpan } from "../../frontend/lower/symbol.ts";
 
-/** An invariant, property or theorem that can be checked on a model. */
+/** An invariant, property or theorem that can be checked on a model. An editor shows a code lens above each. */
 export interface Claim {
   readonly kind: "invariant" | "property" | "theorem";
   readonly name: string;
@@ -18,8 +18,8 @@ export interface Claim {
 
 /** Returns the claims of this file in source order: the invariants and properties that it defines and that the
  *  configuration next to it names, and the invariants that its theorems state. Empty without a configuration. */
-export function claimsOf(view: View, place: Environment): readonly Claim[] {
-  const config = configOf(view.path, place);
+export function claimsOf(view: View, environment: Environment): readonly Claim[] {
+  const config = configOf(view.path, environment);
   if (config === null) return [];
   const scope = view.scopes.rootScope();
   const definedClaims = (kind: Claim["kind"], names: readonly { readonly text: string }[]): readonly Claim[] =>
@@ -45,7 +45,7 @@ export function configOf(path: string, { host }: Environment): Config | null {
   return readConfigFile(findModel(path, null, host).config, host).config;
 }
 
-/** The texts that an answer about the model of a file depends on, by path. */
+/** Returns the modules and the configuration of a file's model, by path. A result is stale once one of them changes. */
 export function modelTexts(path: string, { host, libraries, parse }: Environment): ReadonlyMap<string, string> {
   const { spec, config } = findModel(path, null, host);
   const { sources } = load(spec, host, { libraryPaths: libraries, parse });

@@ -7,11 +7,14 @@ export interface WrittenDefinition {
   readonly start: number;
 }
 
+/** `Name ==`, `Name(a, b) ==` or `Name[x \in S] ==` at the start of a line, with an optional LOCAL. */
+const definitionHead = /^(?:LOCAL +)?(\w+) *(\([^=\n]*\)|\[[^=\n]*\])? *==(?!=)/gm;
+
 /** Finds the top-level definitions of a text without parsing it. Cost: linear. */
 export function definitionsIn(text: string): readonly WrittenDefinition[] {
-  return [...text.matchAll(/^(?:LOCAL +)?(\w+) *(\([^=\n]*\)|\[[^=\n]*\])? *==(?!=)/gm)].map((match) => ({
-    name: match[1],
-    parameters: match[2] ?? "",
-    start: match.index + match[0].indexOf(match[1], match[0].startsWith("LOCAL ") ? 6 : 0),
-  }));
+  return [...text.matchAll(definitionHead)].map((match) => {
+    const [head, name, parameters = ""] = match;
+    const afterLocal = head.startsWith("LOCAL ") ? "LOCAL ".length : 0;
+    return { name, parameters, start: match.index + head.indexOf(name, afterLocal) };
+  });
 }

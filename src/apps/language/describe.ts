@@ -9,7 +9,7 @@ import type { Local, Meaning } from "./occurrence.ts";
 import type { View } from "./view.ts";
 import { definitionValue } from "../../api/definition-value.ts";
 
-/** The information that an editor shows about a name. */
+/** The information that an editor shows about a name, on hover and in completions. */
 export interface Description {
   /** TLA+: the definition, or how an operator is used. */
   readonly code: string;
@@ -49,15 +49,15 @@ export function describe(meaning: Meaning, view: Pick<View, "loaded">, model: Mo
       const { span, text } = symbol.name;
       const home = symbol.kind === "instance" ? symbol.site.home : symbol.home;
       const from = home.name === loaded.root.name.text ? [] : [`from module ${home.name}`];
-      const known = { facts: [...factsOf(span, model), ...from], comment: comment(span) };
+      const common = { facts: [...factsOf(span, model), ...from], comment: comment(span) };
       return symbol.kind === "definition" || symbol.kind === "instance"
-        ? { ...known, code: sourceOf({ ...span, end: endOf(symbol) }) }
-        : { ...known, code: `${symbol.kind.toUpperCase()} ${text}` };
+        ? { ...common, code: sourceOf({ ...span, end: endOf(symbol) }) }
+        : { ...common, code: `${symbol.kind.toUpperCase()} ${text}` };
     }
   }
 }
 
-/** Where the text of a definition ends. */
+/** Returns the offset at which a definition ends, or the end of its name if the body is located in another file. */
 function endOf(symbol: DefinedSymbol | NamedInstanceSymbol): number {
   const { node } = symbol.kind === "instance" ? symbol.site : symbol;
   const { span } = "body" in node ? node.body : node;
@@ -73,7 +73,9 @@ const roles: Readonly<Record<Local["role"], string>> = {
 
 function usageOf(name: string): Description | null {
   const doc = docOf(name);
-  return doc === null ? null : { code: doc[0], facts: [], comment: doc[1] };
+  if (doc === null) return null;
+  const [usage, comment] = doc;
+  return { code: usage, facts: [], comment };
 }
 
 /** Returns the level of a definition or constant, and its value if that is the same in all states. */

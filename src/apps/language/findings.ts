@@ -18,13 +18,13 @@ export interface Findings {
 
 /** Returns the diagnostics of a `.tla` file and the configuration next to it, or of a `.cfg` file and its module,
  *  including those in the other files that they load. */
-export function findingsOf(path: string, place: Environment): Findings {
-  const { spec, config } = modelFiles(path, place.host);
+export function findingsOf(path: string, environment: Environment): Findings {
+  const { spec, config } = modelFiles(path, environment.host);
   if (spec === null) return { diagnostics: [], sources: new Map() };
-  const findings =
-    spec === path && config === null ? specFindings(path, place, true) : modelFindings(spec, config, place);
+  const isWholeModel = spec === path && config === null;
+  const findings = isWholeModel ? specFindings(path, environment, true) : modelFindings(spec, config, environment);
   // if the model's root is another module, as MCX is for X, also check this module on its own
-  const own = path.endsWith(".tla") && spec !== path ? specFindings(path, place, false) : null;
+  const own = path.endsWith(".tla") && spec !== path ? specFindings(path, environment, false) : null;
   return {
     diagnostics: sortDiagnostics([...(own?.diagnostics ?? []), ...findings.diagnostics]),
     sources: new Map([...findings.sources, ...(own?.sources ?? [])]),
@@ -43,6 +43,8 @@ export function modelOf(path: string, { host, libraries, parseAlgorithms }: Envi
   return readModel({ spec, libraries, ...(config === null ? {} : { config }) }, host, [], parseAlgorithms);
 }
 
+/** Returns the diagnostics of a module without a configuration. The warnings about comparisons that are never true are
+ *  included only if the module is the whole model. */
 function specFindings(path: string, { host, libraries, parse }: Environment, isWholeModel: boolean): Findings {
   const { loaded, sources, diagnostics } = load(path, host, { libraryPaths: libraries, parse });
   if (loaded === null) return { diagnostics, sources };

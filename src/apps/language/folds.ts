@@ -1,3 +1,4 @@
+import type { Span } from "../../base/span.ts";
 import { findAlgorithm } from "../../frontend/pluscal/index.ts";
 import type { View } from "./view.ts";
 
@@ -8,36 +9,47 @@ export interface Fold {
   readonly kind: "comment" | "region";
 }
 
+/** Two or more consecutive line comments, or a block comment. */
+const commentPattern = /^[ \t]*\\\*.*(?:\r?\n[ \t]*\\\*.*)+|\(\*[^]*?\*\)/gm;
+
 /** Returns the folding ranges: multi-line definitions, expressions, proofs and comments, and the PlusCal translation.
  *  Of several ranges that start on one line, only the longest is kept. */
 export function foldsOf({ text, path, loaded }: View): readonly Fold[] {
   const starts = lineStarts(text);
-  const folds = new Map<number, Fold>();
+  const folds = new Map<number, Fold>(); // by first line
   const add = (from: number, to: number, kind: Fold["kind"]): void => {
     const start = lineOf(starts, from);
     const end = lineOf(starts, to);
     if (end > start && (folds.get(start)?.end ?? -1) < end) folds.set(start, { start, end, kind });
   };
-  const stack: unknown[] = [loaded.root, ...loaded.modules.values()].filter(({ span }) => span.file === path);
+  const modules = [loaded.root, ...loaded.modules.values()].filter(({ span }) => span.file === path);
+  for (const { start, end } of spansIn(modules, path)) add(start, end - 1, "region");
+  for (const { index, 0: comment } of text.matchAll(commentPattern))
+    add(index + comment.search(/\S/), index + comment.length - 1, "comment");
+  const translation = findAlgorithm(text)?.translation?.body ?? null;
+  // from the line of BEGIN TRANSLATION to the line of END TRANSLATION
+  if (translation !== null) add(translation.start - 1, translation.end, "region");
+  return [...folds.values()].sort((a, b) => a.start - b.start);
+}
+
+/** Yields the spans in `file` of all nodes of these syntax trees. It walks them as plain objects, so it needs no case
+ *  for each kind of node. */
+function* spansIn(trees: readonly unknown[], file: string): Generator<Span> {
+  const stack = [...trees];
   while (stack.length > 0) {
     const part = stack.pop();
     if (typeof part !== "object" || part === null) continue;
-    if ("file" in part && "start" in part && "end" in part) {
-      if (part.file === path) add(Number(part.start), Number(part.end) - 1, "region");
-    } else stack.push(...Object.values(part));
+    const isSpan = "file" in part && "start" in part && "end" in part;
+    if (!isSpan) stack.push(...Object.values(part));
+    else if (part.file === file) yield { file, start: Number(part.start), end: Number(part.end) };
   }
-  for (const { index, 0: comment } of text.matchAll(/^[ \t]*\\\*.*(?:\r?\n[ \t]*\\\*.*)+|\(\*[^]*?\*\)/gm))
-    add(index + comment.search(/\S/), index + comment.length - 1, "comment");
-  const body = findAlgorithm(text)?.translation?.body ?? null;
-  if (body !== null) add(body.start - 1, body.end, "region");
-  return [...folds.values()].sort((a, b) => a.start - b.start);
 }
 
 function lineStarts(text: string): readonly number[] {
   return [0, ...[...text.matchAll(/\r\n|\n|\r/g)].map(({ index, 0: end }) => index + end.length)];
 }
 
-/** The last line that begins at or before `offset`. */
+/** Finds the last line that begins at or before `offset`, by binary search. */
 function lineOf(starts: readonly number[], offset: number): number {
   let low = 0;
   for (let high = starts.length; low + 1 < high; ) {

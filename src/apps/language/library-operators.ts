@@ -19,23 +19,29 @@ let cache: readonly LibraryOperator[] | undefined;
 /** Returns the operators of all standard and library modules whose names are identifiers, except those of theorem
  *  libraries. They are found once, by pattern matching, because parsing all modules takes too long. */
 export function libraryOperators(): readonly LibraryOperator[] {
-  cache ??= [...builtIn(), ...defined()];
+  cache ??= [...builtInOperators(), ...definedOperators()];
   return cache;
 }
 
-function builtIn(): readonly LibraryOperator[] {
+/** The operators that Talus implements itself, which are documented in `builtin-docs.ts`. */
+function builtInOperators(): readonly LibraryOperator[] {
   return [...standardModules.keys(), "Bags", "TLCExt", "Randomization"].flatMap((module) =>
     builtinsOf(module).flatMap((name) => {
       const doc = docOf(name);
       if (doc === null || !/^\w+$/.test(name)) return [];
-      return [{ name, module: builtin(name).module ?? module, usage: doc[0], comment: doc[1] }];
+      const [usage, comment] = doc;
+      return [{ name, module: builtin(name).module ?? module, usage, comment }];
     }),
   );
 }
 
-function defined(): readonly LibraryOperator[] {
+/** Internal modules, whose names begin with an underscore, and the libraries of TLAPS. */
+const skippedModules = /^_|Theorems$|Induction$|^TLAPS$/;
+
+/** The operators that library modules define in TLA+, which are documented by their comments. */
+function definedOperators(): readonly LibraryOperator[] {
   return [...libraryModules]
-    .filter(([module]) => !/^_|Theorems$|Induction$|^TLAPS$/.test(module))
+    .filter(([module]) => !skippedModules.test(module))
     .flatMap(([module, text]) =>
       definitionsIn(text).map(({ name, parameters, start }) => ({
         name,

@@ -11,14 +11,14 @@ export type ViewOf = (path: string) => View | null;
 export function mentionsOf(
   view: View,
   { meaning, span: { start, end } }: Occurrence,
-  place: Environment,
+  environment: Environment,
   viewOf: ViewOf,
 ): readonly Span[] {
   const identity = identityOf(meaning);
   const name = view.text.slice(start, end);
-  const from = [declarationOf(meaning)?.file ?? view.path, view.path];
-  const files =
-    meaning.kind === "local" || meaning.kind === "field" ? from.slice(0, 1) : filesNaming(name, from, place);
+  const declaringFile = declarationOf(meaning)?.file ?? view.path;
+  const isFileLocal = meaning.kind === "local" || meaning.kind === "field";
+  const files = isFileLocal ? [declaringFile] : filesNaming(name, [declaringFile, view.path], environment);
   return files.flatMap((path) =>
     (viewOf(path)?.occurrences ?? [])
       .filter((occurrence) => identityOf(occurrence.meaning) === identity)
@@ -28,12 +28,12 @@ export function mentionsOf(
 
 /** Returns the modules and configurations whose text contains the name. A module can see only files in its own folder
  *  and in the library folders. */
-function filesNaming(name: string, from: readonly string[], { host, libraries }: Environment): readonly string[] {
-  const directories = new Set([...from.map(directoryOf), ...libraries]);
+function filesNaming(name: string, startFiles: readonly string[], { host, libraries }: Environment): readonly string[] {
+  const directories = new Set([...startFiles.map(directoryOf), ...libraries]);
   const files = [...directories].flatMap((directory) =>
     (host.list?.(directory) ?? []).map((file) => inDirectory(directory, file)),
   );
-  return [...new Set([...from, ...files])].filter(
+  return [...new Set([...startFiles, ...files])].filter(
     (path) => /\.(?:tla|cfg)$/.test(path) && host.read(path)?.includes(name) === true,
   );
 }

@@ -24,24 +24,22 @@ export function namesOfConfig(text: string, path: string, scope: ModuleScope): r
 
 /** Resolves a name. For a path such as `I!J!Op`, returns the occurrence of its last component. */
 function occurrenceOf({ text, span }: Name, scope: ModuleScope): Occurrence | null {
-  const steps = text.split("!");
-  let symbol: ModuleSymbol | null = null;
-  let current: ModuleScope | null = scope;
-  for (const [i, step] of steps.entries()) {
-    if (current === null) return null;
-    const key = canonicalName(step);
-    const found: ModuleSymbol | null =
-      i === 0 ? (lookup(current, key, Number.MAX_SAFE_INTEGER)?.symbol ?? null) : exported(current, key);
-    symbol = found && innermost(found);
-    current = symbol?.kind === "instance" ? symbol.site.target : null;
+  const components = text.split("!");
+  const symbol = resolvePath(components, scope);
+  if (symbol === null) return null;
+  const name = components.at(-1) ?? "";
+  const lastSpan = { ...span, start: span.end - name.length };
+  return { name, span: lastSpan, meaning: { kind: "symbol", symbol }, declares: false };
+}
+
+/** Looks up the first component in `scope`, and each later one among the exports of the instance before it. */
+function resolvePath([first, ...rest]: readonly string[], scope: ModuleScope): ModuleSymbol | null {
+  const found = lookup(scope, canonicalName(first), Number.MAX_SAFE_INTEGER);
+  let symbol: ModuleSymbol | null = found && innermost(found.symbol);
+  for (const component of rest) {
+    if (symbol?.kind !== "instance") return null;
+    const member: ModuleSymbol | null = exported(symbol.site.target, canonicalName(component));
+    symbol = member && innermost(member);
   }
-  const last = steps.at(-1) ?? "";
-  return symbol === null
-    ? null
-    : {
-        name: last,
-        span: { ...span, start: span.end - last.length },
-        meaning: { kind: "symbol", symbol },
-        declares: false,
-      };
+  return symbol;
 }

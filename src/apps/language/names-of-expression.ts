@@ -1,3 +1,5 @@
+// Walks expressions, and records each name with its meaning in the collector `names`. `locals` holds the parameters,
+// bound variables and LET definitions in scope; a function that binds more returns the extended list.
 import { absurd } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import type { Bound, ExprNode, InstanceNode, LetUnit, Name, Pattern } from "../../frontend/syntax/tree.ts";
@@ -105,6 +107,7 @@ export function namesOfLet(names: Names, units: readonly LetUnit[], locals: Loca
 
 function namesOfLetUnit(names: Names, unit: LetUnit, all: readonly LetUnit[], outer: Locals): Locals {
   if (unit.kind === "recursive") {
+    // a RECURSIVE declaration counts as a reference to the definition that follows it
     return unit.declarations.reduce((inner, { name }) => {
       const definition = all.find((other) => other.kind !== "recursive" && other.name.text === name.text);
       const defined = definition?.kind === "recursive" ? undefined : definition?.name;

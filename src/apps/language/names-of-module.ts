@@ -23,6 +23,7 @@ function namesOfUnits(names: Names, module: ModuleNode): void {
   for (const unit of module.units) namesOfUnit(names, unit);
 }
 
+/** Records the names of a top-level unit. No locals are in scope yet, so `null` is passed for them. */
 function namesOfUnit(names: Names, unit: Unit): void {
   switch (unit.kind) {
     case "constants":

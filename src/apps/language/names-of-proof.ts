@@ -1,3 +1,5 @@
+// Walks theorems and proofs, and records each name with its meaning in the collector `names`. `locals` holds the step
+// names and bound variables in scope; a function that binds more returns the extended list.
 import type { Facts, Proof, ProofStep, Statement } from "../../frontend/syntax/proof-tree.ts";
 import type { Locals, Names } from "./names.ts";
 import { namesOfBounds, namesOfExpression, namesOfInstance, namesOfLet } from "./names-of-expression.ts";
@@ -74,6 +76,7 @@ function namesOfBody(
     }
     case "assert": {
       const inner = namesOfStatement(names, body.statement, locals);
+      // the names that an ASSUME declares are in scope in its proof or, with SUFFICES, in the later steps
       return body.suffices ? { own: locals, after: inner } : { own: inner, after: locals };
     }
   }

@@ -12,7 +12,8 @@ export type Locals = { readonly local: Local; readonly outer: Locals } | null;
  *  late. */
 const anywhere = Number.MAX_SAFE_INTEGER;
 
-/** Collects the names of one module with their meanings, into `found`. */
+/** Resolves the names of one module and collects them in `found`. The functions in `names-of-*.ts` walk the syntax
+ *  tree, and call the method that fits the position of each name. */
 export class Names {
   readonly found: Occurrence[];
   readonly scope: ModuleScope;
@@ -31,6 +32,7 @@ export class Names {
     return new Names(this.#scopes, this.#modules, scope, this.found);
   }
 
+  /** Records an occurrence, unless the name is unresolved. */
   add({ text: name, span }: Name, meaning: Meaning | null): void {
     if (meaning === null) return;
     const declaration = declarationOf(meaning);
@@ -48,11 +50,13 @@ export class Names {
     return this.bind({ kind: "local", role, name, span: name.span, target: null }, locals);
   }
 
+  /** Records the declaration of a local, and returns `locals` extended with it. */
   bind(local: Local, locals: Locals): Locals {
     this.add(local.name, local);
     return { local, outer: locals };
   }
 
+  /** Records the parameters of a definition, and returns `locals` extended with them. */
   parameters(declarations: readonly OperatorDeclaration[], locals: Locals): Locals {
     return declarations.reduce((inner, { name }) => this.local(name, "parameter", inner), locals);
   }
@@ -82,10 +86,12 @@ export class Names {
     }
   }
 
+  /** Records a prefix, infix or postfix operator. */
   operator(name: Name, locals: Locals): void {
     this.add(name, this.#meaning(name.text, locals));
   }
 
+  /** Resolves a name among the locals, then among the operators of the language, and then in the module. */
   #meaning(text: string, locals: Locals): Meaning | null {
     const key = canonicalName(text);
     for (let here = locals; here !== null; here = here.outer)

@@ -40,12 +40,12 @@ export function identityOf(meaning: Meaning): string {
   switch (meaning.kind) {
     case "symbol": {
       const symbol = innermost(meaning.symbol);
-      return symbol.kind === "builtin" ? `builtin ${symbol.name}` : placeOf(symbol.name);
+      return symbol.kind === "builtin" ? `builtin ${symbol.name}` : declarationKey(symbol.name);
     }
     case "local":
-      return placeOf(meaning.name);
+      return declarationKey(meaning.name);
     case "module":
-      return meaning.node === null ? `module ${meaning.name}` : placeOf(meaning.node.name);
+      return meaning.node === null ? `module ${meaning.name}` : declarationKey(meaning.node.name);
     case "language":
     case "field":
       return `${meaning.kind} ${meaning.name}`;
@@ -67,6 +67,6 @@ export function declarationOf(meaning: Meaning): Span | null {
   }
 }
 
-function placeOf({ text, span }: Name): string {
+function declarationKey({ text, span }: Name): string {
   return `${span.file}:${span.start} ${text}`;
 }

@@ -3,44 +3,42 @@ import { findAlgorithm, readAlgorithm } from "../../frontend/pluscal/index.ts";
 import { allStatements, type Statement } from "../../frontend/pluscal/tree.ts";
 import type { OutlineEntry } from "./outline-entry.ts";
 
-/** The PlusCal algorithm of a file with its processes, procedures, macros and labels; null where it has none, or one
- *  with mistakes. */
+/** A name in the algorithm. */
+interface Identifier {
+  readonly text: string;
+  readonly span: Span;
+}
+
+/** Returns the outline of a file's PlusCal algorithm: its variables, macros, procedures, processes and labels. Returns
+ *  null if there is no algorithm, or if it has errors. */
 export function outlineOfAlgorithm(text: string, file: string): OutlineEntry | null {
   const found = findAlgorithm(text);
   const algorithm = found === null ? null : readAlgorithm(text, file, found);
   if (found === null || algorithm === null) return null;
   const { name, variables, macros, procedures, processes, body } = algorithm;
-  const named = (kind: OutlineEntry["kind"], { text: identifier, span }: typeof name): OutlineEntry => ({
-    kind,
-    name: identifier,
-    span,
-    at: span,
-    children: [],
-  });
-  const block = (
-    kind: OutlineEntry["kind"],
-    identifier: typeof name,
-    statements: readonly Statement[],
-  ): OutlineEntry => {
-    const children = labelsOf(statements);
-    const end = Math.max(identifier.span.end, ...allStatements(statements).map(({ span }) => span.end));
-    return { ...named(kind, identifier), span: { ...identifier.span, end }, children };
-  };
   const children = [
-    ...variables.map((item) => named("variable", item.name)),
-    ...macros.map((item) => block("macro", item.name, item.body)),
-    ...procedures.map((item) => block("procedure", item.name, item.body)),
-    ...(processes ?? []).map((item) => block("process", item.name, item.body)),
+    ...variables.map((variable) => leafEntry("variable", variable.name)),
+    ...macros.map((macro) => blockEntry("macro", macro.name, macro.body)),
+    ...procedures.map((procedure) => blockEntry("procedure", procedure.name, procedure.body)),
+    ...(processes ?? []).map((process) => blockEntry("process", process.name, process.body)),
     ...labelsOf(body),
   ];
   const span: Span = { file, start: found.start, end: found.end };
   return { kind: "algorithm", name: name.text, span, at: name.span, children };
 }
 
+function leafEntry(kind: OutlineEntry["kind"], { text, span }: Identifier): OutlineEntry {
+  return { kind, name: text, span, at: span, children: [] };
+}
+
+/** Returns an entry that reaches from the name to the end of the body, with the body's labels as children. */
+function blockEntry(kind: OutlineEntry["kind"], name: Identifier, body: readonly Statement[]): OutlineEntry {
+  const end = Math.max(name.span.end, ...allStatements(body).map(({ span }) => span.end));
+  return { ...leafEntry(kind, name), span: { ...name.span, end }, children: labelsOf(body) };
+}
+
 function labelsOf(statements: readonly Statement[]): readonly OutlineEntry[] {
   return allStatements(statements).flatMap(({ label }) =>
-    label === null
-      ? []
-      : [{ kind: "label" as const, name: label.name, span: label.span, at: label.span, children: [] }],
+    label === null ? [] : [leafEntry("label", { text: label.name, span: label.span })],
   );
 }

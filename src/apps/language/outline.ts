@@ -4,16 +4,20 @@ import { outlineOfAlgorithm } from "./outline-of-algorithm.ts";
 import type { View } from "./view.ts";
 import type { OutlineEntry } from "./outline-entry.ts";
 
-/** The modules of a file with what they declare and define, and its PlusCal algorithm. */
+/** Returns the outline of a file: its modules, with their declarations and definitions. A PlusCal algorithm is one more
+ *  child of its module, and replaces the definitions that are generated from it. */
 export function outlineOf({ path, text, loaded }: View): readonly OutlineEntry[] {
   const algorithm = outlineOfAlgorithm(text, path);
   const modules = [...new Set([loaded.root, ...loaded.modules.values()])].filter(({ span }) => span.file === path);
-  const isWritten = ({ at }: OutlineEntry): boolean =>
-    at.file === path && !(algorithm !== null && algorithm.span.start <= at.start && at.start < algorithm.span.end);
+  const isGenerated = ({ at }: OutlineEntry): boolean =>
+    algorithm !== null && algorithm.span.start <= at.start && at.start < algorithm.span.end;
+  const isWritten = (entry: OutlineEntry): boolean => entry.at.file === path && !isGenerated(entry);
   const withAlgorithm = (entry: OutlineEntry): OutlineEntry => {
     const children = entry.children.filter(isWritten).map(withAlgorithm);
-    const isHere = algorithm !== null && entry.kind === "module" && isInside(algorithm.span, entry.span);
-    return isHere ? { ...entry, children: sortByPosition([...children, algorithm]) } : { ...entry, children };
+    const containsAlgorithm = algorithm !== null && entry.kind === "module" && isInside(algorithm.span, entry.span);
+    return containsAlgorithm
+      ? { ...entry, children: sortByPosition([...children, algorithm]) }
+      : { ...entry, children };
   };
   return sortByPosition(modules.map(moduleEntry).map(withAlgorithm));
 }

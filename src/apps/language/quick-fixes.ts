@@ -11,11 +11,9 @@ export interface QuickFix {
 
 /** Returns the fix that a diagnostic offers, or null. `view` is the view of the diagnostic's file. */
 export function quickFixOf({ code, repair, span }: Diagnostic, view: View | null): QuickFix | null {
-  const translated = code === "W207" && view !== null ? newTranslation(view.text, view.path) : null;
-  if (translated !== null && view !== null) {
-    const edits = [{ span: { file: view.path, start: 0, end: view.text.length }, text: translated }];
-    return { title: "Translate the algorithm", edits };
-  }
+  const isStaleTranslation = code === "W207";
+  const retranslation = isStaleTranslation && view !== null ? translationFix(view) : null;
+  if (retranslation !== null) return retranslation;
   switch (repair?.kind) {
     case undefined:
       return null;
@@ -31,6 +29,14 @@ export function quickFixOf({ code, repair, span }: Diagnostic, view: View | null
   }
 }
 
+/** Returns the fix that replaces the whole file by one with a new PlusCal translation. */
+function translationFix({ text, path }: View): QuickFix | null {
+  const translated = newTranslation(text, path);
+  if (translated === null) return null;
+  const wholeFile = { file: path, start: 0, end: text.length };
+  return { title: "Translate the algorithm", edits: [{ span: wholeFile, text: translated }] };
+}
+
 /** Returns the edit that adds `module` to the EXTENDS list of the module around `offset`. */
 export function extendEdit({ loaded, text, path }: View, offset: number, module: string): TextEdit | null {
   const around = [loaded.root, ...loaded.modules.values()].find(
@@ -40,7 +46,8 @@ export function extendEdit({ loaded, text, path }: View, offset: number, module:
   const last = around.extends.at(-1);
   if (last !== undefined)
     return { span: { file: path, start: last.span.end, end: last.span.end }, text: `, ${module}` };
-  const end = text.indexOf("\n", around.name.span.end);
-  const at = end < 0 ? text.length : end;
+  // there is no EXTENDS yet, so it goes after the module's header line
+  const headerEnd = text.indexOf("\n", around.name.span.end);
+  const at = headerEnd < 0 ? text.length : headerEnd;
   return { span: { file: path, start: at, end: at }, text: `\nEXTENDS ${module}` };
 }

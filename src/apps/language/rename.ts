@@ -1,6 +1,7 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
+import type { FileHost } from "../../frontend/module/loaded.ts";
 import { keywords } from "../../frontend/syntax/tokens.ts";
 import { findingsOf } from "./findings.ts";
 import { mentionsOf, type ViewOf } from "./mentions.ts";
@@ -24,6 +25,7 @@ export interface Refusal {
 export function renameable({ text, loaded }: View, { meaning, span }: Occurrence): Refusal | null {
   const name = text.slice(span.start, span.end);
   const declaration = declarationOf(meaning);
+  // library modules have file names such as <Functions>
   if (declaration === null || declaration.file.startsWith("<"))
     return { refusal: `'${name}' is not defined in your modules.` };
   if (!/^\w+$/.test(name)) return { refusal: `'${name}' is not an identifier.` };
@@ -39,7 +41,7 @@ export function rename(
   view: View,
   occurrence: Occurrence,
   to: string,
-  place: Environment,
+  environment: Environment,
   viewOf: ViewOf,
 ): readonly TextEdit[] | Refusal {
   const refused = renameable(view, occurrence);
@@ -47,36 +49,63 @@ export function rename(
   const isWord = /^[0-9_]*[A-Za-z]\w*$/.test(to) && !keywords.has(to);
   if (!isWord) return { refusal: `'${to}' is not a valid identifier.` };
   const name = view.text.slice(occurrence.span.start, occurrence.span.end);
-  const spans = mentionsOf(view, occurrence, place, viewOf);
-  const texts = new Map<string, string>();
-  for (const { file, start, end } of [...spans].sort((a, b) => b.start - a.start)) {
-    const text = texts.get(file) ?? place.host.read(file) ?? "";
-    if (text.slice(start, end) !== name) return { refusal: `'${name}' also occurs with a different spelling.` };
-    texts.set(file, text.slice(0, start) + to + text.slice(end));
-  }
-  const before = new Map([...texts.keys()].map((path) => [path, findingsOf(path, place).diagnostics] as const));
+  const spans = mentionsOf(view, occurrence, environment, viewOf);
+  const texts = renamedTexts(spans, name, to, environment.host);
+  if ("refusal" in texts) return texts;
+
+  const before = new Map([...texts.keys()].map((path) => [path, findingsOf(path, environment).diagnostics] as const));
+  // W208: a PlusCal translation was edited manually
   const editedTranslation = [...before.values()]
     .flat()
     .find(({ code, span: { file } }) => code === "W208" && texts.has(file));
   if (editedTranslation !== undefined)
     return { refusal: `${editedTranslation.message}; renaming would overwrite those edits.` };
-  const edits = spans.map((mention): TextEdit => ({ span: mention, text: to }));
-  // replace the whole file where a PlusCal translation must be regenerated
-  const translated = [...texts].flatMap(([file, changed]): TextEdit[] => {
-    const text = newTranslation(changed, file);
-    return text === null ? [] : [{ span: { file, start: 0, end: place.host.read(file)?.length ?? 0 }, text }];
-  });
-  for (const { span: whole, text } of translated) texts.set(whole.file, text);
-  const after = { ...place, host: memoryHost(Object.fromEntries(texts), place.host) };
-  const parse = rememberParsed();
-  const fresh = { ...after, parse, parseAlgorithms: parseAlgorithms(parse) };
-  for (const [path, found] of before) {
-    const old = new Set(errorsIn(found));
-    const error = errorsIn(findingsOf(path, fresh).diagnostics).find((message) => !old.has(message));
-    if (error !== undefined) return { refusal: `Renaming to '${to}' would cause an error: ${error}.` };
+
+  const retranslations = retranslationEdits(texts, environment.host);
+  for (const { span, text } of retranslations) texts.set(span.file, text);
+  const error = firstNewError(before, texts, environment);
+  if (error !== null) return { refusal: `Renaming to '${to}' would cause an error: ${error}.` };
+
+  const replacedFiles = new Set(retranslations.map(({ span }) => span.file));
+  const edits = spans.filter(({ file }) => !replacedFiles.has(file)).map((span): TextEdit => ({ span, text: to }));
+  return [...edits, ...retranslations];
+}
+
+/** Returns the new text of each file in which the name occurs, by path. */
+function renamedTexts(spans: readonly Span[], name: string, to: string, host: FileHost): Map<string, string> | Refusal {
+  const texts = new Map<string, string>();
+  // from back to front, so that the remaining offsets stay valid
+  for (const { file, start, end } of [...spans].sort((a, b) => b.start - a.start)) {
+    const text = texts.get(file) ?? host.read(file) ?? "";
+    if (text.slice(start, end) !== name) return { refusal: `'${name}' also occurs with a different spelling.` };
+    texts.set(file, text.slice(0, start) + to + text.slice(end));
   }
-  const isReplaced = new Set(translated.map(({ span: whole }) => whole.file));
-  return [...edits.filter((edit) => !isReplaced.has(edit.span.file)), ...translated];
+  return texts;
+}
+
+/** Returns an edit that replaces the whole file for each text whose PlusCal translation must be regenerated. */
+function retranslationEdits(texts: ReadonlyMap<string, string>, host: FileHost): readonly TextEdit[] {
+  return [...texts].flatMap(([file, renamed]): TextEdit[] => {
+    const text = newTranslation(renamed, file);
+    return text === null ? [] : [{ span: { file, start: 0, end: host.read(file)?.length ?? 0 }, text }];
+  });
+}
+
+/** Analyses the files again with their new `texts`, and returns the first error that was not there `before`. */
+function firstNewError(
+  before: ReadonlyMap<string, readonly Diagnostic[]>,
+  texts: ReadonlyMap<string, string>,
+  environment: Environment,
+): string | null {
+  const host = memoryHost(Object.fromEntries(texts), environment.host);
+  const parse = rememberParsed(); // a separate cache, since these texts are only a trial
+  const renamed = { ...environment, host, parse, parseAlgorithms: parseAlgorithms(parse) };
+  for (const [path, diagnostics] of before) {
+    const oldErrors = new Set(errorsIn(diagnostics));
+    const error = errorsIn(findingsOf(path, renamed).diagnostics).find((message) => !oldErrors.has(message));
+    if (error !== undefined) return error;
+  }
+  return null;
 }
 
 const errorsIn = (diagnostics: readonly Diagnostic[]): readonly string[] =>

@@ -30,21 +30,24 @@ export interface Suggestions {
   readonly items: readonly Suggestion[];
 }
 
-/** Names, keywords and modules that fit at `offset`. Nothing inside of strings. */
+/** Returns the completions at `offset`. The text may not parse yet, so the start of the line decides what fits. */
 export function suggestionsAt(view: View, offset: number, { host }: Environment): Suggestions {
   const { text, path } = view;
   const line = text.slice(text.lastIndexOf("\n", offset - 1) + 1, offset);
+  // `typed` is the unfinished word at the cursor, and `before` is the line up to that word
   const [typed] = /\\?\w*$/.exec(line) ?? [""];
   const before = line.slice(0, line.length - typed.length);
   const span = { file: path, start: offset - typed.length, end: offset };
   const isInString = (before.match(/"/g)?.length ?? 0) % 2 === 1;
   const instance = /(\w+)!$/.exec(before)?.[1];
+  const isInModuleList = /\b(?:EXTENDS|INSTANCE)\b[\w\s,]*$/.test(before);
+  const isAfterFieldDot = /[\w\])]\.$/.test(before);
   const items = (): readonly Suggestion[] => {
     if (isInString) return [];
     if (path.endsWith(".cfg")) return [...plain("keyword", configSectionNames), ...inScope(view, Infinity)];
-    if (/\b(?:EXTENDS|INSTANCE)\b[\w\s,]*$/.test(before)) return plain("module", moduleNames(path, host));
+    if (isInModuleList) return plain("module", moduleNames(path, host));
     if (instance !== undefined) return exportedBy(view, instance);
-    if (/[\w\])]\.$/.test(before)) return plain("field", fieldsIn(view));
+    if (isAfterFieldDot) return plain("field", fieldsIn(view));
     if (typed.startsWith("\\")) return backslashOperators();
     return [
       ...inScope(view, offset),
@@ -60,6 +63,7 @@ function plain(kind: Suggestion["kind"], names: Iterable<string>): readonly Sugg
   return [...new Set(names)].map((text) => ({ kind, text, detail: "", comment: "", edits: [] }));
 }
 
+/** Returns the modules next to a file, and those that come with Talus and are not internal. */
 function moduleNames(path: string, host: Environment["host"]): readonly string[] {
   const siblings = (host.list?.(directoryOf(path)) ?? []).filter((file) => file.endsWith(".tla"));
   const known = [...standardModules.keys(), ...libraryModules.keys()].filter((name) => !/^_|^TalusFolds$/.test(name));
@@ -75,6 +79,7 @@ function inScope(view: View, offset: number): readonly Suggestion[] {
   return entriesOf(view, view.scopes.rootScope(), isAbove);
 }
 
+/** Returns the symbols that may follow `name!`. */
 function exportedBy(view: View, name: string): readonly Suggestion[] {
   const symbol = lookup(view.scopes.rootScope(), name, Number.MAX_SAFE_INTEGER)?.symbol;
   return symbol?.kind === "instance" ? entriesOf(view, symbol.site.target, ({ local }) => !local) : [];
@@ -106,6 +111,7 @@ function wordsAround({ text, scopes }: View, offset: number): readonly Suggestio
   );
 }
 
+/** Suggests the operators that are written like `\in`. */
 function backslashOperators(): readonly Suggestion[] {
   return ["\\A", "\\E", "\\X", ...Object.keys(builtinDocs)]
     .filter((name) => /^\\\w+$/.test(name))

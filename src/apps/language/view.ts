@@ -28,40 +28,44 @@ export interface View {
   readonly occurrences: readonly Occurrence[];
 }
 
-/** Returns the view of a file, or null if there is no module. Cost: parsing the files that `place` has not cached, and
- *  one traversal of the file's syntax tree. */
-export function viewOf(path: string, place: Environment): View | null {
-  const { host, libraries, parseAlgorithms } = place;
+/** Returns the view of a file, or null if there is no module. Cost: parsing the files that the environment has not
+ *  cached, and one traversal of the file's syntax tree. */
+export function viewOf(path: string, environment: Environment): View | null {
+  const { host, libraries, parseAlgorithms } = environment;
   const text = host.read(path);
   const root = path.endsWith(".cfg") ? specOf(path, host) : path;
   if (text === null || root === null) return null;
   const { partial: loaded } = load(root, host, { libraryPaths: libraries, parse: parseAlgorithms });
   if (loaded === null) return null;
   const scopes = new Scopes(loaded);
-  const occurrences =
-    root === path
-      ? [...new Set([loaded.root, ...loaded.modules.values()])]
-          .filter(({ span }) => span.file === path)
-          .flatMap((module) => namesOfModule(scopes, loaded, module))
-      : namesOfConfig(text, path, scopes.rootScope());
-  const isWritten = findAlgorithm(text) === null ? () => true : (occurrence: Occurrence) => isName(occurrence, text);
-  const inFile = occurrences.filter((occurrence) => occurrence.span.file === path && isWritten(occurrence));
-  return { path, text, loaded, scopes, occurrences: sortUnique(inFile) };
+  const occurrences = root === path ? namesOfFile(path, loaded, scopes) : namesOfConfig(text, path, scopes.rootScope());
+  const hasAlgorithm = findAlgorithm(text) !== null;
+  const written = occurrences.filter(
+    (occurrence) => occurrence.span.file === path && (!hasAlgorithm || isWritten(occurrence, text)),
+  );
+  return { path, text, loaded, scopes, occurrences: sortUnique(written) };
+}
+
+/** Returns the names of all modules in a `.tla` file. */
+function namesOfFile(path: string, loaded: LoadedModules, scopes: Scopes): readonly Occurrence[] {
+  return [...new Set([loaded.root, ...loaded.modules.values()])]
+    .filter(({ span }) => span.file === path)
+    .flatMap((module) => namesOfModule(scopes, loaded, module));
 }
 
 /** Whether the source text at the occurrence's span is its name. The PlusCal translation generates names that are not
  *  in the algorithm; their spans are a whole statement or the algorithm's name. If two processes have variables of the
  *  same name, the translation adds a suffix to one. */
-function isName({ name, span }: Occurrence, text: string): boolean {
+function isWritten({ name, span }: Occurrence, text: string): boolean {
   const written = text.slice(span.start, span.end);
-  return name === written || name.startsWith(`${written}_`) || (!/^\w/.test(name) && /^[^\w\s]\S*$/.test(written));
+  const bothAreSymbols = !/^\w/.test(name) && /^[^\w\s]\S*$/.test(written); // a symbol may have several spellings
+  return name === written || name.startsWith(`${written}_`) || bothAreSymbols;
 }
 
 /** Sorts by position and removes duplicates, which arise because a PlusCal macro is also visited at each use. */
 function sortUnique(occurrences: readonly Occurrence[]): readonly Occurrence[] {
-  return [
-    ...new Map(
-      occurrences.map((occurrence) => [`${occurrence.span.start} ${occurrence.span.end}`, occurrence]),
-    ).values(),
-  ].sort((a, b) => a.span.start - b.span.start || a.span.end - b.span.end);
+  const bySpan = new Map(
+    occurrences.map((occurrence) => [`${occurrence.span.start} ${occurrence.span.end}`, occurrence]),
+  );
+  return [...bySpan.values()].sort((a, b) => a.span.start - b.span.start || a.span.end - b.span.end);
 }

@@ -18,11 +18,9 @@ export function answerEditor(connection: Connection, client: InitializeParams, s
   const { workspace: workspaceCapabilities, textDocument = {} } = client.capabilities;
   const folders = client.workspaceFolders?.map(({ uri }) => uri) ?? (client.rootUri == null ? [] : [client.rootUri]);
   const workspace = new Workspace(settings.request.libraries ?? [], folders.map(pathOf));
-  const findings = new FindingsPublisher(
-    workspace,
-    connection,
-    textDocument.publishDiagnostics?.relatedInformation === true,
-  );
+  const showsRelated = textDocument.publishDiagnostics?.relatedInformation === true;
+  const findings = new FindingsPublisher(workspace, connection, showsRelated);
+  // the VS Code extension sets this; see `EditorAbilities`
   const { showsAnswers = false } = (client.initializationOptions ?? {}) as { readonly showsAnswers?: boolean };
   const refresh = (): void => {
     if (workspaceCapabilities?.codeLens?.refreshSupport === true)
@@ -32,12 +30,20 @@ export function answerEditor(connection: Connection, client: InitializeParams, s
     if (workspaceCapabilities?.didChangeWatchedFiles?.dynamicRegistration === true)
       connection.client
         .register(DidChangeWatchedFilesNotification.type, { watchers: [{ globPattern: "**/*.{tla,cfg}" }] })
-        .catch(() => {});
+        .catch(() => {}); // the server also works without a watcher
   });
   connection.onDidChangeWatchedFiles(() => {
     workspace.forget();
     findings.changedAll();
   });
+  trackDocuments(connection, workspace, findings);
+  answerNames(connection, workspace, textDocument);
+  const runs = runCommands(connection, workspace, settings, { showsAnswers, refresh });
+  answerDocuments(connection, workspace, runs, textDocument);
+}
+
+/** Mirrors the editor's open documents in the workspace, and updates the diagnostics whenever one changes. */
+function trackDocuments(connection: Connection, workspace: Workspace, findings: FindingsPublisher): void {
   const documents = new TextDocuments(TextDocument);
   documents.onDidOpen(({ document }) => {
     workspace.set(pathOf(document.uri), document);
@@ -52,11 +58,4 @@ export function answerEditor(connection: Connection, client: InitializeParams, s
     findings.closed(pathOf(document.uri));
   });
   documents.listen(connection);
-  answerNames(connection, workspace, textDocument);
-  answerDocuments(
-    connection,
-    workspace,
-    runCommands(connection, workspace, settings, { showsAnswers, refresh }),
-    textDocument,
-  );
 }

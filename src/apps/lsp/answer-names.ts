@@ -33,6 +33,7 @@ export function answerNames(
   workspace: Workspace,
   client: TextDocumentClientCapabilities,
 ): void {
+  /** Finds the name at the position of a request with `find`, and answers for it. Returns null without a name. */
   const atPosition = <T>(
     { textDocument, position }: TextDocumentPositionParams,
     find: (view: View, offset: number) => Occurrence | null,
@@ -44,11 +45,12 @@ export function answerNames(
     return view === null || occurrence === null ? null : answer(view, occurrence);
   };
   const locationOf = (span: Span): Location | null => {
+    // a library module has a name such as <Functions>, and must be written to a file before an editor can open it
     const file = span.file.startsWith("<") ? libraryFile(span.file) : span.file;
     return file === null ? null : { uri: workspace.uriOf(file), range: workspace.range({ ...span, file }) };
   };
   const mentions = (view: View, occurrence: Occurrence): readonly Span[] =>
-    mentionsOf(view, occurrence, workspace.place, (path) => workspace.view(path));
+    mentionsOf(view, occurrence, workspace.environment, (path) => workspace.view(path));
   connection.onDefinition((params) =>
     atPosition(params, wordAt, (_, { meaning }) => {
       const span = declarationOf(meaning);
@@ -89,7 +91,7 @@ export function answerNames(
   );
   connection.onRenameRequest((params) =>
     atPosition(params, occurrenceAt, (view, occurrence) => {
-      const edits = rename(view, occurrence, params.newName, workspace.place, (path) => workspace.view(path));
+      const edits = rename(view, occurrence, params.newName, workspace.environment, (path) => workspace.view(path));
       if ("refusal" in edits) throw new ResponseError(ErrorCodes.InvalidRequest, edits.refusal);
       return workspaceEdit(edits, workspace);
     }),
@@ -112,7 +114,10 @@ function isAt(span: Span | null, file: string, start: number): boolean {
 /** Groups edits by document, as LSP's `WorkspaceEdit` requires. */
 export function workspaceEdit(edits: readonly TextEdit[], workspace: Workspace): WorkspaceEdit {
   const changes: NonNullable<WorkspaceEdit["changes"]> = {};
-  for (const { span, text } of edits)
-    (changes[workspace.uriOf(span.file)] ??= []).push({ range: workspace.range(span), newText: text });
+  for (const { span, text } of edits) {
+    const uri = workspace.uriOf(span.file);
+    changes[uri] ??= [];
+    changes[uri].push({ range: workspace.range(span), newText: text });
+  }
   return { changes };
 }

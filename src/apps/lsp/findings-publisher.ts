@@ -1,4 +1,4 @@
-import { type Connection, type Diagnostic as Shown, DiagnosticSeverity } from "vscode-languageserver/node";
+import { type Connection, type Diagnostic as LspDiagnostic, DiagnosticSeverity } from "vscode-languageserver/node";
 import { nextTurn } from "../../runtime/next-turn.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { findingsOf, rememberParsed } from "../language/index.ts";
@@ -16,10 +16,12 @@ export class FindingsPublisher {
   readonly #workspace: Workspace;
   readonly #connection: Connection;
   readonly #showsRelated: boolean;
-  /** For each open file, the diagnostics of its analysis, by the file they are in. `#read` has the files it loaded. */
-  readonly #found = new Map<string, ReadonlyMap<string, readonly Shown[]>>();
-  readonly #read = new Map<string, ReadonlySet<string>>();
+  /** For each open file, the diagnostics of its analysis, grouped by the file that they are in. */
+  readonly #found = new Map<string, ReadonlyMap<string, readonly LspDiagnostic[]>>();
+  /** For each open file, the files that its analysis loaded. */
+  readonly #dependencies = new Map<string, ReadonlySet<string>>();
   readonly #publishedFiles = new Set<string>();
+  /** The files to analyse. Every change replaces the array, which is how `#awaitPendingEdits` notices one. */
   #queue: readonly string[] = [];
   #running = false;
   #hasFailed = false;
@@ -33,19 +35,22 @@ export class FindingsPublisher {
 
   /** Called when an open file changes. Queues it and the open files that depend on it. */
   changed(path: string): void {
-    const others = [...this.#read].filter(([other, read]) => other !== path && read.has(path)).map(([other]) => other);
-    this.#enqueue([path, ...others]);
+    const dependents = [...this.#dependencies]
+      .filter(([other, loaded]) => other !== path && loaded.has(path))
+      .map(([other]) => other);
+    this.#enqueue([path, ...dependents]);
   }
 
-  /** Files were opened, created or removed: a module that was missing may be there. */
+  /** Called when files are opened, created or removed. Queues all open files, since a missing module may exist now. */
   changedAll(first: readonly string[] = []): void {
     this.#enqueue([...first, ...this.#workspace.open]);
   }
 
+  /** Called when a file is closed. Withdraws the diagnostics that came from its analysis. */
   closed(path: string): void {
     const before = this.#found.get(path);
     this.#found.delete(path);
-    this.#read.delete(path);
+    this.#dependencies.delete(path);
     this.#queue = this.#queue.filter((item) => item !== path);
     for (const file of before?.keys() ?? []) this.#publishFile(file);
     this.changedAll();
@@ -75,10 +80,11 @@ export class FindingsPublisher {
 
   /** Resolves once all pending edits have been received, so that only the latest text is analysed. */
   async #awaitPendingEdits(): Promise<void> {
-    for (let before: readonly string[] | null = null; before !== this.#queue; ) {
+    let before: readonly string[];
+    do {
       before = this.#queue;
       for (let i = 0; i < turnsPerMessage; i++) await nextTurn();
-    }
+    } while (before !== this.#queue);
   }
 
   /** Logs an internal error; the editor continues without that file's diagnostics. Only the first error is logged,
@@ -93,32 +99,33 @@ export class FindingsPublisher {
   async #warmUp(path: string): Promise<void> {
     for (; this.#warmUps < warmUpRuns && this.#queue.length === 0; this.#warmUps++) {
       const parse = rememberParsed();
-      findingsOf(path, { ...this.#workspace.place, parse, parseAlgorithms: parse });
+      findingsOf(path, { ...this.#workspace.environment, parse, parseAlgorithms: parse });
       await nextTurn();
     }
   }
 
   #analyse(path: string): void {
     const { diagnostics, sources } = this.#workspace.snapshot.findings(path);
-    const found = new Map<string, Shown[]>([[path, []]]);
+    const found = new Map<string, LspDiagnostic[]>([[path, []]]);
     for (const diagnostic of diagnostics) {
-      if (diagnostic.code === "E204" && !isFile(path)) continue; // it has no file name yet
-      const file =
-        sources.has(diagnostic.span.file) && !diagnostic.span.file.startsWith("<") ? diagnostic.span.file : path;
+      // E204 says that module and file have different names, but an untitled buffer has no name yet
+      if (diagnostic.code === "E204" && !isFile(path)) continue;
+      // a diagnostic in a library module such as <Functions>, or without a location, is shown in the analysed file
+      const isInUserFile = sources.has(diagnostic.span.file) && !diagnostic.span.file.startsWith("<");
+      const file = isInUserFile ? diagnostic.span.file : path;
       found.set(file, [...(found.get(file) ?? []), this.#toLspDiagnostic(diagnostic, file)]);
     }
     const before = this.#found.get(path);
     this.#found.set(path, found);
-    this.#read.set(path, new Set(sources.keys()));
+    this.#dependencies.set(path, new Set(sources.keys()));
     for (const file of new Set([...found.keys(), ...(before?.keys() ?? [])])) this.#publishFile(file);
   }
 
   /** Publishes the diagnostics in `file`, collected from the analyses of all open files, without duplicates. */
   #publishFile(file: string): void {
     const all = [...this.#found.values()].flatMap((found) => found.get(file) ?? []);
-    const diagnostics = [
-      ...new Map(all.map((item) => [JSON.stringify([item.code, item.range, item.message]), item])).values(),
-    ];
+    const unique = new Map(all.map((item) => [JSON.stringify([item.code, item.range, item.message]), item]));
+    const diagnostics = [...unique.values()];
     if (diagnostics.length === 0 && !this.#publishedFiles.has(file) && !this.#found.has(file)) return;
     this.#publishedFiles.add(file);
     const version = this.#workspace.versionOf(file);
@@ -126,9 +133,9 @@ export class FindingsPublisher {
     void this.#connection.sendDiagnostics({ uri, ...(version === null ? {} : { version }), diagnostics });
   }
 
-  #toLspDiagnostic({ code, severity, message, hint, span, related = [] }: Diagnostic, file: string): Shown {
+  #toLspDiagnostic({ code, severity, message, hint, span, related = [] }: Diagnostic, file: string): LspDiagnostic {
     const workspace = this.#workspace;
-    const places = related.filter(({ span: { file: other } }) => workspace.document(other) !== null);
+    const locatedNotes = related.filter(({ span: { file: other } }) => workspace.document(other) !== null);
     return {
       code,
       source: "talus",
@@ -137,7 +144,7 @@ export class FindingsPublisher {
       range: workspace.range(span.file === file ? span : { file, start: 0, end: 0 }),
       relatedInformation: !this.#showsRelated
         ? undefined
-        : places.map((item) => ({
+        : locatedNotes.map((item) => ({
             message: item.message,
             location: { uri: workspace.uriOf(item.span.file), range: workspace.range(item.span) },
           })),

@@ -18,6 +18,7 @@ export interface RunRequest {
   readonly name: string | null;
 }
 
+/** The reply to the command `talus.run`. */
 export interface RunAnswer {
   readonly verdict: string;
   /** The sentence that says what was found. */
@@ -33,24 +34,30 @@ export interface ClaimResult extends RunAnswer {
   readonly brief: string;
 }
 
+/** The invariant or property that a request names, as resolved in the workspace. */
+interface Target {
+  readonly path: string;
+  readonly isProperty: boolean;
+  /** The invariants of the configuration, which are the candidate of `induct` if the request names no claim. */
+  readonly configured: readonly string[];
+}
+
 /** The default time limit. */
 const timeoutSeconds = 60;
 
 const session = newInductionSession();
 
 /** Runs a command in a child process, with `texts` replacing the files at their paths. A named claim is checked alone,
- *  without a deadlock check. If no claim is named, the candidate of `induct` is `configured`, the invariants of the
- *  configuration. `server` holds the options of `talus lsp`. */
+ *  without a deadlock check. `server` holds the options of `talus lsp`. */
 export async function runClaim(
   { command, name }: RunRequest,
-  claim: { readonly path: string; readonly isProperty: boolean; readonly configured: readonly string[] },
+  claim: Target,
   server: Settings,
   texts: Readonly<Record<string, string>>,
   reporter: Reporter,
   signal: AbortSignal,
 ): Promise<ClaimResult> {
-  const [invariants, properties] = claim.isProperty ? [[], [name ?? ""]] : [[name ?? ""], []];
-  const singleClaim = name === null ? {} : { invariants, properties, deadlock: false };
+  const singleClaim = name === null ? {} : checkOnly(name, claim.isProperty);
   const candidate = name === null ? claim.configured : [name];
   if (command === "induct" && candidate.length === 0)
     return resultWithoutRun(
@@ -70,6 +77,11 @@ export async function runClaim(
     const headline = systemRefusal(error) ?? reportBug(error, ["lsp", command, claim.path]).message.trim();
     return resultWithoutRun("unknown", headline);
   }
+}
+
+/** Returns the overrides that replace all checks of the configuration by one invariant or temporal property. */
+function checkOnly(name: string, isProperty: boolean): Partial<Settings["request"]> {
+  return { invariants: isProperty ? [] : [name], properties: isProperty ? [name] : [], deadlock: false };
 }
 
 function resultWithoutRun(verdict: string, headline: string): ClaimResult {

@@ -17,6 +17,7 @@ export interface RunCommands {
   offered(uri: string, name: string, kind: Claim["kind"]): readonly Offer[];
 }
 
+/** One code lens. */
 interface Offer {
   readonly title: string;
   readonly command: RunRequest["command"];
@@ -58,13 +59,10 @@ export function runCommands(
     const path = pathOf(uri);
     const texts = workspace.snapshot.modelTexts(path);
     const view = workspace.view(path);
-    const claims = view === null ? [] : claimsOf(view, workspace.place);
+    const claims = view === null ? [] : claimsOf(view, workspace.environment);
     const isProperty = claims.some((claim) => claim.name === name && claim.kind === "property");
-    const configured = configOf(path, workspace.place)?.invariants.map(({ text }) => text) ?? [];
-    // An untitled buffer runs as if saved in the working directory: certificates and trace pages extend it by name.
-    const module = isFile(path) || path.endsWith(".tla") ? undefined : view?.loaded.root.name.text;
-    const spec = module === undefined ? path : `${module}.tla`;
-    const buffers = spec === path ? workspace.texts : { ...workspace.texts, [spec]: workspace.texts[path] };
+    const configured = configOf(path, workspace.environment)?.invariants.map(({ text }) => text) ?? [];
+    const { spec, buffers } = filesToRun(path, workspace);
     const result = await withProgress(connection, request, token, (reporter, signal) =>
       runClaim(request, { path: spec, isProperty, configured }, settings, buffers, reporter, signal),
     );
@@ -80,6 +78,7 @@ export function runCommands(
     offered(uri, name, kind) {
       const known = answers.get(keyOf(uri, name));
       const isCurrent = known !== undefined && haveSameTexts(known.texts, workspace.snapshot.modelTexts(pathOf(uri)));
+      // the first lens also shows the last result, unless that is stale
       return offersOf[kind].map((command, i) => ({
         title: i === 0 && isCurrent ? `${known.result.brief} · ${command} again` : command,
         command,
@@ -88,7 +87,21 @@ export function runCommands(
   };
 }
 
-/** Runs with a progress bar, where the editor has one; its button and a cancelled request both end the run. */
+/** Returns the path of the spec to run, and the editor's texts by path. An untitled buffer runs as if it were saved in
+ *  the working directory, because certificates and trace pages extend it by name. */
+function filesToRun(
+  path: string,
+  workspace: Workspace,
+): { readonly spec: string; readonly buffers: Workspace["texts"] } {
+  const { texts } = workspace;
+  const hasFileName = isFile(path) || path.endsWith(".tla");
+  const module = hasFileName ? undefined : workspace.view(path)?.loaded.root.name.text;
+  if (module === undefined) return { spec: path, buffers: texts };
+  const spec = `${module}.tla`;
+  return { spec, buffers: { ...texts, [spec]: texts[path] } };
+}
+
+/** Runs with a progress bar, if the editor has one. The bar's button and a cancelled request both end the run. */
 async function withProgress<T>(
   connection: Connection,
   { command, name }: RunRequest,
@@ -100,7 +113,9 @@ async function withProgress<T>(
   for (const item of [token, progressBar.token]) item.onCancellationRequested(() => stop.abort());
   if (token.isCancellationRequested) stop.abort();
   const progress = toldProgress(Number(options.length.default), (sentence) => progressBar.report(sentence));
-  progressBar.begin(`talus ${command}${name === null ? "" : ` ${name}`}`, undefined, undefined, true);
+  const title = name === null ? `talus ${command}` : `talus ${command} ${name}`;
+  const isCancellable = true;
+  progressBar.begin(title, undefined, undefined, isCancellable);
   try {
     return await run(progress, stop.signal);
   } finally {

@@ -12,18 +12,23 @@ import type { Signals } from "../cli/signals.ts";
 import type { Terminal } from "../cli/terminal.ts";
 import { capabilitiesFor } from "./capabilities.ts";
 
-/** `talus lsp`: answers an editor on standard input and output until it goes away, or until Ctrl-C. The code that reads
- *  specs is loaded after the first answer, so that no editor waits for it while it starts. */
+/** Runs `talus lsp`: serves an editor on standard input and output until it disconnects, or until Ctrl-C. The code that
+ *  reads specs is loaded only after the reply to `initialize`, so that the editor does not wait for it. */
 export async function serve(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   if (process.stdin.isTTY) terminal.tell("talus lsp waits for an editor on standard input; Ctrl-C ends.\n");
-  let begin = (_: InitializeParams): void => {};
-  const ready = new Promise<InitializeParams>((resolve) => {
-    begin = resolve;
-  }).then(async (client) => (await import("./answer-editor.ts")).answerEditor(connection, client, settings));
+  let onInitialized = (_: InitializeParams): void => {};
+  const initialized = new Promise<InitializeParams>((resolve) => {
+    onInitialized = resolve;
+  });
+  // resolves once all handlers are registered
+  const ready = initialized.then(async (client) => {
+    const { answerEditor } = await import("./answer-editor.ts");
+    answerEditor(connection, client, settings);
+  });
   const reader = holdUntilReady(new StreamMessageReader(process.stdin), ready);
   const connection = createConnection(reader, new StreamMessageWriter(process.stdout));
   connection.onInitialize((client) => {
-    setImmediate(begin, client);
+    setImmediate(onInitialized, client); // after the reply is sent
     return { serverInfo: { name: "talus", version }, capabilities: capabilitiesFor(client.capabilities) };
   });
   const ended = new Promise<void>((resolve) => {
@@ -32,6 +37,7 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
     signals.soon.addEventListener("abort", () => resolve(), { once: true });
   });
   connection.listen();
+  // `ready` is in the race only so that a failure to load the handlers is thrown
   await Promise.race([ended, ready.then(() => ended)]);
   return exitCodes.ok.code;
 }

@@ -39,6 +39,7 @@ export class Workspace {
     return [...new Set([...this.#open.keys(), ...found])].filter((path) => path.endsWith(".tla"));
   }
 
+  /** The paths of the open documents. */
   get open(): Iterable<string> {
     return this.#open.keys();
   }
@@ -71,14 +72,15 @@ export class Workspace {
     return this.#snapshot;
   }
 
-  get place(): Environment {
-    return this.snapshot.place;
+  get environment(): Environment {
+    return this.snapshot.environment;
   }
 
   view(path: string): View | null {
     return this.snapshot.view(path);
   }
 
+  /** Returns the open document of a path, or else one read from disk; null if there is no such file. */
   document(path: string): TextDocument | null {
     return this.#open.get(path) ?? this.snapshot.closed(path);
   }
@@ -97,6 +99,7 @@ export class Workspace {
     return this.document(path)?.offsetAt(position) ?? 0;
   }
 
+  /** Converts a span of offsets to LSP's lines and characters. A span in a missing file becomes an empty range. */
   range({ file, start, end }: Span): Range {
     const document = this.document(file);
     const zero = { line: 0, character: 0 };
@@ -109,17 +112,17 @@ export class Workspace {
 /** The analyses of a snapshot of the texts, each computed on demand and once per path. */
 type Snapshot = ReturnType<typeof snapshotOf>;
 
-function snapshotOf(place: Environment) {
+function snapshotOf(environment: Environment) {
   return {
-    place,
-    view: remember((path: string) => viewOf(path, place)),
+    environment,
+    view: remember((path: string) => viewOf(path, environment)),
     /** The model, which gives the levels of definitions and the values of constants. */
-    model: remember((path: string) => modelOf(path, place)),
-    findings: remember((path: string) => findingsOf(path, place)),
-    modelTexts: remember((path: string) => modelTexts(path, place)),
+    model: remember((path: string) => modelOf(path, environment)),
+    findings: remember((path: string) => findingsOf(path, environment)),
+    modelTexts: remember((path: string) => modelTexts(path, environment)),
     /** The document of a file that no editor has open. */
     closed: remember((path: string) => {
-      const text = place.host.read(path);
+      const text = environment.host.read(path);
       return text === null ? null : TextDocument.create(uriOf(path), "tlaplus", 0, text);
     }),
   };
@@ -133,6 +136,7 @@ export function pathOf(uri: string): string {
 
 /** Whether the path is on the disk, unlike that of an untitled buffer. */
 export function isFile(path: string): boolean {
+  // a URI scheme has at least two characters, unlike a Windows drive
   return !/^[a-z][\w+.-]+:/i.test(path);
 }
 

@@ -9,7 +9,7 @@ import type { Outcome } from "../cli/outcome.ts";
 import { runSupervised } from "../cli/run-supervised.ts";
 import { writeInto, wroteText } from "../cli/write-files.ts";
 import { locate, resultsFolderIn, withoutDiskRoots } from "./project-paths.ts";
-import { type Operand, tools } from "./tools.ts";
+import { type Operand, type Tool, tools } from "./tools.ts";
 import { defaultMegabytes } from "../../runtime/memory.node.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import type { Reporter } from "../../api/options.ts";
@@ -42,38 +42,60 @@ export async function callTool(
   reporter: Reporter,
   signal: AbortSignal,
 ): Promise<ToolAnswer> {
-  const { command, options } = tools[name];
-  const paths = ["spec", "trace", "config"].filter((key) => key in written);
-  const input = { ...written, ...Object.fromEntries(paths.map((key) => [key, locate(String(written[key]), roots)])) };
+  const tool = tools[name];
+  const { command } = tool;
+  const input = withLocatedPaths(written, roots);
   const results = resultsFolderIn(roots);
-  const text = (operand: Operand): string | undefined => (operand in input ? String(input[operand]) : undefined);
-  const spec = text("spec") ?? "";
+  const spec = operandOf(input, "spec") ?? "";
   const callId = hashOf(JSON.stringify([name, input])).slice(0, 6); // concurrent calls get separate folders
-  const folder = `${results}/${spec === "" ? "" : `${basename(spec, ".tla")}-`}${name}-${callId}`;
-  const given = options.flatMap((option) => {
-    const value = input[option];
-    return value === undefined || value === false ? [] : [[option, typeof value === "number" ? String(value) : value]];
-  });
-  const hasFiles = optionsOf(command).some(([option]) => option === "out");
-  const all: GivenOptions = { ...(hasFiles ? { out: folder } : {}), ...Object.fromEntries(given) };
-  const toolSettings = readOptions(
-    command,
-    { request: { spec }, options: { trace: text("trace") }, expression: text("expression") ?? "" },
-    all,
-  );
-  const settings = withChanges(toolSettings, {
-    request: { libraries: server.request.libraries },
-    options: {
-      timeoutSeconds: toolSettings.options.timeoutSeconds ?? server.options.timeoutSeconds ?? limits.timeoutSeconds,
-      memoryMegabytes: server.options.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
-    },
-    quiet: command !== "parse", // `parse` lists the definitions only when it is not quiet
-  });
+  const specPrefix = spec === "" ? "" : `${basename(spec, ".tla")}-`;
+  const folder = `${results}/${specPrefix}${name}-${callId}`;
+  const settings = withServerSettings(settingsOfCall(tool, input, folder), server, tool);
   const job = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
+  // the spec may read data files only below these folders
   const folders = [...withoutDiskRoots([".", dirname(spec)]), ...server.allowRead, ...roots];
   const access = { folders, environment: server.allowEnvironment };
   const outcome = await runSupervised({ ...job, access }, reporter, { soon: signal, now: signal }, { session });
   return answerOf(outcome, folder, results);
+}
+
+/** Replaces each path among the arguments by the place where the file is found. */
+function withLocatedPaths(input: ToolInput, roots: readonly string[]): ToolInput {
+  const pathKeys = ["spec", "trace", "config"].filter((key) => key in input);
+  return { ...input, ...Object.fromEntries(pathKeys.map((key) => [key, locate(String(input[key]), roots)])) };
+}
+
+function operandOf(input: ToolInput, operand: Operand): string | undefined {
+  return operand in input ? String(input[operand]) : undefined;
+}
+
+/** Reads the arguments of a call as a command line, with `--out folder` if the command can write files. */
+function settingsOfCall({ command, options }: Tool, input: ToolInput, folder: string): Settings {
+  const entries = options.flatMap((option) => {
+    const value = input[option];
+    if (value === undefined || value === false) return [];
+    return [[option, typeof value === "number" ? String(value) : value]];
+  });
+  const writesFiles = optionsOf(command).some(([option]) => option === "out");
+  const given: GivenOptions = { ...(writesFiles ? { out: folder } : {}), ...Object.fromEntries(entries) };
+  const operands = {
+    request: { spec: operandOf(input, "spec") ?? "" },
+    options: { trace: operandOf(input, "trace") },
+    expression: operandOf(input, "expression") ?? "",
+  };
+  return readOptions(command, operands, given);
+}
+
+/** Adds the server's libraries and limits. A call may set its own time limit. */
+function withServerSettings(settings: Settings, server: Settings, { command }: Tool): Settings {
+  return withChanges(settings, {
+    request: { libraries: server.request.libraries },
+    options: {
+      timeoutSeconds: settings.options.timeoutSeconds ?? server.options.timeoutSeconds ?? limits.timeoutSeconds,
+      memoryMegabytes: server.options.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
+    },
+    quiet: command !== "parse", // `parse` lists the definitions only when it is not quiet
+  });
 }
 
 /** Builds the answer and writes the outcome's files, plus the full text if it is too long for an answer. The answer
@@ -95,5 +117,7 @@ function answerOf({ json, text, messages, files, directory }: Outcome, folder: s
 /** Shortens a text to its beginning, which has the result, and its end, which shows how the run ends. */
 function withoutMiddle(text: string): string {
   const count = (text.length - maxAnswerLength).toLocaleString("en");
-  return `${text.slice(0, maxAnswerLength / 2)}\n\n(${count} characters omitted; see answer.txt)\n\n${text.slice(-maxAnswerLength / 2)}`;
+  const head = text.slice(0, maxAnswerLength / 2);
+  const tail = text.slice(-maxAnswerLength / 2);
+  return `${head}\n\n(${count} characters omitted; see answer.txt)\n\n${tail}`;
 }

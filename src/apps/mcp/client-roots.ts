@@ -3,8 +3,12 @@ import type * as Protocol from "@modelcontextprotocol/server";
 import { tuning } from "../../runtime/tuning.ts";
 import { isObject } from "../../api/suite/read-expectations.ts";
 
-/** Returns the folders that the client names as its roots. Since revision 2026-07-28 of the protocol a server asks for
- *  them with a result, and the client repeats the call; then this returns that result. */
+/**
+ * Returns the MCP client's roots, the folders of the user's project. The protocol has two ways to ask for them:
+ * - Before revision 2026-07-28, the server sends a request of its own.
+ * - Since then, the server answers the tool call with an `InputRequiredResult`, and the client repeats the call with
+ *   the roots. In the first round this function returns that result, which the caller must pass on.
+ */
 export async function clientRoots(
   protocol: Pick<typeof Protocol, "CLIENT_CAPABILITIES_META_KEY" | "inputRequired" | "inputResponse">,
   { server }: Protocol.McpServer,
@@ -12,7 +16,8 @@ export async function clientRoots(
 ): Promise<string[] | Protocol.InputRequiredResult> {
   const envelope: Readonly<Record<string, unknown>> = { ...mcpReq.envelope };
   const capabilities = envelope[protocol.CLIENT_CAPABILITIES_META_KEY];
-  if (!isObject(capabilities)) {
+  const isOldRevision = !isObject(capabilities); // the new one sends the capabilities with every request
+  if (isOldRevision) {
     if (server.getClientCapabilities()?.roots === undefined) return [];
     const limits = { timeout: tuning.mcpRootsMilliseconds, signal: mcpReq.signal };
     return server.listRoots(undefined, limits).then(foldersOf, () => []);

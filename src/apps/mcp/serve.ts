@@ -21,34 +21,16 @@ const instructions = `Talus checks TLA+ specs. Every result starts with a verdic
 "holds" may be bounded: the result states the depth. Only "proved" or "any reachable state" covers behaviours of any length.
 A trace shows only the variables that each step changes.`;
 
-/** `talus mcp`: answers a client on standard input and output until it goes away, or until Ctrl-C. */
+/** Runs `talus mcp`: serves a client on standard input and output until it disconnects, or until Ctrl-C. */
 export async function serve(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const absent = settings.allowRead.find((folder) => !existsSync(folder));
   if (absent !== undefined) throw new UsageError(`--allow-read: there is no folder '${absent}'`);
-  const { fromJsonSchema, McpServer } = library;
-  const newServer = (): InstanceType<typeof McpServer> => {
-    const server = new McpServer({ name: "talus", version }, { instructions });
-    for (const [name, tool] of Object.entries(tools))
-      server.registerTool(
-        name,
-        {
-          description: tool.about,
-          inputSchema: fromJsonSchema<ToolInput>(inputSchema(tool)),
-          annotations: annotationsOf(tool),
-        },
-        async (input, context) => {
-          const roots = await clientRoots(library, server, context);
-          if (!Array.isArray(roots)) return roots;
-          return answer(name, input, settings, roots, context);
-        },
-      );
-    return server;
-  };
   if (process.stdin.isTTY)
     terminal.tell("talus mcp is waiting for a client on standard input; press Ctrl-C to stop.\n");
   const transport = new StdioServerTransport();
   await new Promise<void>((resolve) => {
-    serveStdio(newServer, { transport });
+    serveStdio(() => newServer(settings), { transport });
+    // `serveStdio` has installed its own handler, which must still run
     const { onclose } = transport;
     transport.onclose = () => {
       onclose?.();
@@ -57,6 +39,24 @@ export async function serve(settings: Settings, terminal: Terminal, signals: Sig
     signals.soon.addEventListener("abort", () => resolve(), { once: true });
   });
   return exitCodes.ok.code;
+}
+
+/** Creates a server with all tools registered. */
+function newServer(settings: Settings): library.McpServer {
+  const server = new library.McpServer({ name: "talus", version }, { instructions });
+  for (const [name, tool] of Object.entries(tools)) {
+    const definition = {
+      description: tool.about,
+      inputSchema: library.fromJsonSchema<ToolInput>(inputSchema(tool)),
+      annotations: annotationsOf(tool),
+    };
+    server.registerTool(name, definition, async (input, context) => {
+      const roots = await clientRoots(library, server, context);
+      if (!Array.isArray(roots)) return roots; // asks the client to repeat the call with its roots
+      return answer(name, input, settings, roots, context);
+    });
+  }
+  return server;
 }
 
 /** Answers a tool call. An `unknown` or `error` verdict sets `isError`, so that no client takes it for a success. */
@@ -83,6 +83,7 @@ async function answer(
   };
 }
 
+/** Turns an exception into an answer: `error` for invalid arguments, and `unknown` for a system failure or a bug. */
 function failed(error: unknown, name: string, input: ToolInput): ToolAnswer {
   if (error instanceof UsageError) return { verdict: "error", answer: error.message };
   const systemError = systemRefusal(error);

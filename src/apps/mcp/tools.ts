@@ -34,6 +34,7 @@ const optionTexts = {
 type ToolOption = keyof typeof optionTexts;
 
 const spec = "path of the module, Spec.tla";
+/** The options that select the model, which most tools share. */
 const model = ["config", "const", "inv"] as const;
 
 /** The tools, in the order in which an agent needs them. */
@@ -115,15 +116,15 @@ export function annotationsOf({ command }: Tool): Readonly<Record<string, boolea
 }
 
 /** The arguments of a tool, as a JSON schema. */
-export function inputSchema({ operands, needs, options: names, texts: own }: Tool): Readonly<Record<string, unknown>> {
-  const texts = Object.entries(operands).map(([name, description]) => [name, { type: "string", description }] as const);
+export function inputSchema(tool: Tool): Readonly<Record<string, unknown>> {
+  const operandSchemas = Object.entries(tool.operands).map(
+    ([name, description]) => [name, { type: "string", description }] as const,
+  );
+  const optionSchemas = tool.options.map((name) => [name, optionSchema(name, tool.texts?.[name])] as const);
   return {
     type: "object",
-    properties: Object.fromEntries([
-      ...texts,
-      ...names.map((name) => [name, optionSchema(name, own?.[name])] as const),
-    ]),
-    required: needs,
+    properties: Object.fromEntries([...operandSchemas, ...optionSchemas]),
+    required: tool.needs,
     additionalProperties: false,
   };
 }
@@ -132,5 +133,6 @@ function optionSchema(name: ToolOption, description: string = optionTexts[name])
   const { value, repeatable }: OptionEntry = options[name];
   if (repeatable === true) return { type: "array", items: { type: "string" }, description };
   if (value === null) return { type: "boolean", description };
-  return { type: value === "K" || value === "N" || value === "SECONDS" ? "number" : "string", description };
+  const isNumeric = value === "K" || value === "N" || value === "SECONDS"; // the placeholders of the help
+  return { type: isNumeric ? "number" : "string", description };
 }

@@ -11,10 +11,12 @@ export interface TlcRequest {
   readonly spec: string;
   readonly config: string | undefined;
   readonly libraries: readonly string[];
-  /** See `JavaArguments`. */
+  /** Jars and options that may supply Java overrides, which Talus does not run. */
   readonly foreignCode: readonly string[];
+  /** The directories below which the spec may write files. */
   readonly writable: readonly string[];
   readonly invariants: readonly string[];
+  /** The names of all given flags, without their dash. */
   readonly flags: ReadonlySet<string>;
   /** Undefined for `-workers auto`. */
   readonly workers: number | undefined;
@@ -36,6 +38,7 @@ export interface Simulation {
   readonly mode: "simulate" | "generate";
   readonly walksPerWorker: number;
   readonly length: number;
+  /** If given, each walk is written to a file whose name begins with it. */
   readonly prefix: string | undefined;
 }
 
@@ -54,7 +57,7 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
   const specs = given("").flat();
   if (specs.length === 0) throw new UsageError("Missing input TLA+ module", "talus tlc -help lists the flags");
   if (specs.length > 1) throw new UsageError(`more than one input files: ${specs.join(" and ")}`);
-  parseInteger("-coverage", last("coverage"), 0);
+  parseInteger("-coverage", last("coverage"), 0); // validated only, since coverage is printed once at the end
   const stopAfter = parseInteger("-Dtlc2.TLC.stopAfter", properties.get("tlc2.TLC.stopAfter"), -1) ?? -1;
   return {
     spec: specs[0],
@@ -64,8 +67,7 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
     writable: [".", ...given("-allow-write").flat()],
     invariants: given("inv").flat(),
     flags,
-    workers:
-      last("workers")?.toLowerCase() === "auto" ? undefined : parseInteger("-workers", last("workers") ?? "1", 1),
+    workers: workersOf(last("workers")),
     seed: seedOf(last("seed")),
     timeoutSeconds: stopAfter < 0 ? undefined : stopAfter,
     simulation: simulationOf(given),
@@ -87,8 +89,12 @@ const optionalValues: Readonly<Partial<Record<string, RegExp>>> = {
   generateSpecTE: /^nomonolith$/,
 };
 
+/** Counts the required values in a usage such as `[dot] FILE`: the words that do not begin with a bracket. */
+const requiredValues = (usage: string): number => usage.match(/(^| )\w/g)?.length ?? 0;
+
+/** The number of required values of each accepted flag. */
 const arities: ReadonlyMap<string, number> = new Map([
-  ...Object.entries(supportedFlags).map(([name, [values]]) => [name, values.match(/(^| )\w/g)?.length ?? 0] as const),
+  ...Object.entries(supportedFlags).map(([name, [usage]]) => [name, requiredValues(usage)] as const),
   ...ignoredFlags.flatMap((names, arity) => names.map((name) => [name, arity] as const)),
 ]);
 
@@ -103,18 +109,20 @@ function groupWords(args: readonly string[]): readonly (readonly string[])[] {
     }
     const name = flagName(word);
     if (name === "dump" && words[0]?.startsWith("class,")) throw new UsageError("-dump class is not supported");
-    const count = (arities.get(name) ?? 0) + (optionalValues[name]?.test(words[0] ?? "") === true ? 1 : 0);
+    const hasOptionalValue = optionalValues[name]?.test(words[0] ?? "") === true;
+    const count = (arities.get(name) ?? 0) + (hasOptionalValue ? 1 : 0);
     if (words.length < count) throw new UsageError(`${word} needs ${count === 1 ? "a value" : "two values"}`);
     groups.push([name, ...words.splice(0, count)]);
   }
   return groups;
 }
 
+/** Returns the canonical name of a flag, ignoring case. Throws `UsageError` for an unknown or rejected flag. */
 function flagName(word: string): string {
   if (word === "-h" || word === "--help") return "help";
   if (word === "--version") return "version";
   const name = [...arities.keys(), ...Object.keys(rejectedFlags)].find(
-    (n) => `-${n.toLowerCase()}` === word.toLowerCase(),
+    (known) => `-${known.toLowerCase()}` === word.toLowerCase(),
   );
   if (name === undefined) throw new UsageError(`unrecognized option: ${word}`, "talus tlc -help lists the flags");
   if (name in rejectedFlags) throw new UsageError(`${word} is not supported`, rejectedFlags[name]);
@@ -126,6 +134,10 @@ function parseInteger(name: string, text: string | undefined, min: number): numb
   if (!/^-?\d+$/.test(text) || Number(text) < min)
     throw new UsageError(`${name} takes an integer${min === -Infinity ? "" : ` of at least ${min}`}, not '${text}'`);
   return Number(text);
+}
+
+function workersOf(text = "1"): number | undefined {
+  return text.toLowerCase() === "auto" ? undefined : parseInteger("-workers", text, 1);
 }
 
 /** Reduces a seed of TLC, which has 64 bits, to 31. */
@@ -140,7 +152,7 @@ function simulationOf(given: FlagValues): Simulation | null {
   if (given("recover").length > 0) throw new UsageError(`-recover is not supported with -${mode}`);
   const settings = given(mode).flat().join(",").split(",");
   const setting = (name: string): string | undefined =>
-    settings.findLast((s) => s.startsWith(name))?.slice(name.length);
+    settings.findLast((item) => item.startsWith(name))?.slice(name.length);
   const walksPerWorker = parseInteger(`-${mode} num`, setting("num="), 1) ?? Infinity;
   const prefix = setting("file=");
   if (prefix !== undefined && walksPerWorker === Infinity) throw new UsageError(`-${mode} file= needs num= too`);
@@ -148,6 +160,7 @@ function simulationOf(given: FlagValues): Simulation | null {
   return { mode, walksPerWorker, length: depth < 0 ? Infinity : depth, prefix };
 }
 
+/** Reads the values of `-dump [dot,OPTIONS] FILE`. As in TLC, the file name gets a suffix if it lacks one. */
 function dumpOf(values: readonly string[] | undefined): TlcRequest["dump"] {
   if (values === undefined) return null;
   const [path, format] = values.toReversed();
@@ -156,22 +169,23 @@ function dumpOf(values: readonly string[] | undefined): TlcRequest["dump"] {
 }
 
 function traceOf([name, path]: readonly string[]): TlcRequest["traces"] {
-  if (name.toLowerCase() === "tlc") return []; // vscode-tlaplus always asks for it
+  if (name.toLowerCase() === "tlc") return []; // skipped, not rejected: vscode-tlaplus always asks for it
   const format = traceFormats.find((known) => known === name.toLowerCase());
   if (format === undefined)
     throw new UsageError(`-dumpTrace ${name} is not supported`, `the formats are ${traceFormats.join(", ")}`);
   return [{ format, path }];
 }
 
+/** Returns a note for each output that the flags request and Talus does not produce. */
 function skippedOutputs(given: FlagValues): readonly string[] {
   const has = (flag: Flag, pattern = /^/): boolean => given(flag).some(([value = ""]) => pattern.test(value));
-  const walks = (pattern?: RegExp): boolean => has("simulate", pattern) || has("generate", pattern);
+  const simulates = (pattern?: RegExp): boolean => has("simulate", pattern) || has("generate", pattern);
   return [
     has("dumpTrace", /^tlc$/i) && "-dumpTrace tlc: TLC's binary format is not written.",
     has("generateSpecTE") && "-generateSpecTE: no trace specification is written; talus explore --out writes one.",
     has("dump", /^dot,.*(snapshot|stuttering)/i) &&
       "-dump dot: snapshots and implicit stuttering steps are not written.",
-    walks(/stats=/) && "stats=: no action graph is written.",
-    walks() && has("dump") && "-dump: a simulation has no state graph to write.",
+    simulates(/stats=/) && "stats=: no action graph is written.",
+    simulates() && has("dump") && "-dump: a simulation has no state graph to write.",
   ].filter((sentence) => sentence !== false);
 }

@@ -5,24 +5,30 @@ import { actionPlace } from "../../core/trace/index.ts";
 import { timeText, type TlcMessage } from "../../core/trace/tlc-message.ts";
 import type { StateProgress } from "../../api/options.ts";
 import { type ActionCount, outDegree, withUntakenActions } from "../../api/search-counts.ts";
+import { messageCodes } from "./message-codes.ts";
 
 /** Reports the number of distinct initial states. */
 export function initialMessage(count: number): TlcMessage {
   const states = `${count} distinct ${count === 1 ? "state" : "states"}`;
-  return { code: 2190, text: `Finished computing initial states: ${states} generated at ${timeText(new Date())}.` };
+  return {
+    code: messageCodes.initialStatesGenerated,
+    text: `Finished computing initial states: ${states} generated at ${timeText(new Date())}.`,
+  };
 }
 
-/** The progress of a search at a level, or of a simulation, which counts only the generated states. */
+/** Reports the progress of a search at a level. A simulation counts only the generated states, and prints -1 for the
+ *  other counts, as TLC does. */
 export function progressMessage(level: number, states: StateProgress, isSimulation: boolean): TlcMessage {
   const counts = countsText(isSimulation ? { ...states, distinct: -1, queue: -1 } : states, formatCount);
-  return { code: isSimulation ? 2209 : 2200, text: `Progress(${level}) at ${timeText(new Date())}: ${counts}` };
+  const code = isSimulation ? messageCodes.simulationProgress : messageCodes.progress;
+  return { code, text: `Progress(${level}) at ${timeText(new Date())}: ${counts}` };
 }
 
 function countsText({ generated, distinct, queue }: StateProgress, format: (n: number) => string): string {
   return `${format(generated)} states generated, ${format(distinct)} distinct states found, ${format(queue)} states left on queue.`;
 }
 
-/** Returns the statistics that TLC prints at the end of a run. */
+/** Returns the statistics that TLC prints at the end of a run. `isTool` is true with the flag `-tool`. */
 export function closingMessages(
   { details: { search, walks }, verdict }: Checked,
   isTool: boolean,
@@ -32,22 +38,28 @@ export function closingMessages(
     return [
       isTool
         ? progressMessage(walks.walks, { generated, distinct: 0, queue: 0 }, true)
-        : { code: 2209, text: `Progress: ${generated} states checked, ${walks.walks} traces generated` },
-      { code: 2210, text: `The number of states generated: ${generated}\nSimulation using seed ${seed} and aril 0` },
+        : {
+            code: messageCodes.simulationProgress,
+            text: `Progress: ${generated} states checked, ${walks.walks} traces generated`,
+          },
+      {
+        code: messageCodes.simulationStatistics,
+        text: `The number of states generated: ${generated}\nSimulation using seed ${seed} and aril 0`,
+      },
     ];
   }
   if (search === undefined) return [];
   const counts = [
     ...(isTool ? [progressMessage(search.depth, search, false)] : []),
-    { code: 2199, text: countsText(search, String) },
+    { code: messageCodes.statistics, text: countsText(search, String) },
   ];
   if (verdict.kind === "unknown") return counts; // the next lines call the search complete
   const { average, least, greatest, percentile95 } = outDegree(search.degrees);
   const degree = `${Math.round(average)} (minimum is ${least}, the maximum ${greatest} and the 95th percentile is ${percentile95})`;
   return [
     ...counts,
-    { code: 2194, text: `The depth of the complete state graph search is ${search.depth}.` },
-    { code: 2268, text: `The average outdegree of the complete state graph is ${degree}.` },
+    { code: messageCodes.searchDepth, text: `The depth of the complete state graph search is ${search.depth}.` },
+    { code: messageCodes.outdegree, text: `The average outdegree of the complete state graph is ${degree}.` },
   ];
 }
 
@@ -56,13 +68,18 @@ export function coverageMessages({ problem, model }: Checked, counted: readonly 
   if (problem?.next == null) return [];
   const { program } = problem;
   const rows = withUntakenActions(problem, counted).map((action): TlcMessage => {
-    const isInit = (program.definitions.find(({ name }) => name === action.name)?.level ?? 2) < 2;
-    const title = `<${action.name.replace(/^.*!/, "")} ${actionPlace(action, model.sources)}>`;
-    return { code: isInit ? 2773 : 2772, text: `${title}: ${action.found}:${action.taken}` };
+    const level = program.definitions.find(({ name }) => name === action.name)?.level;
+    const isInit = level !== undefined && level < 2; // an action has level 2
+    const unqualifiedName = action.name.replace(/^.*!/, "");
+    const title = `<${unqualifiedName} ${actionPlace(action, model.sources)}>`;
+    return {
+      code: isInit ? messageCodes.coverageOfInit : messageCodes.coverageOfAction,
+      text: `${title}: ${action.found}:${action.taken}`,
+    };
   });
   return [
-    { code: 2201, text: `The coverage statistics at ${timeText(new Date())}` },
+    { code: messageCodes.coverageStart, text: `The coverage statistics at ${timeText(new Date())}` },
     ...rows,
-    { code: 2202, text: "End of statistics." },
+    { code: messageCodes.coverageEnd, text: "End of statistics." },
   ];
 }

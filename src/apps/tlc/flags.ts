@@ -1,4 +1,5 @@
-/** TLC's flags that are honoured: the names of their values, and their line in the help. */
+/** The flags of TLC that Talus honours, each with the usage of its values and its help text. The parser counts the
+ *  words of a usage outside brackets as the required values. */
 export const supportedFlags = {
   config: ["FILE", "model configuration (default SPEC.cfg)"],
   workers: ["N|auto", "threads (default 1)"],
@@ -27,7 +28,7 @@ export const supportedFlags = {
 
 export type Flag = keyof typeof supportedFlags;
 
-/** Tuning flags without a meaning here, by their number of values. */
+/** TLC's tuning flags, which are accepted and ignored. The flags of the first list take no value, the others one. */
 export const ignoredFlags: readonly (readonly string[])[] = [
   ["modelcheck", "cleanup", "gzip", "terse", "debug", "noGenerateSpecTE", "noTE", "noGenerateSpecTEBin", "noTEBin"],
   ["lncheck", "fp", "fpmem", "fpbits", "maxSetSize", "aril", "teSpecOutDir", "suppressMessages"],

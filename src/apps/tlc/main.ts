@@ -11,11 +11,13 @@ import type { DropInMain } from "../cli/drop-ins.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { readTlcArguments } from "./arguments.ts";
 import { tlcHelp } from "./flags.ts";
+import { messageCodes } from "./message-codes.ts";
 import { replaceTool } from "./other-tools.ts";
 
 /** TLC's exit code for a wrong command line. */
 const usageCode = 1;
 
+/** Runs a command line of TLC, SANY or the PlusCal translator, and returns its exit code. */
 export const main: DropInMain = async (args, terminal, signals, talus) => {
   const print = (message: TlcMessage): void => terminal.print(tlcText(message, args.includes("-tool")));
   try {
@@ -31,26 +33,24 @@ export const main: DropInMain = async (args, terminal, signals, talus) => {
       terminal.print(request === "help" ? tlcHelp() : `talus ${version}\n`);
       return exitCodes.ok.code;
     }
-    const maySave = ["checkpoint", "metadir", "recover"].some((flag) => request.flags.has(flag));
+    const mayCheckpoint = ["checkpoint", "metadir", "recover"].some((flag) => request.flags.has(flag));
     const ending = await supervise<string, number>("tlc-worker", request, {
       ...signals,
       megabytes: null,
       timeoutSeconds: request.timeoutSeconds ?? null,
-      ...(maySave ? { graceSeconds: tuning.disk.graceSeconds } : {}),
+      ...(mayCheckpoint ? { graceSeconds: tuning.disk.graceSeconds } : {}),
       onEvent: terminal.print,
     });
     if (ending.kind === "done") return ending.result;
+    // the child was killed; `detail` is shown only if the reason is a stack overflow
     const text = headline({ kind: "unknown", depth: -1, reason: ending.reason, detail: "the call stack overflowed" });
-    print({ code: 1000, kind: "error", text });
+    print({ code: messageCodes.general, kind: "error", text });
     print(finishedMessage(new Date(processStart()), new Date()));
     return exitCodes.unknown.code;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    print({
-      code: 1102,
-      kind: "error",
-      text: `${error.message}${error.hint === null ? "" : `\n  hint: ${error.hint}`}`,
-    });
+    const text = error.hint === null ? error.message : `${error.message}\n  hint: ${error.hint}`;
+    print({ code: messageCodes.wrongCommandLine, kind: "error", text });
     return usageCode;
   }
 };

@@ -1,10 +1,13 @@
 import { javaArguments } from "../cli/java-arguments.ts";
 import { UsageError } from "../cli/usage-error.ts";
 
+/** A tool of tla2tools.jar other than TLC. */
 interface Tool {
+  /** The Talus command that replaces it. */
   readonly command: string;
   /** Flags that change neither the verdict nor the meaning of the output. */
   readonly ignored: readonly string[];
+  /** Shown when any other flag is rejected. */
   readonly hint: string | null;
 }
 
@@ -25,7 +28,8 @@ export interface Replacement {
   readonly note: string | null;
 }
 
-/** Returns null if the command line is not one of those tools. Throws `UsageError`. */
+/** Translates a Java command line of SANY or the PlusCal translator; returns null for any other. Throws `UsageError`
+ *  for an unsupported flag. */
 export function replaceTool(args: readonly string[], environment: NodeJS.ProcessEnv): Replacement | null {
   const mainClass = args.find((word) => Object.hasOwn(tools, word));
   if (mainClass === undefined || args.includes("tlc2.TLC")) return null;

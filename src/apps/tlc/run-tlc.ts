@@ -1,3 +1,4 @@
+// The supervised half of `talus tlc`. Scripts and editors parse TLC's messages, so their wording and order are fixed.
 import { randomInt } from "node:crypto";
 import { appendFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -16,6 +17,7 @@ import { OutputError, prepareOutput, writeOutput } from "../cli/write-output.ts"
 import type { Simulation, TlcRequest } from "./arguments.ts";
 import { closingMessages, coverageMessages, initialMessage, progressMessage } from "./count-messages.ts";
 import { dumpText } from "./dump.ts";
+import { messageCodes } from "./message-codes.ts";
 import { readTlcModel } from "./read-tlc-model.ts";
 import { traceText, walkText } from "./trace-formats.ts";
 import { withCodeFrame, verdictMessages } from "./verdict-messages.ts";
@@ -24,6 +26,9 @@ import type { Options } from "../../api/options.ts";
 /** TLC's exit code for a failure that has none of its own, such as a missing file. */
 const generalError = 255;
 
+const defaultCheckpointMinutes = 30;
+
+/** Everything that the steps of one run share. */
 interface Run extends Session {
   readonly request: TlcRequest;
   readonly seed: number;
@@ -51,37 +56,44 @@ export async function runTlc(request: TlcRequest, session: Session): Promise<num
     return code === exitCodes.usage.code ? generalError : code;
   } catch (error) {
     if (!(error instanceof OutputError)) throw error;
-    print({ code: 1000, kind: "error", text: error.message });
+    print({ code: messageCodes.general, kind: "error", text: error.message });
     return generalError;
   } finally {
     print(finishedMessage(started, new Date()));
   }
 }
 
+/** Prints TLC's opening messages, creates the folders of the output files, and reads the model. */
 function start(run: Run): Model {
   const { request, seed, print, emit } = run;
   const isTool = request.flags.has("tool");
-  print({ code: 2262, text: `TLC2 Version of Talus ${version}` });
+  print({ code: messageCodes.version, text: `TLC2 Version of Talus ${version}` });
   if (request.simulation === null)
-    print({ code: 2187, text: `Running breadth-first search Model-Checking with seed ${seed}.` });
-  else print({ code: 2188, text: `Running Random Simulation with seed ${seed}.` });
-  for (const text of request.skipped) print({ code: 1000, text: `Note: ${text}` });
+    print({
+      code: messageCodes.modeModelChecking,
+      text: `Running breadth-first search Model-Checking with seed ${seed}.`,
+    });
+  else print({ code: messageCodes.modeSimulation, text: `Running Random Simulation with seed ${seed}.` });
+  for (const text of request.skipped) print({ code: messageCodes.general, text: `Note: ${text}` });
   for (const { path } of request.traces) prepareOutput(path);
   if (request.dump !== null) prepareOutput(inFolder(request.dump.path, run));
   if (request.userFile !== undefined) writeOutput(request.userFile, []);
-  if (isTool) print({ code: 2220, text: "Starting SANY..." });
+  if (isTool) print({ code: messageCodes.sanyStart, text: "Starting SANY..." });
   const model = readTlcModel(request);
   const modules = model.modules.filter(({ file }) => !file.startsWith("<"));
   for (const { file } of modules) emit(`Parsing file ${resolve(file)}\n`);
   for (const { name } of modules) emit(`Semantic processing of module ${name}\n`);
-  if (isTool) print({ code: 2219, text: "SANY finished." });
-  print({ code: 2185, text: `Starting... (${timeText(new Date())})` });
-  if (!hasErrors(model.diagnostics)) print({ code: 2189, text: "Computing initial states..." });
+  if (isTool) print({ code: messageCodes.sanyEnd, text: "SANY finished." });
+  print({ code: messageCodes.starting, text: `Starting... (${timeText(new Date())})` });
+  if (!hasErrors(model.diagnostics))
+    print({ code: messageCodes.computingInitialStates, text: "Computing initial states..." });
   return model;
 }
 
+/** Expands TLC's placeholder `${metadir}` at the start of a path. */
 const inFolder = (path: string, { folder }: Run): string => path.replace(/^\$\{metadir\}/, () => folder);
 
+/** Returns the options that search and simulation share: the limits, the output of Print, and progress messages. */
 function runOptions({ request: { timeoutSeconds, userFile, simulation }, signal, poll, emit, print }: Run): Options {
   let nextProgressAt: number = tuning.tlcProgress.first;
   return {
@@ -110,14 +122,17 @@ async function search(model: Model, run: Run): Promise<Sampled> {
   return { answer, isClean: isCleanExit(answer), actions: answer.details.search?.actions ?? [] };
 }
 
-/** TLC succeeds when the spec ends the search. It tests the temporal properties first, which stay open here. */
+/** Whether the spec ended the search with TLCSet("exit", TRUE), and that counts as a success as in TLC. It does not if
+ *  there are temporal properties: TLC checks them before it exits, but Talus leaves them undecided. */
 function isCleanExit({ verdict, others, problem }: Checked): boolean {
   return isExitVerdict(verdict) && others.length === 0 && problem?.liveness.length === 0;
 }
 
 function checkpointOptions({ request, folder, print }: Run): Options {
   const { metadir, recover, checkpointMinutes } = request;
-  const minutes = checkpointMinutes ?? ((metadir ?? recover) === undefined ? 0 : 30);
+  // 0 means never; checkpoints are on by default only if the command line names a directory for them
+  const namesDirectory = metadir !== undefined || recover !== undefined;
+  const minutes = checkpointMinutes ?? (namesDirectory ? defaultCheckpointMinutes : 0);
   if (metadir !== undefined && recover === undefined) prepareOutput(folder);
   if (minutes === 0 && recover === undefined) return { spillFolder: metadir };
   return {
@@ -127,16 +142,16 @@ function checkpointOptions({ request, folder, print }: Run): Options {
     onCheckpoint: ({ kind, distinct, queue }) => {
       if (kind === "resumed")
         return print({
-          code: 2198,
+          code: messageCodes.recoveryEnd,
           text: `Recovery completed. ${distinct} states examined. ${queue} states on queue.`,
         });
-      print({ code: 2195, text: `Checkpointing of run ${folder}` });
-      print({ code: 2196, text: `Checkpointing completed at (${timeText(new Date())})` });
+      print({ code: messageCodes.checkpointStart, text: `Checkpointing of run ${folder}` });
+      print({ code: messageCodes.checkpointEnd, text: `Checkpointing completed at (${timeText(new Date())})` });
     },
   };
 }
 
-/** One thread takes the walks of all of TLC's workers. */
+/** Runs `-simulate`. One thread takes the walks of all of TLC's workers; files are named PREFIX_WORKER_WALK. */
 function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation, run: Run): Promise<Sampled> {
   const walks = walksPerWorker * (run.request.workers ?? processors());
   const options = {
@@ -157,18 +172,21 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
   });
 }
 
+/** Prints the warnings, verdicts and statistics. `isClean` means that a partial search counts as a success. */
 function report({ answer, isClean, actions }: Sampled, { request: { flags }, print }: Run): void {
   for (const warning of answer.warnings)
-    if (warning.severity === "warning") print({ code: 1000, kind: "warning", text: withCodeFrame(warning, answer) });
+    if (warning.severity === "warning")
+      print({ code: messageCodes.general, kind: "warning", text: withCodeFrame(warning, answer) });
   // a partial success among the other verdicts must not print TLC's sentence for success
   const verdicts = [answer.verdict, ...answer.others.filter(({ kind }) => kind !== "holds" && kind !== "proved")];
   const sample = isExitVerdict(answer.verdict) ? 'The search up to TLCSet("exit", TRUE)' : "The random walks";
-  if (isClean) print({ code: 1000, text: `${sample} met no violation. This is not a proof.` });
+  if (isClean) print({ code: messageCodes.general, text: `${sample} met no violation. This is not a proof.` });
   else for (const verdict of verdicts) verdictMessages(verdict, answer, flags.has("difftrace")).forEach(print);
   if (flags.has("coverage")) coverageMessages(answer, actions).forEach(print);
   closingMessages(answer, flags.has("tool")).forEach(print);
 }
 
+/** Writes the files of `-dumpTrace` and `-dump`. */
 function writeResults(answer: Checked, run: Run): void {
   const { verdict, model } = answer;
   const { traces, dump } = run.request;
@@ -179,6 +197,6 @@ function writeResults(answer: Checked, run: Run): void {
     }
   if (dump === null || answer.details.search === undefined) return;
   if (verdict.kind === "unknown" && verdict.reason !== "incomplete")
-    run.print({ code: 1000, text: "Note: -dump: nothing is written for a search that was stopped." });
+    run.print({ code: messageCodes.general, text: "Note: -dump: nothing is written for a search that was stopped." });
   else writeOutput(inFolder(dump.path, run), dumpText(answer, dump.dot, run.seed));
 }

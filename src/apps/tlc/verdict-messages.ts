@@ -5,36 +5,47 @@ import { type Diagnostic, renderDiagnostics } from "../../core/diagnostic/index.
 import { actionPlace } from "../../core/trace/index.ts";
 import type { TlcMessage } from "../../core/trace/tlc-message.ts";
 import { tlcState, traceMessages } from "../../core/trace/to-tlc.ts";
+import { messageCodes } from "./message-codes.ts";
 
-/** Returns TLC's messages for one verdict of the answer. */
+/** Returns TLC's messages for one verdict of the answer. With `isDiff`, a trace shows only the changed variables. */
 export function verdictMessages(verdict: Verdict, answer: Checked, isDiff: boolean): readonly TlcMessage[] {
   switch (verdict.kind) {
     case "holds":
     case "proved": {
       const caveat = verdict.kind === "holds" && verdict.sampled !== undefined ? `\n  ${headline(verdict)}` : "";
-      return [{ code: 2193, text: `Model checking completed. No error has been found.${caveat}` }];
+      return [{ code: messageCodes.success, text: `Model checking completed. No error has been found.${caveat}` }];
     }
     case "unknown":
-      return [error(1000, headline(verdict))];
+      return [error(messageCodes.general, headline(verdict))];
     case "error": {
       const errors = verdict.diagnostics.filter(({ severity }) => severity === "error");
-      const failed = exitCodeOf(answer) === exitCodes.spec.code ? ["Parsing or semantic analysis failed."] : [];
-      return [
-        ...errors.map((item) => error(1000, withCodeFrame(item, answer))),
-        ...failed.map((text) => error(3002, text)),
-      ];
+      const messages = errors.map((item) => error(messageCodes.general, withCodeFrame(item, answer)));
+      if (exitCodeOf(answer) !== exitCodes.spec.code) return messages;
+      return [...messages, error(messageCodes.parsingFailed, "Parsing or semantic analysis failed.")];
     }
-    case "assumption": {
-      const { diagnostic, name } = verdict;
-      const assumption = answer.problem?.program.assumptions.find((item) => item.name === name);
-      const place = actionPlace(assumption?.expr ?? diagnostic, answer.model.sources);
-      if (diagnostic.code === "E534") return [error(2104, `Assumption ${place} is false.`)];
-      if (diagnostic.code === "E535") return [error(2404, `Postcondition ${name} at ${place} is false.`)];
-      if (diagnostic.code === "E538") return [error(1000, headline(verdict))];
-      return [error(2105, `Evaluating assumption ${place} failed.\n${withCodeFrame(diagnostic, answer)}`)];
-    }
+    case "assumption":
+      return [assumptionMessage(verdict, answer)];
     default:
       return counterexampleMessages(verdict, answer, isDiff);
+  }
+}
+
+/** The verdict `assumption` covers all checks that have no trace. Its diagnostic says which one failed. */
+function assumptionMessage(verdict: Extract<Verdict, { kind: "assumption" }>, answer: Checked): TlcMessage {
+  const { diagnostic, name } = verdict;
+  const assumption = answer.problem?.program.assumptions.find((item) => item.name === name);
+  const location = actionPlace(assumption?.expr ?? diagnostic, answer.model.sources);
+  switch (diagnostic.code) {
+    case "E534":
+      return error(messageCodes.assumptionFalse, `Assumption ${location} is false.`);
+    case "E535":
+      return error(messageCodes.postconditionFalse, `Postcondition ${name} at ${location} is false.`);
+    case "E538": // a _POSSIBLE condition is never true
+      return error(messageCodes.general, headline(verdict));
+    default: {
+      const text = `Evaluating assumption ${location} failed.\n${withCodeFrame(diagnostic, answer)}`;
+      return error(messageCodes.assumptionEvaluationError, text);
+    }
   }
 }
 
@@ -49,7 +60,8 @@ function counterexampleMessages(verdict: Counterexample, answer: Checked, isDiff
   const trace = answer.shown(verdict.trace);
   if (verdict.kind === "violated" && verdict.of !== "liveness" && trace.states.length === 1) {
     const rest = `${verdict.property} is violated by the initial state:\n${tlcState(trace.variables, trace.states[0].values)}`;
-    return [verdict.of === "invariant" ? error(2107, `Invariant ${rest}`) : error(2108, `Property ${rest}`)];
+    if (verdict.of === "invariant") return [error(messageCodes.invariantViolatedInitially, `Invariant ${rest}`)];
+    return [error(messageCodes.propertyViolatedInitially, `Property ${rest}`)];
   }
   const states = trace.states.length === 0 ? [] : traceMessages(trace, answer.model.sources, isDiff);
   return [error(tlcMessage(verdict).code, counterexampleSentence(verdict, answer)), ...states];
@@ -67,6 +79,6 @@ function counterexampleSentence(verdict: Counterexample, answer: Checked): strin
     return `${first}\n${withCodeFrame(verdict.diagnostic, answer)}`;
   }
   const { code, text } = tlcMessage(verdict);
-  // scripts match the sentence of the TLC version that they were written for
-  return code === 2116 ? `${text}\nError: Temporal properties were violated.\n` : text;
+  // TLC's versions word this differently, and scripts match one wording, so both are printed
+  return code === messageCodes.temporalPropertyViolated ? `${text}\nError: Temporal properties were violated.\n` : text;
 }

@@ -7,14 +7,23 @@ export interface CodeExample {
   readonly right: string;
 }
 
-/** The examples of `examples.tla`, by code. */
+/**
+ * An entry of `examples.tla`. Entries are separated by an empty line, and `cfg` after the code marks a configuration:
+ *
+ *     E102
+ *     wrong
+ *       Greeting == "hello
+ *     right
+ *       Greeting == "hello"
+ */
+const entryPattern = /^([EW]\d{3})( cfg)?\nwrong\n([^]*?)\nright\n([^]*?)\n(?=\n|$(?!\n))/gm;
+
+/** The examples that `talus help CODE` shows, by code. */
 export const codeExamples: ReadonlyMap<string, CodeExample> = new Map(
-  [...examples.matchAll(/^([EW]\d{3})( cfg)?\nwrong\n([^]*?)\nright\n([^]*?)\n(?=\n|$(?!\n))/gm)].map(
-    ([, code, cfg, wrong, right]) => [
-      code,
-      { language: cfg === undefined ? "tla" : "cfg", wrong: unindented(wrong), right: unindented(right) },
-    ],
-  ),
+  [...examples.matchAll(entryPattern)].map(([, code, cfg, wrong, right]) => [
+    code,
+    { language: cfg === undefined ? "tla" : "cfg", wrong: unindented(wrong), right: unindented(right) },
+  ]),
 );
 
 function unindented(text: string): string {

@@ -29,17 +29,18 @@ export function codePage(name: string): CodePage | null {
   return {
     code,
     severity,
-    message: (text as (parameters: unknown) => string)(anything), // every property of `anything` prints as `...`
+    message: (text as (parameters: unknown) => string)(placeholders),
     about: aboutOf(code, severity, limit),
     hint,
     example: codeExamples.get(code) ?? null,
   };
 }
 
-/** Placeholder parameters: each is a one-element list, so it prints as `...` both when joined and when interpolated. */
-const anything: unknown = new Proxy({}, { get: () => ["..."] });
+/** Stands in for the parameters of any message. Each property is `["..."]`, which prints as `...` whether the message
+ *  joins it or interpolates it. */
+const placeholders: unknown = new Proxy({}, { get: () => ["..."] });
 
-/** The category of each range of codes; see `diagnosticsOf`. */
+/** The category of a code, by its first digit. */
 const areas: Readonly<Record<string, string>> = {
   1: "TLA+ and PlusCal syntax",
   2: "name resolution, arity and modules",
@@ -50,9 +51,9 @@ const areas: Readonly<Record<string, string>> = {
   7: "files and the command line",
 };
 
-function aboutOf(code: string, severity: Severity, limit: boolean): string {
+function aboutOf(code: string, severity: Severity, isLimitation: boolean): string {
   const area = `Category: ${areas[code[1]]}.`;
-  if (limit) return `${area} This is a limitation of Talus, not an error in the spec: the verdict is 'unknown'.`;
+  if (isLimitation) return `${area} This is a limitation of Talus, not an error in the spec: the verdict is 'unknown'.`;
   switch (severity) {
     case "error":
       return area;

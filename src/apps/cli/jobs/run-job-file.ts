@@ -1,7 +1,7 @@
 import { basename, dirname } from "node:path";
 import { exitCodes } from "../../../answer/exit-code.ts";
 import { buildId } from "../../../base/build-id.ts";
-import { renderDiagnostic } from "../../../core/diagnostic/index.ts";
+import { type Diagnostic, renderDiagnostic } from "../../../core/diagnostic/index.ts";
 import { fileOfAnswer, isStopped, readJob, stopFileOf, stopsOthers } from "../../../api/jobs/job-files.ts";
 import { runJob } from "../../../api/jobs/run-job.ts";
 import type { Settings } from "../settings.ts";
@@ -15,20 +15,28 @@ import { repeatEvery } from "../../../runtime/clock.ts";
 /** The interval at which a job checks whether another one has found an error. */
 const pollSeconds = 0.5;
 
-/** Runs `talus run-job`: runs a job, writes the answer next to it, and returns the exit code. */
+/**
+ * Runs `talus run-job`: runs a job, writes the answer next to it, and returns the exit code. The jobs of a folder
+ * communicate only through files: one that finds an error writes a stop file, for which the others poll.
+ */
 export async function runJobFile({ paths, json }: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const [path] = paths;
   const folder = dirname(path);
   const name = basename(path);
-  const read = readJob(name, folderReader(folder));
-  if ("code" in read) {
-    terminal.tell(`${renderDiagnostic(read, new Map(), { color: terminal.errorColor })}\n`);
+  const reportError = (error: Diagnostic): void =>
+    terminal.tell(`${renderDiagnostic(error, new Map(), { color: terminal.errorColor })}\n`);
+  const report = (text: string): void =>
+    terminal.print(json ? `${JSON.stringify({ job: name, answer: text })}\n` : `${name}: ${text}\n`);
+
+  const jobOrError = readJob(name, folderReader(folder));
+  if ("code" in jobOrError) {
+    reportError(jobOrError);
     return exitCodes.usage.code;
   }
-  const { job, bundle } = read;
+  const { job, bundle } = jobOrError;
   if (job.build !== buildId)
     terminal.tell(`${name} was created by Talus ${job.build ?? job.talus}; this result comes from ${buildId}.\n`);
-  const stopFile = stopFileOf(job);
+
   const cancellation = new AbortController();
   const poll = (): void => {
     if (signals.soon.aborted || isStopped(name, job, folderReader(folder))) cancellation.abort();
@@ -38,19 +46,17 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
   const stopPolling = repeatEvery(pollSeconds, poll);
   const answer = await runJob(job, bundle, cancellation.signal);
   stopPolling();
-  const report = (text: string): void =>
-    terminal.print(json ? `${JSON.stringify({ job: name, answer: text })}\n` : `${name}: ${text}\n`);
   if (cancellation.signal.aborted) {
     report(signals.soon.aborted ? "Interrupted." : "Cancelled: another job found an error.");
     return signals.soon.aborted ? exitCodes.unknown.code : exitCodes.ok.code;
   }
+
   const files = [
     fileOfAnswer(name, job, answer),
-    ...(stopsOthers(job, answer) ? [{ name: stopFile, text: `${name}\n` }] : []),
+    ...(stopsOthers(job, answer) ? [{ name: stopFileOf(job), text: `${name}\n` }] : []),
   ];
   const writeError = writeInto(folder, files);
-  if (writeError !== null)
-    terminal.tell(`${renderDiagnostic(writeError, new Map(), { color: terminal.errorColor })}\n`);
+  if (writeError !== null) reportError(writeError);
   report(sentenceOf(answer));
   return writeError === null ? exitCodes.ok.code : exitCodes.usage.code;
 }

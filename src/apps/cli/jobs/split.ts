@@ -24,6 +24,7 @@ export async function split(settings: Settings, terminal: Terminal): Promise<num
   if (hasErrors(diagnostics)) return exitCodeOfErrors(diagnostics);
   const files = splitRun(model, options, sweep);
   const [folder] = settings.paths;
+  // the files of an earlier split are removed only after the new ones are written
   const obsolete = obsoleteFiles(folderReader(folder), files);
   const code = writeJobs(files, settings, terminal, packedFiles(model));
   if (code === exitCodes.ok.code) for (const name of obsolete) rmSync(join(folder, name), { force: true });
@@ -32,12 +33,13 @@ export async function split(settings: Settings, terminal: Terminal): Promise<num
 
 /** Runs `talus split --continue`: splits the jobs that have timed out. */
 function splitTimedOutJobs(settings: Settings, terminal: Terminal): number {
-  const files = continueRun(folderReader(settings.paths[0]));
-  if (!("code" in files)) return writeJobs(files, settings, terminal);
-  printDiagnostics(terminal, [files]);
+  const filesOrError = continueRun(folderReader(settings.paths[0]));
+  if (!("code" in filesOrError)) return writeJobs(filesOrError, settings, terminal);
+  printDiagnostics(terminal, [filesOrError]);
   return exitCodes.usage.code;
 }
 
+/** Writes the files, prints a summary, and returns the exit code. `packed` names the source files in the bundle. */
 function writeJobs(
   files: readonly OutFile[],
   { paths: [folder], json }: Settings,
@@ -50,12 +52,19 @@ function writeJobs(
     return exitCodes.usage.code;
   }
   const jobs = files.map(({ name }) => name).filter((name) => name.startsWith("job-"));
-  const names = jobs.length < 2 ? jobs.join("") : `${jobs[0]} to ${jobs[jobs.length - 1]}`;
-  if (json) terminal.print(`${JSON.stringify({ folder, jobs: jobs.length, names: jobs, packed })}\n`);
-  else if (jobs.length === 0) terminal.print("No job timed out.\n");
-  else terminal.print(`Wrote ${jobs.length} ${jobs.length === 1 ? "job" : "jobs"} to ${folder}: ${names}\n`);
-  if (!json && packed !== undefined) terminal.print(`Packed: ${packed.join(", ")}\n`);
+  if (json) {
+    terminal.print(`${JSON.stringify({ folder, jobs: jobs.length, names: jobs, packed })}\n`);
+  } else {
+    terminal.print(`${wroteJobsText(jobs, folder)}\n`);
+    if (packed !== undefined) terminal.print(`Packed: ${packed.join(", ")}\n`);
+  }
   return exitCodes.ok.code;
+}
+
+function wroteJobsText(jobs: readonly string[], folder: string): string {
+  if (jobs.length === 0) return "No job timed out.";
+  if (jobs.length === 1) return `Wrote 1 job to ${folder}: ${jobs[0]}`;
+  return `Wrote ${jobs.length} jobs to ${folder}: ${jobs[0]} to ${jobs.at(-1)}`;
 }
 
 function printDiagnostics(terminal: Terminal, diagnostics: readonly Diagnostic[], sources: Sources = new Map()): void {

@@ -16,6 +16,7 @@ import { buildId } from "../../../base/build-id.ts";
 export async function worker(settings: Settings, terminal: Terminal, signals: Signals): Promise<number> {
   const [url] = settings.paths;
   const budget = settings.options.memoryMegabytes;
+  // Each slot runs one job at a time, in a process that gets an equal share of the memory budget.
   const slots = settings.options.workers ?? Math.min(processors(), processesWithin(budget));
   const memoryMegabytes = megabytesOfProcess(budget, slots);
   const log = (text: string): void => {
@@ -33,6 +34,7 @@ export async function worker(settings: Settings, terminal: Terminal, signals: Si
     onNote: (text) => terminal.tell(`${text}\n`),
     onAnswered: ({ engine, request }, answer) => log(`${request.spec}, ${engine}: ${sentenceOf(answer)}`),
   });
+  // The first Ctrl-C requeues the running jobs; the second returns without waiting for that.
   const forcedStop = new Promise<void>((resolve) =>
     signals.now.addEventListener("abort", () => resolve(), { once: true }),
   );

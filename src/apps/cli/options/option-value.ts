@@ -1,11 +1,12 @@
 import { splitList } from "../split-list.ts";
 import { UsageError } from "../usage-error.ts";
 
-/** The text given for an option. Each method parses it as one kind of value, and throws `UsageError` if it is not one. */
+/** The text given for an option. Each method parses it as one kind of value, or throws `UsageError`. */
 export interface OptionValue {
   readonly text: string;
   /** The comma-separated items of all occurrences. */
   list(): readonly string[];
+  /** An integer of at least `min`. */
   count(min: number): number;
   seconds(): number;
   /** A number from 0 to 100, with or without a percent sign. */
@@ -13,6 +14,7 @@ export interface OptionValue {
   choice<T extends string>(choices: readonly T[]): T;
 }
 
+/** Wraps the texts of all occurrences of `--name`. Every method but `list` reads only the first. */
 export function optionValue(name: string, occurrences: readonly string[]): OptionValue {
   const [text = ""] = occurrences;
   return {
