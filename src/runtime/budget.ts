@@ -11,7 +11,8 @@ export function workwatch(): () => number {
   return () => (ticksOf(account) - start) / ticksPerSecond;
 }
 
-/** Returns a function that is true once per `seconds` of counted work; by default, whenever a `checkpoint` is due. */
+/** Returns a function that returns true once per `seconds` of counted work, muted work included. The default is the
+ *  interval at which a long computation should await a `checkpoint`. */
 export function every(seconds: number = tuning.scheduler.slice): () => boolean {
   const account = currentAccount();
   const totalTicks = (): number => ticksOf(account) + account.mutedTicks;
@@ -43,8 +44,13 @@ export interface Share extends Omit<BudgetOptions, "poll"> {
   readonly workSeconds?: number;
 }
 
-/** Everything that ends a computation early: cancellation, the user's time limit, counted work and memory. A run has
- *  one, and passes it or a `child` on. `pause`, `look` and `check` take the bytes in use, and throw `LimitReached`. */
+/**
+ * The limits that can end a computation early: cancellation, the user's time limit, counted work and memory. A run has
+ * one budget, and passes it or a `child` to its parts.
+ *
+ * A search enforces it with `pause` in asynchronous code, or with `look` in synchronous code. Both take the bytes of
+ * memory in use, and throw `LimitReached`.
+ */
 export class Budget {
   /** Aborted on cancellation, and from within `spend` when the counted work is used up; not at the deadline. */
   readonly signal: AbortSignal;
@@ -67,16 +73,17 @@ export class Budget {
     const { timeShare, workSeconds, memoryBytes = this.memoryBytes } = share;
     const left = this.deadline.left();
     const seconds = timeShare === undefined || left === null ? share.timeoutSeconds : left * timeShare;
-    const counted = workSeconds === undefined ? this.signal : signalAfterWork(this.signal, workSeconds);
+    const workLimited = workSeconds === undefined ? this.signal : signalAfterWork(this.signal, workSeconds);
     const signal =
-      share.signal === undefined ? counted : linkedSignal(counted, share.signal, yielders.get(share.signal));
+      share.signal === undefined ? workLimited : linkedSignal(workLimited, share.signal, yielders.get(share.signal));
     const deadline = seconds === undefined ? this.deadline : deadlineIn(seconds);
     return new Budget({ signal, memoryBytes, poll: this.#poll }, deadline);
   }
 
   /** Returns why the budget is spent, or null. Running out of counted work counts as an interruption. */
   spent(): "interrupted" | "timeout" | null {
-    return this.signal.aborted ? "interrupted" : this.deadline.expired() ? "timeout" : null;
+    if (this.signal.aborted) return "interrupted";
+    return this.deadline.expired() ? "timeout" : null;
   }
 
   /** Returns the time until the deadline, at least 1; Infinity without a time limit. */
@@ -84,7 +91,7 @@ export class Budget {
     return (this.deadline.left() ?? Infinity) * 1000;
   }
 
-  /** Whether enough work was done since the last time, so that `pause` should be called. */
+  /** Whether enough work has been done that `pause` should be called. Reading true starts the next interval. */
   get due(): boolean {
     return this.#isPauseDue();
   }
@@ -102,6 +109,7 @@ export class Budget {
     this.check(bytes);
   }
 
+  /** Checks the limits now, and throws `LimitReached` if one is reached. */
   check(bytes: number): void {
     const limit = this.spent() ?? (bytes > this.memoryBytes ? "memory" : null);
     if (limit !== null) throw new LimitReached(limit);
@@ -131,7 +139,7 @@ const yielders = new WeakMap<AbortSignal, () => Promise<void>>();
  */
 const sources = new WeakMap<AbortSignal, readonly AbortSignal[]>();
 
-/** Like `AbortSignal.any`, but `checkpoint` can still find the task of `signal` from the result. */
+/** Like `AbortSignal.any`, but the result keeps the yielder of `signal`, so `checkpoint` still suspends its task. */
 export function linkedSignal(signal: AbortSignal, other: AbortSignal, yielder = yielders.get(signal)): AbortSignal {
   const linked = AbortSignal.any([signal, other]);
   sources.set(linked, [signal, other]);
@@ -144,5 +152,6 @@ export function linkedSignal(signal: AbortSignal, other: AbortSignal, yielder = 
  * run. Long computations await it at intervals of counted work: see `every`.
  */
 export function checkpoint(signal: AbortSignal | undefined): Promise<void> {
-  return ((signal && yielders.get(signal)) ?? nextTurn)();
+  const yieldThread = (signal && yielders.get(signal)) ?? nextTurn;
+  return yieldThread();
 }

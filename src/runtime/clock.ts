@@ -11,7 +11,8 @@ export const epochSeconds = (): number => Date.now() / 1000;
 
 /** A time limit that the user has set. */
 export interface Deadline {
-  /** Returns the seconds that are left, or null without a limit. At least a millisecond: some solvers read 0 as no limit. */
+  /** Returns the seconds that are left, or null without a limit. The result is at least a millisecond, because some
+   *  solvers read 0 as no limit. */
   readonly left: () => number | null;
   readonly expired: () => boolean;
   /** Calls `action` when the time is over; returns a function that cancels that. */

@@ -1,12 +1,15 @@
+// The contract between the scheduler and its tasks. Effort is measured in work seconds, which are counted rather than
+// timed; see `work.ts`.
+
 /** How a task reports to the scheduler. All amounts are work seconds of that task, and never decrease. */
 export interface Listener<Event> {
-  /**
-   * Reports an event that happened after `at` work seconds. Without `at`, as from another machine, it counts at once.
-   */
+  /** Reports an event that happened after `at` work seconds. An event without `at`, such as one from another machine,
+   *  is delivered at once. */
   readonly emit: (event: Event, at?: number) => void;
-  /** All events up to this amount have been emitted. `Infinity`: the task's work is not counted from here on. */
+  /** Reports the total work so far, which promises that all earlier events have been emitted. `Infinity` means that the
+   *  task's work is not counted from now on. */
   readonly worked: (seconds: number) => void;
-  /** No event follows. */
+  /** Reports that the task has ended, so no further event follows. */
   readonly ended: () => void;
 }
 
@@ -16,7 +19,7 @@ export interface Running {
   readonly isInline: boolean;
   /** Lets it run until its total work reaches `seconds`; it may overshoot. It may use `threads` threads meanwhile. */
   readonly allow: (seconds: number, threads?: number) => void;
-  /** Ends it. An inline task may still emit what it knows before this resolves. */
+  /** Ends the task. An inline task may still emit partial results before this resolves. */
   readonly stop: () => Promise<void>;
 }
 

@@ -3,7 +3,8 @@ import { killTree } from "../base/platform.node.ts";
 import type { Leftover } from "../base/leftover.ts";
 import type { LeftoverMessage } from "./supervised-messages.ts";
 
-/** The external processes and temporary directories of a worker, which cannot clean up once it is killed. */
+/** Tracks the external processes and temporary directories of a worker. A killed worker cannot clean up, so its owner
+ *  does that with this record. */
 export class Leftovers {
   readonly #existing = new Map<string, Leftover>();
 
@@ -11,6 +12,7 @@ export class Leftovers {
     return this.#existing.size === 0;
   }
 
+  /** Records that the worker has created or released a resource. */
   note({ leftover, exists }: LeftoverMessage): void {
     const key = JSON.stringify(leftover);
     if (exists) this.#existing.set(key, leftover);

@@ -9,15 +9,19 @@ export const epochsOf = (workSeconds: number): number => Math.floor(workSeconds 
 const absent = 2 ** 31 - 1;
 
 /** Milliseconds that a waiting thread blocks before it yields to the event loop. */
-const maxBlock = 2;
+const maxBlockMilliseconds = 2;
 
 /** Returns the shared clocks of `threads` threads. At first only thread 0 is running. */
 export const newClocks = (threads: number): Int32Array =>
-  new Int32Array(new SharedArrayBuffer(4 * threads)).fill(absent, 1);
+  new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT * threads)).fill(absent, 1);
 
-/** One thread's view of a deterministic exchange (delayed clause exchange: Nabeshima and Inoue, SAT'20). Each thread
- *  stamps its output with `now`, and takes in exactly the others' output with a stamp below `horizon`. The thread that
- *  is furthest behind never waits. */
+/**
+ * Keeps threads in step, so that they can exchange data deterministically (delayed clause exchange: Nabeshima and
+ * Inoue, SAT'20). Each thread has one `Lockstep`, and a clock in shared memory that counts its work in epochs.
+ *
+ * A thread stamps its output with `now`, and reads exactly those outputs of the others whose stamp is below `horizon`.
+ * So its input depends on counted work, not on timing. The thread that is furthest behind never waits.
+ */
 export class Lockstep {
   readonly thread: number;
   readonly threads: number;
@@ -56,8 +60,8 @@ export class Lockstep {
     for (let thread = 0; thread < this.threads; thread++) {
       const epochOf = (): number => Atomics.load(this.#clocks, thread);
       for (let epoch = epochOf(); epoch < horizon; epoch = epochOf()) {
-        Atomics.wait(this.#clocks, thread, epoch, maxBlock);
-        await nextTurn(); // no checkpoint: this is not a counted point
+        Atomics.wait(this.#clocks, thread, epoch, maxBlockMilliseconds);
+        await nextTurn(); // not a checkpoint, because the number of these waits depends on timing
         if (await isOver()) return false;
       }
     }

@@ -3,7 +3,8 @@ import { getEnvironmentData, resourceLimits, setEnvironmentData } from "node:wor
 import { tuning } from "./tuning.ts";
 
 // One memory budget serves a run; all amounts are megabytes. Workers get shares of it as heap limits, so that one of
-// them can run out alone. Heap limits cover neither typed arrays nor one huge allocation: `supervise.node.ts` does.
+// them can run out alone. Heap limits cover neither typed arrays nor one huge allocation. Those are caught by the
+// watchdog of `supervise.node.ts`, which limits the resident memory of the whole process.
 
 /** Returns the budget of a run without `--memory`, from the bytes of the machine and of its container. Without a
  *  container limit, Node reports undefined, 0 or about 2^64. */
@@ -27,7 +28,8 @@ export function heapForHelper(): number {
   return heapOfWorker(resourceLimits.maxOldGenerationSizeMb, 2);
 }
 
-/** Returns the budget of one of `processes` supervised processes. The stated overhead covers only the first. */
+/** Returns the budget of one of `processes` supervised processes. Only the first one's overhead comes on top of the
+ *  budget; that of the others is deducted from it. */
 export function megabytesOfProcess(budget: number | undefined, processes: number): number {
   const { overhead, reserve, minHeap } = tuning.memory;
   const shared = (budget ?? defaultMegabytes()) - (processes - 1) * (overhead - reserve);
@@ -39,7 +41,7 @@ export function processesWithin(budget: number = defaultMegabytes()): number {
   return Math.max(1, Math.floor(budget / tuning.memory.perProcess));
 }
 
-/** Names a flag that all threads of a supervised process share. */
+/** The key of a flag in shared memory, which is 1 once any thread of a supervised process has loaded Z3. */
 const z3Flag = "talus.z3";
 
 /** Returns a function that gives the resident memory which this process may have. Call it before starting workers. */

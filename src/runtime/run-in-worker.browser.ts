@@ -6,8 +6,11 @@ declare const self: Port & { readonly name: string; readonly location: { readonl
 
 const workerName = "talus-task";
 
-/** Runs each task in a web worker with the script of this one, which must call `serveTask`. A page without COOP and COEP
- *  has no shared memory, so the worker is never paused: it runs ahead, which changes no outcome. */
+/**
+ * The browser's replacement for `run-in-worker.node.ts`. It runs each task in a new web worker with the script of the
+ * current one, which must call `serveTask`. A page without cross-origin isolation has no shared memory, so the worker
+ * cannot be paused. It runs ahead of the schedule, which changes no outcome.
+ */
 export class TaskWorker<Event> {
   run(task: WorkerTask<Event>, listener: Listener<Event>): Running {
     const inbox = new WorkerInbox(task, listener);
@@ -40,6 +43,6 @@ export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
     reportTask<Event>(
       (emit) => body(data, emit),
       (message) => self.postMessage(message),
-      () => {},
+      () => {}, // never waits
     );
 }

@@ -6,6 +6,7 @@ import { startWorker } from "./start-worker.node.ts";
 import { adoptGrant, ThreadGrant } from "./thread-grant.ts";
 import { reportTask, type WorkerBody, WorkerInbox, type WorkerMessage, type WorkerTask } from "./worker-protocol.ts";
 
+/** The `workerData` of the thread: its first task. Later tasks arrive as messages. */
 interface Start<Data> {
   readonly data: Data;
   /** The memory of a `ThreadGrant`: the worker waits inside `spend` while it has no thread. */
@@ -17,6 +18,7 @@ export class TaskWorker<Event> {
   readonly #grant = new ThreadGrant();
   readonly #leftovers = new Leftovers();
   #worker: Worker | undefined;
+  /** The inbox of the task that was started last. */
   #inbox: WorkerInbox<Event> | undefined;
   #isIdle = true;
 
@@ -48,12 +50,13 @@ export class TaskWorker<Event> {
   }
 
   #start(task: WorkerTask<Event>, inbox: WorkerInbox<Event>): void {
-    [this.#inbox, this.#isIdle] = [inbox, false];
+    this.#inbox = inbox;
+    this.#isIdle = false;
     if (this.#worker !== undefined) return this.#worker.postMessage(task.data);
     const start: Start<unknown> = { data: task.data, grant: this.#grant.memory };
     const worker = startWorker(task.entry, start, { megabytes: task.megabytes });
     const died = (cause: "memory" | "bug", message: string): void => {
-      if (this.#worker !== worker) return;
+      if (this.#worker !== worker) return; // it was ended on purpose, or its death is already reported
       this.#worker = undefined;
       this.#inbox?.died(cause, message);
     };
@@ -75,18 +78,15 @@ export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
   const start: Start<Data> = workerData;
   const grant = new ThreadGrant(start.grant);
   adoptGrant(grant);
-  const serve = (data: Data): void =>
-    reportTask<Event>(
-      (emit) => body(data, emit),
-      (message) => {
-        parentPort?.postMessage(message);
-        // listen only now: a listener would keep the thread of a stalled task alive, and its scheduler would wait
-        // forever
-        if (message.kind === "ended") parentPort?.once("message", serve);
-      },
-      () => {
-        while (!grant.admits(0));
-      },
-    );
+  const send = (message: WorkerMessage<Event>): void => {
+    parentPort?.postMessage(message);
+    // Listen for the next task only now: a listener would keep the thread of a stalled task alive, and its scheduler
+    // would wait forever.
+    if (message.kind === "ended") parentPort?.once("message", serve);
+  };
+  const waitForThread = (): void => {
+    while (!grant.admits(0)); // `admits` blocks until the grant changes
+  };
+  const serve = (data: Data): void => reportTask<Event>((emit) => body(data, emit), send, waitForThread);
   serve(start.data);
 }

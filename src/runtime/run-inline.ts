@@ -11,14 +11,25 @@ export type Body<Event> = (emit: (event: Event) => void, signal: AbortSignal) =>
  * up. It keeps the thread while it awaits anything else, such as Z3, so all work until its suspension is its own.
  */
 export function runInline<Event>(body: Body<Event>, listener: Listener<Event>, signal: AbortSignal): Running {
+  // Counted work is charged to the current account, which therefore changes at every switch to and from the task.
   const outer = currentAccount();
   const account = new Account(outer);
   const worked = (): number => ticksOf(account) / ticksPerSecond;
   const stopped = new AbortController();
-  const suspended: (() => void)[] = [];
-  let allowed = 0;
-  let done: Promise<void> | null = null;
+  const suspended: (() => void)[] = []; // the functions that resume the task
+  let allowed = 0; // its allowance: the total work seconds that it may do
+  let done: Promise<void> | null = null; // null until it has started
   let isOver = false;
+  const finish = (): void => {
+    isOver = true;
+    switchTo(outer);
+    listener.ended();
+  };
+  const start = (): Promise<void> => {
+    const emit = (event: Event): void => listener.emit(event, worked());
+    return body(emit, linkedSignal(signal, stopped.signal, yieldThread)).then(finish);
+  };
+  // called at each `checkpoint` of the task
   const yieldThread = (): Promise<void> => {
     if (isOver || worked() < allowed) return nextTurn();
     switchTo(outer);
@@ -30,18 +41,12 @@ export function runInline<Event>(body: Body<Event>, listener: Listener<Event>, s
     allowed = seconds;
     if (done === null || suspended.length > 0) switchTo(account);
     for (const resume of suspended.splice(0)) resume();
-    done ??= body((event) => listener.emit(event, worked()), linkedSignal(signal, stopped.signal, yieldThread)).then(
-      () => {
-        isOver = true;
-        switchTo(outer);
-        listener.ended();
-      },
-    );
+    done ??= start();
   };
   const stop = async (): Promise<void> => {
     if (done === null) return;
     stopped.abort();
-    allow(Infinity);
+    allow(Infinity); // it must run in order to notice the abort
     await done;
   };
   return { isInline: true, allow, stop };

@@ -32,26 +32,37 @@ export interface SchedulerOptions {
 
 interface Task<Event> {
   readonly entry: Entry<Event>;
+  /** In seconds of the schedule. */
   readonly startsAt: number;
+  /** Null until it has started. */
   running: Running | null;
-  /** The work seconds that it has reported, and the total that it owes by the end of the round. */
+  /** The work seconds that it has reported. Infinity if it has ended, or if its work is not counted. */
   worked: number;
+  /** The total work seconds that it must have done by the end of the round. */
   owed: number;
   /** Its processors in this round. */
   share: number;
   hasEnded: boolean;
+  /** Its undelivered events, sorted by `at`. An event at -Infinity is delivered without waiting for a round. */
   readonly pending: { readonly event: Event; readonly at: number }[];
 }
 
-/** Runs tasks in parallel with an outcome that does not depend on their speed. NOTE(rounds): in each round every task
- *  owes its share of work. When all have done theirs, the events that they emitted within that work are delivered, in
- *  the order in which the tasks were added, and only then can the run end. A worker may run ahead while a processor is
- *  free; its later events wait for their round. Precondition: each task is deterministic and counts all its work. */
+/**
+ * Runs tasks in parallel with an outcome that does not depend on their speed. A task is either inline, a coroutine in
+ * this thread, or runs in a worker. Its effort is counted in work seconds (`work.ts`).
+ *
+ * NOTE(rounds): in each round every task owes its share of work. When all have done theirs, the events that they
+ * emitted within that work are delivered, in the order in which the tasks were added. Only then can the run end.
+ * A worker may run ahead while a processor is free; its later events wait for their round.
+ *
+ * Precondition: each task is deterministic and counts all its work.
+ */
 export class Scheduler<Event> {
   readonly #options: SchedulerOptions;
   readonly #tasks = new Set<Task<Event>>();
   readonly #cancelled: Running[] = [];
   #rounds = 0;
+  /** Resumes `run` while it waits for a task's report. */
   #wake: () => void = () => {};
 
   constructor(options: SchedulerOptions) {
@@ -82,8 +93,8 @@ export class Scheduler<Event> {
     const wake = (): void => this.#wake();
     const cancelTimer = deadline.onExpiry(wake);
     signal.addEventListener("abort", wake);
-    const isCut = (): boolean => budget.spent() !== null;
-    const isOver = (): boolean => isCut() || this.#tasks.size === 0 || this.seconds >= endsAt();
+    const isBudgetSpent = (): boolean => budget.spent() !== null;
+    const isOver = (): boolean => isBudgetSpent() || this.#tasks.size === 0 || this.seconds >= endsAt();
     try {
       while (!isOver()) {
         this.#beginRound();
@@ -92,7 +103,7 @@ export class Scheduler<Event> {
             this.#wake = resolve;
             this.#dispatch();
           });
-          this.#deliver(() => -Infinity);
+          this.#deliver(() => -Infinity); // only the events that wait for no round
         }
         if (isOver()) break;
         this.#rounds++;
@@ -105,17 +116,19 @@ export class Scheduler<Event> {
       signal.removeEventListener("abort", wake);
       await this.#stopAll();
     }
-    if (isCut()) this.#deliver(() => Infinity);
+    if (isBudgetSpent()) this.#deliver(() => Infinity);
   }
 
   get #started(): readonly Task<Event>[] {
     return [...this.#tasks].filter((task) => task.running !== null);
   }
 
+  /** Starts the tasks that are due, and assigns the work of the round. */
   #beginRound(): void {
     const all = [...this.#tasks];
-    const now =
-      this.#started.length > 0 ? this.seconds : Math.max(this.seconds, Math.min(...all.map((t) => t.startsAt)));
+    // if nothing runs, skip ahead to the earliest start
+    const earliestStart = Math.min(...all.map((task) => task.startsAt));
+    const now = this.#started.length > 0 ? this.seconds : Math.max(this.seconds, earliestStart);
     for (const task of all)
       if (task.running === null && (task.startsAt <= now || task.entry.isUrgent?.() === true)) this.#start(task);
     const inline = this.#started.filter((task) => task.running?.isInline);
@@ -129,7 +142,8 @@ export class Scheduler<Event> {
   #start(task: Task<Event>): void {
     task.running = task.entry.start({
       emit: (event, at = -Infinity) => {
-        task.pending.splice(task.pending.findLastIndex((other) => other.at <= at) + 1, 0, { event, at });
+        const position = task.pending.findLastIndex((other) => other.at <= at) + 1;
+        task.pending.splice(position, 0, { event, at });
         if (at === -Infinity) this.#wake();
       },
       worked: (seconds) => {
@@ -158,7 +172,8 @@ export class Scheduler<Event> {
     const inline = working.find((task) => task.running?.isInline && owesWork(task));
     let free = this.#options.workers - (inline === undefined ? 0 : 1);
     const lead = (task: Task<Event>): number => (task.worked - task.owed) / paceOf(task);
-    for (const task of working.filter((one) => !one.running?.isInline).sort((a, b) => lead(a) - lead(b))) {
+    const inWorkers = working.filter((task) => !task.running?.isInline);
+    for (const task of inWorkers.sort((a, b) => lead(a) - lead(b))) {
       const threads = Math.min(free, task.entry.isElastic === true ? Math.ceil(task.share) : threadsOf(task));
       task.running?.allow(threads > 0 ? Infinity : 0, threads);
       free -= threads;
@@ -166,6 +181,7 @@ export class Scheduler<Event> {
     inline?.running?.allow(inline.owed);
   }
 
+  /** Delivers each task's events up to the work that `before` returns, and drops the tasks that are finished. */
   #deliver(before: (task: Task<Event>) => number): void {
     for (const task of this.#started) {
       const count = task.pending.findLastIndex(({ at }) => at < before(task) || at === -Infinity) + 1;

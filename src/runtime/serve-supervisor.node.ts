@@ -28,6 +28,7 @@ export function serveSupervisor<Request, Event, Result>(
   dedicateThread();
   delayOptimization();
   let interruption = new AbortController();
+  // a message is either the next request or an interruption
   port.on("message", (order: WorkerOrder<Request>) =>
     order.kind === "again" ? serve(order.request) : interruption.abort(),
   );
@@ -49,7 +50,7 @@ export function serveSupervisor<Request, Event, Result>(
   serve(request);
 }
 
-/** Infinity if it cannot be read, which takes a file descriptor. */
+/** Returns the resident memory of this process. Reading it needs a free file descriptor; without one it is Infinity. */
 function residentMegabytes(): number {
   try {
     return process.memoryUsage.rss() / 2 ** 20;
@@ -68,6 +69,7 @@ function delayOptimization(): void {
     setFlagsFromString("--interrupt-budget=500000 --wasm-tiering-budget=50000000");
 }
 
+/** Classifies an exception: running out of memory or stack is a limit, and anything else is a crash. */
 function endingOf(error: Error): Ending<never> | Crash {
   if (isOutOfMemory(error)) return { kind: "cut", reason: "memory" };
   if (error instanceof RangeError && /call stack/.test(error.message)) return { kind: "cut", reason: "incomplete" };

@@ -16,20 +16,20 @@ export function sideTask<T>(
   { share, delay }: { readonly share: number; readonly delay: number },
   signal: AbortSignal,
 ): SideTask<T> {
-  const worked = workwatch();
-  let spent = 0;
-  let result: Promise<T> | undefined;
-  let wake = (): void => {};
+  const totalWork = workwatch(); // includes the side task's work
+  let sideWork = 0;
+  let result: Promise<T> | undefined; // set once the computation has settled
+  let wake = (): void => {}; // resumes `advance`
   const running = runInline<never>(
-    async (_, own) => {
-      const computed = compute(own);
-      await Promise.allSettled([computed]);
+    async (_emit, taskSignal) => {
+      const computed = compute(taskSignal);
+      await Promise.allSettled([computed]); // the body must not reject, so an error is left in `result`
       result = computed;
     },
     {
       emit: () => {},
       worked: (seconds) => {
-        spent = seconds;
+        sideWork = seconds;
         wake();
       },
       ended: () => wake(),
@@ -38,11 +38,12 @@ export function sideTask<T>(
   );
   return {
     async advance() {
-      const main = worked() - spent;
-      if (result === undefined && main >= delay && main * share > spent)
+      const mainWork = totalWork() - sideWork;
+      const allowance = mainWork * share;
+      if (result === undefined && mainWork >= delay && allowance > sideWork)
         await new Promise<void>((resolve) => {
           wake = resolve;
-          running.allow(main * share);
+          running.allow(allowance);
         });
       return result;
     },

@@ -1,3 +1,6 @@
+// The parent's side of supervised work. The work runs in a worker thread (`serve-supervisor.node.ts`) of a child
+// process, whose main thread is a watchdog (`watchdog-worker.ts`). The worker sends its events and its result through a
+// pipe. Orders to the child, and crash reports of the watchdog, use Node's IPC channel.
 import { type ChildProcess, spawn } from "node:child_process";
 import type { EventEmitter } from "node:events";
 import { existsSync } from "node:fs";
@@ -12,6 +15,7 @@ import { tuning } from "./tuning.ts";
 import type { Child, WarmChild } from "./warm-child.node.ts";
 import { workerFile } from "./worker-file.ts";
 
+/** The limits of supervised work, and the receiver of its events. */
 export interface Supervision<Event> {
   /** The memory budget; null: the default. */
   readonly megabytes: number | null;
@@ -28,9 +32,11 @@ export interface Supervision<Event> {
   readonly warm?: WarmChild | undefined;
 }
 
-/** Runs the worker bundle `name`, which calls `serveSupervisor`, in a child process. A thread would not do: V8 aborts the
- *  whole process when one allocation exceeds a heap limit. Resolves when the child is gone or idle, its external solvers are
- *  gone, and every event has been delivered. Throws `InternalError` for a bug of Talus. */
+/**
+ * Runs the worker bundle `name`, which calls `serveSupervisor`, in a child process. A thread would not do: V8 aborts
+ * the whole process when one allocation exceeds a heap limit. Resolves when the child is gone or idle, its external
+ * solvers are gone, and every event has been delivered. Throws `InternalError` for a bug of Talus.
+ */
 export async function supervise<Event, Result>(
   name: string,
   request: unknown,
@@ -42,9 +48,11 @@ export async function supervise<Event, Result>(
   const key = `${name} ${megabytes}`;
   const idle = warm?.take(key);
   const { child, pipe } = idle ?? (await takeChild());
-  const [leftovers, deadline, ended] = [new Leftovers(), deadlineIn(timeoutSeconds), new AbortController()];
-  let last: Ending<Result> | Crash | undefined;
-  let errors = "";
+  const leftovers = new Leftovers();
+  const deadline = deadlineIn(timeoutSeconds);
+  const ended = new AbortController(); // aborted once the child is gone or idle
+  let last: Ending<Result> | Crash | undefined; // how the work ended
+  let errors = ""; // the end of the child's standard error
   const isReusable = (ending: Ending<Result> | Crash): boolean =>
     ending.kind === "done" &&
     ending.residentMegabytes <= Math.min(tuning.supervisor.warm.megabytes, megabytes / 2) &&
@@ -87,25 +95,36 @@ export async function supervise<Event, Result>(
 /** Enough for V8's fatal error message with its native stack trace. */
 const maxErrorCharacters = 100_000;
 
+/** The file descriptor of standard error. */
+const stderr = 2;
+
+/** The child that `prestartChild` has started. */
 let spare: Promise<Child | null> | null = null;
 
 /** Starts the child of the next `supervise` now, so that it boots while this process loads its own code. The work
  *  must not use TLS: the child skips any extra CA certificates, which take Node longer to load than all the rest. */
 export function prestartChild(): void {
-  spare = startChild({ NODE_EXTRA_CA_CERTS: undefined }).catch(() => null); // `supervise` tries again, and reports the cause
+  // after a failure `supervise` tries again, and reports the cause
+  spare = startChild({ NODE_EXTRA_CA_CERTS: undefined }).catch(() => null);
 }
 
+/** Returns the prestarted child if it is still alive, and otherwise starts one. */
 async function takeChild(): Promise<Child> {
   const taken = spare;
   spare = null;
   const ready = await taken;
-  return ready !== null && ready.child.exitCode === null && ready.child.signalCode === null ? ready : startChild();
+  const isAlive = ready !== null && ready.child.exitCode === null && ready.child.signalCode === null;
+  return isAlive ? ready : startChild();
 }
 
 async function startChild(overrides: NodeJS.ProcessEnv = {}): Promise<Child> {
+  // The child inherits the named descriptors under their own numbers, so the pipe takes the next number after them.
   const named = namedDescriptors();
-  const pipe = Math.max(2, ...named) + 1;
-  const before = Array.from({ length: pipe }, (_, fd) => (fd === 2 ? "pipe" : named.includes(fd) ? fd : "ignore"));
+  const pipe = Math.max(stderr, ...named) + 1;
+  const before = Array.from({ length: pipe }, (_, fd) => {
+    if (fd === stderr) return "pipe";
+    return named.includes(fd) ? fd : "ignore";
+  });
   // these options would override the heap limit of every worker
   const NODE_OPTIONS = process.env.NODE_OPTIONS?.replace(/--max[-_](old|semi)[-_]space[-_]size\S*/g, "");
   const child = spawn(process.execPath, [fileURLToPath(workerFile("watchdog-worker"))], {
@@ -155,7 +174,7 @@ function enforceLimits(
   return () => cancellations.forEach((cancel) => cancel());
 }
 
-/** Classifies the end of a child that sent no last message. SIGKILL comes from the watchdog or the kernel's OOM killer. */
+/** Classifies the end of a child that sent no result. SIGKILL comes from the watchdog or the kernel's OOM killer. */
 function causeOfDeath({ signalCode, exitCode }: ChildProcess, errors: string): Ending<never> | Crash {
   const outOfMemory = /out of memory|\bOOM\b|allocation failed|invalid (array|size|table)|bad_alloc|failed to reserve/i;
   if (signalCode === "SIGKILL" || outOfMemory.test(errors)) return { kind: "cut", reason: "memory" };
@@ -163,6 +182,7 @@ function causeOfDeath({ signalCode, exitCode }: ChildProcess, errors: string): E
   if (signalCode === "SIGINT" || signalCode === "SIGTERM" || signalCode === "SIGHUP")
     return { kind: "cut", reason: "interrupted" };
   if (signalCode === "SIGXCPU") return { kind: "cut", reason: "timeout" };
+  // like every internal error, the message states the invariant that was broken
   const message = `the checking process ends with a result (it ended with ${signalCode ?? `code ${exitCode}`})`;
   return { kind: "crash", message, stack: errors };
 }

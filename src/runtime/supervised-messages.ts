@@ -1,3 +1,5 @@
+// The messages between the three parties of `supervise`: the parent process, the watchdog in the main thread of the
+// child process, and the worker thread that does the work.
 import type { Leftover } from "../base/leftover.ts";
 import type { Span } from "../base/span.ts";
 
@@ -39,7 +41,9 @@ export interface WorkerStart<Request> {
 export type ParentMessage =
   | {
       readonly kind: "start";
+      /** The user's NODE_EXTRA_CA_CERTS, which a prestarted child lacks. */
       readonly extraCertificates: string | undefined;
+      /** The worker's bundle. */
       readonly name: string;
       readonly megabytes: number;
       readonly data: WorkerStart<unknown>;

@@ -6,16 +6,17 @@ const word = { now: 0, max: 1 } as const;
 export class ThreadGrant {
   readonly memory: Int32Array;
 
-  constructor(memory: Int32Array = new Int32Array(new SharedArrayBuffer(8))) {
+  constructor(memory: Int32Array = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT))) {
     this.memory = memory;
   }
 
+  /** Grants this many threads. If that is more than before, it wakes the threads that wait in `admits`. */
   set(threads: number): void {
     if (threads > this.most) Atomics.store(this.memory, word.max, threads);
     if (Atomics.exchange(this.memory, word.now, threads) < threads) Atomics.notify(this.memory, word.now);
   }
 
-  /** The number of threads that are worth starting. */
+  /** The largest grant so far, which is the number of threads that are worth starting. */
   get most(): number {
     return Atomics.load(this.memory, word.max);
   }
@@ -30,11 +31,12 @@ export class ThreadGrant {
   }
 }
 
-let own: ThreadGrant | undefined;
+let grantOfWorker: ThreadGrant | undefined;
 
 /** Returns the grant of the task that this worker runs; undefined in any other thread. */
-export const threadGrant = (): ThreadGrant | undefined => own;
+export const threadGrant = (): ThreadGrant | undefined => grantOfWorker;
 
+/** Sets the grant that `threadGrant` returns. A task's worker calls it when it starts. */
 export function adoptGrant(grant: ThreadGrant): void {
-  own = grant;
+  grantOfWorker = grant;
 }

@@ -31,7 +31,10 @@ export async function trial<Event>(
     if (isSpent()) throw new OutOfWork();
   });
   switchTo(own);
-  await body((event) => isSpent() || events.push(event)).finally(() => switchTo(outer));
+  const emit = (event: Event): void => {
+    if (!isSpent()) events.push(event); // a later event only reports the abandonment
+  };
+  await body(emit).finally(() => switchTo(outer));
   return { events, isFinished: !isSpent() };
 }
 

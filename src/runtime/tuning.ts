@@ -1,4 +1,8 @@
-// The constants that divide effort, each with its reason. Durations are work seconds (`work.ts`), not wall-clock time.
+// All tuning constants, grouped by the code that reads them, each with the reason for its value. To find that code,
+// search for `tuning.GROUP`; docs/internals describes the algorithms.
+//
+// Effort is counted, not timed (`work.ts`). A tick is the unit of counted work, and a work second is 40 million ticks.
+// A duration or budget is in work seconds unless its name or comment gives another unit.
 
 /** Ticks that each kind of work costs. */
 export const ticks = {
@@ -78,6 +82,7 @@ export const tuning = {
   valueFlow: { maxSteps: 400_000, maxDepth: 400, maxNesting: 8, maxSize: 1000 },
   /** Seconds until `talus tlc` prints its first line of progress, and between the later ones; both as in TLC. */
   tlcProgress: { first: 3, interval: 60 },
+  /** The deterministic scheduler, which runs the strategies of a portfolio in rounds. */
   scheduler: {
     /** Results are merged after each round: short enough not to delay an answer, long enough that messages cost little. */
     round: 0.05,
@@ -123,6 +128,7 @@ export const tuning = {
     warm: { megabytes: 800, idleSeconds: 900 },
   },
 
+  /** The cross-check, which tests symbolic formulas against the explicit evaluator on sampled states. */
   crossCheck: {
     /** States in all walks together: about as costly as compiling a small spec. */
     states: 240,
@@ -168,6 +174,7 @@ export const tuning = {
   /** A search stays single-threaded for this long: most models finish before another thread could start. */
   secondsAlone: 1,
 
+  /** Symmetry reduction in explicit search. */
   symmetry: {
     /** The combinations of choices for which one evaluation is repeated; with more, SYMMETRY is dropped. It admits all
      *  orders of 6 values, and any three choices among 8. */
@@ -175,6 +182,7 @@ export const tuning = {
     /** The cache of the orders of candidates, in permutations times lists: some megabytes. */
     cacheSize: 2 ** 21,
   },
+  /** Memoization of expressions in the explicit evaluator. */
   memo: {
     /** The table of one evaluator, in elements of values: some tens of megabytes. */
     size: 2 ** 20,
@@ -193,6 +201,7 @@ export const tuning = {
     maxCachedSize: 128,
   },
 
+  /** Learned steps: breadth-first search caches the successors of actions in decision trees. */
   learning: {
     /** The maximum memory of one thread, and the share of the budget for all threads. */
     maxBytes: 32 * 2 ** 20,
@@ -238,6 +247,7 @@ export const tuning = {
     checkInterval: 1024,
   },
 
+  /** Breadth-first search. */
   bfs: {
     /** Deeper levels are reported at the rate of `progress`: a report costs far more than a narrow level. */
     reportedLevels: 1000,
@@ -247,6 +257,7 @@ export const tuning = {
     maxViolations: 100,
   },
 
+  /** The forecast of a search's total size, from the sizes of its levels so far. */
   forecast: {
     /** The fraction of all levels that is averaged in one window. */
     window: 1 / 6,
@@ -260,6 +271,7 @@ export const tuning = {
     slowing: 3,
   },
 
+  /** Spilling to disk and checkpoints. */
   disk: {
     /**
      * Fractions of the memory budget for the fingerprint table, the index of its file, the queue with the predecessors,
@@ -284,6 +296,7 @@ export const tuning = {
     slicesToFinish: 100,
   },
 
+  /** Bounded model checking. */
   bounded: {
     /** The limits of NOTE(unwinding), doubled from search to search. Nested quantifiers cost a power of the limit. */
     unwinding: { first: 4, last: 64 },
@@ -299,6 +312,7 @@ export const tuning = {
     sharedClauses: 16_000,
   },
 
+  /** The parallel SAT solver, whose helper threads take jobs from the main one. */
   team: {
     /** Work seconds before the helpers start, and then before they get jobs. Until then V8 compiles on the other cores. */
     secondsAlone: 2,
@@ -331,6 +345,7 @@ export const tuning = {
     maxWaits: 600,
   },
 
+  /** The chained engine: a bounded search in layers, in which each action has an optional turn. */
   chained: {
     /** Instances of one action, and turns of a layer: each turn has a state of its own to merge and prune. */
     maxInstances: 32,
@@ -358,12 +373,14 @@ export const tuning = {
     expansion: 0.1,
   },
 
+  /** The search for actions that are never enabled. */
   vacuity: {
     /** Queries for actions that are never taken only add warnings: they get this much, or this share of the search. */
     min: 2,
     share: 0.1,
   },
 
+  /** `talus simulate`. */
   simulate: {
     /** The default depth, as in TLC. */
     length: 100,
@@ -381,6 +398,7 @@ export const tuning = {
     initialStates: 0.5,
   },
 
+  /** Guided search: walks restart from an archive of rare states. A cell is one value of a feature of states. */
   guided: {
     /**
      * Next is split below at most `maxNesting` conjunctions, into at most `maxActions`: each action repeats the guards
@@ -427,6 +445,7 @@ export const tuning = {
     growth: { factor: 1.005, resolution: 1.05, smallGroup: 64 },
   },
 
+  /** Shortening a counterexample. */
   minimize: {
     /**
      * The budgets for dropping steps, and for searching for a shorter trace. The error is known, so the wait must be
@@ -442,6 +461,7 @@ export const tuning = {
     attemptsPerStep: 30,
   },
 
+  /** IC3 in several threads. */
   ic3: {
     /** Each search runs in one thread for at least this long, even late in a proof: many end by then. */
     minAlone: 0.3,
@@ -508,6 +528,7 @@ export const tuning = {
     },
   },
 
+  /** Solver pools and external solvers. */
   solvers: {
     /** Starting another solver of a pool costs this much, so the first one works alone for that long. */
     poolStart: 0.3,
@@ -517,6 +538,7 @@ export const tuning = {
     confirm: { min: 1, max: 60 },
   },
 
+  /** Integer encodings, and queries with arithmetic. */
   integers: {
     /** A choice among up to this many integers is encoded as bits, which pruning understands and which need no Z3. */
     maxNarrow: 4096,
@@ -547,6 +569,7 @@ export const tuning = {
     explanation: 0.05,
   },
 
+  /** Z3's resource limit `rlimit`, given in work seconds. */
   z3: {
     /** The first `rlimit` slice of a query. Nearly all queries end within it, and are charged afterwards. */
     firstSlice: 0.3,
@@ -556,6 +579,7 @@ export const tuning = {
     quantifiedQuery: 2,
   },
 
+  /** The support of a proof obligation: the lemmas that it needs. */
   support: {
     /** The search for the unsat cores of all quantifier-free obligations of `induct`, and one query of it. */
     total: 10,
@@ -572,6 +596,7 @@ export const tuning = {
     refutingStates: 500,
   },
 
+  /** Proofs over unbounded integers and sets: Houdini, Spacer and the first-order encoding. */
   integerProofs: {
     /** Elements of an unbounded set or sequence in a quantifier-free query: two that a lemma relates, and one that a step takes. */
     size: 3,
@@ -620,6 +645,7 @@ export const tuning = {
     deepSearch: { length: 200, seconds: 90 },
   },
 
+  /** Mining lemmas from sampled states. */
   lemmas: {
     /** Steps of a sampled behaviour: several rounds of an election and its writes. */
     length: 60,
@@ -694,6 +720,7 @@ export const tuning = {
     lemmas: { delay: 30, weight: 1 },
   },
 
+  /** The portfolio of `talus check`. */
   check: {
     /** The explicit search first runs this long without a worker: about the cost of starting one. */
     trial: 0.1,
@@ -785,6 +812,7 @@ export const tuning = {
   /** A client that announces roots and does not list them delays each call by this much. */
   mcpRootsMilliseconds: 5_000,
 
+  /** The Redis queue of `--cluster`. Its times are wall-clock times. */
   queue: {
     /**
      * A server counts as unresponsive after this many timers of this length. One long timer would also expire while
@@ -802,6 +830,7 @@ export const tuning = {
     unlimitedSeconds: 1e9,
   },
 
+  /** Trace validation. */
   logs: {
     /** The layout of a log is detected from its start; enough for a banner and a first record. */
     headCharacters: 65_536,
@@ -817,6 +846,7 @@ export const tuning = {
     linesPerCheckpoint: 20,
   },
 
+  /** Mutation testing. */
   mutation: {
     /** The first budget of a mutant is twice the effort of the original, and at least this. */
     minBudget: 4,
@@ -835,6 +865,7 @@ export const tuning = {
     drafts: 20,
   },
 
+  /** `talus prove`. */
   prove: {
     /** Terms for closing the finite domains before reachable states are sampled. Closed domains spare IC3 the proof that
      *  no step overflows them, which can double its time; but each round may be several times as large as the last. */

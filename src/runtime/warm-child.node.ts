@@ -22,7 +22,7 @@ export class WarmChild {
     this.#idle = { child, key, timer };
   }
 
-  /** Returns the idle child if it is alive and has this key; otherwise it is killed. */
+  /** Hands over the idle child if it is alive and has this key. Otherwise kills it and returns null. */
   take(key: string): Child | null {
     const idle = this.#idle;
     if (idle?.key !== key || !idle.child.child.connected) {
@@ -43,6 +43,8 @@ export class WarmChild {
   }
 }
 
+/** Returns everything of a child that keeps this process's event loop alive: the process, IPC channel and pipes. */
 function handlesOf({ child }: Child): readonly { ref(): void; unref(): void }[] {
-  return [child, ...(child.channel ? [child.channel] : []), ...child.stdio.filter((one) => one instanceof Socket)];
+  const pipes = child.stdio.filter((stream) => stream instanceof Socket);
+  return [child, ...(child.channel ? [child.channel] : []), ...pipes];
 }

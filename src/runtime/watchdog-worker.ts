@@ -31,14 +31,17 @@ process.on("message", (message: ParentMessage) => {
 /** Kills the process when its resident memory exceeds the limit. Samples more often as the limit comes nearer. */
 function watchMemory(limit: () => number): void {
   const { megabytesPerMillisecond, minSampleMilliseconds } = tuning.supervisor;
-  // Reading the peak needs no file descriptor, but the peak may be inherited from the parent.
   const headroom = (megabytes: number): number => limit() - megabytes;
+  // The peak is read first, because that needs no file descriptor. But it may be inherited from the parent process, so
+  // only the current size can show that the limit is exceeded.
   const belowPeak = headroom(process.resourceUsage().maxRSS / 1024);
   const left = belowPeak > 0 ? belowPeak : headroom(process.memoryUsage.rss() / 2 ** 20);
   if (left < 0) dieOfMemory();
-  setTimeout(watchMemory, Math.max(minSampleMilliseconds, Math.min(1000, left / megabytesPerMillisecond)), limit);
+  const millisecondsToLimit = left / megabytesPerMillisecond;
+  setTimeout(watchMemory, Math.max(minSampleMilliseconds, Math.min(1000, millisecondsToLimit)), limit);
 }
 
+/** Reports an error to the parent, and kills this process. */
 function fail(error: Error): void {
   if (isOutOfMemory(error)) dieOfMemory();
   process.send?.({ kind: "crash", message: error.message, stack: error.stack ?? "" } satisfies Crash, die);
@@ -46,7 +49,7 @@ function fail(error: Error): void {
 
 function dieOfMemory(): void {
   try {
-    writeSync(2, "out of memory\n"); // Windows reports no signal
+    writeSync(2, "out of memory\n"); // the parent looks for this text, since Windows reports no signal
   } finally {
     die();
   }

@@ -1,6 +1,10 @@
-/** NOTE(work): effort is counted in ticks, as in CaDiCaL: each hot loop spends a fixed number per unit of its work
- *  (`ticks` in `tuning.ts`). A work second is this many, about one second on an idle core. The count is module state,
- *  one per thread, so that a hot loop pays one subtraction and needs no parameter. */
+/**
+ * NOTE(work): effort is counted instead of timed, so that a run does the same under any load. The unit is the tick, as
+ * in CaDiCaL: each hot loop spends a fixed number per unit of its work (`ticks` in `tuning.ts`). The count is module
+ * state, one per thread, so that a hot loop pays one subtraction and needs no parameter.
+ *
+ * A work second is this many ticks, about one second on an idle core.
+ */
 export const ticksPerSecond = 40_000_000;
 
 /**
@@ -13,8 +17,9 @@ const quantum = 100_000;
 export class Account {
   readonly parent: Account | null;
   ticks = 0;
-  /** Calls of `muteWork` that are in force, and the ticks that were not charged because of them. */
+  /** The number of calls of `muteWork` that are in force. */
   mutes = 0;
+  /** The ticks that were not charged because of those calls. */
   mutedTicks = 0;
   /** Called at each settlement. One may block the thread, or throw to abandon the work. */
   readonly observers = new Set<() => void>();
@@ -25,6 +30,7 @@ export class Account {
 }
 
 let current = new Account(null);
+/** Counts down to the next settlement. `quantum - meter.left` ticks are spent, but not yet charged to an account. */
 const meter = { left: quantum };
 
 /** Counts work; `ticks` is a non-negative integer. Work of a known size is best counted before it is done. */
@@ -47,6 +53,7 @@ function settle(): void {
     for (const observer of account.observers) observer();
 }
 
+/** Moves the meter's ticks to the current account and its ancestors, and resets the meter. */
 function charge(): void {
   if (current.mutes > 0) current.mutedTicks += quantum - meter.left;
   else
@@ -88,7 +95,8 @@ export function muteWork(): () => void {
  * neither `every` nor the next settlement of the running task.
  */
 export function uncounted<T>(run: () => T): T {
-  const [outer, left] = [current, meter.left];
+  const outer = current;
+  const left = meter.left;
   current = new Account(null);
   try {
     return run();
@@ -104,7 +112,8 @@ export class OutOfWork extends Error {}
 /** Runs a synchronous computation, and abandons it at the first settlement beyond `maxTicks`: `result` is undefined
  *  then. Work that was counted in advance and never done is not charged. */
 export function metered<T>(maxTicks: number, run: () => T): { readonly result?: T; readonly ticks: number } {
-  const [outer, own] = [current, new Account(null)];
+  const outer = current;
+  const own = new Account(null); // without a parent: `outer` is charged once, at the end
   own.observers.add(() => {
     if (own.ticks > maxTicks) throw new OutOfWork();
   });

@@ -1,3 +1,5 @@
+// The protocol between the scheduler and a task in a worker, shared by Node and browsers. The worker's side is
+// `reportTask`, and the scheduler's side is `WorkerInbox`. Amounts of work are work seconds (`work.ts`).
 import { type Leftover, noteLeftover, watchLeftovers } from "../base/leftover.ts";
 import { absurd } from "../base/invariant.ts";
 import { every, workwatch } from "./budget.ts";
@@ -33,7 +35,8 @@ export function reportTask<Event>(
   send: (message: WorkerMessage<Event>) => void,
   wait: () => void,
 ): void {
-  const [worked, isDue] = [workwatch(), every()];
+  const worked = workwatch();
+  const isDue = every();
   const { observers } = currentAccount();
   const report = (): void => {
     if (!isDue()) return;
@@ -52,6 +55,7 @@ export function reportTask<Event>(
 export class WorkerInbox<Event> {
   readonly #task: WorkerTask<Event>;
   #listener: Listener<Event> | null;
+  /** The last reported work, at which the event of a death is placed. */
   #worked = 0;
 
   constructor(task: WorkerTask<Event>, listener: Listener<Event>) {
@@ -86,6 +90,7 @@ export class WorkerInbox<Event> {
     }
   }
 
+  /** Ends the task with the event that stands for the death of its worker. */
   died(cause: "memory" | "bug", message: string): void {
     this.#listener?.emit(this.#task.onDeath(cause, message), this.#worked);
     this.receive({ kind: "ended" });

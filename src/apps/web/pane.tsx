@@ -34,13 +34,15 @@ interface SplitterProps {
   readonly resizes: "previous" | "next";
 }
 
-/** In percent of the parent. */
-const [minSize, maxSize, keyStep] = [8, 80, 3];
+// Sizes are in percent of the parent element.
+const minSize = 8;
+const maxSize = 80;
+const keyStep = 3;
 
 /** The border between two panes: drag it or use the arrow keys; a double click restores the default size. */
 export function Splitter({ label, dimension, resizes }: SplitterProps) {
   const bar = useRef<HTMLHRElement>(null);
-  const [size, setSize] = useState(0);
+  const [size, setSize] = useState(0); // only for assistive technology: the layout reads `--size`
   const sign = resizes === "previous" ? 1 : -1;
   const pane = (): HTMLElement | null => {
     const sibling = bar.current?.[`${resizes}ElementSibling`];

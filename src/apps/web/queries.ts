@@ -22,7 +22,7 @@ export interface TraceQueries {
 }
 
 /** A set of named queries. Each takes one argument and returns one answer, both sent between threads. */
-type QueriesOf<Q> = { readonly [K in keyof Q]: (query: never) => unknown };
+export type QueriesOf<Q> = { readonly [K in keyof Q]: (query: never) => unknown };
 
 type ArgumentOf<F> = F extends (query: infer A) => unknown ? A : never;
 type Reply<F> = F extends (query: never) => infer R ? R : never;
@@ -38,6 +38,7 @@ export type Handlers<Q extends QueriesOf<Q>> = {
   readonly [K in keyof Q]: (query: ArgumentOf<Q[K]>) => Promise<Reply<Q[K]>>;
 };
 
+/** A query on its way to the worker. The reply has the same `id`. */
 export interface QueryMessage {
   readonly id: number;
   readonly name: string;

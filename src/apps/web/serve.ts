@@ -1,7 +1,7 @@
-import { type ReplyMessage, type QueryMessage, type Handlers, engineName } from "./queries.ts";
+import { type ReplyMessage, type QueryMessage, type Handlers, type QueriesOf, engineName } from "./queries.ts";
 
 /** Answers the queries of a page if this is the web worker started by `start-engine.ts`; otherwise does nothing. */
-export function serve<Q extends { readonly [K in keyof Q]: (query: never) => unknown }>(handlers: Handlers<Q>): void {
+export function serve<Q extends QueriesOf<Q>>(handlers: Handlers<Q>): void {
   if ((globalThis as { readonly name?: unknown }).name !== engineName) return;
   const byName = new Map<string, (query: never) => Promise<unknown>>(Object.entries(handlers));
   addEventListener("message", ({ data }: MessageEvent<QueryMessage>) => {

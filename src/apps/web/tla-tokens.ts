@@ -26,6 +26,7 @@ const keywords = wordsOf(`ACTION ASSUME ASSUMPTION AXIOM BOOLEAN BY CASE CHOOSE 
 const plusCalKeywords = wordsOf(`assert await begin call define do either else elsif end fair goto if macro or print
   procedure process return skip then variable variables when while with algorithm`);
 
+/** The patterns of the remaining tokens, tried in order. A definition is a name that is followed by `==`. */
 const rules: readonly (readonly [RegExp, TokenKind | null])[] = [
   [/\s+/y, null],
   [/\\\*.*|-{4,}|={4,}/y, "comment"],
@@ -43,13 +44,14 @@ export function nextToken(line: string, start: number, state: ScanState): Token 
     pattern.lastIndex = start;
     return pattern.exec(line)?.[0];
   };
-  const bracket = match(state.depth > 0 ? /\(\*|\*+\)/y : /\(\*/y);
-  if (bracket !== undefined) {
-    state.depth += bracket === "(*" ? 1 : -1;
+  const delimiter = match(state.depth > 0 ? /\(\*|\*+\)/y : /\(\*/y);
+  if (delimiter !== undefined) {
+    state.depth += delimiter === "(*" ? 1 : -1;
     if (state.depth < state.algorithmDepth) state.algorithmDepth = 0;
-    return { text: bracket, kind: "comment" };
+    return { text: delimiter, kind: "comment" };
   }
-  if (state.depth > state.algorithmDepth) {
+  const isInComment = state.depth > state.algorithmDepth; // the comment around an algorithm does not count
+  if (isInComment) {
     const opening = match(/--(?:fair\s+)?algorithm\b/y);
     if (opening === undefined) return { text: match(/[^(*-]+|\*+/y) ?? line[start], kind: "comment" };
     state.algorithmDepth = state.depth;

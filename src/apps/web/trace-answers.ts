@@ -1,3 +1,4 @@
+// The engine's side of the trace viewer: it computes successors, evaluates expressions and extends modified traces.
 import { headline, isCounterexample } from "../../answer/index.ts";
 import { pageOfCounterexample } from "../../api/report/index.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
@@ -12,31 +13,33 @@ import type { Handlers, TraceQueries } from "./queries.ts";
 /** The time limit, in seconds, of the search that extends a path to the violation. */
 const searchSeconds = 20;
 
-let opened: { readonly model: Model; readonly what: WhatIf } | null = null;
+/** The model of the last `open` query; null before it, and if the model has errors. */
+let opened: { readonly model: Model; readonly simulator: WhatIf } | null = null;
 
-/** Runs `answer` on the opened model in that model's value order, since the playground may have read others since. */
-function withOpenedModel<T>(answer: (what: WhatIf, model: Model) => T): T {
+/** Runs `answer` on the opened model. The order of values is global state, and the playground may have read other
+ *  models since, so that model's order is restored meanwhile. */
+function withOpenedModel<T>(answer: (simulator: WhatIf, model: Model) => T): T {
   if (opened === null) throw new Error("this page could not load the model");
-  const { model, what } = opened;
-  return withValueOrderOf(model, () => answer(what, model));
+  const { model, simulator } = opened;
+  return withValueOrderOf(model, () => answer(simulator, model));
 }
 
-/** The handlers of the what-if queries about a trace. */
+/** The handlers of the queries about a trace. */
 export const traceHandlers: Handlers<TraceQueries> = {
   open: async ({ request, files }) => {
     const model = readIndependentModel(request, memoryHost(files));
-    const what = whatIf(model);
-    opened = what && { model, what };
-    return model.diagnostics.filter((d) => d.severity === "error").map((d) => d.message);
+    const simulator = whatIf(model);
+    opened = simulator && { model, simulator };
+    return model.diagnostics.filter(({ severity }) => severity === "error").map(({ message }) => message);
   },
-  next: async (path) => withOpenedModel((what) => what.namedNext(reviveTrace(path).states.at(-1) ?? null)),
+  next: async (path) => withOpenedModel((simulator) => simulator.namedNext(reviveTrace(path).states.at(-1) ?? null)),
   complete: async ({ path, goal, length }) =>
-    withOpenedModel(async (what, model) => {
-      const verdict = await what.complete(reviveTrace(path), reviveTrace(goal), length, searchSeconds);
-      return isCounterexample(verdict) ? pageOfCounterexample(model, what.problem, verdict) : headline(verdict);
+    withOpenedModel(async (simulator, model) => {
+      const verdict = await simulator.complete(reviveTrace(path), reviveTrace(goal), length, searchSeconds);
+      return isCounterexample(verdict) ? pageOfCounterexample(model, simulator.problem, verdict) : headline(verdict);
     }),
   values: async ({ expression, trace }) =>
-    withOpenedModel((what) => what.values(expression, reviveTrace(trace))).map((value) =>
+    withOpenedModel((simulator) => simulator.values(expression, reviveTrace(trace))).map((value) =>
       typeof value === "object" && "error" in value ? value.error : printValue(value),
     ),
 };

@@ -19,14 +19,11 @@ interface Props {
 export function Editor({ file, text, findings, revealed, onChange }: Props) {
   const container = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
-  const saved = useRef(new Map<string, EditorState>());
+  const savedStates = useRef(new Map<string, EditorState>()); // by file
+  // an editor state outlives a render, so its listener must read the latest callback from a ref
   const onChangeRef = useRef(onChange);
   onChangeRef.current = onChange;
-  useLayoutEffect(() => {
-    if (container.current !== null) view.current = new EditorView({ parent: container.current, state: create() });
-    return () => view.current?.destroy();
-  }, []);
-  const create = (): EditorState => {
+  const newState = (): EditorState => {
     const onUpdate = EditorView.updateListener.of((update) => {
       if (update.docChanged) onChangeRef.current(update.state.doc.toString());
     });
@@ -34,14 +31,20 @@ export function Editor({ file, text, findings, revealed, onChange }: Props) {
     return EditorState.create({ doc: text, extensions: [basicSetup, tla, onUpdate, label] });
   };
   useLayoutEffect(() => {
+    if (container.current !== null) view.current = new EditorView({ parent: container.current, state: newState() });
+    return () => view.current?.destroy();
+  }, []);
+  // Shows the file, in its current or saved editor state if that has the right text.
+  useLayoutEffect(() => {
     const { current } = view;
     if (current === null) return;
-    const state = [current.state, saved.current.get(file)].find((s) => s?.doc.eq(s.toText(text))) ?? create();
+    const candidates = [current.state, savedStates.current.get(file)];
+    const state = candidates.find((candidate) => candidate?.doc.eq(candidate.toText(text))) ?? newState();
     if (state !== current.state) {
       current.setState(state);
       current.dispatch({ scrollIntoView: true });
     }
-    return () => void saved.current.set(file, current.state);
+    return () => void savedStates.current.set(file, current.state);
   }, [file, text]);
   useEffect(() => {
     const { current } = view;
@@ -54,16 +57,13 @@ export function Editor({ file, text, findings, revealed, onChange }: Props) {
     if (current === null) return;
     const { state } = current;
     const inFile = findings.filter((diagnostic) => diagnostic.file === file);
-    current.dispatch(
-      setDiagnostics(
-        state,
-        inFile.map((diagnostic) => toEditorDiagnostic(state, diagnostic)),
-      ),
-    );
+    const underlined = inFile.map((diagnostic) => toEditorDiagnostic(state, diagnostic));
+    current.dispatch(setDiagnostics(state, underlined));
   }, [findings, file]);
   return <div class="editor" ref={container} />;
 }
 
+/** Converts one-based lines and columns to offsets. They are clamped, since the text may have changed meanwhile. */
 function toEditorDiagnostic({ doc }: EditorState, diagnostic: JsonDiagnostic): Diagnostic {
   const { line, column, endLine, endColumn, severity, message, hint } = diagnostic;
   const offset = (at: number, character: number): number => {

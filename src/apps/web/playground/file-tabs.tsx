@@ -12,8 +12,9 @@ export function FileTabs({ workspace, onChange, onOpen }: Props) {
   const { files, active, spec } = workspace;
   const [naming, setNaming] = useState<"new" | "rename" | null>(null);
   const picker = useRef<HTMLInputElement>(null);
+  const isOnlyModule = active === spec && modulesIn(files).every((file) => file === spec);
   const onName = (name: string | null): void => {
-    if (name !== null) onChange((naming === "new" ? createFile : renameFile)(workspace, name));
+    if (name !== null) onChange(naming === "new" ? createFile(workspace, name) : renameFile(workspace, name));
     setNaming(null);
   };
   return (
@@ -31,7 +32,7 @@ export function FileTabs({ workspace, onChange, onOpen }: Props) {
           </button>
           <button
             type="button"
-            disabled={active === spec && modulesIn(files).every((file) => file === spec)}
+            disabled={isOnlyModule}
             onClick={() => confirm(`Delete ${active}?`) && onChange(deleteFile(workspace))}
           >
             Delete
@@ -68,6 +69,7 @@ export function FileTabs({ workspace, onChange, onOpen }: Props) {
 }
 
 interface NameProps extends Pick<Workspace, "files"> {
+  /** The file that is being renamed; null for a new file. */
   readonly renamed: string | null;
   /** Called with a valid name, or with null to cancel. */
   readonly onName: (name: string | null) => void;
@@ -83,9 +85,9 @@ function NameForm({ files, renamed, onName }: NameProps) {
   const submit = (event: Event): void => {
     event.preventDefault();
     const name = input.current?.value.trim() ?? "";
-    const found = nameError(files, name, renamed);
-    if (found === "") onName(name);
-    else setError(found);
+    const message = nameError(files, name, renamed);
+    if (message === "") onName(name);
+    else setError(message);
   };
   return (
     <form class="tools" onSubmit={submit} onKeyDown={({ key }) => key === "Escape" && onName(null)}>

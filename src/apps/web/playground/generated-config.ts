@@ -12,14 +12,16 @@ export function useGeneratedConfig(
   update: (change: (workspace: Workspace) => Workspace) => void,
 ): boolean {
   const { files, pasted } = workspace;
-  const [tried, setTried] = useState<Files | null>(null);
+  const [tried, setTried] = useState<Files | null>(null); // the files of the last finished attempt
   useEffect(() => {
     if (pasted === undefined) return;
     let isCurrent = true;
     const finish = (text: string | null): void => {
       if (!isCurrent) return;
       setTried(files);
-      if (text !== null) update((now) => (now.files === files ? withGeneratedConfig(now, text) : now));
+      if (text === null) return;
+      // an edit since the request makes the configuration stale
+      update((latest) => (latest.files === files ? withGeneratedConfig(latest, text) : latest));
     };
     engine
       .ask("configure", { model: modelOf(workspace), keepsValid: pasted === "same name" })

@@ -18,10 +18,10 @@ export async function fromLink(link: string): Promise<Draft | string> {
     const text = atob(link.replaceAll("-", "+").replaceAll("_", "/"));
     const packed = Uint8Array.from(text, (character) => character.charCodeAt(0));
     const bytes = await pipeBytes(new DecompressionStream("deflate-raw"), packed);
-    const read: unknown = JSON.parse(new TextDecoder().decode(bytes));
-    const unsupported = unsupportedFormat("link", read);
-    if (unsupported !== null || !isDraft(read)) return unsupported ?? damaged;
-    return { files: read.files, spec: read.spec, config: read.config, length: read.length };
+    const parsed: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    const unsupported = unsupportedFormat("link", parsed);
+    if (unsupported !== null || !isDraft(parsed)) return unsupported ?? damaged;
+    return { files: parsed.files, spec: parsed.spec, config: parsed.config, length: parsed.length };
   } catch {
     return damaged;
   }
@@ -31,9 +31,9 @@ async function pipeBytes(stream: CompressionStream | DecompressionStream, bytes:
   return new Uint8Array(await new Response(new Blob([bytes]).stream().pipeThrough(stream)).arrayBuffer());
 }
 
-function isDraft(read: unknown): read is Draft {
-  if (typeof read !== "object" || read === null) return false;
-  const { files, spec, config, length } = read as Partial<Draft>;
+function isDraft(parsed: unknown): parsed is Draft {
+  if (typeof parsed !== "object" || parsed === null) return false;
+  const { files, spec, config, length } = parsed as Partial<Draft>;
   return (
     typeof files === "object" &&
     files !== null &&

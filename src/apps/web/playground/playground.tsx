@@ -38,6 +38,7 @@ export function Playground({ first, firstNotice, examples, typing, running }: Pr
   const [notice, setNotice] = useState(firstNotice);
   const runs = useRuns(workspace, running);
   const isWaiting = useGeneratedConfig(workspace, typing, setWorkspace);
+  // every edit replaces the object `files`, so its identity tells an unedited example
   const isExample = ({ files }: Draft): boolean => examples.some(({ draft }) => draft.files === files);
   const openExample = ({ draft, title }: Example): void => {
     if (!isExample(workspace) && !confirm(`Replace your files with the example ${title}?`)) return;
@@ -94,7 +95,7 @@ function Examples({ examples, onOpen }: Pick<Props, "examples"> & { readonly onO
       aria-label="Example"
       onChange={({ currentTarget }) => {
         if (currentTarget.selectedIndex > 0) onOpen(examples[currentTarget.selectedIndex - 1]);
-        currentTarget.selectedIndex = 0;
+        currentTarget.selectedIndex = 0; // the list acts as a menu, and returns to its title
       }}
     >
       <option>Examples</option>
@@ -131,7 +132,7 @@ function About({ workspace, examples, onChange }: AboutProps) {
 }
 
 interface ActiveFileProps extends Pick<Props, "typing" | "examples"> {
-  /** The configuration is about to be replaced, so its errors are of no interest. */
+  /** True while the configuration is being generated. The files are not analysed meanwhile. */
   readonly isWaiting: boolean;
   readonly workspace: Workspace;
   readonly onUpdate: (update: (workspace: Workspace) => Workspace) => void;
@@ -152,7 +153,7 @@ function ActiveFile({ workspace, examples, typing, isWaiting, onUpdate }: Active
   const reveal = (error: JsonDiagnostic): void => {
     if (!Object.hasOwn(files, error.file)) return;
     onUpdate((current) => ({ ...current, active: error.file }));
-    setRevealed({ ...error });
+    setRevealed({ ...error }); // a copy, so that a second click on the same error moves the cursor again
   };
   return (
     <>

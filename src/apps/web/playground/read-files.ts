@@ -15,11 +15,13 @@ export async function readFiles(chosen: readonly File[]): Promise<{ files: Files
       continue;
     }
     const name = requiredName(file.name, text);
-    if (files.has(name) || (name !== file.name && chosen.some((other) => other.name === name))) {
+    const isRenamed = name !== file.name;
+    const isTaken = files.has(name) || (isRenamed && chosen.some((other) => other.name === name));
+    if (isTaken) {
       notices.push(`Skipped ${file.name}: another file is also ${name}.`);
       continue;
     }
-    if (name !== file.name) notices.push(`Opened ${file.name} as ${name}.`);
+    if (isRenamed) notices.push(`Opened ${file.name} as ${name}.`);
     files.set(name, text);
   }
   return { files: Object.fromEntries(files), notices };

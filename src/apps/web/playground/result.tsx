@@ -12,10 +12,12 @@ export const modelOf = ({ files, spec, config }: Draft): PageModel => ({
   request: config === "" ? { spec } : { spec, config },
 });
 
-type Shown = RunResult | "running" | null;
+/** The state of the last run; null before the first one. */
+type RunState = RunResult | "running" | null;
 
+/** The last run, and the actions that start and stop one. */
 export interface Runs {
-  readonly found: Shown;
+  readonly found: RunState;
   /** The model has changed since the last run started. */
   readonly isStale: boolean;
   run(command: Command): void;
@@ -26,29 +28,31 @@ export interface Runs {
 
 /** Runs commands on the draft, and keeps the last result. */
 export function useRuns(draft: Draft, runner: Engine<PlaygroundQueries>): Runs {
-  const [checked, setChecked] = useState<Draft | null>(null);
-  const isStale = checked !== null && (["files", "spec", "config"] as const).some((key) => checked[key] !== draft[key]);
-  const [found, setFound] = useState<Shown>(null);
+  const [checkedDraft, setCheckedDraft] = useState<Draft | null>(null);
+  const isStale =
+    checkedDraft !== null && (["files", "spec", "config"] as const).some((key) => checkedDraft[key] !== draft[key]);
+  const [found, setFound] = useState<RunState>(null);
   const failed = (error: Error): void => setFound({ headline: error.message, isGood: false, text: "", page: null });
   const run = (command: Command): void => {
     setFound("running");
-    setChecked(draft);
+    setCheckedDraft(draft);
     runner.ask("run", { command, model: modelOf(draft), length: draft.length }).then(setFound, failed);
   };
   const begin = (): void => {
     setFound("running");
-    setChecked(draft);
+    setCheckedDraft(draft);
     runner.ask("begin", modelOf(draft)).then(setFound, failed);
   };
   return { found, isStale, run, begin, stop: () => runner.end() };
 }
 
 /** The trace of the last run, or its text. */
-export function Result({ found, engine }: { readonly found: Shown; readonly engine: Engine<PlaygroundQueries> }) {
+export function Result({ found, engine }: { readonly found: RunState; readonly engine: Engine<PlaygroundQueries> }) {
   const page = found === null || found === "running" ? null : found.page;
+  // The engine must load the page's model before it can answer queries about the trace.
   const ask = useMemo(() => {
     const opened = page === null ? Promise.resolve([]) : engine.ask("open", page);
-    opened.catch(() => {});
+    opened.catch(() => {}); // the error is reported when a query is made
     const askWhenOpen: Engine<PlaygroundQueries>["ask"] = async (name, query) => {
       await opened;
       return engine.ask(name, query);
@@ -71,10 +75,12 @@ export function Result({ found, engine }: { readonly found: Shown; readonly engi
   return (
     <output class="result scroll">
       <strong class={found.isGood ? "holds" : "fails"}>{found.headline}</strong>
-      <pre>{found.text.split("\n").slice(1).join("\n").replace(/^\n+/, "")}</pre>
+      <pre>{withoutHeadline(found.text)}</pre>
     </output>
   );
 }
+
+const withoutHeadline = (text: string): string => text.split("\n").slice(1).join("\n").replace(/^\n+/, "");
 
 function Introduction() {
   return (

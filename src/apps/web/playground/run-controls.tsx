@@ -14,7 +14,7 @@ interface Props {
 /** Selects the root module, the configuration and the bound, and starts a command. */
 export function RunControls({ workspace, runs, isWaiting, onChange }: Props) {
   const { files, spec, config, length } = workspace;
-  const bound = useRef<HTMLInputElement>(null);
+  const lengthInput = useRef<HTMLInputElement>(null);
   const isRunning = runs.found === "running";
   const option = (file: string) => (
     <option key={file} value={file}>
@@ -43,7 +43,7 @@ export function RunControls({ workspace, runs, isWaiting, onChange }: Props) {
       <label title="The maximum number of steps for check and explain, as with --length">
         Length{" "}
         <input
-          ref={bound}
+          ref={lengthInput}
           type="number"
           min={0}
           placeholder="auto"
@@ -60,7 +60,7 @@ export function RunControls({ workspace, runs, isWaiting, onChange }: Props) {
             class="run"
             key={command}
             disabled={isRunning || isWaiting}
-            onClick={() => bound.current?.reportValidity() && runs.run(command)}
+            onClick={() => lengthInput.current?.reportValidity() && runs.run(command)}
           >
             {command}
           </button>

@@ -1,7 +1,9 @@
-// The files of the playground, and the edits of them. Each function returns a new workspace.
+// The files of the playground, and the operations on them, as pure functions. The operations keep the root module and
+// its configuration consistent as files are edited, renamed, added and deleted.
 import { configSections } from "../../../frontend/syntax/config-sections.ts";
 import { tokenize } from "../tla-tokens.ts";
 
+/** The text of each file, by name, in the order of the tabs. */
 export type Files = Readonly<Record<string, string>>;
 
 /** The model in the playground, as a link stores it. */
@@ -26,6 +28,7 @@ export interface Workspace extends Draft {
 }
 
 const stem = (file: string): string => file.replace(/\.\w+$/, "");
+/** The start of a module or a CONFIG section. The groups are the text before the name, and the name. */
 const header = /^([^\S\r\n]*-{4,}[ \t]*(?:MODULE|CONFIG)\s+)(\w+)/gm;
 const moduleNames = (text: string): readonly string[] =>
   [...text.matchAll(header)].flatMap(([, start, name]) => (start.includes("MODULE") ? [name] : []));
@@ -48,14 +51,23 @@ export function requiredName(file: string, text: string): string {
 export function editFile(workspace: Workspace, text: string): Workspace {
   const { active, spec, config } = workspace;
   const files = { ...workspace.files, [active]: text };
-  const [hadSection, hasSection] = [workspace.files, files].map((all) => configsIn(all).includes(spec));
-  const chosen = hadSection === hasSection ? config : hasSection ? spec : configFor(files, spec);
-  const edited = { ...workspace, files, config: chosen };
+  const hadSection = configsIn(workspace.files).includes(spec);
+  const hasSection = configsIn(files).includes(spec);
+  // a CONFIG section in the root module is selected when it appears, and deselected when it disappears
+  let selected = config;
+  if (hadSection !== hasSection) selected = hasSection ? spec : configFor(files, spec);
+  const edited = { ...workspace, files, config: selected };
   const name = requiredName(active, text);
-  if (Object.hasOwn(files, name)) return edited;
-  return Object.keys(files)
-    .filter((file) => file.endsWith(".cfg") && moduleFor(files, file) === active)
-    .reduce((all, file) => move(all, file, stem(name) + file.slice(stem(active).length)), move(edited, active, name));
+  return Object.hasOwn(files, name) ? edited : moveWithConfigs(edited, active, name);
+}
+
+/** Renames a file and the configurations that are named after it: A_Small.cfg follows A.tla to B_Small.cfg. */
+function moveWithConfigs(workspace: Workspace, from: string, to: string): Workspace {
+  const { files } = workspace;
+  const configs = Object.keys(files).filter((file) => file.endsWith(".cfg") && moduleFor(files, file) === from);
+  let moved = move(workspace, from, to);
+  for (const config of configs) moved = move(moved, config, stem(to) + config.slice(stem(from).length));
+  return moved;
 }
 
 /** `editFile` for an edit by the user. A root module that is pasted over the old one gets a new configuration, unless
@@ -63,22 +75,32 @@ export function editFile(workspace: Workspace, text: string): Workspace {
 export function editOrPaste(workspace: Workspace, text: string, isSupplied: (config: string) => boolean): Workspace {
   const { files, spec, config, active, generated } = workspace;
   const edited = editFile(workspace, text);
+  // nothing is generated once the user edits the configuration, or if the module has a CONFIG section
   if (active === config || edited.config === edited.spec) return { ...edited, pasted: undefined };
   const isUserWritten = config !== "" && files[config] !== generated && !isSupplied(files[config]);
   if (active !== spec || isUserWritten || !replacesModule(files[active], text)) return edited;
+  // the configuration of a module with the same name may still fit, so it stays for now
   if (edited.spec === spec && config !== "" && workspace.pasted !== "other name")
     return { ...edited, pasted: "same name" };
+  // otherwise a placeholder stands in for it until `withGeneratedConfig` is called
   const name = `${stem(edited.spec)}.cfg`;
   if (config === "" && Object.hasOwn(edited.files, name)) return edited;
   const named = config === "" ? { ...edited, config: name } : move(edited, edited.config, name);
-  const blank = "\\* The configuration is generated as soon as the spec has no errors.\n";
-  return { ...named, files: { ...named.files, [named.config]: blank }, generated: blank, pasted: "other name" };
+  const placeholder = "\\* The configuration is generated as soon as the spec has no errors.\n";
+  return {
+    ...named,
+    files: { ...named.files, [named.config]: placeholder },
+    generated: placeholder,
+    pasted: "other name",
+  };
 }
 
 /** Whether the text after an edit is a module, and at least half of it is new. */
 function replacesModule(before: string, after: string): boolean {
   const limit = Math.min(before.length, after.length);
-  let [head, tail] = [0, 0];
+  // the lengths of the common prefix and the common suffix
+  let head = 0;
+  let tail = 0;
   while (head < limit && before[head] === after[head]) head++;
   while (head + tail < limit && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
   return moduleNames(after).length > 0 && 2 * (head + tail) <= after.length;
@@ -124,6 +146,7 @@ export function renameFile(workspace: Workspace, name: string): Workspace {
   return move(edited, edited.active, name);
 }
 
+/** Adds an empty file or module, and opens it. A new configuration is also selected. */
 export function createFile(workspace: Workspace, name: string): Workspace {
   const text = name.endsWith(".tla") ? `---- MODULE ${stem(name)} ----\n\n====\n` : "";
   const created = { ...workspace, files: { ...workspace.files, [name]: text }, active: name };
@@ -142,7 +165,8 @@ export function deleteFile(workspace: Workspace): Workspace {
 export function addFiles(draft: Draft, added: Files): Workspace {
   const files = { ...draft.files, ...added };
   const hasRoot = Object.hasOwn(draft.files, draft.spec);
-  const roots = modulesIn(added).filter((f) => !hasRoot || !(Object.hasOwn(draft.files, f) || isImported(files, f)));
+  const isNewRoot = (file: string): boolean => !Object.hasOwn(draft.files, file) && !isImported(files, file);
+  const roots = modulesIn(added).filter((file) => !hasRoot || isNewRoot(file));
   const configs = configsIn(added);
   if (roots.length > 0) {
     const spec = rootOf(files, roots);
@@ -162,13 +186,14 @@ function selectConfig(workspace: Workspace, config: string): Workspace {
   return { ...workspace, config, spec: moduleFor(workspace.files, config) ?? workspace.spec };
 }
 
-/** Prefers a module with a configuration, then one that no other imports. */
+/** Chooses the root module. It prefers a module with a configuration, then one that no other imports. */
 function rootOf(files: Files, candidates: readonly string[]): string {
   const rank = (file: string): number => 2 * Number(configFor(files, file) !== "") + Number(!isImported(files, file));
   const ranks = candidates.map(rank);
   return candidates[ranks.indexOf(Math.max(...ranks))];
 }
 
+/** Whether another module names this one after EXTENDS or INSTANCE, outside comments. */
 function isImported(files: Files, module: string): boolean {
   return modulesIn(files).some((file) => {
     if (file === module || !files[file].includes(stem(module))) return false;
@@ -185,6 +210,7 @@ const moduleFor = (files: Files, config: string): string | undefined =>
     .filter((file) => config.startsWith(stem(file)))
     .sort((a, b) => b.length - a.length)[0];
 
+/** The configuration with the shortest name among those of a module; "" if it has none. */
 const configFor = (files: Files, spec: string): string =>
   configsIn(files)
     .filter((config) => moduleFor(files, config) === spec)

@@ -8,6 +8,7 @@ import type { Shown } from "./shown.ts";
 export interface Watch {
   readonly name: string;
   readonly values: readonly string[];
+  /** Absent for a field of ALIAS, which cannot be removed. */
   readonly remove?: () => void;
 }
 
@@ -27,12 +28,12 @@ export function useWatches({ trace, aliases }: Shown, ask: Ask): [readonly Watch
       isCurrent = false;
     };
   }, [trace, expressions, ask]);
-  return [
-    [...aliases, ...(result?.trace === trace ? result.watches : [])],
-    (expression) => setExpressions((all) => [...new Set([...all, expression])]),
-  ];
+  const evaluated = result?.trace === trace ? result.watches : []; // the values for another trace are stale
+  const add = (expression: string): void => setExpressions((all) => [...new Set([...all, expression])]);
+  return [[...aliases, ...evaluated], add];
 }
 
+/** The input in which the user adds a watch. */
 export function ExpressionForm({ onAdd }: { readonly onAdd: (expression: string) => void }) {
   const [text, setText] = useState("");
   return (

@@ -39,6 +39,7 @@ const choices = [
   ["pinned", "Pinned"],
 ] as const;
 
+/** The controls that select variables: by kind, by name, and a button that shows the hidden ones again. */
 export function VariableFilter({ filter, onFilter }: Props) {
   return (
     <>

@@ -4,7 +4,7 @@ import { nameOf } from "./step-title.ts";
 
 /** The user's selection of processes and variables, shared by all tabs. */
 export interface Filter {
-  /** Empty: all of them. */
+  /** The selected processes. If the set is empty, all are shown. */
   readonly processes: ReadonlySet<string>;
   readonly only: "all" | "changed" | "pinned";
   /** Parts of variable names, separated by commas or spaces. */
@@ -15,6 +15,7 @@ export interface Filter {
 
 export const noFilter: Filter = { processes: new Set(), only: "all", text: "", pinned: new Set(), hidden: new Set() };
 
+/** Returns the filter with `name` added to one of its sets, or removed if it is there. */
 export function toggled(filter: Filter, field: "processes" | "pinned" | "hidden", name: string): Filter {
   const names = new Set(filter[field]);
   if (!names.delete(name)) names.add(name);
@@ -31,18 +32,19 @@ export function filterSteps(filter: Filter, { byStep }: Processes, at: number): 
   );
 }
 
-/** Applies everything but `only: "changed"`, whose meaning depends on the tab. */
+/** Removes the variables and process columns that the filter hides. `only: "changed"` is left to the caller, because
+ *  its meaning depends on the tab. */
 export function filterVariables(
   filter: Filter,
   { tables, others }: VariableLayout,
   names: readonly string[],
   processes: readonly string[],
 ): VariableLayout {
-  const parts = filter.text.toLowerCase().match(/[^\s,]+/g) ?? [""];
+  const searchTerms = filter.text.toLowerCase().match(/[^\s,]+/g) ?? [""];
   const isShown = (variable: number): boolean => {
     const name = names[variable];
     if (filter.hidden.has(name) || (filter.only === "pinned" && !filter.pinned.has(name))) return false;
-    return parts.some((part) => name.toLowerCase().includes(part));
+    return searchTerms.some((part) => name.toLowerCase().includes(part));
   };
   return {
     tables: tables

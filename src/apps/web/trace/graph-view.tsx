@@ -6,13 +6,20 @@ import { layoutVariables } from "./columns.ts";
 import { noFilter } from "./filter.ts";
 import { StateTable } from "./state-table.tsx";
 
-/** Draws the state graph of a small model. */
+// The layout of the text in a state's box, in pixels.
+const textIndent = 8;
+const firstBaseline = 17;
+const lineHeight = 16;
+
+/** Draws the state graph of a small model, above a table of the selected state. The page comes with all coordinates in
+ *  `places`. The first `initial` states are the initial ones, and `path` lists the states that lead to an error. */
 export function GraphView({ page }: { readonly page: GraphPage }) {
   const { finding, edges, places, path, initial, isWhole } = page;
   const trace = useMemo(() => unpackTrace(page.states), [page]);
   const [at, setAt] = useState(path.at(-1) ?? 0);
   const [zoom, setZoom] = useState(Math.max(0.5, Math.min(1, innerWidth / places.width)));
   const onPath = new Set(path.slice(1).map((to, i) => `${path[i]} ${to}`));
+  // the table shows the selected state as a trace of one state
   const selected = {
     trace: { ...trace, states: [trace.states[at]] },
     finding,
@@ -67,7 +74,7 @@ export function GraphView({ page }: { readonly page: GraphPage }) {
             >
               <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={4} />
               {lines.map((line, k) => (
-                <text key={line} x={x - width / 2 + 8} y={y - height / 2 + 17 + 16 * k}>
+                <text key={line} x={x - width / 2 + textIndent} y={y - height / 2 + firstBaseline + lineHeight * k}>
                   {line}
                 </text>
               ))}

@@ -1,7 +1,11 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 
-/** Returns a ref for a scroll container that keeps the first match of `selector` inside its `scroll-padding` (in
- *  pixels), whenever `inputs` or its size change. `scrollIntoView` would also scroll the page around it. */
+/**
+ * Returns a ref for a scroll container. Whenever `inputs` or the container's size change, it scrolls the first match of
+ * `selector` into view, respecting its `scroll-padding` in pixels. `scrollIntoView` would also scroll the page.
+ *
+ * "row" and "column" scroll vertically and horizontally, as little as possible. "top" moves the match to the top.
+ */
 export function useKeepInView(selector: string, align: "row" | "column" | "top", inputs: readonly unknown[]) {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -8,6 +8,7 @@ import { GraphView } from "./graph-view.tsx";
 import { ProofView } from "./proof-view.tsx";
 import { TraceView } from "./trace-view.tsx";
 
+/** Returns the data that the page embeds in the element with this id. */
 const textOf = (id: string): string => document.getElementById(id)?.textContent ?? "";
 
 /** Decompresses the engine's script. It is stored at the end of the page, so it does not delay showing the trace. */

@@ -37,42 +37,60 @@ function guessEnds({ fields }: RecordValue): Ends | null {
   return sender === undefined || receiver === undefined ? null : { sender, receiver };
 }
 
-/** Messages in the order in which they are sent. A message is received by the step that takes it away, or whose action
- *  has it as an argument. */
+/**
+ * Returns the messages in the order in which they are sent. A message is sent by the step after which its record first
+ * occurs in the state. It is received by the step that removes the record, or by one that handles it, that is, whose
+ * action has the record as an argument. The second rule covers specs that never remove messages.
+ */
 export function messagesOf({ states }: Trace, ends: Ends): readonly Message[] {
   const recordsIn = (value: Value): readonly RecordValue[] =>
     messagesIn(value, ({ fields }) => fields.includes(ends.sender) && fields.includes(ends.receiver));
-  // messages that have left the state
-  const done: Message[] = [];
-  let inFlight: Message[] = [];
-  states.forEach(({ values, action }, i) => {
-    const unmatched = [...inFlight];
-    inFlight = [];
-    for (const record of values.flatMap((value) => recordsIn(value))) {
-      const [from, to] = [fieldOf(record, ends.sender), fieldOf(record, ends.receiver)];
-      if (from === null || to === null) continue;
-      const index = unmatched.findIndex((message) => equalValues(message.record, record));
-      if (index >= 0) inFlight.push(...unmatched.splice(index, 1));
-      else inFlight.push({ record, from, to, sent: i === 0 ? null : i, received: null });
-    }
+  const gone: Message[] = []; // the messages that have left the state
+  let present: readonly Message[] = [];
+  for (const [step, { values, action }] of states.entries()) {
+    const { current, removed } = matchRecords(present, values.flatMap(recordsIn), ends, step);
     const handled = (action?.arguments ?? []).flatMap(({ value }) => recordsIn(value));
     const isHandled = (message: Message): boolean => handled.some((record) => equalValues(record, message.record));
-    done.push(...unmatched.map((m) => (m.received === null || isHandled(m) ? { ...m, received: i } : m)));
-    if (unmatched.some(isHandled)) {
-      inFlight = inFlight.map((m) => (isHandled(m) ? { ...m, received: null } : m)); // other copies in a bag stay in flight
-      return;
-    }
-    inFlight = inFlight.map((message) =>
-      message.received === null && message.sent !== i && isHandled(message) ? { ...message, received: i } : message,
-    );
-  });
-  return [...done, ...inFlight].sort((a, b) => (a.sent ?? 0) - (b.sent ?? 0));
+    for (const message of removed)
+      gone.push(message.received === null || isHandled(message) ? { ...message, received: step } : message);
+    const removesHandled = removed.some(isHandled);
+    present = current.map((message) => {
+      if (!isHandled(message)) return message;
+      if (removesHandled) return { ...message, received: null }; // the other copies in a bag stay in flight
+      return message.received === null && message.sent !== step ? { ...message, received: step } : message;
+    });
+  }
+  return [...gone, ...present].sort((a, b) => (a.sent ?? 0) - (b.sent ?? 0));
+}
+
+/** Pairs the records of a state with the messages of the previous one. A record without a partner is a new message, and
+ *  a message without a partner was removed. */
+function matchRecords(
+  previous: readonly Message[],
+  records: readonly RecordValue[],
+  ends: Ends,
+  step: number,
+): { readonly current: readonly Message[]; readonly removed: readonly Message[] } {
+  const unmatched = [...previous];
+  const current: Message[] = [];
+  for (const record of records) {
+    const from = fieldOf(record, ends.sender);
+    const to = fieldOf(record, ends.receiver);
+    if (from === null || to === null) continue;
+    const index = unmatched.findIndex((message) => equalValues(message.record, record));
+    if (index >= 0) current.push(...unmatched.splice(index, 1));
+    else current.push({ record, from, to, sent: step === 0 ? null : step, received: null });
+  }
+  return { current, removed: unmatched };
 }
 
 function fieldOf(record: RecordValue, name: string): string | null {
   const at = record.fields.indexOf(name);
   return at < 0 ? null : nameOf(record.values[at]);
 }
+
+/** A function from messages to numbers counts as a bag only if the number is below this. */
+const copyLimit = 100;
 
 /** Returns the outermost messages in a value, once for each copy in a bag. */
 function messagesIn(value: Value, isMessage: (record: RecordValue) => boolean): readonly RecordValue[] {
@@ -90,9 +108,8 @@ function messagesIn(value: Value, isMessage: (record: RecordValue) => boolean): 
       return value.keys.flatMap((key, i) => {
         const copies = Number(value.values[i]);
         const inKey = recordsIn(key);
-        return inKey.length > 0 && copies > 0 && copies < 100
-          ? Array.from({ length: copies }, () => inKey).flat()
-          : recordsIn(value.values[i]);
+        const isBagEntry = inKey.length > 0 && copies > 0 && copies < copyLimit;
+        return isBagEntry ? Array.from({ length: copies }, () => inKey).flat() : recordsIn(value.values[i]);
       });
   }
 }

@@ -8,8 +8,10 @@ import { type Run, runsOf } from "./runs.ts";
 import { contributesToFailure, type Shown } from "./shown.ts";
 import { shortText } from "./value-cell.tsx";
 
+/** The timeline of one variable, one entry of a function, or one watch. */
 interface Row {
   readonly label: string;
+  /** `isCause` marks a value on which the failure depends. */
   readonly runs: readonly (Run<string> & { readonly isCause?: boolean })[];
 }
 
@@ -27,7 +29,7 @@ interface Props {
 export function OverTime({ shown, layout, watches, at, onlyChanged, onStep }: Props) {
   const { states, loop } = shown.trace;
   const [zoom, setZoom] = useState(0);
-  const columnWidth = (states.length < 100 ? 16 : 24) + zoom;
+  const columnWidth = (states.length < 100 ? 16 : 24) + zoom; // in pixels, wide enough for the state's number
   const container = useKeepInView("thead .here", "column", [at, zoom, shown]);
   const variables = useMemo(() => rowsOf(shown, layout), [shown, layout]);
   const rows = [
@@ -90,6 +92,11 @@ function LoopRow({ loop, length }: { readonly loop: number; readonly length: num
 /** The minimum length of a bar, in states, that has room for the quotes around a name. */
 const minQuotedRun = 3;
 
+/** Drops the quotes around a name such as `"idle"` in a bar that is too short for them. */
+function barText(value: string, length: number): string {
+  return length < minQuotedRun ? value.replace(/^"(\w*[a-z]\w*)"$/i, "$1") : value;
+}
+
 function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & Pick<Props, "at" | "onStep">) {
   const current = runs.find(({ to }) => at < to);
   return (
@@ -103,7 +110,7 @@ function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & 
       {runs.map(({ from, to, value, isCause }) => (
         <td key={from} colSpan={to - from} class={`bar ${isCause ? "cause" : ""} ${from > 0 ? "changed" : ""}`}>
           <button type="button" tabIndex={-1} title={value} onClick={() => onStep(from)}>
-            {value.replace(/^"(\w*[a-z]\w*)"$/i, to - from < minQuotedRun ? "$1" : "$&")}
+            {barText(value, to - from)}
           </button>
         </td>
       ))}
@@ -111,6 +118,7 @@ function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & 
   );
 }
 
+/** Returns a row for each cell of the layout's tables, and one for each other variable. */
 function rowsOf({ trace, places }: Shown, { tables, others }: VariableLayout): readonly Row[] {
   const rowOf = (variable: number, path: readonly Value[]): Row => {
     const key = path.length === 0 ? null : printValue(path[0]);
@@ -121,14 +129,14 @@ function rowsOf({ trace, places }: Shown, { tables, others }: VariableLayout): r
         from,
         to,
         value: value === undefined ? "–" : shortText(value, 200),
-        isCause: places.slice(from, to).some((p) => contributesToFailure(p, variable, key)),
+        isCause: places.slice(from, to).some((causes) => contributesToFailure(causes, variable, key)),
       })),
     };
   };
   return [
     ...tables.flatMap((table) =>
-      table.variables.flatMap((v) => table.keys.map((key) => rowOf(v, pathOf(table, v, key)))),
+      table.variables.flatMap((variable) => table.keys.map((key) => rowOf(variable, pathOf(table, variable, key)))),
     ),
-    ...others.map((v) => rowOf(v, [])),
+    ...others.map((variable) => rowOf(variable, [])),
   ];
 }

@@ -10,7 +10,8 @@ interface Props {
 const marks = { proved: "✓", bounded: "≤", failed: "✗", undecided: "?" } as const;
 const legend = { proved: "proved", bounded: "proved up to a size", failed: "fails", undecided: "undecided" } as const;
 
-/** The proof as a table of lemmas by actions. A cell shows its support, and a failed one opens its counterexample. */
+/** Shows an induction proof as a table with a row for each lemma and a column for each action. Selecting an obligation
+ *  shows its support, the other lemmas that it needs, or opens its counterexample if it has one. */
 export function ProofView({ page, traceView }: Props) {
   const [chosen, choose] = useState<ProofCell | null>(null);
   const { columns, rows, others } = page.table;
@@ -66,7 +67,7 @@ export function ProofView({ page, traceView }: Props) {
                 {cells.map((cell, i) => (
                   <td key={columns[i]}>{cell.map(button)}</td>
                 ))}
-                <td>{[...new Set(cells.flat().flatMap(({ support = [] }) => support))].join(", ")}</td>
+                <td>{supportOfRow(cells).join(", ")}</td>
               </tr>
             ))}
           </tbody>
@@ -89,7 +90,9 @@ export function ProofView({ page, traceView }: Props) {
 }
 
 function Legend() {
-  const entries = (["proved", "bounded", "failed", "undecided"] as const).map((s) => `${marks[s]} ${legend[s]}`);
+  const entries = (["proved", "bounded", "failed", "undecided"] as const).map(
+    (status) => `${marks[status]} ${legend[status]}`,
+  );
   return <p>{entries.join(" · ")} · dashed: cached. Select a cell to see its support or its counterexample.</p>;
 }
 
@@ -105,5 +108,12 @@ function Details({ cell }: { readonly cell: ProofCell }) {
   );
 }
 
-const resultOf = ({ status, size, isCached }: ProofCell): string =>
-  `${size === undefined ? legend[status] : `proved up to size ${size}`}${isCached ? ", cached" : ""}`;
+function resultOf({ status, size, isCached }: ProofCell): string {
+  const result = size === undefined ? legend[status] : `proved up to size ${size}`;
+  return isCached ? `${result}, cached` : result;
+}
+
+/** Returns the lemmas that any obligation of a row needs. */
+function supportOfRow(cells: readonly (readonly ProofCell[])[]): readonly string[] {
+  return [...new Set(cells.flat().flatMap(({ support = [] }) => support))];
+}

@@ -9,7 +9,8 @@ interface Props {
   readonly onStep: (state: number) => void;
 }
 
-/** Each race with links to its steps. Only the first is unfolded. */
+/** Lists the races between processes that the explanation has found, each with links to its steps. Only the first is
+ *  unfolded. An event beyond the last state is the failure itself. */
 export function Races({ races, trace: { states }, onStep }: Props) {
   return (
     <>

@@ -56,8 +56,10 @@ export function Why({ why, onPlace }: { readonly why: WhyJson; readonly onPlace:
 
 /** Returns the source locations of the subformulas that are false or cannot be evaluated. */
 export function failingPlaces(why: WhyJson): readonly string[] {
-  const inside = (reason: ReasonJson): readonly string[] =>
-    "truth" in reason ? (reason.truth === true ? [] : [reason.place]) : reason.parts.flatMap(inside);
+  const inside = (reason: ReasonJson): readonly string[] => {
+    if (!isLeaf(reason)) return reason.parts.flatMap(inside);
+    return reason.truth === true ? [] : [reason.place];
+  };
   switch (why.kind) {
     case "property":
       return (why.refinement?.reasons ?? [why.reason]).flatMap(inside);
@@ -68,6 +70,9 @@ export function failingPlaces(why: WhyJson): readonly string[] {
       return why.actions.flatMap(({ reason }) => inside(reason));
   }
 }
+
+/** A leaf is a subformula that is not broken down further. Its `truth` is null if it cannot be evaluated. */
+const isLeaf = (reason: ReasonJson): reason is LeafJson => "truth" in reason;
 
 /** Shows the closest abstract action, and the abstract state before and after the failing step. */
 function Refinement({ refinement, onPlace }: { readonly refinement: RefinementJson; readonly onPlace: OnPlace }) {
@@ -95,26 +100,7 @@ function Refinement({ refinement, onPlace }: { readonly refinement: RefinementJs
               <td>
                 <LongText text={before ?? "no value"} />
               </td>
-              {before === after ? (
-                <td class="note">unchanged</td>
-              ) : (
-                <td class="changed">
-                  {changes.length === 0 ? (
-                    <LongText text={after ?? "no value"} />
-                  ) : (
-                    <details>
-                      <summary>
-                        {changes.map((text) => (
-                          <code key={text} class="part">
-                            {keepArrows(text)}
-                          </code>
-                        ))}
-                      </summary>
-                      <code>{keepArrows(after ?? "")}</code>
-                    </details>
-                  )}
-                </td>
-              )}
+              <AfterCell before={before} after={after} changes={changes} />
             </tr>
           ))}
         </tbody>
@@ -124,6 +110,30 @@ function Refinement({ refinement, onPlace }: { readonly refinement: RefinementJs
   );
 }
 
+/** The value of an abstract variable after the step. If its changes are known, it is folded under them. */
+function AfterCell({ before, after, changes }: Omit<RefinementJson["variables"][number], "name">) {
+  if (before === after) return <td class="note">unchanged</td>;
+  return (
+    <td class="changed">
+      {changes.length === 0 ? (
+        <LongText text={after ?? "no value"} />
+      ) : (
+        <details>
+          <summary>
+            {changes.map((text) => (
+              <code key={text} class="part">
+                {keepArrows(text)}
+              </code>
+            ))}
+          </summary>
+          <code>{keepArrows(after ?? "")}</code>
+        </details>
+      )}
+    </td>
+  );
+}
+
+/** Lists actions, each with the reason why it is not enabled. */
 function Disabled({ actions, onPlace }: { readonly actions: readonly DisabledJson[]; readonly onPlace: OnPlace }) {
   return (
     <ul class="reason">
@@ -141,8 +151,9 @@ function Disabled({ actions, onPlace }: { readonly actions: readonly DisabledJso
   );
 }
 
+/** One node of the tree. It shows the values of its `bound` variables, and folds under its definition if `named`. */
 function Reason({ reason, onPlace }: { readonly reason: ReasonJson; readonly onPlace: OnPlace }) {
-  if ("truth" in reason) return <Leaf leaf={reason} onPlace={onPlace} />;
+  if (isLeaf(reason)) return <Leaf leaf={reason} onPlace={onPlace} />;
   const { named, bound, others, parts } = reason;
   const choice = bound.map(({ name, value }) => `${name} = ${value}`).join(", ");
   const inside = (
@@ -177,7 +188,7 @@ function Reason({ reason, onPlace }: { readonly reason: ReasonJson; readonly onP
 
 /** Whether a subformula is true. True ones are listed last, because they only explain why the others matter. */
 function isTrue(reason: ReasonJson): boolean {
-  return "truth" in reason ? reason.truth === true : reason.named?.truth === true;
+  return isLeaf(reason) ? reason.truth === true : reason.named?.truth === true;
 }
 
 function Leaf({ leaf, onPlace }: { readonly leaf: LeafJson; readonly onPlace: OnPlace }) {
@@ -234,9 +245,10 @@ function LongText({ text }: { readonly text: string }) {
 function LocationLink({ place, onPlace }: { readonly place: string; readonly onPlace: OnPlace }) {
   const match = /([^/\\]+):(\d+):\d+$/.exec(place);
   if (match === null) return null;
+  const [, file, line] = match;
   return (
     <button type="button" class="place" data-place={place} onClick={() => onPlace(place)}>
-      {match[1]}:{match[2]}
+      {file}:{line}
     </button>
   );
 }

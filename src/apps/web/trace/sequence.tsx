@@ -23,14 +23,16 @@ interface Props {
 /** The style sheet defines `--series-0` to `--series-5`. */
 const colorCount = 6;
 
-/** A sequence diagram with one row for each step. Coordinates are percentages, so it fits any width. Labels have
- *  their own column, in the row of the sending step and the colour of the arrow, so nothing can overprint them. */
+/** A sequence diagram, with a vertical lane for each process and a row for each step. Coordinates are percentages, so
+ *  it fits any width. The label of a message stands in a separate column, where nothing can cover it, in the row of the
+ *  sending step and in the colour of its arrow. */
 export function Sequence({ trace, ends, messages: all, processes, filter, steps, at, onStep }: Props) {
   const container = useKeepInView(".here", "row", [at, filter, all]);
   const messages = all.filter(({ from, to }) => showsProcess(filter, from) || showsProcess(filter, to));
   const lanes = processes.names.filter(
     (name) => showsProcess(filter, name) || messages.some(({ from, to }) => from === name || to === name),
   );
+  // a visible arrow needs the rows of both its ends, even if the filter hides those steps
   const endpoints = messages.flatMap(({ sent, received }) => [sent ?? 0, received ?? 0]);
   const rows = [...new Set([...steps, ...endpoints])].sort((a, b) => a - b);
   const types = [...new Set(all.map(typeOf))];
@@ -85,10 +87,13 @@ export function Sequence({ trace, ends, messages: all, processes, filter, steps,
   );
 }
 
+/** The grid of the diagram. */
 interface Scale {
+  /** The process of each lane. */
   readonly lanes: readonly string[];
   /** The state of each row. */
   readonly rows: readonly number[];
+  /** Whether the process takes part in the step. It is false for a fractional row. */
   hasDot(lane: number, row: number): boolean;
   color(message: Message): string;
 }
@@ -96,18 +101,21 @@ interface Scale {
 /** The coordinate of a lane or row; `index` may be fractional. */
 const center = (axis: readonly unknown[], index: number): string => `${(100 * (index + 0.5)) / axis.length}%`;
 
+/** Draws a message as two lines that meet at (x, y). The ends (x1, y1) and (x2, y2) count lanes and rows. */
 function Arrow({ message, scale, at }: { readonly message: Message; readonly scale: Scale; readonly at: number }) {
   const { from, to, record, received } = message;
   const { lanes, rows, hasDot, color } = scale;
   const sent = message.sent ?? 0;
-  const [x1, y1, target] = [lanes.indexOf(from), rows.indexOf(sent), lanes.indexOf(to)];
+  const x1 = lanes.indexOf(from);
+  const y1 = rows.indexOf(sent);
+  const receiverLane = lanes.indexOf(to);
   // a message that is still in flight stops short of its receiver
-  const [x2, y2] =
-    received === null ? [target - 0.1 * Math.sign(target - x1), y1 + 0.2] : [target, rows.indexOf(received)];
-  // An arrow to the sender itself bends sideways. One through another process's dot would look like a relay, so it sags.
-  const hitsDot = lanes.some(
-    (_, lane) => (lane - x1) * (lane - x2) < 0 && hasDot(lane, y1 + ((y2 - y1) * (lane - x1)) / (x2 - x1)),
-  );
+  const x2 = received === null ? receiverLane - 0.1 * Math.sign(receiverLane - x1) : receiverLane;
+  const y2 = received === null ? y1 + 0.2 : rows.indexOf(received);
+  const isCrossed = (lane: number): boolean => (lane - x1) * (lane - x2) < 0;
+  const rowAt = (lane: number): number => y1 + ((y2 - y1) * (lane - x1)) / (x2 - x1);
+  const hitsDot = lanes.some((_, lane) => isCrossed(lane) && hasDot(lane, rowAt(lane)));
+  // An arrow to the sender itself bends sideways. One through another process's dot would look relayed, so it sags.
   const x = center(lanes, (x1 + x2) / 2 + (from === to ? 0.25 : 0));
   const y = center(rows, (y1 + y2) / 2 + (hitsDot ? 0.5 : 0));
   return (
@@ -140,6 +148,7 @@ function Labels({ messages, scale }: { readonly messages: readonly Message[]; re
   );
 }
 
+/** Returns the value of the field with the shortest name that ends in "type" or "kind"; null if there is none. */
 function typeOf({ record: { fields, values } }: Message): string | null {
   const [field] = fields.filter((name) => /(type|kind)$/i.test(name)).sort((a, b) => a.length - b.length);
   return field === undefined ? null : nameOf(values[fields.indexOf(field)]);

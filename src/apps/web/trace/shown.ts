@@ -1,13 +1,18 @@
 import type { PagePlace, TracePage, WhyJson } from "../../../api/report/index.ts";
 import { type Trace, unpackTrace } from "../../../core/trace/index.ts";
 
-/** The behaviour on the screen. */
+/** The behaviour on the screen: the trace of a page, unpacked, or one that the user has modified. */
 export interface Shown extends Pick<TracePage, "enabling" | "races" | "locals"> {
   readonly trace: Trace;
+  /** The headline above the trace. */
   readonly finding: string;
+  /** Whether the trace ends in an error. */
   readonly fails: boolean;
+  /** The explanation of that error, if there is one. */
   readonly why: WhyJson | null;
+  /** For each state, the parts of variables on which the error depends. */
   readonly places: readonly (readonly PagePlace[])[];
+  /** The fields that ALIAS adds, with their value in each state. */
   readonly aliases: TracePage["aliases"];
 }
 
@@ -22,7 +27,7 @@ export function contributesToFailure(
   variable: number,
   key: string | null,
 ): boolean {
-  return (places ?? []).some(
-    (place) => place.variable === variable && (key === null || place.keys.length === 0 || place.keys[0] === key),
-  );
+  // a place without keys is the whole variable
+  const coversKey = ({ keys }: PagePlace): boolean => key === null || keys.length === 0 || keys[0] === key;
+  return (places ?? []).some((place) => place.variable === variable && coversKey(place));
 }

@@ -24,22 +24,19 @@ interface Props {
 
 /** Shows the spec, scrolled to `lines`. An editor that embeds the page uses `data-place` to jump to the source. */
 export function Source({ files, lines, failing }: Props) {
-  const { file = "", from, to } = lines ?? { file: Object.keys(files).find((f) => f.endsWith(".tla")), from: 0, to: 0 };
+  const { file, from, to } = lines ?? { file: firstModule(files), from: 0, to: 0 };
   const container = useKeepInView(".marked", "top", [file, from]);
   const highlighted = useMemo(() => tokenize(files[file] ?? "").map((line) => line.map(colored)), [files, file]);
-  const failingLines = new Set(failing.map((place) => place.replace(/:\d+$/, "")));
+  const failingLines = new Set(failing.map((place) => place.replace(/:\d+$/, ""))); // without the column
+  const classOf = (line: number): string =>
+    `${from <= line && line <= to ? "marked" : ""} ${failingLines.has(`${file}:${line}`) ? "wrong" : ""}`;
   return (
     <Pane title="Spec" class="source" caption={fileName(file)}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable text has to be reachable by keyboard */}
       <div class="code scroll" ref={container} tabIndex={0}>
         <div>
           {highlighted.map((line, i) => (
-            <div
-              key={i}
-              class={`${i + 1 >= from && i + 1 <= to ? "marked" : ""} ${failingLines.has(`${file}:${i + 1}`) ? "wrong" : ""}`}
-              data-line={i + 1}
-              data-place={`${file}:${i + 1}`}
-            >
+            <div key={i} class={classOf(i + 1)} data-line={i + 1} data-place={`${file}:${i + 1}`}>
               {line}
             </div>
           ))}
@@ -48,6 +45,8 @@ export function Source({ files, lines, failing }: Props) {
     </Pane>
   );
 }
+
+const firstModule = (files: Files): string => Object.keys(files).find((file) => file.endsWith(".tla")) ?? "";
 
 const colored = ({ text, kind }: Token) => (kind === null ? text : <span class={`tla-${kind}`}>{text}</span>);
 

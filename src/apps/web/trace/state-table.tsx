@@ -1,7 +1,7 @@
 import { useMemo } from "preact/hooks";
 import { equalValues, printValue, type Value, valueAt } from "../../../core/value/index.ts";
 import { partsOf, type Trace } from "../../../core/trace/index.ts";
-import { pathOf, type VariableLayout } from "./columns.ts";
+import { type Columns, pathOf, type VariableLayout } from "./columns.ts";
 import { type Filter, toggled } from "./filter.ts";
 import { isSame } from "./processes.ts";
 import { contributesToFailure, type Shown } from "./shown.ts";
@@ -16,45 +16,22 @@ interface Props {
   readonly onFilter?: ((filter: Filter) => void) | undefined;
 }
 
-/** The width available for the values of one row, and the minimum width of a cell, in characters. */
-const [rowWidth, minCellWidth] = [200, 14];
+/** The width available for the values of one row, in characters. */
+const rowWidth = 200;
+const minCellWidth = 14;
 
-/** Shows one state. Functions with the same domain share a table, and every other variable gets its own line. */
-export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
+/** Shows the state with index `at`, and marks what the step to it has changed. Functions with the same domain share a
+ *  table, and every other variable gets its own line. */
+export function StateTable(props: Props) {
+  const { shown, layout, at, filter } = props;
   const { variables, states } = shown.trace;
-  const [before, { values }] = [states[Math.max(0, at - 1)].values, states[at]];
-  const isChanged = (v: number): boolean => !equalValues(before[v], values[v]);
-  const isShown = (v: number): boolean => filter.only !== "changed" || isChanged(v);
+  const before = states[Math.max(0, at - 1)].values;
+  const { values } = states[at];
+  const isShown = (variable: number): boolean =>
+    filter.only !== "changed" || !equalValues(before[variable], values[variable]);
   const lengths = useMemo(() => longestValues(shown.trace), [shown]);
-  const row = (v: number, paths: readonly (readonly Value[])[]) => (
-    <tr key={v}>
-      <th
-        scope="row"
-        class={paths.every((path) => isSame(valueAt(before[v], path), valueAt(values[v], path))) ? "" : "changed"}
-      >
-        <span class="name">{variables[v]}</span>
-        <PinAndHide name={variables[v]} filter={filter} onFilter={onFilter} />
-      </th>
-      {paths.map((path) => {
-        const [old, current] = [valueAt(before[v], path), valueAt(values[v], path)];
-        const key = path.length === 0 ? null : printValue(path[0]);
-        const isCause = contributesToFailure(shown.places[at], v, key);
-        return (
-          <td
-            key={key}
-            title={isCause ? "Contributes to the error" : undefined}
-            class={`${isCause ? "cause" : ""} ${isSame(old, current) ? "" : "changed"}`}
-          >
-            <ValueCell
-              value={current}
-              before={old}
-              room={Math.max(minCellWidth, Math.floor(rowWidth / paths.length))}
-            />
-          </td>
-        );
-      })}
-    </tr>
-  );
+  const cellWidth = ({ variables: rows, whole }: Columns): number =>
+    Math.max(...rows.map((variable) => lengths[variable][whole?.includes(variable) ? "whole" : "part"]));
   const others = layout.others.filter(isShown);
   const tables = layout.tables.filter((table) => table.variables.some(isShown));
   if (others.length + tables.length === 0) return <p class="nothing">No variable matches the filter.</p>;
@@ -64,10 +41,7 @@ export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
         <table
           key={`${table.variables[0]} ${printValue(table.keys[0])}`}
           class="keys"
-          style={{
-            "--columns": table.keys.length,
-            "--cell": Math.max(...table.variables.map((v) => lengths[v][table.whole?.includes(v) ? "whole" : "part"])),
-          }}
+          style={{ "--columns": table.keys.length, "--cell": cellWidth(table) }}
         >
           <thead>
             <tr>
@@ -80,21 +54,58 @@ export function StateTable({ shown, layout, at, filter, onFilter }: Props) {
             </tr>
           </thead>
           <tbody>
-            {table.variables.filter(isShown).map((v) =>
-              row(
-                v,
-                table.keys.map((key) => pathOf(table, v, key)),
-              ),
-            )}
+            {table.variables.filter(isShown).map((variable) => {
+              const paths = table.keys.map((key) => pathOf(table, variable, key));
+              return <VariableRow key={variable} {...props} variable={variable} paths={paths} />;
+            })}
           </tbody>
         </table>
       ))}
       {others.length > 0 && (
-        <table class="lines" style={{ "--cell": Math.max(...others.map((v) => lengths[v].whole)) }}>
-          <tbody>{others.map((v) => row(v, [[]]))}</tbody>
+        <table class="lines" style={{ "--cell": Math.max(...others.map((variable) => lengths[variable].whole)) }}>
+          <tbody>
+            {others.map((variable) => (
+              <VariableRow key={variable} {...props} variable={variable} paths={[[]]} />
+            ))}
+          </tbody>
         </table>
       )}
     </div>
+  );
+}
+
+interface RowProps extends Props {
+  readonly variable: number;
+  /** For each cell, the keys that select its value in the variable. The empty path selects the whole variable. */
+  readonly paths: readonly (readonly Value[])[];
+}
+
+function VariableRow({ shown, at, filter, onFilter, variable, paths }: RowProps) {
+  const { variables, states } = shown.trace;
+  const cells = paths.map((path) => {
+    const before = valueAt(states[Math.max(0, at - 1)].values[variable], path);
+    const value = valueAt(states[at].values[variable], path);
+    const key = path.length === 0 ? null : printValue(path[0]);
+    const isCause = contributesToFailure(shown.places[at], variable, key);
+    return { key, before, value, isCause, isChanged: !isSame(before, value) };
+  });
+  const room = Math.max(minCellWidth, Math.floor(rowWidth / paths.length));
+  return (
+    <tr>
+      <th scope="row" class={cells.some(({ isChanged }) => isChanged) ? "changed" : ""}>
+        <span class="name">{variables[variable]}</span>
+        <PinAndHide name={variables[variable]} filter={filter} onFilter={onFilter} />
+      </th>
+      {cells.map(({ key, before, value, isCause, isChanged }) => (
+        <td
+          key={key}
+          title={isCause ? "Contributes to the error" : undefined}
+          class={`${isCause ? "cause" : ""} ${isChanged ? "changed" : ""}`}
+        >
+          <ValueCell value={value} before={before} room={room} />
+        </td>
+      ))}
+    </tr>
   );
 }
 
@@ -108,8 +119,8 @@ function longestValues({ variables, states }: Trace): readonly { readonly whole:
   const sampled = states.filter((_, i) => (states.length - 1 - i) % stride === 0);
   const longest = (values: readonly Value[]): number =>
     values.reduce<number>((max, value) => Math.max(max, printValue(value).length), 0);
-  return variables.map((_, v) => {
-    const values = [...new Set(sampled.map((state) => state.values[v]))];
+  return variables.map((_, variable) => {
+    const values = [...new Set(sampled.map((state) => state.values[variable]))];
     return {
       whole: longest(values),
       part: longest(values.flatMap((value) => partsOf(value).parts.map((part) => part.value))),

@@ -1,7 +1,9 @@
 import { changesAt, type Trace } from "../../../core/trace/index.ts";
 
-/** The maximum width of a line, and the length up to which a change counts as short, in characters. */
-const [lineWidth, shortWidth] = [136, 70];
+/** The maximum width of a line, in characters. */
+const lineWidth = 136;
+/** A change of up to this many characters counts as short. */
+const shortWidth = 70;
 
 /** Returns a text for each change of the step to state `at`. Short ones come first, so that long messages do not
  *  push them out of view. */

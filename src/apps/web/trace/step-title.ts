@@ -8,7 +8,8 @@ const argumentWidth = 40;
 /** Returns the action with all its arguments. A message is shortened to its sender and receiver:
  *  `Accept(w1, client → api)`. `isAssumed` is true for a counterexample to induction. */
 export function stepTitle(action: ActionLabel | null, index: number, ends: Ends | null, isAssumed = false): string {
-  if (action === null) return index > 0 ? "Step" : isAssumed ? "Assumed state" : "Initial state";
+  if (action === null && index > 0) return "Step";
+  if (action === null) return isAssumed ? "Assumed state" : "Initial state";
   if (action.arguments.length === 0) return action.name;
   return `${action.name}(${action.arguments.map(({ value }) => argumentText(value, ends)).join(", ")})`;
 }

@@ -18,34 +18,24 @@ interface Props {
 /** Up to this many steps have room for a second line each, so that no name or argument is cut. */
 const maxWrapped = 24;
 
-/** The steps of a behaviour, with the loop of a lasso. */
+/**
+ * Lists the steps of a behaviour, with the loop of a lasso. A filled dot marks a step that contributes to the error,
+ * and a hollow one a step that only enables later steps.
+ */
 export function Steps({ shown: { trace, places, enabling = [], races = [] }, ends, steps, at, onStep }: Props) {
   const { states, loop } = trace;
   const container = useKeepInView("[aria-current]", "row", [at, steps.join()]);
+  // for each enabling step: whether it computes what it writes, rather than only advancing a program counter
   const decides = new Map(enabling.map((step) => [step.state, step.decides]));
-  const isCause = (state: number): boolean => decides.get(state) ?? places[state]?.some(({ fresh }) => fresh) ?? false;
-  const verbs = new Map(
-    races
-      .slice(0, 1)
-      .flatMap(raceEvents)
-      .map(({ state, verb }) => [state, verb]),
-  );
+  const writesCause = (state: number): boolean => places[state]?.some(({ fresh }) => fresh) ?? false;
+  const isCause = (state: number): boolean => decides.get(state) ?? writesCause(state);
+  // the steps of the first race are labelled with their role in it
+  const firstRaceEvents = races.length === 0 ? [] : raceEvents(races[0]);
+  const verbs = new Map(firstRaceEvents.map(({ state, verb }) => [state, verb]));
   const caption =
     steps.length < states.length
       ? `${states.length - steps.length} hidden by the filter`
-      : steps.some(isCause) && (
-          <>
-            <span class="mark">●</span> contributes
-            {[...decides.values()].includes(false) ? (
-              <>
-                {" "}
-                <span class="mark">○</span> only enables
-              </>
-            ) : (
-              " to the error"
-            )}
-          </>
-        );
+      : steps.some(isCause) && <Legend hasEnablingSteps={[...decides.values()].includes(false)} />;
   return (
     <Pane title="Steps" class="steps" caption={caption}>
       <div class="scroll" ref={container}>
@@ -79,6 +69,20 @@ export function Steps({ shown: { trace, places, enabling = [], races = [] }, end
         </button>
       )}
     </Pane>
+  );
+}
+
+function Legend({ hasEnablingSteps }: { readonly hasEnablingSteps: boolean }) {
+  if (!hasEnablingSteps)
+    return (
+      <>
+        <span class="mark">●</span> contributes to the error
+      </>
+    );
+  return (
+    <>
+      <span class="mark">●</span> contributes <span class="mark">○</span> only enables
+    </>
   );
 }
 

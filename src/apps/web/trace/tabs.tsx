@@ -18,15 +18,19 @@ const tabs = ["State", "All states", "Messages", "What if"] as const;
 interface Props {
   readonly ask: Ask;
   readonly shown: Shown;
+  /** The sender and receiver fields of messages. Without them there is no tab "Messages". */
   readonly ends: Ends | null;
   readonly messages: readonly Message[];
   readonly processes: Processes;
   readonly filter: Filter;
+  /** The states that pass the filter. */
   readonly steps: readonly number[];
+  /** The index of the selected state. */
   readonly at: number;
   readonly onEnds: (ends: Ends) => void;
   readonly onFilter: (filter: Filter) => void;
   readonly onStep: (state: number) => void;
+  /** Called with the modified trace when the user chooses another step. */
   readonly onPath: (path: Trace) => void;
 }
 
@@ -34,13 +38,26 @@ interface Props {
 export function Tabs(props: Props) {
   const { ask, shown, ends, processes, filter, at, onEnds, onFilter } = props;
   const { trace } = shown;
-  const [tab, setTab] = useState<(typeof tabs)[number]>(trace.states.length > 1 || shown.fails ? "State" : "What if");
+  const isNewSimulation = trace.states.length <= 1 && !shown.fails;
+  const [tab, setTab] = useState<(typeof tabs)[number]>(isNewSimulation ? "What if" : "State");
   const [watches, addWatch] = useWatches(shown, ask);
   const unfiltered = useMemo(() => layoutVariables(trace, processes.names, shown.locals), [trace, processes]);
   const layout = useMemo(
     () => filterVariables(filter, unfiltered, trace.variables, processes.names),
     [filter, unfiltered],
   );
+  const content = () => {
+    if (tab === "Messages" && ends !== null) return <Sequence {...props} trace={trace} ends={ends} />;
+    if (tab === "All states")
+      return <OverTime {...props} layout={layout} watches={watches} onlyChanged={filter.only === "changed"} />;
+    return (
+      <div key={tab} class="scroll padded">
+        {tab === "What if" && <WhatIf {...props} trace={trace} fails={shown.fails} />}
+        <Watches watches={watches} at={at} />
+        <StateTable {...props} layout={layout} />
+      </div>
+    );
+  };
   return (
     <main>
       <div class="toolbar">
@@ -62,17 +79,7 @@ export function Tabs(props: Props) {
           </>
         )}
       </div>
-      {tab === "Messages" && ends !== null ? (
-        <Sequence {...props} trace={trace} ends={ends} />
-      ) : tab === "All states" ? (
-        <OverTime {...props} layout={layout} watches={watches} onlyChanged={filter.only === "changed"} />
-      ) : (
-        <div key={tab} class="scroll padded">
-          {tab === "What if" && <WhatIf {...props} trace={trace} fails={shown.fails} />}
-          <Watches watches={watches} at={at} />
-          <StateTable {...props} layout={layout} />
-        </div>
-      )}
+      {content()}
     </main>
   );
 }

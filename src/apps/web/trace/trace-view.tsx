@@ -28,7 +28,7 @@ interface Props {
 export function TraceView({ page, ask }: Props) {
   const original = useMemo(() => shownOf(page), [page]);
   const [shown, setShown] = useState<Shown>(original);
-  const [at, setAt] = useState(original.trace.states.length - 1);
+  const [at, setAt] = useState(original.trace.states.length - 1); // the index of the selected state
   const [filter, onFilter] = useState(noFilter);
   const [chosenEnds, onEnds] = useState<Ends | null>(null);
   const { trace } = shown;
@@ -41,19 +41,15 @@ export function TraceView({ page, ask }: Props) {
     setAt(next.trace.states.length - 1);
   };
   useArrowKeys(steps, at, setAt);
+  // a counterexample to induction starts from an assumed state, so no search can reproduce it
+  const goal = page.fails && original.trace.hypothesis === undefined ? original.trace : null;
   const selection = { shown, ends, steps, at, onStep: setAt };
   return (
     <div class="trace-view">
       <header>
         <h1>{shown.finding}</h1>
         {shown !== original && (
-          <ModifiedTraceControls
-            ask={ask}
-            shown={shown}
-            goal={page.fails && original.trace.hypothesis === undefined ? original.trace : null}
-            onShow={show}
-            onBack={() => show(original)}
-          />
+          <ModifiedTraceControls ask={ask} shown={shown} goal={goal} onShow={show} onBack={() => show(original)} />
         )}
         <ProcessFilter names={processes.names} filter={filter} onFilter={onFilter} />
       </header>
@@ -75,6 +71,7 @@ export function TraceView({ page, ask }: Props) {
   );
 }
 
+/** The pane that lists what the step to the selected state changes. */
 function Changes({ trace, at }: { readonly trace: Trace; readonly at: number }) {
   const changes = useMemo(() => (at === 0 ? [] : stepChanges(trace, at)), [trace, at]);
   const { action } = trace.states[at];
@@ -98,17 +95,14 @@ function Changes({ trace, at }: { readonly trace: Trace; readonly at: number }) 
   );
 }
 
-/** The explanation beside the spec, which shows the selected action or the location that was clicked last. */
-function Dock({
-  files,
-  shown,
-  at,
-  onStep,
-}: Pick<TracePage, "files"> & {
+interface DockProps extends Pick<TracePage, "files"> {
   readonly shown: Shown;
   readonly at: number;
   readonly onStep: (state: number) => void;
-}) {
+}
+
+/** The bottom row: the explanation beside the spec. The spec shows the selected action or a clicked location. */
+function Dock({ files, shown, at, onStep }: DockProps) {
   const { why, trace, races = [] } = shown;
   const [clicked, setClicked] = useState<Lines | null>(null);
   useLayoutEffect(() => setClicked(null), [shown, at]);
@@ -144,20 +138,17 @@ function modifiedTrace(trace: Trace): Shown {
   };
 }
 
-function ModifiedTraceControls({
-  ask,
-  shown,
-  goal,
-  onShow,
-  onBack,
-}: {
+interface ModifiedTraceProps {
   readonly ask: Ask;
   readonly shown: Shown;
-  /** A trace to the violation to look for; null where there is none. */
+  /** The original counterexample, whose violation the user can search for again; null if there is none. */
   readonly goal: Trace | null;
   readonly onShow: (shown: Shown) => void;
   readonly onBack: () => void;
-}) {
+}
+
+/** The buttons that continue a modified trace to the original violation, or discard it. */
+function ModifiedTraceControls({ ask, shown, goal, onShow, onBack }: ModifiedTraceProps) {
   const [status, setStatus] = useState("");
   useEffect(() => setStatus(""), [shown]);
   const search = (target: Trace): void => {

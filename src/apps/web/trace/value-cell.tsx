@@ -5,8 +5,12 @@ import { type Change, changesOf, inReadingOrder, partsOf, placeText, shorten } f
 import { printValue, type Value } from "../../../core/value/index.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 
-/** The length above which a part of a value is folded, and the maximum number of changes that a cell lists. */
-const [foldWidth, maxChanges] = [48, 6];
+/** A part of a value with more characters than this is folded. */
+const foldWidth = 48;
+/** The maximum number of changes that a cell lists, and of elements in one change. */
+const maxChanges = 6;
+/** A function between scalars with up to this many keys is printed as a list of pairs. */
+const maxPairs = 5;
 
 interface Props {
   readonly value: Value | undefined;
@@ -21,6 +25,7 @@ export function ValueCell({ value, before, room }: Props) {
   if (value === undefined) return <span class="absent">–</span>;
   const changes = before === undefined ? [] : changesOf(before, value);
   const [first] = changes;
+  // the summary shows the whole value if it is unchanged, or replaced as a whole
   const isWhole = first === undefined || (first.path.length === 0 && first.kind === "becomes");
   const summary =
     first === undefined
@@ -35,34 +40,41 @@ export function ValueCell({ value, before, room }: Props) {
 
 function ChangedPart({ change, room }: { readonly change: Change; readonly room: number }) {
   const path = placeText("", change.path.map(inReadingOrder));
-  const text = (value: Value) => keepArrows(fitted(value, room));
-  const list = (values: readonly Value[]) =>
-    keepArrows(
-      values
-        .slice(0, maxChanges)
-        .map((value) => fitted(value, room))
-        .join(", ") + (values.length > maxChanges ? ", ..." : ""),
-    );
   return (
     <span class="part">
       {path !== "" && <span class="path">{keepArrows(path)} </span>}
-      {change.kind === "becomes" ? (
+      <ChangeText change={change} room={room} />
+    </span>
+  );
+}
+
+/** Shows a change as deleted and inserted text. */
+function ChangeText({ change, room }: { readonly change: Change; readonly room: number }) {
+  const text = (value: Value) => keepArrows(fitted(value, room));
+  const list = (values: readonly Value[]) => {
+    const listed = values.slice(0, maxChanges).map((value) => fitted(value, room));
+    return keepArrows(listed.join(", ") + (values.length > maxChanges ? ", ..." : ""));
+  };
+  switch (change.kind) {
+    case "becomes":
+      return (
         <>
           <del>{text(change.before)}</del> <ins>{text(change.after)}</ins>
         </>
-      ) : change.kind === "new" ? (
-        <ins>+ {text(change.value)}</ins>
-      ) : change.kind === "gone" ? (
-        <del>removed</del>
-      ) : change.kind === "gains" ? (
-        <ins>+ {list(change.elements)}</ins>
-      ) : (
+      );
+    case "new":
+      return <ins>+ {text(change.value)}</ins>;
+    case "gone":
+      return <del>removed</del>;
+    case "gains":
+      return <ins>+ {list(change.elements)}</ins>;
+    default:
+      return (
         <>
           − <del>{list(change.elements)}</del>
         </>
-      )}
-    </span>
-  );
+      );
+  }
 }
 
 /** A value folded under its summary. Each part gets a line, and long parts fold too. Only open parts are rendered. */
@@ -97,6 +109,7 @@ function Folded({ value, children }: { readonly value: Value; readonly children:
 const fits = (value: Value, room: number): boolean =>
   textOf(value).length <= (pairsOf(value) === null ? room : 3 * room);
 
+/** Prints a value, shortened if it does not fit. */
 const fitted = (value: Value, room: number): string =>
   fits(value, room) ? textOf(value) : shorten(inReadingOrder(value), room);
 
@@ -111,8 +124,8 @@ function textOf(value: Value): string {
 }
 
 function pairsOf(value: Value): string | null {
-  const isShort = (part: Value): boolean => typeof part !== "object" || part.kind === "model";
-  if (typeof value !== "object" || value.kind !== "function" || value.keys.length > 5) return null;
-  if (![...value.keys, ...value.values].every(isShort)) return null;
+  const isScalar = (part: Value): boolean => typeof part !== "object" || part.kind === "model";
+  if (typeof value !== "object" || value.kind !== "function" || value.keys.length > maxPairs) return null;
+  if (![...value.keys, ...value.values].every(isScalar)) return null;
   return value.keys.map((key, i) => `${printValue(key)}→${printValue(value.values[i])}`).join(", ");
 }

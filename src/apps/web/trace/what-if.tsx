@@ -22,13 +22,13 @@ interface Props {
 /** The maximum number of steps listed. The filter finds the others. */
 const maxListed = 60;
 
-/** Every step that the spec allows in place of the selected one, or after it. */
+/** Lists every step that the spec allows instead of the selected one, or after it. Choosing one branches the trace. */
 export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
   const isAtEnd = at === trace.states.length - 1;
   const [chosenMode, setChosenMode] = useState<"instead" | "after" | null>(null);
   const mode = chosenMode ?? (at > 0 && (fails || !isAtEnd) ? "instead" : "after");
   const [filter, setFilter] = useState("");
-  const length = mode === "instead" ? at : at + 1;
+  const length = mode === "instead" ? at : at + 1; // the number of states that are kept
   const path = useMemo(() => {
     const { variables, states, hypothesis } = trace;
     return { variables, states: states.slice(0, length), hypothesis: length === 0 ? undefined : hypothesis };
@@ -38,6 +38,7 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
   const matching = options.filter(({ title, changes }) =>
     `${title} ${changes.join(" ")}`.toLowerCase().includes(filter.toLowerCase()),
   );
+  const noun = length === 0 ? "initial state" : "successor";
   return (
     <div class="what-if">
       <p class="tools">
@@ -59,9 +60,7 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
           value={filter}
           onInput={({ currentTarget }) => setFilter(currentTarget.value)}
         />
-        {typeof found === "string"
-          ? found
-          : `${found.length} ${length === 0 ? "initial state" : "successor"}${found.length === 1 ? "" : "s"}`}
+        {typeof found === "string" ? found : `${found.length} ${noun}${found.length === 1 ? "" : "s"}`}
         {length < trace.states.length - 1 && "; choosing one discards the later steps"}
       </p>
       <ul class="options">
@@ -94,10 +93,12 @@ function useSuccessors(ask: Ask, path: Trace): readonly TraceState[] | string {
   return found?.path === path ? found.states : "Computing successors…";
 }
 
+/** Whether a state is the one that the trace on the screen has at `index`. */
 function isNextIn({ states }: Trace, index: number, { values }: TraceState): boolean {
   return index < states.length && sameState(states[index].values, values);
 }
 
+/** Returns the title and changes of the step from the end of `path` to `state`. An initial state lists its values. */
 function describe(path: Trace, state: TraceState, ends: Ends | null) {
   const at = path.states.length;
   const trace = { ...path, states: [...path.states, state] };
