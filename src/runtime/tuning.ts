@@ -373,7 +373,7 @@ export const tuning = {
     expansion: 0.1,
   },
 
-  /** The search for actions that are never enabled. */
+  /** The search for actions that are never taken. */
   vacuity: {
     /** Queries for actions that are never taken only add warnings: they get this much, or this share of the search. */
     min: 2,

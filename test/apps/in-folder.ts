@@ -1,3 +1,4 @@
+// Runs `talus tlc` and `talus apalache` in the test's own process, in a temporary working directory.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -6,9 +7,11 @@ import type { Session } from "../../src/apps/cli/drop-ins.ts";
 
 export type Files = Readonly<Record<string, string>>;
 
-/** Makes a fresh directory with these files the working directory until the test ends. Its parent is scratch space too. */
+/** Writes the files to a new directory, and makes it the working directory until the test ends. Its parent is temporary
+ *  too, so a test may write to `..`. */
 export function enterFolder(files: Files): void {
-  const [before, root] = [process.cwd(), mkdtempSync(join(tmpdir(), "talus-drop-in-"))];
+  const before = process.cwd();
+  const root = mkdtempSync(join(tmpdir(), "talus-drop-in-"));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, "here", name)), { recursive: true });
     writeFileSync(join(root, "here", name), text);
@@ -22,6 +25,7 @@ export function enterFolder(files: Files): void {
 
 export const read = (path: string): string => readFileSync(path, "utf8");
 
+/** The exit code and the standard output of a run. */
 export interface Ran {
   readonly code: number;
   readonly output: string;

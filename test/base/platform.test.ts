@@ -24,16 +24,26 @@ const fail = (code: string): never => {
 /** A system on which every call fails, except those given. */
 function simulated(platform: NodeJS.Platform, calls: Partial<System> = {}): System {
   const failing = (): never => fail("ENOENT");
-  const none = { isExecutable: failing, read: failing, run: failing, kill: failing, rename: failing, sleep: failing };
-  return { platform, environment: {}, ...none, userName: failing, userId: failing, processors: failing, ...calls };
+  const defaults = {
+    isExecutable: failing,
+    read: failing,
+    run: failing,
+    kill: failing,
+    rename: failing,
+    sleep: failing,
+    userName: failing,
+    userId: failing,
+    processors: failing,
+  };
+  return { platform, environment: {}, ...defaults, ...calls };
 }
 
-test.each([
+test.each<[platform: NodeJS.Platform, environment: Record<string, string>, executable: string, isFound: boolean]>([
   ["win32", { Path: 'C:\\a;"C:\\Program Files\\z3"' }, "C:\\Program Files\\z3\\z3.exe", true],
   ["win32", { Path: "C:\\a" }, "C:\\a\\z3", false],
   ["win32", { Path: "C:\\a;;" }, "z3.exe", false],
   ["darwin", { PATH: "/a:/opt/bin" }, "/opt/bin/z3", true],
-] as const)("on %s with %j, is %s the solver? %s", (platform, environment, file, isFound) => {
+])("on %s with %j, is %s the solver? %s", (platform, environment, file, isFound) => {
   const system = simulated(platform, { environment, isExecutable: (path) => path === file });
   expect(findProgram("z3", system)).toBe(isFound ? file : null);
 });
@@ -69,7 +79,7 @@ describe("process trees", () => {
   });
 });
 
-test.each([
+test.each<[platform: NodeJS.Platform, program: string, args: string[], started: string, usesShell: boolean]>([
   ["win32", "talus", ["lsp"], "talus lsp", true],
   [
     "win32",
@@ -80,29 +90,31 @@ test.each([
   ],
   ["win32", "C:\\My Tools\\talus.exe", ["a b"], "C:\\My Tools\\talus.exe", false],
   ["linux", "/my tools/talus", ["a b"], "/my tools/talus", false],
-] as const)("on %s, %s %j is started as %s", (platform, program, args, started, shell) => {
+])("on %s, %s %j is started as %s", (platform, program, args, started, shell) => {
   expect(commandLine(program, args, simulated(platform))).toEqual({ program: started, args: shell ? [] : args, shell });
 });
 
-test.each([
+test.each<[platform: NodeJS.Platform, error: string, failures: number, tries: number, throws: boolean]>([
   ["win32", "EPERM", 3, 4, false],
   ["win32", "EBUSY", Infinity, 8, true],
   ["win32", "ENOENT", 1, 1, true],
   ["linux", "EPERM", 1, 1, true],
-] as const)("on %s, a rename that meets %s %d times is tried %d times", (platform, code, failures, tries, throws) => {
+])("on %s, a rename that meets %s %d times is tried %d times", (platform, code, failures, tries, throws) => {
   let count = 0;
   const system = simulated(platform, { rename: () => ++count <= failures && fail(code), sleep: () => {} });
-  const rename = expect(() => replaceFile("a", "b", system));
-  (throws ? rename : rename.not).toThrow(code);
+  const rename = (): void => replaceFile("a", "b", system);
+  if (throws) expect(rename).toThrow(code);
+  else expect(rename).not.toThrow(code);
   expect(count).toBe(tries);
 });
 
-test.each([
+test.each<[platform: NodeJS.Platform, status: string, startTime: string | null]>([
   ["win32", "134118\r\n", "134118"],
   ["darwin", "Ss   Mon Jan  5 10:00:00 2026\n", "Mon Jan  5 10:00:00 2026"],
   ["darwin", "Z    Mon Jan  5 10:00:00 2026\n", null],
   ["linux", `7 (a) b) S ${"0 ".repeat(18)}4711 0`, "4711"],
-] as const)("on %s, the status %j has the start time %j", (platform, status, time) => {
+])("on %s, the status %j has the start time %j", (platform, status, time) => {
+  // a process exists if `kill` with signal 0 does not throw
   const answers = { run: () => status, read: () => status };
   expect(startTimeOf(7, simulated(platform, { ...answers, kill: () => {} }))).toBe(time);
   expect(startTimeOf(7, simulated(platform, answers))).toBeNull();
@@ -113,7 +125,8 @@ test("a user without a name is known by the id", () => {
   expect(userName({ ...thisSystem, userName: () => "ada" })).toBe("ada");
 });
 
-test.each<[string, Record<string, string>, number]>([
+// A CPU limit is a quota and a period in microseconds. Their ratio is rounded up, and the tightest ancestor counts.
+test.each<[cgroup: string, files: Record<string, string>, processors: number]>([
   ["0::/", { "cpu.max": "150000 100000\n" }, 2],
   ["0::/", { "cpu.max": "20000 100000\n" }, 1],
   ["0::/", { "cpu.max": "max 100000\n" }, 64],
@@ -140,6 +153,7 @@ describe("the checkout", () => {
     expect(read("action.yml")).toContain("npm ci --include=dev"));
 
   test("names no action that runs on Node 20", () => {
+    // the first major version of each action that runs on a later Node
     const oldest: Record<string, number> = { checkout: 5, "setup-node": 5, cache: 5, upload: 6, download: 7 };
     const texts = ["action.yml", ".github/workflows/platforms.yml", "docs/guide/ci.md", "docs/guide/cluster.md"].map(
       read,

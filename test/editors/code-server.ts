@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { stage } from "../../editors/vscode/pack.js";
 
+/** Returns the path of the first of these programs that is on PATH. */
 function find(...names: readonly string[]): string | null {
   const folders = (process.env.PATH ?? "").split(delimiter);
   return names.flatMap((name) => folders.map((folder) => join(folder, name))).find((path) => existsSync(path)) ?? null;
@@ -28,17 +29,30 @@ const quietSettings = {
   "workbench.startupEditor": "none",
 };
 
+/** A running editor. `end` closes the browser and the server, and removes their files. */
 export interface Shown {
   readonly page: Page;
   readonly end: () => Promise<void>;
 }
 
-/** Writes `files` to a folder, and opens `file` in VS Code with the extension installed. */
-export async function showInEditor(
+/** The temporary folders of one editor. */
+interface Folders {
+  /** The server's HOME, which contains `folder`, `data` and `linked`. */
+  readonly home: string;
+  /** The workspace. */
+  readonly folder: string;
+  /** The user's settings. */
+  readonly data: string;
+  /** The folder with the built extension, and a link to it. */
+  readonly extensions: string;
+  readonly linked: string;
+}
+
+/** Builds the extension, and writes the workspace and the settings. */
+async function prepareFolders(
   files: Readonly<Record<string, string>>,
-  file: string,
-  settings: Readonly<Record<string, unknown>> = {},
-): Promise<Shown> {
+  settings: Readonly<Record<string, unknown>>,
+): Promise<Folders> {
   const cache = fileURLToPath(new URL("../../node_modules/.cache", import.meta.url));
   mkdirSync(cache, { recursive: true });
   const extensions = mkdtempSync(join(cache, "vscode-")); // esbuild writes only inside the project
@@ -49,7 +63,16 @@ export async function showInEditor(
   for (const path of [folder, join(data, "User")]) mkdirSync(path, { recursive: true });
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   writeFileSync(join(data, "User/settings.json"), JSON.stringify({ ...quietSettings, ...settings }));
+  return { home, folder, data, extensions, linked };
+}
 
+/** Writes `files` to a folder, and opens `file` in VS Code with the extension installed. */
+export async function showInEditor(
+  files: Readonly<Record<string, string>>,
+  file: string,
+  settings: Readonly<Record<string, unknown>> = {},
+): Promise<Shown> {
+  const { home, folder, data, extensions, linked } = await prepareFolders(files, settings);
   const words = ["--auth=none", "--bind-addr=127.0.0.1:0", "--disable-telemetry", "--disable-update-check"];
   const server = spawn(command ?? "", [...words, `--user-data-dir=${data}`, `--extensions-dir=${linked}`, folder], {
     // code-server needs its own bundled Node
@@ -66,6 +89,7 @@ export async function showInEditor(
     for (const path of [home, extensions]) rmSync(path, { recursive: true, force: true, maxRetries: 5 });
   };
   try {
+    // the server chooses a free port, and prints its address
     const address = await new Promise<string>((resolve) => {
       server.stdout.on("data", (text: Buffer) => {
         const found = /http:\/\/127\.0\.0\.1:\d+/.exec(text.toString());

@@ -11,7 +11,7 @@ function marked(language: "tla" | "config", text: string): string {
     .join("");
 }
 
-test.each([
+test.each<[text: string, markedTokens: string]>([
   [
     "(*--algorithm A { process (P \\in 1..2) { go: while (TRUE) skip; } } *)",
     "comment.block|(*|keyword.other|--|keyword.other|algorithm| entity.name.function.definition|A| { keyword.other|process| (entity.name.function.definition|P| keyword.operator.wordlike|\\in| constant.numeric|1|keyword.operator|..|constant.numeric|2|) { entity.name.label|go|: keyword.other|while| (constant.language|TRUE|) keyword.other|skip|; } } comment.block|*)|",
@@ -37,7 +37,7 @@ test("text after a module is a comment, up to the next one", () => {
   ]);
 });
 
-test("a configuration", () => {
+test("a configuration has its own keywords", () => {
   expect(marked("config", "CONSTANTS N = 3 \\* three\nINVARIANT IF")).toBe(
     "keyword.other|CONSTANTS| variable.other.constant|N| keyword.operator|=| constant.numeric|3| comment.line|\\* three|keyword.other|INVARIANT| IF",
   );
@@ -70,11 +70,12 @@ test("editors and Talus find the same tokens in every spec that comes with Talus
 function differences(text: string): readonly string[] {
   const coloured = colours("tla", text);
   const found: string[] = [];
-  let i = 0;
+  let i = 0; // the coloured token at the last position; positions only increase
   const expectAt = (start: number, image: string, expected: RegExp): void => {
     while (i + 1 < coloured.length && coloured[i + 1].start <= start) i++;
     if (!expected.test(coloured[i].scope)) found.push(`${image} at ${start} is "${coloured[i].scope}"`);
   };
+  // The scanner skips comments, so any text between two of its tokens is one. `end` is the end of the previous token.
   let end = text.length;
   for (const { image, startOffset, tokenType } of scan(text, false).tokens) {
     const comment = text.slice(end, startOffset).search(/\S/);

@@ -1,3 +1,4 @@
+// Facts about the command line of a build, which `interface.test.ts` compares with those of earlier releases.
 import { type SpawnSyncReturns, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,23 +8,28 @@ import type { Build, Fact } from "./facts.ts";
 const run = ({ command }: Build, line: string, cwd?: string): SpawnSyncReturns<string> =>
   spawnSync(process.execPath, [command, ...line.split(" ")], { cwd, encoding: "utf8", env: { NO_COLOR: "1" } });
 
-/** The commands, their flags, and the aliases and choices of flags. They are read from the help, which is generated from
- *  the same table as the parser. */
+/** A line of the help such as `  -k, --length K  text`. The groups are the alias, flag, value and text. */
+const optionLine = /^ {2}(?:(-\w), )?(--[\w-]+)( \S+)? {2}(.*)/gm;
+
+/** Returns the commands, their flags, and the aliases and choices of flags. They are read from the help, which is
+ *  generated from the same table as the parser. */
 export function flagFacts(build: Build): readonly Fact[] {
-  const help = (line: string): string => run(build, line).stdout.replace(/\n {4,}/g, " ");
+  const help = (line: string): string => run(build, line).stdout.replace(/\n {4,}/g, " "); // joins wrapped lines
   const commands = [...help("--help").matchAll(/^ {2}([a-z][a-z-]*) {2}/gm)].map(([, name]) => name);
   return commands.flatMap((command) =>
-    [...help(`${command} --help`).matchAll(/^ {2}(?:(-\w), )?(--[\w-]+)( \S+)? {2}(.*)/gm)].flatMap(
-      ([, alias, flag, value, text]): readonly Fact[] => [
-        [`talus ${command}`, value === undefined ? flag : `${flag}=`],
-        ...[
-          ...(alias === undefined ? [] : [alias]),
-          ...(value?.endsWith(",...") === true ? ["list"] : []),
-          ...(/: ([\w-]+(?:, [\w-]+)+) \(default/.exec(text)?.[1].split(", ") ?? []),
-        ].map((statement): Fact => [flag, statement]),
-      ],
-    ),
+    [...help(`${command} --help`).matchAll(optionLine)].flatMap((match) => optionFacts(command, match)),
   );
+}
+
+/** Returns the facts in a match of `optionLine`. A flag that takes a value is recorded as `--flag=`. */
+function optionFacts(command: string, [, alias, flag, value, text]: RegExpMatchArray): readonly Fact[] {
+  const choices = /: ([\w-]+(?:, [\w-]+)+) \(default/.exec(text)?.[1].split(", ") ?? [];
+  const isList = value?.endsWith(",...") === true;
+  const statements = [...(alias === undefined ? [] : [alias]), ...(isList ? ["list"] : []), ...choices];
+  return [
+    [`talus ${command}`, value === undefined ? flag : `${flag}=`],
+    ...statements.map((statement): Fact => [flag, statement]),
+  ];
 }
 
 const files: Readonly<Record<string, string>> = {
@@ -50,7 +56,7 @@ Loud == x < 2 \/ Assert(FALSE, "loud")
   "bad.ndjson": '{"x":1}\n{"x":3}\n',
 };
 
-/** Every verdict but "disagree" and every exit code but 255: those two need a bug. */
+/** Command lines that produce every verdict but "disagree" and every exit code but 255. Those two need a bug. */
 const lines: readonly string[] = [
   "test",
   "check M.tla --inv Few",
@@ -106,6 +112,8 @@ export function runFacts(build: Build): readonly Fact[] {
   }
 }
 
+/** Lists the fields of a JSON value as `a` and `a.b`, down to `depth` levels. The contents of `stats` and `warnings`
+ *  are left out. */
 function fieldsOf(value: unknown, depth: number): readonly string[] {
   if (depth === 0 || typeof value !== "object" || value === null) return [];
   if (Array.isArray(value)) return value.flatMap((item) => fieldsOf(item, depth));

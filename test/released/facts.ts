@@ -27,8 +27,11 @@ export interface Schema {
   readonly anyOf?: readonly Schema[];
 }
 
-/** The fields, types and values of a schema. An output may gain required fields; an input may not.
- *  References to `definitions` are expanded, recursive ones once. */
+/**
+ * Returns the facts of a schema: its fields, types and values, with `path` as their subject. An output may gain
+ * required fields, so each is a separate fact. An input may not, so the whole set of them is one fact.
+ * References to `definitions` are expanded, recursive ones only once.
+ */
 export function schemaFacts(
   path: string,
   schema: Schema,
@@ -37,14 +40,17 @@ export function schemaFacts(
 ): readonly Fact[] {
   const { type, $ref, required = [], properties, items, additionalProperties } = schema;
   if ($ref !== undefined) {
-    const { [$ref.replace("#/$defs/", "")]: target = {}, ...others } = definitions ?? {};
+    // the definition is removed below itself, which ends a recursion
+    const name = $ref.replace("#/$defs/", "");
+    const { [name]: target = {}, ...others } = definitions ?? {};
     return schemaFacts(path, target, direction, others);
   }
   const below = (step: string, part: Schema | boolean | undefined): readonly Fact[] =>
     typeof part === "object" ? schemaFacts(path + step, part, direction, definitions) : [];
+  const allowedValues = schema.enum ?? ("const" in schema ? [schema.const] : []);
   const statements = [
     ...(type === undefined ? [] : [[type].flat().sort().join(" | ")]),
-    ...(schema.enum ?? ("const" in schema ? [schema.const] : [])).map((value) => `= ${value}`),
+    ...allowedValues.map((value) => `= ${value}`),
     ...Object.keys(properties ?? {}).map((name) => `.${name}`),
     ...(direction === "output" ? required.map((name) => `always .${name}`) : []),
     ...(direction === "input" && properties !== undefined ? [`requires {${required.toSorted()}}`] : []),

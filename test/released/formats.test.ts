@@ -1,5 +1,5 @@
 // Files that a release wrote still open. `fixtures/RELEASE` holds its unedited output for `fixtures/Lock.tla`
-// and for the specs in that folder.
+// and for the specs in that folder. A release is named by its commit.
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -20,6 +20,7 @@ function folderOf(release: string): string {
   return folder;
 }
 
+/** Runs a command with `--json`, and returns its report with the exit `code` added. */
 async function reportOf(line: string, directory: string): Promise<object> {
   const { code, stdout } = await talus.run([...line.split(" "), "--json"], {}, { directory });
   return { code, ...JSON.parse(stdout) };
@@ -44,6 +45,7 @@ test.each<Row>([
     "induct Relay_Arrives_proof.tla --inv InductiveInvariant --safety NoReturn",
     { code: 0, verdict: "proved" },
   ],
+  // these answers name their build, and another build does not trust their successes unless it is told to
   ["dd2316c", "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
   ["dd2316c", "merge jobs --accept-other-builds", complete],
   ["dd2316c", "merge jobs-violated", violated],
@@ -84,6 +86,7 @@ test("the jobs of dd2316c can be run again", async () => {
 test("a mutation report keeps the fields and the mutant ids of dd2316c", async () => {
   const directory = folderOf("dd2316c");
   await talus.run(["mutate", "Lock.tla", "--out", "new", "--workers", "1"], {}, { directory });
+  // the values of `version` and `statusReason` may change, so only their types are compared
   const [released, current] = ["Lock_mutation.json", "new/Lock_mutation.json"].map((name) =>
     JSON.parse(readFileSync(join(directory, name), "utf8"), (key, value) =>
       key === "version" || key === "statusReason" ? typeof value : value,

@@ -15,7 +15,7 @@ const recorded = join(root, "test/released/recorded");
 test.each(Object.keys(surfaces))("the released %s are unchanged", { timeout: 300_000 }, async (name) => {
   const paths = readdirSync(recorded).map((release) => join(recorded, release, `${name}.tsv`));
   const text = paths.flatMap((path) => (existsSync(path) ? readFileSync(path, "utf8") : [])).join("");
-  expect(lostFacts(text, []).length).toBeGreaterThan(20);
+  expect(lostFacts(text, []).length).toBeGreaterThan(20); // guards against an empty recording
   expect(lostFacts(text, await surfaces[name](build))).toEqual([]);
 });
 
@@ -23,19 +23,20 @@ test("the packaged declarations include every file that they import", () => {
   const folder = mkdtempSync(join(tmpdir(), "talus-types-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   declare(folder);
+  const importsOf = (file: string): readonly string[] => {
+    const relativeImports = readFileSync(join(folder, file), "utf8").matchAll(/"(\.[^"]+)\.[jt]s"/g);
+    return [...relativeImports].map(([, target]) => join(file, "..", target));
+  };
   const imported = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".d.ts"))
-    .flatMap((name) =>
-      [...readFileSync(join(folder, name), "utf8").matchAll(/"(\.[^"]+)\.[jt]s"/g)].map(([, to]) =>
-        join(name, "..", to),
-      ),
-    );
+    .flatMap(importsOf);
   expect(imported).not.toEqual([]);
   expect(imported.filter((name) => !existsSync(join(folder, `${name}.d.ts`)))).toEqual([]);
 });
 
+// The comparison itself: a compatible change of a schema with the one field `a` loses no fact, and a breaking one does.
 const a: Schema = { type: "string", enum: ["x", "y"] };
-test.each<[string, Schema, readonly string[]]>([
+test.each<[change: string, newSchema: Schema, lostFacts: readonly string[]]>([
   ["a new field", { properties: { a, b: a } }, []],
   ["a new value", { properties: { a: { ...a, enum: ["x", "y", "z"] } } }, []],
   ["a lost value", { properties: { a: { ...a, enum: ["x"] } } }, ["tool.a: = y"]],

@@ -1,5 +1,8 @@
+// Describes the library's TypeScript types as facts (see `facts.ts`), with the compiler's API. The subject of a fact is
+// a path from an export: `T.f` is a field, `T[k]` the variant of kind k, `T<0>` a type argument, `f(0)` a parameter
+// and `f()` a result.
 import { join } from "node:path";
-import { API, type Checker, SignatureKind, SymbolFlags, type Type } from "typescript/unstable/sync";
+import { API, type Checker, type Signature, SignatureKind, SymbolFlags, type Type } from "typescript/unstable/sync";
 import type { Build, Fact } from "./facts.ts";
 
 /** Fields that hold the checker's own representations. They must exist; their contents may change. */
@@ -23,9 +26,8 @@ export function typeFacts({ root }: Build): readonly Fact[] {
       .updateSnapshot({ openProjects: [join(root, "tsconfig.types.json")] })
       .getProjects();
     const exported = ["index", "browser"].flatMap((entry) => {
-      const module = present(
-        checker.getSymbolAtLocation(present(program.getSourceFile(join(root, `src/${entry}.ts`)))),
-      );
+      const file = present(program.getSourceFile(join(root, `src/${entry}.ts`)));
+      const module = present(checker.getSymbolAtLocation(file));
       return checker.getExportsOfModule(module).map((alias) => {
         const symbol = alias.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(alias) : alias;
         const isType = (symbol.flags & SymbolFlags.Type) !== 0;
@@ -34,6 +36,7 @@ export function typeFacts({ root }: Build): readonly Fact[] {
       });
     });
     const named = exported.filter(({ name }) => released.test(name));
+    // reversed, so that the first of several names for one type wins
     const names = new Map(named.toReversed().map(({ name, type }) => [type.id, name]));
     return exported
       .filter(({ name }) => name !== "version" && name !== "browser:version")
@@ -49,6 +52,7 @@ interface Scope {
   readonly names: ReadonlyMap<number, string>;
 }
 
+/** Returns the facts of a type: the kinds of its union members, and then its exported name or its structure. */
 function describe(scope: Scope, path: string, type: Type, depth: number): readonly Fact[] {
   const { checker, names } = scope;
   const members = type.isUnionType() ? present(type.getTypes()) : [type];
@@ -68,6 +72,7 @@ function kindOf(checker: Checker, type: Type): string {
   return type.isIntrinsicType() ? checker.typeToString(type) : "object";
 }
 
+/** Returns the facts of one member of a union. */
 function describeMember(scope: Scope, path: string, type: Type, depth: number): readonly Fact[] {
   const { checker, names } = scope;
   if (type.isStringLiteralType()) return [[path, `= ${type.value}`]];
@@ -82,15 +87,23 @@ function describeMember(scope: Scope, path: string, type: Type, depth: number): 
     return [[path, container], ...known.flatMap((item, i) => describe(scope, `${path}<${i}>`, item, depth))];
   }
   const [signature] = checker.getSignaturesOfType(type, SignatureKind.Call);
-  if (signature !== undefined) {
-    const parameters = signature.getParameters().map((_, i) => present(checker.getParameterType(signature, i)));
-    const required = parameters.filter((one) => !checker.isTypeAssignableTo(checker.getUndefinedType(), one));
-    return [
-      [path, `requires ${required.length} arguments`],
-      ...parameters.flatMap((one, i) => describe(scope, `${path}(${i})`, one, depth + 1)),
-      ...describe(scope, `${path}()`, present(checker.getReturnTypeOfSignature(signature)), depth + 1),
-    ];
-  }
+  if (signature !== undefined) return describeFunction(scope, path, signature, depth);
+  return describeFields(scope, path, type, depth);
+}
+
+function describeFunction(scope: Scope, path: string, signature: Signature, depth: number): readonly Fact[] {
+  const { checker } = scope;
+  const parameters = signature.getParameters().map((_, i) => present(checker.getParameterType(signature, i)));
+  const required = parameters.filter((type) => !checker.isTypeAssignableTo(checker.getUndefinedType(), type));
+  return [
+    [path, `requires ${required.length} arguments`],
+    ...parameters.flatMap((type, i) => describe(scope, `${path}(${i})`, type, depth + 1)),
+    ...describe(scope, `${path}()`, present(checker.getReturnTypeOfSignature(signature)), depth + 1),
+  ];
+}
+
+function describeFields(scope: Scope, path: string, type: Type, depth: number): readonly Fact[] {
+  const { checker } = scope;
   const fields = checker.getPropertiesOfType(type).filter((field) => !field.name.startsWith("__"));
   const types = checker.getTypeOfSymbol(fields).map(present);
   const tag = types.find((_, i) => fields[i].name === "kind");

@@ -3,8 +3,10 @@ import { expect, test } from "vitest";
 import { Budget, LimitReached, spendSeconds } from "../../src/runtime/index.ts";
 
 test("a child is spent by its own work or signal, and its parent is not", () => {
-  const [parent, stop] = [new Budget(), new AbortController()];
-  const [counted, stopped] = [parent.child({ workSeconds: 2 }), parent.child({ signal: stop.signal })];
+  const parent = new Budget();
+  const stop = new AbortController();
+  const counted = parent.child({ workSeconds: 2 });
+  const stopped = parent.child({ signal: stop.signal });
   spendSeconds(1);
   expect([counted.spent(), stopped.spent()]).toEqual([null, null]);
   spendSeconds(1.5);
@@ -23,7 +25,9 @@ test("a child inherits the deadline, the memory and the cancellation", () => {
   expect(child.spent()).toBe("interrupted");
 });
 
-test("a share of the time is a fraction of what is left, and no limit where there is none", () => {
-  expect(new Budget({ timeoutSeconds: 4e6 }).child({ timeShare: 1 / 4 }).millisecondsLeft() / 1e9).toBeCloseTo(1);
+test("a time share is a fraction of the remaining time, and unlimited without a deadline", () => {
+  // a quarter of 4e6 seconds is 1e9 milliseconds; the limit is so large that the test's own time does not matter
+  const quarter = new Budget({ timeoutSeconds: 4e6 }).child({ timeShare: 1 / 4 });
+  expect(quarter.millisecondsLeft() / 1e9).toBeCloseTo(1);
   expect(new Budget().child({ timeShare: 1 / 4 }).millisecondsLeft()).toBe(Infinity);
 });

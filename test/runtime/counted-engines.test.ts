@@ -22,6 +22,7 @@ test("Z3 keeps its assertions when a slice ends while it reads them", async () =
   const { integers } = table;
   const solver = await createSolver("z3", table);
   const xs = Array.from({ length: 40 }, (_, i) => integers.fresh(`x${i}`, { low: null, high: null }).value);
+  // each integer exceeds the previous one, so the first and the last are at least 39 apart
   for (let i = 1; i < xs.length; i++) solver.assert(integers.le(integers.add(xs[i - 1], integers.constant(1n)), xs[i]));
   const within = (span: bigint) => [integers.le(xs[39], integers.add(xs[0], integers.constant(span)))];
   for (const workSeconds of [1e-6, 1e-5, 1e-4])
@@ -57,6 +58,7 @@ test("a script beyond Z3's memory is undecided, and a crash is an error", async 
 });
 
 test("a solver pool assigns and charges the same, however slow one of its queries is", async () => {
+  // Runs eight queries, and delays the one with index `slow` in real time. `assigned` identifies each query's solver.
   const run = async (slow: number) => {
     const table = new TermTable();
     const lemmas = new LemmaLog();
@@ -85,6 +87,7 @@ VARIABLES x, y
 Init == x \\in 1..5000 /\\ y = 0
 Next == x' = x /\\ y' = (y + 1) % 12
 ====`;
+  // The progress callback blocks the main thread for this long, so that the helper does more of the search.
   const run = async (milliseconds: number): Promise<number> => {
     const model = await readModel({ spec: "Wide.tla" }, memoryHost({ "Wide.tla": text }));
     const onProgress = (): void => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
@@ -106,6 +109,6 @@ Next == n' = (n + 1) % 5000
   const model = await readModel({ spec: "Deep.tla" }, memoryHost({ "Deep.tla": text }));
   const depths: number[] = [];
   await explore(model, { workers: 1, onProgress: ({ depth }) => void depths.push(depth) });
-  expect(depths.length).toBeLessThan(1100);
+  expect(depths.length).toBeLessThan(1100); // each of the first 1,000 levels, and then only a few
   expect(depths.at(-1)).toBe(4999);
 });

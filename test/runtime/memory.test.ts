@@ -6,6 +6,8 @@ import { expect, test } from "vitest";
 import { frameReader, writeFrame } from "../../src/runtime/frames.node.ts";
 import { defaultMegabytes, heapOfWorker, megabytesOfProcess } from "../../src/runtime/memory.node.ts";
 
+// In megabytes. The default is 60% of the available memory, but leaves at least 300. Without a container limit, Node
+// reports 0 or a huge number.
 test.each([
   { machine: 10_000, container: 0, budget: 6000 },
   { machine: 10_000, container: 2 ** 44, budget: 6000 },
@@ -18,10 +20,10 @@ test.each([
 test("workers and processes share one budget", () => {
   expect(heapOfWorker(400, 4)).toBe(100);
   expect(megabytesOfProcess(2000, 1)).toBe(2000);
-  expect(megabytesOfProcess(2000, 4)).toBeLessThan(500);
+  expect(megabytesOfProcess(2000, 4)).toBeLessThan(500); // each further process also has an overhead
 });
 
-test.each([1, 3, 7, 10_000])("frames arrive in chunks of %i bytes, and a cut one does not", (size) => {
+test.each([1, 3, 7, 10_000])("frames are read from chunks of %i bytes, except a truncated one", (size) => {
   const messages = [{ n: 2n ** 70n }, "", new Map([[1, "x".repeat(500)]])];
   const folder = mkdtempSync(join(tmpdir(), "talus-frames-"));
   const pipe = openSync(join(folder, "pipe"), "w");

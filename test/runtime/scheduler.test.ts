@@ -9,10 +9,13 @@ import { Scheduler } from "../../src/runtime/scheduler.ts";
 const never = new AbortController().signal;
 const work = (seconds: number) => spend(Math.round(seconds * ticksPerSecond));
 
-/** A worker that emits after these amounts of work, and does `speed` work seconds per turn of the event loop. */
+/** Simulates a worker that does `speed` work seconds per turn of the event loop. It emits each number in `events` once
+ *  it has done that much work, and ends after the last. */
 function worker(events: readonly number[], speed: number, listener: Listener<number>): Running {
   const left = events.toSorted((a, b) => a - b);
-  let [worked, isAllowed, isStopped] = [0, false, false];
+  let worked = 0;
+  let isAllowed = false;
+  let isStopped = false;
   const turn = () => {
     if (isStopped) return;
     if (isAllowed) {
@@ -40,14 +43,15 @@ test("events and the end of a run do not depend on the speed of the workers", as
       fc.array(task, { minLength: 2, maxLength: 4 }),
       fc.integer({ min: 1, max: 4 }),
       async (tasks, workers) => {
-        const logOf = async (load: number) => {
+        // runs the tasks at their first or second speed, until five events are delivered
+        const logOf = async (speedIndex: number) => {
           const log: string[] = [];
           const scheduler = new Scheduler<number>({ workers, budget: new Budget() });
           for (const [i, { events, weight, delay, speeds }] of tasks.entries())
             scheduler.add({
               delay,
               weight: () => weight,
-              start: (listener) => worker(events, speeds[load], listener),
+              start: (listener) => worker(events, speeds[speedIndex], listener),
               onEvent: (event) => log.push(`${scheduler.seconds}: ${event} of ${i}`),
             });
           await scheduler.run(() => (log.length >= 5 ? 0 : Infinity));
@@ -66,6 +70,7 @@ test("Ctrl-C delivers the events of a worker that ran ahead of a stalled one", a
   const scheduler = new Scheduler<number>({ workers: 2, budget: new Budget({ signal: abort.signal }) });
   const seen: number[] = [];
   const common = { delay: 0, weight: () => 1, onEvent: (event: number) => seen.push(event) };
+  // the first worker has speed 0, so the round of the second one's event is never reached
   scheduler.add({ ...common, start: (listener) => worker([1], 0, listener) });
   scheduler.add({ ...common, start: (listener) => worker([9], 1, { ...listener, ended: () => abort.abort() }) });
   await scheduler.run(() => Infinity);
@@ -76,8 +81,12 @@ test("inline tasks share the thread by weight, and a budget counts only the work
   const scheduler = new Scheduler<string>({ workers: 1, budget: new Budget() });
   const log: string[] = [];
   const body = async (emit: (event: string) => void, own: AbortSignal) => {
-    const [{ signal }, worked] = [new Budget({ signal: own }).child({ workSeconds: 3 }), workwatch()];
-    for (; !signal.aborted; await checkpoint(signal)) work(0.01);
+    const { signal } = new Budget({ signal: own }).child({ workSeconds: 3 });
+    const worked = workwatch();
+    while (!signal.aborted) {
+      work(0.01);
+      await checkpoint(signal);
+    }
     emit(worked().toFixed(1));
   };
   for (const weight of [1, 3])
@@ -89,6 +98,7 @@ test("inline tasks share the thread by weight, and a budget counts only the work
     });
   const total = workwatch();
   await scheduler.run(() => Infinity);
+  // with three quarters of the thread, 3 work seconds take 4; the other task then does its remaining 2 alone
   expect(log).toEqual(["weight 3: 3.0 after 4", "weight 1: 3.0 after 6"]);
   expect(total()).toBeCloseTo(6, 1);
 });

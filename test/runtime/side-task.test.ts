@@ -4,11 +4,14 @@ import { sideTask } from "../../src/runtime/side-task.ts";
 
 const { signal } = new AbortController();
 
-test.each([
+// Before each `advance` the caller does 4 work seconds, so the side task's allowance of a quarter grows by 1. At the
+// first one it does nothing, because the delay of 5 has not passed.
+test.each<[workNeeded: number, progressAfterEachAdvance: readonly (number | "done")[]]>([
   [4, [0, 2, 3, "done", "done"]],
   [Infinity, [0, 2, 3, 4, 5]],
 ])("a side task that needs %d work seconds gets only its share", async (needed, expected) => {
-  let [spent, hasEnded] = [0, false];
+  let spent = 0;
+  let hasEnded = false;
   const compute = async (own: AbortSignal): Promise<string> => {
     for (; spent < needed && !own.aborted; spent++) {
       await checkpoint(own);

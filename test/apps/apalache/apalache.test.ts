@@ -7,12 +7,14 @@ import { readModel, replay } from "../../../src/index.ts";
 import { module, talus } from "../cli/talus.ts";
 import { enterFolder, inSession, type Ran, read } from "../in-folder.ts";
 
+/** Runs a command line in this process, in the working directory. */
 function apalache(line: string): Promise<Ran> {
   const request = readApalacheArguments(line.split(" "), {});
   if (typeof request === "string") throw new Error(request);
   return inSession((session) => runApalache(request, session));
 }
 
+/** Count.tla counts from 0 to 3 and stops. Its other definitions serve as values of `--init`, `--next` and `--inv`. */
 const files = {
   "Count.tla": module(
     "Count",
@@ -53,16 +55,19 @@ const files = {
   "Broken.tla": module("Broken", "P == q"),
 };
 
-test.each<[string, number, string]>([
+// Apalache's exit codes are 0 for a success, 12 for a counterexample, 75 for an evaluation error and 255 for any other.
+test.each<[line: string, exitCode: number, outputPart: string]>([
   ["check --length=3", 0, "The outcome is: NoError\nChecker reports no error up to computation length 3\n"],
   ["check --length=1 --inv=Tiny --algo=offline --smtprof", 0, "NoError"],
   ["check --length=2 --inv=Tiny", 12, "State 2: state invariant 2 violated."],
   ["check --config=Count.cfg", 12, "W761"],
+  // a deadlock means that no behaviour is as long as the bound
   ["check --length=4", 12, "The outcome is: Deadlock"],
   ["check --next=Trap", 0, "NoError"],
   ["check --next=Narrow --length=45", 0, "NoError"],
   ["check --next=Narrow --length=50", 12, "Deadlock"],
   ["check --init=Never", 12, "No state satisfies the initial predicate"],
+  // an initial predicate may assign primed variables; the other uses of primes are rejected (E323)
   ["check --init=Primed --next=Again --inv=Tiny", 12, "State 1: state invariant 2 violated."],
   ["check --init=Passed", 255, "E323"],
   ["check --init=Named", 255, "E323"],
@@ -72,6 +77,7 @@ test.each<[string, number, string]>([
   ["check --config=Ends.cfg --no-deadlock=false", 12, "Deadlock"],
   ["check --inv=Slow", 12, "State 1: action invariant 0 violated."],
   ["check --inv=Short", 12, "State 2: trace invariant 0 violated."],
+  // without a SPECIFICATION, a lasso must be closed by a step of Next within the bound
   ["check --temporal=Stays --length=3", 0, "NoError"],
   ["check --next=Flip --temporal=Stays --length=1", 0, "NoError"],
   ["check --next=Flip --temporal=Stays --length=2", 12, "State 2: state invariant 0 violated."],
@@ -79,6 +85,7 @@ test.each<[string, number, string]>([
   ["check --next=Climb --temporal=Stays --length=3", 0, "NoError"],
   ["check --next=Climb --temporal=Stays --length=4", 12, "The outcome is: Error"],
   ["check --config=Climb.cfg --length=6", 12, "stutters forever in state 1"],
+  // tuning options and option files
   ["check --inv=Tiny,Slow --length=3 --tuning-options=search.invariantFilter=1->.*:smt.randomSeed=7", 0, "NoError"],
   ["check --inv=Slow --tuning-options=search.invariantFilter=2->.*", 12, "State 1: action invariant 0"],
   ["check --inv=Tiny --tuning-options-file=tuning.txt", 12, "State 3: state invariant 2 violated.\n  Invariant Tiny"],
@@ -117,7 +124,7 @@ test("unknown is neither a success nor a counterexample", async () => {
   expect([code, output.match(/The outcome is.*|Checker.*/g)]).toEqual([75, ["The outcome is: Unknown"]]);
 });
 
-test.each([
+test.each<[line: string, message: string]>([
   ["server", "'server' is not supported"],
   ["parse --output=a.json A.tla", "--output is not supported"],
   ["check A.json", "JSON IR"],
@@ -186,7 +193,7 @@ test("the constants of the configuration are parameters", async () => {
   expect(JSON.parse(read("r/violation0.itf.json"))).toMatchObject({ params: ["S"], states });
 });
 
-test("the command line", async () => {
+test("the bundled command reports a parse error, and its version", async () => {
   const run = await talus.run(["apalache", "typecheck", "Broken.tla"], files);
   expect(run).toMatchObject({ code: 255, stdout: expect.stringContaining("Parser has failed") });
   expect((await talus.run(["apalache", "version"])).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
@@ -198,11 +205,14 @@ test.each(["check", "simulate"])("%s tries every element of a Guess", async (com
   expect((await apalache(`${command} --inv=Inv --length=2 G.tla`)).code).toBe(12);
 });
 
-const bank = (...lines: readonly string[]): Readonly<Record<string, string>> => ({
+// The specs below test undefined values. The warning W609 says that the steps which need one were skipped, and W610
+// that one was taken as a free choice. E501 and E515 are evaluation errors.
+const specWith = (...lines: readonly string[]): Readonly<Record<string, string>> => ({
   "B.tla": module("B", "EXTENDS Integers, Apalache", "VARIABLES n, v", ...lines),
 });
 
-const inbox = bank(
+/** `Fresh` guards its use of `v[from]` by a disjunction, so no value is undefined. */
+const inbox = specWith(
   "Init == v = SetAsFun({}) /\\ n = 0",
   "Fresh(from, id) == from \\notin DOMAIN v \\/ id \\notin v[from]",
   "Seen(k) == IF k \\in DOMAIN v THEN v[k] ELSE {}",
@@ -211,7 +221,8 @@ const inbox = bank(
   "Few == n < 3",
 );
 
-const pool = bank(
+/** `Share` and `Pay` divide by zero while `n` is 0. `Gate` and `Sets` index a tuple outside its domain. */
+const pool = specWith(
   "Init == n = 0 /\\ v = 0",
   "Join == n' = n + 1 /\\ UNCHANGED v",
   "Share == v' = 12 \\div n /\\ UNCHANGED n",
@@ -226,13 +237,14 @@ const pool = bank(
   "Small == v <= 12",
 );
 
-const vault = bank(
+/** Only the amount 777 followed by 4242 violates the invariant, which random data would hardly hit. */
+const vault = specWith(
   "Init == n = 0 /\\ v = 0",
   "Next == \\E a \\in 1..100000 : n' = n + a /\\ v' = v + (IF a = 4242 /\\ n = 777 THEN 2 * a ELSE a)",
   "Covered == v <= n",
 );
 
-test.each<[string, typeof pool, number, RegExp]>([
+test.each<[line: string, files: typeof pool, exitCode: number, output: RegExp]>([
   ["check --inv=Few --length=5", inbox, 12, /^(?!.*W609).*State 3: state invariant/s],
   ["check --inv=NeverFour --length=5", pool, 12, /W609.*B.tla:6.*State 4: state invariant/s],
   ["check --next=Payout --inv=Few --length=5", pool, 12, /W609.*State 3: state invariant/s],

@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { explore, memoryHost, readModel, replay, toJson } from "../../../src/index.ts";
 import { module } from "../cli/talus.ts";
 
-/** Writes a trace of one state, and checks that it replays. */
+/** Returns the ITF trace of a spec whose only state is `x = value`, with `comment` as the annotation of `x`. It also
+ *  checks that the trace replays. */
 async function written(comment: string, value: string, typedItf = true): Promise<{ itf: unknown; warnings: string }> {
   const files = {
     "T.cfg": "INIT Init NEXT Next CONSTANT m = m",
@@ -28,7 +29,7 @@ async function written(comment: string, value: string, typedItf = true): Promise
 
 const one = { "#bigint": "1" };
 
-test.each<[string, string, unknown, string?]>([
+test.each<[annotation: string, tlaValue: string, itfValue: unknown, printedType?: string]>([
   ["Seq(Int)", "<<1>>", [one]],
   ["<<Int>>", "<<1>>", { "#tup": [one] }],
   ["(Int -> Bool)", "<<TRUE>>", { "#map": [[one, true]] }],
@@ -38,12 +39,12 @@ test.each<[string, string, unknown, string?]>([
   ["(Str -> A(Str))", 'm :> Variant("A", m)', { "#map": [["ModelValue_m", { tag: "A", value: "ModelValue_m" }]] }],
   ["OLD", '[a |-> <<"s", <<>> >>]', { a: { "#tup": ["s", []] } }, "{ a: <<Str, Seq(Bool)>> }"],
   ["$option", "None", { tag: "None", value: "U_OF_UNIT" }, "None(UNIT) | Some(a)"],
-])("%s: %s", async (type, value, x, printed = type) => {
+])("the type %s determines the encoding of %s", async (type, value, x, printed = type) => {
   const { itf } = await written(`\\* @type: ${type};\n \\* more text`, value);
   expect(itf).toMatchObject({ "#meta": { varTypes: { x: printed } }, states: [{ x }] });
 });
 
-test.each([
+test.each<[comment: string, warning: string]>([
   ["", "no '@type: ...;' comment"],
   ["(* @type: Seq(Int; *)", "expected ')', found the end"],
   ['(* @type("$none") *)', "unknown alias 'none'"],

@@ -8,19 +8,23 @@ const model = (config: string, ...lines: readonly string[]): Files => ({
   "Spec.cfg": config,
 });
 
+/** Runs `talus check --json`, and returns the report with the exit `code` and the `codes` of its warnings. */
 async function checked(files: Files, options = "", environment = {}) {
-  const run = await talus.run(["check", "Spec.tla", "--json", ...options.split(" ").filter(Boolean)], files, {
-    environment,
-  });
+  const args = ["check", "Spec.tla", "--json", ...options.split(" ").filter(Boolean)];
+  const run = await talus.run(args, files, { environment });
   const json = JSON.parse(run.stdout);
   return { ...json, code: run.code, codes: json.warnings.map(({ code }: { code: string }) => code) };
 }
 
 const plain = "INIT Init NEXT Next INVARIANT Low";
+/** Violates Low after 14 steps, which is beyond the default bound of 10. */
 const climb = model(plain, "VARIABLE x", "Init == x = 0", "Next == x' = (x + 1) % 20", "Low == x < 14");
+/** Has five different counterexamples of one step. */
 const fan = model(plain, "VARIABLE x", "Init == x = 0", "Next == x' \\in 0..9", "Low == x < 5");
 
-test.each([
+// Exit code 12 is a violation. W732: an option restricts the run to the bounded search, which misses this error.
+// W733: an option has no effect on some of the engines.
+test.each<[options: string, exitCode: number, warnings: readonly string[]]>([
   ["--max-error 2", 12, []],
   ["--view x", 12, []],
   ["--solver z3", 0, ["W732"]],
@@ -93,7 +97,7 @@ const dials = model(
   "Low == d[1] < 9",
 );
 
-test.each([
+test.each<[options: string, environment: Record<string, string>]>([
   ["--workers 8", {}],
   ["--workers 2", { TMPDIR: "no/such/folder" }],
 ])("check %s waits for an explicit search that converges", async (options, environment) => {

@@ -14,13 +14,14 @@ import { talus } from "./talus.ts";
 function moduleOf(text: string): string {
   if (text.includes("MODULE")) return text;
   const lacks = (start: string): boolean => !new RegExp(`^${start}`, "m").test(text);
+  const isPlusCal = text.includes("--algorithm"); // its translation supplies the variables, Init and Next
   return [
     "---- MODULE Example ----",
     ...(lacks("EXTENDS") ? ["EXTENDS Integers, Sequences, TLC"] : (text.match(/^EXTENDS.*$/gm) ?? [])),
-    ...(text.includes("--algorithm") ? [] : ["VARIABLES x, y"]),
+    ...(isPlusCal ? [] : ["VARIABLES x, y"]),
     text.replace(/^EXTENDS.*$/gm, ""),
-    ...(text.includes("--algorithm") ? [] : lacks("Init ==") ? ["Init == x = 0 /\\ y = 0"] : []),
-    ...(text.includes("--algorithm") ? [] : lacks("Next ==") ? ["Next == UNCHANGED <<x, y>>"] : []),
+    ...(!isPlusCal && lacks("Init ==") ? ["Init == x = 0 /\\ y = 0"] : []),
+    ...(!isPlusCal && lacks("Next ==") ? ["Next == UNCHANGED <<x, y>>"] : []),
     "====",
   ].join("\n");
 }
@@ -39,6 +40,7 @@ Grows == [][x' >= x]_x
 ====
 `;
 
+/** Completes an example to a model, explores it, and returns the codes of its errors and warnings. */
 async function codesIn(language: "tla" | "cfg", text: string): Promise<readonly string[]> {
   const withN = /CONSTANT N|INVARIANT Small$/m.test(text) ? "" : "CONSTANT N = 3\n";
   const behaviour = /SPECIFICATION/.test(text) ? "" : "INIT Init\nNEXT Next\n";
@@ -58,11 +60,14 @@ async function codesIn(language: "tla" | "cfg", text: string): Promise<readonly 
   return [...new Set(diagnostics.map((diagnostic) => diagnostic.code))].filter((code) => !code.startsWith("N"));
 }
 
-test("every code has a page, and no message has an unfilled parameter", () => {
+test("every code has a page", () => {
   const defined = sourceFiles(["src"], [".ts"]).flatMap(({ text }) =>
     [...text.matchAll(/^ {2}([EWN]\d{3}): \{/gm)].map(([, code]) => code),
   );
   expect([...codes].sort()).toEqual(defined.sort());
+});
+
+test("no message has an unfilled parameter", () => {
   const messages = codes.map((code) => codePage(code)?.message ?? "");
   expect(messages.filter((message) => /undefined(?! value)|NaN|\[object|^$/.test(message))).toEqual([]);
 });

@@ -4,6 +4,7 @@ import { outcomeOfCutShort } from "../../../src/apps/cli/cut-short.ts";
 import { readOptions } from "../../../src/apps/cli/read-options.ts";
 import { unanswered } from "../../../src/apps/cli/unanswered.ts";
 
+// A bounded success stands after the user's time limit. After running out of memory, only a complete one does.
 test.each([
   { reason: "memory", complete: false, verdict: "unknown", exitCode: 20 },
   { reason: "memory", complete: true, verdict: "holds", exitCode: 0 },
@@ -17,10 +18,8 @@ test.each([
     startedAt: 0,
   } as const;
   const draft = unanswered(order, { kind: "holds", depth: 10, complete });
-  const outcome = outcomeOfCutShort(
-    reason,
-    { depth: 10, terms: 0, states: null, solver: null, profile: null, draft },
-    order,
-  );
+  const known = { depth: 10, terms: 0, states: null, solver: null, profile: null, draft };
+  const outcome = outcomeOfCutShort(reason, known, order);
+  // the warning W705 says what ended the run
   expect(outcome).toMatchObject({ exitCode, json: { verdict }, messages: expect.stringMatching(/^warning W705/) });
 });

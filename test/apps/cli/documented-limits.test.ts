@@ -24,8 +24,10 @@ const rows = [
   ),
 ].map(([, name, code, message]) => [name, Number(code), message] as const);
 
+/** The answer of a library call, or the result of a process. */
 type Outcome = Answer | { readonly code: number | null; readonly stdout: string };
 
+/** Builds a model of one variable `x`. `more` holds further definitions, and `config` further config lines. */
 function spec({ init = "x = 0", next = "x' = 1 - x", inv = "TRUE", more = "", config = "", files = {} }): Model {
   const lines = ["VARIABLE x", more, `Init == ${init}`, `Next == ${next}`, `Inv == ${inv}`];
   return modelOfLines(lines, `INIT Init\nNEXT Next\nINVARIANT Inv\n${config}`, files);
@@ -34,8 +36,8 @@ function spec({ init = "x = 0", next = "x' = 1 - x", inv = "TRUE", more = "", co
 const constant = (value: string): Model => spec({ more: "CONSTANT C", config: `CONSTANT C = ${value}` });
 const temporal = (formula: string): Model => spec({ more: `Live == ${formula}`, config: "PROPERTY Live" });
 const symbolic = (parts: Parameters<typeof spec>[0]): Promise<Answer> => bounded(spec(parts), { length: 1 });
-const deep = "RECURSIVE Deep(_)\nDeep(n) == IF n = 0 THEN 0 ELSE 1 + Deep(n - 1)";
-const small = { memoryMegabytes: 0.4, workers: 1 };
+const recursiveDeep = "RECURSIVE Deep(_)\nDeep(n) == IF n = 0 THEN 0 ELSE 1 + Deep(n - 1)";
+const tinyMemory = { memoryMegabytes: 0.4, workers: 1 };
 const deepSearch = { length: 8, seconds: 30 };
 
 /** An integer proof with lower budgets, since the real ones take a minute to exceed. */
@@ -49,7 +51,8 @@ function proveWithin(
   return prove(model, { strategies: ["mining"], workers: 1 });
 }
 
-/** For each row, a run that exceeds its limit. None has a time limit: each must end by itself. */
+/** For each row, a run that exceeds its limit; most numbers here are the documented limit plus one.
+ *  None has a time limit: each must end by itself. */
 const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
   "Input file": () => {
     const path = join(scratchFolder(), "Large.tla");
@@ -70,10 +73,10 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
   Integer: () => explore(spec({ inv: "2 ^ (1048577 + x) > 0" })),
   String: () => explore(spec({ init: 'x = "a"', next: "x' = x \\o x" })),
   "Enumerated set": () => explore(spec({ init: "x = SUBSET (1..23)" })),
-  "Recursion, explicit": () => explore(spec({ more: deep, inv: "Deep(x - 1) > 0" })),
-  "States on disk": () => explore(shift(10 ** 6), { ...small, diskMegabytes: 0.2, spillFolder: scratchFolder() }),
-  "States without a disk": () => explore(shift(10 ** 6), { ...small, diskMegabytes: 0 }),
-  "Liveness graph": () => explore(shift(10 ** 6, "PROPERTY Live"), small),
+  "Recursion, explicit": () => explore(spec({ more: recursiveDeep, inv: "Deep(x - 1) > 0" })),
+  "States on disk": () => explore(shift(10 ** 6), { ...tinyMemory, diskMegabytes: 0.2, spillFolder: scratchFolder() }),
+  "States without a disk": () => explore(shift(10 ** 6), { ...tinyMemory, diskMegabytes: 0 }),
+  "Liveness graph": () => explore(shift(10 ** 6, "PROPERTY Live"), tinyMemory),
   "Liveness under a VIEW": () =>
     explore(
       spec({
@@ -88,12 +91,12 @@ const exceed: Readonly<Record<string, () => Promise<Outcome>>> = {
   "Quantifier over SUBSET": () =>
     symbolic({ init: "x \\in 0..1", inv: "\\E s \\in SUBSET (1..19) : Cardinality(s) = x + 19" }),
   "Cases of an operand": () => symbolic({ init: "x \\in Nat", inv: 'ToString(<<x>>) # ""' }),
-  "Recursion, symbolic": () => symbolic({ more: deep, inv: "Deep(x + 401) > 0" }),
-  "Recursion over unbounded data": () => symbolic({ more: deep, init: "x \\in Nat", inv: "Deep(x) >= 0" }),
+  "Recursion, symbolic": () => symbolic({ more: recursiveDeep, inv: "Deep(x + 401) > 0" }),
+  "Recursion over unbounded data": () => symbolic({ more: recursiveDeep, init: "x \\in Nat", inv: "Deep(x) >= 0" }),
   "Interval with symbolic bounds": () => symbolic({ init: "x \\in Nat", inv: "{2 * i : i \\in 1..x} # {1}" }),
   "Symbolic exponent": () => symbolic({ init: "x \\in Nat", next: "x' = x", inv: "2^x > 0" }),
   "Recursion that may not end": () =>
-    prove(spec({ more: deep, init: "x = 1", next: "x' = -x", inv: "Deep(x) > 0" }), {
+    prove(spec({ more: recursiveDeep, init: "x = 1", next: "x' = -x", inv: "Deep(x) > 0" }), {
       strategies: ["ic3"],
       workers: 1,
     }),
@@ -144,6 +147,7 @@ test.each(rows)("%s: exit code %i, %s", async (name, code, message) => {
 });
 
 test("the liveness graph refuses more edges than it can number", () => {
+  // 2^31 edges in all, without the memory for them: every chunk is the same array
   const edges = Array<Int32Array>(2 ** 15).fill(new Int32Array(2 ** 16));
   expect(() => new StateGraph(new StateCodec(0, 1), 1, 1).grow(edges, [])).toThrow(LimitReached);
 });

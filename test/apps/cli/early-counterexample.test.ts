@@ -24,7 +24,7 @@ function screen(milliseconds: number, last: string): string {
   return `${text}|${early.rest(outcomeOf(last)).text}`;
 }
 
-test.each([
+test.each<[milliseconds: number, finalCounterexample: string, output: string]>([
   [100, "Short.\n", "|Short.\nChecks.\n"],
   [1000, "Long.\n", "Long.\n|Checks.\n"],
   [1000, "Short.\n", "Long.\n|\nFinal result:\nShort.\nChecks.\n"],

@@ -19,7 +19,7 @@ const spec = module(
 const files = { "Spec.tla": spec, "Spec.cfg": "INIT Init\nNEXT Next\nINVARIANT Short\n" };
 const environment = { HIDDEN: "top-secret", "odd name": "top-secret", SHOWN: "for all to see" };
 
-test.each([
+test.each<[command: string, exitCode: number]>([
   ["check", 12],
   ["explore", 12],
   ["simulate", 12],

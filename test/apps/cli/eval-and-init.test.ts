@@ -15,6 +15,7 @@ const spec = module(
   "TypeOK == x \\in 0..N",
 );
 
+// Each run is compared with golden/NAME.txt. Exit code 64 is a usage error, and 75 an evaluation error.
 test.each<{
   readonly name: string;
   readonly args: readonly string[];
@@ -35,7 +36,7 @@ test.each<{
   await check(name, args, files ?? {}, code);
 });
 
-test("init writes a configuration that check takes, and --force writes it again", async () => {
+test("init writes a configuration that check accepts, and --force overwrites an existing one", async () => {
   const { code, directory } = await talus.run(["init", "Spec.tla"], { "Spec.tla": spec });
   expect(code).toBe(0);
   const text = readFileSync(join(directory, "Spec.cfg"), "utf8");

@@ -8,9 +8,12 @@ export interface Printed {
   readonly stderr: string;
 }
 
-/** Returns the page with the current output of its commands. `run` gets the words after `$ talus`. A `tla` block is
- *  written to `directory` under its module's name, and a block with a file name after its language is written under
- *  that name. A named `diff` block edits its file. */
+/**
+ * Returns the page with the current output of its commands. It goes through the fenced code blocks in order:
+ * - a `tla` block is written to `directory` under its module's name;
+ * - a block with a file name after its language is written under that name, or patches that file if it is a `diff`;
+ * - in a `console` block, `run` is called with the words after each `$ talus`, and its output replaces the old one.
+ */
 export async function renewPage(
   page: string,
   directory: string,
@@ -34,10 +37,13 @@ export async function renewPage(
 
 /** Applies a single hunk without a header. Throws unless it matches exactly once. */
 function patch(text: string, hunk: string): string {
+  // drops these lines, and the first column of the others
   const without = (lines: RegExp): string => hunk.replace(lines, "").replace(/^./gm, "");
-  const parts = text.split(without(/^\+.*\n/gm));
+  const before = without(/^\+.*\n/gm);
+  const after = without(/^-.*\n/gm);
+  const parts = text.split(before);
   if (parts.length !== 2) throw new Error(`this hunk matches ${parts.length - 1} times:\n${hunk}`);
-  return parts.join(without(/^-.*\n/gm));
+  return parts.join(after);
 }
 
 const typicalCoverage = "up to 10 steps, in 5,468 reachable states and on 1,296 random walks";
@@ -46,14 +52,18 @@ const typicalCoverage = "up to 10 steps, in 5,468 reachable states and on 1,296 
 async function renewSession(body: string, run: (words: readonly string[]) => Promise<Printed>): Promise<string> {
   const sessions: string[] = [];
   for (const line of body.split("\n").filter((text) => text.startsWith("$ talus "))) {
-    const words = [...line.slice("$ talus ".length).matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)];
-    const { stdout, stderr } = await run(words.map(([, double, single, plain]) => double ?? single ?? plain));
+    const { stdout, stderr } = await run(shellWords(line.slice("$ talus ".length)));
     const withFixedTimes = stdout.replace(/^( {2}(?:holds {2}|FAILS {2}|unknown)) +[\d.]+ s/gm, "$1    0.01 s");
     // the coverage of a short search changes with the cost of any engine, so it is masked
     const stable = withFixedTimes.replace(/(may only be weak: it holds) .*/g, `$1 ${typicalCoverage}.`);
     sessions.push(`${line}\n${diagnosticsOf(stderr)}${stable}`);
   }
   return sessions.join("\n");
+}
+
+/** Splits a line at spaces outside quotes, and removes the quotes. */
+function shellWords(line: string): readonly string[] {
+  return [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, double, single, plain]) => double ?? single ?? plain);
 }
 
 /** Returns the errors and warnings, without notes, progress and times. */

@@ -14,22 +14,22 @@ const pages = readdirSync(guide).filter(
 );
 /** Milliseconds; a busy machine takes long for a page. */
 const timeout = 600_000;
-const made: string[] = [];
-afterAll(() => made.forEach((path) => rmSync(path, { recursive: true, force: true })));
+const temporaryFolders: string[] = [];
+afterAll(() => temporaryFolders.forEach((path) => rmSync(path, { recursive: true, force: true })));
 
 test("the guide has pages with commands", ({ expect }) => expect(pages.length).toBeGreaterThan(5));
 
 /** `vitest -u` updates the pages with the current output. */
-test.concurrent.for(pages)("the commands of %s print what it says", { timeout }, async (name, { expect }) => {
+test.concurrent.for(pages)("%s shows the current output of its commands", { timeout }, async (name, { expect }) => {
   const directory = mkdtempSync(join(tmpdir(), "talus-guide-"));
-  made.push(directory);
+  temporaryFolders.push(directory);
   const renewed = await renewPage(readFileSync(guide + name, "utf8"), directory, (words) =>
     talus.run(words, {}, { directory }),
   );
   await expect(renewed).toMatchFileSnapshot(guide + name);
 });
 
-test("the picture of the README shows what the first page finds", async ({ expect }) => {
+test("the README's picture shows the current counterexample of the first guide page", async ({ expect }) => {
   const [, spec] = /^```tla\n([^]*?)^```$/m.exec(readFileSync(`${guide}first-ten-minutes.md`, "utf8")) ?? ["", ""];
   const words = ["check", "Lock.tla", "--const", "Client={c1,c2,c3}", "--inv", "Mutex", "--engine", "bounded", "-q"];
   const { stdout } = await talus.run(words, { "Lock.tla": spec }, { environment: { FORCE_COLOR: "1" } });

@@ -23,7 +23,7 @@ test.each(names)("the help of %s lists exactly its options", (name) => {
   expect(listed).toEqual(optionsOf(name).map(([option]) => option));
 });
 
-test.each<[CommandName, RegExp]>([
+test.each<[command: CommandName, helpLine: RegExp]>([
   ["check", /--length K .*\(default 10\)$/m],
   ["induct", /--length K .*k-induction.*\(default 1\)$/m],
   ["merge", /^Usage: talus merge DIR \[options\]$/m],
@@ -44,7 +44,7 @@ test("tests is an alias of gen-tests", () => {
   expect(completionScript("bash")).toMatch(/gen-tests\|tests\) words=".*--cover/);
 });
 
-test.each([
+test.each<[line: string, hint: string]>([
   ["check M.tla --depth 5", "did you mean --length 5?"],
   ["simulate M.tla --depth=50", "did you mean --length 50?"],
   ["explore M.tla --length 5", "did you mean --depth 5?"],

@@ -4,6 +4,7 @@ import { findingsOf } from "../../../src/apps/language/findings.ts";
 import { placeOf } from "../language/place.ts";
 import { module, talus } from "./talus.ts";
 
+/** The invariant misspells "critical", so it holds vacuously. */
 const turn = module(
   "Turn",
   "CONSTANT Proc",
@@ -17,20 +18,21 @@ const turn = module(
 const files = { "Turn.tla": turn, "Turn.cfg": "CONSTANT Proc = {a, b} INIT Init NEXT Next INVARIANT Exclusive" };
 const message = 'at[q] is never "critcal", only "critical" or "idle"';
 
-test.each([
+test.each<[args: readonly string[], stream: "stdout" | "stderr"]>([
   [["check", "Turn.tla", "--workers", "2"], "stderr"],
   [["parse", "Turn.tla"], "stderr"],
   [["init", "Turn.tla", "--force"], "stderr"],
   [["test"], "stderr"],
   [["tlc", "-tool", "Turn.tla"], "stdout"],
   [["apalache", "check", "--length=2", "--config=Turn.cfg", "Turn.tla"], "stdout"],
-] as const)("%j passes and warns once", async (args, stream) => {
+])("%j passes and warns once", async (args, stream) => {
   const result = await talus.run([...args], files);
-  expect([result.code, result[stream].split(message).length - 1]).toEqual([0, 1]);
+  const warnings = result[stream].split(message).length - 1;
+  expect({ code: result.code, warnings }).toEqual({ code: 0, warnings: 1 });
   expect(result[stream]).toContain("Turn.tla:8:");
 });
 
-test("a pair is compared with a record", async () => {
+test("comparing a tuple with a record gets a warning", async () => {
   const receipts = module(
     "Receipts",
     "EXTENDS Naturals, Sequences",
@@ -53,7 +55,11 @@ const algorithm = module(
   "end algorithm *)",
 );
 
-test.each([files, { "Turn.tla": turn }, { "Turn.tla": algorithm }])("the editor warns, in case %#", (given) => {
+test.each([
+  { kind: "a spec with a configuration", given: files },
+  { kind: "a spec without a configuration", given: { "Turn.tla": turn } },
+  { kind: "a PlusCal algorithm", given: { "Turn.tla": algorithm } },
+])("the editor warns in $kind", ({ given }) => {
   const { diagnostics } = findingsOf("Turn.tla", placeOf(given));
   expect(diagnostics.filter(({ severity }) => severity !== "note")).toMatchObject([
     { code: "W360", span: { file: "Turn.tla", start: given["Turn.tla"].indexOf('"critcal"') } },

@@ -1,3 +1,4 @@
+// Trace validation as it is done with TLC: the spec reads a log, and a property fails if some line cannot be matched.
 import { expect, test } from "vitest";
 import { check, module, talus } from "./talus.ts";
 
@@ -15,6 +16,7 @@ const files = (log: readonly string[]): Record<string, string> => ({
     "Init == n = 0 /\\ l = 1",
     "Next == l > 0 /\\ (Up \\/ Down)",
     "Spec == Init /\\ [][Next]_<<n, l>>",
+    // the search queue runs empty before the end of the log exactly if no action matches the next line
     'Followed == [](l <= Len(Log) => [](TLCGet("queue") = 1 \\/ l > Len(Log)))',
   ),
   "Trace.cfg": "SPECIFICATION Spec\nPROPERTY Followed\nCHECK_DEADLOCK FALSE\n",
@@ -30,7 +32,7 @@ test("the first line that does not match is named, with the conjunct that disabl
 test.each([
   { log: validLog, code: 0 },
   { log: ['{"event": "down"}'], code: 12 },
-])("check has the answer of the explicit search: $log", async ({ log, code }) => {
+])("talus check exits with $code for the log $log", async ({ log, code }) => {
   const run = await talus.run(["check", "Trace.tla", "-q"], files(log));
   expect(run.code, run.stdout).toBe(code);
 });

@@ -19,31 +19,28 @@ const files = {
   "Note.cfg": "INIT Init NEXT Next INVARIANT Safe",
 };
 
-function expectText(markdown: string): void {
+/** Asserts that the tags in the spec's message are rendered as text, not as HTML. */
+function expectEscaped(markdown: string): void {
   const html = new MarkdownIt({ html: true }).render(markdown);
   expect(html).toContain("&lt;ack&gt; &lt;!--");
   expect(html).not.toMatch(/<ack>|<!--/);
 }
 
-test("a spec's text stays text in a record and in a graph", async () => {
+test("markup in a spec is escaped in a Markdown explanation and in a DOT graph", async () => {
   const model = await readModel({ spec: "Note.tla" }, memoryHost(files));
-  expectText(
-    toText(await explain(model, { engines: ["bounded"] }), {
-      color: false,
-      width: 100,
-      markdown: { date: new Date() },
-    }),
-  );
+  const explained = await explain(model, { engines: ["bounded"] });
+  expectEscaped(toText(explained, { color: false, width: 100, markdown: { date: new Date() } }));
   const graph = pageFiles(await explore(model, { graph: true, workers: 1 })).find(({ name }) => name.endsWith(".dot"));
   expect(graph?.text).toContain("a &amp;lt; b");
 });
 
-test("a spec's text stays text on GitHub and in JUnit, with a timeout of 35 days", async () => {
+// The time limit of 35 days also exceeds the longest delay of a timer, about 24 days.
+test("markup in a spec is escaped in GitHub's annotations and summary, and in JUnit XML", async () => {
   const environment = { GITHUB_ACTIONS: "true", GITHUB_STEP_SUMMARY: "summary.md" };
   const words = ["test", "--junit", "junit.xml", "--timeout", `${35 * 86_400}`];
   const { stdout, stderr, directory } = await talus.run(words, files, { environment });
   expect((stdout + stderr).match(/^\s*::\w+/gm)).toEqual(["::error"]);
   expect(stderr).not.toContain("TimeoutOverflowWarning");
-  expectText(readFileSync(join(directory, "summary.md"), "utf8"));
+  expectEscaped(readFileSync(join(directory, "summary.md"), "utf8"));
   expect(() => new SaxesParser().write(readFileSync(join(directory, "junit.xml"), "utf8")).close()).not.toThrow();
 });

@@ -66,6 +66,7 @@ test.each<{ readonly run: string; readonly next: string; readonly code: number }
 ])("$run", async ({ run, next, code }) => {
   const first = await talus.run(words(run), files);
   expect(first.stderr.trimEnd().split("\n").at(-1)).toBe(next);
+  // "Purpose: add OPTIONS" extends the first command line, and "Purpose: talus ARGS" replaces it
   const line = next.replace(/^[^:]*: add/, run).replace(/^[^:]*: talus /, "");
   const second = await talus.run(words(line), {}, { directory: first.directory });
   expect(second.code, second.stderr).toBe(code);

@@ -28,6 +28,7 @@ for (const [name, text] of Object.entries(files)) {
 }
 const scratch = join(folder, "scratch");
 
+/** Parses the arguments of a command. `@` stands for the folder of the files. */
 function settingsOf(command: CommandName, line: string): Settings {
   const words = line.split(" ").flatMap((word) => (word === "" ? [] : word.replace("@", folder)));
   const request = readArguments([commandWord(command), ...words], names);
@@ -91,6 +92,7 @@ class Watched extends Number {
   }
 }
 
+/** Returns the entry for this command and option, or else the general one for the option. */
 const lookUp = (table: Readonly<Record<string, string>>, command: string, option: string): string | undefined =>
   table[`${command} --${option}`] ?? table[`--${option}`];
 
@@ -153,7 +155,7 @@ const directChecks: Readonly<Record<string, () => Promise<void>>> = {
   },
 };
 
-/** No command runs with the first two, `--debug` needs a bug, and `--stdio` names the default. */
+/** `--help` and `--version` run no command, `--debug` needs a bug, and `--stdio` names the default. */
 const exempt: readonly string[] = ["help", "version", "debug", "stdio"];
 
 const pairs = names
@@ -163,15 +165,23 @@ const pairs = names
   );
 
 test.each(pairs)("$command --$option is honoured or warned about", async ({ command, option }) => {
-  const direct = directChecks[`${command} --${option}`];
-  if (direct !== undefined) return direct();
-  const own = examples[`${command} --${option}`];
-  const other = own === undefined ? lookUp(testedElsewhere, command, option) : undefined;
-  if (other !== undefined) {
-    const inLibrary = option.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-    const uses = new RegExp(`--${option}\\b|\\b${inLibrary}[:,]`);
-    return expect(readFileSync(new URL(`../../${other}`, import.meta.url), "utf8")).toMatch(uses);
-  }
+  const directCheck = directChecks[`${command} --${option}`];
+  if (directCheck !== undefined) return directCheck();
+  const hasOwnExample = examples[`${command} --${option}`] !== undefined;
+  const otherTest = hasOwnExample ? undefined : lookUp(testedElsewhere, command, option);
+  if (otherTest !== undefined) expectMentioned(option, otherTest);
+  else await expectEffectOrWarning(command, option);
+});
+
+/** Asserts that a test file uses an option, by its name on the command line or in the library. */
+function expectMentioned(option: string, testFile: string): void {
+  const inLibrary = option.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+  const uses = new RegExp(`--${option}\\b|\\b${inLibrary}[:,]`);
+  expect(readFileSync(new URL(`../../${testFile}`, import.meta.url), "utf8")).toMatch(uses);
+}
+
+/** Runs the option's example with and without the option, and asserts that the two runs differ. */
+async function expectEffectOrWarning(command: CommandName, option: string): Promise<void> {
   const example = lookUp(examples, command, option);
   if (example === undefined) throw new Error("option-examples.ts needs an example");
   const [value, context = ""] = example.split("|");
@@ -180,15 +190,15 @@ test.each(pairs)("$command --$option is honoured or warned about", async ({ comm
   const settings = settingsOf(command, `${line} --${option} ${value}`);
   if (settings.ignored.some(({ message }) => message.startsWith(`--${option} has no effect`))) return;
   if (option === "workers" || option === "seed") {
-    // neither need change an answer
+    // these need not change the answer, so it is enough that the command reads them
     const watched = new Watched(settings.options[option]);
     await effectOf(command, { ...settings, options: { ...settings.options, [option]: watched } });
     if (watched.isUsed) return;
   }
   expect(await effectOf(command, settings)).not.toBe(await baselineOf(command, line));
-});
+}
 
-test.each<[CommandName, string, string]>([
+test.each<[command: CommandName, line: string, warning: string]>([
   ["export", "M.tla --encoding bits", "--encoding has no effect on an export"],
   ["explore", "M.tla --walks 5", "--walks has no effect without --simulate"],
   ["explore", "M.tla --simulate --graph", "--graph has no effect with --simulate"],
@@ -205,7 +215,7 @@ test.each<[CommandName, string, string]>([
   ]);
 });
 
-test("the warning is in the messages and in the JSON, and leaves the exit code alone", async () => {
+test("the warning is in the messages and in the JSON, and does not change the exit code", async () => {
   const settings = settingsOf("export", "@/M.tla --encoding bits");
   const order = { command: "export", settings, color: false, width: 100, startedAt: 0 } as const;
   const { messages, json, exitCode } = await runOrder(order, { emit: () => {} });

@@ -1,6 +1,7 @@
 // The inputs of option-effects.test.ts. `@` stands for the folder of the files.
 import type { CommandName } from "../../../src/answer/index.ts";
 
+/** `x` climbs to N. The other definitions are values for options such as `--init`, `--next` and `--inv`. */
 const spec = (name: string, imports: string): string => String.raw`---- MODULE ${name} ----
 EXTENDS Integers, TLC${imports}
 CONSTANT N
@@ -78,8 +79,13 @@ export const baseLines: Readonly<Record<CommandName, string>> = {
   lsp: "",
 };
 
-/** By "--option" or "command --option": the option's value, then after "|" the further options of both runs. If these
- *  begin with a file, they replace the base line. */
+/**
+ * An example in which each option has an effect. The test runs the command with and without the option.
+ *
+ * The key is "--option", or "command --option" for a command that needs its own example. The entry is "VALUE" or
+ * "VALUE | CONTEXT", and the value of a switch is empty. CONTEXT holds further arguments for both runs. They are added
+ * to the command's line in `baseLines`, or replace it if they begin with a file.
+ */
 export const examples: Readonly<Record<string, string>> = {
   "--config": "@/Other.cfg",
   "--const": "N=1",
@@ -165,7 +171,8 @@ export const examples: Readonly<Record<string, string>> = {
   "lsp --json": "",
 };
 
-/** Options that the threads, the supervisor, the terminal or a server acts on, or that need a long search or a fault, with the test that shows their effect. */
+/** Options whose effect cannot be seen in a short run in this process, each with the test that covers it. Threads, the
+ *  supervisor, the terminal or a server acts on them, or they need a long search or a fault. */
 export const testedElsewhere: Readonly<Record<string, string>> = {
   "--timeout": "apps/cli/supervision.test.ts",
   "--memory": "apps/cli/supervision.test.ts",

@@ -20,34 +20,43 @@ const limits: Readonly<Record<string, string>> = {
 
 /** The positions that a condition can have in a model. Each gives the lines to add to the module and to the config. */
 const positions: Readonly<Record<string, (condition: string) => readonly [module: string, config: string]>> = {
-  ASSUME: (c) => [`ASSUME ${c.replaceAll("x", "0")}`, ""],
-  "a constant": (c) => [`Value == ${c.replaceAll("x", "0")}\nUses == C`, "CONSTANT C <- Value\nINVARIANT Uses"],
-  Init: (c) => [`Start == x = 0 /\\ ${c}`, ""],
-  Next: (c) => [`Step == x < 2 /\\ x' = x + 1 /\\ ${c}`, ""],
-  INVARIANT: (c) => [`Inv == ${c}`, "INVARIANT Inv"],
-  "PROPERTY of states": (c) => [`Inv == [](${c})`, "PROPERTY Inv"],
-  "PROPERTY of steps": (c) => [`Inv == [][${c}]_x`, "PROPERTY Inv"],
-  "PROPERTY of behaviours": (c) => [`Inv == <>(${c})`, "PROPERTY Inv"],
-  CONSTRAINT: (c) => [`Near == ${c}`, "CONSTRAINT Near"],
-  ACTION_CONSTRAINT: (c) => [`Near == ${c}`, "ACTION_CONSTRAINT Near"],
-  VIEW: (c) => [`Seen == <<x, ${c}>>`, "VIEW Seen"],
-  ALIAS: (c) => [`Shown == [x |-> x, y |-> ${c}]`, "ALIAS Shown"],
-  POSTCONDITION: (c) => [`After == ${c.replaceAll("x", "0")}`, "POSTCONDITION After"],
-  SYMMETRY: (c) => [`Same == IF ${c.replaceAll("x", "0")} THEN Permutations({}) ELSE {}`, "SYMMETRY Same"],
+  ASSUME: (condition) => [`ASSUME ${condition.replaceAll("x", "0")}`, ""],
+  "a constant": (condition) => [
+    `Value == ${condition.replaceAll("x", "0")}\nUses == C`,
+    "CONSTANT C <- Value\nINVARIANT Uses",
+  ],
+  Init: (condition) => [`Start == x = 0 /\\ ${condition}`, ""],
+  Next: (condition) => [`Step == x < 2 /\\ x' = x + 1 /\\ ${condition}`, ""],
+  INVARIANT: (condition) => [`Inv == ${condition}`, "INVARIANT Inv"],
+  "PROPERTY of states": (condition) => [`Inv == [](${condition})`, "PROPERTY Inv"],
+  "PROPERTY of steps": (condition) => [`Inv == [][${condition}]_x`, "PROPERTY Inv"],
+  "PROPERTY of behaviours": (condition) => [`Inv == <>(${condition})`, "PROPERTY Inv"],
+  CONSTRAINT: (condition) => [`Near == ${condition}`, "CONSTRAINT Near"],
+  ACTION_CONSTRAINT: (condition) => [`Near == ${condition}`, "ACTION_CONSTRAINT Near"],
+  VIEW: (condition) => [`Seen == <<x, ${condition}>>`, "VIEW Seen"],
+  ALIAS: (condition) => [`Shown == [x |-> x, y |-> ${condition}]`, "ALIAS Shown"],
+  POSTCONDITION: (condition) => [`After == ${condition.replaceAll("x", "0")}`, "POSTCONDITION After"],
+  SYMMETRY: (condition) => [
+    `Same == IF ${condition.replaceAll("x", "0")} THEN Permutations({}) ELSE {}`,
+    "SYMMETRY Same",
+  ],
 };
 
-/** Positions that these commands do not evaluate, so a success is correct there. The other commands may succeed in any
- *  position. */
+/** Exit code 0 is correct where a command does not evaluate the condition. For these two commands the test knows the
+ *  positions; every other command may succeed in any position. */
 const notEvaluated: Partial<Record<CommandName, readonly string[]>> = {
   explore: ["ALIAS"],
   explain: ["ASSUME", "PROPERTY of behaviours", "VIEW", "ALIAS", "POSTCONDITION", "SYMMETRY"],
 };
+
+const unknownExitCode = 20;
 
 const testedCommands = ["check", "explore", "simulate", "prove", "induct", "compare", "replay", "explain"] as const;
 
 /** A behaviour of the spec. */
 const trace = JSON.stringify({ vars: ["x"], states: [0, 1, 2].map((n) => ({ x: { "#bigint": String(n) } })) });
 
+/** Runs a command on a counter from 0 to 2, with these lines added to its module and its configuration. */
 async function run(command: CommandName, module: string, config: string): Promise<Answer> {
   const lines = [
     "---- MODULE Spec ----",
@@ -91,13 +100,15 @@ test.each(testedCommands.flatMap((command) => Object.keys(limits).map((code) => 
   async (command, code) => {
     const wrong: string[] = [];
     // `check` starts a thread per engine, so outside the nightly run each position gets only one of the limits
-    const step = command === "check" && !isNightly ? 5 : 1;
-    const first = Object.keys(limits).indexOf(code) % step;
-    for (const [position, lines] of Object.entries(positions).filter((_, i) => i % step === first)) {
-      const answer = await run(command, ...lines(limits[code]));
+    const stride = command === "check" && !isNightly ? 5 : 1;
+    const offset = Object.keys(limits).indexOf(code) % stride;
+    for (const [position, linesFor] of Object.entries(positions).filter((_, i) => i % stride === offset)) {
+      const answer = await run(command, ...linesFor(limits[code]));
       const exitCode = exitCodeOf(answer);
-      const isUnknown = exitCode === 20 || (exitCode === 0 && notEvaluated[command]?.includes(position) !== false);
-      if (!isUnknown || /"violations":\[\{/.test(JSON.stringify(toJson(answer)))) {
+      const maySucceed = notEvaluated[command]?.includes(position) ?? true;
+      const isAcceptable = exitCode === unknownExitCode || (exitCode === 0 && maySucceed);
+      const reportsViolation = /"violations":\[\{/.test(JSON.stringify(toJson(answer)));
+      if (!isAcceptable || reportsViolation) {
         const messages = answer.warnings.map((d) => d.message).join("; ");
         wrong.push(`${position}: ${exitCode} ${toText(answer, { color: false, width: 100 })}${messages}`);
       }

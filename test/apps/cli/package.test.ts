@@ -64,7 +64,7 @@ describe(`the tarball that npm packs from a ${isNightly ? "git URL" : "checkout"
     npm("install", "--global", "--prefix", prefix, tarball);
   });
 
-  test("is small", () => {
+  test("is smaller than 2.5 MB", () => {
     expect(statSync(tarball).size).toBeLessThan(2_500_000);
   });
 
@@ -102,19 +102,23 @@ describe(`the tarball that npm packs from a ${isNightly ? "git URL" : "checkout"
   });
 });
 
+/** Returns the targets of the Markdown links to files, without their anchors. Code blocks are skipped. */
+function relativeLinksIn(markdown: string): readonly string[] {
+  const prose = markdown.replaceAll(/^```[^]*?^```$/gm, "");
+  return [...prose.matchAll(/\]\((?!https?:)([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, link]) => link);
+}
+
 test("no link in a page is dead, and none leads out of the package", () => {
   const { files } = JSON.parse(readFileSync(`${root}package.json`, "utf8")) as { readonly files: readonly string[] };
   const packed = (path: string): boolean =>
     ["README.md", "LICENSE"].includes(path) || files.some((entry) => path === entry || path.startsWith(`${entry}/`));
   const pages = sourceFiles(["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "docs"], [".md"]);
   const dead = pages.flatMap(({ path, text }) =>
-    [...text.replaceAll(/^```[^]*?^```$/gm, "").matchAll(/\]\((?!https?:)([^)#\s]+)(?:#[^)]*)?\)/g)].flatMap(
-      ([, link]) => {
-        const target = join(dirname(path), link).replaceAll("\\", "/");
-        if (!existsSync(root + target)) return [`${path}: ${link}`];
-        return packed(path) && !packed(target) ? [`${path}: ${link} is not in the package`] : [];
-      },
-    ),
+    relativeLinksIn(text).flatMap((link) => {
+      const target = join(dirname(path), link).replaceAll("\\", "/");
+      if (!existsSync(root + target)) return [`${path}: ${link}`];
+      return packed(path) && !packed(target) ? [`${path}: ${link} is not in the package`] : [];
+    }),
   );
   expect(dead).toEqual([]);
 });

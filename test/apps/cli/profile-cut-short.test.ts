@@ -1,3 +1,4 @@
+// `--profile` still reports its measurements when a limit kills the run. Exit code 20 is the verdict `unknown`.
 import { expect, test } from "vitest";
 import { module, talus } from "./talus.ts";
 

@@ -11,6 +11,7 @@ const directory = mkdtempSync(join(tmpdir(), "talus-read-"));
 const at = (name: string): string => join(directory, name);
 beforeAll(() => {
   writeFileSync(at("plain"), "漢 é\n");
+  // a byte order mark on UTF-8, on little- and big-endian UTF-16, and UTF-16 without one
   writeFileSync(at("marked"), "\uFEFFa");
   writeFileSync(at("little"), Buffer.from("\uFEFFé = 1", "utf16le"));
   writeFileSync(at("big"), Buffer.from("\uFEFFé = 1", "utf16le").swap16());
@@ -28,6 +29,7 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 const unix = process.platform !== "win32";
 const isRoot = process.getuid?.() === 0;
 
+// A file gives its text, or the reason why it cannot be read. A missing file gives neither.
 test.each<{ readonly path: string; readonly text?: string; readonly reason?: string | null; readonly skip?: boolean }>([
   { path: at("plain"), text: "漢 é\n" },
   { path: at("marked"), text: "a" },
@@ -44,7 +46,7 @@ test.each<{ readonly path: string; readonly text?: string; readonly reason?: str
   { path: at("pipe"), reason: "it is a pipe, not a regular file; write the text to a file first", skip: !unix },
   { path: "/dev/zero", reason: "it is a device, not a regular file; write the text to a file first", skip: !unix },
   { path: at("locked"), reason: "permission denied", skip: !unix || isRoot },
-])("$path", ({ path, text, reason, skip }) => {
+])("reading $path", ({ path, text, reason, skip }) => {
   if (skip !== true) expect(readText(path)).toEqual({ text: text ?? null, reason: reason ?? null });
 });
 
@@ -54,7 +56,7 @@ test("no more than the limit is read, whatever size the file reports", () => {
   if (process.platform === "linux") expect(readText("/proc/self/maps", 100).text).toBeNull(); // it reports a size of 0
 });
 
-test.each([
+test.each<[systemMessage: string, description: string | null]>([
   ["EMFILE: too many open files, open '/a/b.js'", "cannot open '/a/b.js': too many open files (EMFILE)"],
   ["EIO: i/o error, read", "cannot read: i/o error (EIO)"],
   ["spawn kissat EAGAIN", "cannot start 'kissat': EAGAIN"],
@@ -65,4 +67,6 @@ test.each([
   ],
   ["every variable has a value", null],
   ["Expected: 1, found", null],
-])("%s", (message, expected) => expect(systemRefusal(new Error(message))).toBe(expected));
+])("systemRefusal describes the error '%s'", (message, expected) =>
+  expect(systemRefusal(new Error(message))).toBe(expected),
+);

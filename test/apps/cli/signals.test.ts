@@ -5,14 +5,15 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { module, talus } from "./talus.ts";
 
-const log = [
+/** The log nests its earlier values, so the trace is large and writing its files takes a while. */
+const specLines = [
   "EXTENDS Naturals, Sequences",
   "VARIABLES x, log",
   "Init == x = 0 /\\ log = <<>>",
   "Next == x' = x + 1 /\\ log' = Append(log, [at |-> x, seen |-> log])",
   "Inv == x < 7",
 ];
-const files = { "Spec.tla": module("Spec", ...log), "Spec.cfg": "INIT Init\nNEXT Next\nINVARIANT Inv\n" };
+const files = { "Spec.tla": module("Spec", ...specLines), "Spec.cfg": "INIT Init\nNEXT Next\nINVARIANT Inv\n" };
 const written = [
   "Spec_Trace1.cfg",
   "Spec_Trace1.html",
@@ -24,7 +25,7 @@ const written = [
 ];
 
 // The delays let the signals arrive during the search, the end of the thread, the writing of files and the exit.
-test.each<[number, readonly NodeJS.Signals[]]>([
+test.each<[delayMilliseconds: number, signals: readonly NodeJS.Signals[]]>([
   [0, ["SIGINT"]],
   [15, ["SIGTERM"]],
   [30, ["SIGHUP"]],
@@ -42,6 +43,7 @@ test.each<[number, readonly NodeJS.Signals[]]>([
       delay,
     });
     const found = readdirSync(join(run.directory, "out")).sort();
+    // the signal came either before the violation was found (exit code 20) or after it (12)
     if (run.code === 20) {
       expect(run.stdout).toMatch(/^Unknown: interrupted\. There is no error up to \d steps?/);
       expect(found).toEqual([]);
@@ -72,12 +74,14 @@ const stuckSolver = [
   "",
 ].join("\n");
 
-test.skipIf(process.platform === "win32").each<[string, readonly string[], readonly NodeJS.Signals[]]>([
-  ["Ctrl-C", [], ["SIGINT"]],
-  ["three signals", [], ["SIGINT", "SIGTERM", "SIGINT"]],
-  ["a closed terminal", [], ["SIGHUP"]],
-  ["the time limit", ["--timeout", "8"], []],
-])(
+test
+  .skipIf(process.platform === "win32")
+  .each<[cause: string, args: readonly string[], signals: readonly NodeJS.Signals[]]>([
+    ["Ctrl-C", [], ["SIGINT"]],
+    ["three signals", [], ["SIGINT", "SIGTERM", "SIGINT"]],
+    ["a closed terminal", [], ["SIGHUP"]],
+    ["the time limit", ["--timeout", "8"], []],
+  ])(
   "%s ends an external solver and its children",
   async (_, args, signals) => {
     const programs = mkdtempSync(join(tmpdir(), "talus-programs-"));

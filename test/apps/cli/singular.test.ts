@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { prove } from "../../../src/index.ts";
 import { modelOf } from "../../frontend/model/project.ts";
 
-test("the prover's notes count one thing in the singular", async () => {
+test("the prover's notes use the singular for a count of 1", async () => {
   const spec = ["VARIABLE on", "Init == on = FALSE", "Next == on' = ~on", "Off == ~on"];
   const model = await modelOf({ "M.tla": spec, "M.cfg": "INIT Init NEXT Next INVARIANT Off" });
   const notes: string[] = [];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { splitList } from "../../../src/apps/cli/split-list.ts";
 
-test.each<readonly [string, readonly string[]]>([
+test.each<[text: string, items: readonly string[]]>([
   ["A, B,,C ", ["A", "B", "C"]],
   ["TypeOK, x <= 10", ["TypeOK", "x <= 10"]],
   ["f[1, 2] = 3, S = {1, 2}, Op(a, b)", ["f[1, 2] = 3", "S = {1, 2}", "Op(a, b)"]],
@@ -12,6 +12,6 @@ test.each<readonly [string, readonly string[]]>([
   ["∀ x, y ∈ S : x = y, B", ["∀ x, y ∈ S : x = y", "B"]],
   ["f = (1 :> 2), A \\/ B, B", ["f = (1 :> 2)", "A \\/ B", "B"]],
   ["N=3,Node={n1,n2},M<-Three", ["N=3", "Node={n1,n2}", "M<-Three"]],
-])("%s", (text, parts) => {
+])("only the top-level commas split %s", (text, parts) => {
   expect(splitList(text)).toEqual(parts);
 });

@@ -8,7 +8,8 @@ const files = {
   "run.ndjson": "{}\n",
 };
 
-test.each<[readonly string[], number]>([
+// The counter cannot jump from 1 to 5, so that line is rejected, and the exit code is 21.
+test.each<[logLines: readonly string[], exitCode: number]>([
   [['{"action":"Add","n":1}', '{"n":2}'], 0],
   [['{"action":"Add","n":1}', '{"n":5}', '{"n":2}'], 21],
 ])("trace --stdin answers %o line by line", async (input, code) => {
@@ -20,7 +21,7 @@ test.each<[readonly string[], number]>([
   expect(run).toMatchObject({ code, stderr: "" });
 });
 
-test("trace takes a log from one place", async () => {
+test("trace needs either a log file or --stdin, but not both", async () => {
   for (const words of [
     ["trace", "Count.tla"],
     ["trace", "Count.tla", "run.ndjson", "--stdin"],
@@ -29,6 +30,7 @@ test("trace takes a log from one place", async () => {
 });
 
 test("trace - reads a whole log from a pipe, also if it needs a second pass", async () => {
+  // a field named `clock` is first taken for a logical clock; the second pass reads it as the variable
   const spec = { "Count.tla": files["Count.tla"].replace(/\bn\b/g, "clock") };
   const piped = gzipSync('{"msg":"Add","clock":1,"level":30}\n{"msg":"Add","clock":2}\n');
   const words = ["trace", "Count.tla", "-", "--field", "msg=action", "--actor", "Add=none", "--json"];

@@ -1,4 +1,5 @@
-// The supervisor turns a crash or a memory limit in the child process into `unknown`.
+// The supervisor turns a crash or a memory limit in the child process into `unknown`, which has exit code 20.
+// Exit code 12 is a violated invariant.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
@@ -13,7 +14,9 @@ const spec = (...lines: readonly string[]): Files => ({
   "M.cfg": "INIT Init\nNEXT Next\nINVARIANT Safe\nCONSTANT N = 1\n",
 });
 const counter = (safe: string): Files => spec("Init == x = 0", "Next == x' = x + 1", `Safe == ${safe}`);
+/** The sequence doubles in each step until memory runs out. Only with N = 0 is the invariant violated before that. */
 const doubling = spec("Init == x = <<0>>", "Next == x' = x \\o x", "Safe == N = 0 => Len(x) < 4");
+/** A true formula that takes days to evaluate. */
 const endless = "\\A a, b, c \\in 1..30000 : a + b + c + x > 0";
 
 test.each(["simulate --memory 200", "simulate --memory 2048", "dfs --memory 64", "explore --memory 64"])(
@@ -25,7 +28,7 @@ test.each(["simulate --memory 200", "simulate --memory 2048", "dfs --memory 64",
   },
 );
 
-test("a huge allocation in one model leaves talus test the others", async () => {
+test("talus test checks the other models after one has run out of memory", async () => {
   const files = { ...doubling, "M_small.cfg": doubling["M.cfg"].replace("N = 1", "N = 0") };
   const { stdout } = await talus.run(["test", "--memory", "64"], files);
   expect(stdout).toMatch(/memory ran out/i);
@@ -37,10 +40,13 @@ test("a limit of the evaluator is unknown in eval", async () => {
   expect([code, JSON.parse(stdout).verdict]).toEqual([20, "unknown"]);
 });
 
-test.each(["explore", "dfs --length 20000", "simulate --length 20000"])("a long trace fits: %s", async (line) => {
-  const run = await talus.run([...line.split(" "), "M.tla", "--memory", "128", "-q"], counter("x < 10000"));
-  expect(run.stdout.split("\n")[0]).toBe("Invariant Safe is violated after 10000 steps.");
-});
+test.each(["explore", "dfs --length 20000", "simulate --length 20000"])(
+  "a trace of 10,000 steps fits in 128 MB: %s",
+  async (line) => {
+    const run = await talus.run([...line.split(" "), "M.tla", "--memory", "128", "-q"], counter("x < 10000"));
+    expect(run.stdout.split("\n")[0]).toBe("Invariant Safe is violated after 10000 steps.");
+  },
+);
 
 test("a long trace of large states is printed, although its JSON would not fit", async () => {
   const files = spec(
@@ -72,13 +78,13 @@ test.each([
   "dfs",
   "check --engine explore",
   "check --sweep N=1..2",
-])("%s --explain", async (line) => {
+])("%s --explain shows the failing formula", async (line) => {
   const run = await talus.run([...line.split(" "), "M.tla", "--explain", "--out", "o"], counter("x \\in 0..11"));
   expect(run.code, run.stderr).toBe(12);
   expect(run.stdout).toMatch(/Failure in state .*\n +fails +x \\in 0..11/);
 });
 
-test("merge --explain", async () => {
+test("merge --explain shows the failing state", async () => {
   const { directory } = await talus.run("split M.tla jobs --engine explore --parts 1".split(" "), counter("x < 3"));
   await talus.run(["run-job", "jobs/job-1.json"], {}, { directory });
   expect((await talus.run(["merge", "jobs", "--explain"], {}, { directory })).stdout).toContain("Failure in state 4");
@@ -92,8 +98,9 @@ describe.skipIf(!existsSync(`/proc/self/task/${process.pid}/children`))("the chi
       return "";
     }
   };
-  /** 0 once the process is dead. */
+  /** The peak resident memory of a process, in megabytes; 0 once it is dead. */
   const peakOf = (pid: unknown): number => Number(/VmHWM:\s*(\d+)/.exec(read(`${pid}/status`))?.[1] ?? 0) / 1024;
+  /** Starts a command, waits for its first output, and returns the process with the id of its child. */
   const start = async (line: string, files: Files) => {
     const { directory: cwd } = await talus.run(["--version"], files);
     const env = { ...process.env, NODE_OPTIONS: "--max-old-space-size=4096" };
@@ -117,7 +124,7 @@ describe.skipIf(!existsSync(`/proc/self/task/${process.pid}/children`))("the chi
     expect(await once(parent, "exit")).toEqual([20, null]);
   });
 
-  nightlyTest("stays, with its parent, within the budget and 300 MB", async () => {
+  nightlyTest("and its parent together use at most the memory budget plus 300 MB", async () => {
     const { parent, child } = await start("check M.tla --memory 128 --timeout 100", doubling);
     let peak = 0;
     for (; parent.exitCode === null; await pause(2)) peak = Math.max(peak, peakOf(parent.pid) + peakOf(child));

@@ -18,10 +18,8 @@ beforeAll(() => {
     ["z3", "unsat"],
     ["cvc5", "unsat"],
   ]) {
-    writeFileSync(
-      join(programs, name),
-      `#!/bin/sh\n${name === "minisat" ? "" : "cat > /dev/null\n"}echo "${answer}"\n`,
-    );
+    const drainInput = name === "minisat" ? "" : "cat > /dev/null\n"; // MiniSat gets its input as a file
+    writeFileSync(join(programs, name), `#!/bin/sh\n${drainInput}echo "${answer}"\n`);
     chmodSync(join(programs, name), 0o755);
   }
 });
@@ -31,6 +29,7 @@ afterAll(() => rmSync(programs, { recursive: true }));
  *  noticed. */
 const selectiveLiar = '#!/bin/sh\n[ "$(wc -c)" -lt 20 ] && echo "s UNKNOWN" || echo "s UNSATISFIABLE"\n';
 
+/** Violates its invariant after three steps. */
 const counter = {
   "Spec.tla": module(
     "Spec",
@@ -58,7 +57,7 @@ test.skipIf(process.platform === "win32").each(["cadical", "kissat", "minisat", 
   },
 );
 
-/** A pigeonhole problem, which is hard to refute. */
+/** A pigeonhole problem. It is too hard to refute for Talus to confirm the external solver's answer in time. */
 const hard = {
   "Spec.tla": module(
     "Spec",

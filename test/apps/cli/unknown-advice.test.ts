@@ -12,6 +12,7 @@ const spec = [
   "VARIABLE t",
   "Next == t' = IF t < 3 THEN t + 1 ELSE t",
   "Spec == t = 0 /\\ [][Next]_t /\\ WF_t(Next)",
+  // a recursive temporal formula, which no engine supports
   "RECURSIVE Down(_)",
   "Down(n) == IF n = 0 THEN TRUE ELSE <>(t = n /\\ Down(n - 1))",
   "Visits == Down(2)",
@@ -21,22 +22,22 @@ const spec = [
 ];
 const model = (config: string): Promise<Model> => modelOf({ "M.tla": spec, "M.cfg": `SPECIFICATION Spec ${config}` });
 const advice = (answer: Checked): string => nextCommand(answer, { out: null, options: {} });
-const one = { workers: 1 };
+const oneWorker = { workers: 1 };
 
-test.each<[string, string, (model: Model) => Promise<Checked>, string]>([
-  ["explore", "PROPERTY Visits", (m) => explore(m, one), "No engine supports this temporal formula"],
-  ["prove", "PROPERTY Visits", (m) => prove(m, one), "No engine supports this temporal formula"],
-  ["explore", "_PERIODIC Always", (m) => explore(m, one), "No engine supports _PERIODIC"],
-  ["explore", "_POSSIBLE Last", (m) => explore(m, { ...one, depth: 1 }), "raise --depth"],
+test.each<[command: string, config: string, run: (model: Model) => Promise<Checked>, advice: string]>([
+  ["explore", "PROPERTY Visits", (m) => explore(m, oneWorker), "No engine supports this temporal formula"],
+  ["prove", "PROPERTY Visits", (m) => prove(m, oneWorker), "No engine supports this temporal formula"],
+  ["explore", "_PERIODIC Always", (m) => explore(m, oneWorker), "No engine supports _PERIODIC"],
+  ["explore", "_POSSIBLE Last", (m) => explore(m, { ...oneWorker, depth: 1 }), "raise --depth"],
   ["check", "_POSSIBLE Last", (m) => check(m, { engines: ["bounded"], length: 1 }), "raise --length"],
-  ["simulate", "PROPERTY Ends", (m) => simulate(m, { ...one, walks: 1, uniform: true }), ": talus check M.tla"],
-  ["prove", "POSTCONDITION Always", (m) => prove(m, one), "To try the other engines: talus check M.tla"],
-])("%s with %s", async (_, config, run, expected) => {
+  ["simulate", "PROPERTY Ends", (m) => simulate(m, { ...oneWorker, walks: 1, uniform: true }), ": talus check M.tla"],
+  ["prove", "POSTCONDITION Always", (m) => prove(m, oneWorker), "To try the other engines: talus check M.tla"],
+])("the advice after %s with %s", async (_, config, run, expected) => {
   expect(advice(await run(await model(config)))).toContain(expected);
 });
 
 test("check reports that all states were seen, and does not suggest more time for an unsupported formula", async () => {
-  const answer = await check(await model("PROPERTY Visits"), { ...one, engines: ["bounded", "proof"] });
+  const answer = await check(await model("PROPERTY Visits"), { ...oneWorker, engines: ["bounded", "proof"] });
   expect(headline(answer.verdict)).toMatch(/^Unknown: Visits .* Otherwise there is no error in any reachable state\.$/);
   expect(toText(answer, { color: false, width: 100 })).not.toMatch(/^No error|none found/m);
   expect(advice(answer)).toMatch(/^No engine supports this temporal formula/);
@@ -46,20 +47,22 @@ test.each([
   ["explore", explore],
   ["prove", prove],
 ])("the Checks line of %s gives the cause without repeating the property", async (_, run) => {
-  const text = toText(await run(await model("PROPERTY Visits"), one), { color: false, width: 100 });
+  const text = toText(await run(await model("PROPERTY Visits"), oneWorker), { color: false, width: 100 });
   expect(text).toContain("Visits: not checked (a temporal formula of this form cannot be checked)");
 });
 
-test("a limit is answered with the option that raises it", async () => {
-  const base = await explore(await model(""), one);
+test("the advice after a limit names the option that raises it", async () => {
+  const base = await explore(await model(""), oneWorker);
   const unknown = { kind: "unknown", depth: 1, detail: "" } as const;
   const after = (verdict: Verdict, engines?: readonly EngineSummary[]): string =>
     advice({ ...base, verdict, details: { engines }, stats: { ...base.stats, wallSeconds: 900 } });
+  // four times the 900 seconds of the run
   expect(after({ ...unknown, reason: "timeout" })).toBe("To run longer: use --timeout 3600");
   expect(after({ ...unknown, reason: "memory" })).toContain("--memory");
   expect(after({ ...unknown, reason: "interrupted" })).toBe("");
   expect(after(new DiskFailure("the disk is full").verdict(1))).toContain("--disk");
 
+  // after a portfolio, the advice depends on what stopped the engines that could have decided the check
   const gaveUp = { ...unknown, reason: "incomplete" } as const;
   const running = { verdict: null, depth: 1, seconds: 1, states: null, walks: null, failure: null };
   expect(after(gaveUp, [{ ...running, engine: "explore" }])).toContain("--timeout");

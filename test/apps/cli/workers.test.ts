@@ -26,6 +26,7 @@ const pigeons = module(
   ),
 );
 
+/** Four independent counters: an infinite model whose levels are wide enough for several threads. */
 const grid = module(
   "Spec",
   "EXTENDS Naturals",
@@ -38,7 +39,7 @@ const grid = module(
   "Inv == a >= 0",
 );
 
-test.each([
+test.each<[command: string, spec: string, options: readonly string[]]>([
   ["prove", register, []],
   ["induct", pigeons, ["--safety", "First,Second,Third"]],
   ["explore", grid, []],

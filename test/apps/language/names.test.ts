@@ -13,7 +13,7 @@ const queue = module(
   "Put(e) == ~Full /\\ q' = Append(q, e)",
 );
 
-/** Returns the declaration of the name at the cursor, followed by all its occurrences. */
+/** Returns the declaration of the name at the cursor and then all its occurrences, as `file:line:column name`. */
 function occurrencesAt(files: Files): readonly string[] {
   const { place, view, offset, viewOf } = withCursor(files);
   const found = wordAt(view, offset);
@@ -23,7 +23,7 @@ function occurrencesAt(files: Files): readonly string[] {
   return [declaration === null ? "nowhere" : shown(declaration, place), ...mentions.map((one) => shown(one, place))];
 }
 
-test.each<[string, Files, readonly string[]]>([
+test.each<[name: string, files: Files, declarationThenOccurrences: readonly string[]]>([
   [
     "a variable, through an instance and in the configuration",
     {
@@ -40,7 +40,7 @@ test.each<[string, Files, readonly string[]]>([
     ],
   ],
   [
-    "an operator behind a '!'",
+    "an operator of a named instance",
     {
       "Queue.tla": queue,
       "Two.tla": module("Two", "VARIABLE q", "A == INSTANCE Queue WITH Size <- 3", "Stop == A!F¦ull"),
@@ -53,12 +53,12 @@ test.each<[string, Files, readonly string[]]>([
     ["Queue.tla:3:10 Size", "Queue.tla:3:10 Size", "Queue.tla:5:18 Size", "Queue.cfg:1:10 Size"],
   ],
   [
-    "a bound name, and not the same one elsewhere",
+    "a bound variable, apart from another one of the same name",
     { "M.tla": module("M", "A == {x \\in {1} : x = ¦x}", "B == {x \\in {2} : x = 2}") },
     ["M.tla:2:7 x", "M.tla:2:7 x", "M.tla:2:19 x", "M.tla:2:23 x"],
   ],
   [
-    "a local definition that RECURSIVE announces",
+    "a local definition that is declared RECURSIVE",
     { "M.tla": module("M", "A == LET RECURSIVE F(_)", "         F(n) == ¦F(n)", "     IN F(1)") },
     ["M.tla:3:10 F", "M.tla:2:20 F", "M.tla:3:10 F", "M.tla:3:18 F", "M.tla:4:9 F"],
   ],
@@ -69,7 +69,7 @@ test.each<[string, Files, readonly string[]]>([
   ],
   ["a standard operator", { "Queue.tla": queue.replace("Len", "¦Len") }, ["nowhere", "Queue.tla:5:9 Len"]],
   [
-    "a name in a definition that cannot be read",
+    "a name in a definition that does not parse",
     { "Queue.tla": queue.replace("====", "Half == IF Fu¦ll THEN\n====") },
     ["Queue.tla:5:1 Full", "Queue.tla:5:1 Full", "Queue.tla:6:12 Full"],
   ],

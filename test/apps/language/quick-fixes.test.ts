@@ -1,8 +1,14 @@
 // Each quick fix repairs its diagnostic.
 import { expect, test } from "vitest";
-import { findingsOf, quickFixOf, viewOf } from "../../../src/apps/language/index.ts";
+import { findingsOf, quickFixOf, type TextEdit, viewOf } from "../../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
 import { placeOf } from "./place.ts";
+
+/** Returns the text after the first of these edits. Throws if there is none. */
+function applyFirst(text: string, edits: readonly TextEdit[] = []): string {
+  const [{ span, text: replacement }] = edits;
+  return text.slice(0, span.start) + replacement + text.slice(span.end);
+}
 
 /** Lines of a module, before and after the fix. */
 const rows: readonly (readonly [wrong: string, right: string])[] = [
@@ -13,7 +19,7 @@ const rows: readonly (readonly [wrong: string, right: string])[] = [
   ["A == if TRUE THEN 1 ELSE 2", "A == IF TRUE THEN 1 ELSE 2"],
   ["A == true", "A == TRUE"],
   ["Counter == 1\nB == Conter + 1", "Counter == 1\nB == Counter + 1"],
-  ["A == Cardinality({1})", "A == Cardinality({1})"],
+  ["A == Cardinality({1})", "A == Cardinality({1})"], // the fix is in the EXTENDS line
   ["I == INSTANCE Sequencs", "I == INSTANCE Sequences"],
 ];
 
@@ -22,8 +28,7 @@ test.each(rows)("%j becomes %j", (wrong, right) => {
   const environment = placeOf({ "M.tla": text });
   const [first] = findingsOf("M.tla", environment).diagnostics;
   const fix = quickFixOf(first, viewOf("M.tla", environment));
-  const [{ span, text: replacement }] = fix?.edits ?? [{ span: first.span, text: "no repair" }];
-  const after = text.slice(0, span.start) + replacement + text.slice(span.end);
+  const after = applyFirst(text, fix?.edits);
   expect(after).toContain(right);
   expect(findingsOf("M.tla", placeOf({ "M.tla": after })).diagnostics).toEqual([]);
 });
@@ -38,18 +43,18 @@ test.each([
   const spec = module("M", "CONSTANT Size", "VARIABLE x", "Init == x = Size", "Next == x' = x", "Small == x # 7");
   const text = `INIT Init\nNEXT Next\n${wrong}\n`;
   const environment = placeOf({ "M.tla": spec, "M.cfg": text });
-  const fixes = findingsOf("M.cfg", environment).diagnostics.map((one) => quickFixOf(one, null));
-  const [{ span, text: replacement }] = fixes.find((fix) => fix !== null)?.edits ?? [];
-  expect(text.slice(0, span.start) + replacement + text.slice(span.end)).toContain(right);
+  const fixes = findingsOf("M.cfg", environment).diagnostics.map((diagnostic) => quickFixOf(diagnostic, null));
+  expect(applyFirst(text, fixes.find((fix) => fix !== null)?.edits)).toContain(right);
 });
 
 test("a module without EXTENDS gets one", () => {
   const text = module("M", "A == Len(<<1>>)");
   const environment = placeOf({ "M.tla": text });
   const [first] = findingsOf("M.tla", environment).diagnostics;
+  const headerEnd = "---- MODULE M ----".length;
   expect(quickFixOf(first, viewOf("M.tla", environment))).toEqual({
     title: "Extend Sequences",
-    edits: [{ span: { file: "M.tla", start: 18, end: 18 }, text: "\nEXTENDS Sequences" }],
+    edits: [{ span: { file: "M.tla", start: headerEnd, end: headerEnd }, text: "\nEXTENDS Sequences" }],
   });
 });
 
@@ -66,12 +71,12 @@ const algorithm = (label: string, target: string, variable: string): string =>
   );
 
 test.each([algorithm("Again", "Agan", "count"), algorithm("Again", "Again", "cuont")])(
-  "a mistake in an algorithm is repaired where it is",
+  "a misspelled label or variable is repaired in the PlusCal algorithm itself",
   (text) => {
     const environment = placeOf({ "Up.tla": text });
     const [first] = findingsOf("Up.tla", environment).diagnostics;
-    const [{ span, text: replacement }] = quickFixOf(first, viewOf("Up.tla", environment))?.edits ?? [];
-    expect(text.slice(0, span.start) + replacement + text.slice(span.end)).toBe(algorithm("Again", "Again", "count"));
+    const fix = quickFixOf(first, viewOf("Up.tla", environment));
+    expect(applyFirst(text, fix?.edits)).toBe(algorithm("Again", "Again", "count"));
   },
 );
 
@@ -81,9 +86,9 @@ test("an outdated translation is regenerated", () => {
     "\\* BEGIN TRANSLATION\nVARIABLES pc, count\nInit == count = 7\n\\* END TRANSLATION\n====",
   );
   const environment = placeOf({ "Up.tla": text });
-  const old = findingsOf("Up.tla", environment).diagnostics.find(({ code }) => code === "W207");
-  const [{ text: replacement }] =
-    (old === undefined ? null : quickFixOf(old, viewOf("Up.tla", environment)))?.edits ?? [];
+  const outdated = findingsOf("Up.tla", environment).diagnostics.find(({ code }) => code === "W207");
+  const fix = outdated === undefined ? null : quickFixOf(outdated, viewOf("Up.tla", environment));
+  const [{ text: replacement }] = fix?.edits ?? []; // it replaces the whole file
   expect(replacement).toContain("Init == (* Global variables *)");
   expect(findingsOf("Up.tla", placeOf({ "Up.tla": replacement })).diagnostics).toEqual([]);
 });

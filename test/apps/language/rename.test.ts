@@ -41,7 +41,7 @@ test("a definition is renamed in modules and configurations", () => {
   });
 });
 
-test.each([
+test.each<[newName: string, reason: RegExp]>([
   ["Next", /would cause an error: 'Next' is defined or declared twice/],
   ["IF", /^'IF' is not a valid identifier/],
   ["a b", /^'a b' is not a valid identifier/],

@@ -31,6 +31,7 @@ const lock = module(
   "Double == 2 * Size",
   "Spec == Free /\\ [][Put(1)]_queue",
 );
+/** Puts the cursor after the first letter of the first occurrence of `word`. */
 const at = (word: string, text = lock): string => text.replace(word, `${word.slice(0, 1)}¦${word.slice(1)}`);
 
 function hover(files: Files): ReturnType<typeof describe> {
@@ -39,7 +40,7 @@ function hover(files: Files): ReturnType<typeof describe> {
   return found === null ? null : describe(found.meaning, view, modelOf(view.path, place));
 }
 
-test.each([
+test.each<[word: string, description: object]>([
   ["Free", { code: "Free == Len(queue) < Size", facts: ["a state function"], comment: "Nobody waits" }],
   ["Put(who)", { facts: ["an action"], comment: "Adds someone\nat the end." }],
   ["Double", { code: "Double == 2 * Size", facts: ["a constant", "value: 6"], comment: "" }],
@@ -56,6 +57,7 @@ test("hover omits the value of a constant expression that takes too long", () =>
   expect(hover({ "M.tla": text })?.facts).toEqual(["a constant"]);
 });
 
+/** Returns the completions at the cursor, as `text|detail`. */
 function suggested(files: Files): readonly string[] {
   const { place, view, offset } = withCursor(files);
   return suggestionsAt(view, offset, place).items.map(({ text, detail }) => `${text}|${detail}`);

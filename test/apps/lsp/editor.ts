@@ -67,6 +67,7 @@ export class Editor {
     return editor;
   }
 
+  /** Returns the URI of a file in the folder. A name with a scheme, as of an untitled buffer, stays unchanged. */
   uri(name: string): string {
     return name.includes(":") ? name : pathToFileURL(join(this.#directory, name)).href;
   }
@@ -99,20 +100,21 @@ export class Editor {
     return { textDocument: { uri: this.uri(name) }, position };
   }
 
-  /** Waits until `isRight` accepts the latest diagnostics of a file, and returns them as `line:column-column code
+  /** Waits until `isExpected` accepts the latest diagnostics of a file, and returns them as `line:column-column code
    *  message`. */
-  async diagnosticsOf(name: string, isRight: (lines: readonly string[]) => boolean): Promise<readonly string[]> {
+  async diagnosticsOf(name: string, isExpected: (lines: readonly string[]) => boolean): Promise<readonly string[]> {
     for (;;) {
       const last = this.#published.findLast(({ uri }) => uri === this.uri(name));
       const lines = last?.diagnostics.map(
         ({ range: { start, end }, code, message }) =>
           `${start.line + 1}:${start.character + 1}-${end.character + 1} ${code} ${message}`,
       );
-      if (lines !== undefined && isRight(lines)) return lines;
+      if (lines !== undefined && isExpected(lines)) return lines;
       await new Promise<void>((resolve) => this.#listeners.push(resolve));
     }
   }
 
+  /** Shuts the server down, removes its folder, and returns its exit code. */
   async end(): Promise<number | null> {
     const { exitCode } = this.child;
     if (exitCode !== null) return exitCode;

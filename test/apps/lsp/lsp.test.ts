@@ -9,6 +9,7 @@ import {
   DefinitionRequest,
   ExecuteCommandRequest,
   type Location,
+  SymbolKind,
   type WorkspaceEdit,
 } from "vscode-languageserver-protocol/node";
 import { capabilitiesFor } from "../../../src/apps/lsp/capabilities.ts";
@@ -59,19 +60,21 @@ test("go to definition works across modules", async () => {
 test("a code lens checks an invariant and remembers the verdict until the text changes", async () => {
   const editor = await Editor.start({ "Count.tla": count, "Count.cfg": config });
   await editor.open("Count.tla", count);
-  const lenses = async (): Promise<unknown> =>
-    (
-      await editor.connection.sendRequest(CodeLensRequest.type, { textDocument: { uri: editor.uri("Count.tla") } })
-    )?.map(({ range, command }) => `${range.start.line + 1} ${command?.title}`);
+  const uri = editor.uri("Count.tla");
+  /** The code lenses, as "line title". */
+  const lenses = async (): Promise<unknown> => {
+    const found = await editor.connection.sendRequest(CodeLensRequest.type, { textDocument: { uri } });
+    return found?.map(({ range, command }) => `${range.start.line + 1} ${command?.title}`);
+  };
   const offers = ["check", "prove", "induct", "explain"];
+  // the invariants are on lines 7 and 8, and the theorem on line 10
   expect(await lenses()).toEqual([
-    ...[7, 8].flatMap((line) => offers.map((c) => `${line} ${c}`)),
+    ...[7, 8].flatMap((line) => offers.map((command) => `${line} ${command}`)),
     "10 prove",
     "10 induct",
   ]);
   const notifications: unknown[] = [];
   editor.connection.onNotification("talus/verdict", (params) => void notifications.push(params));
-  const uri = editor.uri("Count.tla");
   const answer = await editor.connection.sendRequest(ExecuteCommandRequest.type, {
     command: "talus.run",
     arguments: [{ command: "check", uri, name: "Small" }],
@@ -105,7 +108,7 @@ test("a check of the whole configuration can be cancelled", async () => {
   expect(await answer).toMatchObject({ verdict: expect.stringMatching(/holds|unknown/) });
 });
 
-test("other requests get well-formed responses", async () => {
+test("hover, references, rename, symbols and code actions get well-formed responses", async () => {
   const editor = await Editor.start(
     { "Count.tla": count, "Count.cfg": config },
     {
@@ -134,7 +137,9 @@ test("other requests get well-formed responses", async () => {
   ]);
   await expect(send("textDocument/rename", { ...small, newName: "Next" })).rejects.toThrow("would cause an error");
   expect(await send("workspace/symbol", { query: "sml" })).toMatchObject([{ name: "Small", containerName: "Count" }]);
-  expect(await send("textDocument/documentSymbol", { textDocument })).toMatchObject([{ name: "Count", kind: 2 }]);
+  expect(await send("textDocument/documentSymbol", { textDocument })).toMatchObject([
+    { name: "Count", kind: SymbolKind.Module },
+  ]);
   await editor.change("Count.tla", wrong);
   const { position } = editor.at("Count.tla", "Mots");
   const fixes = { textDocument, range: { start: position, end: position }, context: { diagnostics: [] } };
@@ -154,7 +159,7 @@ test("a client gets only the forms that it supports", async () => {
   const textDocument = { uri: editor.uri("A.tla") };
   expect(await editor.connection.sendRequest("textDocument/documentSymbol", { textDocument })).toContainEqual({
     name: "first",
-    kind: 8,
+    kind: SymbolKind.Field,
     containerName: "A",
     location: { ...textDocument, range: expect.anything() },
   });
@@ -207,7 +212,7 @@ test("induct checks one invariant or all, and a temporal property can be proved"
   expect(await run("prove", "Returns")).toMatchObject({ verdict: "proved" });
 });
 
-test.each([
+test.each<[uri: string, command: string, invariant: string, verdict: string]>([
   ["untitled:Untitled-1", "check", "Small", "violated"],
   ["file://", "prove", "Fine", "proved"],
 ])("the untitled buffer %s has diagnostics, and %s runs on it", async (uri, command, name, verdict) => {

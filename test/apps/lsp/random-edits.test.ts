@@ -25,6 +25,7 @@ const specs = [...sourceFiles(["specs"], [".tla"]), ...configurations]
   .filter(({ text }) => text.length < (isNightly ? 50_000 : 6_000))
   .map(({ path, text }) => ({ name: path.replaceAll("/", "_"), text }));
 
+/** The texts that an edit inserts: punctuation, keywords, unusual characters and whole constructs. */
 const pieces = [
   ..."()[]{}\"'!@,.=~#_:;\\\t\n",
   ..."<< >> == => /\\ \\/ \\in \\E \\A [] <> (* *) \\* |-> <- :: LET IN IF THEN ELSE CASE OTHER EXTENDS INSTANCE WITH".split(
@@ -59,6 +60,7 @@ const requests = [
 
 /** A position as a fraction of the text, so that it does not depend on the text's length. */
 const fraction = fc.noBias(fc.nat(999_999)).map((n) => n / 1_000_000);
+/** One edit of a file, and the requests that follow it. */
 const step = fc.record({
   file: fc.nat(),
   at: fraction,
@@ -71,6 +73,24 @@ const step = fc.record({
   resets: fc.noBias(fc.nat(12)).map((n) => n === 0), // restores the original text
 });
 
+type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** Returns the change that a step makes to a document, whose first text was `original`. */
+function changeOf({ at, removed, added, resets }: Step, document: TextDocument, original: string) {
+  const { length } = document.getText();
+  const rangeOf = (start: number, end: number) => ({
+    start: document.positionAt(start),
+    end: document.positionAt(end),
+  });
+  if (resets) return { range: rangeOf(0, length), text: original };
+  const start = Math.floor(at * length);
+  const range = rangeOf(start, Math.min(length, start + removed));
+  if (typeof added === "string") return { range, text: added };
+  const source = specs[added.file % specs.length].text;
+  return { range, text: source.slice(added.at * source.length).slice(0, added.length) };
+}
+
+/** The resident memory of a process. Linux only. */
 const megabytesOf = (pid: number | undefined): number =>
   Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;
 
@@ -83,19 +103,19 @@ test(`the server survives ${edits} random edits, with requests in any order`, { 
   const documents = specs.map(({ name, text }) => TextDocument.create(editor.uri(name), "tlaplus", 1, text));
   for (const { name, text } of specs) await editor.open(name, text);
   let pending: Promise<unknown>[] = [];
-  let before = 0;
+  let earlyMegabytes = 0;
   let answers = 0; // counts only non-trivial ones
-  const steps = fc.sample(step, edits);
-  for (const [i, { file, at, removed, added, requested, resets }] of steps.entries()) {
-    const index = file % documents.length;
+  const countAnswer = (answer: unknown): void => {
+    if (answer !== null && JSON.stringify(answer).length > 20) answers++;
+  };
+  const noteFailure = (request: string, error: unknown): void => {
+    const isRefusal = error instanceof ResponseError && error.code === ErrorCodes.InvalidRequest; // as of a rename
+    if (!isRefusal) errors.push(`${request}: ${error}`);
+  };
+  for (const [i, edit] of fc.sample(step, edits).entries()) {
+    const index = edit.file % documents.length;
     const document = documents[index];
-    const length = document.getText().length;
-    const start = resets ? 0 : Math.floor(at * length);
-    const end = resets ? length : Math.min(length, start + removed);
-    const other = typeof added === "string" ? "" : specs[added.file % specs.length].text;
-    const piece = typeof added === "string" ? added : other.slice(added.at * other.length).slice(0, added.length);
-    const range = { start: document.positionAt(start), end: document.positionAt(end) };
-    const change = { range, text: resets ? specs[index].text : piece };
+    const change = changeOf(edit, document, specs[index].text);
     const version = document.version + 1;
     documents[index] = TextDocument.update(document, [change], version);
     const textDocument = { uri: document.uri, version };
@@ -103,32 +123,25 @@ test(`the server survives ${edits} random edits, with requests in any order`, { 
       textDocument,
       contentChanges: [change],
     });
-    for (const { what, at: place } of requested) {
-      const position: Position = documents[index].positionAt(Math.floor(place * documents[index].getText().length));
-      const all = { textDocument, position, range: { start: position, end: position }, newName: "Other" };
+    for (const { what, at } of edit.requested) {
+      const position: Position = documents[index].positionAt(Math.floor(at * documents[index].getText().length));
+      // one set of parameters serves every kind of request
       const context = { includeDeclaration: true, diagnostics: [] };
-      pending.push(
-        editor.connection.sendRequest(`textDocument/${what}`, { ...all, context }).then(
-          (answer) => {
-            if (answer !== null && JSON.stringify(answer).length > 20) answers++;
-          },
-          (error: unknown) => {
-            const isRefusal = error instanceof ResponseError && error.code === ErrorCodes.InvalidRequest;
-            if (!isRefusal) errors.push(`${what}: ${error}`);
-          },
-        ),
-      );
+      const params = { textDocument, position, range: { start: position, end: position }, newName: "Other", context };
+      const reply = editor.connection.sendRequest(`textDocument/${what}`, params);
+      pending.push(reply.then(countAnswer, (error: unknown) => noteFailure(what, error)));
     }
+    // the replies are awaited only after every tenth edit, so that requests and edits overlap
     if (i % 10 === 9) {
       await Promise.all(pending);
       pending = [];
     }
-    if (isNightly && i === Math.floor(edits / 5)) before = megabytesOf(editor.child.pid);
+    if (isNightly && i === Math.floor(edits / 5)) earlyMegabytes = megabytesOf(editor.child.pid);
   }
   await Promise.all(pending);
   expect(errors).toEqual([]);
   expect(answers).toBeGreaterThan(edits / 5); // a permanently broken text would test little
   expect(editor.child.exitCode).toBe(null);
-  if (isNightly) expect(megabytesOf(editor.child.pid) - before).toBeLessThan(maxGrowth);
+  if (isNightly) expect(megabytesOf(editor.child.pid) - earlyMegabytes).toBeLessThan(maxGrowth);
   expect(await editor.end()).toBe(0);
 });

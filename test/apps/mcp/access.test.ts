@@ -9,7 +9,10 @@ import { expect, inject, onTestFinished, test } from "vitest";
 import { module } from "../cli/talus.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 
+/** So many constants that the answer of `init` is too long, and is saved as answer.txt. */
 const constants = Array.from({ length: 150 }, (_, i) => `MaximumOfKind${i}`).join(", ");
+/** The server runs in `cwd`, the client's root is `project`, and the spec is in `spec`. `cwd-private` is off limits,
+ *  although its name begins with that of the working directory. */
 const files = {
   "cwd/a.json": "1",
   "spec/b.json": "2",
@@ -30,6 +33,7 @@ interface Session {
   readonly evaluate: (expression: string) => Promise<string>;
 }
 
+/** Starts a server with these options on a fresh copy of the files. `mode` selects the revision of the protocol. */
 async function start(options: readonly string[], mode: "legacy" | { pin: string }, cwd = "cwd"): Promise<Session> {
   const folder = temporaryFolder(files);
   const client = new Client(
@@ -50,14 +54,17 @@ async function start(options: readonly string[], mode: "legacy" | { pin: string 
 
 const read = (...paths: readonly string[]): string => paths.map((path) => `JsonDeserialize("${path}")`).join(", ");
 
-test("by default, tools read and write only where they should, and say so", async () => {
-  const { folder, client, evaluate } = await start([], "legacy");
+test("by default, a spec reads only the working directory, its own folder and the client's roots", async () => {
+  const { folder, evaluate } = await start([], "legacy");
   expect(await evaluate(`<<${read("a.json", "b.json", "../project/c.json")}>>`)).toContain("<<1, 2, 3>>");
   symlinkSync("../cwd-private", join(folder, "cwd/link"));
   const refused = await evaluate('Deserialize("link/d.json", [format |-> "TXT"]).exitValue');
   expect(refused).toContain("--allow-read");
   expect(await evaluate("IOEnv.MADE_UP")).toContain("--allow-env");
+});
 
+test("only init is declared to write, and its long answer overwrites no file of the user", async () => {
+  const { folder, client } = await start([], "legacy");
   await client.callTool({ name: "init", arguments: { spec: "Many.tla" } });
   expect(readFileSync(join(folder, "cwd/answer.txt"), "utf8")).toBe("mine");
   expect(readdirSync(join(folder, "cwd/.talus"), { recursive: true }).join()).toContain("answer.txt");

@@ -52,6 +52,7 @@ interface Reply {
   readonly isError: boolean;
 }
 
+/** Calls a tool. It also asserts that the text and the structured content of the reply agree. */
 async function call(name: string, input: Readonly<Record<string, unknown>>): Promise<Reply> {
   const { content, structuredContent, isError } = await client.callTool({ name, arguments: { ...input } });
   const text = content.map((block) => (block.type === "text" ? block.text : block.type)).join("\n");
@@ -60,7 +61,7 @@ async function call(name: string, input: Readonly<Record<string, unknown>>): Pro
   return { text, verdict: fields["verdict"], isError: isError === true };
 }
 
-test("the tool descriptions are short", async () => {
+test("the server lists its tools in order, with short descriptions", async () => {
   const { tools } = await client.listTools();
   expect(tools.map(({ name }) => name)).toEqual([
     "parse",
@@ -77,7 +78,7 @@ test("the tool descriptions are short", async () => {
   expect(client.getInstructions()).toContain('"unknown" is never a success');
 });
 
-test.each<[string, Readonly<Record<string, unknown>>, string]>([
+test.each<[tool: string, input: Readonly<Record<string, unknown>>, answerStart: string]>([
   ["parse", { spec: "Count.tla" }, "parsed\nCount is well-formed: 1 module, 1 variable, 5 definitions."],
   ["init", { spec: "New.tla" }, "configured\n"],
   ["check", { spec: "Count.tla" }, "holds\nNo error in any reachable state"],
@@ -92,11 +93,12 @@ test.each<[string, Readonly<Record<string, unknown>>, string]>([
   ["evaluate", { expression: "Most + 1", spec: "Count.tla" }, "evaluated\n6"],
 ])("%s %j", async (name, input, start) => {
   const { text, isError } = await call(name, input);
-  expect(text.slice(0, 9 + start.length)).toBe(`Verdict: ${start}`);
+  const expected = `Verdict: ${start}`;
+  expect(text.slice(0, expected.length)).toBe(expected);
   expect(isError).toBe(false);
 });
 
-test.each<[string, Readonly<Record<string, unknown>>, string, string]>([
+test.each<[tool: string, input: Readonly<Record<string, unknown>>, verdict: string, answerStart: string]>([
   ["check", { ...endless, length: 10 ** 7, timeout: 1 }, "unknown", "Unknown: the time"],
   ["check", { spec: "Count.tla", inv: ["Smal"] }, "error", "error E320: the invariant 'Smal' is not defined"],
   ["prove", { spec: "Count.tla", lemma: ["Smal"] }, "error", "error E"],
@@ -106,7 +108,8 @@ test.each<[string, Readonly<Record<string, unknown>>, string, string]>([
   ["evaluate", { expression: "1 +" }, "error", "error E"],
 ])("%s %j is not a success", async (name, input, verdict, start) => {
   const reply = await call(name, input);
-  expect(reply.text.slice(0, 10 + verdict.length + start.length)).toBe(`Verdict: ${verdict}\n${start}`);
+  const expected = `Verdict: ${verdict}\n${start}`;
+  expect(reply.text.slice(0, expected.length)).toBe(expected);
   expect([reply.verdict, reply.isError]).toEqual([verdict, true]);
 });
 
@@ -124,7 +127,8 @@ test("a trace is written to a file, which other tools accept", async () => {
   expect(readFileSync(join(directory, ".talus/.gitignore"), "utf8")).toBe("*\n");
 });
 
-test("a call of induct does not inherit the order of model values, or the text of the spec, from the one before", async () => {
+// Calls of induct share a child process. CHOOSE picks the model value that the configuration names first.
+test("induct inherits neither the order of model values nor the spec from the previous call", async () => {
   const verdictFor = async (constants: string, first: string): Promise<unknown> => {
     const lines = ["CONSTANTS A, B", "VARIABLE v", "Init == v = CHOOSE c \\in {A, B} : TRUE", "Next == v' = v"];
     writeFileSync(join(directory, "Order.tla"), module("Order", ...lines, `Inv == v = ${first}`));
@@ -151,7 +155,7 @@ test("induct reuses the obligations of earlier calls, but not for a proof", asyn
 
 test("a long answer is truncated in the middle, and saved in full to a file", async () => {
   const { text } = await call("evaluate", { expression: "1..9000" });
-  expect(text.length).toBeLessThan(4_300);
+  expect(text.length).toBeLessThan(4_300); // 4,000 characters, plus the verdict and the notes
   expect(text).toMatch(/^Verdict: evaluated\n\{1, 2, [^]*characters omitted[^]* 9000\}\n\nWrote/);
   const [, folder] = /^Wrote answer.txt to (\S+)$/m.exec(text) ?? [];
   expect(readFileSync(join(directory, folder, "answer.txt"), "utf8")).toMatch(/^\{1, 2,[^]* 9000\}\n$/);
@@ -167,7 +171,7 @@ test("a cancelled call ends, and the next one is answered", async () => {
   expect((await call("evaluate", { expression: "1 + 1" })).text).toBe("Verdict: evaluated\n2");
 });
 
-test("a client that goes away in the middle of a call ends the server; an older client is served, too", async () => {
+test("the server speaks revision 2025-06-18, and exits if its client disconnects during a call", async () => {
   const child = spawn(process.execPath, command, { cwd: directory });
   const ended = new Promise((resolve) => child.on("exit", (code, signal) => resolve({ code, signal })));
   const send = (message: object): boolean => child.stdin.write(`${JSON.stringify({ jsonrpc: "2.0", ...message })}\n`);
@@ -185,7 +189,7 @@ test("a client that goes away in the middle of a call ends the server; an older 
   expect(output).toContain('"protocolVersion":"2025-06-18"');
 });
 
-test("the server writes nothing but answers", () => expect(errors).toBe(""));
+test("the server has written nothing to standard error", () => expect(errors).toBe(""));
 
 test("a huge allocation is unknown, and the server then explains an error beyond ten steps", async () => {
   const expression = "LET RECURSIVE Twice(_) Twice(s) == IF Len(s) = 0 THEN 0 ELSE Twice(s \\o s) IN Twice(<<0>>)";

@@ -7,12 +7,15 @@ import { runTlc } from "../../../src/apps/tlc/run-tlc.ts";
 import { module, talus } from "../cli/talus.ts";
 import { enterFolder, type Files, inSession, type Ran, read } from "../in-folder.ts";
 
+/** Runs a command line in this process, and interrupts it when it prints `stopAt`. */
 function tlc(line: string, stopAt?: string): Promise<Ran> {
   const request = readTlcArguments(line.split(" "), {});
   if (typeof request === "string") throw new Error(request);
   return inSession((session) => runTlc(request, session), stopAt);
 }
 
+/** A model in which `x` climbs from 0 to 2 and is reset. `more` adds definitions. Unless `config` has INIT and NEXT, it
+ *  is added to `SPECIFICATION Spec`. */
 const ring = (config: string, ...more: readonly string[]): Files => ({
   "Ring.cfg": config.includes("NEXT") ? config : `SPECIFICATION Spec ${config}`,
   "Ring.tla": module(
@@ -31,7 +34,9 @@ const ring = (config: string, ...more: readonly string[]): Files => ({
 
 const success = "Model checking completed. No error has been found.";
 
-test.each<[string, string, string, number, string | RegExp]>([
+// TLC's exit codes: 10 assumption, 11 deadlock, 12 invariant, 13 temporal or action property, 76 evaluation of an
+// invariant, 150 spec, 151 configuration, 255 any other error. Talus adds 20 for `unknown`.
+test.each<[line: string, config: string, definitions: string, exitCode: number, output: string | RegExp]>([
   ["Ring", "", "", 0, `${success}\n5 states generated, 3 distinct states found, 0 states left on queue.`],
   ["-Xmx1g -ea -cp a.jar tlc2.TLC -workers auto -fp 3 Ring.tla -note -config Ring", "", "", 0, success],
   ["-deadlock Ring", "INIT Init NEXT Climb", "", 0, success],
@@ -76,12 +81,12 @@ test.each<[string, string, string, number, string | RegExp]>([
   const run = await tlc(line);
   expect(run.output).toMatch(text);
   expect(run.code).toBe(code);
-  expect(run.output.includes("No error has been found")).toBe(
-    code === 0 && !/-simulate|"exit"/.test(line + definition),
-  );
+  // a simulation, or a search that the spec has ended, must not claim TLC's success
+  const isExhaustive = !/-simulate|"exit"/.test(line + definition);
+  expect(run.output.includes("No error has been found")).toBe(code === 0 && isExhaustive);
 });
 
-test.each([
+test.each<[line: string, message: string]>([
   ["-dfid 5 A", "-dfid is not supported"],
   ["-dump class,Mine A", "-dump class is not supported"],
   ["-dumpTrace tlcTESpec t A", "-dumpTrace tlcTESpec is not supported"],
@@ -92,7 +97,7 @@ test.each([
   ["A B", "A and B"],
 ])("tlc %s is rejected", (line, message) => expect(() => readTlcArguments(line.split(" "), {})).toThrow(message));
 
-test.each([
+test.each<[goldenFile: string, config: string, definitions: string]>([
   ["success", "", ""],
   ["invariant", "INVARIANT P", "P == x < 2"],
   ["deadlock", "INIT Init NEXT Climb", ""],
@@ -116,6 +121,7 @@ test("-dump has the states and steps within the constraints", async () => {
   await tlc("-dump all Ring");
   expect(read("all.dump")).toBe('State 1:\n/\\ x = 0\n/\\ y = "a"\n\nState 2:\n/\\ x = 2\n/\\ y = "a"\n\n');
   await tlc("-dump dot,actionlabels,colorize,constrained all.dot Ring");
+  // the golden file has small numbers in place of fingerprints
   const ids = [...new Set(read("all.dot").match(/-?\d{9,}/g))];
   await expect(read("all.dot").replaceAll(/-?\d{9,}/g, (id) => `${ids.indexOf(id)}`)).toMatchFileSnapshot(
     "golden/graph.txt",
@@ -148,6 +154,7 @@ test("a walk chooses an action first, then one of its successors", async () => {
   const more = ["Spread == x' \\in 1..1000 /\\ y' = y", "Down == x' = -1 /\\ y' = x", "Both == Spread \\/ Down"];
   enterFolder(ring("INIT Init NEXT Both", ...more));
   await tlc("-simulate file=w,num=1 -depth 20 -seed 1 Ring");
+  // Down takes about half of the 20 steps; a uniform choice among all successors would take it once in 1,001
   expect(read("w_0_0").match(/<Down/g)?.length).toBeGreaterThan(4);
 });
 
@@ -162,7 +169,7 @@ test("an interrupted search is unknown, and -recover finishes it", async () => {
 
 const appending = '[format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"WRITE", "CREATE", "APPEND">>]';
 
-test.each([
+test.each<[call: string, fileContents: string]>([
   ['JsonSerialize("d/f", [x |-> {x}])', '{"x":[2]}'],
   ['ndJsonSerialize("d/f", <<x, y>>)', '2\n"a"\n'],
   ['CSVWrite("%2$s,%1$2s%%", <<x, y>>, "d/f")', '"a", 0%\n"a", 1%\n"a", 2%\n'],
@@ -188,12 +195,15 @@ test("--allow-write adds a directory, and no program is started", async () => {
   expect([read("../f"), existsSync("g")]).toEqual(["[1]", false]);
 });
 
-test("the command line: tlc, and explore --allow-write", async () => {
+test("the bundled tlc and explore --allow-write let a spec write files", async () => {
   const files = ring("INVARIANT P", 'P == CSVWrite("%s", <<x>>, "f")');
   for (const line of ["tlc -jar tla2tools.jar Ring", "explore Ring.tla --allow-write ."]) {
     const { code, directory } = await talus.run(line.split(" "), files);
     expect([code, read(`${directory}/f`)]).toEqual([0, "0\n1\n2\n"]);
   }
+});
+
+test("the bundled tlc exits with 1 for an unsupported flag", async () => {
   expect(await talus.run(["tlc", "-debugger"])).toMatchObject({
     code: 1,
     stdout: expect.stringMatching(/^Error: -debugger/),
@@ -207,7 +217,7 @@ test("Guess is CHOOSE, with a warning", async () => {
   expect([code, output.includes("W349")]).toEqual([0, true]);
 });
 
-test.each([
+test.each<[javaArguments: string, warnedSource: string | null]>([
   ["-cp tla2tools.jar tlc2.TLC", null],
   ["-cp lib/CommunityModules-deps-202505152026.jar tlc2.TLC", null],
   ["-jar /opt/tla2tools-1.8.0.jar", null],

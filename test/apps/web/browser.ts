@@ -33,7 +33,8 @@ export async function open(
   const flags = ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--font-render-hinting=none"];
   browser ??= chromium.launch({ executablePath: program ?? "chromium", args: flags });
   const colorScheme = dark ? "dark" : "light";
-  const page = await (await browser).newPage({
+  const launched = await browser;
+  const page = await launched.newPage({
     viewport: { width, height: 800 },
     colorScheme,
     reducedMotion: "reduce",

@@ -1,3 +1,4 @@
+// How the trace viewer groups variables into tables.
 import { expect, test } from "vitest";
 import { pageOfTrace } from "../../../src/api/report/index.ts";
 import { layoutVariables, pathOf } from "../../../src/apps/web/trace/columns.ts";
@@ -14,13 +15,17 @@ end algorithm; *)
 ====`;
 
 test("each kind of PlusCal process has a table with pc and its own variables", () => {
+  // the trace takes the steps labelled m and h
   const { model, trace } = scripted({ "M.tla": spec, "M.cfg": "SPECIFICATION Spec" }, "M.tla", "m h");
   const { tables, others } = layoutVariables(trace, [], pageOfTrace(model, trace, "").locals);
   const cells = tables.map((table) =>
     table.variables
-      .flatMap((v) => table.keys.map((key) => placeText(trace.variables[v], pathOf(table, v, key))))
+      .flatMap((variable) =>
+        table.keys.map((key) => placeText(trace.variables[variable], pathOf(table, variable, key))),
+      )
       .join(" "),
   );
+  // Main is a single process, so `count` is not a function; Idle declares no variables
   expect(cells).toEqual(["pc[0] count", "pc[1] pc[2] own[1] own[2]", "pc[3]"]);
-  expect(others.map((v) => trace.variables[v])).toEqual(["shared"]);
+  expect(others.map((variable) => trace.variables[variable])).toEqual(["shared"]);
 });

@@ -42,6 +42,7 @@ const each = <T>(selector: string, expression: string): Promise<T[]> =>
     [...document.querySelectorAll(${JSON.stringify(selector)})].map((e) => ${expression}))`);
 const boxes = (selector: string): Promise<Box[]> => each(selector, "e.getBoundingClientRect().toJSON()");
 const texts = (selector: string): Promise<string[]> => each(selector, "e.textContent");
+/** The largest number of pixels by which a matching element's content is wider than the element. */
 const overflow = async (selector: string): Promise<number> =>
   Math.max(...(await each<number>(selector, "e.scrollWidth - e.clientWidth")));
 
@@ -69,18 +70,22 @@ describe.runIf(hasBrowser)("40 steps of five servers at 1366 x 850", () => {
   });
   afterEach(() => expect(complaints).toEqual([]));
 
-  test("the steps, the state and the timeline fit, and the spec is coloured and does not wrap", async () => {
+  test("all 41 states and five servers are visible without scrolling", async () => {
     expect(await visible(".steps li")).toBe(41);
     expect(await visible(".keys thead th")).toBe(5);
     expect(await each("html", "[e.scrollWidth, e.scrollHeight]")).toEqual([[1366, 850]]);
+  });
 
+  test("the spec scrolls instead of wrapping, and has a colour for each of the six kinds of token", async () => {
     expect(await overflow(".code")).toBeGreaterThan(0);
     expect(new Set((await boxes("[data-line]")).map(({ height }) => height)).size).toBe(1);
     expect(new Set(await each(".code span", "getComputedStyle(e).color")).size).toBe(6);
+  });
 
+  test("the timeline fits, and keeps the selected state in view when zoomed", async () => {
     await openTab("All states");
     expect(await overflow(".over-time")).toBe(0);
-    expect(await visible("td.current:not(:empty)")).toBe(13);
+    expect(await visible("td.current:not(:empty)")).toBe(13); // two functions of five servers, and three variables
     await page.fill("[type=range]", "100");
     expect(await overflow(".over-time")).toBeGreaterThan(2000);
     expect(await visible(".bar:last-child button[title=TRUE]")).toBe(1); // unchanged since state 2
@@ -93,6 +98,7 @@ describe.runIf(hasBrowser)("40 steps of five servers at 1366 x 850", () => {
     await openTab("Messages");
     expect(await visible(".lanes strong")).toBe(5);
     expect(await overflow(".sequence, .sent")).toBe(0);
+    // eight broadcasts to four servers each
     const [[drawing], labels, arrows] = await Promise.all([".sequence svg", ".sent span", ".message"].map(boxes));
     expect(arrows.filter(({ left, right }) => left > drawing.left && right < drawing.right)).toHaveLength(32);
     expect(await texts(".sent span")).toEqual(Array(8).fill("AppendEntriesRequest ×4"));
@@ -160,7 +166,7 @@ describe.runIf(hasBrowser)("40 steps of five servers at 1366 x 850", () => {
     await page.keyboard.press("ArrowUp");
     expect(await texts(".current")).toEqual(["State 36", "7", "7"]);
     await openTab("Messages");
-    expect(await boxes(".message")).toHaveLength(11);
+    expect(await boxes(".message")).toHaveLength(11); // s5 sends four messages, and receives seven
   });
 });
 
@@ -168,6 +174,7 @@ describe.runIf(hasBrowser)("explanations at 1366 x 768", () => {
   let complaints: readonly string[];
   afterEach(() => expect(complaints).toEqual([]));
 
+  /** Explores the example `name`, and opens the page of its counterexample. */
   async function show(name: string, options: string, files = specs): Promise<void> {
     const { directory } = await talus.run(`explore ${name}.tla --html --workers 1 ${options}`.trim().split(" "), files);
     ({ page, complaints } = await open(pathToFileURL(join(directory, `${name}_Trace1.html`)).href));

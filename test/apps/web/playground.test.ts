@@ -15,14 +15,16 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-const own = { allowed: /^(blob:|data:|http:\/\/127\.0\.0\.1:)/ };
+/** The page may request only its own files. */
+const localOnly = { allowed: /^(blob:|data:|http:\/\/127\.0\.0\.1:)/ };
 
 test.runIf(hasBrowser)(
   "errors are underlined, a check shows its trace, and a link restores the workspace",
   async () => {
     const address = await serve(folder, false);
-    const { page, complaints } = await open(address, own);
+    const { page, complaints } = await open(address, localOnly);
     await page.selectOption("select", { label: "BoundedQueue_Buggy" });
+    // extend a module that does not exist, and undo that
     await page.click(".cm-line >> nth=3");
     await page.keyboard.press("End");
     await page.keyboard.type(", Bogs");
@@ -31,6 +33,7 @@ test.runIf(hasBrowser)(
     for (let i = 0; i < ", Bogs".length; i++) await page.keyboard.press("Backspace");
     await page.waitForSelector(".cm-lintRange-error", { state: "detached", timeout: 30_000 });
 
+    // check the model, then simulate one step
     await page.click("button.run >> text=check");
     await page.waitForSelector(".trace-view", { timeout: 60_000 });
     expect(await page.innerText(".trace-view h1")).toBe("Invariant WithinCapacity is violated after 4 steps.");
@@ -41,7 +44,7 @@ test.runIf(hasBrowser)(
 
     await page.click("text=Copy link");
     await page.waitForFunction("location.hash.length > 100");
-    const linked = await open(page.url(), own);
+    const linked = await open(page.url(), localOnly);
     expect(await linked.page.innerText(".files")).toContain("BoundedQueue_Buggy.cfg");
     expect([...complaints, ...linked.complaints]).toEqual([]);
   },
@@ -61,8 +64,9 @@ Inductive == TypeOK
 ====`;
 
 test.runIf(hasBrowser)("only proofs about unbounded integers need Z3 and a page that can run it", async () => {
+  /** Proves the example Peterson, or `text` in its place. Z3 needs a page that is cross-origin `isolated`. */
   const proveInPage = async (isolated: boolean, text: string | null): Promise<string> => {
-    const { page } = await open(await serve(folder, isolated), own);
+    const { page } = await open(await serve(folder, isolated), localOnly);
     await page.selectOption("select", { label: "Peterson" });
     if (text !== null) {
       await page.click(".cm-content");
@@ -80,7 +84,7 @@ test.runIf(hasBrowser)("only proofs about unbounded integers need Z3 and a page 
 });
 
 test.runIf(hasBrowser).each(["check", "explain"])("%s finds a deep error without COOP and COEP", async (command) => {
-  const { page, complaints } = await open(await serve(folder, false), own);
+  const { page, complaints } = await open(await serve(folder, false), localOnly);
   await page.selectOption("select", { label: "Peterson" });
   await page.click(".cm-content");
   await page.keyboard.press("Control+A");
@@ -100,7 +104,7 @@ Small == n < 11
 ====`;
 
 test.runIf(hasBrowser)("a pasted spec names its files, and the length bounds its check", async () => {
-  const { page, complaints } = await open(await serve(folder, false), own);
+  const { page, complaints } = await open(await serve(folder, false), localOnly);
   const paste = async (tab: number, text: string): Promise<void> => {
     await page.click(`.files [role=tab] >> nth=${tab}`);
     await page.press(".cm-content", "Control+A");
@@ -122,10 +126,11 @@ test.runIf(hasBrowser)("a pasted spec names its files, and the length bounds its
   expect(complaints).toEqual([]);
 });
 
-test.runIf(hasBrowser)("an example says what it shows, and a pasted spec gets a configuration", async () => {
-  const { page, complaints } = await open(await serve(folder, false), own);
+test.runIf(hasBrowser)("an example has a description, and a pasted spec gets a configuration", async () => {
+  const { page, complaints } = await open(await serve(folder, false), localOnly);
   await page.selectOption("select", { label: "Peterson_Buggy" });
   expect(await page.innerText(".about")).toMatch(/^Peterson's .* MutualExclusion is violated\.$/);
+  // the description is one line between the header and the editor
   const [header, about, editor] = await Promise.all(
     [".playground > header", ".about", ".editor-pane"].map((selector) => page.locator(selector).boundingBox()),
   );
@@ -133,6 +138,7 @@ test.runIf(hasBrowser)("an example says what it shows, and a pasted spec gets a 
   expect(editor?.y).toBeCloseTo((about?.y ?? 0) + (about?.height ?? 0), 0);
   expect(about?.height).toBeLessThan(32);
 
+  // paste a spec with an error; the configuration is generated once that is fixed
   await page.press(".cm-content", "Control+A");
   await page.keyboard.insertText(count.replace("VARIABLE n", "CONSTANT Node\nVARIABLE n").replace("+ 1)", "+ one)"));
   expect(await page.innerText(".errors li")).toMatch(/^Count\.tla:6 .*one/);
@@ -150,7 +156,7 @@ test.runIf(hasBrowser)("an example says what it shows, and a pasted spec gets a 
 });
 
 test.runIf(hasBrowser)("dropped files replace the example, and a missing module can be added", async () => {
-  const { page, complaints } = await open(`${await serve(folder, false)}#truncated`, own);
+  const { page, complaints } = await open(`${await serve(folder, false)}#truncated`, localOnly);
   expect(await page.innerText(".notice")).toContain("The link is damaged");
   const files = {
     "Count.tla": count,

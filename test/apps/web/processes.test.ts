@@ -7,19 +7,19 @@ import type { TraceState } from "../../../src/core/trace/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 
-/** Takes the first successor twice. */
+/** Builds a trace of three states by always taking the first successor, and returns its messages and processes. */
 function analyse(definitions: string) {
   const text = `---- MODULE M ----\nEXTENDS Naturals, TLC\nVARIABLES pc, x\n${definitions}\n====`;
-  const what = whatIf(readModel({ spec: "M.tla" }, memoryHost({ "M.tla": text })));
+  const simulator = whatIf(readModel({ spec: "M.tla" }, memoryHost({ "M.tla": text })));
   const states: TraceState[] = [];
-  for (let i = 0; i < 3; i++) states.push(...(what?.next(states.at(-1) ?? null).slice(0, 1) ?? []));
+  for (let i = 0; i < 3; i++) states.push(...(simulator?.next(states.at(-1) ?? null).slice(0, 1) ?? []));
   const trace = { variables: ["pc", "x"], states };
   const ends = endsOf(trace);
   const messages = ends === null ? [] : messagesOf(trace, ends);
   return { messages, ...processesOf(trace, messages) };
 }
 
-test.each([
+test.each<[source: string, definitions: string, processes: string[], inFirstStep: string[]]>([
   [
     "the domain of pc",
     "Init == pc = (2 :> 0 @@ 10 :> 0) /\\ x = 0 Next == pc' = [pc EXCEPT ![10] = 1] /\\ x' = x",
@@ -34,7 +34,7 @@ test.each([
     ["a"],
   ],
   ["no record's fields", "Init == pc = 0 /\\ x = [a |-> 0, b |-> 0] Next == x' = x /\\ pc' = 1", [], []],
-])("processes are %s", (_, definitions, all, inFirstStep) => {
+])("the names of processes come from %s", (_, definitions, all, inFirstStep) => {
   const { names, byStep } = analyse(definitions);
   expect([names, [...byStep[1]]]).toEqual([all, inFirstStep]);
 });
@@ -43,5 +43,6 @@ test("a message is received by the step that consumes it, one copy at a time", (
   const { messages } = analyse(`Init == pc = 0 /\\ x = ([from |-> 1, to |-> 2] :> 2)
 Take(m) == pc' = 1 /\\ x' = [x EXCEPT ![m] = @ - pc]
 Next == \\E m \\in DOMAIN x : Take(m)`);
+  // The bag starts with two copies. The first step handles one but keeps it, and the second step removes it.
   expect(messages.map(({ received }) => received)).toEqual([2, null]);
 });

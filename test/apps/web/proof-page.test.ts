@@ -1,9 +1,11 @@
+// The HTML page of `talus induct`, in Chromium.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { module, talus } from "../cli/talus.ts";
 import { hasBrowser, open } from "./browser.ts";
 
+/** Copy preserves Y only with the help of X. Pass does not preserve Z, and Jump does not preserve X. */
 const spec = module(
   "Chain",
   "EXTENDS Naturals",

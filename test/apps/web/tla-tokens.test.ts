@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { tokenize } from "../../../src/apps/web/tla-tokens.ts";
 
-test.each([
+test.each<[source: string, markedTokens: string]>([
   ["Op(a) == RM \\cup {1}", "definition‹Op›(a) == RM operator‹\\cup› {number‹1›}"],
   ['IF "(*" \\* IF', 'keyword‹IF› string‹"(*"› comment‹\\* IF›'],
   ["(* (* a *)\r\nIF **) <<>>", "comment‹(* (* a *)›\ncomment‹IF **)› <<>>"],

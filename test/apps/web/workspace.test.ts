@@ -1,5 +1,5 @@
 // The files of the playground: adding, renaming and pasting.
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { readFiles } from "../../../src/apps/web/playground/read-files.ts";
 import {
   addFiles,
@@ -27,7 +27,7 @@ const summary = ({ files, spec, config }: Workspace): string =>
     .map((file) => file + "*".repeat(Number(file === spec) + Number(file === config)))
     .join(" ");
 
-test.each([
+test.each<[operation: string, result: Workspace, summary: string]>([
   ["pasting a module", editFile(start, `Notes\n${tla("C")}`), "C.tla* C_Small.cfg* B.tla"],
   ["pasting a module whose name is taken", editFile(start, tla("B")), "A.tla* A_Small.cfg* B.tla"],
   ["pasting a CONFIG section", editFile(start, `${tla("C")}---- CONFIG C ----\n====`), "C.tla** C_Small.cfg B.tla"],
@@ -46,7 +46,7 @@ test.each([
   expect(summary(workspace)).toBe(expected);
 });
 
-test.each([
+test.each<[name: string, reason: string]>([
   ["B.tla", "already exists"],
   ["C", "with an extension"],
   ["My spec.tla", "letters, digits"],
@@ -71,14 +71,34 @@ test("files are decoded and named after their modules, and none is skipped silen
   });
 });
 
-test("only a paste over the root module replaces a configuration, and never the user's own", () => {
+describe("pasting", () => {
   const other = tla("C", "VARIABLE counter\nInit == counter = 0");
-  const supplied = () => true;
-  const pasted = editOrPaste(start, other, supplied);
-  expect([summary(pasted), pasted.pasted]).toEqual(["C.tla* C.cfg* B.tla", "other name"]);
-  expect(editOrPaste({ ...pasted, active: "C.cfg" }, "INIT Init", supplied).pasted).toBeUndefined();
-  expect(editOrPaste(start, other.replace("MODULE C", "MODULE A"), supplied).pasted).toBe("same name");
-  expect(editOrPaste(start, other, () => false).pasted).toBeUndefined();
-  expect(editOrPaste(start, start.files["A.tla"].replace("MODULE A", "MODULE AB"), supplied).pasted).toBeUndefined();
-  expect(editOrPaste({ ...start, active: "B.tla" }, other, supplied).pasted).toBeUndefined();
+  const isFromExample = () => true;
+
+  test("another module over the root module replaces the configuration", () => {
+    const pasted = editOrPaste(start, other, isFromExample);
+    expect([summary(pasted), pasted.pasted]).toEqual(["C.tla* C.cfg* B.tla", "other name"]);
+  });
+
+  test("editing the configuration afterwards cancels its generation", () => {
+    const pasted = editOrPaste(start, other, isFromExample);
+    expect(editOrPaste({ ...pasted, active: "C.cfg" }, "INIT Init", isFromExample).pasted).toBeUndefined();
+  });
+
+  test("a module of the same name is marked as such", () => {
+    expect(editOrPaste(start, other.replace("MODULE C", "MODULE A"), isFromExample).pasted).toBe("same name");
+  });
+
+  test("a configuration that the user wrote is never replaced", () => {
+    expect(editOrPaste(start, other, () => false).pasted).toBeUndefined();
+  });
+
+  test("a small edit is not a paste", () => {
+    const renamed = start.files["A.tla"].replace("MODULE A", "MODULE AB");
+    expect(editOrPaste(start, renamed, isFromExample).pasted).toBeUndefined();
+  });
+
+  test("a paste over another module than the root keeps the configuration", () => {
+    expect(editOrPaste({ ...start, active: "B.tla" }, other, isFromExample).pasted).toBeUndefined();
+  });
 });
