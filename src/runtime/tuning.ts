@@ -13,7 +13,8 @@ export const ticks = {
   /** A state that a search generates or expands, and each of its variables. */
   state: 30,
   variable: 3,
-  /** Symmetry: hashing one entry of a value under one permutation, and one model value of a permutation that is built. */
+  /** Symmetry: hashing one entry of a value under one permutation, and one model value of a permutation that is
+   *  built. */
   permutedEntry: 1,
   permutedPoint: 8,
   /** One lookup of a memoized expression. */
@@ -84,11 +85,13 @@ export const tuning = {
   tlcProgress: { first: 3, interval: 60 },
   /** The deterministic scheduler, which runs the strategies of a portfolio in rounds. */
   scheduler: {
-    /** Results are merged after each round: short enough not to delay an answer, long enough that messages cost little. */
+    /** Results are merged after each round: short enough not to delay an answer, long enough that messages cost
+     *  little. */
     round: 0.05,
     /** A new worker owes no work for this long, so that its start does not hold back the answer of another. */
     warmUp: 0.3,
-    /** Between two turns of the event loop, in which messages and Ctrl-C arrive; also between two reports of a worker. */
+    /** Between two turns of the event loop, in which messages and Ctrl-C arrive; also between two reports of a
+     *  worker. */
     slice: 0.02,
   },
 
@@ -102,7 +105,8 @@ export const tuning = {
     overhead: 300,
     /** The part of `overhead` for the parent process, and for growth between two samples of the watchdog. */
     reserve: 120,
-    /** Allowance for the embedded Z3: its compiled code and a few instances. More than that counts against the budget. */
+    /** Allowance for the embedded Z3: its compiled code and a few instances. More than that counts against the
+     *  budget. */
     z3: 1024,
     /**
      * The minimum per process: its overhead and about 512 to work in. With less, fewer models are checked at a time.
@@ -124,7 +128,8 @@ export const tuning = {
     megabytesPerMillisecond: 8,
     /** At that rate, the growth between two samples stays within `memory.reserve`. */
     minSampleMilliseconds: 4,
-    /** A child is kept for the next run if it has at most this resident memory and half its budget, and for this long. */
+    /** A child is kept for the next run if it has at most this resident memory and half its budget, and for this
+     *  long. */
     warm: { megabytes: 800, idleSeconds: 900 },
   },
 
@@ -140,7 +145,8 @@ export const tuning = {
     ticksAtOnce: 1_000_000,
     /** Lassos on which temporal properties are evaluated. */
     lassos: 48,
-    /** Paths that an encoding must admit: each costs a model of the whole formula. More are taken only for new actions. */
+    /** Paths that an encoding must admit: each costs a model of the whole formula. More are taken only for new
+     *  actions. */
     minPaths: 6,
     maxPaths: 16,
     /** Pairs of a cell and an element that are compared in one set or function; a larger one is left unconstrained. */
@@ -192,7 +198,8 @@ export const tuning = {
     /** The lookups after which a memo must have paid off, and the evaluations for which it is first disabled if not. */
     trial: 512,
     firstPause: 2048,
-    /** Ticks that hits must save for each lookup and each miss. The loops of invariants are faster than they are counted. */
+    /** Ticks that hits must save for each lookup and each miss. The loops of invariants are faster than they are
+     *  counted. */
     lookupTicks: 40,
     missTicks: 200,
     /** Members that a lazy set remembers, a power of two: the values of a variable in a stretch of the queue. */
@@ -226,7 +233,8 @@ export const tuning = {
     constantTicks: 50_000,
     /** A state with more steps, in words, is expanded in the ordinary way. */
     maxStepWords: 1 << 16,
-    /** A miss adds this to the debt of a tree, and a hit pays 1. With too much debt, the tree is bypassed for a pause. */
+    /** A miss adds this to the debt of a tree, and a hit pays 1. With too much debt, the tree is bypassed for a
+     *  pause. */
     missWeight: 2,
     maxDebt: 2048,
     firstPause: 4096,
@@ -237,7 +245,8 @@ export const tuning = {
     /** The ticks that learning may lose before it pauses: at first, and after it has paid off. */
     firstCredit: 2_500_000,
     maxCredit: 20_000_000,
-    /** The first trial ends when it has lost this part of its credit, if less than `reused` of the steps came from trees. */
+    /** The first trial ends when it has lost this part of its credit, if less than `reused` of the steps came from
+     *  trees. */
     earlyEnd: { minStates: 64, loss: 1 / 4, reused: 1 / 4 },
     /** Learning must take less than this fraction of the ordinary work. */
     margin: 0.9,
@@ -251,7 +260,8 @@ export const tuning = {
   bfs: {
     /** Deeper levels are reported at the rate of `progress`: a report costs far more than a narrow level. */
     reportedLevels: 1000,
-    /** Fingerprints that the coordinator adds to a full shard before it blocks for the helpers; a shard has 1,200 spare. */
+    /** Fingerprints that the coordinator adds to a full shard before it blocks for the helpers; a shard has 1,200
+     *  spare. */
     maxOverfill: 200,
     /** Traces of a search that continues after violations: each is rebuilt by running the spec, and kept in memory. */
     maxViolations: 100,
@@ -278,7 +288,8 @@ export const tuning = {
      * and one round. The rest is for the heaps.
      */
     shares: { table: 1 / 2, index: 1 / 8, queue: 1 / 8, round: 1 / 32 },
-    /** Bytes of the budget for each value in a thread's dictionary: a typical one takes an eighth of that on the heap. */
+    /** Bytes of the budget for each value in a thread's dictionary: a typical one takes an eighth of that on the
+     *  heap. */
     budgetPerValue: 2048,
     /** Bytes of queued states per thread and round: over 60 batches, so the wait for the last one costs little. */
     roundBytes: 2 ** 20,
@@ -292,7 +303,8 @@ export const tuning = {
     checkpointSeconds: 600,
     /** Wall-clock time. It replaces the supervisor's grace period, so that gigabytes can be synced after Ctrl-C. */
     graceSeconds: 300,
-    /** Scheduler slices in which a state may finish after Ctrl-C; a longer one loses the work since the last checkpoint. */
+    /** Scheduler slices in which a state may finish after Ctrl-C; a longer one loses the work since the last
+     *  checkpoint. */
     slicesToFinish: 100,
   },
 
@@ -308,13 +320,15 @@ export const tuning = {
     windowConflicts: 3000,
     /** Depths in a row at which such a query may fail: later states only have more values. */
     windowFailures: 2,
-    /** Learned clauses on their way between the main and the feasibility solver: those of a few seconds, a few megabytes. */
+    /** Learned clauses on their way between the main and the feasibility solver: those of a few seconds, a few
+     *  megabytes. */
     sharedClauses: 16_000,
   },
 
   /** The parallel SAT solver, whose helper threads take jobs from the main one. */
   team: {
-    /** Work seconds before the helpers start, and then before they get jobs. Until then V8 compiles on the other cores. */
+    /** Work seconds before the helpers start, and then before they get jobs. Until then V8 compiles on the other
+     *  cores. */
     secondsAlone: 2,
     startSeconds: 0.2,
     /** Each helper adds the clauses of all others, so more of them gain little. */
@@ -411,7 +425,8 @@ export const tuning = {
     maxChoices: 131_072,
     /** Integers of every magnitude up to an overflow of 32 bits, and quorums among a few thousand messages. */
     sampleRange: { bits: 34, subsetBase: 4096 },
-    /** Half of the actions dominate a walk, a quarter are rare, and a quarter are taken only if nothing else is enabled. */
+    /** Half of the actions dominate a walk, a quarter are rare, and a quarter are taken only if nothing else is
+     *  enabled. */
     weights: [1, 32, 1024, 1024],
     /** A restart redraws one in this many weights, and keeps the others, which led to a rare state. */
     redrawEvery: 5,
@@ -495,7 +510,8 @@ export const tuning = {
     starvation: 1,
     /** The successors of the state in which a lasso stutters, to tell whether fairness could exclude it. */
     lastSuccessors: 0.25,
-    /** The inner actions of all steps of a trace, and one test before it tries the step's own values for a large set. */
+    /** The inner actions of all steps of a trace, and one test before it tries the step's own values for a large
+     *  set. */
     stepNames: 2,
     stepChoice: 0.05,
     /** Whether Houdini's invariant implies the properties. Without an answer it still serves IC3 as a lemma. */
@@ -523,7 +539,8 @@ export const tuning = {
       weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0, chained: 0 },
       /** A search is abandoned after this multiple of the work. The schedule gives it at most so much. */
       overrun: 1.5,
-      /** The shares that these weights and the head start give. The sample of `lemmas.suggest` is worth the walks of `minWork`. */
+      /** The shares that these weights and the head start give. The sample of `lemmas.suggest` is worth the walks of
+       *  `minWork`. */
       shares: { exhaustive: 0.28, walks: 0.5 },
     },
   },
@@ -554,8 +571,8 @@ export const tuning = {
     beforeCases: 0.3,
     /** An arithmetic query is postponed after this long: a deeper violation is often easier than this "unsat". */
     firstAttempt: 3,
-    /** Linear queries that may be postponed: one at each of the later steps of the default bound. They are decidable, so
-     *  the second attempt has no budget. */
+    /** Linear queries that may be postponed: one at each of the later steps of the default bound. They are decidable,
+     *  so the second attempt has no budget. */
     maxPostponed: 6,
     /** Z3 may never decide a nonlinear query. Each attempt repeats the search, so the budget grows quickly. */
     nonlinearGrowth: 8,
@@ -598,7 +615,8 @@ export const tuning = {
 
   /** Proofs over unbounded integers and sets: Houdini, Spacer and the first-order encoding. */
   integerProofs: {
-    /** Elements of an unbounded set or sequence in a quantifier-free query: two that a lemma relates, and one that a step takes. */
+    /** Elements of an unbounded set or sequence in a quantifier-free query: two that a lemma relates, and one that a
+     *  step takes. */
     size: 3,
     /** That size in Houdini, which makes hundreds of queries, and whose result is validated. */
     searchSize: 2,
@@ -660,7 +678,8 @@ export const tuning = {
     sample: { first: 0.5, portion: 0.2, share: 0.3, states: 40_000 },
     /** The walks from a state that no lemma excludes. Each of their states can refute several false lemmas at once. */
     walks: { count: 4, length: 15 },
-    /** Unbounded integers and sequences are searched up to these sizes: enough to order four terms and three entries. */
+    /** Unbounded integers and sequences are searched up to these sizes: enough to order four terms and three
+     *  entries. */
     maxInteger: 4,
     maxLength: 3,
     /** Sampled integers up to this size are taken to be bounded by the spec or its constraints. */
@@ -714,7 +733,8 @@ export const tuning = {
     mining: { delay: 2.5, weight: 6 },
     spacer: { delay: 10, weight: 2 },
     /** It ends within a small budget, so it gets the thread. With wide integers it starts at once. On other models IC3
-     *  runs the same test after it has the finite domains, and also finds unreachable actions, so IC3 gets a head start. */
+     *  runs the same test after it has the finite domains, and also finds unreachable actions, so IC3 gets a head
+     *  start. */
     inductive: { delay: 0.5, weight: 30 },
     /** By then the others have found nearly all of their proofs. Its weight is relative to all of them together. */
     lemmas: { delay: 30, weight: 1 },
@@ -757,8 +777,8 @@ export const tuning = {
       /** Beyond the bound, the walks are the most likely to find a shorter trace. */
       deepShortening: { bounded: 0.8, explore: 0.7, walks: 1, proof: 0.01, chained: 0.01 },
     },
-    /** An auxiliary strategy finds most of its errors within `work`, and then keeps this fraction of its weight. It needs
-     *  a worker of its own, which a smaller memory budget cannot spare. */
+    /** An auxiliary strategy finds most of its errors within `work`, and then keeps this fraction of its weight. It
+     *  needs a worker of its own, which a smaller memory budget cannot spare. */
     auxiliary: { work: 3, laterWeight: 0.25, minMegabytes: 1500 },
     /** The length of the opening phase. */
     openingSeconds: 1.5,
@@ -766,7 +786,8 @@ export const tuning = {
     forecastAfter: 3,
     /** The forecast is rough, so the bounded search yields only if it needs this many times as long. */
     farBehind: 1.5,
-    /** The explicit search leads once it needs at most this many times the run so far: the others have had their chance. */
+    /** The explicit search leads once it needs at most this many times the run so far: the others have had their
+     *  chance. */
     lead: 3,
     /** A forecast beyond this is hopeless. */
     hopeless: 3600,
@@ -867,10 +888,12 @@ export const tuning = {
 
   /** `talus prove`. */
   prove: {
-    /** Terms for closing the finite domains before reachable states are sampled. Closed domains spare IC3 the proof that
-     *  no step overflows them, which can double its time; but each round may be several times as large as the last. */
+    /** Terms for closing the finite domains before reachable states are sampled. Closed domains spare IC3 the proof
+     *  that no step overflows them, which can double its time; but each round may be several times as large as the
+     *  last. */
     firstTurnTerms: 65_000,
-    /** The weight of `guards` while IC3's domains are open: guards are not used there, so it would repeat IC3's work. */
+    /** The weight of `guards` while IC3's domains are open: guards are not used there, so it would repeat IC3's
+     *  work. */
     idleGuards: 0.01,
     /** SAT conflicts for each query of the k-induction that precedes IC3. */
     inductionConflicts: 2000,

@@ -17,8 +17,8 @@ const inputs = /^(\w+Options|ModelRequest|FileHost)$/;
 /** Levels of fields recorded below an export. */
 const maxDepth = 3;
 
-/** The structure of the library's exports, as the compiler sees it. Only exported names appear, so files and inner types
- *  can be renamed. */
+/** The structure of the library's exports, as the compiler sees it. Only exported names appear, so files and inner
+ *  types can be renamed. */
 export function typeFacts({ root }: Build): readonly Fact[] {
   const api = new API({ cwd: root });
   try {
