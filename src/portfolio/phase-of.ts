@@ -65,6 +65,7 @@ export function weightIn(phase: Phase, attempts: readonly Attempt[], engine: Eng
  */
 export function processorsIn(phase: Phase, attempts: readonly Attempt[]): number {
   if (phase !== "converging" && phase !== "minimizing" && phase !== "shortening") return Infinity;
+  // the leader has the greatest weight; scale the total so that its share is the threads that it can use
   const weights = attempts.filter(({ isRunning }) => isRunning).map(({ engine }) => weightIn(phase, attempts, engine));
   const threads = phase === "converging" ? explicitThreads(attempts) : 1;
   return (threads * weights.reduce((sum, weight) => sum + weight, 0)) / Math.max(...weights);

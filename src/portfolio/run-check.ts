@@ -1,3 +1,5 @@
+// The entry point of `check` with several engines. It decides where each engine runs, passes on partial results, and
+// completes the final answer. `check-portfolio.ts` schedules the engines, and `conclude.ts` merges their results.
 import type { Checked, EngineName } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { ModelCopy, Posed } from "../frontend/model/index.ts";
@@ -40,9 +42,11 @@ export async function runCheck(
   const requests = checkStrategies
     .filter(({ name }) => names.includes(name))
     .map((strategy) => requestOf(strategy, options, workers, memoryMegabytes));
+  // `elsewhere` also runs each engine on a cluster, and `turn` delays the local start; either rules out the trial
   const tried = elsewhere === undefined && turn === undefined ? await tryExplicitSearch(subject, requests) : null;
   const inWorkers = workerExecutor(copy, heapOfWorker(memoryMegabytes, requests.length));
   const local = turn === undefined ? inWorkers : afterTurn(inWorkers, turn);
+  // a search that has finished in its trial only replays its events
   const executor: StrategyExecutor<EngineName> = (request, listener) =>
     tried?.isFinished === true && request === tried.request ? replayTrial(tried, listener) : local(request, listener);
   const answerOf = (attempts: readonly Attempt[]): Checked =>
@@ -58,6 +62,7 @@ export async function runCheck(
     workers,
     run,
     onResult: (known) => {
+      // after a crash, only a counterexample is reported early
       if (known.some(({ failure }) => failure?.failure === "bug") && violationsIn(known).length === 0) return;
       const partial = answerOf(known);
       const strength = strengthOf(partial.verdict);
@@ -67,6 +72,7 @@ export async function runCheck(
     },
   }).finally(inWorkers.end);
   const answer = answerOf(attempts);
+  // how long the run went on after its answer was first known
   const laterSeconds = knownSince.get(strengthOf(answer.verdict))?.() ?? 0;
   const [found] = violationsIn(attempts);
   // several counterexamples were requested, but the answer comes from an engine that finds only one

@@ -42,19 +42,20 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
 
   // Decide what the proof assumes about the constants, and which definitions it expands.
   const given = [...(config?.constants ?? []), ...(config?.replacements ?? [])].map((c) => c.name.text);
-  const declared = new Set(given.filter((name) => scope.includes(name)));
-  const free = freeSets(program).filter(({ name }) => claim.sets.includes(name));
+  const configured = new Set(given.filter((name) => scope.includes(name)));
+  const anySizeSets = freeSets(program).filter(({ name }) => claim.sets.includes(name));
   const impliedBodies = others.flatMap((d) => d?.body ?? []);
   const whole: Expr = { kind: "and", items: [init, next, inductive.body, ...impliedBodies], span: next.span };
   const used = definitionsIn(program, partsOf(program, whole));
   const supply = new NameSupply(new Set([...scope, ...program.variables.map((v) => v.name)]));
-  const bound: string[] = [];
-  for (const preferredName of ["q", "r", "x"]) bound.push(supply.bound(preferredName, bound));
-  const constants = constantFacts(program, used, declared, free, evaluator, bound);
+  const boundNames: string[] = [];
+  for (const preferredName of ["q", "r", "x"]) boundNames.push(supply.bound(preferredName, boundNames));
+  const constants = constantFacts(program, used, configured, anySizeSets, evaluator, boundNames);
   const needed = partsOf(program, whole, constants.opaque);
   const isExpanded = (d: Definition): boolean => !constants.opaque.has(d.id) && !d.span.file.startsWith("<");
+  // a LOCAL definition, one inside an INSTANCE with parameters, or one that the configuration overrides
   const isUnnameable = (d: Definition): boolean =>
-    !program.namespace.definitions.has(d.id) || d.captured > 0 || declared.has(d.name);
+    !program.namespace.definitions.has(d.id) || d.captured > 0 || configured.has(d.name);
   if (definitionsIn(program, needed).some((d) => isExpanded(d) && isUnnameable(d))) return null;
   const namesIn = (...exprs: readonly Expr[]): readonly string[] =>
     exprs
@@ -65,7 +66,7 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
   // Name the parts of the module, and print it. An optional part is a list of at most one name.
   const module = supply.global(`${program.name.replace(/_proof$/, "")}_theorem`);
   const hasStrings = needed.some((e) => e.kind === "literal" && typeof e.value === "string");
-  const assumptions = [...constants.facts, ...(hasStrings ? notStringFacts(free, bound[2]) : [])];
+  const assumptions = [...constants.facts, ...(hasStrings ? notStringFacts(anySizeSets, boundNames[2]) : [])];
   const facts = assumptions.length === 0 ? [] : [supply.global("Constants")];
   const atMostOne = usesCardinality ? [supply.global("AtMostOne")] : [];
   const subscriptName = /^\w+$/.test(behaviour.subscript) ? null : supply.global("Variables");
@@ -76,7 +77,7 @@ export function theoremModule(model: Model, claim: Claim, evaluator: Evaluator):
     "",
     ...(constants.declared.length === 0 ? [] : [`CONSTANTS ${constants.declared.join(", ")}`, ""]),
     ...facts.flatMap((name) => [`ASSUME ${name} ==`, ...assumptions.map((fact) => `  /\\ ${fact}`), ""]),
-    ...atMostOne.flatMap((name) => countingLemma(name, bound)),
+    ...atMostOne.flatMap((name) => countingLemma(name, boundNames)),
     ...(subscriptName === null ? [] : [`${subscriptName} == ${behaviour.subscript}`, ""]),
     ...proofLines({
       ...behaviour,

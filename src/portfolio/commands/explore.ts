@@ -66,6 +66,7 @@ async function searchWithStorage(
       : { secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0 };
   const startHelper = startExploreHelper(model, Math.max(tuning.memory.minHeap, memoryMegabytes / workers));
   const { onBound, length: steps = defaultLength } = options;
+  // the checks that this search does not perform, and that thus keep its verdict from being a success
   const refusals = refusalsOf({
     ...withoutChecks(problem, "possible"),
     liveness: [],

@@ -30,6 +30,7 @@ export async function prove(given: Model, options: Options = {}): Promise<Checke
   const { problem, diagnostics } = problemToProve(model, options);
   if (problem === null) return refused("prove", model, diagnostics, run);
   const workers = options.profile === true ? 1 : workersFor(options.workers);
+  // cross-checks a result, and turns it into the command's answer
   const answer = ({ report, certificates }: WithBehaviours, details: Details): Checked => {
     const result = infinityAsLimit(crossChecked(problem, report, run));
     const qualified = judge(result, skippedChecks(problem, report, options));
@@ -56,11 +57,11 @@ export async function prove(given: Model, options: Options = {}): Promise<Checke
       ? withProofsOf(answer({ report, certificates: [] }, {}), found)
       : found;
   };
-  if (certificate === undefined || !allVerdicts(report).some((v) => v.kind === "proved"))
-    return answerKeepingSafety(
-      { report: await afterCompleteSearch(report, task), certificates: [] },
-      learnedIn(report),
-    );
+  // without a safety proof, the temporal properties get no certificates either
+  if (certificate === undefined || !allVerdicts(report).some((v) => v.kind === "proved")) {
+    const searched = await afterCompleteSearch(report, task);
+    return answerKeepingSafety({ report: searched, certificates: [] }, learnedIn(report));
+  }
   const theorem = await theoremOfCertificate(certificate, problem, model, report);
   const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };
   if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
@@ -75,6 +76,7 @@ export async function prove(given: Model, options: Options = {}): Promise<Checke
 function skippedChecks(problem: Problem, { verdict }: ProofResult, options: Options): Refusals {
   // without a proof, only the state graph checks liveness
   const liveness = verdict.kind === "holds" && verdict.temporal === undefined ? problem.liveness : [];
+  // in `check`, the explicit search runs in parallel and decides the POSTCONDITION
   const postcondition = options.besideOthers === true ? null : problem.postcondition;
   return { ...refusalsOf({ ...problem, liveness, postcondition }), diagnostics: [] };
 }

@@ -26,6 +26,7 @@ interface Threads {
 
 /** The state of a parallel run. The main search is the one in this thread. */
 interface Outcome {
+  /** The result of the main search, once it has ended. Its `isMiss` says that the walks found nothing. */
   mainReport?: SimulateResult;
   /** The first failure of any search. */
   failure?: Failure;
@@ -53,6 +54,7 @@ export async function simulateInParallel(
   const scheduler = new Scheduler<StrategyEvent>({ workers: threads.threads, budget: options.budget });
   const walks = options.walks ?? (options.uniform === true ? tuning.simulate.uniformWalks : undefined);
   const hasWalkLimit = Number.isFinite(walks);
+  // the latest coverage of each thread; thread 0 is the main search
   const coverages = new Map<number, Coverage>([[0, noCoverage]]);
   const coverage = (): Coverage => joinCoverage([...coverages.values()]);
   const { maxErrors = 1 } = options;
@@ -62,15 +64,20 @@ export async function simulateInParallel(
   const outcome: Outcome = {};
   const receive = (thread: number, event: StrategyEvent): void => {
     if (event.kind === "note") return reporter.note(event.text);
-    if (event.kind === "failure") return void (outcome.failure ??= event);
+    if (event.kind === "failure") {
+      outcome.failure ??= event;
+      return;
+    }
     const latest = event.kind === "progress" ? event.progress.coverage : event.answer.details.coverage;
     if (latest !== undefined) coverages.set(thread, latest);
     if (event.kind === "progress")
       return thread === 0 ? reporter.step(walksProgress(coverage(), elapsed())) : undefined;
+    // the event is a partial result ("bound") or a final one
     const { verdict, others, stats } = event.answer;
     const found = [verdict, ...others].filter(isCounterexample);
     const isMinimizing = event.kind === "bound" && found.length > (stats.violations ?? 0);
     errors.update(thread, found, isMinimizing);
+    // once there are enough errors, only the threads that are still minimizing one go on
     if (errors.isFull) for (const [other, cancel] of cancels.entries()) if (!errors.minimizing.has(other)) cancel();
     if (event.kind === "bound") options.onFound?.(report(errors.verdicts, []));
     else if (thread === 0) outcome.isMainDone = !hasWalkLimit || outcome.mainReport?.details.isMiss !== true;

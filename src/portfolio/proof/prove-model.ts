@@ -50,20 +50,20 @@ export async function proveModel(
     if (allVerdicts(found).some((v) => v.kind === "proved" && v.anySize !== undefined)) return found;
     const workSpent = workwatch();
     return forAnySize(model, problem, found, run, effort, async () => {
+      // the second search is skipped if generalizing the first invariant has already been costly
       if (options.profile === true || (workSpent() > 1.5 * effort && !isForAll)) return null;
       return proveWithGuards(model, problem, options, { ...silentOptions(run, workers), budget: budget() });
     });
   };
   const best = await generalized(report);
-  // A proof by the invariants as written fixes the candidate. An inferred one may hold for more sizes, so the other
-  // strategies get a turn.
+  // If the invariants were inductive as written (the engine "induction"), an inferred invariant may hold for more
+  // sizes, so the other strategies get a turn.
   const requests = plan.requests.filter(({ strategy }) => proofTraits(strategy.name).candidates !== "invariants");
   const coversAllSets = countAnySize(best) === freeSets(problem.program).length;
   if (report.engine !== "induction" || coversAllSets || requests.length === 0 || hasWideIntegers(problem)) return best;
   const limitedRun = { ...run, budget: budget() };
-  const inferred = await generalized(
-    await runProofPortfolio({ model, problem, run: limitedRun }, { ...plan, requests }),
-  );
+  const secondReport = await runProofPortfolio({ model, problem, run: limitedRun }, { ...plan, requests });
+  const inferred = await generalized(secondReport);
   return countAnySize(inferred) > countAnySize(best) || isCounterexample(inferred.verdict) ? inferred : best;
 }
 

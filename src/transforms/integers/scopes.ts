@@ -14,7 +14,7 @@ import {
   rangeList,
   type Value,
 } from "../../core/value/index.ts";
-import type { StateType } from "../../frontend/types/state-type.ts";
+import type { StateType, Variant } from "../../frontend/types/state-type.ts";
 import { finiteSet } from "../../frontend/types/type-set.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { valuesOf } from "./cells.ts";
@@ -127,14 +127,28 @@ function valueAt(f: Value, key: Value): Value {
   return value;
 }
 
-/** Returns the binders that can extend `scope` by looking inside an operand: over the elements of a set, the domain of
- *  a function or sequence, or the variants of a union type. */
+/** The position of a new binder in a scope. */
+interface Slot {
+  /** Its bit in `uses`. */
+  readonly bit: number;
+  /** Returns its value in a row. */
+  readonly at: (row: Row) => Value;
+  /** Returns a variable for it, named after a letter or a set. */
+  readonly fresh: (after: string | Expr) => BoundVariable;
+}
+
+/**
+ * Returns the binders that can extend `scope` by looking inside an operand: over the elements of a set, the domain of
+ * a function or sequence, or the variants of a union type.
+ */
 export function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): readonly Binder[] {
   const index = scope.binders.length;
-  const at = (row: Row): Value => row[glossary.variables.length + index];
   const outer = scope.binders.flatMap((b) => b.bound?.variable ?? []);
-  const fresh = (after: string | Expr): BoundVariable => glossary.bound(after, outer);
-  const uses = whole.uses | (1 << index);
+  const slot: Slot = {
+    bit: 1 << index,
+    at: (row) => row[glossary.variables.length + index],
+    fresh: (after) => glossary.bound(after, outer),
+  };
   const byVariant = (bound: Binder["bound"], type: StateType, values: Binder["values"]): readonly Binder[] => {
     const expr = bound === null ? whole.expr : local(bound.variable);
     return type.map((variant, i) => ({
@@ -142,18 +156,28 @@ export function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): r
       bound,
       uses: whole.uses,
       premises: variantTest(expr, variant, type),
-      operands: [{ expr, type: [variant], uses, at }],
+      operands: [{ expr, type: [variant], uses: whole.uses | slot.bit, at: slot.at }],
       values: (row) => values(row).filter((v) => isOfVariant(v, variant)),
     }));
   };
   if (whole.type.length !== 1)
     return byVariant(null, whole.type, (row) => [whole.at(row)]).filter((_, i) => whole.type[i].kind !== "finite");
   const [variant] = whole.type;
-  if (variant.kind === "set")
-    return byVariant({ variable: fresh(whole.expr), set: whole.expr }, variant.element, (row) =>
-      elementsIn(whole.at(row)),
-    );
-  if (variant.kind !== "function" && variant.kind !== "sequence") return [];
+  if (variant.kind === "set") {
+    const bound = { variable: slot.fresh(whole.expr), set: whole.expr };
+    return byVariant(bound, variant.element, (row) => elementsIn(whole.at(row)));
+  }
+  return variant.kind === "function" || variant.kind === "sequence" ? [domainBinder(whole, variant, scope, slot)] : [];
+}
+
+/** Returns the binder over the domain of a function or a sequence. */
+function domainBinder(
+  whole: Operand,
+  variant: Extract<Variant, { kind: "function" | "sequence" }>,
+  scope: Scope,
+  { bit, at, fresh }: Slot,
+): Binder {
+  const uses = whole.uses | bit;
   const isTotal = variant.kind === "function" && !variant.isPartial;
   const set = isTotal ? finiteSet(variant.keys) : call("DOMAIN", whole.expr);
   const bound = { variable: fresh(isTotal ? set : "i"), set };
@@ -161,17 +185,18 @@ export function bindersOver(whole: Operand, scope: Scope, glossary: Glossary): r
   const binder = { key: expressionKey(set), bound, premises: [], values: (row: Row) => keysIn(whole.at(row)) };
   const key: Operand =
     variant.kind === "function"
-      ? { expr, type: [{ kind: "finite", values: variant.keys }], uses: isTotal ? 1 << index : uses, at, isKey: true }
+      ? { expr, type: [{ kind: "finite", values: variant.keys }], uses: isTotal ? bit : uses, at, isKey: true }
       : { expr, type: natural, uses, at };
-  if (isTotal) return [{ ...binder, uses: 0, operands: [key] }];
+  // the domain of a total function is a constant set, and `closure` applies the function to its key
+  if (isTotal) return { ...binder, uses: 0, operands: [key] };
   const type = variant.kind === "function" ? variant.range : variant.element;
   const item: Operand = { expr: select(whole.expr, expr), type, uses, at: (row) => valueAt(whole.at(row), at(row)) };
+  const twin = scope.binders.find((b) => b.key === binder.key);
+  if (twin === undefined || variant.kind === "function") return { ...binder, uses: whole.uses, operands: [key, item] };
   // a second index into the same sequence ranges over the later positions only
-  const twin = scope.binders.findIndex((b) => b.key === binder.key);
-  if (twin < 0 || variant.kind === "function") return [{ ...binder, uses: whole.uses, operands: [key, item] }];
-  const earlier = scope.binders[twin].operands[0];
+  const [earlier] = twin.operands;
   const values = (row: Row): readonly Value[] => binder.values(row).slice(Number(earlier.at(row)));
-  return [{ ...binder, uses: whole.uses, operands: [key, item], premises: [call("<", earlier.expr, expr)], values }];
+  return { ...binder, uses: whole.uses, operands: [key, item], premises: [call("<", earlier.expr, expr)], values };
 }
 
 /**
