@@ -1,4 +1,5 @@
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from "../eval/explicit/index.ts";
+import type { Diagnostic } from "../core/diagnostic/diagnostic.ts";
 import type { Problem, Program } from "../core/ir/ir.ts";
 import { type Facts, factValue, newFacts } from "./facts.ts";
 import { interchangeOf } from "../transforms/symmetry/group-interchange.ts";
@@ -17,6 +18,8 @@ export interface SearchTools {
   ) => Evaluator;
   readonly identity: StateIdentity;
   readonly facts: Facts;
+  /** Reports a warning of another thread like one of `evaluator`. */
+  readonly warn: (warning: Diagnostic) => void;
   /** Evaluates something a second time, without repeating its Print output. */
   readonly muted: <T>(evaluate: () => T) => T;
 }
@@ -61,6 +64,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     evaluator,
     evaluatorFor,
     facts,
+    warn: (warning) => settings.warn?.(warning),
     muted,
     identity: new StateIdentity(evaluator, problem.view, symmetry, hasLegacyFingerprints),
   };

@@ -1,4 +1,5 @@
 import type { LearningOptions } from "./learned/learner.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Aspect } from "../../search/aspect.ts";
 import type { Counts } from "../../search/counters.ts";
 import type { Finding } from "../../search/finding.ts";
@@ -77,4 +78,5 @@ export type HelperReply =
     }
   /** The set of fingerprints is full; the helper waits. */
   | { readonly kind: "full" }
-  | { readonly kind: "note"; readonly text: string };
+  | { readonly kind: "note"; readonly text: string }
+  | { readonly kind: "warning"; readonly warning: Diagnostic };

@@ -1,6 +1,7 @@
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import { LimitReached, ThreadGrant } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { aspectOf } from "../../search/aspect.ts";
 import { DiskFailure } from "./disk/disk.ts";
@@ -48,8 +49,10 @@ class Helper {
     const problem = start.recordsDataFiles ? recordingDataFiles(given, this.#dataFiles) : given;
     const shared = new SharedSearch(threads, start.memory);
     const print = (text: string): void => port.postMessage({ kind: "note", text } satisfies HelperReply);
+    const warn = (warning: Diagnostic): void => port.postMessage({ kind: "warning", warning } satisfies HelperReply);
     const symmetry = symmetryGroup(problem).elements;
-    const tools = searchTools(problem, { mode: "bfs", shared, symmetry, hasLegacyFingerprints, seed, now, print });
+    const identity = { symmetry, hasLegacyFingerprints };
+    const tools = searchTools(problem, { mode: "bfs", shared, ...identity, seed, now, print, warn });
     tools.muted(() => tools.evaluator.assumption()); // its registers
     this.#port = port;
     this.#shared = shared;

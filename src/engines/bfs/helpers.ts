@@ -1,4 +1,5 @@
 import type { MessagePort } from "node:worker_threads";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
 import type { Counts } from "../../search/counters.ts";
 import { sharedBuffer } from "../../search/shared-buffer.ts";
@@ -42,6 +43,7 @@ export class Helpers {
   #round = new Uint8Array(sharedBuffer(0));
   readonly #onFull: () => void;
   readonly #onNote: (text: string) => void;
+  readonly #onWarning: (warning: Diagnostic) => void;
   readonly #onNews: (thread: number, news: LogPages) => void;
 
   constructor(
@@ -49,12 +51,14 @@ export class Helpers {
     on: {
       readonly full: () => void;
       readonly note: (text: string) => void;
+      readonly warning: (warning: Diagnostic) => void;
       readonly news: (thread: number, news: LogPages) => void;
     },
   ) {
     this.#logs = Array.from({ length: threads }, () => ({ pages: [], index: [] }));
     this.#onFull = on.full;
     this.#onNote = on.note;
+    this.#onWarning = on.warning;
     this.#onNews = on.news;
   }
 
@@ -184,6 +188,8 @@ export class Helpers {
         return;
       case "note":
         return this.#onNote(reply.text);
+      case "warning":
+        return this.#onWarning(reply.warning);
       case "full":
         return this.#onFull();
       case "level":

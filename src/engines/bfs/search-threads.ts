@@ -85,6 +85,7 @@ export class SearchThreads {
     this.helpers = new Helpers(settings.workers, {
       full: () => void this.#makeRoom(),
       note: hooks.note,
+      warning: tools.warn,
       news: (thread, news) => store.codec.learn(thread, news),
     });
   }

@@ -1,0 +1,35 @@
+// Local helpers claim all batches of an eager search, so only they evaluate the steps.
+import { expect, test } from "vitest";
+import { explore } from "../../../src/engines/bfs/explore.ts";
+import { silentReporter } from "../../../src/eval/verdict/report.ts";
+import { problemOf } from "../../fuzz/problem-of.ts";
+import { localHelpers } from "./local-helpers.ts";
+import { plainOptions } from "./plain-options.ts";
+
+const r = String.raw;
+const spec = [
+  "---- MODULE Spec ----",
+  "EXTENDS Integers",
+  "VARIABLES x, f",
+  r`Init == x = 1 /\ f = <<0, 0>>`,
+  r`Next == x' = (x % 4) + 1 /\ f' = [f EXCEPT ![x] = 1]`,
+  r`Inv == x = 1 \/ [f EXCEPT ![x + 1] = 2] # <<>>`,
+  "View == x",
+  "Live == []<>(x > 0)",
+  "====",
+].join("\n");
+
+test.each([
+  ["", "off"],
+  ["", "eager"],
+  ["VIEW View", "off"],
+  ["VIEW View", "eager"],
+  ["PROPERTY Live", "off"],
+] as const)("each warning of a helper is reported once: '%s', learning %s", async (config, learning) => {
+  const problem = problemOf(spec, `INIT Init NEXT Next INVARIANT Inv ${config}`);
+  const threads = { workers: 3, eagerThreads: true, startHelper: localHelpers(problem) };
+  const alone = await explore(problem, { ...plainOptions, learning }, silentReporter);
+  const shared = await explore(problem, { ...plainOptions, learning, ...threads }, silentReporter);
+  expect(alone.warnings.filter(({ code }) => code === "W501")).toHaveLength(2);
+  expect(shared.warnings).toEqual(alone.warnings);
+});
