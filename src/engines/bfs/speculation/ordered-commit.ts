@@ -81,6 +81,8 @@ export class OrderedCommit {
         expanded += batches[done].count;
       }
     } finally {
+      // the statistics must add up even if the fingerprint set has run out of memory
+      this.#store.add({ batches: this.#batches.take(), links: this.#links.take() });
       for (const tally of tallies) {
         generated += tally.generated;
         distinct += tally.distinct;
@@ -89,7 +91,6 @@ export class OrderedCommit {
       if (distinct > this.#before.distinct) facts.diameter = Math.max(facts.diameter, level);
       this.counts = [addCounts([...this.counts, ...tallies.map((t, i) => countsOf(t, results[i].counts.actions))])];
     }
-    this.#store.add({ batches: this.#batches.take(), links: this.#links.take() });
     this.#store.current.putBack(batches.slice(done));
     this.#planSerialBatches(done, batches.length);
   }

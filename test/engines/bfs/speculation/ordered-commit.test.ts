@@ -1,7 +1,8 @@
 // Under a VIEW, real threads give the results of one. The VIEW is unsound on purpose: `hidden` records the path, and
 // decides the successors and the errors.
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { explore as search } from "../../../../src/engines/bfs/explore.ts";
+import { FingerprintSet } from "../../../../src/engines/bfs/fingerprint-set.ts";
 import { silentReporter } from "../../../../src/eval/verdict/report.ts";
 import { explore } from "../../../../src/portfolio/commands/explore.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
@@ -44,6 +45,24 @@ test.each([
   expect(resultOf(shared)).toEqual(resultOf(await explore(model(config), { ...options, workers: 1 })));
 });
 
+test("eight threads give the results of one where the VIEW and the constraints read the level", async () => {
+  const spec = modelOfLines(
+    [
+      "VARIABLES x, hidden",
+      r`Init == x = 0 /\ hidden = 0`,
+      r`Next == \E k \in 0..3 : x' = (4 * x + k + hidden) % 1201 /\ hidden' = (7 * hidden + x + k) % 1009`,
+      'View == <<x, TLCGet("level") % 2>>',
+      r`Shallow == TLCGet("level") < 10 \/ hidden % 2 = 0`,
+      "Apart == hidden' % 7 # x % 7",
+    ],
+    "INIT Init NEXT Next VIEW View CONSTRAINT Shallow ACTION_CONSTRAINT Apart",
+  );
+  const shared = await explore(spec, { workers: 8, eagerThreads: true });
+  expect(shared.details.search).toMatchObject({ whole: true, isShared: true });
+  expect(shared.stats.distinct).toBeGreaterThan(1201);
+  expect(resultOf(shared)).toEqual(resultOf(await explore(spec, { workers: 1 })));
+});
+
 test("threads spill, and resume from checkpoints within levels, with the results of one thread", async () => {
   const options = { checkpointFolder: scratchFolder(), continue: true, memoryMegabytes: 0.4 };
   const spec = model("INVARIANT Rare");
@@ -74,4 +93,16 @@ test("a violation in a dropped candidate is not reported, and leaves the learned
   const options = { ...plainOptions, ...threads, learning: "eager", startHelper: localHelpers(problem) } as const;
   const { verdict, details } = await search(problem, options, silentReporter);
   expect([verdict.kind, details.search]).toMatchObject(["holds", { generated: 2572, distinct: 500, isShared: true }]);
+});
+
+test("the queue counts all unexpanded states when memory runs out during a commit", async () => {
+  const grow = vi.spyOn(FingerprintSet.prototype, "grow").mockReturnValue(false);
+  onTestFinished(() => grow.mockRestore());
+  const lines = ["EXTENDS Integers", "VARIABLE x", "Init == x = 1", r`Next == x' \in {2 * x, 2 * x + 1}`, "View == x"];
+  const problem = problemOf(["---- MODULE Spec ----", ...lines, "===="].join("\n"), "INIT Init NEXT Next VIEW View");
+  const options = { ...plainOptions, ...threads, startHelper: localHelpers(problem) };
+  const { verdict, details } = await search(problem, options, silentReporter);
+  const { distinct, queue, degrees } = details.search;
+  expect(verdict).toMatchObject({ kind: "unknown", reason: "memory" });
+  expect(queue).toBe(distinct - degrees.reduce((expanded, states) => expanded + states));
 });
