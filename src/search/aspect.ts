@@ -1,10 +1,8 @@
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Expr, Problem } from "../core/ir/ir.ts";
 
-/**
- * The part of a problem that a search uses. "behaviours" keeps only Init, Next and the constraints. It drops VIEW and
- * SYMMETRY, because a path through representatives is not a behaviour of the spec.
- */
+/** The part of a problem that a search uses. "behaviours" is for temporal properties, and keeps only Init, Next and the
+ *  constraints. It drops VIEW and SYMMETRY, because a path through representatives is not a behaviour of the spec. */
 export type Aspect = "all" | "without symmetry" | "behaviours";
 
 /** Returns the problem without the parts that this aspect ignores. */

@@ -1,3 +1,5 @@
+// The successor function that all explicit searches share. A label is the index of an action in `Evaluator.labels`.
+// `facts.level` is the value of `TLCGet("level")`, which is set before each evaluation as TLC would have it.
 import { spend, ticks } from "../runtime/index.ts";
 import { EvaluationError, Judge, type Tell } from "../eval/explicit/index.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
@@ -86,6 +88,7 @@ export class Expander {
   readonly #isUnconstrained: boolean;
   readonly #needsBehaviour: boolean;
   readonly #possible: readonly Check[];
+  /** The level of the state that is being expanded, and that state. */
   #level = 0;
   #state: State = [];
   /** The state being checked; recorded only if the spec reads the behaviour so far. */
@@ -132,8 +135,8 @@ export class Expander {
     const { between } = evaluator;
     const before = this.tally.generated;
     const distinct = this.tally.distinct;
-    const wrong = this.#search(level, () => evaluator.visitSuccessors(next, state, this.#dropping(this.#successor)));
-    return this.#finishExpansion(wrong, before, distinct, evaluator.between - between);
+    const error = this.#search(level, () => evaluator.visitSuccessors(next, state, this.#dropping(this.#successor)));
+    return this.#finishExpansion(error, before, distinct, evaluator.between - between);
   }
 
   /** Like `expand`, for known steps. A step that is not known to pass a check is evaluated as in `expand`, so the
@@ -142,12 +145,13 @@ export class Expander {
     spend(ticks.knownStep);
     const before = this.tally.generated;
     const distinct = this.tally.distinct;
-    const wrong = this.#search(level, () => {
+    const error = this.#search(level, () => {
       for (let label = steps.next(); label >= 0; label = steps.next()) this.#knownStep(steps, visitor, label);
     });
-    return this.#finishExpansion(wrong, before, distinct, steps.between);
+    return this.#finishExpansion(error, before, distinct, steps.between);
   }
 
+  /** The counterpart of `#successor` for a known step. It builds the successor only if something must be evaluated. */
   #knownStep(steps: KnownSteps, visitor: KnownVisitor, label: number): void {
     const isKept = steps.isWithinConstraints();
     if (isKept === null || !steps.satisfiesProperties()) {
@@ -174,16 +178,17 @@ export class Expander {
 
   /** Finishes the expansion of a state: updates the statistics and detects a deadlock. The counts are from before the
    *  expansion. */
-  #finishExpansion(wrong: Claim | null, generated: number, distinct: number, between: number): Claim | null {
+  #finishExpansion(error: Claim | null, generated: number, distinct: number, between: number): Claim | null {
     const { problem } = this.#tools;
-    const isDead = this.tally.generated === generated;
+    const hasNoSuccessor = this.tally.generated === generated;
     this.#countBetween(between);
-    if (wrong !== null) return wrong;
+    if (error !== null) return error;
     const degree = this.tally.distinct - distinct;
     this.tally.degrees[degree] = (this.tally.degrees[degree] ?? 0) + 1;
-    return problem.checkDeadlock && isDead ? { kind: "deadlock" } : null;
+    return problem.checkDeadlock && hasNoSuccessor ? { kind: "deadlock" } : null;
   }
 
+  /** Runs an enumeration of states, and returns the error that ended it, if any. */
   #search(level: number, search: () => void): Claim | null {
     const { facts } = this.#tools;
     this.#level = level;
@@ -201,6 +206,7 @@ export class Expander {
     }
   }
 
+  /** Wraps a callback so that the visitor may drop a state whose check fails, instead of ending the search. */
   #dropping(visit: (state: State, label: number) => void): typeof visit {
     const { drops } = this.#visitor;
     if (drops === undefined) return visit;
@@ -215,6 +221,7 @@ export class Expander {
     };
   }
 
+  /** Receives each initial state from the evaluator. */
   readonly #initial = (state: State, label: number): void => {
     const { facts } = this.#tools;
     this.#count(state, label);
@@ -231,6 +238,7 @@ export class Expander {
     facts.level = 0;
   };
 
+  /** Receives each successor from the evaluator. */
   readonly #successor = (state: State, label: number): void => {
     const { facts } = this.#tools;
     this.#count(state, label);

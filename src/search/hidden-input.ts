@@ -1,3 +1,5 @@
+// Syntactic tests for what a spec reads besides its variables: random values, the level, registers, the clock or
+// statistics.
 import { behaviourName, builtin, compositionProperty } from "../core/ir/builtins.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Argument, Check, Expr, Problem, Program } from "../core/ir/ir.ts";
@@ -8,9 +10,11 @@ import { levelOf } from "../frontend/lower/levels.ts";
 import { levelOfFirstSteps } from "../frontend/model/first-steps.ts";
 import { searchedExpressions } from "./aspect.ts";
 
-/** An explicit search evaluates each state once, so it is exhaustive only if Init, Next and the checks depend on nothing
- *  but the state. Returns what else they read, as a noun phrase; null if there is nothing. An operator with an effect
- *  counts unless it is allowed here. `isTree`: no state was reached twice, so each has one level and one history. */
+/** Returns what Init, Next and the checks read besides the state, as a noun phrase; null if there is nothing. An
+ *  explicit search evaluates each state once, so it is exhaustive only in that case. An operator with an effect counts
+ *  unless it is allowed here.
+ *
+ *  `isTree` says that no state was reached twice, so each has one level and one history. */
 export function hiddenInput(problem: Problem, isTree = false): string | null {
   const { program, checks, fairness, liveness } = problem;
   const perState = searchedExpressions({ ...problem, checks: checks.filter((check) => !limitsLevel(program, check)) });
@@ -40,6 +44,8 @@ export function repeatableConstraints(problem: Problem): readonly Check[] {
 
 type Input = "random" | "path" | "register" | "queue" | "other";
 
+/** Classifies the input that this one operator reads; null if it reads none. The key of a register is a number, or a
+ *  string that starts with "s:". */
 function inputOf(e: Argument): Input | null {
   if (e.kind !== "builtin" || e === levelOfFirstSteps) return null;
   const { effect } = builtin(e.operator);

@@ -5,9 +5,12 @@ import { reaches } from "../core/ir/reaches.ts";
 import { searchedExpressions } from "./aspect.ts";
 
 /** Whether the result of an explicit search or a simulation may depend on the order of the states or on the number of
- *  threads. Such a search gets one thread, whatever was requested. Each thread has its own registers, statistics and
- *  random values, and orders new model values as it creates them; only the first thread writes files; and under a VIEW,
- *  NOTE(speculation) would print too many lines. An operator with an effect counts unless it is allowed here. */
+ *  threads. Such a search gets one thread, whatever was requested. The reasons are:
+ *  - each thread has its own registers, statistics and random values;
+ *  - each thread orders new model values as it creates them;
+ *  - only the first thread writes files;
+ *  - under a VIEW, threads evaluate some states twice, which would print too many lines (NOTE(speculation)).
+ *  An operator with an effect counts unless it is allowed here. */
 export function needsOneThread(problem: Problem): boolean {
   const { program, view, fairness, liveness, postcondition } = problem;
   const perState = [...searchedExpressions(problem), ...fairness, ...liveness.map(({ expr }) => expr)];
@@ -24,6 +27,7 @@ const prints = reaches((e) => e.kind === "builtin" && (e.operator === "Print" ||
 
 const writesRegister = reaches((e) => e.kind === "builtin" && e.operator === "TLCSet");
 
+/** Whether the expression has an effect, or reads a statistic, that differs between threads. */
 const observesSearch = reaches((e) => {
   if (e.kind !== "builtin" || builtin(e.operator).effect === undefined) return false;
   if (e.operator === "TLCGet" || e.operator === "TLCGetOrDefault") return !isSameInAllThreads(e.arguments[0]);

@@ -16,7 +16,9 @@ export interface SearchTools {
     program: Program,
     options: Pick<EvaluatorOptions, "sampler" | "onTest" | "reads">,
   ) => Evaluator;
+  /** Computes the fingerprint of a state, under VIEW and SYMMETRY. */
   readonly identity: StateIdentity;
+  /** The statistics that the spec can read with TLCGet. */
   readonly facts: Facts;
   /** Reports a warning of another thread like one of `evaluator`. */
   readonly warn: (warning: Diagnostic) => void;
@@ -30,31 +32,32 @@ export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | 
   readonly shared: SharedSearch;
   /** The symmetry group, without the identity. */
   readonly symmetry?: readonly Permutation[];
-  /** See `Checkpoint`. */
+  /** Whether to use the fingerprint functions of checkpoint format 1, to resume such a search. */
   readonly hasLegacyFingerprints?: boolean;
 }
 
+/** Creates the tools for one thread of a search. */
 export function searchTools(problem: Problem, settings: ToolSettings): SearchTools {
-  const { mode, shared, symmetry = [], hasLegacyFingerprints, ...surroundings } = settings;
+  const { mode, shared, symmetry = [], hasLegacyFingerprints, ...evaluatorOptions } = settings;
   const facts = newFacts(problem, { mode, shared, seed: settings.seed });
-  let mutes = 0;
+  let muteDepth = 0;
   const muted = <T>(evaluate: () => T): T => {
-    mutes++;
+    muteDepth++;
     try {
       return evaluate();
     } finally {
-      mutes--;
+      muteDepth--;
     }
   };
   const evaluatorFor: SearchTools["evaluatorFor"] = (program, options) =>
     createEvaluator(program, {
-      ...surroundings,
+      ...evaluatorOptions,
       ...options,
       warn: options.reads === undefined ? settings.warn : undefined, // such an evaluation is repeated if it warns
       print: (text) => {
-        if (mutes === 0) settings.print?.(text);
+        if (muteDepth === 0) settings.print?.(text);
       },
-      writesFiles: () => mutes === 0 && settings.print !== undefined,
+      writesFiles: () => muteDepth === 0 && settings.print !== undefined,
       interchange: interchangeOf(symmetry, problem.liveness.length === 0),
       statistic: (name, registers) => factValue(facts, name, registers),
     });

@@ -22,9 +22,11 @@ export interface Expansion {
   readonly arrivals: Iterable<Arrival>;
 }
 
-/** Traverses the state graph in the order of a breadth-first search by one thread, with the action arguments that the
- *  search itself does not compute. Checks only the constraints, and passes their errors to `onError`. The default
- *  identity ignores VIEW and SYMMETRY. Holds all fingerprints and two levels of states in memory. */
+/** Traverses the state graph in the order of a breadth-first search by one thread. Unlike that search, it computes the
+ *  arguments of each action.
+ *
+ *  It checks only the constraints, and passes their errors to `onError`. The default identity ignores VIEW and
+ *  SYMMETRY. It holds all fingerprints and two levels of states in memory. */
 export function* traverseGraph(
   problem: Problem,
   onError: Tell = () => {},
@@ -40,15 +42,16 @@ export function* traverseGraph(
     atLevel(depth);
     const states = source === null ? evaluator.initialStates(init) : evaluator.successors(next, source.values);
     for (const { values, action } of states) {
+      // a state constraint sees the level of the new state, and an action constraint that of the source
       atLevel(depth + 1);
       identity.of(values);
       const fingerprint = (BigInt(identity.words[0]) << 32n) | BigInt(identity.words[1] >>> 0);
       const isStateAllowed = judge.allowsState(values, onError);
       atLevel(depth);
       const isAllowed = isStateAllowed && (source === null || judge.allowsStep(source.values, values, onError));
-      const known = isAllowed ? indices.get(fingerprint) : -1;
-      const status = !isAllowed ? "excluded" : known === undefined ? "new" : "known";
-      const arrival: Arrival = { values, action, fingerprint, index: known ?? indices.size, status };
+      const knownIndex = isAllowed ? indices.get(fingerprint) : -1;
+      const status = !isAllowed ? "excluded" : knownIndex === undefined ? "new" : "known";
+      const arrival: Arrival = { values, action, fingerprint, index: knownIndex ?? indices.size, status };
       if (status === "new") {
         indices.set(fingerprint, arrival.index);
         frontier.push(arrival);

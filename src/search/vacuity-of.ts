@@ -22,7 +22,8 @@ export function vacuityOf(
   return { findings: untakenFindings(untaken), untaken };
 }
 
-/** Returns the named actions of Next that were never taken. */
+/** Returns the named actions of Next that were never taken. An action is matched with its count by its name and the
+ *  location of its definition. For `steps`, see `Untaken`. */
 export function untakenBy(
   { program, next }: Problem,
   counts: readonly Pick<ActionCount, "name" | "span" | "taken">[],

@@ -1,3 +1,4 @@
+// Talus measures effort in counted work (ticks) instead of time, so that results do not depend on the machine's load.
 import { muteWork, spendSeconds, ticksPerSecond } from "../../runtime/index.ts";
 
 /**
@@ -6,6 +7,7 @@ import { muteWork, spendSeconds, ticksPerSecond } from "../../runtime/index.ts";
  */
 export class FlatRate {
   readonly #ticksPerState: number;
+  /** The number of states that have been charged. */
   #paid: number;
 
   /** `paid` is the number of states that were already expanded and charged as usual. */
@@ -24,6 +26,7 @@ export class FlatRate {
   /** Runs one more pass over all states, and charges it at the same rate. */
   async pass<T>(work: () => Promise<T>): Promise<T> {
     this.chargeUpTo(2 * this.#paid);
+    // the pass is paid for, so the work inside it is not counted
     const unmute = muteWork();
     return work().finally(unmute);
   }

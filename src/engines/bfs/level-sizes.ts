@@ -11,16 +11,19 @@ export class LevelSizes {
   #peakAt = 0;
 
   /** Records the next level. */
-  add(size: number): void {
-    this.#totals.push(this.total + size);
-    const mean = this.#mean(this.#count);
-    if (mean > this.#peak) [this.#peak, this.#peakAt] = [mean, this.#count];
+  add(lastSize: number): void {
+    this.#totals.push(this.total + lastSize);
+    const mean = this.#windowMean(this.#levelCount);
+    if (mean > this.#peak) [this.#peak, this.#peakAt] = [mean, this.#levelCount];
   }
 
-  /** Forecasts the number of reachable states. The level sizes of a finite model are roughly bell-shaped, so their growth
-   *  rate is taken to keep falling as it does now, and at least to reach zero at twice the depth. That is optimistic
-   *  while the levels grow. Null: there are too few levels, or they have long been tiny and steady, as under an endless
-   *  counter. `next`: an estimate of a level that is not complete yet. */
+  /** Forecasts the number of reachable states. `next` is an estimate of a level that is not complete yet.
+   *
+   *  The level sizes of a finite model are roughly bell-shaped. So their growth rate is assumed to keep falling as it
+   *  does now, and to reach zero at twice the depth at the latest. That is optimistic while the levels grow.
+   *
+   *  Returns null if there are too few levels, or if they have long been tiny and steady, as under an endless
+   *  counter. */
   forecast(next?: number): { readonly states: number; readonly trend: Trend } | null {
     if (next === undefined) return this.#forecast();
     this.#totals.push(this.total + next);
@@ -31,47 +34,50 @@ export class LevelSizes {
 
   #forecast(): ReturnType<LevelSizes["forecast"]> {
     const { steadyLevels, tinyLevel, tolerance, slowing } = tuning.forecast;
-    const [count, width, recent] = [this.#count, this.#width, this.#mean(this.#count)];
+    const [count, width, recentMean] = [this.#levelCount, this.#windowWidth, this.#windowMean(this.#levelCount)];
     if (count < 2) return null;
     const last = this.total - this.#totals[count - 1];
     if (last === 0) return { states: this.total, trend: "converging" };
-    const isSteady = count > steadyLevels && Math.abs(Math.log(recent / this.#mean(count - 2 * width))) < tolerance;
-    if (isSteady && recent <= tinyLevel) return null;
-    const rate = this.#rate(count);
-    const measured = count < 4 * width ? 0 : (this.#rate(count - 2 * width) - rate) / (2 * width);
+    const isSteady =
+      count > steadyLevels && Math.abs(Math.log(recentMean / this.#windowMean(count - 2 * width))) < tolerance;
+    if (isSteady && recentMean <= tinyLevel) return null;
+    const rate = this.#growthRate(count);
+    // the fall of the growth rate per level, measured over two windows
+    const measuredFall = count < 4 * width ? 0 : (this.#growthRate(count - 2 * width) - rate) / (2 * width);
     const minFall = Math.max(Math.abs(rate), 1 / count) / count;
-    const fall = Math.max(measured, minFall);
+    const fall = Math.max(measuredFall, minFall);
     // an infinite model may start wide and then grow from a few states, so an early peak does not count
     const half = Math.ceil(count / 2);
-    const isConverging = recent < (1 - tolerance) * (this.#peakAt >= half ? this.#peak : this.#mean(half));
-    const size = Math.min(last, recent * Math.exp((rate * (width - 1)) / 2));
+    const isConverging = recentMean < (1 - tolerance) * (this.#peakAt >= half ? this.#peak : this.#windowMean(half));
+    // the size of the last level, smoothed; the remaining levels are multiples of it
+    const lastSize = Math.min(last, recentMean * Math.exp((rate * (width - 1)) / 2));
     return {
-      states: Math.ceil(this.total + size * bellArea(rate - fall * (width - 0.5), fall)),
-      trend: isConverging ? "converging" : measured > slowing * minFall ? "slowing" : "growing",
+      states: Math.ceil(this.total + lastSize * bellArea(rate - fall * (width - 0.5), fall)),
+      trend: isConverging ? "converging" : measuredFall > slowing * minFall ? "slowing" : "growing",
     };
   }
 
-  get #count(): number {
+  get #levelCount(): number {
     return this.#totals.length - 1;
   }
 
   get total(): number {
-    return this.#totals[this.#count];
+    return this.#totals[this.#levelCount];
   }
 
   /** Levels are averaged in windows, since neighbours can differ severalfold. */
-  get #width(): number {
-    return Math.max(1, Math.round(this.#count * tuning.forecast.window));
+  get #windowWidth(): number {
+    return Math.max(1, Math.round(this.#levelCount * tuning.forecast.window));
   }
 
   /** Returns the mean size of the window that ends after `end` levels. */
-  #mean(end: number): number {
-    return (this.#totals[end] - this.#totals[end - this.#width]) / this.#width;
+  #windowMean(end: number): number {
+    return (this.#totals[end] - this.#totals[end - this.#windowWidth]) / this.#windowWidth;
   }
 
   /** Returns the logarithm of the growth per level, between the previous window and the one that ends at `end`. */
-  #rate(end: number): number {
-    return Math.log(this.#mean(end) / this.#mean(end - this.#width)) / this.#width;
+  #growthRate(end: number): number {
+    return Math.log(this.#windowMean(end) / this.#windowMean(end - this.#windowWidth)) / this.#windowWidth;
   }
 }
 

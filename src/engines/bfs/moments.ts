@@ -1,9 +1,10 @@
 import type { Moment } from "../../eval/explicit/index.ts";
 import type { StateGraph } from "./state-graph.ts";
 
-/** Reconstructs the level and the queue length that a single-threaded search had just after it expanded a state. This
- *  relies on the graph's nodes being numbered in the order of discovery and expansion. TLC evaluates temporal
- *  properties at that moment, so `TLCGet("queue") = 0` means that the search ends there. */
+/** Reconstructs the level and the queue length that a single-threaded search had just after it expanded a state. TLC
+ *  evaluates temporal properties at that moment, so `TLCGet("queue") = 0` means that the search ends there.
+ *
+ *  This relies on the graph's nodes being numbered in the order of discovery and expansion. */
 export class Moments {
   readonly #graph: StateGraph;
   /** For each node, the number of states that had been discovered just after it was expanded. */
@@ -13,22 +14,25 @@ export class Moments {
     this.#graph = graph;
   }
 
+  /** Returns the statistics after the node was expanded. The queue holds the discovered states that are not expanded
+   *  yet. */
   of(node: number): Required<Moment> {
     const { expanded } = this.#graph;
     return { level: this.#graph.levelOf(node), queue: this.#discoveredAfter(node) - Math.min(node + 1, expanded) };
   }
 
+  /** Returns the number of discovered states, which is one more than the highest target of any edge so far. */
   #discoveredAfter(node: number): number {
     const graph = this.#graph;
     if (this.#discovered.length < graph.size) {
-      const known = new Int32Array(graph.size);
+      const counts = new Int32Array(graph.size);
       let discovered = graph.initial;
-      for (let at = 0; at < known.length; at++) {
-        for (let edge = graph.firstEdge(at); edge < graph.firstEdge(at + 1); edge++)
+      for (let source = 0; source < counts.length; source++) {
+        for (let edge = graph.firstEdge(source); edge < graph.firstEdge(source + 1); edge++)
           discovered = Math.max(discovered, graph.targetOf(edge) + 1);
-        known[at] = discovered;
+        counts[source] = discovered;
       }
-      this.#discovered = known;
+      this.#discovered = counts;
     }
     return this.#discovered[node];
   }

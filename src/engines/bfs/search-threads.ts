@@ -1,3 +1,8 @@
+// Distributes a breadth-first search over threads.
+// - The coordinator is this thread, and the helpers are worker threads. They start only once a level is worth sharing.
+// - A round expands a part of one level, in batches that each thread claims from a shared counter.
+// - Under a grant, the search is one strategy of a portfolio, which decides how many threads it may use.
+// - Counted work depends on timing once helpers run, so a flat rate per state replaces it (see flat-rate.ts).
 import { invariant } from "../../base/invariant.ts";
 import { LimitReached, muteWork, tuning, workwatch } from "../../runtime/index.ts";
 import { nextTurn } from "../../runtime/next-turn.ts";
@@ -49,6 +54,7 @@ export class SearchThreads {
   readonly #settings: BreadthFirstSettings;
   readonly #hooks: SearchHooks;
   readonly #worked = workwatch();
+  /** The first error of any thread, which is thrown at the end of the round. */
   #failure: unknown = null;
   #initialStates = 0;
   /** The work seconds before the first state was expanded. */
@@ -57,7 +63,9 @@ export class SearchThreads {
   #activeHelpers: number | null = null;
   /** The work seconds and the expanded states when learning had warmed up; null until then. */
   #warm: { readonly work: number; readonly expanded: number } | null = null;
+  /** The work per state just before sharing began. */
   #rateAlone: number | null = null;
+  /** How often the budget was found spent in the middle of a state. */
   #overdueChecks = 0;
   #failedResizes = 0;
   #unmute = (): void => {};
@@ -182,6 +190,7 @@ export class SearchThreads {
     return round;
   }
 
+  /** Stops the helpers, and resumes the ordinary counting of work. */
   async end(): Promise<void> {
     this.#unmute();
     this.#shared.stop();
@@ -193,12 +202,14 @@ export class SearchThreads {
     this.#hooks.violations(this.explorer.violations.splice(0));
   }
 
+  /** Records an error and stops all threads. Returns no findings, so it can serve as a rejection handler. */
   #fail(error: unknown): readonly never[] {
     this.#failure ??= error;
     this.#shared.stop();
     return [];
   }
 
+  /** The coordinator's share of a round: it claims and expands batches until none is left, or the round ends early. */
   async #expandOwn(steps: number, batches: readonly QueuedBatch[], edges: Edges[]): Promise<readonly Finding[]> {
     const [shared, explorer, firstEdges] = [this.#shared, this.explorer, edges.length];
     for (let i = shared.claim(); i < batches.length; i = shared.claim()) {
@@ -219,6 +230,8 @@ export class SearchThreads {
     return [];
   }
 
+  /** Yields to the scheduler between two states. It ends the round if a checkpoint is due, or more threads are
+   *  ready. */
   async #pause(): Promise<void> {
     const { budget, checkpoints } = this.#settings;
     this.rate?.chargeUpTo(this.#shared.expanded);
@@ -289,6 +302,7 @@ export class SearchThreads {
     this.#startHelpers();
   }
 
+  /** Starts the helpers that are allowed and not running yet. */
   #startHelpers(): void {
     const { workers, startHelper, seed, aspect, wantsGraph, maxViolations, checkpoints, grant } = this.#settings;
     const { set, maxOutputBytes, maxDictionarySize } = this.#store;

@@ -1,3 +1,4 @@
+// The state graph that the liveness check searches for fair cycles, in compressed sparse row form.
 import type { Value } from "../../core/value/value.ts";
 import { IntList } from "../../base/int-list.ts";
 import { LimitReached } from "../../runtime/index.ts";
@@ -21,15 +22,19 @@ export class StateGraph {
   /** Copies of the batches. */
   readonly #memory = new BytePages();
   readonly #pages: Uint8Array[] = [];
+  /** For each node, the page that holds its encoded state, and the offset in that page. */
   readonly #page = new IntList();
-  readonly #offset = new IntList(); // of a node's values in its page
-  readonly #first = new IntList();
+  readonly #offset = new IntList();
+  /** For each expanded node, the index of its first edge. */
+  readonly #firstEdge = new IntList();
+  /** For each edge, the node that it leads to. */
   readonly #target = new IntList();
-  readonly #seenFrom = new IntList(); // the node whose edge to this node was added last
+  /** For each node, the source of the last edge to it. That detects duplicate edges. */
+  readonly #seenFrom = new IntList();
   /** Maps each thread's state numbers to nodes. Empty with one thread, where the two are equal. */
   readonly #nodes: readonly IntList[];
   #initial = 0;
-  #packed = 0;
+  #packedBytes = 0;
   /** The first node of each level. */
   readonly #levels: number[] = [];
   #expanded = Infinity;
@@ -55,7 +60,7 @@ export class StateGraph {
 
   /** Nodes below this number were expanded. */
   get expanded(): number {
-    return Math.min(this.#expanded, this.#first.length);
+    return Math.min(this.#expanded, this.#firstEdge.length);
   }
 
   /** Returns the node's breadth-first level; initial states have level 1. */
@@ -70,8 +75,8 @@ export class StateGraph {
   }
 
   get bytes(): number {
-    const lists = [this.#page, this.#offset, this.#first, this.#target, this.#seenFrom, ...this.#nodes];
-    return lists.reduce((sum, list) => sum + list.bytes, this.#packed);
+    const lists = [this.#page, this.#offset, this.#firstEdge, this.#target, this.#seenFrom, ...this.#nodes];
+    return lists.reduce((sum, list) => sum + list.bytes, this.#packedBytes);
   }
 
   /** Adds a level: the new states, and the edges from the previous level, batch by batch. */
@@ -79,19 +84,19 @@ export class StateGraph {
     if (edges.reduce((sum, words) => sum + words.length, this.edges) > maxGraphIndex) throw new LimitReached("memory");
     this.#levels.push(this.size);
     for (const batch of states) this.#add(batch);
-    if (this.#first.length === 0 && edges.length === 0) this.#initial = this.size;
+    if (this.#firstEdge.length === 0 && edges.length === 0) this.#initial = this.size;
     for (const words of edges) this.#connect(words);
   }
 
   /** Gives every unexpanded node its stuttering step, and no other edge. */
   close(): void {
     this.#expanded = this.expanded;
-    while (this.#first.length < this.size) this.#connect(noSuccessors);
+    while (this.#firstEdge.length < this.size) this.#connect(noSuccessors);
   }
 
   /** Returns the index of a node's first edge; for node `size`, the number of edges. */
   firstEdge(node: number): number {
-    return node < this.#first.length ? this.#first.at(node) : this.#target.length;
+    return node < this.#firstEdge.length ? this.#firstEdge.at(node) : this.#target.length;
   }
 
   /** Whether the node has an edge to a different node. */
@@ -114,6 +119,7 @@ export class StateGraph {
     this.#codec.readState(this.#pages[this.#page.at(node)], this.#offset.at(node), values);
   }
 
+  /** Adds a node for each state of the batch. */
   #add(batch: Batch): void {
     const reader = this.#reader;
     const threads = this.#nodes.length;
@@ -123,7 +129,7 @@ export class StateGraph {
     const start = memory.at;
     memory.page.set(batch.bytes, start);
     memory.at += batch.bytes.length;
-    this.#packed += batch.bytes.length;
+    this.#packedBytes += batch.bytes.length;
     while (reader.left > 0) {
       reader.next();
       if (threads > 0) this.#nodes[reader.state % threads].push(this.size);
@@ -133,12 +139,13 @@ export class StateGraph {
     }
   }
 
+  /** Adds the edges of the next unexpanded nodes, each followed by its stuttering step. */
   #connect(words: Edges): void {
     const target = this.#target;
     const seenFrom = this.#seenFrom;
     for (let at = 0; at < words.length; ) {
-      const node = this.#first.length;
-      this.#first.push(target.length);
+      const node = this.#firstEdge.length;
+      this.#firstEdge.push(target.length);
       const end = at + 1 + words[at];
       for (at++; at < end; at++) {
         const to = this.#nodeOf(words[at]);
@@ -150,6 +157,7 @@ export class StateGraph {
     }
   }
 
+  /** A state number is `index * threads + thread`, where the index counts the states that the thread has found. */
   #nodeOf(state: number): number {
     const threads = this.#nodes.length;
     return threads === 0 ? state : this.#nodes[state % threads].at(Math.floor(state / threads));

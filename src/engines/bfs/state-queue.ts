@@ -5,9 +5,11 @@ import type { QueuedBatch } from "./state-batches.ts";
 
 /** The unexpanded states of one level, first in, first out. Any part of them may be in files. */
 export class StateQueue {
+  /** The number of states, in memory and in files. */
   size = 0;
   /** Bytes in memory. */
   bytes = 0;
+  /** A batch is a run of encoded states, and has the field `first`. A file of batches has the field `name`. */
   #entries: (QueuedBatch | StoredFile)[] = [];
 
   /** The batches in memory. */
@@ -21,27 +23,27 @@ export class StateQueue {
 
   push(batch: QueuedBatch): void {
     this.#entries.push(batch);
-    this.#count(batch, 1);
+    this.#account(batch, 1);
   }
 
   /** Puts batches back at the front. */
   putBack(batches: readonly QueuedBatch[]): void {
     if (batches.length > 0) this.#entries = [...batches, ...this.#entries];
-    for (const batch of batches) this.#count(batch, 1);
+    for (const batch of batches) this.#account(batch, 1);
   }
 
-  /** Removes batches of about `bytes` bytes from the front. */
+  /** Removes batches of about `bytes` bytes from the front, and returns them. Files among them are read and deleted. */
   take(bytes: number, disk: Disk | undefined): readonly QueuedBatch[] {
     let end = 0;
-    for (let left = bytes; left > 0 && end < this.#entries.length; end++) {
+    for (let bytesLeft = bytes; bytesLeft > 0 && end < this.#entries.length; end++) {
       const entry = this.#entries[end];
-      left -= "name" in entry ? entry.bytes : entry.bytes.length;
+      bytesLeft -= "name" in entry ? entry.bytes : entry.bytes.length;
     }
     const taken: QueuedBatch[] = [];
     for (const entry of this.#entries.splice(0, end)) {
       if ("first" in entry) {
         taken.push(entry);
-        this.#count(entry, -1);
+        this.#account(entry, -1);
         continue;
       }
       invariant(disk !== undefined, "a queue with files has a disk");
@@ -79,7 +81,8 @@ export class StateQueue {
     return states;
   }
 
-  #count({ count, bytes }: QueuedBatch, sign: 1 | -1): void {
+  /** Adds a batch in memory to `size` and `bytes`, or subtracts it. */
+  #account({ count, bytes }: QueuedBatch, sign: 1 | -1): void {
     this.size += sign * count;
     this.bytes += sign * bytes.length;
   }

@@ -1,3 +1,5 @@
+// All that a breadth-first search remembers: the fingerprints of the visited states, the queue, and for each state a
+// link to its predecessor, from which traces are rebuilt. A state's position is its number in the order of these links.
 import { LimitReached, spend, tuning } from "../../runtime/index.ts";
 import type { Disk, StoredFile } from "./disk/disk.ts";
 import { FingerprintSet } from "./fingerprint-set.ts";
@@ -15,6 +17,7 @@ export interface NewStates {
 export interface StoreSettings {
   readonly workers: number;
   readonly memoryBytes: number;
+  /** Whether a state graph is built for liveness. Such a search never spills. */
   readonly wantsGraph: boolean;
   readonly disk?: Disk | undefined;
   readonly keepsLog: boolean;
@@ -40,6 +43,7 @@ export class StateStore {
   readonly #budget: number;
   readonly #roundBytes: number;
   readonly #note: (text: string) => void;
+  /** The file of spilled fingerprints, if there is one. */
   #fingerprints: StoredFile | null = null;
   #hasSpilled = false;
 
@@ -75,10 +79,12 @@ export class StateStore {
     this.predecessors.append(links);
   }
 
+  /** Makes the next level the current one. Precondition: the current level is finished. */
   beginLevel(): void {
     [this.current, this.next] = [this.next, this.current];
   }
 
+  /** Removes the batches for one round from the current level. */
   takeRound(maxBatches: number): readonly QueuedBatch[] {
     const batches = this.current.take(this.#roundBytes, this.#disk);
     this.current.putBack(batches.slice(maxBatches));
@@ -103,7 +109,8 @@ export class StateStore {
     return this.current.spill(disk, fileBytes) + this.next.spill(disk, fileBytes);
   }
 
-  /** Doubles the fingerprint table, or else spills it. `mayGrow`: the total budget has room for twice the table. */
+  /** Doubles the fingerprint table, or else spills it. `mayGrow` says that the total budget has room for twice the
+   *  table. */
   makeRoom(mayGrow: boolean): void {
     const { set } = this;
     spend(Math.min(set.bytes, 2 ** 30) / 4);
@@ -123,6 +130,7 @@ export class StateStore {
     return Math.min(this.set.bytes, this.#budget * tuning.disk.shares.index);
   }
 
+  /** Tells the user about the first spill. */
   #announce(disk: Disk): void {
     if (!this.#hasSpilled) this.#note(`Spilling states to ${disk.describe()}.`);
     this.#hasSpilled = true;

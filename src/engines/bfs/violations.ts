@@ -1,3 +1,4 @@
+// Support for searches that continue after a violation, as with TLC's `-continue`.
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Claim } from "../../search/finding.ts";
 
@@ -17,7 +18,9 @@ export function afterViolations(violations: readonly Verdict[], final: readonly 
   const [first] = violations;
   const depth = "trace" in first ? first.trace.states.length - 2 : -1;
   const rest = final.filter(({ kind }) => kind !== "holds");
-  return [...violations, ...rest].map((v) => (v.kind === "unknown" ? { ...v, depth, otherwise: undefined } : v));
+  return [...violations, ...rest].map((verdict) =>
+    verdict.kind === "unknown" ? { ...verdict, depth, otherwise: undefined } : verdict,
+  );
 }
 
 /** Returns a filter that passes the first `max` violations, and beyond them the first of each check. */

@@ -1,3 +1,4 @@
+// Evaluates the invariants, properties and constraints of a problem on concrete states.
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/print.ts";

@@ -19,10 +19,10 @@ export interface Moment {
   readonly queue?: number;
 }
 
-/**
- * Creates an evaluator whose level can be set. Each has its own registers (TLCSet). If a search has found the states,
- * `momentOf` gives its statistics at each, numbered from 1, and `atLevel` takes these numbers.
- */
+/** Creates an evaluator whose level can be set. Each has its own registers (TLCSet).
+ *
+ *  By default the argument of `atLevel` is the level itself. With `momentOf`, it is the number of a state, from 1, and
+ *  `momentOf` returns the level and the queue length that the search had there. */
 export function createLevelled(
   program: Program,
   options: Omit<EvaluatorOptions, "statistic"> & Pick<SearchConfig, "deadlock"> = {},

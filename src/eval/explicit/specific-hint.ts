@@ -1,3 +1,5 @@
+// Improves the hints of two evaluation errors: an unbounded CHOOSE or quantifier (E522), and a variable that is read
+// before it is assigned (E519).
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Argument, Program } from "../../core/ir/ir.ts";
@@ -17,6 +19,8 @@ export function withSpecificHint(diagnostic: Diagnostic, calls: readonly Operato
 const contains = (outer: Span, inner: Span): boolean =>
   outer.file === inner.file && outer.start <= inner.start && inner.end <= outer.end;
 
+/** Recognizes two causes of a read before the assignment: an INSTANCE that substitutes an expression for a variable,
+ *  and an action that is used as a condition. `stack` has the location of the error, then those of the calls. */
 function unassignedHint(stack: readonly Span[], { definitions }: Program): string | null {
   const isOnStack = (e: Argument): boolean => stack.some((span) => contains(e.span, span));
   const active = definitions.filter(({ body }) => isOnStack(body));

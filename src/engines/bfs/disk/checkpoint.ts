@@ -1,3 +1,6 @@
+// Saves and restores the state of a breadth-first search. A checkpoint consists of the queue, the links (each visited
+// state's fingerprint and predecessor), and the dictionaries of values that queued states refer to. Visited states
+// themselves are not stored.
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import { printValue } from "../../../core/value/print.ts";
 import type { Value } from "../../../core/value/value.ts";
@@ -26,15 +29,19 @@ export const checkpointFormat = 2;
  * threads.
  */
 export interface Checkpoint {
+  /** The part of the problem that is being searched. */
   readonly aspect: Aspect;
   /** Whether the search began in format 1. Visited states are not stored, so it keeps the old fingerprint functions to
    *  its end. */
   readonly hasLegacyFingerprints: boolean;
   /** The depth of the current level, in steps. */
   readonly steps: number;
+  /** The value of `TLCGet("diameter")`. */
   readonly diameter: number;
+  /** The number of queued states. */
   readonly queue: number;
   readonly counts: Counts;
+  /** Whether more than one thread has expanded states. */
   readonly isShared: boolean;
   readonly violations: readonly Violation[];
   readonly warnings: readonly Diagnostic[];
@@ -43,6 +50,7 @@ export interface Checkpoint {
 
 export interface CheckpointFiles {
   readonly links: readonly StoredFile[];
+  /** The queue: the rest of the current level, and the next level. */
   readonly current: readonly StoredFile[];
   readonly next: readonly StoredFile[];
   /** The dictionaries that queued states refer to, and the registers of TLCSet. */
@@ -56,6 +64,7 @@ export interface Checkpoints {
   readonly saved: Checkpoint | null;
   /** The digest of each data file that any thread has read. */
   readonly dataFiles: Map<string, string>;
+  /** Whether it is time for the next periodic checkpoint. */
   isDue(): boolean;
   save(checkpoint: Checkpoint): void;
   /** Reports that the search has been restored. */
@@ -84,13 +93,13 @@ export function* restoreStore(
     store.predecessors.appendFile(file);
     yield;
   }
-  const old = decodeValues(disk.read(files.values), tools.evaluator.registers);
+  const savedCodec = decodeValues(disk.read(files.values), tools.evaluator.registers);
   const writer = new BatchWriter(store.codec);
   const state: Value[] = tools.problem.program.variables.map(() => false);
   for (const level of ["current", "next"] as const) {
     for (const file of files[level]) {
       for (const batch of batchesIn(disk.read(file)))
-        for (const recoded of recode(batch, old, writer, state)) store[level].push(recoded);
+        for (const recoded of recode(batch, savedCodec, writer, state)) store[level].push(recoded);
       store.trim();
       yield;
     }
@@ -98,11 +107,16 @@ export function* restoreStore(
 }
 
 /** Re-encodes a queued batch, because its references to dictionaries depend on the threads of the run that wrote it. */
-function recode(batch: QueuedBatch, old: StateCodec, writer: BatchWriter, state: Value[]): readonly QueuedBatch[] {
+function recode(
+  batch: QueuedBatch,
+  savedCodec: StateCodec,
+  writer: BatchWriter,
+  state: Value[],
+): readonly QueuedBatch[] {
   const reader = new BatchReader();
   for (reader.open(batch); reader.left > 0; writer.add(0, state)) {
     reader.next();
-    old.readState(reader.bytes, reader.at, state);
+    savedCodec.readState(reader.bytes, reader.at, state);
   }
   let end = batch.first;
   return writer.take().map(({ bytes, count }) => {
@@ -111,6 +125,7 @@ function recode(batch: QueuedBatch, old: StateCodec, writer: BatchWriter, state:
   });
 }
 
+/** Yields the file of values: the registers, then each thread's dictionary. Trailing zeros of a buffer are left out. */
 function* encodeValues(codec: StateCodec, registers: Registers): Generator<Uint8Array> {
   const writer = new ByteWriter();
   // the registers are encoded first, since that may extend the dictionary

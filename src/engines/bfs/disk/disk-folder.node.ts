@@ -1,3 +1,5 @@
+// The files of a breadth-first search under Node.js: spilled states, and checkpoints. Data files are written once under
+// a unique name and never changed, so a checkpoint is committed by renaming its manifest into place.
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -22,12 +24,14 @@ export class DiskFolder implements Disk {
   peakBytes = 0;
   readonly open = openReader;
   readonly #location: Location;
+  /** The temporary folder, once it has been created. */
   #path: string | undefined;
   #maxBytes: number | undefined;
   #bytes = 0;
   readonly #sizes = new Map<string, number>();
   /** The files of the last checkpoint. */
-  #pinned: ReadonlySet<string> = new Set();
+  #checkpointFiles: ReadonlySet<string> = new Set();
+  /** The random start of this run's file names. A counter, `#written`, follows it. */
   #prefix: string | undefined;
   #written = 0;
 
@@ -49,13 +53,13 @@ export class DiskFolder implements Disk {
     const name = `${this.#prefix}-${this.#written++}.${kind}`;
     const hash = kind === "fingerprints" ? null : newHash();
     const writeParts = (descriptor: number): void => {
-      this.#count(name, 0);
+      this.#addSize(name, 0);
       for (const part of parts) {
         if (this.#bytes + part.length > this.#limit)
           throw new DiskFailure(`the disk limit of ${megabytes(this.#limit)} was reached in ${this.#folder}`);
         for (let done = 0; done < part.length; ) done += fs.writeSync(descriptor, part, done);
         hash?.update(part);
-        this.#count(name, part.length);
+        this.#addSize(name, part.length);
       }
     };
     withDiskErrors(this.#folder, () => withFile(join(this.#folder, name), "wx", writeParts));
@@ -70,7 +74,7 @@ export class DiskFolder implements Disk {
   }
 
   remove({ name }: Pick<StoredFile, "name">): void {
-    if (this.#pinned.has(name)) return;
+    if (this.#checkpointFiles.has(name)) return;
     withDiskErrors(this.#folder, () => fs.rmSync(join(this.#folder, name), { force: true }));
     this.#bytes -= this.#sizes.get(name) ?? 0;
     this.#sizes.delete(name);
@@ -78,31 +82,32 @@ export class DiskFolder implements Disk {
 
   /** Takes ownership of the files of a checkpoint, and removes all other files that a killed run has left. */
   adopt(files: readonly StoredFile[]): void {
-    this.#pinned = new Set(files.map(({ name }) => name));
-    for (const { name, bytes } of files) this.#count(name, bytes);
+    this.#checkpointFiles = new Set(files.map(({ name }) => name));
+    for (const { name, bytes } of files) this.#addSize(name, bytes);
     for (const name of fs.readdirSync(this.#folder)) if (dataFileName.test(name)) this.remove({ name });
   }
 
   /** Replaces the checkpoint atomically: a crash at any point leaves the old one or the new one. */
   commit(manifest: string, files: readonly StoredFile[]): void {
-    const [folder, old] = [this.#folder, this.#pinned];
+    const [folder, old] = [this.#folder, this.#checkpointFiles];
     const draft = this.write("manifest", [new TextEncoder().encode(manifest)]);
     withDiskErrors(folder, () => {
       for (const file of [...files, draft]) if (!old.has(file.name)) withFile(this.pathOf(file), "r+", fs.fsyncSync);
       syncFolder(folder);
       replaceFile(this.pathOf(draft), join(folder, manifestName));
-      this.#pinned = new Set(files.map(({ name }) => name));
+      this.#checkpointFiles = new Set(files.map(({ name }) => name));
       syncFolder(folder);
     });
     for (const name of [...old, draft.name]) this.remove({ name });
   }
 
   get hasCheckpoint(): boolean {
-    return this.#pinned.size > 0;
+    return this.#checkpointFiles.size > 0;
   }
 
+  /** Removes all files, including the checkpoint. */
   clear(): void {
-    this.#pinned = new Set();
+    this.#checkpointFiles = new Set();
     if ("folder" in this.#location) this.remove({ name: manifestName });
     for (const name of this.#sizes.keys()) this.remove({ name });
   }
@@ -122,6 +127,7 @@ export class DiskFolder implements Disk {
     return this.#path;
   }
 
+  /** The maximum number of bytes. By default it is a share of the space that is free at the first use. */
   get #limit(): number {
     if (this.#maxBytes !== undefined) return this.#maxBytes;
     const { bavail, bsize } = withDiskErrors(this.#folder, () => fs.statfsSync(this.#folder));
@@ -129,7 +135,8 @@ export class DiskFolder implements Disk {
     return this.#maxBytes;
   }
 
-  #count(name: string, bytes: number): void {
+  /** Adds bytes to the recorded size of a file. */
+  #addSize(name: string, bytes: number): void {
     this.#sizes.set(name, (this.#sizes.get(name) ?? 0) + bytes);
     this.#bytes += bytes;
     this.peakBytes = Math.max(this.peakBytes, this.#bytes);
@@ -160,7 +167,7 @@ export function canSpill(): boolean {
 
 /** Returns the default parent folder. Many Linux systems keep /tmp in memory, where spilling would gain nothing. */
 function defaultParent(): string {
-  const tmpfs = 0x01021994;
+  const tmpfs = 0x01021994; // TMPFS_MAGIC, the type that Linux reports for a file system in memory
   const isInMemory = tmpdir() === "/tmp" && withDiskErrors("/tmp", () => fs.statfsSync("/tmp")).type === tmpfs;
   return isInMemory && fs.existsSync("/var/tmp") ? "/var/tmp" : tmpdir();
 }

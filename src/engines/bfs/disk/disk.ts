@@ -1,12 +1,16 @@
+// The interface between the breadth-first search and its files. The search spills (moves data to disk) when memory is
+// short, and saves checkpoints. disk-folder.node.ts implements it.
 import { type CutShort, LimitReached } from "../../../runtime/index.ts";
 
+/** The contents of a file: queued states, the links of visited states, dictionaries of values, or sorted
+ *  fingerprints. */
 export type FileKind = "queue" | "states" | "values" | "fingerprints";
 
 /** A file is written once and never changed. */
 export interface StoredFile {
   readonly name: string;
   readonly bytes: number;
-  /** Empty for fingerprints, which no checkpoint contains. */
+  /** The SHA-256 digest. It is empty for a file of fingerprints, which no checkpoint contains. */
   readonly digest: string;
 }
 
@@ -18,11 +22,11 @@ export interface FileReader {
 
 /** The folder that a search spills to. All methods throw `DiskFailure`. */
 export interface Disk {
-  /** The peak disk usage. */
+  /** The peak disk usage, in bytes. */
   readonly peakBytes: number;
   /** Names the folder and its limit. */
   describe(): string;
-  /** Each part is written before the next is requested, so the parts may share memory. */
+  /** Writes a new file. Each part is written before the next is requested, so the parts may share memory. */
   write(kind: FileKind, parts: Iterable<Uint8Array>): StoredFile;
   /** Returns the whole file, after checking its digest. */
   read(file: StoredFile): Uint8Array;

@@ -1,3 +1,5 @@
+// Synchronous file access for the search's storage. Errors of the operating system become a `DiskFailure`, which ends
+// the search as `unknown`.
 import fs from "node:fs";
 import type { Hash } from "node:crypto";
 import { DiskFailure, type FileReader } from "./disk.ts";

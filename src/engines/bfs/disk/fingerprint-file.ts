@@ -1,3 +1,6 @@
+// The part of the fingerprint set that has been spilled to disk. Fingerprints are 64-bit hashes of visited states. The
+// file is sorted by their high words, which are evenly distributed, so an index of equal-width buckets locates any
+// fingerprint with one read.
 import { spend, ticks } from "../../../runtime/index.ts";
 import { sharedBuffer } from "../../../search/shared-buffer.ts";
 import type { Disk, FileReader, StoredFile } from "./disk.ts";
@@ -18,6 +21,7 @@ const blockWords = 1 << 16;
 
 /** Returns the index of an empty file. It takes at most `bytes`, however large the file grows. */
 export function emptyIndex(bytes: number): FingerprintIndex {
+  // a unit of 64 bytes pays for one bucket (8 bytes) and 56 bytes of the filter
   const units = Math.max(1, Math.min(2 ** 26, Math.floor(bytes / 64)));
   return {
     path: "",
@@ -26,9 +30,11 @@ export function emptyIndex(bytes: number): FingerprintIndex {
   };
 }
 
-const scaled = (high: number, size: number): number => Math.floor(high * 2 ** -32 * size);
+/** Maps a 32-bit word evenly to an index below `size`, keeping the order. */
+const toIndex = (high: number, size: number): number => Math.floor(high * 2 ** -32 * size);
 
-/** Uses the low bits: under symmetry the low word is a minimum, so its high bits are biased. */
+/** Returns the three filter bits of a fingerprint; a shift uses only five bits of its operand. They come from the low
+ *  end of the word, because under symmetry the word is a minimum, so its high bits are biased. */
 const filterBits = (low: number): number => (1 << low) | (1 << (low >>> 5)) | (1 << (low >>> 10));
 
 /** Spilled fingerprints: one sorted file, as in TLC. A lookup costs one read, or none if the filter excludes it. Each
@@ -51,9 +57,9 @@ export class FingerprintFile {
   has(low: number, high: number): boolean {
     const { starts, filter } = this.index;
     const bits = filterBits(low);
-    if ((filter[scaled(high, filter.length)] & bits) !== bits) return false;
+    if ((filter[toIndex(high, filter.length)] & bits) !== bits) return false;
     spend(ticks.diskRead);
-    const bucket = scaled(high, starts.length - 1);
+    const bucket = toIndex(high, starts.length - 1);
     const count = starts[bucket + 1] - starts[bucket];
     const words = this.#read(starts[bucket], count);
     for (let i = 0; i < 2 * count; i += 2) if (words[i] === low && words[i + 1] === high) return true;
@@ -70,6 +76,7 @@ export class FingerprintFile {
     this.#reader = undefined;
   }
 
+  /** Reads `count` fingerprints from position `first`. The returned buffer is reused. */
   #read(first: number, count: number): Uint32Array {
     if (2 * count > this.#words.length) this.#words = new Uint32Array(4 * count);
     // open lazily: an idle thread may be told about a file that has since been replaced
@@ -85,6 +92,7 @@ export class FingerprintFile {
     }
   }
 
+  /** Passes the blocks through, and rebuilds the index from them: it counts each bucket, and then takes prefix sums. */
   *#indexed(blocks: Iterable<Uint32Array>): Generator<Uint8Array> {
     const { starts } = this.index;
     starts.fill(0);
@@ -99,8 +107,8 @@ export class FingerprintFile {
 function addToIndex(block: Uint32Array, { starts, filter }: FingerprintIndex): void {
   spend(block.length);
   for (let i = 0; i < block.length; i += 2) {
-    starts[scaled(block[i + 1], starts.length - 1) + 1]++;
-    filter[scaled(block[i + 1], filter.length)] |= filterBits(block[i]);
+    starts[toIndex(block[i + 1], starts.length - 1) + 1]++;
+    filter[toIndex(block[i + 1], filter.length)] |= filterBits(block[i]);
   }
 }
 

@@ -4,9 +4,11 @@ import { join } from "node:path";
 import { startTimeOf } from "../../../base/platform.node.ts";
 import { DiskFailure } from "./disk.ts";
 
-/** Marks a folder as used by this process, and returns a function that releases it. Throws `DiskFailure` if a live
- *  process of this machine uses it. The lock of another machine is taken over, since a rescheduled job must resume; files
- *  have unique names and never change, so two runs can make each other fail, but not answer wrongly. */
+/** Marks a checkpoint folder as used by this process, and returns a function that releases it. Throws `DiskFailure` if
+ *  a live process of this machine uses it.
+ *
+ *  The lock of another machine is taken over, since a rescheduled job must be able to resume. That is safe: files have
+ *  unique names and never change, so two runs can make each other fail, but not answer wrongly. */
 export function lockFolder(folder: string): () => void {
   const path = join(folder, "talus-checkpoint.lock");
   const owner = fs.existsSync(path) ? fs.readFileSync(path, "utf8") : "";

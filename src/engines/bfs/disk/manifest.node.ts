@@ -1,3 +1,5 @@
+// The manifest of a checkpoint: the JSON file that describes the search, identifies its model, and lists its data
+// files. A digest protects it against damage and edits.
 import fs from "node:fs";
 import { join } from "node:path";
 import type { Model } from "../../../frontend/model/index.ts";
@@ -28,7 +30,7 @@ export function manifestText(manifest: Manifest, model: Model): string {
   return `{"format":${checkpointFormat},"digest":"${digestOf(content)}","content":${content}}\n`;
 }
 
-/** Returns null if the folder has no manifest; throws `CannotResume` for one that is damaged or of a later format. */
+/** Reads the folder's manifest; null if there is none. Throws `CannotResume` if it is damaged or of a later format. */
 export function readManifest(folder: string, model: Model): Manifest | null {
   const path = join(folder, manifestName);
   if (!fs.existsSync(path)) return null;
@@ -55,11 +57,13 @@ function parseOrEmpty(text: string): Readonly<Record<string, unknown>> {
 
 type Renaming = readonly (readonly [from: string, to: string])[];
 
+/** Maps each file of the model to a name that does not depend on its location. */
 function portableNames({ modules, files: { config } }: Model): Renaming {
   const names: Renaming = modules.map(({ file, name }) => [file, `module ${name}`]);
   return config === null ? names : [[config, "configuration"], ...names];
 }
 
+/** Returns a replacer or reviver for JSON that renames the `file` of each span. */
 function renamingFiles(renaming: Renaming): (key: string, value: unknown) => unknown {
   const names = new Map<unknown, string>(renaming);
   return (key, value) => (key === "file" ? (names.get(value) ?? value) : value);

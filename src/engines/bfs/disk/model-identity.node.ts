@@ -1,3 +1,4 @@
+// Identifies the inputs of a search, so that a checkpoint is resumed only with the model that it was made from.
 import { isGuess } from "../../../frontend/generate/index.ts";
 import type { Argument, Problem, Program } from "../../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
@@ -15,7 +16,8 @@ export interface ModelIdentity {
    *  use. */
   readonly inputs: Digests;
   readonly dataFiles: Digests;
-  /** In ascending order. Sets are stored and hashed in this order, and CHOOSE follows it. */
+  /** The names of the model values, in ascending order. Sets are stored and hashed in this order, and CHOOSE follows
+   *  it. */
   readonly modelValues: readonly string[];
 }
 
@@ -34,7 +36,7 @@ export function identify(
     e.kind === "literal" && typeof e.value === "object" && e.value.kind === "model" ? [e.value.name] : [],
   );
   const named = new Set([...problem.program.modelValues, ...literals]);
-  const createsModelValues = parts.some((e) => calls(e, "TLCModelValue"));
+  const createsModelValues = parts.some((e) => mayCall(e, "TLCModelValue"));
   const modelValues = modelValueOrder().filter((name) => createsModelValues || named.has(name));
   return { inputs: inputsOf(model, problem, request), dataFiles: [...dataFiles], modelValues };
 }
@@ -70,12 +72,15 @@ export function recordingDataFiles(problem: Problem, digests: Map<string, string
   return { ...problem, program: { ...problem.program, outside: { ...outside, read } } };
 }
 
+/** The name of the input that records whether Apalache's `Guess` is a free choice. */
 export const meaningOfGuess = "the meaning of Guess";
 
 /** Whether the model has a `Guess` that is a free choice, and not CHOOSE. */
 export const guessesFreely = ({ deterministicGuess }: Model["request"], { program }: Problem): boolean =>
   deterministicGuess !== true && program.definitions.some(isGuess);
 
+/** Returns the digest of each input. Paths are left out, so the spec can be moved. An undefined input is left out
+ *  too. */
 function inputsOf({ modules, sources, files, request }: Model, problem: Problem, options: StorageRequest): Digests {
   const { spec: _spec, config: _config, libraries: _libraries, deterministicGuess: _guess, ...overrides } = request;
   const settings = { ...overrides, seed: options.seed, continue: options.continue || undefined };
@@ -98,7 +103,7 @@ function inputsOf({ modules, sources, files, request }: Model, problem: Problem,
 function environmentNames(problem: Problem): readonly string[] {
   const { program } = problem;
   const parts = expressionsOf(problem, (e) => (variableReadBy(e, program) === null ? evaluatedParts(e, program) : []));
-  return parts.some((e) => calls(e, "IOEnv"))
+  return parts.some((e) => mayCall(e, "IOEnv"))
     ? [...program.outside.environment.keys()]
     : parts.flatMap((e) => variableReadBy(e, program) ?? []);
 }
@@ -106,7 +111,7 @@ function environmentNames(problem: Problem): readonly string[] {
 /** Matches `IOEnv.NAME` and `"NAME" \in DOMAIN IOEnv`. */
 function variableReadBy(e: Argument, program: Program): string | null {
   const nameIn = (record: Argument, key: Argument): string | null => {
-    const isEnvironment = record.kind === "apply" && calls(program.definitions[record.definition].body, "IOEnv");
+    const isEnvironment = record.kind === "apply" && mayCall(program.definitions[record.definition].body, "IOEnv");
     return isEnvironment && key.kind === "literal" && typeof key.value === "string" ? key.value : null;
   };
   if (e.kind === "select") return nameIn(e.function, e.argument);
@@ -115,11 +120,13 @@ function variableReadBy(e: Argument, program: Program): string | null {
   return set.kind === "builtin" && set.operator === "DOMAIN" ? nameIn(set.arguments[0], key) : null;
 }
 
-function calls(e: Argument, name: string): boolean {
+/** Whether `e` may call the library operator `name`, which is implemented by the built-in `OutsideValue`. */
+function mayCall(e: Argument, name: string): boolean {
   if (e.kind !== "builtin" || e.operator !== "OutsideValue") return false;
   return e.arguments[0].kind !== "literal" || e.arguments[0].value === name;
 }
 
+/** Returns all subexpressions that a search may evaluate, following `partsOf`. */
 function expressionsOf(problem: Problem, partsOf: typeof evaluatedParts): readonly Argument[] {
   const { program, symmetry } = problem;
   const others = [...program.assumptions, ...(symmetry === null ? [] : [symmetry])].map(({ expr }) => expr);

@@ -1,3 +1,5 @@
+// The options for the files of a breadth-first search, and the storage that they open. Spilling moves states to disk
+// when memory is short; a checkpoint lets a later run resume the search.
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
 import type { Checkpoints } from "./checkpoint.ts";
@@ -20,6 +22,7 @@ export interface StorageOptions {
   readonly onCheckpoint?: (event: CheckpointEvent) => void;
 }
 
+/** Reports a checkpoint, with the numbers of distinct and of queued states in it. */
 export interface CheckpointEvent {
   readonly kind: "saved" | "resumed";
   readonly folder: string;

@@ -1,3 +1,5 @@
+// The self-check of learned steps (see learned-steps.ts): for a sample of states, the cached successors and checks are
+// compared with an ordinary evaluation.
 import { invariant } from "../../../base/invariant.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Check } from "../../../core/ir/ir.ts";
@@ -23,8 +25,9 @@ export function checkSteps(learned: LearnedSteps, state: readonly Value[], tools
   const hash = new Int32Array(2);
   const nameOf = (label: number): unknown[] => [evaluator.labels[label].name, evaluator.labels[label].defined];
   const judge = new Judge(problem, evaluator);
-  const fail = (): void => invariant(false, "a constraint whose value is learned can be evaluated");
+  const unexpectedError = (): void => invariant(false, "a constraint whose value is learned can be evaluated");
   let [count, between] = [0, 0];
+  // each learned step is a label, a number of words, and then that many words of writes
   for (let at = 0; at < words.length; at += 2 + words[at + 1]) {
     if (words[at] === betweenLabel) {
       between++;
@@ -34,12 +37,16 @@ export function checkSteps(learned: LearnedSteps, state: readonly Value[], tools
     const end = at + 2 + words[at + 1];
     vector.write(words, at + 2, end);
     invariant(step !== undefined && areEqual(step.state, vector.successor.state()), "a learned step is a step of Next");
-    const [own, other] = [nameOf(words[at]), nameOf(step.label)];
-    invariant(own[0] === other[0] && own[1] === other[1], "a learned step has the action that takes it");
+    const [learnedName, expectedName] = [nameOf(words[at]), nameOf(step.label)];
+    invariant(
+      learnedName[0] === expectedName[0] && learnedName[1] === expectedName[1],
+      "a learned step has the action that takes it",
+    );
     fingerprint(step.state, hash, 0);
     invariant(hash[0] === vector.words[0] && hash[1] === vector.words[1], "a learned step has its state's fingerprint");
     const isWithin = learned.isWithinConstraints();
-    const isAllowed = (): boolean => judge.allowsState(step.state, fail) && judge.allowsStep(state, step.state, fail);
+    const isAllowed = (): boolean =>
+      judge.allowsState(step.state, unexpectedError) && judge.allowsStep(state, step.state, unexpectedError);
     invariant(isWithin === null || isWithin === isAllowed(), "the constraints have the value that is learned");
     if (learned.satisfiesProperties()) requireTrue(checksOf(problem, "required", "step"), state, step.state, tools);
     vector.undo(words, at + 2, end);
@@ -64,6 +71,7 @@ export function requireTrue(
   }
 }
 
+/** Evaluates Next in the ordinary way. `between` counts the intermediate states of action compositions. */
 function successorsOf(
   state: readonly Value[],
   { problem, evaluator }: SearchTools,

@@ -1,3 +1,6 @@
+// The cache behind learned steps. A state is a vector of slots, each holding the id of a value. An inner node of a tree
+// tests one slot, and has an edge for each id that has been seen there. A leaf holds the result of an evaluation that
+// read only the slots on its path.
 /** The result of a lookup that reaches no leaf. */
 export const unknown = -1;
 
@@ -24,6 +27,7 @@ export class DecisionTrees {
     return this.#edges.byteLength;
   }
 
+  /** Returns the result of the leaf that the vector `ids` leads to, or `unknown`. A missing edge reads as node 0. */
   lookUp(tree: number, ids: Int32Array): number {
     const edges = this.#edges;
     let node = this.#roots[2 * tree];
@@ -37,14 +41,15 @@ export class DecisionTrees {
     return -1 - node;
   }
 
-  /** Like `lookUp`, and writes the slots on the path to two words of `masks`, each as a bit modulo 64. */
-  trace(tree: number, ids: Int32Array, masks: Int32Array, place: number): number {
+  /** Like `lookUp`, and also records which slots the path tests. It writes a 64-bit mask to `masks[offset]` and the
+   *  next word, with one bit for each slot modulo 64. */
+  trace(tree: number, ids: Int32Array, masks: Int32Array, offset: number): number {
     const edges = this.#edges;
     let node = this.#roots[2 * tree];
     let slot = this.#roots[2 * tree + 1];
-    masks[place] = masks[place + 1] = 0;
+    masks[offset] = masks[offset + 1] = 0;
     while (node > 0) {
-      masks[place + ((slot >> 5) & 1)] |= 1 << slot;
+      masks[offset + ((slot >> 5) & 1)] |= 1 << slot;
       const at = probe(edges, node, ids[slot]);
       node = edges[at + 2];
       slot = edges[at + 3];
@@ -57,6 +62,7 @@ export class DecisionTrees {
    *  test other slots too, so `reads` need not be in a reproducible order. */
   insert(tree: number, ids: Int32Array, reads: readonly number[], result: number): void {
     const tested = new Set<number>();
+    // `links[at]` is the reference to the current node, in the roots or in an edge; the next word is its slot
     let links: Int32Array = this.#roots;
     let at = 2 * tree;
     for (let next = 0; links[at] >= 0; ) {
@@ -75,6 +81,7 @@ export class DecisionTrees {
 
   /** Returns the offset of an edge in the table, and adds the edge if it is new. */
   #edge(node: number, id: number): number {
+    // an edge has four words, so this keeps the table at most half full
     if (8 * this.#edgeCount >= this.#edges.length) this.#grow();
     const at = probe(this.#edges, node, id);
     if (this.#edges[at] === 0) this.#edgeCount++;

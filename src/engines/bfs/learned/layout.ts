@@ -1,3 +1,6 @@
+// Divides a state into slots, for learned steps (see learned-steps.ts). For example, a variable
+// `[Node -> [term: Nat, vote: Node]]` gets one slot for each field of each node. The finer the slots, the more states
+// an action's cached result applies to.
 import { domainList, isFunction, rangeList } from "../../../core/value/apply.ts";
 import { equalValues } from "../../../core/value/compare.ts";
 import type { FunctionValue, RecordValue, TupleValue, Value } from "../../../core/value/value.ts";
@@ -11,7 +14,7 @@ export type Mapping = FunctionValue | RecordValue | TupleValue;
 export class Part {
   /** For a split function, one of its values, which gives the kind and the domain. Null for any other part. */
   like: Mapping | null = null;
-  /** For a variable that is split into the elements of its sets. */
+  /** For a set that is split by element, the elements that it has had so far. Null for any other part. */
   universe: Universe | null = null;
   /** False once splitting it as a set has been tried. */
   maySplitSet = true;
@@ -25,6 +28,7 @@ export class Part {
   /** Its key in the parent function. The state counts as a tuple of the variables. */
   readonly key: Value;
 
+  /** Splits `value` into parts, down to `depth` levels of functions. */
   constructor(key: Value, value: Value, depth: number) {
     this.key = key;
     if (depth === 0 || !isFunction(value)) return;
@@ -38,7 +42,8 @@ export class Part {
     return this.children.length === 0;
   }
 
-  /** Gives a slot to each element of `sets` too, or joins the part if there is no such universe. */
+  /** Splits the part by element, with a Boolean slot for each element that it has had or that `sets` have. If these are
+   *  too many or incomparable, it becomes one slot. */
   splitSet(sets: readonly Value[]): void {
     this.maySplitSet = false;
     this.universe = (this.universe ?? new Universe([])).extend(sets);
@@ -69,6 +74,7 @@ export class Part {
     else this.join();
   }
 
+  /** Makes the part a single slot. */
   join(): void {
     this.like = this.universe = null;
     this.children = [];

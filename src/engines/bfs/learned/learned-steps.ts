@@ -1,3 +1,7 @@
+// Learned steps: a cache that lets the breadth-first search expand most states without evaluating Next.
+// - A state is a vector of slots (layout.ts), each holding the id of an interned value.
+// - An instance is one disjunct of Next, or one conjunct of a check (split-instances.ts).
+// - A step is stored as its action label and its writes: pairs of a slot and an id.
 import { IntList } from "../../../base/int-list.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { Asymmetry, EvaluationError, type Evaluator } from "../../../eval/explicit/index.ts";
@@ -30,14 +34,17 @@ export class LearnedSteps {
   reusedWords = 0;
   /** A successor that does not fit the layout, once one is found. */
   misfit: readonly Value[] | null = null;
+  /** Pauses the trees that miss too often. */
   readonly bypass: Bypass;
   readonly #plan: LearningPlan;
+  /** The search's own evaluator, which does not report its reads. */
   readonly #ordinary: Evaluator;
   readonly #trees: DecisionTrees;
   readonly #recentActions: RecentResults;
   readonly #recentInvariants: RecentResults;
   /** For each leaf of an action's tree: its number of words, and then its steps. The leaf at offset 0 has no steps. */
   readonly #leaves = new IntList();
+  /** The cache of `#labelOf`. */
   readonly #labels: number[] = [];
 
   constructor(plan: LearningPlan, layout: Layout, ordinary: Evaluator, bypass: Bypass) {
@@ -91,6 +98,7 @@ export class LearnedSteps {
     return this.#allHold(this.#plan.firstInvariant, this.#plan.units.length, this.#recentInvariants) === true;
   }
 
+  /** Whether the checks with the trees from `first` to before `end` all hold; null if one cannot be learned. */
   #allHold(first: number, end: number, recent: RecentResults | null = null): boolean | null {
     if (first === end) return true;
     let truth: boolean | null = true;
@@ -121,6 +129,7 @@ export class LearnedSteps {
     this.#trees.insert(tree, this.vector.ids, slots, result);
   }
 
+  /** Evaluates an instance of a check, and stores its truth as 1 or 0. Returns null if the result must not be kept. */
   #learnCheck(tree: number): boolean | null {
     const { units, reads, evaluator: tracking } = this.#plan;
     const { expr, subject } = units[tree];
@@ -180,6 +189,8 @@ export class LearnedSteps {
     return translated;
   }
 
+  /** Appends the step to `state`. Throws `Abandoned` if there are too many steps, or the state does not fit the
+   *  layout. */
   #addStep(state: readonly Value[], label: number): void {
     const { steps } = this;
     const { variables } = this.vector.layout;
@@ -196,8 +207,10 @@ export class LearnedSteps {
     spend(ticks.state);
   }
 
-  /** Adds the writes for the new value of a part; false if it does not fit the layout. An unchanged slot is written
-   *  too, unless it was carried or read, because the same step may change it in another state. */
+  /** Adds the writes for the new value of a part; false if it does not fit the layout.
+   *
+   *  A slot whose value is unchanged must be written too, because the same step may change it in another state. The
+   *  exceptions are a slot that the action has read, and one that it carries over, as UNCHANGED does. */
   #addWrites(part: Part, value: Value, isCarried: boolean): boolean {
     const { source, values, ids } = this.vector;
     const isSame = value === source.last(part);

@@ -1,3 +1,5 @@
+// Runs learned steps (see learned-steps.ts) for one thread. It chooses the layout of the state vector from the first
+// states, rebuilds the cache when a state does not fit, and lets `Payoff` decide when learning is used at all.
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import type { State } from "../../../search/expander.ts";
@@ -26,10 +28,13 @@ export class Learner {
   readonly #codec: StateCodec;
   readonly #options: LearningOptions;
   readonly #payoff: Payoff;
+  /** How each variable is split into slots; null before the first state. */
   #variables: readonly Part[] | null = null;
   #plan: LearningPlan | null = null;
+  /** The cache for the current layout. Setting it to null discards all that was learned. */
   #cursor: StepCursor | null = null;
   #states = 0;
+  /** The number of the next state whose steps are verified. The intervals double, up to a limit. */
   #nextCheck = 1;
 
   constructor(tools: SearchTools, codec: StateCodec, options: LearningOptions, thread: number) {
@@ -60,7 +65,7 @@ export class Learner {
     return cursor;
   }
 
-  /** See `Payoff`. */
+  /** Whether the cost of a state is still likely to fall; see `Payoff`. */
   get isWarmingUp(): boolean {
     return this.#payoff.isWarmingUp;
   }
@@ -83,17 +88,20 @@ export class Learner {
     return bytes > this.#options.maxBytes * (bypass.isCheapToDrop ? tuning.learning.bypassedShare : 1);
   }
 
+  /** Starts an empty cache with the same layout, to free memory. */
   #drop({ bypass }: LearnedSteps): void {
     bypass.forgetEvaluations();
     this.#cursor = this.#newCursor(bypass);
   }
 
+  /** Changes the layout so that this state fits, which discards the cache. */
   #widen(state: State): void {
     this.#variables?.forEach((part, i) => part.widen(state[i]));
     this.#cursor = null;
   }
 
-  /** Called when learning has not paid. Sets get one trial by element, and are joined again if that fails too. */
+  /** Called when learning has not paid. Sets get one trial with a slot for each element, and become single slots again
+   *  if that fails too. Returns whether there is a new layout to try. */
   readonly #retry = (hasPaid: boolean): boolean => {
     if (this.#splitSets(tuning.learning.minSetValues)) return true;
     const failed = hasPaid ? [] : (this.#variables ?? []).filter(({ universe }) => universe !== null);
@@ -106,12 +114,12 @@ export class Learner {
   #splitSets(minValues: number): boolean {
     if (this.#cursor === null) return false;
     const { layout, values } = this.#cursor.learned.vector;
-    const crowded = layout.variables
+    const candidates = layout.variables
       .filter((part, i) => part.isSlot && part.maySplitSet && this.#plan?.reads.changedByElement[i] === 1)
       .map((part) => ({ part, sets: values.valuesOf(part) }))
       .filter(({ sets }) => sets.length >= minValues);
-    for (const { part, sets } of crowded) part.splitSet(sets);
-    if (crowded.every(({ part }) => part.isSlot)) return false;
+    for (const { part, sets } of candidates) part.splitSet(sets);
+    if (candidates.every(({ part }) => part.isSlot)) return false;
     this.#cursor = null;
     return true;
   }

@@ -1,3 +1,5 @@
+// Prepares a problem for learned steps (see learned-steps.ts): it splits Next and the checks into instances, each of
+// which gets a decision tree that caches its results.
 import { builtin } from "../../../core/ir/builtins.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../../../core/ir/ir.ts";
@@ -22,6 +24,8 @@ export function isLearnable({ program, next, checks, view }: Problem): boolean {
   return !evaluated.some((e) => hasEffectOrHiddenInput(program, e));
 }
 
+/** An instance, with the kind of evaluation that it needs. Its index in `LearningPlan.units` is the number of its
+ *  tree. */
 export interface Unit extends Instance {
   readonly subject: Subject;
 }
@@ -32,6 +36,7 @@ export class LearningPlan {
   readonly evaluator: Evaluator;
   /** The instances of Next, the constraints, the action properties and the invariants, each in their order. */
   readonly units: readonly Unit[];
+  /** The indices in `units` at which the three kinds of check begin. */
   readonly firstConstraint: number;
   readonly firstProperty: number;
   readonly firstInvariant: number;
@@ -62,9 +67,10 @@ export class LearningPlan {
 
   /** Translates a label of an instance to one that the search's own evaluator has for Next; -1 if there is none. */
   labelOf({ expr, within }: Unit, label: number): number {
-    const own = this.evaluator.labels[label];
-    const outer = { name: within?.name ?? own.name, defined: (within ?? this.#next).span };
-    const { name, defined } = own.defined === expr.span ? outer : own;
+    const ofInstance = this.evaluator.labels[label];
+    // a label that names only the instance's own expression stands for the definition around it
+    const enclosing = { name: within?.name ?? ofInstance.name, defined: (within ?? this.#next).span };
+    const { name, defined } = ofInstance.defined === expr.span ? enclosing : ofInstance;
     return this.#tools.evaluator.labels.findIndex((other) => other.name === name && other.defined === defined);
   }
 }

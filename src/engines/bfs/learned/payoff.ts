@@ -1,7 +1,9 @@
+// The cost control of learned steps, the cache of learned-steps.ts. All work is counted in ticks, not in time.
 import { ticksSpent, tuning } from "../../../runtime/index.ts";
 
 const { warmUp, firstCredit, maxCredit, margin, pausePerCredit, lateWarmUp, earlyEnd } = tuning.learning;
 
+/** The flag that all threads share. Only the leading thread writes it. */
 interface Team {
   learningPays: boolean;
 }
@@ -14,16 +16,20 @@ interface Team {
 export class Payoff {
   readonly #isEager: boolean;
   readonly #team: Team;
-  readonly #leads: boolean;
+  readonly #isLeader: boolean;
+  /** Whether learned steps are in use. Otherwise the thread is in a period of ordinary expansion. */
   #isOn = false;
+  /** Whether the credit has risen above its initial amount in this trial. */
   #hasPaid = false;
   /** The ticks at the start of the last state. */
-  #last = -1;
+  #stateStart = -1;
+  /** The work and the states of the current ordinary period, which ends after `#pause` ticks. */
   #periodTicks = 0;
   #periodStates = 0;
   #pause: number = warmUp;
   #nextPause = firstCredit * pausePerCredit;
   #credit = 0;
+  /** The work per state that learned steps must stay below to earn credit. */
   #ticksPerState = 0;
   /** The ticks that are left of the first ordinary period and of the misses that follow it. */
   #warmUpLeft: number = warmUp + firstCredit;
@@ -33,7 +39,7 @@ export class Payoff {
   /** `startsLate`: learning is less likely to pay, so its first trial waits longer. */
   constructor(isEager: boolean, startsLate: boolean, team: Team, leads: boolean) {
     this.#team = team;
-    this.#leads = leads;
+    this.#isLeader = leads;
     this.#isEager = isEager;
     if (!startsLate) return;
     this.#pause = lateWarmUp;
@@ -52,7 +58,7 @@ export class Payoff {
 
   /** Called before each state; returns whether to use learned steps for it. */
   begin(): boolean {
-    this.#last = ticksSpent();
+    this.#stateStart = ticksSpent();
     return this.#isOn;
   }
 
@@ -68,14 +74,15 @@ export class Payoff {
   /** Called after each state. When the credit is used up, `retry` may change the method and so earn a new one. It is
    *  told whether the present method has paid since the last pause. */
   end(retry: (hasPaid: boolean) => boolean): void {
-    const spent = ticksSpent() - this.#last;
+    const spent = ticksSpent() - this.#stateStart;
     if (this.#warmUpLeft > 0) this.#warmUpLeft -= spent;
     if (this.#isEager) this.#isOn = true;
-    else if (this.#isOn) this.#settle(spent, retry);
-    else this.#wait(spent);
+    else if (this.#isOn) this.#afterLearnedState(spent, retry);
+    else this.#afterOrdinaryState(spent);
   }
 
-  #settle(spent: number, retry: (hasPaid: boolean) => boolean): void {
+  /** Accounts for a state that was expanded with learning on, and pauses learning if the credit is gone. */
+  #afterLearnedState(spent: number, retry: (hasPaid: boolean) => boolean): void {
     this.#credit = Math.min(maxCredit, this.#credit + this.#ticksPerState - spent);
     if (this.#credit === maxCredit) this.#nextPause = warmUp;
     if (!this.#hasPaid && this.#credit > firstCredit) this.#announce(true);
@@ -104,13 +111,14 @@ export class Payoff {
   #announce(hasPaid: boolean): void {
     this.#firstTrial = null;
     this.#hasPaid = hasPaid;
-    if (this.#leads) this.#team.learningPays = hasPaid;
+    if (this.#isLeader) this.#team.learningPays = hasPaid;
   }
 
-  #wait(spent: number): void {
+  /** Accounts for an ordinary state, and starts a trial when the pause is over. */
+  #afterOrdinaryState(spent: number): void {
     this.#periodTicks += spent;
     this.#periodStates++;
-    if (this.#periodTicks < this.#pause || !(this.#leads || this.#team.learningPays)) return;
+    if (this.#periodTicks < this.#pause || !(this.#isLeader || this.#team.learningPays)) return;
     this.#isOn = true;
     this.#credit = firstCredit;
     this.#ticksPerState = Math.floor((margin * this.#periodTicks) / this.#periodStates);

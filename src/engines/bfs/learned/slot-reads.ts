@@ -1,3 +1,6 @@
+// Translates the reads that generated code reports (variables, and paths into them) to slots of the state vector.
+// Learned steps cache a result under exactly these slots, so reporting too few would be unsound; too many only costs
+// hits.
 import { indexOfKey } from "../../../core/value/apply.ts";
 import { Hashed } from "../../../core/value/nodes.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
@@ -18,6 +21,7 @@ export class SlotReads implements ReadObserver {
   readonly slots: number[] = [];
   isDiscarded = false;
   #variables: readonly Part[] = [];
+  /** The number of slots of one state. Those of the source state come first, then those of the successor. */
   #width = 0;
   #subject: Subject = "action";
   #isRead = new Uint8Array(0);
@@ -27,6 +31,7 @@ export class SlotReads implements ReadObserver {
     this.changedByElement = new Uint8Array(variables);
   }
 
+  /** Starts recording a new evaluation. */
   begin({ variables, slots }: Layout, subject: Subject): void {
     if (this.#isRead.length < 2 * slots.length) this.#isRead = new Uint8Array(2 * slots.length);
     for (const slot of this.slots) this.#isRead[slot] = 0;
@@ -85,11 +90,13 @@ export class SlotReads implements ReadObserver {
     }
   }
 
-  /** The next values of an action, or of an ENABLED in a state predicate, follow from its other reads. */
+  /** Whether a read of a primed variable needs no slot. In an action, or in an ENABLED inside a state predicate, the
+   *  next value was computed from other reads, unless it is carried over from the current state. */
   #isDerived(variable: number, isPrimed: boolean): boolean {
     return isPrimed && this.#subject !== "step" && this.carried[variable] === 0;
   }
 
+  /** Follows the path as far as the layout splits the variable, and records all slots of the part there. */
   #read(variable: number, isPrimed: boolean, path: readonly unknown[], isDomain: boolean): void {
     spend(ticks.trackedRead);
     if (this.#isDerived(variable, isPrimed)) return;
@@ -104,6 +111,7 @@ export class SlotReads implements ReadObserver {
     this.#add(part, isPrimed);
   }
 
+  /** Returns the first slot of the state that is being read. */
   #offset(isPrimed: boolean): number {
     return this.#subject === "state" || (this.#subject === "step" && isPrimed) ? this.#width : 0;
   }
@@ -132,6 +140,7 @@ function indexIn(like: Mapping, key: unknown): number {
   return isListed(key) ? indexOfKey(like, key) : -1;
 }
 
+/** Whether a runtime value is an ordinary value without lazy parts, which can be compared without an evaluation. */
 function isListed(key: unknown): key is Value {
   if (typeof key !== "object") return true;
   if (!(key instanceof Hashed)) return false;

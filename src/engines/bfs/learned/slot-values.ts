@@ -6,17 +6,21 @@ import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import type { Part } from "./layout.ts";
 
-/** Gives an id to each pair of a slot and a value in it. */
+/** Interns the values in a state vector: each pair of a slot and a value in it gets an id. Two states then agree in a
+ *  slot exactly if they have the same id there. */
 export class SlotValues {
+  /** The value of each id. */
   readonly values: Value[] = [];
   /** Two words for each id: the term that it adds to the hash of the slot's parent; see NOTE(hash). */
   readonly terms = new IntList();
   /** An estimate of the memory in use, including the values. */
   bytes = 0;
+  /** The slot of each id. */
   readonly #slots = new IntList();
   /** A hash table with open addressing. Each entry has two words: a hash, and the id plus 1. */
   #table = new Int32Array(1 << 10);
 
+  /** Returns the id of the value in this slot, and creates it if it is new. */
   idOf({ first: slot, key, isBit }: Part, value: Value): number {
     const hash = hashValue(value) + Math.imul(slot, 0x9e3779b1);
     const table = this.#table;
@@ -30,6 +34,7 @@ export class SlotValues {
     table[at] = hash;
     table[at + 1] = this.values.push(value);
     this.#slots.push(slot);
+    // an absent element adds nothing to the hash of its set; `secondWord` returns the other half of the last hash
     const isAbsent = isBit && value === false;
     this.terms.push(isAbsent ? 0 : hashEntry(hashValue(key), secondWord(), hashValue(value), secondWord()));
     this.terms.push(isAbsent ? 0 : secondWord());

@@ -1,3 +1,6 @@
+// Splits Next and the checks into instances, the units that learned steps cache separately. For example,
+// `\E p \in {1, 2} : Send(p) \/ Receive(p)` has four. A smaller instance reads fewer slots, so its cached results apply
+// to more states.
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, BoundVariable, Definition, Expr, LocalId } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
@@ -39,19 +42,23 @@ export class InstanceSplitter {
     this.#variables = variables;
   }
 
+  /** Returns the disjuncts of an action ("or"), or the conjuncts of a check ("and"). */
   split(e: Expr, junction: "or" | "and"): readonly Instance[] {
     return this.#split(e, junction, { bound: [], within: null, copies: 1 });
   }
 
   #split(e: Expr, junction: "or" | "and", scope: Scope): readonly Instance[] {
     const quantifier = junction === "or" ? "exists" : "forall";
-    const all = (parts: readonly Expr[]): readonly Instance[] => parts.flatMap((x) => this.#split(x, junction, scope));
-    if (e.kind === junction) return all(e.items);
-    const inner = e.kind === quantifier ? this.#bind(e, scope) : e.kind === "apply" ? this.#unfold(e, scope) : null;
+    const splitEach = (parts: readonly Expr[]): readonly Instance[] =>
+      parts.flatMap((x) => this.#split(x, junction, scope));
+    if (e.kind === junction) return splitEach(e.items);
+    const inner =
+      e.kind === quantifier ? this.#splitQuantifier(e, scope) : e.kind === "apply" ? this.#unfold(e, scope) : null;
     if (inner !== null) return inner.scopes.flatMap((each) => this.#split(inner.body, junction, each));
-    const elements = junction === "and" ? this.#byElement(e, scope) : null;
-    if (elements !== null) return all(elements);
-    // Substituting the values would make constants of subexpressions, which are evaluated by other rules.
+    const elements = junction === "and" ? this.#splitMembership(e, scope) : null;
+    if (elements !== null) return splitEach(elements);
+    // The expression cannot be split further. Its locals are bound by a quantifier over singletons: substituting the
+    // values would make constants of subexpressions, which are evaluated by other rules.
     const bindings = scope.bound
       .filter(({ variable }) => freeLocals(e).has(variable.id))
       .map(({ variable, value }) => ({ variable, set: literal(setOfSorted([value]), e) }));
@@ -61,9 +68,9 @@ export class InstanceSplitter {
   }
 
   /** Splits a quantifier by its last variable, which changes slowest; null if it cannot be split. */
-  #bind(e: Quantifier, scope: Scope): { readonly body: Expr; readonly scopes: readonly Scope[] } | null {
+  #splitQuantifier(e: Quantifier, scope: Scope): { readonly body: Expr; readonly scopes: readonly Scope[] } | null {
     const sets = e.bindings.map(({ variable, set }) =>
-      variable.tuple === null ? this.#constant(set, scope) : undefined,
+      variable.tuple === null ? this.#constantValue(set, scope) : undefined,
     );
     const set = sets.at(-1);
     // every set is evaluated, and may fail, even if another one is empty
@@ -88,7 +95,7 @@ export class InstanceSplitter {
       return null;
     const bound: Scope["bound"][number][] = [];
     for (const [i, { id, name }] of within.parameters.entries()) {
-      const value = this.#constant(e.arguments[i], scope);
+      const value = this.#constantValue(e.arguments[i], scope);
       if (value === undefined || !this.#actsAsValue(e.arguments[i], value)) return null;
       bound.push({ variable: { id, name, tuple: null }, value });
     }
@@ -112,7 +119,7 @@ export class InstanceSplitter {
    * Splits `f \in [S -> T]` and `r \in [a : T]`, where the layout splits the function by the same domain. A test of one
    * element need not build T, so T must be constant: an error in building it has then ended the search at its start.
    */
-  #byElement(e: Expr, scope: Scope): readonly Expr[] | null {
+  #splitMembership(e: Expr, scope: Scope): readonly Expr[] | null {
     if (e.kind !== "builtin" || e.operator !== "\\in") return null;
     const [f, given] = e.arguments;
     const { program } = this.#evaluator;
@@ -141,21 +148,22 @@ export class InstanceSplitter {
       return areEqual(names, keys) ? fields.map(({ value }) => value) : null;
     }
     if (set.kind !== "builtin" || set.operator !== "->") return null;
-    const domain = this.#constant(set.arguments[0], scope);
+    const domain = this.#constantValue(set.arguments[0], scope);
     return isSet(domain) && areEqual(domain.elements, keys) ? keys.map(() => set.arguments[1]) : null;
   }
 
+  /** Returns the part of the layout that a variable, or a path of constant keys into one, denotes. */
   #partOf(given: Expr, scope: Scope): Part | undefined {
     const e = throughNames(this.#evaluator.program, given);
     if (e.kind === "variable") return this.#variables[e.variable];
     if (e.kind !== "select") return undefined;
-    const wanted = this.#constant(e.argument, scope);
+    const wanted = this.#constantValue(e.argument, scope);
     if (wanted === undefined) return undefined;
     return this.#partOf(e.function, scope)?.children.find(({ key }) => areEqual([key], [wanted]));
   }
 
   /** Returns the value of a constant expression; undefined if it is not constant, is too costly, or fails. */
-  #constant(e: Argument, { bound }: Scope): Value | undefined {
+  #constantValue(e: Argument, { bound }: Scope): Value | undefined {
     if (e.kind === "lambda") return undefined;
     const closed = substitute(
       e,

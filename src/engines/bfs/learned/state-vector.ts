@@ -1,3 +1,6 @@
+// The state representation of learned steps. A state is a tree of parts (layout.ts), whose leaves are slots. The hash
+// of a function or set is a seed plus one term for each entry, so changing a slot updates the fingerprint without
+// rehashing the state. All hashes have two 32-bit words, stored at `2 * index` and `2 * index + 1`.
 import { functionSeed, hashEntry, hashValue, secondWord, setSeed } from "../../../core/value/hash.ts";
 import { BuiltParts } from "./built-parts.ts";
 import type { Layout, Part } from "./layout.ts";
@@ -53,12 +56,14 @@ export class StateVector {
     this.#setTerm(part.index, terms.at(2 * id), terms.at(2 * id + 1));
   }
 
+  /** Updates the term of a function after its slots were set. */
   rehash({ index }: Part): void {
     const at = 2 * index;
     const first = hashEntry(this.#keys[at], this.#keys[at + 1], this.#hashes[at], this.#hashes[at + 1]);
     this.#setTerm(index, first, secondWord());
   }
 
+  /** Replaces a part's term in the hash of its parent. */
   #setTerm(index: number, first: number, second: number): void {
     const terms = this.#terms;
     const parent = 2 * this.layout.parents[index];
@@ -82,8 +87,9 @@ export class StateVector {
       let owner = this.#owners[slot];
       changes[2 * owner] += terms.at(2 * id) - terms.at(2 * old);
       changes[2 * owner + 1] += terms.at(2 * id + 1) - terms.at(2 * old + 1);
-      const following = i + 2 < to ? pairs[i + 2] : width;
-      for (; following >= this.#ends[owner]; owner = parents[owner]) this.#propagate(2 * owner, 2 * parents[owner]);
+      // a part passes its change up once the next write lies beyond its slots
+      const nextSlot = i + 2 < to ? pairs[i + 2] : width;
+      for (; nextSlot >= this.#ends[owner]; owner = parents[owner]) this.#propagate(2 * owner, 2 * parents[owner]);
     }
     const state = 2 * parents.length;
     this.words[0] = this.#hashes[state] + changes[state];
@@ -91,6 +97,7 @@ export class StateVector {
     changes[state] = changes[state + 1] = 0;
   }
 
+  /** Passes the pending change of a part's hash to its parent. Both arguments are word offsets. */
   #propagate(at: number, parent: number): void {
     const changes = this.#changes;
     const first = (this.#hashes[at] + changes[at]) | 0;
@@ -100,6 +107,7 @@ export class StateVector {
     changes[parent + 1] += secondWord() - this.#terms[at + 1];
   }
 
+  /** Reverts a `write`, so that the successor equals the source state again. */
   undo(pairs: Int32Array, from: number, to: number): void {
     const { ids, width } = this;
     for (let i = from; i < to; i += 2) ids[width + pairs[i]] = ids[pairs[i]];

@@ -1,3 +1,4 @@
+// Presents the cached steps of learned-steps.ts to the `Expander`. `KnownSteps` documents the methods.
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { KnownSteps, State } from "../../../search/expander.ts";
 import type { SearchTools } from "../../../search/search-tools.ts";
@@ -9,6 +10,7 @@ import type { VectorCodec } from "./vector-codec.ts";
 export class StepCursor implements KnownSteps {
   readonly learned: LearnedSteps;
   readonly codec: VectorCodec;
+  /** The fingerprint of the current successor. */
   readonly words: Int32Array;
   between = 0;
   readonly #tools: SearchTools;
@@ -25,6 +27,7 @@ export class StepCursor implements KnownSteps {
     this.#tools = tools;
   }
 
+  /** Starts at the first step of a new source state. `isChecked` says that the state is in the self-check's sample. */
   begin(isChecked: boolean): void {
     this.#from = this.#to = this.between = 0;
     this.#isCheckDue ||= isChecked;
@@ -34,6 +37,7 @@ export class StepCursor implements KnownSteps {
     const { steps, vector } = this.learned;
     const { buffer } = steps;
     vector.undo(buffer, this.#from, this.#to);
+    // a step is a label, a number of words, and then its writes; an intermediate state has only the first two
     let at = this.#to;
     for (; at < steps.length && buffer[at] === betweenLabel; at += 2) this.between++;
     if (at === steps.length) return -1;

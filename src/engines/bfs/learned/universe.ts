@@ -4,10 +4,11 @@ import { KindMismatch, strictCompare } from "../../../core/value/strict.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
 
-/**
- * The elements that a set has had, in ascending order. The set gets one Boolean slot for each. They are comparable with
- * each other, so whether an operation on some of them fails does not depend on which others are in the set.
- */
+/** The elements that a set variable has had so far, in ascending order. Learned steps give the set one Boolean slot for
+ *  each, so that a test of one element depends on one slot.
+ *
+ *  Invariant: the elements are comparable with each other. So whether an operation on some of them fails does not
+ *  depend on which others are in the set. */
 export class Universe {
   readonly elements: readonly Value[];
   readonly #index: ListIndex;
@@ -17,11 +18,12 @@ export class Universe {
     this.#index = new ListIndex(elements);
   }
 
-  /** Returns -1 for a value that is not an element. */
+  /** Returns the position of an element; -1 for any other value. */
   indexOf(value: Value): number {
     return this.#index.find(value);
   }
 
+  /** Whether TLC can compare the value with every element. */
   isComparable(value: Value): boolean {
     try {
       for (const element of this.elements) strictCompare(element, value);
@@ -45,7 +47,8 @@ export class Universe {
     return bits;
   }
 
-  /** Adds the elements of `sets`. Returns null if one is not a set, or if the elements are too many or incomparable. */
+  /** Returns a universe that also has the elements of `sets`. Returns null if one is not a set, or if the elements are
+   *  too many or incomparable. */
   extend(sets: readonly Value[]): Universe | null {
     const all: Value[] = [...this.elements];
     for (const set of sets) {

@@ -1,3 +1,6 @@
+// Converts between the two forms of a state: the bytes in the queue, and the vector of slots that learned steps use.
+// Both directions skip the variables that have not changed. A reference is the number of a value in the dictionary of
+// `StateCodec`.
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import { ByteReader, ByteWriter } from "../byte-writer.ts";
@@ -33,17 +36,17 @@ export class VectorCodec {
     const reader = this.#reader;
     const starts = this.#starts;
     const source = this.#source;
-    const last = source.at === 0 ? null : source.bytes;
+    const lastBytes = source.at === 0 ? null : source.bytes;
     reader.bytes = bytes;
     reader.at = at;
     for (let i = 0; i < variables.length; i++) {
       const start = reader.at;
       let from = starts[i];
       // no encoding is a prefix of another, and neighbours in the queue share most variables
-      if (last !== null) while (from < starts[i + 1] && last[from] === bytes[reader.at++]) from++;
-      if (last === null || from < starts[i + 1]) {
+      if (lastBytes !== null) while (from < starts[i + 1] && lastBytes[from] === bytes[reader.at++]) from++;
+      if (lastBytes === null || from < starts[i + 1]) {
         reader.at = start;
-        if (!this.#read(variables[i])) return false;
+        if (!this.#readPart(variables[i])) return false;
       }
       starts[i] = start - at;
     }
@@ -54,13 +57,15 @@ export class VectorCodec {
     return true;
   }
 
-  #read(part: Part): boolean {
+  /** Reads one part. A function whose header shows the expected domain is read slot by slot, and any other value as a
+   *  whole. */
+  #readPart(part: Part): boolean {
     const { like, children } = part;
     if (part.universe !== null) return this.#load(part, this.#codec.readValue(this.#reader));
     if (like === null) return this.#readSlot(part);
     if (!this.#codec.readHeader(like, this.#reader)) return this.#load(part, this.#codec.readValue(this.#reader));
     this.#loaded[part.index] = undefined;
-    for (let i = 0; i < children.length; i++) if (!this.#read(children[i])) return false;
+    for (let i = 0; i < children.length; i++) if (!this.#readPart(children[i])) return false;
     this.#vector.rehash(part);
     spend(children.length);
     return true;
@@ -82,6 +87,7 @@ export class VectorCodec {
     return true;
   }
 
+  /** Sets the slots of a part from its value. Returns false if the value does not fit the layout. */
   #load(part: Part, value: Value): boolean {
     if (this.#loaded[part.index] === value) return true;
     this.#loaded[part.index] = value;
@@ -106,23 +112,24 @@ export class VectorCodec {
       const part = variables[i];
       if (!vector.isChanged(part))
         for (let at = this.#starts[i]; at < this.#starts[i + 1]; at++) writer.byte(bytes[at]);
-      else if (part.isSlot || (part.like !== null && !isCompact && !isWide(part))) this.#write(part, writer);
+      else if (part.isSlot || (part.like !== null && !isCompact && !isWide(part))) this.#writePart(part, writer);
       else this.#codec.writeValue(vector.successor.update(part), writer);
     }
     spend(variables.length);
   }
 
-  #write({ like, children, first }: Part, writer: ByteWriter): void {
+  /** Writes a part of the successor slot by slot. */
+  #writePart({ like, children, first }: Part, writer: ByteWriter): void {
     if (like !== null) {
       this.#codec.writeHeader(like, writer);
-      for (let i = 0; i < children.length; i++) this.#write(children[i], writer);
+      for (let i = 0; i < children.length; i++) this.#writePart(children[i], writer);
       return spend(children.length);
     }
     const vector = this.#vector;
     const id = vector.ids[vector.width + first];
     if (id >= this.#references.length) this.#grow(id);
-    const known = this.#references[id];
-    if (known > 0) this.#codec.writeReference(known - 1, writer);
+    const referencePlusOne = this.#references[id];
+    if (referencePlusOne > 0) this.#codec.writeReference(referencePlusOne - 1, writer);
     else this.#references[id] = this.#codec.writeValue(vector.values.values[id], writer) + 1;
   }
 
@@ -135,4 +142,5 @@ export class VectorCodec {
 
 const isWide = ({ first, end }: Part): boolean => end - first > tuning.learning.maxWrittenSlots;
 
+/** The number of entries in the cache `#recent`; a power of two. */
 const recentCount = 1 << 12;

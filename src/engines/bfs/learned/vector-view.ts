@@ -1,3 +1,4 @@
+// Turns a state vector (one id for each slot; see layout.ts) back into TLA+ values, when an evaluation needs them.
 import type { Value } from "../../../core/value/value.ts";
 import { spend, ticks } from "../../../runtime/index.ts";
 import type { BuiltParts } from "./built-parts.ts";
@@ -10,7 +11,8 @@ export class VectorView {
   readonly #values: readonly Value[];
   readonly #cache: BuiltParts;
   /** The ids from which `#parts` was built. */
-  readonly #built: Int32Array;
+  readonly #builtFrom: Int32Array;
+  /** The last value that was built for each part. */
   readonly #parts: Value[];
   readonly #state: Value[];
 
@@ -19,7 +21,7 @@ export class VectorView {
     this.#ids = ids;
     this.#values = values;
     this.#cache = cache;
-    this.#built = new Int32Array(ids.length).fill(-1);
+    this.#builtFrom = new Int32Array(ids.length).fill(-1);
     this.#parts = layout.parts.map(() => false);
     this.#state = layout.variables.map(() => false);
   }
@@ -40,22 +42,24 @@ export class VectorView {
   update(part: Part): Value {
     const { first, end, like, children, index } = part;
     let slot = first;
-    while (slot < end && this.#built[slot] === this.#ids[slot]) slot++;
+    while (slot < end && this.#builtFrom[slot] === this.#ids[slot]) slot++;
     spend(1 + ((slot - first) >> 2));
     if (slot === end) return this.#parts[index];
     if (part.universe !== null) return (this.#parts[index] = this.#updateSet(part));
-    if (like === null) return (this.#parts[index] = this.#values[(this.#built[slot] = this.#ids[slot])]);
+    // a slot holds its value itself; any other part is rebuilt from its children
+    if (like === null) return (this.#parts[index] = this.#values[(this.#builtFrom[slot] = this.#ids[slot])]);
     spend(ticks.builtPart);
     const elements: Value[] = [];
     for (let i = 0; i < children.length; i++) elements.push(this.update(children[i]));
     return (this.#parts[index] = this.#cache.build(part, elements, this.#ids));
   }
 
+  /** Rebuilds a set from the Boolean slots of its elements. */
   #updateSet(part: Part): Value {
     const { children } = part;
     const elements: Value[] = [];
     for (const { first, index, key } of children) {
-      this.#parts[index] = this.#values[(this.#built[first] = this.#ids[first])];
+      this.#parts[index] = this.#values[(this.#builtFrom[first] = this.#ids[first])];
       if (this.#parts[index] === true) elements.push(key);
     }
     spend(ticks.builtPart + (children.length >> 1));

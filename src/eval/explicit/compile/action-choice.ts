@@ -1,3 +1,6 @@
+// Generates the JavaScript for the nondeterministic choices of an action: its disjuncts, `\E`, and `x' \in S`. Normally
+// they become loops over all alternatives. For random walks they ask a sampler instead (`R.sampler`, where `R` is the
+// runtime machine of the generated code).
 import type { Span } from "../../../base/span.ts";
 import type { Expr, VariableId } from "../../../core/ir/ir.ts";
 import type { ActionContext } from "./action-context.ts";
@@ -22,7 +25,7 @@ export function disjunctBlocks(count: number, context: ActionContext): readonly 
 }
 
 /** Opens the loop over a set that an action chooses from. `set` is its name in the generated code, and the returned
- *  `name` is that of the element. */
+ *  `name` is that of the element. `assigned` is the variable of `x' \in S`, if that is the choice. */
 export function openChoice(
   set: string,
   span: Span,
@@ -44,6 +47,7 @@ export function openChoices({ bindings, body }: Quantifier, context: ActionConte
   return bounds.reduceRight<ActionContext>(
     (outer, bound) => {
       const isEnabled = context.target === "enabled"; // one element is enough
+      // an infinite set is an error, unless a replay supplies witnesses (`R.pins`) in its place
       if (!isSampled(context) && !isEnabled && !bound.listed)
         outer.block.line(
           `if (R.pins === null) requireEnumerableSet(${bound.set}, ${outer.unit.base.site(bound.span)});`,

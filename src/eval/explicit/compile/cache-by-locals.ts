@@ -1,3 +1,5 @@
+// Part of the compiler from TLA+ to JavaScript. A `Piece` is a generated expression, and `keep` stores one in a
+// constant. The operation cache is a global table from an operator and two operands to a result.
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
 import { newOperator } from "../runtime/operation-cache.ts";
@@ -11,15 +13,18 @@ export function cacheByLocals(e: Expr, context: CompileContext, generate: (inner
   const keys = keysOf(e, context);
   if (keys === null || keys.length < 1 || keys.length > 2) return generate(context);
   const { unit, block } = context;
+  // the expression acts as an operator of its own, whose operands are the locals
   const operands = [newOperator(), keys[0], keys.at(1) ?? 0].join(", ");
+  // a replay with witnesses skips elements, so it bypasses the cache; the slot -1 stands for that
   const isUsable = [unit.cacheCondition(e) ?? [], "R.pins === null", "R.witnesses === null"].flat().join(" && ");
   const slot = keep(context, `${isUsable} ? slotOf(${operands}) : -1`, "int").code;
   const result = unit.base.fresh("m");
   block.line(`let ${result} = recalled(${slot}, ${operands});`);
-  const miss = { ...context, block: block.braced(`if (${result} === undefined)`) };
-  const unmade = keep(miss, "demand.unmade", "int").code;
-  const { code, type } = generate(miss);
-  miss.block.line(`${result} = keepListed(demand.unmade === ${unmade} ? ${slot} : -1, ${operands}, ${code});`);
+  const onMiss = { ...context, block: block.braced(`if (${result} === undefined)`) };
+  // a result with a deferred error is not stored; see NOTE(demand)
+  const unmade = keep(onMiss, "demand.unmade", "int").code;
+  const { code, type } = generate(onMiss);
+  onMiss.block.line(`${result} = keepListed(demand.unmade === ${unmade} ? ${slot} : -1, ${operands}, ${code});`);
   return { code: result, type };
 }
 
@@ -28,16 +33,16 @@ function keysOf(e: Expr, { unit, environment, mode }: CompileContext): readonly 
   const { analysis, base } = unit;
   if (unit.traced || base.profiled !== null || base.testObserver !== null) return null;
   if (analysis.mentionsVariable(e) || analysis.mentionsPrime(e) || analysis.isImpure(e)) return null;
-  const isFixed = (body: Expr | undefined): boolean =>
+  const isConstant = (body: Expr | undefined): boolean =>
     body !== undefined && analysis.isConstant(body) && !analysis.isImpure(body) && unit.cacheCondition(body) === null;
   const keys: string[] = [];
   for (const [id, reference] of freeLocals(e)) {
     const entry = environment.get(id);
     if (entry === undefined || reference.kind !== "local" || entry.kind === "inlined") return null;
     if (entry.kind === "value") {
-      if (!isFixed(entry.body)) keys.push(entry.piece.code);
+      if (!isConstant(entry.body)) keys.push(entry.piece.code);
     } else if (entry.kind === "let") {
-      if (entry.definition.parameters.length > 0 || !isFixed(entry.definition.body)) return null;
+      if (entry.definition.parameters.length > 0 || !isConstant(entry.definition.body)) return null;
     } else {
       const access = entry.mode === mode ? entry.current : entry.next;
       // a thunk, like a lazy value, has no hash, and so bypasses the cache

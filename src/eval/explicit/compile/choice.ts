@@ -1,3 +1,6 @@
+// Generates the JavaScript for CHOOSE under symmetry reduction (`base.watched`). CHOOSE takes the least witness, which
+// a permutation may change. So the generated code passes all candidates to runtime/interchange.ts, which tests whether
+// the result depends on that order.
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Expr, LocalId } from "../../../core/ir/ir.ts";
 import { type Access, bind, call, type CompileContext, type Entry, keep, type Piece, within } from "./context.ts";
@@ -20,17 +23,20 @@ export function compileWatchedChoose(e: Choose & { readonly set: Expr }, context
  */
 export function compileLetOfChoice(e: Let, context: CompileContext): Piece | null {
   const { analysis, base } = context.unit;
-  const at = base.watched
-    ? e.definitions.findIndex((d) => d.parameters.length === 0 && !d.recursive && isChoice(d.body))
+  const index = base.watched
+    ? e.definitions.findIndex(
+        (definition) => definition.parameters.length === 0 && !definition.recursive && isChoice(definition.body),
+      )
     : -1;
-  if (at < 0) return null;
-  const { id, body: choice } = e.definitions[at];
-  const later = e.definitions.slice(at + 1);
+  if (index < 0) return null;
+  const { id, body: choice } = e.definitions[index];
+  const later = e.definitions.slice(index + 1);
   const rest: Expr = later.length === 0 ? e.body : { ...e, definitions: later };
   if (!isChoice(choice) || (analysis.usedUnderPrime(rest).has(id) && !isRigid(choice, context))) return null;
-  if (at > 0)
+  // the earlier definitions become an outer LET
+  if (index > 0)
     return compile(
-      { ...e, definitions: e.definitions.slice(0, at), body: { ...e, definitions: e.definitions.slice(at) } },
+      { ...e, definitions: e.definitions.slice(0, index), body: { ...e, definitions: e.definitions.slice(index) } },
       context,
     );
   return withChoice(id, choice, rest, context);
@@ -56,6 +62,8 @@ function isRigid(choice: Choose, { unit: { analysis }, environment }: CompileCon
   );
 }
 
+/** Compiles `body` as a function of the chosen value, bound to `id`, so that the runtime can apply it to each
+ *  candidate. */
 function withChoice(id: LocalId, choice: Choose & { readonly set: Expr }, body: Expr, context: CompileContext): Piece {
   const { base } = context.unit;
   const parameter = base.fresh("p");
@@ -71,6 +79,7 @@ function withChoice(id: LocalId, choice: Choose & { readonly set: Expr }, body: 
   return call(context, "withChosen", ["R", from, testOf(choice, context), value], choice.span, "any");
 }
 
+/** Generates `(parameter) => e`, and returns its name. */
 function closure(parameter: string, e: Expr, context: CompileContext): string {
   const name = context.unit.base.fresh("f");
   const block = context.block.braced(`const ${name} = (${parameter}) =>`, "};");
@@ -78,6 +87,7 @@ function closure(parameter: string, e: Expr, context: CompileContext): string {
   return name;
 }
 
+/** Generates the predicate of the CHOOSE as a function, and returns its name. */
 function testOf(e: Choose, context: CompileContext): string {
   return keep(context, closureOver(e, context, (piece, inner) => asBoolean(piece, inner, "CHOOSE", e.body)).code, "any")
     .code;

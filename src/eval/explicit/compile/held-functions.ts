@@ -1,3 +1,6 @@
+// A static analysis for the compiler from TLA+ to JavaScript. TLC keeps a function lazy if it is first evaluated in
+// order to be applied, which changes the errors that it reports. The compiler needs to know which names may be
+// affected.
 import { children } from "../../../core/ir/children.ts";
 import type { Argument, DefId, LocalId, Parameter, Program } from "../../../core/ir/ir.ts";
 import { reachable } from "../../../core/ir/reachable.ts";
@@ -23,10 +26,10 @@ export function heldFunctions(program: Program): ReadonlySet<LocalId> {
         return valueParts(e).some(mayHoldFunction);
     }
   };
-  const bound = boundExpressions(program);
+  const bindings = boundExpressions(program);
   for (let changed = true; changed; ) {
     changed = false;
-    for (const [id, e] of bound) {
+    for (const [id, e] of bindings) {
       if (locals.has(id) || !mayHoldFunction(e)) continue;
       locals.add(id);
       changed = true;
@@ -42,10 +45,10 @@ export function heldFunctions(program: Program): ReadonlySet<LocalId> {
 
 /** Pairs each parameter and LET definition with the expressions that it may be bound to. */
 function boundExpressions(program: Program): readonly (readonly [LocalId, Argument])[] {
-  const found: (readonly [LocalId, Argument])[] = [];
+  const pairs: (readonly [LocalId, Argument])[] = [];
   const operators = new Map<LocalId, readonly Parameter[]>();
   const bindArguments = (parameters: readonly Parameter[], args: readonly Argument[]): void =>
-    parameters.forEach((p, i) => void (args[i] !== undefined && found.push([p.id, args[i]])));
+    parameters.forEach((parameter, i) => void (args[i] !== undefined && pairs.push([parameter.id, args[i]])));
   for (const definition of program.definitions)
     for (const e of reachable(definition.body)) {
       if (e.kind === "apply") bindArguments(program.definitions[e.definition].parameters, e.arguments);
@@ -53,10 +56,10 @@ function boundExpressions(program: Program): readonly (readonly [LocalId, Argume
       if (e.kind !== "let") continue;
       for (const inner of e.definitions) {
         operators.set(inner.id, inner.parameters);
-        found.push([inner.id, inner.body]);
+        pairs.push([inner.id, inner.body]);
       }
     }
-  return found;
+  return pairs;
 }
 
 /** Returns the subexpressions whose values may be, or be part of, the value of `e`. */

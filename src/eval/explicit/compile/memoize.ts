@@ -1,3 +1,6 @@
+// Generates the JavaScript that memoizes a costly expression by the values of its variables; runtime/memo.ts has the
+// cache. In generated code, `S` is the current state, `N` the next one, and `R` the runtime machine. Mode 1 means that
+// the expression is under a prime.
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
@@ -8,8 +11,8 @@ import { type CompileContext, keep, type Piece } from "./context.ts";
  *  invariant is keyed by its own variables. */
 const costly: ReadonlySet<Expr["kind"]> = new Set(["forall", "exists", "choose", "filter", "map", "let", "box-action"]);
 
-/** Precondition of a memo: the value depends only on the variables that `e` mentions, and no tracer, profiler or
- *  observer needs to see the evaluation. */
+/** Whether the expression gets a memo. Its value must depend only on the variables that it mentions, and no tracer,
+ *  profiler or observer may need to see the evaluation. */
 export function isMemoizable(e: Expr, { unit, frame }: CompileContext): boolean {
   const { analysis, base } = unit;
   if (base.tracksReads) return false; // a hit would hide the reads

@@ -1,3 +1,6 @@
+// Generates the JavaScript for recursive actions. Other actions are inlined into nested loops, with the rest of the
+// action (the continuation) at the innermost point. Recursion cannot be inlined, so it becomes a function that calls
+// its continuation once for each branch.
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Expr, LocalId, Parameter } from "../../../core/ir/ir.ts";
 import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
@@ -51,10 +54,10 @@ export function recursiveAction(
     );
     return;
   }
-  const k = base.fresh("k");
+  const continuationName = base.fresh("k");
   const name = home.functionFor(`${context.target}_${passed.map((p) => p.key).join("_")}`, (functionName, block) => {
     const body = block.braced(
-      `const ${functionName} = (${[k, ...passed.flatMap((p) => p.names)].join(", ")}) =>`,
+      `const ${functionName} = (${[continuationName, ...passed.flatMap((p) => p.names)].join(", ")}) =>`,
       "};",
     );
     const { block: start, frame, environment } = home.inside(body);
@@ -66,31 +69,35 @@ export function recursiveAction(
       environment: bind(environment, entries),
       label: null,
     };
-    compileAction(operator.body, inner, { tail: true, generate: (at) => at.block.line(`${k}();`) });
+    compileAction(operator.body, inner, { tail: true, generate: (at) => at.block.line(`${continuationName}();`) });
   });
-  const after = base.fresh("k");
-  const rest = context.block.braced(`const ${after} = () =>`, "};");
-  next.generate({ ...allMaybe(context), block: rest });
-  context.block.line(`${name}(${[after, ...passed.flatMap((p) => p.codes())].join(", ")});`);
+  const restName = base.fresh("k");
+  const restBlock = context.block.braced(`const ${restName} = () =>`, "};");
+  next.generate({ ...allMaybe(context), block: restBlock });
+  context.block.line(`${name}(${[restName, ...passed.flatMap((p) => p.codes())].join(", ")});`);
 }
 
 /** How an argument is passed: inlined into the specialized function, or as JavaScript arguments. */
 interface PassedArgument {
   /** Distinguishes the specializations. */
   readonly key: string;
+  /** The meaning of the parameter inside the function. */
   readonly entry: Entry;
+  /** The JavaScript parameters, and the generator of the matching arguments at a call. Both are empty if it is
+   *  inlined. */
   readonly names: readonly string[];
   readonly codes: () => readonly string[];
 }
 
-/** Returns null if the argument would have to be inlined, but depends on the scope of the call. */
+/** Decides how to pass an argument. `isPrimed` says that the body primes the parameter, so its next value is needed
+ *  too. Returns null if the argument would have to be inlined, but depends on the scope of the call. */
 function passArgument(argument: Argument, isPrimed: boolean, context: ActionContext): PassedArgument | null {
   const isAction = argument.kind === "lambda" || targetOf(argument, context) !== null || mayAssign(argument, context);
-  const text = isAction || isPrimed || mayAssign(argument, context, true) ? closedForm(argument, context) : null;
-  if (text !== null)
+  const closed = isAction || isPrimed || mayAssign(argument, context, true) ? closedForm(argument, context) : null;
+  if (closed !== null)
     return {
-      key: text.key,
-      entry: { kind: "inlined", argument: text.argument, environment: emptyEnvironment },
+      key: closed.key,
+      entry: { kind: "inlined", argument: closed.argument, environment: emptyEnvironment },
       names: [],
       codes: () => [],
     };
@@ -98,6 +105,7 @@ function passArgument(argument: Argument, isPrimed: boolean, context: ActionCont
   const { mode } = context;
   const { base } = context.unit;
   const [current, next] = [base.fresh("p"), base.fresh("p")];
+  // a value that later assignments may change is passed as a function, and computed at each use
   const changes = changesMeanwhile(argument, context);
   return {
     key: changes ? "c" : "v",

@@ -1,3 +1,6 @@
+// Generates the calls by which compiled code reports the parts of the state that it reads, for learned steps. A `Piece`
+// is a generated expression. Reading a variable first reports all of it. An operation that needs less, such as `x[i]`,
+// then withdraws that report and emits a narrower one. Mode 0 is the current state, and mode 1 the next.
 import type { VariableId } from "../../../core/ir/ir.ts";
 import type { Block } from "./block.ts";
 import type { CompileContext, Piece } from "./context.ts";
@@ -17,6 +20,7 @@ export interface Origin {
 
 type Location = Pick<Origin, "variable" | "mode" | "path">;
 
+/** Emits a report in a block of its own, so that it can be withdrawn later. */
 function report({ variable, mode, path }: Location, context: CompileContext, method = "read"): Origin {
   const block = context.block.child();
   block.line(`R.reads.${method}(${variable}, ${mode === 1}, [${path.join(", ")}]);`);

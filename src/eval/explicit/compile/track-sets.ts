@@ -4,28 +4,31 @@ import { bind, type CompileContext, type Piece, valueEntry } from "./context.ts"
 import { closureOver } from "./logic.ts";
 import { type Origin, wholeOrigin, withdraw } from "./track-reads.ts";
 
-// Narrows the reads of a variable that holds a set to some of its elements; see NOTE(reads).
+// Generates narrower read reports for a variable that holds a set, so that a learned step depends only on the elements
+// that matter; see NOTE(reads) and track-reads.ts. The `Origin` of a generated expression says which variable it reads.
+// Each report must be emitted before its operation, which may fail.
 
 /** Whether an origin is a variable itself, in either state. */
 const isVariable = (origin: Origin | undefined): origin is Origin =>
   origin !== undefined && !origin.isUpdated && origin.path.length === 0;
 
-const subjectOf = ({ variable, mode }: Origin): string => `${variable}, ${mode === 1}`;
+/** The first two arguments of a report: the variable, and whether it is primed. */
+const variableArguments = ({ variable, mode }: Origin): string => `${variable}, ${mode === 1}`;
 
-/** Narrows the read of `set` for a test of membership. Like the others, it must precede the operation. */
+/** Narrows the read of a set to one element, for a test of membership. */
 export function readMember(element: Piece, { origin }: Piece, { block }: CompileContext): void {
   if (!isVariable(origin)) return;
   withdraw(origin);
-  block.line(`R.reads.readMember(${subjectOf(origin)}, ${element.code});`);
+  block.line(`R.reads.readMember(${variableArguments(origin)}, ${element.code});`);
 }
 
-/** Narrows the read of `set` for `set \subseteq T` or `set \in SUBSET T`, which the elements of T cannot make FALSE.
- *  `test` returns the code of that formula for another set. */
+/** Narrows the read of a set to its elements outside T, for `set \subseteq T` or `set \in SUBSET T`. `test` returns the
+ *  code of that formula for another set. */
 export function readExcess({ origin }: Piece, test: (set: string) => string, { block, unit }: CompileContext): void {
   if (!isVariable(origin)) return;
   withdraw(origin);
   const element = unit.base.fresh("x");
-  block.line(`R.reads.readWhere(${subjectOf(origin)}, (${element}) => !${test(`sorted([${element}])`)});`);
+  block.line(`R.reads.readWhere(${variableArguments(origin)}, (${element}) => !${test(`sorted([${element}])`)});`);
 }
 
 /** Reports the elements that a union adds to `set`, or a difference removes, and returns the origin of the result. */
@@ -36,7 +39,8 @@ export function readChanged(set: Piece, change: Piece, { block }: CompileContext
   return { ...origin, isUpdated: true };
 }
 
-/** Narrows the read of a set that `variable` ranges over, where an element has no effect if `test` is FALSE for it. */
+/** Narrows the read of a set that a bound variable ranges over. An element for which `test` is FALSE has no effect, so
+ *  only the elements that pass its leading comparisons are read. */
 export function readSelected(
   { variable, origin }: { readonly variable: BoundVariable; readonly origin?: Origin | undefined },
   test: Expr,
@@ -49,7 +53,7 @@ export function readSelected(
   withdraw(origin);
   const [block] = origin.reports; // before the test that it is a set, whose failure may be caught
   const guard = closureOver({ variable, body }, { ...context, block }, (piece) => `${piece.code} !== false`);
-  block.line(`R.reads.readWhere(${subjectOf(origin)}, ${guard.code});`);
+  block.line(`R.reads.readWhere(${variableArguments(origin)}, ${guard.code});`);
 }
 
 /** Returns the first conjuncts of a formula, as long as they may be evaluated for elements that are not in the set. */

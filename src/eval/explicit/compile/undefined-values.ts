@@ -1,3 +1,6 @@
+// Generates the JavaScript for skipping undefined values; see NOTE(undefined values). Evaluation errors are exceptions.
+// So each operand of a connective, and each branch of an action, gets a `try` block, and the error is rethrown only if
+// it matters. runtime/branches.ts has the functions that this code calls.
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import { groupGuards } from "../../../core/ir/group-guards.ts";
 import type { Argument, Expr } from "../../../core/ir/ir.ts";
@@ -21,17 +24,19 @@ export interface Operands {
   readonly undecided: (block: Block) => void;
 }
 
+/** TLC's semantics, in which the first error ends the evaluation. */
 const strict: Operands = { open: (context) => context, undecided: () => {} };
 
+/** Starts the code of a connective or quantifier. */
 export function operandsIn(context: CompileContext): Operands {
   if (!skipsUndefined(context)) return strict;
-  const first = context.unit.base.fresh("u");
-  context.block.line(`let ${first} = null;`);
+  const firstUndefined = context.unit.base.fresh("u");
+  context.block.line(`let ${firstUndefined} = null;`);
   const applied = keep(context, "demand.applied", "bool").code;
-  const end = `} catch (thrown) { ${first} = excused(thrown, ${first}, ${applied}); }`;
+  const end = `} catch (thrown) { ${firstUndefined} = excused(thrown, ${firstUndefined}, ${applied}); }`;
   return {
     open: (inner) => ({ ...inner, block: inner.block.braced("try", end) }),
-    undecided: (block) => block.line(`if (${first} !== null) throw ${first};`),
+    undecided: (block) => block.line(`if (${firstUndefined} !== null) throw ${firstUndefined};`),
   };
 }
 
@@ -47,14 +52,15 @@ type Generate = (e: Expr, context: ActionContext, next: Continuation) => void;
 export function skippingAction(e: Expr, around: ActionContext, after: Continuation, asAction: Generate): void {
   const context = ownBranch(around);
   const next: Continuation = { tail: after.tail, generate: (at) => after.generate(ownBranch(at)) };
-  const open = assignable(e, context).filter((slot) => !isSurelyAssigned(slot, context));
-  if (open.length === 0) return guard(e, closeLabel(context), next);
+  const unassigned = assignable(e, context).filter((slot) => !isSurelyAssigned(slot, context));
+  if (unassigned.length === 0) return guard(e, closeLabel(context), next);
   const grouped: Expr =
     e.kind === "and" ? { ...e, items: groupGuards(e.items, (item) => assignable(item, context).length === 0) } : e;
   const known = new Set<number>(context.known.keys());
-  if (!open.every((slot) => known.has(slot))) return asAction(grouped, context, next);
+  if (!unassigned.every((slot) => known.has(slot))) return asAction(grouped, context, next);
+  // only the run can tell whether all variables are assigned, so both forms are generated
   joined(context, next, (each) => {
-    const areAssigned = open.map((slot) => `N[${slot}] !== undefined`).join(" && ");
+    const areAssigned = unassigned.map((slot) => `N[${slot}] !== undefined`).join(" && ");
     guard(e, { ...closeLabel(context), block: context.block.braced(`if (${areAssigned})`, "} else {") }, each);
     asAction(grouped, { ...context, block: context.block.child() }, each);
     context.block.line("}");
@@ -64,15 +70,14 @@ export function skippingAction(e: Expr, around: ActionContext, after: Continuati
 const isSurelyAssigned = (slot: number, { known }: ActionContext): boolean =>
   [...known].some(([id, assigned]) => id === slot && assigned === true);
 
+/** Opens a `try` block in which a failure undoes the assignments, and ends only this branch. */
 function ownBranch(context: ActionContext): ActionContext {
   const start = keep(context, "R.branches.open()", "any").code;
   return { ...context, block: context.block.braced("try", `} catch (thrown) { R.branches.end(thrown, ${start}); }`) };
 }
 
-/**
- * Returns the slots that `e` is assumed to assign: in Init the variables that it mentions, elsewhere all if it has a
- * prime.
- */
+/** Returns the slots of the next state that `e` is assumed to assign. In Init these are the variables that it mentions;
+ *  elsewhere they are all variables, if it contains a prime. */
 function assignable(e: Expr, { environment, target, unit }: ActionContext): readonly number[] {
   const { program } = unit.analysis;
   const expansions = [...expansionsOf(e, environment, new Set())];

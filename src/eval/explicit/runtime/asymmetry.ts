@@ -1,3 +1,5 @@
+// The types by which the evaluator detects that an expression breaks SYMMETRY. Each permutation of the symmetric values
+// defines an order of all values; the "real order" is that of the identity. See NOTE(orders) in order-comparison.ts.
 import type { Span } from "../../../base/span.ts";
 import type { Value } from "../../../core/value/value.ts";
 import type { OperatorCall } from "../evaluation-error.ts";
@@ -18,9 +20,9 @@ export interface Interchange {
   readonly comparedOrders: number | null;
   /** Whether some permutation changes the value. */
   moves(value: Value): boolean;
-  /** Returns the position of the value that comes first. `values` is in the real order. */
+  /** Returns, for each order, the position of the value that comes first. `values` is in the real order. */
   firsts(values: readonly Value[]): Variants<number>;
-  /** Returns the positions of the values in sorted order. `values` is in the real order. */
+  /** Returns, for each order, the positions of the values when they are sorted. `values` is in the real order. */
   orders(values: readonly Value[]): Variants<readonly number[]>;
 }
 

@@ -1,3 +1,5 @@
+// Under SYMMETRY, an evaluation that depends on the order of values is repeated in other orders. A value that was
+// cached in one order would then be wrong, so this file turns off the affected caches.
 import type { Span } from "../../../base/span.ts";
 import { equivariance } from "../../../core/ir/equivariance.ts";
 import type { Argument, Program } from "../../../core/ir/ir.ts";
@@ -32,7 +34,8 @@ export class CacheGuards {
     return this.#dependent.size;
   }
 
-  /** Returns null if no order can affect the expression, apart from its free locals. */
+  /** Returns the guard for the caches of an expression. Returns null if no order can affect it, apart from its free
+   *  locals. */
   guardOf(e: Argument): CacheGuard | null {
     if (!mayDependOnOrder(this.#program, e)) return null;
     const guard = this.#guards.get(e) ?? {
@@ -42,7 +45,7 @@ export class CacheGuards {
     return guard;
   }
 
-  /** `span` is the span object of the operator's IR node. */
+  /** Records that an operator has depended on the order. It is identified by the span object of its IR node. */
   invalidate(span: Span): void {
     if (this.#dependent.has(span)) return;
     const isReached = reaches((e) => e.span === span);

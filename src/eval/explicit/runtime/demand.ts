@@ -9,13 +9,15 @@ import { Failure } from "./failure.ts";
 export const demand = {
   /** Whether the `f` of an application `f[x]` is being evaluated. */
   applied: false,
-  /** The number of functions that have stayed lazy so far. A result computed while it changed must not be cached. */
+  /** The number of functions that have stayed lazy so far. It only grows. A result must not be cached if this changed
+   *  during its computation, since it may hide an error. */
   unmade: 0,
-  /** States may hold functions over infinite sets and wide intervals; see `withTotals`. */
+  /** Whether states may hold functions over infinite sets and wide intervals; see `withTotals`. */
   keepsTotals: false,
 };
 
-/** Returns the result of `run`, or of `otherwise` if an evaluation in it fails. */
+/** Returns the result of `run`, or of `otherwise` if an evaluation in it fails. It restores `demand.applied`, which the
+ *  exception may have left changed. */
 export function attempt<T>(run: () => T, otherwise: (failure: Failure) => T): T {
   const { applied } = demand;
   try {

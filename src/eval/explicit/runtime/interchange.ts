@@ -1,3 +1,7 @@
+// The operators that depend on the order of values (CHOOSE, folds and SetToSeq), as they run under SYMMETRY. Each
+// permutation defines an order, and the "real order" is that of the identity. An operator computes its variants: its
+// results in all orders. If they differ, `OrderComparison` repeats the whole evaluation in the other orders; see
+// NOTE(orders). `machine.refuse` gives up the symmetry instead.
 import { equalValues } from "../../../core/value/compare.ts";
 import { makeTuple } from "../../../core/value/construct.ts";
 import type { Value } from "../../../core/value/value.ts";
@@ -88,6 +92,7 @@ export function unmoved(machine: SymmetricMachine, value: Value, operator: strin
 
 const singleVariant = <T>(result: T): Variants<T> => ({ all: [result], indexes: [] });
 
+/** Returns the result in the order that is being evaluated. */
 function currentVariant<T>({ orders }: SymmetricMachine, { all, indexes }: Variants<T>): T {
   return orders === null || all.length === 1 ? all[0] : all[indexes[orders.permutation]];
 }
@@ -111,11 +116,11 @@ function resolveResult<T>(
   construct: string,
   site: Site,
 ): Outcome {
-  const own = currentVariant(machine, variants);
-  if (variants.all.length === 1) return evaluate(own);
+  const current = currentVariant(machine, variants);
+  if (variants.all.length === 1) return evaluate(current);
   const choices = machine.orders?.choices;
   const outcome = attempt<Outcome | Failure>(
-    () => evaluate(own),
+    () => evaluate(current),
     (failure) => failure,
   );
   if (!(outcome instanceof Failure)) {
@@ -123,7 +128,7 @@ function resolveResult<T>(
       const value = force(outcome, site);
       const agrees = (other: T): boolean =>
         machine.orders?.choices === choices && equalValues(value, force(evaluate(other), site));
-      return variants.all.every((other) => other === own || agrees(other)) ? value : null;
+      return variants.all.every((other) => other === current || agrees(other)) ? value : null;
     };
     const common = speculate(machine, construct, site, () => attempt(commonValue, () => null));
     if (common !== null) return common;
@@ -152,14 +157,14 @@ function speculate<T>(machine: SymmetricMachine, construct: string, site: Site, 
 function candidatesOf(machine: SymmetricMachine, from: Outcome, test: Test, site: Site): Variants<Candidate> {
   const elements = set(from, "CHOOSE", site);
   const list = elements instanceof LazySet ? cursor(elements, null, site) : new Cursor(elements.elements);
-  for (let piece = list.next(); piece !== null; piece = list.next()) {
-    for (let at = 0; at < piece.length; at++) {
-      const first = stopAt(piece[at], test);
+  for (let chunk = list.next(); chunk !== null; chunk = list.next()) {
+    for (let at = 0; at < chunk.length; at++) {
+      const first = stopAt(chunk[at], test);
       if (first === null) continue;
-      const rest = piece;
+      const currentChunk = chunk;
       return speculate(machine, "the CHOOSE", site, () =>
         mayMove(elements, machine.interchange)
-          ? inAllOrders(machine, first, rest.slice(at), list, test, site)
+          ? inAllOrders(machine, first, currentChunk.slice(at), list, test, site)
           : singleVariant(first),
       );
     }
@@ -175,7 +180,8 @@ function stopAt(element: Value, test: Test): Candidate | null {
   );
 }
 
-/** `first` is the result in the real order. `start` begins with its element, and `list` continues `start`. */
+/** Returns the results of a CHOOSE in all orders, by testing the remaining elements too. `first` is the result in the
+ *  real order. `start` begins with its element, and `list` continues `start`. */
 function inAllOrders(
   machine: SymmetricMachine,
   first: Candidate,
@@ -187,8 +193,8 @@ function inAllOrders(
   const stops = [start[0]];
   const results = [first];
   let seen = 0;
-  for (let piece: readonly Value[] | null = start.slice(1); piece !== null; piece = list.next()) {
-    for (const element of piece) {
+  for (let chunk: readonly Value[] | null = start.slice(1); chunk !== null; chunk = list.next()) {
+    for (const element of chunk) {
       if (++seen > maxCandidates) machine.refuse("the CHOOSE", site);
       const result = stopAt(element, test);
       if (result === null) continue;
@@ -201,6 +207,7 @@ function inAllOrders(
   return { all: all.map((i) => results[i]), indexes };
 }
 
+/** The error of a CHOOSE that no element satisfies. */
 function withoutWitness(from: Outcome, site: Site): Failure {
   return new Failure(site, (span) => evaluationDiagnostic("E506", { set: showOutcome(from) }, span));
 }

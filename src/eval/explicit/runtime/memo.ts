@@ -1,3 +1,4 @@
+// The runtime of memoized expressions, whose code compile/memoize.ts generates. Costs are in ticks of counted work.
 import { LRUCache } from "lru-cache";
 import { equalValues } from "../../../core/value/compare.ts";
 import { hashValue, knownHash } from "../../../core/value/hash.ts";
@@ -7,6 +8,7 @@ import { spend, ticks, ticksSpent, tuning } from "../../../runtime/index.ts";
 import { demand } from "./demand.ts";
 import type { Outcome } from "./lazy.ts";
 
+/** One evaluation of a memoized expression. `keys` are the values of its variables. */
 interface Entry {
   readonly owner: Memo;
   readonly hash: number;
@@ -61,6 +63,7 @@ export class Memo {
   #lookups = 0;
   #savedTicks = 0;
 
+  /** `seed` distinguishes the hashes of this memo from those of the others in the table. */
   constructor(table: MemoTable, seed: number) {
     this.#table = table;
     this.#seed = seed;
@@ -82,6 +85,7 @@ export class Memo {
     return known;
   }
 
+  /** Completes an entry after a miss. */
   store(entry: Entry, result: Outcome): void {
     if (mayGrow(result)) return;
     entry.ticks = Math.max(0, ticksSpent() - entry.ticks);
@@ -92,6 +96,7 @@ export class Memo {
     this.#table.entries.set(entry.hash, entry);
   }
 
+  /** Ends a trial period, and pauses the memo if its hits have saved too little. */
   #review(): void {
     const pays = this.#savedTicks >= this.#lookups * tuning.memo.lookupTicks;
     if (!pays) this.pause = this.#nextPause;

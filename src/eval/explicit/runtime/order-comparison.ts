@@ -1,3 +1,5 @@
+// Decides at run time whether SYMMETRY is sound for an evaluation that uses CHOOSE or another operator that depends on
+// the order of values.
 import { groupBy } from "../../../base/group-by.ts";
 import type { Span } from "../../../base/span.ts";
 import { StateMap } from "../../../core/value/state-map.ts";
@@ -10,6 +12,7 @@ import type { CacheGuards } from "./cache-guards.ts";
 /** Repeats an evaluation, and reports its result as a set of rows of equal length: one value, or the successors. */
 export type Observe = (report: (row: readonly Value[]) => void) => void;
 
+/** The result of one repetition: its set of rows, or its error. */
 type Observation = StateMap<true> | EvaluationError;
 
 /** An operator whose result depends on the order. */
@@ -30,6 +33,7 @@ interface Evaluation {
   first: Choice | null;
   /** During a repetition, its class; the first member gives the order. */
   members: readonly number[] | null;
+  /** The classes that still need a repetition. */
   readonly pending: OrderClass[];
   /** The choice that breaks symmetry. It is set for a last repetition, which finds the operator calls around that
    *  choice. */
@@ -50,41 +54,43 @@ const newEvaluation = (): Evaluation => ({ first: null, members: null, pending: 
 export class OrderComparison {
   /** The number of choices that have depended on the order. */
   choices = 0;
-  readonly #size: number;
+  readonly #permutationCount: number;
   readonly #guards: CacheGuards;
+  /** Counts side effects, such as TLCSet. An evaluation that has any cannot be repeated. */
   readonly #effects: { readonly writes: number };
+  /** The indices of all permutations. */
   #all: readonly number[] | null = null;
-  #now = newEvaluation();
+  #evaluation = newEvaluation();
 
   /** `size` is the number of permutations. */
   constructor(size: number, guards: CacheGuards, effects: { readonly writes: number }) {
-    this.#size = size;
+    this.#permutationCount = size;
     this.#guards = guards;
     this.#effects = effects;
   }
 
   /** The index of the permutation whose order is in use; 0 is the identity. */
   get permutation(): number {
-    return this.#now.members?.[0] ?? 0;
+    return this.#evaluation.members?.[0] ?? 0;
   }
 
   /** Whether an evaluation is being repeated; it must not print or write files then. */
   get isRepeating(): boolean {
-    return this.#now.members !== null;
+    return this.#evaluation.members !== null;
   }
 
   /** Records a choice. `indexes` maps each permutation to the index of its result. */
   record(indexes: ArrayLike<number>, construct: string, span: Span): void {
-    const now = this.#now;
+    const evaluation = this.#evaluation;
     this.choices++;
     this.#guards.invalidate(span);
-    now.first ??= { construct, span };
-    if (span === now.culprit) throw new Asymmetry(construct, span);
-    if (now.members === null) return;
-    spend(now.members.length * ticks.permutedEntry);
-    const [own, ...others] = groupBy(now.members, (member) => indexes[member]).values();
-    now.members = own;
-    for (const members of others) now.pending.push({ members, choice: { construct, span } });
+    evaluation.first ??= { construct, span };
+    if (span === evaluation.culprit) throw new Asymmetry(construct, span);
+    if (evaluation.members === null) return;
+    spend(evaluation.members.length * ticks.permutedEntry);
+    const [own, ...others] = groupBy(evaluation.members, (member) => indexes[member]).values();
+    evaluation.members = own;
+    for (const members of others) evaluation.pending.push({ members, choice: { construct, span } });
   }
 
   /**
@@ -92,44 +98,46 @@ export class OrderComparison {
    * gives the same rows, or the same error, in all orders. Without `observe`, only the real order matters.
    */
   run<T>(evaluate: () => T, observe: Observe | null): T {
-    const outer = this.#now;
+    const outer = this.#evaluation;
     const own = newEvaluation();
     const { invalidations } = this.#guards;
     const { writes } = this.#effects;
-    this.#now = own;
+    this.#evaluation = own;
     try {
       const result = attempt(evaluate);
       if (own.first !== null) this.#compare(own.first, observe, writes);
       if (result instanceof EvaluationError) throw result;
       return result;
     } finally {
-      this.#now = outer;
+      this.#evaluation = outer;
       // the enclosing evaluation may still hold a cached lazy value in which this one has made the choice
       if (this.#guards.invalidations !== invalidations) outer.first ??= own.first;
     }
   }
 
+  /** Repeats the evaluation once for each class of orders, and rejects it at the first difference. */
   #compare(first: Choice, observe: Observe | null, writes: number): void {
     if (this.#effects.writes !== writes) this.#reject(first, observe);
     if (observe === null) return;
-    const now = this.#now;
-    this.#all ??= Array.from({ length: this.#size }, (_, i) => i);
-    now.pending.push({ members: this.#all, choice: first });
-    let real: Observation | null = null;
+    const evaluation = this.#evaluation;
+    this.#all ??= Array.from({ length: this.#permutationCount }, (_, i) => i);
+    evaluation.pending.push({ members: this.#all, choice: first });
+    let inRealOrder: Observation | null = null;
     // The latest split comes first, so that a difference is attributed to the choice that made it.
-    for (let count = 1, next = now.pending.pop(); next !== undefined; count++, next = now.pending.pop()) {
-      now.members = next.members;
+    for (let count = 1, next = evaluation.pending.pop(); next !== undefined; count++, next = evaluation.pending.pop()) {
+      evaluation.members = next.members;
       const found = observation(observe);
-      real ??= found;
-      const isTooMany = count + now.pending.length > tuning.symmetry.maxCombinations;
-      if (isTooMany || this.#effects.writes !== writes || !areEqual(real, found)) this.#reject(next.choice, observe);
+      inRealOrder ??= found;
+      const isTooMany = count + evaluation.pending.length > tuning.symmetry.maxCombinations;
+      if (isTooMany || this.#effects.writes !== writes || !areEqual(inRealOrder, found))
+        this.#reject(next.choice, observe);
     }
   }
 
   /** Throws from inside the evaluation if possible, because the evaluator then attributes it to the user's call. */
   #reject({ construct, span }: Choice, observe: Observe | null): never {
-    this.#now.members ??= [0];
-    this.#now.culprit = span;
+    this.#evaluation.members ??= [0];
+    this.#evaluation.culprit = span;
     if (observe !== null) observation(observe);
     throw new Asymmetry(construct, span);
   }

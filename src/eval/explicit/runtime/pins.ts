@@ -6,9 +6,13 @@ import { isWitness } from "./force.ts";
 import { Cursor, type LazySet } from "./lazy.ts";
 import { Interval } from "./lazy-sets.ts";
 
-/** Restricts the \E of an action to given witnesses, so that no branch enumerates a large set. Precondition: `binders`
- *  occur only positively. Then TRUE, a successor and an error are real, while FALSE is inconclusive if `hasSkipped`. */
+/** Pins the choices of an action to given witnesses, such as those of a solver's model, so that a replay need not
+ *  enumerate a large set. A binder is the variable of an `\E`, or an assignment `x' \in S`.
+ *
+ *  Precondition: `binders` occur only positively. Then TRUE, a successor and an error are real, while FALSE is
+ *  inconclusive if `hasSkipped`. */
 export class Pins {
+  /** Whether some set was replaced by its witnesses. */
   hasSkipped = false;
   /** The witnesses that were used in place of a set. */
   readonly used = new Set<Value>();
@@ -26,7 +30,8 @@ export class Pins {
     this.#maxEnumerated = maxEnumerated;
   }
 
-  /** Returns the elements to try; null means all of them. */
+  /** Returns the witnesses that are in the set. Returns null if the whole set is to be enumerated, because it is small
+   *  or the binder is not pinned. */
   inSet(binder: Chooser, set: LazySet, site: Site): Cursor | null {
     const witnesses = typeof binder === "string" || this.#binders.has(binder) ? this.#witnessesOf(binder) : undefined;
     if (witnesses === undefined || set.size <= this.#maxEnumerated) return null;
@@ -37,6 +42,7 @@ export class Pins {
     return new Cursor(members);
   }
 
+  /** Like `inSet`, for `low..high`. */
   inInterval(binder: Chooser, low: number | bigint, high: number | bigint, site: Site): readonly Value[] | null {
     return this.inSet(binder, new Interval(low, high), site)?.next() ?? null;
   }

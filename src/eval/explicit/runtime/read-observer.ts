@@ -15,11 +15,12 @@ export interface ReadObserver {
   readDomain(variable: number, isPrimed: boolean, path: readonly Outcome[]): void;
   /** A read of whether `element`, which may be lazy, is in the variable. */
   readMember(variable: number, isPrimed: boolean, element: Outcome): void;
-  /** A read of which elements that pass `test` are in the variable. It takes any value; call it through `attempt`. */
+  /** A read of which elements that pass `test` are in the variable. `test` may be given any value and may fail, so call
+   *  it through `attempt`. */
   readWhere(variable: number, isPrimed: boolean, test: (element: Value) => boolean): void;
   /** A read of the elements that are added to the variable's current value, or removed from it. */
   readChanged(variable: number, elements: Outcome): void;
-  /** Set to 1 for a variable while its next value is the current one, apart from elements that were read. */
+  /** By variable: 1 while its next value is carried over from the current one, apart from elements that were read. */
   readonly carried: Uint8Array;
   /** Called if the reported reads do not fully determine the evaluation. */
   discard(): void;

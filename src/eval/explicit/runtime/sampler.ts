@@ -1,3 +1,6 @@
+// Random choices for the explicit evaluator, as used by random walks and the cross-check. A lazy set is one that is
+// described by its constructor, such as `SUBSET S`; a member is drawn from that description without enumerating the
+// set.
 import {
   functionOfSorted,
   makeInteger,
@@ -87,6 +90,7 @@ export class Sampler {
     return this.draws(set, site);
   }
 
+  /** Yields the members that these attempts find, possibly with repetitions. */
   protected *draws(set: AnySet, site: Site, attempts: number = maxDraws): Iterable<Value> {
     for (let i = 0; i < attempts; i++) {
       const value = this.#draw(set, site);
@@ -100,8 +104,8 @@ export class Sampler {
     if (set.kind === "set" || set.size === 0) return this.#pick(elementsOf(set, site));
     if (set instanceof Interval) return this.#between(BigInt(set.low), BigInt(set.high));
     if (set instanceof InfiniteSet) {
-      if (set.name === "Nat") return this.#magnitude();
-      return set.name === "Int" ? this.#magnitude() - this.#magnitude() : undefined;
+      if (set.name === "Nat") return this.#smallNatural();
+      return set.name === "Int" ? this.#smallNatural() - this.#smallNatural() : undefined;
     }
     if (set instanceof SequenceSet) return makeTuple(this.#drawFew(set.base, site));
     if (set instanceof PowerSet) return this.#subset(set.base, site);
@@ -113,6 +117,7 @@ export class Sampler {
       const ranges = keys.map(() => set.range);
       return this.#drawFromEach(ranges, site, (values) => functionOfSorted(keys, values));
     }
+    // a filter, union, intersection or difference is drawn from by rejection sampling
     const source = this.#pick(coverOf(set));
     const value = source === undefined ? undefined : this.#draw(source, site);
     return value !== undefined && set.has(value, site) ? value : undefined;
@@ -126,6 +131,7 @@ export class Sampler {
     return [...this.draws(set, site, this.below(maxElements + 1))];
   }
 
+  /** Draws a subset: a few elements of a large set, or else each element with one random probability. */
   #subset(base: AnySet, site: Site): Value {
     const size = sizeOf(base);
     if (size > this.#range.subsetBase || (size > maxEnumerated && this.below(2) === 0))
@@ -141,7 +147,7 @@ export class Sampler {
   }
 
   /** Draws a natural number, usually a small one, because guards compare with small constants. */
-  #magnitude(): number {
+  #smallNatural(): number {
     return this.below(this.below(4) > 0 ? 4 : 2 ** this.below(this.#range.bits));
   }
 
@@ -149,7 +155,8 @@ export class Sampler {
   #between(low: bigint, high: bigint): Value {
     if (low < 0n && high > 0n) return this.below(2) === 0 ? this.#between(low, 0n) : this.#between(0n, high);
     const size = high - low + 1n;
-    const offset = this.below(3) === 0 ? (size * BigInt(this.below(2 ** 32))) >> 32n : BigInt(this.#magnitude()) % size;
+    const offset =
+      this.below(3) === 0 ? (size * BigInt(this.below(2 ** 32))) >> 32n : BigInt(this.#smallNatural()) % size;
     return makeInteger(this.below(2) === 0 ? low + offset : high - offset);
   }
 }
@@ -157,6 +164,7 @@ export class Sampler {
 /** Whether a choice from the set enumerates it. */
 export const isNarrow = (set: AnySet): boolean => set.kind === "set" || set.size <= maxEnumerated;
 
+/** Enumerates a finite set. */
 export const elementsOf = (set: AnySet, site: Site): readonly Value[] => finiteSet(set, "\\in", site).elements;
 
 /** Returns sets whose union includes `set`; empty if none are known. */

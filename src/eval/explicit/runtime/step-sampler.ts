@@ -20,8 +20,10 @@ const noChoices: Choices = { values: [], branches: [] };
 export class StepSampler extends Sampler {
   /** The choices since `repeat` that were from sets too large to enumerate. */
   readonly witnesses = new Set<Value>();
+  /** The choices on the current path. Both are stacks, which shrink when the search backtracks. */
   #values: Value[] = [];
   #branches: number[] = [];
+  /** The choices to imitate or repeat. `#isExact` says that no others may take their place. */
   #given = noChoices;
   #isExact = false;
   #choicesLeft = 0;
@@ -70,6 +72,7 @@ export class StepSampler extends Sampler {
     const given = this.#given.branches.at(this.#branches.length) ?? indices.length;
     for (let i = 0; i < indices.length && !this.#isStopped; i++) {
       spend(ticks.choice);
+      // a Fisher-Yates shuffle that starts with the given disjunct; `repeat` keeps the source order
       const at = this.#isExact ? i : i === 0 && given < indices.length ? given : i + this.below(indices.length - i);
       this.#branches.push(indices[at]);
       yield indices[at];
@@ -86,6 +89,8 @@ export class StepSampler extends Sampler {
     return [];
   }
 
+  /** Returns the values to try in place of a recorded one: itself if it is still in the set, else the most similar
+   *  ones. */
   #substitutes(given: Value, set: AnySet, site: Site): readonly Value[] {
     if (this.#isExact && !isNarrow(set)) this.witnesses.add(given);
     if (isMember(given, set, site)) return [given];
@@ -95,6 +100,7 @@ export class StepSampler extends Sampler {
     return ranked.filter(({ shared }) => shared === best).map(({ value }) => value);
   }
 
+  /** Yields the values, each on top of the stack of choices. */
   *#record(values: Iterable<Value>): Iterable<Value> {
     for (const value of values) {
       if (this.#isStopped) return;
@@ -106,6 +112,7 @@ export class StepSampler extends Sampler {
     }
   }
 
+  /** Like `#record`, in random order and within the limit on choices. */
   *#shuffle(elements: readonly Value[]): Iterable<Value> {
     spend(ticks.choice + (elements.length >> 3));
     const rest = elements.slice();
@@ -119,7 +126,8 @@ export class StepSampler extends Sampler {
     }
   }
 
-  /** A few draws usually succeed. Enumeration follows if it is affordable, for guards that few elements satisfy. */
+  /** Chooses from a wide set. A few random draws usually succeed. Enumeration follows if it is affordable, for guards
+   *  that few elements satisfy. */
   *#sample(set: AnySet, site: Site): Iterable<Value> {
     yield* this.#record(this.draws(set, site));
     if (this.#isStopped) return;

@@ -1,4 +1,6 @@
-// States with functions over infinite sets or wide intervals, for the replay of NOTE(total functions).
+// Lets the explicit evaluator replay states that hold total functions: functions over an infinite set or a wide
+// interval; see NOTE(total functions). Such a function is kept as its constructor and its EXCEPT updates. Its outline
+// is the finite function of the updated keys, which is all that the solver's trace contains.
 import { domainList, isFunction, rangeList } from "../../../core/value/apply.ts";
 import { equalValues } from "../../../core/value/compare.ts";
 import { makeFunction, makeSet, modelValue } from "../../../core/value/construct.ts";
@@ -24,10 +26,10 @@ export function withTotals<T>(run: () => T): T {
 export function fitsOutline(value: Value, outline: Value): boolean {
   const fits = (): boolean => {
     if (!isFunction(value) || !isFunction(outline)) return equalValues(value, outline);
-    const [keys, wanted] = [domainList(outline), rangeList(outline)];
-    const [own, range] = entriesOf(value);
-    if (own.length !== keys.length || !own.every((key, i) => equalValues(key, keys[i]))) return false;
-    return range.every((part, i) => fitsOutline(part, wanted[i]));
+    const [keys, wantedValues] = [domainList(outline), rangeList(outline)];
+    const [ownKeys, range] = entriesOf(value);
+    if (ownKeys.length !== keys.length || !ownKeys.every((key, i) => equalValues(key, keys[i]))) return false;
+    return range.every((part, i) => fitsOutline(part, wantedValues[i]));
   };
   return attempt(fits, () => false);
 }
