@@ -1,3 +1,5 @@
+// Checkpoints: a resumed search gives the same result as an uninterrupted one, survives crashes, and rejects a changed
+// model or damaged files.
 import fs from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -26,6 +28,8 @@ async function savedAt(model: Model, depth: number): Promise<string> {
 const resume = (model: Model, checkpointFolder: string, options: ExploreOptions = {}): Promise<Checked> =>
   explore(model, { checkpointFolder, resume: true, workers: 1, ...options });
 
+/** A counter for each node, with a definition for each feature whose state a checkpoint must keep: symmetry, a view,
+ *  registers, the trace, and a warning (from Start, which updates a key outside the domain). */
 const counters = [
   "CONSTANT Node",
   "VARIABLES count, last",
@@ -47,6 +51,7 @@ const counters = [
   'Short == Len(Trace) = TLCGet("level") /\\ Len(Trace) < 6',
 ];
 
+// Columns: further configuration, and the verdict.
 test.each([
   ["", "holds"],
   ["INVARIANT Low", "violated"],
@@ -62,7 +67,7 @@ test.each([
 ])("a resumed search has the same verdict, counts, coverage and warnings: %j", async (config, kind) => {
   const model = modelOfLines(counters, `CONSTANT ${nodes(3)}\nINIT Init\nNEXT Next\n${config}`);
   const folder = await savedAt(model, 2);
-  fs.writeFileSync(join(folder, "notes.queue"), "");
+  fs.writeFileSync(join(folder, "notes.queue"), ""); // a file of the user, which must survive
   await resume(model, folder, { depth: 3 });
   const resumed = await resume(model, folder);
   expect(resumed.verdict.kind).toBe(kind);
@@ -126,7 +131,7 @@ test("a crash before any file operation of a checkpoint leaves the old one or th
     starts.add(answer.stats.resumedStates);
     expect([resultOf(answer), fs.readdirSync(copy)]).toEqual([expected, []]);
   }
-  expect([...starts]).toEqual([4, 16]);
+  expect([...starts]).toEqual([4, 16]); // the states of the old checkpoint, and of the new one
 });
 
 test.each(["writeSync", "fsyncSync", "renameSync"] as const)(
@@ -144,6 +149,7 @@ test.each(["writeSync", "fsyncSync", "renameSync"] as const)(
   },
 );
 
+/** A change to one input of the search. */
 interface Change {
   readonly files?: Readonly<Record<string, string>>;
   readonly environment?: Readonly<Record<string, string>>;
@@ -153,7 +159,8 @@ interface Change {
 
 const base = (step: string): string => `---- MODULE Base ----\nEXTENDS IOUtils\nStep == ${step}\n====`;
 
-function reading({ files, environment, request }: Change): Model {
+/** A model that reads a module, a data file and an environment variable, with this change applied. */
+function modelWithInputs({ files, environment, request }: Change): Model {
   const host = memoryHost({
     "Spec.tla": `---- MODULE Spec ----\nEXTENDS Naturals, Json, Base\nCONSTANT N\nVARIABLE x
 Init == x = JsonDeserialize("start.json").x\nNext == x' = (x + Step) % N\n====`,
@@ -178,19 +185,19 @@ test.each<[string, Change]>([
   ["the option 'seed'", { options: { seed: 2 } }],
   ["the option 'continue'", { options: { continue: true } }],
 ])("a change of %s is refused, and the checkpoint stays", async (name, change) => {
-  const folder = await savedAt(reading({}), 1);
-  await resume(reading({}), folder, { depth: 2 });
-  const answer = await resume(reading(change), folder, change.options);
+  const folder = await savedAt(modelWithInputs({}), 1);
+  await resume(modelWithInputs({}), folder, { depth: 2 });
+  const answer = await resume(modelWithInputs(change), folder, change.options);
   expect(headline(answer.verdict)).toBe(`cannot resume from ${folder}: ${name} changed since the checkpoint`);
   expect(exitCodeOf(answer)).toBe(64);
-  expect((await resume(reading({ environment: { UNREAD: "1" } }), folder)).stats.distinct).toBe(9);
+  expect((await resume(modelWithInputs({ environment: { UNREAD: "1" } }), folder)).stats.distinct).toBe(9);
 });
 
 test("with a computed name, the whole environment counts", async () => {
   const files = { "Base.tla": base('IF \\E name \\in DOMAIN IOEnv : IOEnv[name] = "fast" THEN 2 ELSE 1') };
   const { verdict } = await resume(
-    reading({ files, environment: { ANY: "fast" } }),
-    await savedAt(reading({ files }), 1),
+    modelWithInputs({ files, environment: { ANY: "fast" } }),
+    await savedAt(modelWithInputs({ files }), 1),
   );
   expect(headline(verdict)).toContain("environment variable ANY changed");
 });
@@ -203,6 +210,7 @@ test("another order of the model values is a change", () => {
   expect(changesSince(reversed, model, problem, { seed: 1 })).toEqual(["the order of the model values"]);
 });
 
+// Columns: the end of the file's name, a part of the expected message, and the damage.
 test.each<[string, string, (text: string) => string]>([
   [manifest, "has format 3, and this version reads up to 2", (text) => text.replace('"format":2', '"format":3')],
   [manifest, `${manifest} is damaged`, (text) => text.replace('"steps":2', '"steps":3')],
@@ -245,6 +253,8 @@ function stored(format: number, name: string, module = "Mail"): readonly [Model,
   return [readModel(request, diskHost()), folder];
 }
 
+// Columns: the format, the stored checkpoint, the number of distinct states, and the code of the warning that resuming
+// it gives.
 test.each([
   [1, "plain", 36, "W782"],
   [1, "symmetric", 21, "W782"],

@@ -1,3 +1,4 @@
+// A search that continues after violations, as with TLC's `-continue`.
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf, headline } from "../../../src/answer/index.ts";
 import { toJson } from "../../../src/api/report/index.ts";
@@ -6,6 +7,7 @@ import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { shift } from "./stored-search.ts";
 import type { ExploreOptions } from "../../../src/api/explore.ts";
 
+/** The states form a binary tree: 1, then 2 and 3, then 4 to 7. */
 const lines = [
   "VARIABLE x",
   "Init == x = 1",
@@ -22,6 +24,7 @@ const lines = [
 const run = (config: string, options: ExploreOptions = {}): Promise<Checked> =>
   explore(modelOfLines(lines, `INIT Init\nNEXT Next\n${config}`), { continue: true, ...options });
 
+/** Prints each verdict as its property or kind, followed by the values of x in its trace. */
 const traces = ({ verdict, others }: Checked): string =>
   [verdict, ...others]
     .map((v) =>
@@ -32,6 +35,8 @@ const traces = ({ verdict, others }: Checked): string =>
     )
     .join("; ");
 
+// Columns: the checks, the expected verdicts, and the exit code, which is that of the first violation: 12 for an
+// invariant, 13 for a property.
 test.each([
   ["", "holds", 0],
   ["INVARIANTS Small NotSeven", "Small 1 2 5; Small 1 3 6; Small 1 3 7", 12],
@@ -68,5 +73,5 @@ test("the effects of invariants happen once in each state, violating or not", as
   const config = "INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE\nINVARIANTS Count Small\nPOSTCONDITION Show";
   const notes: string[] = [];
   await explore(modelOfLines([...lines, ...counting], config), { continue: true, onNote: (text) => notes.push(text) });
-  expect(notes).toEqual(["7"]);
+  expect(notes).toEqual(["7"]); // the number of states
 });

@@ -1,3 +1,4 @@
+// Helper threads see the same environment and data files as the main thread, also if the model's host is not the disk.
 import { expect, test } from "vitest";
 import { exitCodeOf } from "../../../src/answer/index.ts";
 import { toText } from "../../../src/api/report/index.ts";
@@ -6,11 +7,13 @@ import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import type { FileHost } from "../../../src/frontend/module/loaded.ts";
 import { explore } from "../../../src/api/index.ts";
 
+/** Invariants that hold only if a thread can read this input. */
 const invariants = {
   "a variable of the environment": 'IOEnv.PLACE = "memory"',
   "a file that is read late": 'step < 20 \\/ JsonDeserialize("late.json")[1] = "memory"',
 };
 
+/** A model with levels of 6000 states, which are large enough to be shared with a helper. */
 const files = (invariant: string): Readonly<Record<string, string>> => ({
   "Spec.tla": [
     "---- MODULE Spec ----",

@@ -1,6 +1,8 @@
+// The forecast of a search's total number of states from the sizes of its breadth-first levels.
 import { expect, test } from "vitest";
 import { LevelSizes } from "../../../src/engines/bfs/level-sizes.ts";
 
+/** Returns the forecast after levels of these sizes. `next` estimates the following level. */
 function forecastOf(sizes: readonly number[], next?: number) {
   const levels = new LevelSizes();
   for (const size of sizes) levels.add(size);
@@ -9,7 +11,7 @@ function forecastOf(sizes: readonly number[], next?: number) {
 
 const series = (length: number, size: (level: number) => number) => Array.from({ length }, (_, level) => size(level));
 
-/** The levels of 24 independent switches, which have 2^24 states. */
+/** The levels of 24 independent switches, which have 2^24 states. Level k has "24 choose k" of them. */
 const switches = series(25, (k) => series(k, (i) => (24 - i) / (i + 1)).reduce((a, b) => a * b, 1));
 
 test.each([

@@ -3,7 +3,8 @@ import type { Problem } from "../../../src/core/ir/ir.ts";
 import { runHelper } from "../../../src/engines/bfs/helper.ts";
 import type { StartHelper } from "../../../src/engines/bfs/helpers.ts";
 
-/** Helpers with their own evaluators and registers, but in this thread: a real one costs as much as fifty searches. */
+/** Starts the search's helpers in this thread, each with its own evaluator and registers. Tests use this because
+ *  starting a real thread costs as much as fifty small searches. */
 export function localHelpers(problem: Problem): StartHelper {
   return (start) => {
     const { port1, port2 } = new MessageChannel();

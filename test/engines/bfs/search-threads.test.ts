@@ -1,3 +1,4 @@
+// When a breadth-first search shares its work with helper threads.
 import { expect, onTestFinished, test, vi } from "vitest";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import { Explorer } from "../../../src/engines/bfs/explorer.ts";
@@ -9,6 +10,7 @@ import { problemOf } from "../../fuzz/problem-of.ts";
 import { localHelpers } from "./local-helpers.ts";
 import { plainOptions } from "./plain-options.ts";
 
+/** Searches with two threads allowed. `isShared` in the result says whether the helper has taken part. */
 async function search(lines: readonly string[], config: string, options = {}) {
   const problem = problemOf(["---- MODULE Spec ----", "EXTENDS Integers", ...lines, "===="].join("\n"), config);
   const threads = { workers: 2, startHelper: localHelpers(problem), budget: new Budget() };
@@ -16,6 +18,7 @@ async function search(lines: readonly string[], config: string, options = {}) {
   return { verdict: verdict.kind, distinct: details.search.distinct, isShared: details.search.isShared };
 }
 
+/** All 2500 states are initial, and the quantifier makes each costly to expand. */
 const cycle = [
   "VARIABLE x",
   "Init == x \\in 0..2499",
@@ -29,6 +32,8 @@ test.each(["", "PROPERTY Returns"])("a helper joins a level that holds all state
   expect(await search(cycle, `SPECIFICATION Spec ${property}`)).toEqual(expected);
 });
 
+// Each level has 200 states. Columns: the size of the quantifier that makes a state costly, and whether the search is
+// shared.
 test.each([
   [1, false],
   [3000, true],
@@ -51,6 +56,7 @@ test("under a grant, the flat rate is not fixed before learning has warmed up", 
 test("a helper starts to learn only once that has paid in the coordinator", () => {
   const team = { learningPays: false };
   const [coordinator, helper] = [true, false].map((leads) => new Payoff(false, false, team, leads));
+  // simulates a state that costs this much work, and returns whether learned steps were used for it
   const expand = (payoff: Payoff, work: number): boolean => {
     const isLearned = payoff.begin();
     spend(work);
@@ -58,6 +64,7 @@ test("a helper starts to learn only once that has paid in the coordinator", () =
     return isLearned;
   };
   for (const payoff of [coordinator, helper]) expand(payoff, tuning.learning.warmUp);
+  // the helper waits for the coordinator's cheap state, and notices the success at the end of its own next state
   expect([expand(helper, 1), expand(coordinator, 1), expand(helper, 1), expand(helper, 1)]).toEqual([
     false,
     true,

@@ -1,3 +1,4 @@
+// Spilling: a search whose states exceed its memory moves them to disk, with the same result.
 import fs from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { headline } from "../../../src/answer/index.ts";
@@ -8,6 +9,7 @@ import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { intercept, noSpace, resultOf, scratchFolder, shift } from "./stored-search.ts";
 
+/** So little memory that 30,000 states must spill. */
 const small = { memoryMegabytes: 0.4, workers: 1 };
 const manyInitial = modelOfLines(
   ["VARIABLE x", "Init == x \\in 1..30000", "Next == x' = x + 1", "Near == x < 30005"],
@@ -54,6 +56,7 @@ test("merges of several shards keep each fingerprint once", () => {
     const isNew = (i: number): boolean => set.insert(Math.imul(i, 0x85ebca6b), Math.imul(i >> 1, 0x9e3779b1), 0) === 0;
     return Array.from({ length: end }, (_, i) => i).filter(isNew).length;
   };
+  // each round inserts all fingerprints below `end`, of which 35,000 are new; each takes 8 bytes on disk
   for (const end of [35_000, 70_000]) {
     expect(countNew(end)).toBe(35_000);
     expect(set.spill(disk, 1 << 16).bytes).toBe(8 * end);

@@ -1,3 +1,4 @@
+// Models and file-system hooks for the tests of spilling and checkpoints.
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,7 +15,8 @@ export function scratchFolder(): string {
   return folder;
 }
 
-/** A model of `size` states, each of which is generated twice. */
+/** A shift register with `size` states, each of which is generated twice. `config` may add a check: NotLast is violated
+ *  in one state, Sparse in one of 9000, and Live holds. */
 export const shift = (size: number, config = ""): Model =>
   modelOfLines(
     [
@@ -29,7 +31,7 @@ export const shift = (size: number, config = ""): Model =>
     `INIT Init\nNEXT Next\nINVARIANT Tagged\n${config}`,
   );
 
-/** Returns all of an answer that spilling and resuming must not change, with one thread. */
+/** Returns the parts of a single-threaded search's answer that spilling and resuming must not change. */
 export function resultOf({ verdict, others, warnings, details: { search } }: Checked): unknown {
   const verdicts = [verdict, ...others].map((v) => [
     headline(v),

@@ -1,3 +1,5 @@
+// SYMMETRY in the explicit search: it is kept where it is sound, and dropped with a warning where the spec tells the
+// values apart.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { functionOfSorted, makeTuple, modelValue, setOfSorted } from "../../../src/core/value/construct.ts";
@@ -14,7 +16,8 @@ import { isNightly } from "../../nightly.ts";
 
 const options: ExploreOptions = plainOptions;
 
-/** What a search says of a spec over the interchangeable values P: each has a number, and it is some value's turn. */
+/** Searches a spec over the symmetric values P, in which each value has a counter and `turn` is the last to move.
+ *  `apart` is the construct that the warning blames for dropping SYMMETRY; null if it was kept. */
 async function search(
   definitions: readonly string[],
   config: string,
@@ -44,10 +47,15 @@ async function search(
   };
 }
 
-// 55 states, of which symmetry leaves 13.
+// The model has 55 states, of which symmetry leaves 13. Columns: the case, the definitions, and the construct for which
+// SYMMETRY is dropped.
 test.each<[string, readonly string[], string | null]>([
-  ["nothing tells values apart", ["Inv == turn = None \\/ f[turn] > 0"], null],
-  ["a choice without a reason", ["First == CHOOSE p \\in P : TRUE", "Inv == f[First] < 3"], null],
+  ["an invariant that treats all values alike", ["Inv == turn = None \\/ f[turn] > 0"], null],
+  [
+    "an arbitrary choice that does not affect the result",
+    ["First == CHOOSE p \\in P : TRUE", "Inv == f[First] < 3"],
+    null,
+  ],
   [
     "a choice among all orders",
     [
@@ -57,11 +65,7 @@ test.each<[string, readonly string[], string | null]>([
     null,
   ],
   ["the only witness", ["Inv == turn = None \\/ (CHOOSE p \\in P : p = turn) \\in P"], null],
-  [
-    "a choice of what no permutation moves",
-    ["Least == CHOOSE n \\in 0..2 : \\E p \\in P : f[p] >= n", "Inv == Least < 3"],
-    null,
-  ],
+  ["a choice among numbers", ["Least == CHOOSE n \\in 0..2 : \\E p \\in P : f[p] >= n", "Inv == Least < 3"], null],
   [
     "a sum by choices",
     [
@@ -164,7 +168,7 @@ test.each<[string, readonly string[], string, string | null]>([
   });
 });
 
-test("the permutation is that of the view", async () => {
+test("under a VIEW, states are merged if their views are symmetric", async () => {
   const hidden = ["Turn == f' = [p \\in P |-> (f[p] + 1) % 3] /\\ turn' \\in P", "Either == Up \\/ Turn", "Seen == f"];
   expect(await search(hidden, "NEXT Either\nSYMMETRY Sym\nVIEW Seen")).toMatchObject({
     outcome: "holds",
@@ -172,6 +176,7 @@ test("the permutation is that of the view", async () => {
   });
 });
 
+// generators of random specs, whose expressions mostly treat the values alike, and sometimes tell them apart
 const alike = fc.constantFrom("turn", "None", "Chosen({turn})");
 const apart = fc.constantFrom(
   "Leader",
@@ -179,7 +184,7 @@ const apart = fc.constantFrom(
   "Chosen({p \\in P : f[p] = 1})",
   "(CHOOSE p \\in (1..2) \\X P : <<f[p[2]] < 2>>[p[1]])[2]",
   "Chosen({p \\in P : \\A q \\in P : f[q] <= f[p]})",
-); // some of them, and in some states
+); // not all of these do so in every state
 const element = fc.oneof({ arbitrary: alike, weight: 5 }, { arbitrary: apart, weight: 1 });
 const number = fc.oneof(
   element.map((e) => `At(${e})`),

@@ -5,12 +5,14 @@ import { hashValue } from "../../../src/core/value/hash.ts";
 import { metered } from "../../../src/runtime/index.ts";
 import { nextOf, specOf, successors } from "./spec.ts";
 
+/** Returns an evaluator and the check P with this body, in a spec with the variables s and n. */
 function checkOf(body: string, section = "INVARIANT", options = {}) {
   const text = `VARIABLES s, n\nInit == s = {} /\\ n = 0\nNext == UNCHANGED <<s, n>>\nP == ${body}`;
   const { problem, evaluator } = specOf(text, `INIT Init\nNEXT Next\n${section} P`, options);
   return { evaluator, expr: problem.checks[0].expr };
 }
 
+/** Returns the set 1..n. */
 function upTo(n: number) {
   const set = makeSet(Array.from({ length: n }, (_, i) => i + 1));
   hashValue(set); // as in a state that was found
@@ -20,6 +22,7 @@ function upTo(n: number) {
 test("a costly set is built once for each value of the variable that it reads", () => {
   const { evaluator, expr } = checkOf("Cardinality({t \\in SUBSET s : Cardinality(t) = 2}) = n");
   const at = (size: number, n: number) => metered(Infinity, () => evaluator.state(expr, [upTo(size), n]));
+  // the cardinality is "size choose 2"; the third run has the same s as the first, so it hits the memo
   const runs = [at(10, 45), at(9, 45), at(10, 44), at(9, 36)];
   expect(runs.map((run) => run.result)).toEqual([true, false, false, true]);
   expect(runs[2].ticks).toBeLessThan(runs[0].ticks / 50);
@@ -45,6 +48,7 @@ test.each([
   const s = makeTuple([1]);
   hashValue(s);
   for (let i = 0; i < 3; i++) evaluator.state(expr, [s, 0]);
+  // three evaluations, each of which prints once or 300 times
   expect(printed).toBe(body.includes("300") ? 900 : 3);
 });
 

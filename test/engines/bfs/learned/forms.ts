@@ -1,8 +1,13 @@
+// The material for the tests of learned steps, the search's cache of successors: actions and checks, and a model that
+// combines them. Its variables are a function `f`, a function of records `r`, a set `s`, a sequence `q` and a number
+// `n`.
 import type { Problem } from "../../../../src/core/ir/ir.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 
+/** Leaves all variables but these unchanged. */
 const others = (...names: string[]): string =>
   `UNCHANGED <<${["f", "r", "s", "q", "n"].filter((name) => !names.includes(name)).join(", ")}>>`;
+/** Completes an action that assigns only this variable. */
 const only = (name: string, action: string): string => `${action} /\\ ${others(name)}`;
 
 /** Actions of a process `p` that read and write the state in all the ways that learning must tell apart. */
@@ -47,14 +52,15 @@ export const actions: Readonly<Record<string, string>> = {
   "an assertion that holds": only("n", 'Assert(f[p] < 3, "range") /\\ n\' = 0'),
 };
 
-/** Takes `s` through the subsets of 1..3, so that it is split by element. */
-const stir = (action: string): string =>
+/** Adds steps that take `s` through the subsets of 1..3, so that the search splits it into one slot for each
+ *  element. */
+const withSetChanges = (action: string): string =>
   `(${action}) \\/ (${only("s", "(\\E m \\in {p, 3} : s' = s \\union {m} \\/ s' = s \\ {m})")})`;
-const stirAll = (forms: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
-  Object.fromEntries(Object.entries(forms).map(([name, action]) => [name, stir(action)]));
+const allWithSetChanges = (forms: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(forms).map(([name, action]) => [name, withSetChanges(action)]));
 
-/** The same for a set that has one slot for each element. */
-export const setActions = stirAll({
+/** Actions that read and write a set that has one slot for each element. */
+export const setActions = allWithSetChanges({
   "a member": only("n", "p \\in s /\\ 7 \\notin s /\\ n' = 0"),
   "a member that the state selects": only("n", "f[p] + n \\in s /\\ n' = 1"),
   "a primed member": `s' = s \\union {p} /\\ n' = (IF 3 \\in s' THEN 1 ELSE 0) /\\ ${others("s", "n")}`,
@@ -87,14 +93,14 @@ export const failingActions: Readonly<Record<string, string>> = {
     "r",
     'r\' = [r EXCEPT ![p][IF f[p] = 2 THEN "a" ELSE "z"][1] = 0] /\\ FALSE',
   ),
-  ...stirAll({
+  ...allWithSetChanges({
     "a member of another kind": only("n", 'f = <<2, 2>> /\\ "a" \\notin s /\\ n\' = 0'),
     "an added element of another kind": only("s", 'f = <<2, 2>> /\\ s\' = s \\union {"a"} /\\ FALSE'),
     "a test that fails for an element": only("n", "f = <<2, 2>> /\\ \\E m \\in s : m = 3 /\\ m.a = 1 /\\ n' = 0"),
   }),
 };
 
-/** Lines of the configuration. */
+/** Entries of the configuration, each of which adds one check, constraint or view of `modelWith`. */
 export const checks: readonly string[] = [
   "INVARIANT TypeOK",
   "INVARIANT NotAllTwo",

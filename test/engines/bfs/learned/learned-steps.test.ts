@@ -1,3 +1,5 @@
+// Learned steps cache the successors of a state by the parts of it that each action reads. They must change no result.
+// `learned` counts the states that were expanded through that cache.
 import { expect, onTestFinished, test, vi } from "vitest";
 import { InternalError } from "../../../../src/base/invariant.ts";
 import { DecisionTrees } from "../../../../src/engines/bfs/learned/decision-trees.ts";
@@ -16,6 +18,7 @@ import { expectSameSearch, observeSearch } from "./observe-search.ts";
 test.each(Object.entries(actions))("learning changes nothing: %s", async (_, action) => {
   const { seen, learned } = await expectSameSearch(modelWith([action], []).problem);
   expect(seen.verdict.kind).toBe("holds");
+  // a warning and a primed ENABLED are never learned; any other action should be, in most states
   if (!/EXCEPT !\[p \+ n\]|\)\)'/.test(action)) expect(learned).toBeGreaterThan(seen.counts.distinct * 0.8);
 });
 
@@ -75,6 +78,7 @@ const ring = [
   "Next == \\E s \\in Station : Pack(s) \\/ Send(s) \\/ Open(s)",
   "Fits == \\A s \\in Station : inbox[s] \\in Seq(Parcel) /\\ Len(inbox[s]) <= 2 /\\ held[s] \\subseteq Parcel",
 ];
+/** The configuration of a ring with this many stations. */
 const ringConfig = (size: number): string => `INIT Init NEXT Next INVARIANT Fits CONSTANT N = ${size}`;
 
 /** Counts the calls of a method until the test ends, without keeping their arguments as a spy does. */
@@ -127,6 +131,7 @@ test("the trees are dropped when they exceed their memory", async () => {
   await expectSameSearch(problem);
   const unlimited = leaves();
   await expectSameSearch(problem, { budget: new Budget({ memoryBytes: 150_000 }) });
+  // each drop makes the search learn the same leaves again
   expect(leaves()).toBeGreaterThan(4 * unlimited);
 });
 

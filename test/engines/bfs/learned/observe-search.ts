@@ -7,7 +7,8 @@ import { StepCursor } from "../../../../src/engines/bfs/learned/step-cursor.ts";
 import { silentReporter } from "../../../../src/eval/verdict/report.ts";
 import { plainOptions } from "../plain-options.ts";
 
-/** Runs a search. Returns all that learning must not change, and how many states it has expanded. */
+/** Runs a search. `seen` is everything that learned steps must not change, including the order of the states. `learned`
+ *  is the number of states that were expanded by learned steps. */
 export async function observeSearch(problem: Problem, options: Partial<ExploreOptions>) {
   const log: string[] = [];
   const onState: ExploreOptions["onState"] = (state, steps) => log.push(`${steps}: ${state.map(printValue)}`);
@@ -24,8 +25,8 @@ export async function observeSearch(problem: Problem, options: Partial<ExploreOp
   }
 }
 
-/** Compares the searches with and without learning. The eager one also compares the steps of each state with those of
- *  Next, so the graphs are equal. Returns its observations. */
+/** Expects the same observations with and without learning, and returns those with it. The eager mode also compares the
+ *  steps of each state with those of Next, so the graphs are equal. `text` is shown if they differ. */
 export async function expectSameSearch(problem: Problem, options: Partial<ExploreOptions> = {}, text = "") {
   const ordinary = await observeSearch(problem, { ...options, learning: "off" });
   const eager = await observeSearch(problem, { ...options, learning: "eager" });

@@ -1,3 +1,5 @@
+// Learned steps split Next and the checks into instances that are cached separately. The splitting must keep both the
+// number of generated states and the evaluation errors.
 import { expect, test } from "vitest";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { expectSameSearch } from "./observe-search.ts";
@@ -30,11 +32,14 @@ async function searchWith(lines: readonly string[], config = "") {
   return seen;
 }
 
+// The guard is true in two ways, each of which TLC counts as a step. Columns: the case, the body of Extra, and its
+// number of steps from each state.
 test.each([
   ["a quantifier", "Guarded(\\E k \\in P : k > 0)", 4],
   ["a disjunction", "\\E q \\in P : Guarded(q = 1 \\/ q < 3)", 6],
 ])("a constant guard that is passed to an action branches: %s", async (_, call, steps) => {
   const { counts } = await searchWith(["Guarded(b) == \\E p \\in P : b /\\ f' = <<p, 0>>", `Extra == ${call}`]);
+  // the initial state, and from each of the 9 states the 6 steps of Set and those of Extra
   expect(counts.generated).toBe(1 + 9 * (6 + steps));
 });
 

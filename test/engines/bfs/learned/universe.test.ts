@@ -1,3 +1,5 @@
+// Learned steps may split a set into one slot for each element that it has had, its "universe". That must change no
+// result. `learned` counts the states that were expanded through the cache.
 import { expect, onTestFinished, test, vi } from "vitest";
 import { InternalError } from "../../../../src/base/invariant.ts";
 import { DecisionTrees } from "../../../../src/engines/bfs/learned/decision-trees.ts";
@@ -106,6 +108,7 @@ test("an action is evaluated once for each combination of the messages that it r
   const [split] = splits.mock.invocationCallOrder;
   expect(seen.counts.distinct).toBe(4 ** 7);
   expect(learned).toBeGreaterThan(12_000);
+  // once the set is split, a few hundred evaluations serve all states
   const later = leaves.mock.invocationCallOrder.filter((order) => order > split).length;
   expect([later > 0, later < 300]).toEqual([true, true]);
 });
@@ -122,6 +125,7 @@ test("a set that is read whole is joined again after one trial", async () => {
 });
 
 test("a set of messages under SYMMETRY, and in two threads", async () => {
+  // three interchangeable clients in four phases have 20 orbits
   expect((await expectSameSearch(clientsOf("a, b, c", "SYMMETRY Symmetry"))).seen.counts.distinct).toBe(20);
   const problem = clientsOf("a, b, c, d");
   const options = { workers: 2, eagerThreads: true, startHelper: localHelpers(problem), learning: "eager" } as const;

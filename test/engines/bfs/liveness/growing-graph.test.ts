@@ -1,3 +1,4 @@
+// The liveness check searches the state graph while it grows, so it finds violations in infinite models too.
 import { expect, test } from "vitest";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
 import type { HelperReply } from "../../../../src/engines/bfs/helper-protocol.ts";
@@ -20,6 +21,7 @@ const textOf = (lines: readonly string[]): string =>
 const modelOf = (lines: readonly string[], config: string): Model =>
   readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": textOf(lines), "Spec.cfg": config }));
 
+/** Two infinite state graphs: Next is a line with one cycle through 5, 6, 7, and Tree is a binary tree. */
 const line = [
   "VARIABLE n",
   "Init == n = 0",
@@ -27,6 +29,7 @@ const line = [
   "Tree == n' \\in {2 * n + 1, 2 * n + 2}",
 ];
 
+// Columns: the specification, the property, and the summary of `told`: the verdict, then the counts of the search.
 test.each([
   ["Spec == Init /\\ [][Next]_n", "Back == <>(n < 0)", "violated Back, 1 state; 32769, 32768, 1, 32768"],
   [
@@ -35,7 +38,7 @@ test.each([
     "violated Back, 8 states; 32769, 32768, 1, 32768",
   ],
   ["Spec == Init /\\ [][Next]_n /\\ WF_n(Next)", "Back == []<>(n # 6)", "unknown; 40002, 40001, 1, 40001"],
-  // that a behaviour may stay as it is says less than an error a little later
+  // a violation by stuttering is held back, in favour of the safety violation that is found a little later
   [
     "Spec == Init /\\ [][Tree]_n",
     "Back == <>(n < 0) /\\ [](n < 40000)",
@@ -46,6 +49,7 @@ test.each([
   expect(told(await explore(problem, { ...options, depth: 40_000 }, silentReporter))).toBe(expected);
 });
 
+/** A grid with levels of 1200 states, large enough to share. Low holds under Turning, but not under Rising. */
 const grid = [
   "VARIABLES x, y, r",
   "vars == <<x, y, r>>",
@@ -90,8 +94,8 @@ nightlyTest("threads that help find the same graph, and the same violation", asy
     const alone = await searchWithHelpers(spec, 1);
     expect(alone.said).toContain(spec === "Turning" ? "holds" : "violated Low, 41 states");
     for (const workers of [2, 3]) {
-      const { said, helped } = await searchWithHelpers(spec, workers);
-      expect([said, helped > 0]).toEqual([alone.said, true]);
+      const { said: summary, helped } = await searchWithHelpers(spec, workers);
+      expect([summary, helped > 0]).toEqual([alone.said, true]);
     }
   }
 });

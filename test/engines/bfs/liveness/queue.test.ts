@@ -1,3 +1,5 @@
+// Trace specs read `TLCGet("queue")` in a temporal property, to state that a log can be followed to its end. Its values
+// must be those of TLC.
 import { expect, test } from "vitest";
 import { explore } from "../../../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../../../src/eval/verdict/report.ts";
@@ -5,6 +7,8 @@ import { problemOf } from "../../../fuzz/problem-of.ts";
 import { plainOptions } from "../plain-options.ts";
 import { told } from "../told.ts";
 
+/** `l` is the position in the log. A step `<<l, x, l', x'>>` is given as a tuple. The property One wants exactly one
+ *  queued state until the log ends, and Some wants at least one. */
 const spec = `---- MODULE Follow ----
 EXTENDS Naturals, Sequences, TLC
 VARIABLES l, x
@@ -20,7 +24,7 @@ One == [](l <= Len(Log) => [](TLCGet("queue") = 1 \\/ l > Len(Log)))
 Some == [](l <= Len(Log) => [](TLCGet("queue") # 0 \\/ l > Len(Log)))
 `;
 
-/** What follows the log, and what a spec says of it that wants one state to wait, or some. TLC says the same. */
+/** Columns: Init, the set of steps, and the verdicts for One and for Some. TLC gives the same. */
 test.each([
   ["Start", "Whole", "holds", "holds"],
   ["Start", "Early", "violated One, 4 states", "violated Some, 4 states"],
@@ -31,12 +35,12 @@ test.each([
   ["Start", "Whole \\cup {<<2, 0, 2, 0>>}", "holds", "holds"],
   ["Start", "Whole \\cup {<<2, 0, 2, 1>>}", "violated One, 2 states", "holds"],
   ["Starts", "Whole", "violated One, 1 state", "holds"],
-])("%s, %s", async (start, steps, one, some) => {
-  const said: string[] = [];
+])("the queue lengths are TLC's from %s with the steps %s", async (start, steps, one, some) => {
+  const verdicts: string[] = [];
   for (const property of ["One", "Some"]) {
     const text = `${spec}Spec == ${start} /\\ [][Go(${steps})]_vars\n====`;
     const problem = problemOf(text, `SPECIFICATION Spec\nPROPERTY ${property}\nCHECK_DEADLOCK FALSE`);
-    said.push(told(await explore(problem, { ...plainOptions, workers: 2 }, silentReporter)).replace(/;.*/, ""));
+    verdicts.push(told(await explore(problem, { ...plainOptions, workers: 2 }, silentReporter)).replace(/;.*/, ""));
   }
-  expect(said).toEqual([one, some]);
+  expect(verdicts).toEqual([one, some]);
 });
