@@ -3,6 +3,7 @@ import type { Argument, Binding, BoundVariable, Expr, LocalDefinition } from "./
 
 /**
  * Returns `e` with `change` applied to each direct subexpression, including the bodies of lambdas and LET definitions.
+ * It does not recurse: a pass that rewrites a whole expression calls it again from `change`.
  */
 export function mapParts(e: Expr, change: (part: Expr) => Expr): Expr {
   const all = (parts: readonly Expr[]): readonly Expr[] => parts.map(change);

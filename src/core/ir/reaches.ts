@@ -3,6 +3,7 @@ import { perProgram } from "./per-program.ts";
 import { evaluatedParts } from "./reachable.ts";
 
 type Test = (e: Argument, program: Program) => boolean;
+/** The successors of an expression in the graph that is searched. */
 type Next = (e: Argument, program: Program) => readonly Argument[];
 
 /**
@@ -25,7 +26,7 @@ export function reaches(test: Test, next: Next = evaluatedParts): (program: Prog
  * expressions on the stack then reach it.
  */
 function search(program: Program, start: Argument, known: WeakMap<Argument, boolean>, test: Test, next: Next): boolean {
-  const passed = -1;
+  const passed = -1; // below every stack index, so that it wins each minimum
   const stack: Argument[] = [];
   const indices = new Map<Argument, number>(); // indices into `stack`
   /** Returns the lowest stack index that `e` leads back to (Tarjan's lowlink), or `passed`. */

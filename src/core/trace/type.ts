@@ -47,9 +47,9 @@ export function parseType(text: string, aliases: ReadonlyMap<string, string> = n
 /**
  * A recursive-descent parser that throws a `SyntaxError` at the first mistake.
  *
- * type ::= operand [ "->" type ]
- * operand ::= "(" type ")" | "<<" types ">>" | "{" fields "}" | "[" fields "]" | "$" alias | name
- * | ("Set" | "Seq") "(" type ")" | tag "(" type ")" { "|" tag "(" type ")" }
+ *     type    ::= operand [ "->" type ]
+ *     operand ::= "(" type ")" | "<<" types ">>" | "{" fields "}" | "[" fields "]" | "$" alias | name
+ *               | ("Set" | "Seq") "(" type ")" | tag "(" type ")" { "|" tag "(" type ")" }
  */
 class TypeParser {
   /** The remaining tokens. */

@@ -1,3 +1,5 @@
+// Keeps secrets out of traces. A spec can read the whole environment as a record with IOEnv, and a trace that contains
+// that record would print tokens and passwords.
 import { modelValue } from "./construct.ts";
 import type { ModelValue, RecordValue } from "./value.ts";
 

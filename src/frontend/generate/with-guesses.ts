@@ -87,6 +87,7 @@ class GuessRewriter {
     if (e.kind === "builtin" && e.operator === "=>" && e.arguments[1].kind !== "lambda")
       return inside([e.arguments[1]]);
     if (branches(e).length > 0) return inside(branches(e));
+    // an atomic formula, such as an equation, gets the quantifier for the guesses in its operands
     const bindings: Binding[] = [];
     const atom = this.#withHoistedParts(e, bindings);
     const body = atom.kind === "apply" ? this.#callOfCopy(atom, "formula") : atom;
@@ -106,6 +107,7 @@ class GuessRewriter {
     const [first, ...rest] = e.definitions;
     if (e.definitions.some((d) => d.recursive)) return { ...e, body: this.formula(e.body) };
     const body: Expr = rest.length === 0 ? e.body : { ...e, definitions: rest };
+    // a value is chosen here; a formula or an operator is remembered, and is inlined at each use
     if (this.#mayGuess(first.body)) {
       const isValue = first.parameters.length === 0 && !this.#isFormula(first.body);
       const isPrimed = isValue && !this.#isConstant(first.body) && primesLocal(this.#program, body);

@@ -43,7 +43,8 @@ function sharedRanges({ relation, variables }: Process): readonly Diagnostic[] {
       (token, i) => token.kind === "word" && varying.has(token.text) && !isField(value, i),
     );
     if (declaredBy === "\\in" || dependency !== undefined) varying.add(name.text);
-    if (declaredBy === "=" || dependency === undefined || dependency.text === "self") return []; // `self` is an unknown name there
+    // a set that mentions `self` is already an error, since that name is unknown there
+    if (declaredBy === "=" || dependency === undefined || dependency.text === "self") return [];
     return [plusCalDiagnostic("W142", { name: name.text, other: dependency.text }, dependency.span)];
   });
 }
