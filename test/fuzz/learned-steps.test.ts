@@ -1,3 +1,5 @@
+// The breadth-first search can "learn" steps: it caches the result of an action by the parts of the state that the
+// action read. On random models, it must find the same state graph with and without that cache.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
@@ -9,19 +11,17 @@ import { models } from "./wide/spec.ts";
 
 test("combinations of actions and checks have the same state graph with and without learning", async () => {
   const forms = [...Object.values(actions), ...Object.values(setActions), ...Object.values(failingActions)];
-  const [chosen, config] = [
-    fc.shuffledSubarray(forms, { minLength: 2, maxLength: 4 }),
-    fc.subarray([...checks], { maxLength: 2 }),
-  ];
+  const someActions = fc.shuffledSubarray(forms, { minLength: 2, maxLength: 4 });
+  const someChecks = fc.subarray([...checks], { maxLength: 2 });
   let learned = 0;
   await fc.assert(
-    fc.asyncProperty(chosen, config, async (some, lines) => {
-      const { problem, text } = modelWith(some, lines);
+    fc.asyncProperty(someActions, someChecks, async (chosenActions, chosenChecks) => {
+      const { problem, text } = modelWith(chosenActions, chosenChecks);
       learned += (await expectSameSearch(problem, { depth: 6 }, text)).learned;
     }),
     { numRuns: isNightly ? 1000 : 8 },
   );
-  expect(learned).toBeGreaterThan(100);
+  expect(learned).toBeGreaterThan(100); // the cache was really used
 });
 
 test("models of all kinds of values and actions have the same state graph with and without learning", async () => {
@@ -39,5 +39,5 @@ test("models of all kinds of values and actions have the same state graph with a
     }),
     { numRuns: isNightly ? 3000 : 30 },
   );
-  expect(learned).toBeGreaterThan(10);
+  expect(learned).toBeGreaterThan(10); // the cache was really used
 });

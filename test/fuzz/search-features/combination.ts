@@ -1,3 +1,5 @@
+// Generates tiny specs that combine VIEW, SYMMETRY, constraints, TLC's registers and a POSTCONDITION. Each part is
+// given twice: as TLA+ text for the checker, and as a function for the naive search in `reference-search.ts`.
 import fc from "fast-check";
 
 /** A state of the generated spec. `owners` is a sorted subset of `nodes`. */
@@ -15,7 +17,9 @@ export interface Part<Meaning> {
 
 /** The values that a predicate can read besides the state. */
 export interface Context {
+  /** `TLCGet("level")`: the number of states in the behaviour so far. */
   readonly level: number;
+  /** `TLCGet(1)`: the register that the `counted` parts increment. */
   readonly count: number;
 }
 
@@ -136,26 +140,40 @@ export const combinations: fc.Arbitrary<Combination> = fc.record(
 /** Combinations with a VIEW, several threads, and nothing that forces one. Most of the views are unsound. */
 export const sharedViews: fc.Arbitrary<Combination> = fc
   .tuple(combinations, fc.constantFrom(...views), fc.constantFrom(2, 8))
-  .map(([c, view, workers]) => ({ ...c, view, workers, counted: [], exitPhase: null, postcondition: null }));
+  .map(([combination, view, workers]) => ({
+    ...combination,
+    view,
+    workers,
+    counted: [],
+    exitPhase: null,
+    postcondition: null,
+  }));
 
 /** Returns the module and its configuration. `total` is the reference's value of the count in the POSTCONDITION. */
-export function filesOf(c: Combination, total: number): Readonly<Record<"Spec.tla" | "Spec.cfg", string>> {
+export function filesOf(combination: Combination, total: number): Readonly<Record<"Spec.tla" | "Spec.cfg", string>> {
   const count = "TLCSet(1, TLCGet(1) + 1)";
-  const counting = (name: CountedPart, body: Part<unknown> | null): string | undefined =>
-    body === null ? undefined : c.counted.includes(name) ? r`${count} /\ (${body.text})` : body.text;
+  const counting = (name: CountedPart, body: Part<unknown> | null): string | undefined => {
+    if (body === null) return undefined;
+    return combination.counted.includes(name) ? r`${count} /\ (${body.text})` : body.text;
+  };
   const effects = [
-    ...(c.counted.includes("Next") ? [count] : []),
-    ...(c.exitPhase === null ? [] : [`TLCSet("exit", phase' = ${c.exitPhase})`]),
+    ...(combination.counted.includes("Next") ? [count] : []),
+    ...(combination.exitPhase === null ? [] : [`TLCSet("exit", phase' = ${combination.exitPhase})`]),
   ];
-  const { postcondition: post } = c;
+  const { postcondition: post } = combination;
   const key = post?.of === "register" ? "1" : `"${post?.of}"`;
+  // each row has a keyword of the configuration, the name of its definition, and the body if there is one
   const sections = [
-    ["VIEW", "View", c.view?.text],
-    ["SYMMETRY", "Symmetry", c.symmetry ? "Permutations(Node)" : undefined],
-    ["CONSTRAINT", "Constraint", counting("Constraint", c.constraint)],
-    ["ACTION_CONSTRAINT", "ActionConstraint", counting("ActionConstraint", c.actionConstraint)],
-    ["INVARIANT", "Invariant", counting("Invariant", c.invariant)],
-    ["PROPERTY", "Property", c.property === null ? undefined : `[][${c.property.text}]_<<phase, faults, owners>>`],
+    ["VIEW", "View", combination.view?.text],
+    ["SYMMETRY", "Symmetry", combination.symmetry ? "Permutations(Node)" : undefined],
+    ["CONSTRAINT", "Constraint", counting("Constraint", combination.constraint)],
+    ["ACTION_CONSTRAINT", "ActionConstraint", counting("ActionConstraint", combination.actionConstraint)],
+    ["INVARIANT", "Invariant", counting("Invariant", combination.invariant)],
+    [
+      "PROPERTY",
+      "Property",
+      combination.property === null ? undefined : `[][${combination.property.text}]_<<phase, faults, owners>>`,
+    ],
     ["POSTCONDITION", "Post", post === null ? undefined : `TLCGet(${key}) ${post.holds ? "=" : "#"} ${total}`],
   ].filter(([, , body]) => body !== undefined);
   const module = [
@@ -164,16 +182,16 @@ export function filesOf(c: Combination, total: number): Readonly<Record<"Spec.tl
     "CONSTANT Node",
     "VARIABLES phase, faults, owners",
     r`ASSUME TLCSet(1, 0) /\ TLCSet(2, 2)`,
-    r`Init == phase = 0 /\ faults \in {${c.initialFaults.join(", ")}} /\ owners = {}`,
+    r`Init == phase = 0 /\ faults \in {${combination.initialFaults.join(", ")}} /\ owners = {}`,
     "Next ==",
-    ...c.actions.map(({ text }) => r`  \/ ${[`(${text})`, ...effects].join(" /\\ ")}`),
+    ...combination.actions.map(({ text }) => r`  \/ ${[`(${text})`, ...effects].join(" /\\ ")}`),
     ...sections.map(([, name, body]) => `${name} == ${body}`),
     "====",
   ];
   const config = [
     `CONSTANT Node = {${nodes.join(", ")}}`,
     "INIT Init NEXT Next",
-    `CHECK_DEADLOCK ${c.deadlock ? "TRUE" : "FALSE"}`,
+    `CHECK_DEADLOCK ${combination.deadlock ? "TRUE" : "FALSE"}`,
     ...sections.map(([keyword, name]) => `${keyword} ${name}`),
   ];
   return { "Spec.tla": module.join("\n"), "Spec.cfg": config.join("\n") };

@@ -1,3 +1,5 @@
+// Differential test of the breadth-first search against a naive one, on random combinations of the features that change
+// a search. Verdicts, trace lengths and state counts must be equal. A nightly test checks the naive search against TLC.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { runTlc } from "../../../src/analysis/tlc/run-tlc.ts";
@@ -22,10 +24,10 @@ type Files = ReturnType<typeof filesOf>;
 const jar = process.env.TLA2TOOLS_JAR;
 
 /** Returns the files of a combination, the result of the reference search, and the verdict after the POSTCONDITION. */
-function prepare(c: Combination): { files: Files; expected: Expected; verdict: string } {
-  const expected = referenceSearch(c);
-  const isPostFalse = expected.states === null && c.postcondition?.holds === false;
-  const files = filesOf(c, expected[c.postcondition?.of ?? "register"]);
+function prepare(combination: Combination): { files: Files; expected: Expected; verdict: string } {
+  const expected = referenceSearch(combination);
+  const isPostFalse = expected.states === null && combination.postcondition?.holds === false;
+  const files = filesOf(combination, expected[combination.postcondition?.of ?? "register"]);
   return { files, expected, verdict: isPostFalse ? "Post" : expected.verdict };
 }
 
@@ -50,44 +52,57 @@ function stateOf([phase, faults, owners]: readonly Value[]): State {
 
 test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree with a naive search", async () => {
   const verdicts = new Set<string>();
-  let shared = 0;
+  let parallelRuns = 0;
   let runs = 0;
-  const agrees = async (c: Combination): Promise<void> => {
-    const { files, expected, verdict } = prepare(c);
+  const agrees = async (combination: Combination): Promise<void> => {
+    const { files, expected, verdict } = prepare(combination);
     const [text, problem] = [textOf(files), problemOfFiles(files)];
-    const options = { ...plainOptions, workers: c.workers, eagerThreads: true, startHelper: localHelpers(problem) };
+    const options = {
+      ...plainOptions,
+      workers: combination.workers,
+      eagerThreads: true,
+      startHelper: localHelpers(problem),
+    };
+    // every other run caches steps ("learning"), which must not change the result
     const report = await explore(problem, { ...options, learning: runs++ % 2 === 0 ? "off" : "eager" }, silentReporter);
     const found = report.verdict;
     const trace = "trace" in found ? found.trace.states.map(({ values }) => stateOf(values)) : null;
     const { generated, distinct, isShared } = report.details.search;
     expect({ verdict: nameOf(found), states: trace?.length ?? null, generated, distinct }, text).toEqual({
-      ...{ verdict, states: expected.states },
-      ...{ generated: expected.generated, distinct: expected.distinct },
+      verdict,
+      states: expected.states,
+      generated: expected.generated,
+      distinct: expected.distinct,
     });
-    if (trace !== null) expect(traceFault(c, trace, expected.verdict), text).toBeNull();
+    if (trace !== null) expect(traceFault(combination, trace, expected.verdict), text).toBeNull();
     verdicts.add(verdict);
-    if (isShared) shared++;
+    if (isShared) parallelRuns++;
   };
   await fc.assert(fc.asyncProperty(combinations, agrees), { numRuns: isNightly ? 10_000 : 250 });
+  // the test is not vacuous: every verdict has occurred, and several searches really used threads
   expect([...verdicts].sort()).toEqual(["Invariant", "Post", "Property", "deadlock", "exit", "holds"]);
-  expect(shared).toBeGreaterThan(5);
+  expect(parallelRuns).toBeGreaterThan(5);
 });
 
 test("under a VIEW, threads change no verdict, trace, count or coverage, also after violations", async () => {
-  let shared = 0;
-  const agrees = async (c: Combination, isLearned: boolean, maxViolations: number | undefined): Promise<void> => {
-    const { files } = prepare(c);
+  let parallelRuns = 0;
+  const agrees = async (
+    combination: Combination,
+    isLearned: boolean,
+    maxViolations: number | undefined,
+  ): Promise<void> => {
+    const { files } = prepare(combination);
     const problem = problemOfFiles(files);
     const options = { ...plainOptions, maxViolations, learning: isLearned ? "eager" : "off" } as const;
-    const threads = { workers: c.workers, eagerThreads: true, startHelper: localHelpers(problem) };
+    const threads = { workers: combination.workers, eagerThreads: true, startHelper: localHelpers(problem) };
     const report = await explore(problem, { ...options, ...threads }, silentReporter);
     expect(outcomeOf(report), textOf(files)).toEqual(outcomeOf(await explore(problem, options, silentReporter)));
-    if (report.details.search.isShared) shared++;
+    if (report.details.search.isShared) parallelRuns++;
   };
   const maxViolations = fc.constantFrom(undefined, 2, 100);
   const property = fc.asyncProperty(sharedViews, fc.boolean(), maxViolations, agrees);
   await fc.assert(property, { numRuns: isNightly ? 5_000 : 80 });
-  expect(shared).toBeGreaterThan(30);
+  expect(parallelRuns).toBeGreaterThan(30);
 });
 
 function outcomeOf({ verdict, others, warnings, details }: ExploreResult): unknown {
@@ -99,6 +114,7 @@ function outcomeOf({ verdict, others, warnings, details }: ExploreResult): unkno
   return { traces, warnings, counts };
 }
 
+/** The name that `runTlc` gives to each of our verdicts. */
 const tlcVerdicts: Readonly<Record<string, string>> = {
   holds: "holds",
   exit: "holds",
@@ -113,8 +129,8 @@ const hasTlc = isNightly && installed(jar !== undefined, "Java, and the path of 
 test.runIf(hasTlc)(
   "the naive search agrees with TLC",
   async () => {
-    const agrees = async (c: Combination): Promise<void> => {
-      const { files, expected, verdict } = prepare(c);
+    const agrees = async (combination: Combination): Promise<void> => {
+      const { files, expected, verdict } = prepare(combination);
       const model = { files: new Map(Object.entries(files)), root: "Spec.tla", config: "Spec.cfg", arguments: [] };
       const answer = await runTlc(model, {
         jar: jar ?? "",
