@@ -1,3 +1,5 @@
+// Encodes a constant set such as {"prepare", "commit"} as an SMT datatype with one constant for each element.
+// A `Lifted` is a TLA+ value in terms of SMT formulas, and `LiftedSet` (`lifted.ts`) documents the set's operations.
 import { equalValues, exactText } from "../../core/value/index.ts";
 import { choose, type Formula } from "./formula.ts";
 import { ground, type Lifted, type LiftedSet, same, type Single, setOf, termOf } from "./lifted.ts";
@@ -14,13 +16,12 @@ export function enumerated(value: Lifted, vocabulary: Vocabulary, isQuantified =
   const elements = typeof value.value === "object" && value.value.kind === "set" ? value.value.elements : [];
   if (elements.length < 2 || elements.some((v) => typeof v === "object" && v.kind !== "model")) return set;
   const { sort, constants } = vocabulary.enumeration(exactText(value.value), elements.length);
-  // the element that a term of the sort denotes
-  const element = (term: Formula): Lifted => ({
+  const elementOf = (term: Formula): Lifted => ({
     kind: "cases",
     branches: elements.map((v, i) => ({ when: `(= ${term} ${constants[i]})`, value: { kind: "ground", value: v } })),
     code: { sort, term },
   });
-  // a value outside the set gets the first constant
+  // The inverse of `elementOf`, for one case of a value. A value outside the set gets the first constant.
   const constantOf = (single: Single): Formula => {
     if (single.kind === "ground")
       return constants[elements.findIndex((e) => equalValues(e, single.value))] ?? constants[0];
@@ -29,19 +30,25 @@ export function enumerated(value: Lifted, vocabulary: Vocabulary, isQuantified =
       constants[0],
     );
   };
-  const codeOf = (v: Lifted): Formula =>
-    v.kind === "cases" && v.code?.sort === sort ? v.code.term : termOf(v, constantOf);
-  const some: LiftedSet["some"] = (check) => vocabulary.exists(sort, (x) => check(element(x)));
+  // A value that came from `elementOf` remembers its term, and is known to be in the set.
+  const rememberedTerm = (v: Lifted): Formula | null =>
+    v.kind === "cases" && v.code?.sort === sort ? v.code.term : null;
+  // An unknown element: a new uninterpreted function from `parameters` to the sort.
+  const arbitrary: LiftedSet["arbitrary"] = (parameters) => {
+    const chosen = vocabulary.declare(parameters, sort);
+    return (args) => elementOf(chosen(args));
+  };
+  const quantified: LiftedSet["some"] = (check) => vocabulary.exists(sort, (x) => check(elementOf(x)));
   return {
     ...set,
-    has: (v) => (v.kind === "cases" && v.code?.sort === sort ? "true" : set.has(v)),
-    some: isQuantified ? some : set.some,
-    pick: (check) => check(element(vocabulary.declare([], sort)([]))),
-    split: set.some,
-    arbitrary(parameters) {
-      const chosen = vocabulary.declare(parameters, sort);
-      return (args) => element(chosen(args));
+    has: (v) => (rememberedTerm(v) === null ? set.has(v) : "true"),
+    some: isQuantified ? quantified : set.some,
+    pick(check) {
+      const skolemConstant = arbitrary([]);
+      return check(skolemConstant([]));
     },
-    code: () => ({ sorts: [sort], of: (v) => [codeOf(v)] }),
+    split: set.some,
+    arbitrary,
+    code: () => ({ sorts: [sort], of: (v) => [rememberedTerm(v) ?? termOf(v, constantOf)] }),
   };
 }

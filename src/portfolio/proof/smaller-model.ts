@@ -8,8 +8,9 @@ import type { Model } from "../../frontend/model/index.ts";
 import type { Smaller } from "../../transforms/resize/smaller-problem.ts";
 import { withValues } from "../../transforms/resize/with-values.ts";
 
-/** Returns the model that poses a smaller problem, for its workers and for the configuration of its certificates.
- *  Validation compares each certificate with the problem. */
+/** Returns a copy of `model` in which constants have the smaller `values`, such as two nodes for five. A problem alone
+ *  is not enough: workers and certificates need the matching configuration. If the two disagreed, the validation of the
+ *  certificate would fail. */
 export function smallerModel(model: Model, { problem, values }: Smaller): Model {
   const { lowered } = model;
   invariant(lowered !== null, "a model with a problem has a program");
@@ -27,6 +28,7 @@ export function smallerModel(model: Model, { problem, values }: Smaller): Model 
 function withConstant(config: Config, { name, body, instance }: Definition, value: Value): Config {
   // the name without its instance prefix: S for `I!S`
   const text = name.slice(name.lastIndexOf("!") + 1);
+  // several instances may have a constant of this name, so the old value must match too
   const oldValue = body.kind === "literal" ? printValue(body.value) : null;
   const index = config.constants.findIndex(
     (c) => c.name.text.split("!").at(-1) === text && printValue(c.value) === oldValue,

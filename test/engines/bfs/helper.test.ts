@@ -1,4 +1,5 @@
-// Local helpers claim all batches of an eager search, so only they evaluate the steps.
+// With `eagerThreads`, the helpers of `localHelpers` take every batch of states, so the coordinator evaluates no step.
+// Next and Inv each have one EXCEPT outside the domain of `f`, which gives the warning W501.
 import { expect, test } from "vitest";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";

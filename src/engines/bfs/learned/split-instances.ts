@@ -1,6 +1,6 @@
 // Splits Next and the checks into instances, the units that learned steps cache separately. For example,
-// `\E p \in {1, 2} : Send(p) \/ Receive(p)` has four. A smaller instance reads fewer slots, so its cached results apply
-// to more states.
+// `\E p \in {1, 2} : Send(p) \/ Receive(p)` has four. A smaller instance reads less of the state, so its cached results
+// apply to more states. `layout.ts` divides the state into parts, such as the elements of a function.
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, BoundVariable, Definition, Expr, LocalId } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
@@ -99,8 +99,8 @@ export class InstanceSplitter {
       if (value === undefined || !this.#actsAsValue(e.arguments[i], value)) return null;
       bound.push({ variable: { id, name, tuple: null }, value });
     }
-    const isAction = mentionsPrime(this.#evaluator.program, e) && within.body.kind !== "or";
-    if (isAction && within.body.kind !== "exists" && within.body.kind !== "apply") return null;
+    const mayHaveDisjuncts = ["or", "exists", "apply"].includes(within.body.kind);
+    if (!mayHaveDisjuncts && mentionsPrime(this.#evaluator.program, e)) return null;
     return { body: within.body, scopes: [{ bound, within, copies: scope.copies }] };
   }
 
