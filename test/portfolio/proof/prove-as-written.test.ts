@@ -82,7 +82,7 @@ const twoNodes = "Also CONSTANT Node = {a, b} CHECK_DEADLOCK FALSE";
 
 test("types in several invariants still give a proof for any size", async () => {
   const { verdict } = await proofAsWritten(setSpec("\\in SUBSET"), twoNodes);
-  expect(verdict).toMatchObject({ kind: "proved", anySize: { setSpec: ["Node"] } });
+  expect(verdict).toMatchObject({ kind: "proved", anySize: { sets: ["Node"] } });
 });
 
 test("an inferred invariant for any size replaces a written one for the configured size", async () => {
@@ -91,7 +91,7 @@ test("an inferred invariant for any size replaces a written one for the configur
     "TypeOK == x \\in UNION {SUBSET Node}",
   ];
   const written = await proofAsWritten(lines, twoNodes);
-  expect(written.verdict).toMatchObject({ kind: "proved", anySize: { setSpec: [] } });
+  expect(written.verdict).toMatchObject({ kind: "proved", anySize: { sets: [] } });
   const { verdict } = await proofOf(lines, twoNodes, ["guards", "inductive"]);
-  expect(verdict).toMatchObject({ kind: "proved", anySize: { setSpec: ["Node"] } });
+  expect(verdict).toMatchObject({ kind: "proved", anySize: { sets: ["Node"] } });
 });
