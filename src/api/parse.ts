@@ -12,7 +12,7 @@ import type { RunOptions } from "./options.ts";
 export async function parse(model: Model, options: RunOptions = {}): Promise<Parsed> {
   const run = begin(options);
   const { lowered, config, request } = model;
-  // Of the diagnostics about the assembled model, keep those that need only the text of the next-state relation.
+  // Keep the assembled model's diagnostics that need only the text of the next-state relation.
   const assembled = lowered === null ? [] : assemble(lowered, config, overridesOf(request)).diagnostics;
   const nextWarnings = assembled.filter(({ code }) => code === "W308" || code === "W309");
   const valueWarnings =

@@ -13,7 +13,7 @@ export interface ReadSpec {
   readonly options: Options;
 }
 
-/** What the spec is read for. */
+/** The command that will use the spec, and its options. */
 interface Purpose {
   readonly command?: CommandName;
   readonly options?: Options;

@@ -9,7 +9,7 @@ import { forInduction, listObligations } from "../portfolio/obligations/list-obl
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Options } from "./options.ts";
 
-/** What a run sets out to check. The run sends this to its supervising process at the start, so that the supervisor can
+/** The planned checks of a run. The run sends them to its supervising process at the start, so that the supervisor can
  *  still give an accurate `unknown` if it has to kill the run. */
 export interface Scope {
   /** The properties and other checks of the run. */

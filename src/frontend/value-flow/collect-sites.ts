@@ -29,7 +29,7 @@ export interface Comparison {
 /** The polarity of a subformula. "alternative" is positive polarity under a disjunction; "operand" has no polarity. */
 type Polarity = "positive" | "alternative" | "negative" | "operand";
 
-/** What is known about the position of a subformula. */
+/** The context in which a subformula is evaluated. */
 export interface Context {
   /** Which equations are assignments here: `x = e` (in Init or under a prime), `x' = e` (in an action), or none. */
   readonly assigns: "unprimed" | "primed" | null;
