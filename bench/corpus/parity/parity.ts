@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { modulesOf } from "../../modules-of.ts";
 import { askSany, readAnswers, type SanyAnswer, writeAnswer } from "./ask-sany.ts";
 import { askTalus, type TalusAnswer } from "./ask-talus.ts";
 
@@ -71,14 +72,6 @@ function answersOf(
 /** The Java source lies beside this file; the runner is bundled into another folder. */
 function javaProgram(): string {
   return fileURLToPath(new URL("../../../bench/corpus/parity/SanyAnswers.java", import.meta.url));
-}
-
-function modulesOf(path: string): readonly string[] {
-  if (!statSync(path).isDirectory()) return [path];
-  return readdirSync(path, { withFileTypes: true }).flatMap((entry) => {
-    if (entry.isDirectory()) return entry.name.startsWith(".") ? [] : modulesOf(join(path, entry.name));
-    return entry.name.endsWith(".tla") ? [join(path, entry.name)] : [];
-  });
 }
 
 function report(rows: readonly Row[], files: number, all: boolean): number {
