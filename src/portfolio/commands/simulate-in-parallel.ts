@@ -1,4 +1,5 @@
 import { InternalError, invariant } from "../../base/invariant.ts";
+import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { errorsReport, missReport, type SimulateResult } from "../../engines/simulation/report.ts";
 import { MergedErrors } from "../../engines/simulation/merged-errors.ts";
@@ -62,6 +63,7 @@ export async function simulateInParallel(
   const report = (verdicts: readonly Verdict[], warnings: SimulateResult["warnings"]): SimulateResult =>
     errorsReport(verdicts, coverage(), warnings, maxErrors > 1 ? errors.verdicts.length : undefined);
   const outcome: Outcome = {};
+  const workerWarnings = new Map<number, SimulateResult["warnings"]>();
   const receive = (thread: number, event: StrategyEvent): void => {
     if (event.kind === "note") return reporter.note(event.text);
     if (event.kind === "failure") {
@@ -73,7 +75,8 @@ export async function simulateInParallel(
     if (event.kind === "progress")
       return thread === 0 ? reporter.step(walksProgress(coverage(), elapsed())) : undefined;
     // the event is a partial result ("bound") or a final one
-    const { verdict, others, stats } = event.answer;
+    const { verdict, others, stats, warnings } = event.answer;
+    if (thread !== 0) workerWarnings.set(thread, warnings);
     const found = [verdict, ...others].filter(isCounterexample);
     const isMinimizing = event.kind === "bound" && found.length > (stats.violations ?? 0);
     errors.update(thread, found, isMinimizing);
@@ -98,14 +101,26 @@ export async function simulateInParallel(
   });
   await scheduler.run(() => (outcome.isOver === true || outcome.failure !== undefined ? 0 : Infinity));
   const { mainReport, failure } = outcome;
-  // W608 lists the actions that were never taken, but another thread may have taken them
-  const warnings = mainReport?.warnings.filter(({ code }) => code !== "W608") ?? [];
+  const warnings = mergeWarnings(mainReport?.warnings ?? [], [...workerWarnings.values()].flat());
   const otherVerdicts =
     mainReport?.details.isMiss === false ? allVerdicts(mainReport).filter((verdict) => !isCounterexample(verdict)) : [];
   if (errors.verdicts.length > 0) return report([...errors.verdicts, ...otherVerdicts].slice(0, maxErrors), warnings);
   if (failure !== undefined && failure.failure !== "memory") throw failure.error ?? new InternalError(failure.message);
   if (mainReport !== undefined && !mainReport.details.isMiss) return mainReport;
   return missReport(problem, failure === undefined ? options.budget.spent() : "memory", coverage(), warnings);
+}
+
+/** Adds the evaluation warnings of the workers (W501) to the warnings of the main search, once for each location. The
+ *  workers' other warnings are about the model, which all threads share. */
+function mergeWarnings(main: readonly Diagnostic[], workers: readonly Diagnostic[]): readonly Diagnostic[] {
+  // W608 lists the actions that were never taken, but another thread may have taken them
+  const merged = main.filter(({ code }) => code !== "W608");
+  for (const warning of workers.filter(({ code }) => code === "W501")) {
+    const { file, start } = warning.span;
+    if (!merged.some(({ code, span }) => code === "W501" && span.file === file && span.start === start))
+      merged.push(warning);
+  }
+  return merged;
 }
 
 function startInThisThread(

@@ -213,3 +213,20 @@ test("a full archive evicts its largest groups", () => {
   expect(archive.size).toBeLessThanOrEqual(100);
   expect([archive.isInformative(0, 0), archive.isInformative(0, 1)]).toEqual([true, false]);
 });
+
+test("a parallel run reports the warnings of every thread, each once", async () => {
+  // each action updates the empty log outside its domain (W501), and a walk of one step takes only one of them
+  const actions = Array.from({ length: 40 }, (_, i) => `(x = ${i} /\\ log' = [log EXCEPT ![1] = 0] /\\ x' = x)`);
+  const lines = ["VARIABLES x, log", "Init == x \\in 0..39 /\\ log = <<>>", `Next == ${actions.join("\n  \\/ ")}`];
+  const given = modelOfLines(lines, "INIT Init NEXT Next");
+  const warned = async (options: SimulateOptions): Promise<number[]> => {
+    const { warnings } = await simulate(given, { uniform: true, length: 1, ...options });
+    return warnings.flatMap(({ code, span }) => (code === "W501" ? span.start : [])).sort((a, b) => a - b);
+  };
+  const first = await warned({ workers: 1, walks: 20, seed: 1 });
+  const second = await warned({ workers: 1, walks: 20, seed: 1 + 1_000_003 });
+  const union = [...new Set([...first, ...second])].sort((a, b) => a - b);
+  expect(union.length).toBeGreaterThan(first.length);
+  expect(union.length).toBeLessThan(first.length + second.length);
+  expect(await warned({ workers: 2, walks: 40, seed: 1 })).toEqual(union);
+});
