@@ -7,9 +7,10 @@ import { benchmarks } from "./benchmarks.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
+const width = Math.max(...Object.keys(benchmarks).map((name) => name.length));
 const usage = [
   "usage: npm run bench -- NAME [ARGUMENTS]",
-  ...Object.entries(benchmarks).map(([name, { about }]) => `  ${name.padEnd(16)}${about}`),
+  ...Object.entries(benchmarks).map(([name, { about }]) => `  ${name.padEnd(width)}  ${about}`),
 ].join("\n");
 
 /** Returns the path of the benchmark's entry as JavaScript. */
