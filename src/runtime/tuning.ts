@@ -312,8 +312,11 @@ export const tuning = {
   bounded: {
     /** The limits of NOTE(unwinding), doubled from search to search. Nested quantifiers cost a power of the limit. */
     unwinding: { first: 4, last: 64 },
-    /** The cells that a set may gain for records of one shape before they share cells: NOTE(rich records). */
-    maxRecords: { base: 32, perStep: 8 },
+    /** The cells that a set may gain for records of one shape before they share cells: NOTE(rich records). Sharing is
+     *  kept if it divides the growth per step by `minSaving`; where it pays, it does so by 15 or more. */
+    maxRecords: { base: 32, perStep: 8, minSaving: 2 },
+    /** If sharing was not kept, it is tried again when a set has gained this many times the cells. */
+    recordRetryFactor: 4,
     /** The most alternatives of a choice that get pairwise exclusion clauses, whose number is quadratic. */
     maxExclusive: 40,
     /** Conflicts for a query about the last steps alone; an inductive one rarely needs more. */

@@ -16,7 +16,7 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { bareResult, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
 import { noUnwinding, raiseLimits, type UnwindingLimits } from "./raise-limits.ts";
-import { enumerated, mayNeedEnumeration, type RecordEncoding, TooManyRecords } from "./record-growth.ts";
+import { enumerated, mayNeedEnumeration, type RecordEncoding, RecordEncodingChange } from "./record-growth.ts";
 import { Search } from "./search.ts";
 import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
@@ -91,19 +91,18 @@ async function searchAll(problem: Problem, options: CheckOptions, reporter: Repo
   // each counterexample stands for its permutations, and an undefined value may tell values apart
   let exchanges = options.maxErrors > 1 || problem.program.skipsUndefined === true ? [] : exchangesOf(problem);
   let limits = noUnwinding;
+  const { maxRecords = tuning.bounded.maxRecords } = options;
   // a prover's search is about the encoding that the prover has
-  let records: RecordEncoding =
-    options.unwinds === false ? enumerated : { ...enumerated, maxRecords: options.maxRecords };
+  let records: RecordEncoding = options.unwinds === false ? enumerated : { ...enumerated, maxRecords };
   for (let attempt = 0; ; ) {
     try {
-      const own = { ...options, attempt, maxRecords: records.maxRecords };
-      const found = await searchWith(problem, own, reporter, scope, exchanges, limits, records.richShapes);
+      const found = await searchWith(problem, { ...options, attempt }, reporter, scope, exchanges, limits, records);
       if (found === null) attempt++;
       else if ("unwinding" in found) limits = found;
       else if (records.richShapes.size > 0 && mayNeedEnumeration(found)) records = enumerated;
       else return found;
     } catch (error) {
-      if (error instanceof TooManyRecords) records = { ...records, richShapes: error.shapes };
+      if (error instanceof RecordEncodingChange) records = error.encoding;
       else if (error instanceof IncomparableRecords) records = enumerated;
       else if (error instanceof OrderMatters) exchanges = exchanges.filter((e) => !error.exchanges.includes(e));
       else throw error;
@@ -123,8 +122,9 @@ async function searchWith(
   { isFree, runs }: Scope,
   exchanges: readonly Exchange[],
   limits: UnwindingLimits,
-  richShapes: ReadonlySet<string>,
+  records: RecordEncoding,
 ): Promise<Searched | UnwindingLimits | null> {
+  const richShapes = new Set(records.richShapes.keys());
   const machine = createMachine(
     problem.program,
     chooseEncoding(options.encoding, options.solver),
@@ -149,7 +149,7 @@ async function searchWith(
   const solver = await createSolver(options.solver, machine.m.terms, sat);
   // a lemma is asserted to be defined, which would hide the states that exceed a limit
   const findLemmas = limits === noUnwinding ? options.findLemmas : undefined;
-  const search = new Search(problem, machine, { solver, sat, runs }, { ...options, findLemmas }, reporter);
+  const search = new Search(problem, machine, { solver, sat, runs }, { ...options, findLemmas, records }, reporter);
   try {
     await search.run();
   } catch (error) {

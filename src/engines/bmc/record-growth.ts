@@ -7,12 +7,14 @@ import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { tuning } from "../../runtime/index.ts";
 
 /** The record shapes that a search encodes symbolically, and the growth at which it adds further shapes. */
-export interface RecordEncoding extends Pick<CheckOptions, "maxRecords"> {
-  readonly richShapes: ReadonlySet<string>;
+export interface RecordEncoding {
+  /** For each rich shape, the cells that a set had gained for it when it was enumerated, and in how many steps. */
+  readonly richShapes: ReadonlyMap<string, { readonly cells: number; readonly steps: number }>;
+  readonly maxRecords: NonNullable<CheckOptions["maxRecords"]>;
 }
 
 /** The encoding that enumerates all records, however many there are. */
-export const enumerated: RecordEncoding = { richShapes: new Set(), maxRecords: { base: Infinity, perStep: 0 } };
+export const enumerated: RecordEncoding = { richShapes: new Map(), maxRecords: { base: Infinity, perStep: 0 } };
 
 /** Whether a search found no counterexample, and left something undecided that enumerating the records might decide.
  *  Some operators need ground records, such as the enumeration of `[S -> T]` for the elements of S. */
@@ -24,25 +26,65 @@ export function mayNeedEnumeration(result: Result): boolean {
   );
 }
 
-/** Thrown to restart a search with these shapes as its `Limits.richShapes`. */
-export class TooManyRecords extends Error {
-  readonly shapes: ReadonlySet<string>;
-  constructor(shapes: ReadonlySet<string>) {
-    super("a set has too many possible records to enumerate them");
-    this.shapes = shapes;
+/** Thrown to restart a search with another encoding. */
+export class RecordEncodingChange extends Error {
+  readonly encoding: RecordEncoding;
+  constructor(encoding: RecordEncoding) {
+    super("the search needs another encoding of records");
+    this.encoding = encoding;
   }
 }
 
-/** Throws `TooManyRecords` if a set or a bag has gained far more cells for one shape of record, from the initial state
- *  to the last one, than shared cells would need. Enumeration is faster for fewer. It is also kept for the
- *  last step, which cannot repay a restart. */
-export function requireFewRecords({ m }: Machine, unrolled: readonly Step[], options: CheckOptions): void {
+/** Throws `RecordEncodingChange` if the last state shows that some shape of record is better encoded in the other way.
+ *  The encoding is kept for the last step, which cannot repay a restart. */
+export function reviewRecordEncoding(
+  machine: Machine,
+  unrolled: readonly Step[],
+  encoding: RecordEncoding,
+  length: number,
+): void {
   const steps = unrolled.length - 1;
-  const { base, perStep } = options.maxRecords ?? tuning.bounded.maxRecords;
-  if (steps === 0 || steps + 2 > options.length || base === Infinity) return;
-  const initial = countRecords(m, unrolled[0].state);
-  const grown = [...countRecords(m, unrolled[steps].state)]
-    .filter(([shape, cells]) => !m.richShapes.has(shape) && cells - (initial.get(shape) ?? 0) > base + perStep * steps)
-    .map(([shape]) => shape);
-  if (grown.length > 0) throw new TooManyRecords(new Set([...m.richShapes, ...grown]));
+  if (steps === 0 || steps + 2 > length || encoding.maxRecords.base === Infinity) return;
+  const next = withoutUselessShapes(machine, unrolled, encoding) ?? withGrownShapes(machine, unrolled, encoding);
+  if (next !== null) throw new RecordEncodingChange(next);
+}
+
+/** Marks as rich the shapes that have gained far more cells than shared cells would need. Null if there are none. */
+function withGrownShapes(machine: Machine, unrolled: readonly Step[], encoding: RecordEncoding): RecordEncoding | null {
+  const { richShapes, maxRecords } = encoding;
+  const steps = unrolled.length - 1;
+  const grown = cellsGained(machine, unrolled[0], unrolled[steps])
+    .filter(([shape, cells]) => !richShapes.has(shape) && cells > maxRecords.base + maxRecords.perStep * steps)
+    .map(([shape, cells]) => [shape, { cells, steps }] as const);
+  return grown.length === 0 ? null : { richShapes: new Map([...richShapes, ...grown]), maxRecords };
+}
+
+/** Returns to enumeration for the rich shapes that grow almost as fast as they did when enumerated, and raises the limit
+ *  on growth. Null if there are none. For example, a set that collects copies of the records in other sets gains new
+ *  symbolic cells at each step, whereas enumerated copies coincide. */
+function withoutUselessShapes(
+  machine: Machine,
+  unrolled: readonly Step[],
+  encoding: RecordEncoding,
+): RecordEncoding | null {
+  const { richShapes, maxRecords } = encoding;
+  const { minSaving } = maxRecords;
+  if (minSaving === undefined || richShapes.size === 0) return null;
+  const steps = unrolled.length - 1;
+  const gained = new Map(cellsGained(machine, unrolled[steps - 1], unrolled[steps]));
+  const useless = new Map(
+    [...richShapes].filter(([shape, before]) => (gained.get(shape) ?? 0) * minSaving > before.cells / before.steps),
+  );
+  if (useless.size === 0) return null;
+  const retryAt = [...useless.values()].map(({ cells }) => cells * tuning.bounded.recordRetryFactor);
+  return {
+    richShapes: new Map([...richShapes].filter(([shape]) => !useless.has(shape))),
+    maxRecords: { ...maxRecords, base: Math.max(maxRecords.base, ...retryAt) },
+  };
+}
+
+/** Returns, for each shape, how many more cells its largest set or bag has after step `to` than after step `from`. */
+function cellsGained({ m }: Machine, from: Step, to: Step): (readonly [string, number])[] {
+  const before = countRecords(m, from.state);
+  return [...countRecords(m, to.state)].map(([shape, cells]) => [shape, cells - (before.get(shape) ?? 0)]);
 }

@@ -36,7 +36,7 @@ import { emptyChecks, enabledAction, exchanges, possibility, repetition, type Su
 import { Vacuity } from "./vacuity.ts";
 import { OpenChecks } from "./open-checks.ts";
 import { raiseLimits } from "./raise-limits.ts";
-import { requireFewRecords } from "./record-growth.ts";
+import { type RecordEncoding, reviewRecordEncoding } from "./record-growth.ts";
 import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
 import { isAboutUndefined, type UndefinedValue } from "../../eval/verdict/undefined-value.ts";
 import type { RandomRuns } from "./random-runs.ts";
@@ -46,6 +46,10 @@ interface Solving {
   readonly solver: Solver;
   readonly sat: SatOptions;
   readonly runs: RandomRuns | null;
+}
+
+interface SearchOptions extends CheckOptions {
+  readonly records: RecordEncoding;
 }
 
 /** One run of bounded model checking: the behaviours so far as a list of guarded states, asserted step by step. */
@@ -66,7 +70,7 @@ export class Search {
   readonly #solver: Solver;
   readonly #helpers: SatOptions["helpers"];
   readonly #runs: RandomRuns | null;
-  readonly #options: CheckOptions;
+  readonly #options: SearchOptions;
   readonly #reporter: Reporter;
   readonly #steps: Step[] = []; // steps[k].state is the state after k steps
   readonly #elapsed = stopwatch();
@@ -80,7 +84,7 @@ export class Search {
     problem: Problem,
     machine: Machine,
     { solver, sat, runs }: Solving,
-    options: CheckOptions,
+    options: SearchOptions,
     reporter: Reporter,
   ) {
     this.#problem = problem;
@@ -186,7 +190,8 @@ export class Search {
     const taken = this.#assertions.take(step, pruned);
     this.#steps.push(taken);
     this.#machine.levels.set(taken.state, this.#steps.length);
-    if (pruned && this.verdicts.length === 0) requireFewRecords(this.#machine, this.#steps, this.#options);
+    if (pruned && this.verdicts.length === 0)
+      reviewRecordEncoding(this.#machine, this.#steps, this.#options.records, this.#options.length);
     return taken;
   }
 

@@ -29,8 +29,9 @@ export interface CheckOptions {
   readonly findLemmas?: () => Promise<Lemmas | null | undefined>;
   /** False: no search uses NOTE(unwinding), so it meets the same errors as the encodings of the provers; absent: yes. */
   readonly unwinds?: boolean;
-  /** The growth of a set of records at which NOTE(rich records) starts; absent: as in `tuning`. */
-  readonly maxRecords?: { readonly base: number; readonly perStep: number } | undefined;
+  /** The growth of a set of records at which NOTE(rich records) starts, and the factor by which it must slow the
+   *  growth to be kept; absent: as in `tuning`. */
+  readonly maxRecords?: { readonly base: number; readonly perStep: number; readonly minSaving?: number } | undefined;
   /** The number of earlier searches that postponed a query; absent: 0. */
   readonly attempt?: number;
   /** The program skips undefined values and is typed: succeed if the checks hold for each choice of them; absent: no. */

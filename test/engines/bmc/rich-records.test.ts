@@ -143,3 +143,31 @@ test("few messages are enumerated; many share cells, and the formula is far smal
   expect([summary(rich), rich.stats.richShapes]).toEqual(["holds", 1]);
   expect(rich.stats.terms).toBeLessThan(enumerated.stats.terms / 2);
 });
+
+/** Searches a spec in which `seen` collects copies of the messages in the current box. From step `floodAt` on, a
+ *  message may have many more values. */
+function searchCopies(length: number, floodAt: number, maxRecords: CheckOptions["maxRecords"]): Promise<Result> {
+  const text = `---- MODULE Spec ----
+EXTENDS Integers
+VARIABLES box, at, seen, n
+Init == box = [b \\in 1..3 |-> {[from |-> b, value |-> 1]}] /\\ at \\in 1..3 /\\ seen = {} /\\ n = 0
+Top == IF n < ${floodAt} THEN 2 ELSE 60
+Send == \\E v \\in 1..60 :
+  /\\ v <= Top
+  /\\ box' = [box EXCEPT ![at] = @ \\cup {[from |-> at, value |-> [i \\in 1..60 |-> i][v]]}]
+Next == Send /\\ seen' = seen \\cup box[at] /\\ at' \\in 1..3 /\\ n' = n + 1
+====`;
+  const options = { length, maxErrors: 1, view: null, seed: 0, solver: "auto", encoding: "auto", maxRecords };
+  return checkBounded(problemOf(text, "INIT Init NEXT Next"), { ...options, budget: new Budget() }, silentReporter);
+}
+
+test("records are enumerated again if sharing saves few cells, until they have grown much further", async () => {
+  const limit = { base: 4, perStep: 0 };
+  const results = [
+    await searchCopies(5, 9, limit),
+    await searchCopies(5, 9, { ...limit, minSaving: 2 }),
+    await searchCopies(5, 2, { ...limit, minSaving: 2 }),
+  ];
+  expect(results.map(summary)).toEqual(["holds", "holds", "holds"]);
+  expect(results.map(({ stats }) => stats.richShapes)).toEqual([1, undefined, 1]);
+});
