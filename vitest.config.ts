@@ -16,11 +16,11 @@ const integration = [
 /** Slow tests that only the nightly run has time for. */
 const slow = [
   "test/analysis/compare/command.test.ts",
-  "test/apps/cli/{next-command,profile-cut-short,supervision}.test.ts",
+  "test/apps/cli/{explore-output,next-command,option-effects,own-limits,profile-cut-short,supervision}.test.ts",
   "test/apps/web/layout.test.ts",
   "test/core/trace/pack-trace.test.ts",
   "test/engines/simulation/several-errors.test.ts",
-  "test/fuzz/larger-sizes.test.ts",
+  "test/fuzz/{larger-sizes,rows}.test.ts",
   "test/portfolio/proof/prove-{sizes,by-progress}.test.ts",
   "test/solver/{lanes,sat/families,term/project}.test.ts",
   "test/soundness/overlooked-models.test.ts",
