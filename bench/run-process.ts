@@ -40,16 +40,32 @@ export interface RunOptions extends Place {
 }
 
 const sampleMilliseconds = 50;
+const endSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Runs a command to its end and samples its usage. Never rejects. */
+/** Calls `cleanUp` before a signal ends this process. Returns a function that cancels this. */
+function beforeEndSignal(cleanUp: () => void): () => void {
+  const cancel = (): void => {
+    for (const name of endSignals) process.off(name, listener);
+  };
+  const listener = (name: NodeJS.Signals): void => {
+    cleanUp();
+    cancel();
+    if (process.listenerCount(name) === 0) process.kill(process.pid, name);
+  };
+  process.setMaxListeners(0); // each running process has a listener
+  for (const name of endSignals) process.on(name, listener);
+  return cancel;
+}
+
+/** Runs a command to its end and samples its usage. A signal that ends the benchmark stops it too. Never rejects. */
 export function runProcess(
   [program, ...args]: Command,
   { isOver, signal, isGentle = false, ...place }: RunOptions = {},
 ): Promise<Output & Usage & { readonly isStopped: boolean }> {
   const start = performance.now();
   const seconds = (): number => (performance.now() - start) / 1000;
-  // a process in a group of its own misses Ctrl-C, so only one that may be killed gets one
-  const group = (isOver ?? signal) === undefined || isGentle ? {} : treeOptions();
+  const hasGroup = (isOver ?? signal) !== undefined && !isGentle;
+  const group = hasGroup ? treeOptions() : {};
   const child = spawn(program, args, { ...place, ...group, stdio: ["ignore", "pipe", "pipe"] });
   const run = { stdout: "", stderr: "", isStopped: false };
   let peak: Omit<Usage, "seconds"> = { cpuSeconds: null, megabytes: null };
@@ -58,10 +74,11 @@ export function runProcess(
     child[name].setEncoding("utf8").on("data", (text: string) => (run[name] += text));
   const stop = (): void => {
     run.isStopped = true;
-    if (isGentle) child.kill();
+    if (!hasGroup) child.kill();
     else if (child.pid !== undefined) killTree(child.pid);
   };
   signal?.addEventListener("abort", stop);
+  const cancelStop = beforeEndSignal(stop);
   const sampling = setInterval(() => {
     const now = processUsage(child.pid);
     // a child that has ended no longer shows its peak
@@ -77,6 +94,7 @@ export function runProcess(
     child.on("close", (exit, killedBy) => {
       clearInterval(sampling);
       signal?.removeEventListener("abort", stop);
+      cancelStop();
       resolve({
         ...run,
         ...peak,

@@ -1,5 +1,9 @@
-import { expect, test } from "vitest";
-import { outputOf, runProcess } from "../../bench/run-process.ts";
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { text } from "node:stream/consumers";
+import { buildSync } from "esbuild";
+import { expect, onTestFinished, test } from "vitest";
+import { outputOf, runProcess, startProcess } from "../../bench/run-process.ts";
 
 const node = (script: string): readonly string[] => [process.execPath, "-e", script];
 const forever = node("setInterval(() => {}, 1000)");
@@ -17,4 +21,27 @@ test("a limit or a signal stops it", async () => {
   const running = runProcess(forever, { signal: kill.signal });
   kill.abort();
   expect(await running).toMatchObject({ isStopped: true });
+});
+
+test.skipIf(process.platform === "win32").each([
+  ["SIGINT", "{ isOver: () => false }"],
+  ["SIGTERM", "{}"],
+] as const)("%s ends a benchmark and the process that it started with %s", async (signal, options) => {
+  // the process holds a connection for as long as it lives
+  const server = createServer().listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const child = node(`const socket = require("net").connect(${server.address().port}, "127.0.0.1");
+    setTimeout(() => socket.end("survived"), 20_000);`);
+  const contents = `import { runProcess } from "./bench/run-process.ts"; runProcess(${JSON.stringify(child)}, ${options});`;
+  const { outputFiles } = buildSync({
+    stdin: { contents, resolveDir: "." },
+    bundle: true,
+    platform: "node",
+    write: false,
+  });
+  const benchmark = startProcess(node(outputFiles[0].text));
+  const [socket] = await once(server, "connection");
+  benchmark.kill(signal);
+  expect(await Promise.all([once(benchmark, "exit"), text(socket)])).toEqual([[null, signal], ""]);
 });
