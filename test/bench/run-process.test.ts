@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer } from "node:net";
+import { type AddressInfo, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { buildSync } from "esbuild";
 import { expect, onTestFinished, test } from "vitest";
@@ -31,7 +31,8 @@ test.skipIf(process.platform === "win32").each([
   const server = createServer().listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
   await once(server, "listening");
-  const child = node(`const socket = require("net").connect(${server.address().port}, "127.0.0.1");
+  const { port } = server.address() as AddressInfo;
+  const child = node(`const socket = require("net").connect(${port}, "127.0.0.1");
     setTimeout(() => socket.end("survived"), 20_000);`);
   const contents = `import { runProcess } from "./bench/run-process.ts"; runProcess(${JSON.stringify(child)}, ${options});`;
   const { outputFiles } = buildSync({
