@@ -64,6 +64,7 @@ export function runProcess(
 ): Promise<Output & Usage & { readonly isStopped: boolean }> {
   const start = performance.now();
   const seconds = (): number => (performance.now() - start) / 1000;
+  // only a process that may be killed with its descendants needs a group of its own
   const hasGroup = (isOver ?? signal) !== undefined && !isGentle;
   const group = hasGroup ? treeOptions() : {};
   const child = spawn(program, args, { ...place, ...group, stdio: ["ignore", "pipe", "pipe"] });
@@ -124,7 +125,9 @@ export function outputOf(command: Command, place: Place = {}): string {
   return stdout;
 }
 
-/** Starts a process that the caller talks to, and ends. */
+/** Starts a process that the caller talks to, and ends. A signal that ends the benchmark stops it too. */
 export function startProcess([program, ...args]: Command): ChildProcessByStdio<Writable, Readable, null> {
-  return spawn(program, args, { stdio: ["pipe", "pipe", "inherit"] });
+  const child = spawn(program, args, { stdio: ["pipe", "pipe", "inherit"] });
+  const cancelStop = beforeEndSignal(() => child.kill());
+  return child.on("close", cancelStop);
 }

@@ -24,9 +24,10 @@ test("a limit or a signal stops it", async () => {
 });
 
 test.skipIf(process.platform === "win32").each([
-  ["SIGINT", "{ isOver: () => false }"],
-  ["SIGTERM", "{}"],
-] as const)("%s ends a benchmark and the process that it started with %s", async (signal, options) => {
+  ["SIGINT", "runProcess(child, { isOver: () => false })"],
+  ["SIGTERM", "runProcess(child)"],
+  ["SIGTERM", "startProcess(child)"],
+] as const)("%s ends a benchmark and the process that it started with %s", async (signal, call) => {
   // the process holds a connection for as long as it lives
   const server = createServer().listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
@@ -34,7 +35,8 @@ test.skipIf(process.platform === "win32").each([
   const { port } = server.address() as AddressInfo;
   const child = node(`const socket = require("net").connect(${port}, "127.0.0.1");
     setTimeout(() => socket.end("survived"), 20_000);`);
-  const contents = `import { runProcess } from "./bench/run-process.ts"; runProcess(${JSON.stringify(child)}, ${options});`;
+  const contents = `import { runProcess, startProcess } from "./bench/run-process.ts";
+    const child = ${JSON.stringify(child)}; ${call};`;
   const { outputFiles } = buildSync({
     stdin: { contents, resolveDir: "." },
     bundle: true,
