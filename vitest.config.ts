@@ -11,34 +11,28 @@ const integration = [
   "test/frontend/quint/*.test.ts",
   "test/{analysis,certificate,engines,eval/replay,portfolio,transforms}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
   "test/released/formats.test.ts",
-];
-
-/** Slow tests that only the nightly run has time for. */
-const slow = [
-  "test/analysis/compare/command.test.ts",
-  "test/apps/cli/{explore-output,next-command,option-effects,own-limits,profile-cut-short,supervision}.test.ts",
-  "test/apps/web/layout.test.ts",
+  "test/analysis/{export/other-checkers,mutation/mutate}.test.ts",
+  "test/certificate/induction/unbounded.test.ts",
   "test/core/trace/pack-trace.test.ts",
-  "test/engines/simulation/several-errors.test.ts",
-  "test/fuzz/{larger-sizes,rows}.test.ts",
-  "test/portfolio/proof/prove-{sizes,by-progress}.test.ts",
+  "test/engines/{bfs/learned/learned-steps,prover/mutants,simulation/several-errors}.test.ts",
+  "test/portfolio/proof/prove-{sizes,by-progress,by-lemmas,instances}.test.ts",
   "test/solver/{lanes,sat/families,term/project}.test.ts",
-  "test/soundness/overlooked-models.test.ts",
+  "test/soundness/{outside-witness,overlooked-models,unreachable-states}.test.ts",
 ];
 
 const root = fileURLToPath(new URL(".", import.meta.url)).replaceAll("\\", "/");
 const all = ["test/**/*.test.ts"];
 
-/** The files of each `--mode`; without one, and in `nightly`, all tests run. */
+/** The files of each `--mode`; in any other mode, all tests run. */
 const modes: Readonly<Record<string, { include: string[]; exclude?: string[] }>> = {
-  quick: { include: all, exclude: [...integration, ...slow] },
-  integration: { include: integration, exclude: slow },
+  quick: { include: all, exclude: integration },
+  integration: { include: integration },
   growth: { include: ["bench/growth/*.test.ts"] },
 };
 
-/** Node loads `src` itself: under vitest's loader every use of an import calls a getter, which slows the engines. Runs
- *  without a mode keep that loader, for watching files and for exact lines in stack traces. Node's module namespaces
- *  are immutable, so a test can spy on a method but not on an export. */
+/** Node loads `src` itself: under vitest's loader every use of an import calls a getter, which slows the engines.
+ *  `--mode debug` keeps that loader, for watching files and for exact lines in stack traces. Node's module
+ *  namespaces are immutable, so a test can spy on a method but not on an export. */
 const nativeSources = {
   server: { deps: { external: [new RegExp(`^${root.replace(/[^\w/]/g, "\\$&")}(?:src|encodings)/`)] } },
   execArgv: [
@@ -57,14 +51,13 @@ export default defineConfig(({ mode }) => ({
   ],
   test: {
     ...(modes[mode] ?? { include: all }),
-    env: mode === "nightly" ? { TALUS_NIGHTLY: "1" } : {},
     globalSetup: "test/build-talus.ts",
     setupFiles: ["test/random-seed.ts", "test/model-order.ts", "test/clean-up.ts"],
     testTimeout: 600_000, // only ends a test that hangs, also on a busy machine
     hookTimeout: 600_000,
     maxWorkers: 3, // on two cores: many tests wait for a time limit, a server or a child process
     isolate: false, // importing the source again for each file takes longer than most tests
-    ...(mode in modes ? nativeSources : {}),
+    ...(mode === "debug" ? {} : nativeSources),
     experimental: { fsModuleCache: true },
   },
 }));

@@ -8,7 +8,7 @@ import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { check } from "../../src/api/check.ts";
 import { explore } from "../../src/portfolio/commands/explore.ts";
 import { specArbitrary } from "./spec-arbitrary.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nINVARIANT Inv\nCONSTANTS P = {p1, p2}\n N = N\n";
 
@@ -34,6 +34,6 @@ test("the portfolio agrees with the explicit search on random specs", async () =
       const allowed = isFoundLater && steps !== null ? [steps, steps + 1] : [steps];
       expect(allowed, spec).toContain(stepsToError(explicit));
     }),
-    { numRuns: isNightly ? 300 : 8 },
+    { numRuns: isLong ? 300 : 8 },
   );
 }, 3_600_000);

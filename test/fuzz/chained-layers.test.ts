@@ -10,11 +10,11 @@ import { isCounterexample } from "../../src/eval/verdict/verdict.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { chained } from "../../src/portfolio/commands/chained.ts";
-import { isNightly } from "../nightly.ts";
 import { messageSpecArbitrary } from "./message-spec-arbitrary.ts";
 import { edgeCases, specArbitrary } from "./spec-arbitrary.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = isNightly ? 1000 : 40;
+const runs = isLong ? 1000 : 40;
 
 type State = readonly Value[];
 

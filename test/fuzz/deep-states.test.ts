@@ -11,7 +11,7 @@ import { allVerdicts } from "../../src/eval/verdict/result.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
 import { specOf } from "../eval/explicit/spec.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
 /** The state with the error is first reached after `minDepth` to `depth` steps. */
 const depth = 6;
@@ -46,7 +46,7 @@ const specs = fc.record({
 });
 
 test("the bounded search finds an error in a single deep state at its depth", async () => {
-  const runs = isNightly ? 1500 : 40;
+  const runs = isLong ? 1500 : 40;
   await mostlyDecided(specs, runs, async ({ steps, init, restriction, error, index }) => {
     const problemWith = (isBad: string) =>
       specOf(

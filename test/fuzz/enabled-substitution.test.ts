@@ -8,8 +8,9 @@ import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { problemOf } from "./problem-of.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 50 : 1000;
+const runs = isLong ? 1000 : 50;
 /** All values are below. */
 const size = 5;
 

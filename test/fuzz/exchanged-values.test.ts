@@ -9,9 +9,9 @@ import { explore } from "../../src/engines/bfs/explore.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { problemOf } from "./problem-of.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = isNightly ? 2000 : 20;
+const runs = isLong ? 2000 : 20;
 const length = 4;
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCONSTANTS N = {a, b, c}\n None = None\n Named = b\n";
 

@@ -12,7 +12,7 @@ import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(solver.dispose);
@@ -155,7 +155,7 @@ test("the encoding admits the evaluator's value, and its errors", async () => {
     expect(await proves((e) => call("#", e, literal(value)))).toBe(false);
     if (await proves((e) => call("=", e, literal(value)))) outcomes.add("exact");
   });
-  await fc.assert(property, { numRuns: isNightly ? 600 : 30 });
+  await fc.assert(property, { numRuns: isLong ? 600 : 30 });
   // the test is not vacuous: some expressions failed, and some values were proved
   expect(outcomes).toEqual(new Set(["error", "exact"]));
 });

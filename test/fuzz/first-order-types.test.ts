@@ -9,7 +9,7 @@ import type { Problem } from "../../src/core/ir/ir.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
 const solver = await quantifiedSolver(new AbortController().signal);
 afterAll(solver.dispose);
@@ -69,6 +69,6 @@ test("a type is proved to lie within another only if it does", async () => {
       if (isProved) expect(holdsByEnumeration(problemOf("0..2", lines))).toBe(true);
     },
   );
-  await fc.assert(property, { numRuns: isNightly ? 300 : 40 });
+  await fc.assert(property, { numRuns: isLong ? 300 : 40 });
   expect(outcomes).toEqual(new Set([true, false]));
 });

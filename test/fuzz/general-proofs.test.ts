@@ -3,9 +3,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, prove, readModel } from "../../src/index.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = isNightly ? 300 : 4;
+const runs = isLong ? 300 : 4;
 
 /** Favours the first text, which is the correct one: a protocol with several random parts is rarely provable. */
 const pick = (...texts: readonly string[]): fc.Arbitrary<string> =>

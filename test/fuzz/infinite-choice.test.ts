@@ -5,6 +5,7 @@ import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { problemOf } from "./problem-of.ts";
+import { isLong } from "../long-checks.ts";
 
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\n";
 const steps = 3;
@@ -91,7 +92,7 @@ async function verdict(body: string, all: string): Promise<string> {
 /** At one depth there may be a deadlock and a violation, and either may be found. */
 const kindless = (found: string): string => found.replace(/^(?:deadlock|violated)/, "error");
 
-const seeds = process.env.TALUS_NIGHTLY === undefined ? 40 : 600;
+const seeds = isLong ? 600 : 40;
 
 test("a choice from all integers finds what one from enough of them finds", {
   timeout: 30_000 + seeds * 4_000,

@@ -13,9 +13,9 @@ import { blastingSolver } from "../../src/solver/blasting-solver.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import { not } from "../../src/solver/term/term-table.ts";
 import { problemOf } from "./problem-of.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
-const scale = isNightly ? 10 : 1;
+const scale = isLong ? 10 : 1;
 
 /** Generates integers within 3 of zero, or of plus or minus 2 to one of these exponents. */
 function near(exponents: readonly number[]): fc.Arbitrary<bigint> {

@@ -12,9 +12,9 @@ import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { freeSets } from "../../src/eval/first-order/free-sets.ts";
 import { problemOf } from "./problem-of.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = isNightly ? 2000 : 24;
+const runs = isLong ? 2000 : 24;
 /** The largest number of nodes that is checked. */
 const maxNodes = 4;
 

@@ -5,9 +5,9 @@ import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { actions, checks, failingActions, modelWith, setActions } from "../engines/bfs/learned/forms.ts";
 import { expectSameSearch } from "../engines/bfs/learned/observe-search.ts";
-import { isNightly } from "../nightly.ts";
 import { problemOf } from "./problem-of.ts";
 import { models } from "./wide/spec.ts";
+import { isLong } from "../long-checks.ts";
 
 test("combinations of actions and checks have the same state graph with and without learning", async () => {
   const forms = [...Object.values(actions), ...Object.values(setActions), ...Object.values(failingActions)];
@@ -19,7 +19,7 @@ test("combinations of actions and checks have the same state graph with and with
       const { problem, text } = modelWith(chosenActions, chosenChecks);
       learned += (await expectSameSearch(problem, { depth: 6 }, text)).learned;
     }),
-    { numRuns: isNightly ? 1000 : 8 },
+    { numRuns: isLong ? 1000 : 8 },
   );
   expect(learned).toBeGreaterThan(100); // the cache was really used
 });
@@ -37,7 +37,7 @@ test("models of all kinds of values and actions have the same state graph with a
       }
       learned += (await expectSameSearch(problem, { depth: 4 }, `${spec}\n${config}`)).learned;
     }),
-    { numRuns: isNightly ? 3000 : 30 },
+    { numRuns: isLong ? 3000 : 30 },
   );
   expect(learned).toBeGreaterThan(10); // the cache was really used
 });

@@ -4,9 +4,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { boundedVerdict, explicitVerdict } from "../soundness/search-verdicts.ts";
 import { problemOf } from "./problem-of.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = isNightly ? 2000 : 60;
+const runs = isLong ? 2000 : 60;
 const r = String.raw;
 
 /** A subset of the nodes that singles out one of them, or that is empty. */

@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { findAlgorithm, linesOf, translate } from "../../src/frontend/pluscal/index.ts";
 import { randomAlgorithm } from "./random-algorithm.ts";
 import { translationSum } from "./translation-sum.ts";
-import { isNightly } from "../nightly.ts";
 
 // The results of pcal.trans 1.12 on the algorithms of `randomAlgorithm`. Each line has a seed, and the checksum of the
 // translation (`translationSum`) or "refused". Seeds are omitted where pcal.trans fails to rename the label of a `goto`
@@ -12,7 +11,6 @@ const storedResults = readFileSync(new URL("random-algorithms.txt", import.meta.
   .trim()
   .split("\n")
   .map((line) => line.split(" "));
-const tested = isNightly ? storedResults : storedResults.slice(0, 100);
 
 function resultFor(seed: number): string {
   const text = randomAlgorithm(seed);
@@ -22,5 +20,7 @@ function resultFor(seed: number): string {
 }
 
 test("random algorithms have the same translations as with pcal.trans", () => {
-  expect(tested.map(([seed]) => `${seed} ${resultFor(Number(seed))}`)).toEqual(tested.map((line) => line.join(" ")));
+  expect(storedResults.map(([seed]) => `${seed} ${resultFor(Number(seed))}`)).toEqual(
+    storedResults.map((line) => line.join(" ")),
+  );
 });

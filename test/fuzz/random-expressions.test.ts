@@ -3,8 +3,9 @@ import { expect, test } from "vitest";
 import { disagreement, inputs } from "./agreement.ts";
 import { expressionArbitrary } from "./expression-arbitrary.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 150 : 5000;
+const runs = isLong ? 5000 : 150;
 
 test("random expressions mean the same to both evaluators", async () => {
   await mostlyDecided(

@@ -15,8 +15,9 @@ import type { Value } from "../../src/core/value/value.ts";
 import { problemOf } from "./problem-of.ts";
 import { temporalArbitrary } from "./temporal-arbitrary.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 25 : 1000;
+const runs = isLong ? 1000 : 25;
 const options = { ...plainOptions, seed: 0 };
 const nothing = (): void => undefined;
 

@@ -11,9 +11,9 @@ import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
 import { expressionModels, models, type RandomModel } from "./wide/spec.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = isNightly ? 1500 : 25;
+const runs = isLong ? 1500 : 25;
 
 /** Encodes Init, two steps and the checks of a model, and cross-checks them. Returns whether any state was compared. */
 async function compare({ spec, config }: RandomModel): Promise<boolean> {

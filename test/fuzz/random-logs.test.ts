@@ -9,9 +9,9 @@ import { jsonOf, LineReader, type LogLine } from "../../src/core/log/index.ts";
 import { printValue, type Value } from "../../src/core/value/index.ts";
 import { problemOf } from "./problem-of.ts";
 import { specArbitrary } from "./spec-arbitrary.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = isNightly ? 1000 : 40;
+const runs = isLong ? 1000 : 40;
 const config = "INIT Init\nNEXT Next\nCONSTANTS P = {p1, p2}\n N = N\n";
 
 /** One line of a log: the action, if it was logged, and the logged values by the index of their variable. */

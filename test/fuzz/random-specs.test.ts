@@ -12,8 +12,9 @@ import type { Value } from "../../src/core/value/value.ts";
 import { messageSpecArbitrary } from "./message-spec-arbitrary.ts";
 import { problemOf } from "./problem-of.ts";
 import { edgeCases, specArbitrary } from "./spec-arbitrary.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 45 : 1000;
+const runs = isLong ? 1000 : 45;
 const depth = 3;
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nCONSTANTS P = {p1, p2}\n N = N\n";
 

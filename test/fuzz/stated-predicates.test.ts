@@ -9,9 +9,9 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { proveByStated } from "../../src/portfolio/proof/prove-by-stated.ts";
 import { proveWithGuards } from "../../src/portfolio/proof/prove-one-way.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = isNightly ? 1000 : 40;
+const runs = isLong ? 1000 : 40;
 
 const pick = (...texts: readonly string[]): fc.Arbitrary<string> => fc.constantFrom(...texts);
 

@@ -6,7 +6,7 @@ import { printValue, type Value } from "../../src/core/value/index.ts";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { symbolicLayers } from "../../src/eval/unrolling/symbolic-states.ts";
 import { problemOf } from "./problem-of.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
 const lines = (text: string): string[] => text.trim().split("\n");
 
@@ -32,7 +32,7 @@ IF DOMAIN f = 1..Cardinality(DOMAIN f) THEN Append(f, n) ELSE f
 `);
 
 const steps = 3;
-const numRuns = isNightly ? 40 : 5;
+const numRuns = isLong ? 40 : 5;
 const textsOf = (states: readonly (readonly Value[])[]): Set<string> =>
   new Set(states.map((state) => state.map((v) => printValue(v)).join()));
 

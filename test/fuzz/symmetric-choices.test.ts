@@ -3,11 +3,11 @@
 // are a count f for each node in P, a node `turn`, and a bit x.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { isNightly } from "../nightly.ts";
 import { searchWithAndWithout } from "../soundness/search-with-and-without.ts";
 import { problemOf } from "./problem-of.ts";
+import { isLong } from "../long-checks.ts";
 
-const runs = isNightly ? 4000 : 50;
+const runs = isLong ? 4000 : 50;
 const r = String.raw;
 
 type Text = fc.Arbitrary<string>;

@@ -9,7 +9,7 @@ import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { problemOf } from "./problem-of.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
 const lines = (text: string): string[] => text.trim().split("\n");
 
@@ -130,7 +130,7 @@ function explicitVerdict({ program, init, next, checks }: ReturnType<typeof prob
   return "holds";
 }
 
-const numRuns = isNightly ? 40 : 4;
+const numRuns = isLong ? 40 : 4;
 
 test.each(families)("$name", async ({ sets, twin, init, actions, invariants }) => {
   const specs = fc.tuple(

@@ -15,9 +15,9 @@ import { disagreementIn } from "./agreement.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
 import { problemOf } from "./problem-of.ts";
 import { expressionModels, models } from "./wide/spec.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
-const scale = isNightly ? 100 : 1;
+const scale = isLong ? 100 : 1;
 const length = 3;
 
 const skipping = (problem: Problem): Problem => ({ ...problem, program: { ...problem.program, skipsUndefined: true } });

@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { disagreementIn } from "./agreement.ts";
 import { problemOf } from "./problem-of.ts";
-import { isNightly } from "../nightly.ts";
+import { isLong } from "../long-checks.ts";
 
 const lines = (text: string): string[] => text.trim().split("\n");
 
@@ -52,7 +52,7 @@ Out == ${out}
 Shown == Out = Out
 ====`;
 
-const numRuns = isNightly ? 12 : 1;
+const numRuns = isLong ? 12 : 3;
 
 test.each(forms)("both evaluators agree on %s", { timeout: numRuns * 60_000 }, async (form) => {
   const set = fc.constantFrom(...sets);

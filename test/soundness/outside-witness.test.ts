@@ -1,5 +1,4 @@
-// Independent tools confirm Talus's results: cvc5 the queries that Z3 has refuted, and TLC the certificates. These
-// tests run only at night, and need those tools installed.
+// Independent tools confirm Talus's results: cvc5 the queries that Z3 has refuted, and TLC the certificates.
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,14 +9,12 @@ import { confirmCertificates } from "../../bench/witness/confirm-certificates.ts
 import { confirmUnsat } from "../../bench/witness/confirm-unsat.ts";
 import { module, talus } from "../apps/cli/talus.ts";
 import { installed } from "../installed.ts";
-import { isNightly } from "../nightly.ts";
 import { temporaryFolder } from "../temporary-folder.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const tlc = process.env.TALUS_TLC ?? "";
-const hasCvc5 =
-  isNightly && installed(spawnSync("cvc5", ["--version"]).status === 0, "cvc5 (Debian: apt-get install cvc5)");
-const hasTlc = isNightly && installed(tlc !== "", "TLC (TALUS_TLC is the command that starts it)");
+const hasCvc5 = installed(spawnSync("cvc5", ["--version"]).status === 0, "cvc5 (Debian: apt-get install cvc5)");
+const hasTlc = installed(tlc !== "", "TLC (TALUS_TLC is the command that starts it)");
 
 test.runIf(hasCvc5)("cvc5 confirms a recorded answer, and refutes a wrong one", async () => {
   const folder = temporaryFolder();

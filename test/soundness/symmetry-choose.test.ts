@@ -9,7 +9,6 @@ import type { Model } from "../../src/frontend/model/index.ts";
 import { explore as exploreModel } from "../../src/portfolio/commands/explore.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
-import { isNightly } from "../nightly.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 import { searchWithAndWithout } from "./search-with-and-without.ts";
 
@@ -246,15 +245,12 @@ const election = (adopted: string): Model =>
     `CONSTANT ${nodes(4)} INIT Init NEXT Next SYMMETRY Same`,
   );
 
-test.each(isNightly ? [1, 2, 8] : [1, 2])(
-  "%i threads give TLC's counts, or drop SYMMETRY late in the search",
-  async (workers) => {
-    const options = { workers, eagerThreads: true };
-    const kept = await exploreModel(election("log[Longest]"), options);
-    expect(kept.stats).toMatchObject({ generated: 2647, distinct: 630 });
-    const late = r`IF \A n \in Node : log[n] > 3 THEN log[CHOOSE n \in Node : TRUE] ELSE log[Longest]`;
-    const dropped = await exploreModel(election(late), options);
-    expect(dropped.warnings.map(({ code }) => code)).toContain("W607");
-    expect(dropped.stats.distinct).toBeGreaterThan(6000);
-  },
-);
+test.each([1, 2, 8])("%i threads give TLC's counts, or drop SYMMETRY late in the search", async (workers) => {
+  const options = { workers, eagerThreads: true };
+  const kept = await exploreModel(election("log[Longest]"), options);
+  expect(kept.stats).toMatchObject({ generated: 2647, distinct: 630 });
+  const late = r`IF \A n \in Node : log[n] > 3 THEN log[CHOOSE n \in Node : TRUE] ELSE log[Longest]`;
+  const dropped = await exploreModel(election(late), options);
+  expect(dropped.warnings.map(({ code }) => code)).toContain("W607");
+  expect(dropped.stats.distinct).toBeGreaterThan(6000);
+});

@@ -9,7 +9,6 @@ import { predicates } from "../../src/eval/symbolic/predicates.ts";
 import { induct, prove } from "../../src/index.ts";
 import { not, type Term } from "../../src/solver/term/term-table.ts";
 import { modelOfLines } from "./model-of-lines.ts";
-import { isNightly } from "../nightly.ts";
 
 const r = String.raw;
 
@@ -65,10 +64,7 @@ const rows: readonly (readonly [keyof typeof faults, large: string, claim: strin
   ["% fails", r`y' = 1`, r`y = 0 /\ x % 1 = 0`, "is encoded as an error"],
 ];
 
-// unbounded integers need Z3, which is slow to start
-const unbounded = isNightly ? rows : rows.slice(2, 3);
-
-test.each([...rows.map((row) => [...row, "0..5"] as const), ...unbounded.map((row) => [...row, "Nat"] as const)])(
+test.each([...rows.map((row) => [...row, "0..5"] as const), ...rows.map((row) => [...row, "Nat"] as const)])(
   "random states refute a false induction where %s beyond 1: %s, %s (%s, in %s)",
   async (fault, large, claim, reason, type) => {
     const model = modelOf(type, large, claim);

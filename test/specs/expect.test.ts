@@ -53,20 +53,11 @@ function told(v: Verdict): { verdict: string; property: string | null; depth: nu
   return { verdict: v.kind, property: v.kind === "violated" ? v.property : null, depth };
 }
 
-// the nightly suite also takes the long ones, and searches deeper where nothing is to be found
-const nightly = process.env.TALUS_NIGHTLY !== undefined;
-const quickSeconds = 5;
-const affordable = rows.filter(
-  (r) =>
-    r.talus?.verdict !== "unknown" && (nightly || ((r.depth ?? 0) <= 8 && (r.talus?.seconds ?? 0) <= quickSeconds)),
-);
-
-test.each(affordable)(
+test.each(rows.filter((row) => row.talus?.verdict !== "unknown"))(
   "$name",
   async (row) => {
     // a state at the bound is not expanded: what is wrong with its successors needs one step more
-    const length =
-      row.depth === null ? (row.talus?.length ?? (nightly ? 8 : 4)) : row.depth + (row.verdict === "violated" ? 0 : 1);
+    const length = row.depth === null ? (row.talus?.length ?? 8) : row.depth + (row.verdict === "violated" ? 0 : 1);
     const options = {
       length,
       maxErrors: 1,

@@ -8,7 +8,6 @@ import { induct } from "../../src/api/induct.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { renewPage } from "../apps/cli/guide-page.ts";
-import { isNightly } from "../nightly.ts";
 
 /** The answer of `induct --inv Inv` for one model, and about how many seconds of processor time it takes. */
 interface Expectation {
@@ -21,9 +20,8 @@ interface Expectation {
 
 const folder = join(import.meta.dirname, "../../specs/consensus");
 const rows: readonly Expectation[] = JSON.parse(readFileSync(join(folder, "induct.json"), "utf8"));
-const quickSeconds = 5;
 
-test.each(rows.filter(({ seconds }) => isNightly || seconds <= quickSeconds))("$config", async (row) => {
+test.each(rows)("$config", async (row) => {
   const model = readModel({ spec: join(folder, row.spec), config: join(folder, row.config) }, diskHost());
   const { verdict, details } = await induct(model, { candidate: ["Inv"], workers: 1 });
   expect(verdict.kind).toBe(row.verdict);
@@ -48,7 +46,7 @@ test("the edits of the guide lead to the files that are shipped", async () => {
 
 const rounds = [...page.matchAll(/^### (Round \d+)\n([^]*?)(?=^##)/gm)];
 
-test.runIf(isNightly).each(rounds.map(({ 1: name, 2: text, index }) => ({ name, text, index })))(
+test.each(rounds.map(({ 1: name, 2: text, index }) => ({ name, text, index })))(
   "$name of the guide names the failing steps, and quotes real conjectures",
   async ({ text, index }) => {
     const spec = join(await filesAfter(page.slice(0, index)), "SynodProof.tla");

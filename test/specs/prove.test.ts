@@ -26,14 +26,11 @@ const rows = readdirSync(specs, { recursive: true })
     );
   });
 
-const quickSeconds = process.env.TALUS_NIGHTLY === undefined ? 3 : 60;
-
 test("some proofs of each engine are expected", () => {
-  expect(rows.some((r) => r.prove.seconds <= quickSeconds)).toBe(true);
   expect(new Set(rows.map((r) => r.prove.engine))).toEqual(new Set(["ic3", "k-induction"]));
 });
 
-test.each(rows.filter((r) => r.prove.seconds <= quickSeconds))(
+test.each(rows)(
   "$name is proved",
   async ({ folder, spec, config, prove: expected }) => {
     const read = (file: string): string => readFileSync(join(folder, file), "utf8");

@@ -10,8 +10,7 @@ import { specProblem } from "../../engines/spec-problem.ts";
 import { Behaviours, countOf } from "./behaviours.ts";
 import { counterexampleOf, judged } from "./counterexample.ts";
 import { flowIsBroken } from "./mutated-states.ts";
-
-const nightly = process.env.TALUS_NIGHTLY !== undefined;
+import { isLong } from "../../long-checks.ts";
 
 /** What is wrong with the explanation of a problem's counterexample: its choices against all concrete behaviours, its
  *  flow against states that are changed where it says that nothing depends on it. "" where nothing is; null where there
@@ -105,7 +104,7 @@ test("what is said of counterexamples of random specs is so", async () => {
       if (wrong !== null) judgedOnes++;
       expect(wrong ?? "", spec).toBe("");
     }),
-    { numRuns: nightly ? 1000 : 40 },
+    { numRuns: isLong ? 1000 : 40 },
   );
   expect(judgedOnes).toBeGreaterThan(10);
 }, 3_600_000);

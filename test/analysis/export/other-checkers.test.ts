@@ -10,9 +10,9 @@ import { enumerate } from "../../engines/prover/enumerate.ts";
 import { specProblem } from "../../engines/spec-problem.ts";
 import { exportProblem, isOnPath } from "./export-text.ts";
 import { installed } from "../../installed.ts";
+import { isLong } from "../../long-checks.ts";
 
-const nightly = process.env.TALUS_NIGHTLY !== undefined;
-const runs = nightly ? 40 : 2;
+const runs = isLong ? 40 : 8;
 
 let directory = "";
 beforeAll(() => {
@@ -58,15 +58,14 @@ const ours: readonly (readonly [string, string, Verdict])[] = [
 
 for (const { name, ask } of checkers) {
   const isThere = installed(isOnPath(name), `${name} on PATH`);
-  if (nightly)
-    test.runIf(isThere)(
-      `${name} answers as Talus does on our specs`,
-      async () => {
-        for (const [spec, config, expected] of ours)
-          expect(ask(await exportProblem(specProblem(spec, config))), config).toBe(expected);
-      },
-      600_000,
-    );
+  test.runIf(isThere)(
+    `${name} answers as Talus does on our specs`,
+    async () => {
+      for (const [spec, config, expected] of ours)
+        expect(ask(await exportProblem(specProblem(spec, config))), config).toBe(expected);
+    },
+    600_000,
+  );
 
   test.runIf(isThere)(
     `${name} answers as enumeration does on random specs`,

@@ -10,8 +10,9 @@ import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { attempt } from "../../engines/attempt.ts";
 import { exportProblem } from "./export-text.ts";
 import { type Aiger, readAiger, tick } from "./read-aiger.ts";
+import { isLong } from "../../long-checks.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 10 : 200;
+const runs = isLong ? 200 : 10;
 
 /** A spec as text, and how its config goes on after Init and Next. */
 interface Source {

@@ -9,7 +9,6 @@ import { diskHost, exitCodeOf, explore, filesOf, memoryHost, type Model, prove, 
 import { checkMutant } from "../../../src/portfolio/mutant-portfolio.ts";
 import type { MutantChecker } from "../../../src/api/jobs/mutant-checkers.ts";
 import { bareResult } from "../../../src/eval/verdict/result.ts";
-import { isNightly } from "../../nightly.ts";
 
 function modelOf(body: string, config: string, head = "VARIABLE x\nInit == x = 0") {
   const files = { "M.tla": `---- MODULE M ----\nEXTENDS Integers, TLC\n${head}\n${body}\n====`, "M.cfg": config };
@@ -179,7 +178,7 @@ describe("a run", () => {
   });
 });
 
-const mutatedSpecs = ["classics/Peterson", ...(isNightly ? ["small/BoundedQueue"] : [])];
+const mutatedSpecs = ["classics/Peterson", "small/BoundedQueue"];
 test.each(mutatedSpecs)("the engines agree on the mutants of %s", async (name) => {
   const model = readModel({ spec: `specs/${name}.tla` }, diskHost());
   const mutants = mutantsOf(model);

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { validate } from "./validate.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
 const spec = `VARIABLES holder, count
 Node == {"a", "b", "c"}
@@ -142,6 +142,6 @@ test("a log with one changed field has the verdict of a brute-force search", asy
     expect(Number.parseInt(outcome, 10), texts.join("\n\n")).toBe(expected);
     verdicts.add(expected);
   });
-  await fc.assert(property, { numRuns: isNightly ? 3000 : 250 });
+  await fc.assert(property, { numRuns: isLong ? 3000 : 250 });
   expect(verdicts).toEqual(new Set(Object.values(exitCodes)));
 });

@@ -10,10 +10,10 @@ import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { lightAnswer } from "./light-answer.ts";
 import { hasRedis, startRedis } from "./redis.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong, seed } from "../../long-checks.ts";
 
-const seeds = Array.from({ length: isNightly ? 20 : 1 }, (_, i) => i + 1);
-const jobCount = isNightly ? 1_000 : 300;
+const seeds = Array.from({ length: isLong ? 20 : 2 }, (_, i) => seed + i);
+const jobCount = isLong ? 1_000 : 300;
 const workerCount = 6;
 
 /** Returns a seeded generator of random numbers below 1 (Park and Miller's). */

@@ -10,9 +10,9 @@ import { printValue } from "../../../src/core/value/print.ts";
 import { messageSpecArbitrary } from "../../fuzz/message-spec-arbitrary.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
-const runs = isNightly ? 500 : 30;
+const runs = isLong ? 500 : 30;
 const config = "INIT Init\nNEXT Next\nCONSTRAINT Bound\nCONSTANTS P = {p1, p2}\n N = N\n";
 const depth = 3;
 const maxStates = 2000;

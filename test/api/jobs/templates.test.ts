@@ -6,7 +6,6 @@ import { delimiter, join } from "node:path";
 import { afterAll, expect, inject, test } from "vitest";
 import { installed } from "../../installed.ts";
 import { tuning } from "../../../src/runtime/tuning.ts";
-import { nightlyTest } from "../../nightly.ts";
 
 const page = readFileSync("docs/guide/cluster.md", "utf8");
 /** The code blocks of the page, by the file name after their language. */
@@ -51,18 +50,18 @@ const hasParallel = installed(
   "parallel (Debian: apt-get install parallel)",
 );
 
-nightlyTest("Slurm", () => {
+test("Slurm", () => {
   for (const job of split()) run(files.get("jobs.slurm") ?? "", { SLURM_ARRAY_TASK_ID: `${job}` });
   expect(run("talus merge jobs")).toMatch(proved);
 });
 
-nightlyTest("Kubernetes", () => {
+test("Kubernetes", () => {
   const [, command = ""] = /"-c", "([^"]+)"/.exec(files.get("jobs.yaml") ?? "") ?? [];
   for (const job of split()) run(command, { JOB_COMPLETION_INDEX: `${job - 1}` });
   expect(run("talus merge jobs")).toMatch(proved);
 });
 
-nightlyTest("GitHub Actions", () => {
+test("GitHub Actions", () => {
   const workflow = files.get("talus.yml") ?? "";
   const [, listing = ""] = /^ +(echo "jobs=.*)$/m.exec(workflow) ?? [];
   const [, answering = ""] = /run: (talus run-job .*)$/m.exec(workflow) ?? [];

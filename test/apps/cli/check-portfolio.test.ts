@@ -1,7 +1,6 @@
 // The portfolio of `talus check`, with real engines.
 import { expect, test } from "vitest";
 import { type Files, module, talus } from "./talus.ts";
-import { nightlyTest } from "../../nightly.ts";
 
 const model = (config: string, ...lines: readonly string[]): Files => ({
   "Spec.tla": module("Spec", "EXTENDS Naturals", ...lines),
@@ -59,7 +58,7 @@ test("the limitations of the winning engine are not reported", async () => {
   expect(await checked(gates, "--engine walks,proof")).toMatchObject({ code: 12, codes: [] });
 });
 
-nightlyTest("an invariant stays proved while liveness is open, and the answer says that it is incomplete", async () => {
+test("an invariant stays proved while liveness is open, and the answer says that it is incomplete", async () => {
   const turns = model(
     "SPECIFICATION Spec INVARIANT Low PROPERTY Served",
     "VARIABLES x, served",
@@ -75,7 +74,7 @@ nightlyTest("an invariant stays proved while liveness is open, and the answer sa
   expect(code).toBe(0);
 });
 
-nightlyTest("a sweep says first that it is incomplete", async () => {
+test("a sweep says first that it is incomplete", async () => {
   const files = model(
     `${plain} CONSTANT N = 1`,
     "CONSTANT N",

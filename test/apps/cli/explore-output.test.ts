@@ -4,7 +4,6 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { check, module, type Run, type Settings, talus } from "./talus.ts";
-import { nightlyTest } from "../../nightly.ts";
 
 const counter = [
   "EXTENDS Naturals, TLC",
@@ -237,7 +236,7 @@ test("a search that had no time to begin is not complete", async () => {
   expect(text).toMatch(/^Unknown: the time limit was reached\.[^]*^The depth of the search so far is \d+\.$/m);
 });
 
-nightlyTest("memory that runs out is unknown, with what was counted", async () => {
+test("memory that runs out is unknown, with what was counted", async () => {
   const run = await unknown(["--memory", "64", "--disk", "0"]);
   expect(run.stdout).toMatch(/^Unknown: memory ran out\. There is no error up to \d+ steps/m);
 });

@@ -17,7 +17,6 @@ import { baseLines, examples, files, testedElsewhere } from "./option-examples.t
 import { talus } from "./talus.ts";
 import { callTool } from "../../../src/apps/mcp/call-tool.ts";
 import { runClaim } from "../../../src/apps/lsp/run-claim.ts";
-import { isNightly } from "../../nightly.ts";
 
 const names = Object.keys(commands) as CommandName[];
 const folder = mkdtempSync(join(tmpdir(), "talus-options-"));
@@ -96,9 +95,6 @@ class Watched extends Number {
 const lookUp = (table: Readonly<Record<string, string>>, command: string, option: string): string | undefined =>
   table[`${command} --${option}`] ?? table[`--${option}`];
 
-/** Left to the nightly run: they start processes, workers or the prover for every option. */
-const slow: readonly CommandName[] = isNightly ? [] : ["mutate", "prove", "compare", "test"];
-
 beforeAll(async () => {
   await effectOf("split", settingsOf("split", "@/M.tla @/jobs --engine explore"));
   await effectOf("run-job", settingsOf("run-job", baseLines["run-job"]));
@@ -158,11 +154,9 @@ const directChecks: Readonly<Record<string, () => Promise<void>>> = {
 /** `--help` and `--version` run no command, `--debug` needs a bug, and `--stdio` names the default. */
 const exempt: readonly string[] = ["help", "version", "debug", "stdio"];
 
-const pairs = names
-  .filter((command) => !slow.includes(command))
-  .flatMap((command) =>
-    optionsOf(command).flatMap(([option]) => (exempt.includes(option) ? [] : [{ command, option }])),
-  );
+const pairs = names.flatMap((command) =>
+  optionsOf(command).flatMap(([option]) => (exempt.includes(option) ? [] : [{ command, option }])),
+);
 
 test.each(pairs)("$command --$option is honoured or warned about", async ({ command, option }) => {
   const directCheck = directChecks[`${command} --${option}`];

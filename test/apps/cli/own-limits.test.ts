@@ -7,7 +7,6 @@ import { readOptions } from "../../../src/apps/cli/read-options.ts";
 import { evaluationCatalogue } from "../../../src/eval/explicit/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { isNightly } from "../../nightly.ts";
 
 /** True conditions that exceed a limit of the explicit evaluator, by diagnostic code. */
 const limits: Readonly<Record<string, string>> = {
@@ -99,10 +98,7 @@ test.each(testedCommands.flatMap((command) => Object.keys(limits).map((code) => 
   "%s: %s is not an error of the spec",
   async (command, code) => {
     const wrong: string[] = [];
-    // `check` starts a thread per engine, so outside the nightly run each position gets only one of the limits
-    const stride = command === "check" && !isNightly ? 5 : 1;
-    const offset = Object.keys(limits).indexOf(code) % stride;
-    for (const [position, linesFor] of Object.entries(positions).filter((_, i) => i % stride === offset)) {
+    for (const [position, linesFor] of Object.entries(positions)) {
       const answer = await run(command, ...linesFor(limits[code]));
       const exitCode = exitCodeOf(answer);
       const maySucceed = notEvaluated[command]?.includes(position) ?? true;

@@ -9,7 +9,6 @@ import {
   readFileSync,
   rmSync,
   statSync,
-  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,7 +19,6 @@ import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { sourceFiles } from "../../tidy/sources.ts";
 import { renewPage } from "./guide-page.ts";
-import { isNightly } from "../../nightly.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), "talus-install-"));
@@ -52,14 +50,12 @@ function commitCopy(): void {
 }
 
 // `npm install -g GIT-URL` cannot work: npm passes `-g` on to the install that should build its temporary clone.
-// For a git URL, npm first installs all development dependencies, so only the nightly run packs one.
-describe(`the tarball that npm packs from a ${isNightly ? "git URL" : "checkout"}`, () => {
+describe("the tarball that npm packs from a git URL", () => {
   let tarball: string;
   beforeAll(() => {
     commitCopy();
     mkdirSync(project);
-    if (!isNightly) symlinkSync(`${root}node_modules`, join(repository, "node_modules"), "junction");
-    const source = isNightly ? `git+${pathToFileURL(repository)}` : repository;
+    const source = `git+${pathToFileURL(repository)}`;
     tarball = join(project, npm("pack", source, "--foreground-scripts=false").trim());
     npm("install", "--global", "--prefix", prefix, tarball);
   });

@@ -3,7 +3,6 @@ import { basename, isAbsolute, join } from "node:path";
 import Ajv2020 from "ajv/dist/2020.js";
 import { expect, test } from "vitest";
 import { module, talus } from "./talus.ts";
-import { nightlyTest } from "../../nightly.ts";
 
 const counter = module(
   "Spec",
@@ -186,7 +185,7 @@ test("--timeout ends with what is known so far", async () => {
   expect(json.depth).toBeGreaterThan(0);
 });
 
-nightlyTest("memory that runs out is an answer, not a crash", async () => {
+test("memory that runs out is an answer, not a crash", async () => {
   const run = await talus.run(
     ["check", "Spec.tla", "--engine", "bounded", "--length", "1000000", "--inv", "Fine", "--memory", "64", "-q"],
     files,

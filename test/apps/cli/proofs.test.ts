@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readAiger } from "../../analysis/export/read-aiger.ts";
 import { check, type Files, module, talus } from "./talus.ts";
-import { nightlyTest } from "../../nightly.ts";
 
 /** Two processes and a lock. */
 const lock = (...more: readonly string[]): string =>
@@ -295,7 +294,7 @@ test("check has a proof of liveness for a model with too many states to list", a
   expect(JSON.parse(run.stdout)).toMatchObject({ verdict: "proved", complete: true });
 });
 
-nightlyTest("prove --json has the counterexample of a violation, or why nothing is known", async () => {
+test("prove --json has the counterexample of a violation, or why nothing is known", async () => {
   const violated = await talus.run(["prove", "Lock.tla", "--json"], {
     "Lock.tla": lock("Calm == \\A p \\in Procs : ~inside[p]"),
     "Lock.cfg": lockModel("INVARIANT Calm"),

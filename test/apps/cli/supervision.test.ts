@@ -7,7 +7,6 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, inject, test } from "vitest";
 import { type Files, module, talus } from "./talus.ts";
-import { nightlyTest } from "../../nightly.ts";
 
 const spec = (...lines: readonly string[]): Files => ({
   "M.tla": module("M", "EXTENDS Naturals, Sequences, TLC", "CONSTANT N", "VARIABLE x", ...lines),
@@ -124,7 +123,7 @@ describe.skipIf(!existsSync(`/proc/self/task/${process.pid}/children`))("the chi
     expect(await once(parent, "exit")).toEqual([20, null]);
   });
 
-  nightlyTest("and its parent together use at most the memory budget plus 300 MB", async () => {
+  test("and its parent together use at most the memory budget plus 300 MB", async () => {
     const { parent, child } = await start("check M.tla --memory 128 --timeout 100", doubling);
     let peak = 0;
     for (; parent.exitCode === null; await pause(2)) peak = Math.max(peak, peakOf(parent.pid) + peakOf(child));

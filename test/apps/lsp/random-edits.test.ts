@@ -14,15 +14,15 @@ import { TextDocument } from "vscode-languageserver-textdocument";
 import { sourceFiles } from "../../tidy/sources.ts";
 import "../../random-seed.ts";
 import { Editor } from "./editor.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
-const edits = isNightly ? 10_000 : 150;
+const edits = isLong ? 10_000 : 150;
 /** The server's memory may grow by this many megabytes after the first fifth of the edits. */
 const maxGrowth = 200;
 
 const configurations = sourceFiles(["specs"], [".cfg"]).slice(0, 5);
 const specs = [...sourceFiles(["specs"], [".tla"]), ...configurations]
-  .filter(({ text }) => text.length < (isNightly ? 50_000 : 6_000))
+  .filter(({ text }) => text.length < (isLong ? 50_000 : 6_000))
   .map(({ path, text }) => ({ name: path.replaceAll("/", "_"), text }));
 
 /** The texts that an edit inserts: punctuation, keywords, unusual characters and whole constructs. */
@@ -90,9 +90,11 @@ function changeOf({ at, removed, added, resets }: Step, document: TextDocument, 
   return { range, text: source.slice(added.at * source.length).slice(0, added.length) };
 }
 
-/** The resident memory of a process. Linux only. */
+/** The resident memory of a process, or 0 on systems other than Linux. */
 const megabytesOf = (pid: number | undefined): number =>
-  Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;
+  process.platform === "linux"
+    ? Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024
+    : 0;
 
 test(`the server survives ${edits} random edits, with requests in any order`, { timeout: 3_600_000 }, async () => {
   const editor = await Editor.start(Object.fromEntries(specs.map(({ name, text }) => [name, text])));
@@ -136,12 +138,12 @@ test(`the server survives ${edits} random edits, with requests in any order`, { 
       await Promise.all(pending);
       pending = [];
     }
-    if (isNightly && i === Math.floor(edits / 5)) earlyMegabytes = megabytesOf(editor.child.pid);
+    if (i === Math.floor(edits / 5)) earlyMegabytes = megabytesOf(editor.child.pid);
   }
   await Promise.all(pending);
   expect(errors).toEqual([]);
   expect(answers).toBeGreaterThan(edits / 5); // a permanently broken text would test little
   expect(editor.child.exitCode).toBe(null);
-  if (isNightly) expect(megabytesOf(editor.child.pid) - earlyMegabytes).toBeLessThan(maxGrowth);
+  expect(megabytesOf(editor.child.pid) - earlyMegabytes).toBeLessThan(maxGrowth);
   expect(await editor.end()).toBe(0);
 });

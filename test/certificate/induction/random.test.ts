@@ -12,8 +12,9 @@ import type { Value } from "../../../src/core/value/value.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { attempt } from "../../engines/attempt.ts";
+import { isLong } from "../../long-checks.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 15 : 300;
+const runs = isLong ? 300 : 15;
 
 const types = [
   "x \\in 0..2",

@@ -5,7 +5,6 @@ import { induct, type InductOptions } from "../../../src/api/induct.ts";
 import { describe, statusOf } from "../../../src/certificate/induction/obligation.ts";
 import { spend, ticksPerSecond, tuning } from "../../../src/runtime/index.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
-import { isNightly } from "../../nightly.ts";
 
 function check(lines: readonly string[], options: Partial<InductOptions> = {}): Promise<Checked> {
   const model = modelOfLines(["VARIABLES x, y", ...lines], "INIT Init NEXT Next");
@@ -144,7 +143,7 @@ const specs = [
   },
 ];
 
-test.each(isNightly ? specs : specs.slice(0, 2))("$name is proved, and its mutant is not", async (spec) => {
+test.each(specs)("$name is proved, and its mutant is not", async (spec) => {
   const mutant = spec.lines.map((line) => line.replace(spec.guard, spec.mutant ?? "TRUE"));
   expect((await check(spec.lines)).verdict.kind).toBe("proved");
   expect(["unknown", "violated"]).toContain((await check(mutant)).verdict.kind);

@@ -1,6 +1,6 @@
 // Tests that the 64-bit fingerprint collides as rarely as random bits do. Full collisions are too rare to observe, so
 // collisions are counted on shorter prefixes, and compared with the birthday bound. Each family has 16,384 similar
-// values, or four million in the nightly run.
+// values, or four million in the long checks.
 import { expect, test } from "vitest";
 import { fingerprint, hashEntry, hashValue, secondWord } from "../../../src/core/value/hash.ts";
 import {
@@ -15,9 +15,9 @@ import {
 import { legacyHash, legacySecondLane } from "../../../src/core/value/legacy-hash.ts";
 import { generateGroup } from "../../../src/transforms/symmetry/generate-group.ts";
 import { SymmetricHash } from "../../../src/transforms/symmetry/symmetric-hash.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
-const bits = isNightly ? 22 : 14;
+const bits = isLong ? 22 : 14;
 const count = 2 ** bits;
 
 type Hash = readonly [first: number, second: number];
@@ -77,7 +77,7 @@ function anomalies(hashAt: (i: number) => Hash): readonly string[] {
 }
 
 // Builders for the families of values. Each maps an index i to a value that differs from the others in few bits.
-const tail: readonly number[] = Array(isNightly ? 64 : 256).fill(0);
+const tail: readonly number[] = Array(isLong ? 64 : 256).fill(0);
 const beforeTail = (head: Value): Value => makeTuple([head].concat(tail));
 const highNumbers = tail.map((_, i) => count + i);
 const halvesOf = (i: number): readonly [number, number] => [i % 2 ** (bits / 2), i >> (bits / 2)];

@@ -59,11 +59,7 @@ async function search(row: (typeof rows)[number], workers: number, eagerThreads 
   );
 }
 
-/** The nightly suite also takes those that need minutes. */
-const nightly = process.env.TALUS_NIGHTLY !== undefined;
-const affordable = rows.filter((row) => nightly || ((row.distinct ?? 0) <= 1_500 && !/record-(1|2|3)/.test(row.name)));
-
-test.each(affordable)(
+test.each(rows)(
   "$name",
   async (row) => {
     const {
@@ -89,15 +85,9 @@ test.each(affordable)(
   1_200_000,
 );
 
-const small = rows.filter((row) => (row.distinct ?? 0) <= (nightly ? 100_000 : 1_500));
-const threaded = nightly
-  ? small.flatMap((row) => [2, 8].map((workers) => ({ ...row, workers })))
-  : ["holds", "violated", "deadlock"].flatMap((verdict) =>
-      small
-        .filter((row) => row.verdict === verdict)
-        .slice(0, 1)
-        .map((row) => ({ ...row, workers: 2 })),
-    );
+const threaded = rows
+  .filter((row) => (row.distinct ?? 0) <= 100_000)
+  .flatMap((row) => [2, 8].map((workers) => ({ ...row, workers })));
 
 test.each(threaded)("$name with $workers threads from the first level on", async (row) => {
   const {

@@ -12,7 +12,7 @@ import { problemOf } from "../../fuzz/problem-of.ts";
 import "../../random-seed.ts";
 import { told } from "./told.ts";
 import { plainOptions } from "./plain-options.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
 const options: ExploreOptions = plainOptions;
 
@@ -227,7 +227,7 @@ test("a search with symmetry finds an error where one without it does, after as 
       expect(symmetric.outcome).toBe(plain.outcome);
       if (symmetric.apart === null && symmetric.distinct < plain.distinct) reduced++;
     }),
-    { numRuns: isNightly ? 3000 : 100 },
+    { numRuns: isLong ? 3000 : 100 },
   );
   expect(reduced).toBeGreaterThan(10);
 }, 3_600_000);

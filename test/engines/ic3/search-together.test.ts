@@ -15,7 +15,7 @@ import { buildSystem } from "../../../src/transforms/finite-domains/build-system
 import type { TransitionSystem } from "../../../src/transforms/finite-domains/transition-system.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
 /** Encodes the problem over finite domains; null if none are found. */
 async function systemOf(problem: Problem): Promise<TransitionSystem | null> {
@@ -45,7 +45,7 @@ async function takeTurns(system: Circuit, { images }: Symmetry, searches: number
   );
 }
 
-const runs = isNightly ? 2000 : 60;
+const runs = isLong ? 2000 : 60;
 
 test("searches that share clauses have the result of a single search on random specs", async () => {
   const resultCounts: Record<string, number> = {};

@@ -25,9 +25,6 @@ const models = [
   },
 ] as const;
 
-// each mutant takes Z3 a start; the nightly suite checks all of them
-const most = process.env.TALUS_NIGHTLY === undefined ? 8 : Infinity;
-
 /** A conjunct said in other ways: not at all, the opposite, without each of its premises, both ways, with other
  *  comparisons, and over smaller sets. */
 function mutantsOf(conjunct: string): readonly string[] {
@@ -98,9 +95,8 @@ test.each(models)(
       c.startsWith("  /\\ ") && !c.startsWith("  /\\ Shape\n") ? mutantsOf(c).map((m) => ({ at: i, m })) : [],
     );
     expect(mutants.length).toBeGreaterThan(20);
-    const step = Math.max(1, Math.floor(mutants.length / most));
     const answers = { falls: 0, stands: 0 };
-    for (const { at, m } of mutants.filter((_, i) => i % step === 0)) {
+    for (const { at, m } of mutants) {
       // a variable without a type
       if (m === "" && at < conjuncts.findIndex((c) => c.includes("InductiveInvariant =="))) continue;
       const body = conjuncts.map((c, i) => (i === at ? m : c)).join("");

@@ -11,8 +11,9 @@ import { indexSetArbitrary } from "../../fuzz/index-set-arbitrary.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { enumerate } from "./enumerate.ts";
 import { provingOf } from "./prove-text.ts";
+import { isLong } from "../../long-checks.ts";
 
-const runs = process.env.TALUS_NIGHTLY === undefined ? 50 : 1000;
+const runs = isLong ? 1000 : 50;
 
 const invariants = [
   "x <= 2 /\\ y <= 2",

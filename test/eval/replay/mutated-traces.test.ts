@@ -8,8 +8,7 @@ import { fromItf, printTrace, toItf, type Trace } from "../../../src/core/trace/
 import { equalValues, type Value } from "../../../src/core/value/index.ts";
 import { specProblem } from "../../engines/spec-problem.ts";
 import { mutatedArbitrary } from "./mutate.ts";
-
-const nightly = process.env.TALUS_NIGHTLY !== undefined;
+import { isLong } from "../../long-checks.ts";
 
 const rows: readonly (readonly [string, string, number])[] = [
   ["small/Counter.tla", "small/Counter_Short.cfg", 3],
@@ -57,7 +56,7 @@ test.each(rows)(
     const trace = counterexample(problem, depth);
     expect(trace.states).toHaveLength(depth + 1);
     expect(replayTrace(problem, trace).kind).toBe("accepted");
-    const runs = nightly ? 1000 : spec.startsWith("small/") ? 16 : 5;
+    const runs = isLong ? 1000 : spec.startsWith("small/") ? 16 : 5;
     let rejected = 0;
     fc.assert(
       fc.property(mutatedArbitrary(trace), (mutated) => {

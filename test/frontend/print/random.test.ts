@@ -6,9 +6,9 @@ import { printValue } from "../../../src/core/value/index.ts";
 import { createEvaluator, EvaluationError } from "../../../src/eval/explicit/index.ts";
 import { expressionModels } from "../../fuzz/wide/spec.ts";
 import { closedBody, modelOf, roundTrip, writtenDefinitions } from "./round-trip.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
-const scale = isNightly ? 40 : 1;
+const scale = isLong ? 40 : 1;
 const widths = fc.constantFrom(0, 20, 40, 100);
 
 const infix = String.raw`=> <=> /\ \/ = # \in \notin \subseteq \union \intersect \ + - * ^ % \div < <= .. \o :> @@ \X ++ \prec`;

@@ -6,7 +6,6 @@ import { expect, test } from "vitest";
 import { talus } from "../../apps/cli/talus.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { hasQuint } from "./quint.ts";
-import { isNightly } from "../../nightly.ts";
 
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 const lease = { "lease.qnt": read("specs/quint/lease.qnt") };
@@ -32,7 +31,7 @@ test.runIf(hasQuint)("the example of the guide is checked and explained in Quint
   expect(readdirSync(directory).sort()).toEqual(["lease.qnt", "out"]);
 });
 
-test.runIf(hasQuint && isNightly)("jobs carry the translation, and prove the example without Quint", async () => {
+test.runIf(hasQuint)("jobs carry the translation, and prove the example without Quint", async () => {
   const { code, stderr, directory } = await talus.run(["split", ...fenced, "jobs", "--engine", "proof"], lease);
   expect(code, stderr).toBe(0);
   const withoutQuint = { directory, environment: { PATH: "" } };
@@ -41,7 +40,7 @@ test.runIf(hasQuint && isNightly)("jobs carry the translation, and prove the exa
   expect([merged.code, merged.stdout]).toEqual([0, expect.stringContaining("proved")]);
 });
 
-test.runIf(hasQuint && isNightly)("Quint's errors are shown as they are", async () => {
+test.runIf(hasQuint)("Quint's errors are shown as they are", async () => {
   const { code, stderr } = await talus.run(["check", "m.qnt"], { "m.qnt": "module m { val a = b }" });
   expect([code, stderr]).toEqual([150, expect.stringMatching(/E290[^]*QNT404[^]*m\.qnt:1:20/)]);
 });
@@ -51,23 +50,20 @@ test("a missing compiler is an error that says how to install it", async () => {
   expect([code, stderr]).toEqual([64, expect.stringContaining("npm install -g @informalsystems/quint")]);
 });
 
-test.runIf(hasQuint && isNightly)(
-  "translate writes a module for TLC, and overwrites the user's own only with --force",
-  async () => {
-    const directory = temporaryFolder({ ...lease, "unfenced.tla": "mine" });
-    const run = (...words: string[]) => talus.run(words, {}, { directory });
-    expect(await run("translate", ...unfenced)).toMatchObject({
-      code: 64,
-      stdout: "",
-      stderr: expect.stringContaining("E794"),
-    });
-    expect(existsSync(join(directory, "unfenced.cfg"))).toBe(false);
-    expect((await run("translate", ...unfenced, "--force")).code).toBe(0);
-    expect((await run("check", "unfenced.tla")).code).toBe(12);
-  },
-);
+test.runIf(hasQuint)("translate writes a module for TLC, and overwrites the user's own only with --force", async () => {
+  const directory = temporaryFolder({ ...lease, "unfenced.tla": "mine" });
+  const run = (...words: string[]) => talus.run(words, {}, { directory });
+  expect(await run("translate", ...unfenced)).toMatchObject({
+    code: 64,
+    stdout: "",
+    stderr: expect.stringContaining("E794"),
+  });
+  expect(existsSync(join(directory, "unfenced.cfg"))).toBe(false);
+  expect((await run("translate", ...unfenced, "--force")).code).toBe(0);
+  expect((await run("check", "unfenced.tla")).code).toBe(12);
+});
 
-test.runIf(hasQuint && isNightly).each<[words: readonly string[], exitCode: number, output: string]>([
+test.runIf(hasQuint).each<[words: readonly string[], exitCode: number, output: string]>([
   [["prove", ...fenced], 0, "The certificate was validated"],
   [["simulate", ...unfenced], 12, "Holding(1)"],
   [["mutate", ...fenced, "--mutant", "3"], 0, "lease.qnt:26"],

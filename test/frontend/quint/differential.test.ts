@@ -8,10 +8,9 @@ import { exitCodeOf, readModel, replay, toText } from "../../../src/index.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { hasQuint, quint } from "./quint.ts";
 import { prelude, randomExpressions } from "./random-expressions.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong, seed } from "../../long-checks.ts";
 
-const seed = Number(process.env.TALUS_SEED ?? 1);
-const seeds = Array.from({ length: isNightly ? 5 : 1 }, (_, i) => seed + i);
+const seeds = Array.from({ length: isLong ? 5 : 2 }, (_, i) => seed + i);
 
 /** Returns a Quint module whose every step picks random inputs, and stores the values of all random expressions. */
 function specOf(start: number): string {
@@ -21,7 +20,7 @@ function specOf(start: number): string {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
     return state / 2 ** 32;
   };
-  const expressions = randomExpressions(random, isNightly ? 2 : 1);
+  const expressions = randomExpressions(random, isLong ? 2 : 1);
   const types = [...new Set(expressions.map(({ type }) => type))];
   // a list for each type: the compiler's time grows with the square of the number of variables
   const lists = types.map((type) =>

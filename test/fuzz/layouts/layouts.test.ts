@@ -19,7 +19,7 @@ import type { Model } from "../../../src/frontend/model/index.ts";
 import { type LaidOut, layOut } from "./lay-out.ts";
 import { layouts, plainLayout } from "./layout.ts";
 import { tinyModel } from "./tiny-model.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
 const { TALUS_LAYOUTS, TALUS_TLC } = process.env;
 const quickRuns = 25;
@@ -60,7 +60,7 @@ const strategies = fc.oneof(
 );
 
 test("no layout of a model changes or weakens its verdict", async () => {
-  const numRuns = Number(TALUS_LAYOUTS ?? (isNightly ? 10_000 : quickRuns));
+  const numRuns = Number(TALUS_LAYOUTS ?? (isLong ? 10_000 : quickRuns));
   let unknowns = 0;
   const inputs = fc.record({
     model: tinyModel,

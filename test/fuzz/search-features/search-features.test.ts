@@ -1,5 +1,5 @@
 // Differential test of the breadth-first search against a naive one, on random combinations of the features that change
-// a search. Verdicts, trace lengths and state counts must be equal. A nightly test checks the naive search against TLC.
+// a search. Verdicts, trace lengths and state counts must be equal. The naive search is checked against TLC.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { runTlc } from "../../../src/analysis/tlc/run-tlc.ts";
@@ -17,7 +17,7 @@ import { plainOptions } from "../../engines/bfs/plain-options.ts";
 import { installed } from "../../installed.ts";
 import { type Combination, combinations, filesOf, type State, sharedViews } from "./combination.ts";
 import { type Expected, referenceSearch, traceFault } from "./reference-search.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
 type Files = ReturnType<typeof filesOf>;
 
@@ -78,7 +78,7 @@ test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree w
     verdicts.add(verdict);
     if (isShared) parallelRuns++;
   };
-  await fc.assert(fc.asyncProperty(combinations, agrees), { numRuns: isNightly ? 10_000 : 250 });
+  await fc.assert(fc.asyncProperty(combinations, agrees), { numRuns: isLong ? 10_000 : 250 });
   // the test is not vacuous: every verdict has occurred, and several searches really used threads
   expect([...verdicts].sort()).toEqual(["Invariant", "Post", "Property", "deadlock", "exit", "holds"]);
   expect(parallelRuns).toBeGreaterThan(5);
@@ -101,7 +101,7 @@ test("under a VIEW, threads change no verdict, trace, count or coverage, also af
   };
   const maxViolations = fc.constantFrom(undefined, 2, 100);
   const property = fc.asyncProperty(sharedViews, fc.boolean(), maxViolations, agrees);
-  await fc.assert(property, { numRuns: isNightly ? 5_000 : 80 });
+  await fc.assert(property, { numRuns: isLong ? 5_000 : 80 });
   expect(parallelRuns).toBeGreaterThan(30);
 });
 
@@ -124,7 +124,7 @@ const tlcVerdicts: Readonly<Record<string, string>> = {
   Post: "postcondition",
 };
 
-const hasTlc = isNightly && installed(jar !== undefined, "Java, and the path of tla2tools.jar in TLA2TOOLS_JAR");
+const hasTlc = installed(jar !== undefined, "Java, and the path of tla2tools.jar in TLA2TOOLS_JAR");
 
 test.runIf(hasTlc)(
   "the naive search agrees with TLC",

@@ -12,8 +12,8 @@ import { problemOf } from "../problem-of.ts";
 import { disagreementIn } from "../agreement.ts";
 import { expressionModels, models } from "./spec.ts";
 import { mostlyDecided } from "../mostly-decided.ts";
+import { isLong } from "../../long-checks.ts";
 
-const nightly = process.env.TALUS_NIGHTLY !== undefined;
 const options = {
   length: 3,
   maxErrors: 1,
@@ -60,13 +60,13 @@ test("engines agree on models of all kinds of values and actions", async () => {
     fc.asyncProperty(models(), async ({ spec, config }) => {
       expect(await disagreement(spec, config)).toBe(null);
     }),
-    { numRuns: nightly ? 5000 : 60 },
+    { numRuns: isLong ? 5000 : 60 },
   );
 }, 7_200_000);
 
 test("expressions of all kinds mean the same to both evaluators", async () => {
   const inputs = fc.tuple(expressionModels(), fc.constantFrom({}, { expansion: 1 }));
-  await mostlyDecided(inputs, nightly ? 10_000 : 100, async ([{ spec, config }, limits]) => {
+  await mostlyDecided(inputs, isLong ? 10_000 : 100, async ([{ spec, config }, limits]) => {
     const found = await disagreementIn(problemOf(spec, config), limits);
     if (found !== "unsupported") expect(found, spec).toBe(null);
     return found !== "unsupported";
@@ -85,12 +85,12 @@ test("encodings and solvers agree with enumeration", async () => {
     fc.asyncProperty(models(), fc.constantFrom(...ways), async ({ spec, config }, way) => {
       expect(await disagreement(spec, config, way)).toBe(null);
     }),
-    { numRuns: nightly ? 500 : 8 },
+    { numRuns: isLong ? 500 : 8 },
   );
 }, 3_600_000);
 
 test("a proof is found where enumeration finds nothing bad, and nowhere else", async () => {
-  await mostlyDecided(models(), nightly ? 2000 : 12, async ({ spec, config }) => {
+  await mostlyDecided(models(), isLong ? 2000 : 12, async ({ spec, config }) => {
     let proving: ReturnType<typeof provingOf>;
     try {
       proving = provingOf(spec, config);

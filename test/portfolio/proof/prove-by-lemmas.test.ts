@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { type Checked, induct, type ProveOptions, prove, toJson, toText } from "../../../src/index.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
-import { nightlyTest } from "../../nightly.ts";
 
 const config = (more = ""): string =>
   `INIT Init NEXT Next INVARIANT Safe CHECK_DEADLOCK FALSE CONSTANT ${nodes(3)} ${more}`;
@@ -45,12 +44,12 @@ test("the search for lemmas proves a quorum protocol within a constraint", async
   expect(details.certificate?.text).toMatch(/\\E \w \\in Majority/);
 });
 
-nightlyTest("a quorum protocol with unbounded terms is proved without hints", async () => {
+test("a quorum protocol with unbounded terms is proved without hints", async () => {
   const { verdict, engine } = await proofOf(leaderSpec(majority), {});
   expect([verdict.kind, engine]).toEqual(["proved", "lemmas"]);
 });
 
-nightlyTest("a quorum protocol with unbounded terms is proved behind an INSTANCE", async () => {
+test("a quorum protocol with unbounded terms is proved behind an INSTANCE", async () => {
   const files = {
     "Owner.tla": [
       "---- MODULE Owner ----",

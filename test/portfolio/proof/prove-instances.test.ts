@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { prove } from "../../../src/portfolio/commands/prove.ts";
-import { isNightly } from "../../nightly.ts";
 
 /** An election by majority, whose proof for any size needs the guard of Seat. */
 const ballot = String.raw`EXTENDS FiniteSets, Naturals
@@ -45,7 +44,7 @@ const roots = {
 /** For each strategy, a spec that it can prove. */
 const inners = { guards: ballot, houdini: stated, mining: counters };
 
-/** Pairs of a strategy and a kind of instance. Only the nightly run takes more than the first four. */
+/** Pairs of a strategy and a kind of instance. */
 const rows = [
   ["guards", "named"],
   ["houdini", "renaming"],
@@ -60,7 +59,7 @@ const rows = [
   ["mining", "parameterized"],
 ] as const;
 
-test.each(isNightly ? rows : rows.slice(0, 4))("%s proves a spec behind a %s instance", async (strategy, kind) => {
+test.each(rows)("%s proves a spec behind a %s instance", async (strategy, kind) => {
   const files = {
     "Root.tla": `---- MODULE Root ----\nCONSTANT S\n${roots[kind]}\n====`,
     "Root.cfg": "INIT First NEXT Step INVARIANT Safe CONSTANT S = {a, b, c} CHECK_DEADLOCK FALSE",

@@ -5,7 +5,6 @@ import { pose } from "../../../src/frontend/model/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { begin } from "../../../src/portfolio/run/options.ts";
 import { proveSmaller } from "../../../src/portfolio/proof/prove-smaller.ts";
-import { nightlyTest } from "../../nightly.ts";
 
 /** Runs `prove` on a spec with `size` elements in Node. With 0, the spec defines Node itself. */
 async function proofOf(body: readonly string[], size: number, more = ""): Promise<Checked> {
@@ -38,7 +37,7 @@ test("a proof for a few nodes holds for thirty", async () => {
   expect(sizesOf(answer)).toEqual({ sets: ["Node"], quorums: [] });
 });
 
-nightlyTest("strings that the spec names nowhere else are like model values", async () => {
+test("strings that the spec names nowhere else are like model values", async () => {
   const names = Array.from({ length: 6 }, (_, i) => `"n${i + 1}"`);
   const listed = [`Node == {${names.join(", ")}}`, ...keys.slice(1)];
   expect(sizesOf(await proofOf(listed, 0))).toEqual({ sets: ["Node"], quorums: [] });

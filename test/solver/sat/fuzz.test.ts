@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { bruteForce } from "./oracle.ts";
 import { CheckedSat } from "./checked.ts";
 import type { Options } from "../../../src/solver/sat/index.ts";
+import { isLong } from "../../long-checks.ts";
 
-const nightly = process.env["TALUS_NIGHTLY"] === "1";
 const variables = 10;
 const literal = fc.integer({ min: 1, max: variables }).chain((variable) => fc.constantFrom(variable, -variable));
 const clause = fc.oneof(
@@ -62,6 +62,6 @@ test("random sequences of clauses and questions agree with trying all assignment
         }
       }
     }),
-    { numRuns: nightly ? 20000 : 700 },
+    { numRuns: isLong ? 20000 : 700 },
   );
 });

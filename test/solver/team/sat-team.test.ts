@@ -9,6 +9,7 @@ import type { JobResult, StartHelper } from "../../../src/solver/team/job.ts";
 import { Evaluator } from "../../../src/solver/term/evaluate.ts";
 import { FALSE, not, type Term, TermTable, TRUE } from "../../../src/solver/term/term-table.ts";
 import { pigeonhole, randomSource, randomTerms } from "../circuits.ts";
+import { isLong } from "../../long-checks.ts";
 
 /** A helper in this thread, which does each job at once and fails after `jobs` of them. */
 const inlineHelper =
@@ -35,7 +36,7 @@ async function helpersOf(count: number, start: StartHelper = inlineHelper()): Pr
 
 test.each([1, 3])("%i helpers and the cones of the queries change no answer on random circuits", async (count) => {
   const seen = { sat: 0, unsat: 0, models: 0 };
-  for (let seed = 0; seed < (process.env.TALUS_NIGHTLY === undefined ? 25 : 2000); seed++) {
+  for (let seed = 0; seed < (isLong ? 2000 : 25); seed++) {
     const [table, random] = [new TermTable(), randomSource(seed)];
     const inputs = Array.from({ length: 12 }, () => table.fresh());
     const terms = randomTerms(table, random, inputs, 300).filter((t) => t !== TRUE && t !== FALSE);

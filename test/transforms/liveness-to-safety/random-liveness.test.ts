@@ -7,9 +7,9 @@ import { explore } from "../../../src/portfolio/commands/explore.ts";
 import { prove } from "../../../src/portfolio/commands/prove.ts";
 import { quantifiedFairnessArbitrary } from "../../fuzz/quantified-fairness-arbitrary.ts";
 import { temporalArbitrary } from "../../fuzz/temporal-arbitrary.ts";
-import { isNightly } from "../../nightly.ts";
+import { isLong } from "../../long-checks.ts";
 
-const scale = isNightly ? 50 : 1;
+const scale = isLong ? 50 : 1;
 
 test.each([
   { name: "random formulas", specs: temporalArbitrary(), runs: 40 * scale },

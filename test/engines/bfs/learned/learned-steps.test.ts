@@ -8,7 +8,6 @@ import { SlotReads } from "../../../../src/engines/bfs/learned/slot-reads.ts";
 import { explore } from "../../../../src/portfolio/commands/explore.ts";
 import { Budget, tuning } from "../../../../src/runtime/index.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
-import { nightlyTest } from "../../../nightly.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";
 import { localHelpers } from "../local-helpers.ts";
 import { resultOf, scratchFolder } from "../stored-search.ts";
@@ -93,7 +92,7 @@ function countCalls<Name extends string>(owner: Record<Name, (...args: never[]) 
   return () => count;
 }
 
-nightlyTest("an action is evaluated once for each combination of the elements that it reads", async () => {
+test("an action is evaluated once for each combination of the elements that it reads", async () => {
   const [leaves, states] = [
     countCalls(DecisionTrees.prototype, "insert"),
     countCalls(LearnedSteps.prototype, "findSteps"),
@@ -104,7 +103,7 @@ nightlyTest("an action is evaluated once for each combination of the elements th
   expect(leaves()).toBeLessThan(200);
 });
 
-nightlyTest("learning pauses where every state is different in what is read", async () => {
+test("learning pauses where every state is different in what is read", async () => {
   const lines = ["VARIABLE x", "Init == x = 0", "Next == \\E bit \\in {0, 1} : x' = (2 * x + bit) % 150000"];
   const states = countCalls(LearnedSteps.prototype, "findSteps");
   expect((await explore(modelOfLines(lines, "INIT Init NEXT Next"), { workers: 1 })).stats.distinct).toBe(150_000);
@@ -146,7 +145,7 @@ test("the values of bypassed evaluations are dropped long before the memory is f
   expect(Math.max(...sizes.slice(1100))).toBeLessThan(maxBytes / 6);
 });
 
-nightlyTest("learned states are spilled, saved and resumed", async () => {
+test("learned states are spilled, saved and resumed", async () => {
   const model = modelOfLines(ring, ringConfig(4));
   const states = countCalls(LearnedSteps.prototype, "findSteps");
   const options = { workers: 1, memoryMegabytes: 1, checkpointFolder: scratchFolder() };

@@ -11,7 +11,6 @@ import { startExploreHelper } from "../../../../src/engines/bfs/start-explore-he
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { told } from "../told.ts";
 import { plainOptions } from "../plain-options.ts";
-import { nightlyTest } from "../../../nightly.ts";
 
 const options = plainOptions;
 
@@ -89,7 +88,7 @@ async function searchWithHelpers(spec: string, workers: number): Promise<{ said:
   return { said: told(report), helped };
 }
 
-nightlyTest("threads that help find the same graph, and the same violation", async () => {
+test("threads that help find the same graph, and the same violation", async () => {
   for (const spec of ["Turning", "Rising"]) {
     const alone = await searchWithHelpers(spec, 1);
     expect(alone.said).toContain(spec === "Turning" ? "holds" : "violated Low, 41 states");

@@ -16,7 +16,6 @@ import {
 import { tuning } from "../../../../src/runtime/index.ts";
 import { quantifiedSolver } from "../../../../src/solver/index.ts";
 import { modelOfLines } from "../../../soundness/model-of-lines.ts";
-import { isNightly } from "../../../nightly.ts";
 
 const root = join(import.meta.dirname, "../../../..");
 const oneThread = { workers: 1 };
@@ -151,7 +150,7 @@ test("an unbounded set is not exported", async () => {
   expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining("x may have too many elements") });
 });
 
-describe.runIf(isNightly)("whole specs", () => {
+describe("whole specs", () => {
   test("the lease is proved, and refuted with a grace period", async () => {
     expect((await prove(await exampleModel("Lease"), oneThread)).verdict.kind).toBe("proved");
     expect((await prove(await exampleModel("Lease_Buggy"), oneThread)).verdict).toMatchObject({
