@@ -2,7 +2,7 @@
 // result is the least element that satisfies P.
 import type { Span } from "../../base/span.ts";
 import type { Expr } from "../../core/ir/ir.ts";
-import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
+import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import { type Age, ageOf, dependsOnYounger } from "../../solver/term/younger.ts";
 import { bindVariable } from "./bindings.ts";
 import { type Context, type Failure, type Machine, Unsupported, fail, mayFail, under } from "./context.ts";
@@ -10,9 +10,13 @@ import { eliminate } from "./eliminate.ts";
 import { isEnumerable } from "./enumerate-interval.ts";
 import { equal } from "./equal.ts";
 import { evaluateBool } from "./evaluate.ts";
-import { arithmetic, less, lessOrEqual } from "./integers.ts";
-import { type Bounds, boundsOf, hullOf, isHuge } from "./intervals.ts";
+import { integerOf } from "./integer-of.ts";
+import { arithmetic, less, lessOrEqual, requireInteger } from "./integers.ts";
+import { type Bounds, boundsOf, hullOf, isHuge, rangeOf } from "./intervals.ts";
+import { inputValue } from "./numbered-strings.ts";
+import { partsOf } from "./parts.ts";
 import type { Sym } from "./sym.ts";
+import type { SymTable } from "./sym-table.ts";
 
 type Choose = Extract<Expr, { kind: "choose" }>;
 
@@ -44,7 +48,11 @@ export function chooseInInterval(cx: Context, e: Choose, from: Sym): Sym | null 
   const constant = machine.constantValue(e);
   if (constant !== null) return cx.m.ground(constant);
   const { terms } = cx.m;
-  const search = new IntervalSearch(cx, e, bounds);
+  for (const bound of [bounds.low, bounds.high]) requireInteger(cx, TRUE, bound, e.span);
+  const search = new IntervalSearch(cx, e, {
+    low: someInteger(cx.m, bounds.low),
+    high: someInteger(cx.m, bounds.high),
+  });
   const start = ageOf(terms);
   const chosen = search.point(skolems);
   skolems.made.push([start, ageOf(terms)]);
@@ -73,6 +81,16 @@ export function chooseInInterval(cx: Context, e: Choose, from: Sym): Sym | null 
   return chosen;
 }
 
+/** Returns an integer that equals `bound` wherever that is one. A memoized CHOOSE is also encoded for states that never
+ *  evaluate it, where a bound may have another kind or no value at all. Its facts must be satisfiable there too. */
+function someInteger(m: SymTable, bound: Sym): Sym {
+  const [first, ...others] = partsOf(bound)
+    .filter(({ value }) => rangeOf(m, value) !== undefined)
+    .map(({ guard, value }) => ({ guard, value: integerOf(m, value) }));
+  if (first === undefined) return m.ground(0);
+  return m.integer(others.reduce((rest, { guard, value }) => m.integers.ite(guard, value, rest), first.value));
+}
+
 /** Whether `t` depends on a Skolem constant that was made after `age`. */
 export function readsSkolem({ skolems, m }: Machine, t: Term, age: Age): boolean {
   const made = skolems?.made ?? [];
@@ -94,8 +112,8 @@ class IntervalSearch {
   /** Returns a fresh integer, and the side condition that keeps it within the hull of the interval. */
   fresh(): { readonly value: Sym; readonly side: Term } {
     const { m } = this.#cx;
-    const { value, side } = m.integers.fresh("chosen", hullOf(m, this.#bounds) ?? { low: null, high: null });
-    return { value: m.integer(value), side };
+    const input = m.integers.fresh("chosen", hullOf(m, this.#bounds) ?? { low: null, high: null });
+    return { value: inputValue(this.#cx, input), side: input.side };
   }
 
   /** Returns a fresh integer, and asserts its side condition. */

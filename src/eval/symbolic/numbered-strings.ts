@@ -24,6 +24,16 @@ export interface Numbered {
   readonly suffix: string;
 }
 
+/** Returns the value of an integer input. Terms are simplified by its range, but its side condition holds only on the
+ *  branch that chose it, or until it is eliminated. A placeholder's number is compared with all later ones, on every
+ *  branch, so with numbered strings the value is clamped to the range. */
+export function inputValue({ m, machine }: Context, input: { readonly value: IntegerTerm; readonly side: Term }): Sym {
+  const { low, high } = m.integers.range(input.value);
+  const bound = low ?? high;
+  if (!machine.limits.numbered || bound === null) return m.integer(input.value);
+  return m.integer(m.integers.ite(input.side, input.value, m.integers.constant(bound)));
+}
+
 const isCall = (e: Argument, operator: string): e is BuiltinExpr => e.kind === "builtin" && e.operator === operator;
 
 const piecesOf = (e: Argument): readonly Argument[] => (isCall(e, "\\o") ? e.arguments.flatMap(piecesOf) : [e]);

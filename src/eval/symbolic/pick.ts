@@ -13,6 +13,7 @@ import { lessOrEqual } from "./integers.ts";
 import { member } from "./member.ts";
 import { merge, mergeAll } from "./merge.ts";
 import { mostElements } from "./most-elements.ts";
+import { inputValue } from "./numbered-strings.ts";
 import type { Inputs, Outcome } from "./outcome.ts";
 import { isSet, partsOf } from "./parts.ts";
 import { groupByShape, richShapeOf } from "./rich-records.ts";
@@ -319,5 +320,5 @@ function pickInteger(cx: Context, inputs: Inputs, low: bigint | null, high: bigi
   const fresh = inputs.nextInteger({ low, high });
   const open = low === null || high === null;
   if (open) inputs.constrain(fresh.side); // some integer is in an unbounded interval
-  return { guard: open ? TRUE : fresh.side, value: cx.m.integer(fresh.value) };
+  return { guard: open ? TRUE : fresh.side, value: inputValue(cx, fresh) };
 }

@@ -2,17 +2,20 @@ import { invariant } from "../../base/invariant.ts";
 import { remember } from "../../base/remember.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import type { Term } from "../../solver/term/term-table.ts";
-import type { Machine, StateSym } from "../symbolic/index.ts";
+import { type Machine, predicate, type StateSym } from "../symbolic/index.ts";
 import { createMachine } from "./create-machine.ts";
-import { holdsIn } from "./holds-in.ts";
 
 /** Returns a function that encodes the predicates of `program` in the symbolic states of `spec`. `program` is a module
- *  that extends the spec, such as a certificate. Precondition: both have the same variables, in any order. */
+ *  that extends the spec, such as a certificate. A predicate counts as true where it cannot be evaluated, so
+ *  that asserting it removes no such state. Precondition: both have the same variables, in any order. */
 export function extensionOf(spec: Machine, program: Program): (e: Expr, state: StateSym) => Term {
   // the two evaluators share the table of values and terms, `m`
   const machine = { ...createMachine(program, "integers", { ...spec.limits, size: 0 }), m: spec.m };
   const specIndices = program.variables.map(({ name }) => spec.program.variables.findIndex((v) => v.name === name));
   invariant(!specIndices.includes(-1), "a module that extends the spec has the spec's variables");
   const reordered = remember((state: StateSym) => specIndices.map((v) => state[v]));
-  return (e, state) => holdsIn(machine, e, reordered(state));
+  return (e, state) => {
+    const { holds, fails } = predicate(machine, e, reordered(state), null);
+    return spec.m.terms.or(fails, holds);
+  };
 }
