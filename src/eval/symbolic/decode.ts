@@ -17,8 +17,7 @@ import { historyOf, isTotal, updatesIn } from "./updates.ts";
 /** The explicit evaluator could not replay a state with a larger set. */
 const maxDecoded = 2 ** 22;
 
-/** The value that `s` is under `model`. Throws for infinite sets: no variable holds one where the spec is run by
- *  TLC. */
+/** The value that `s` is under `model`. Throws `Unsupported` if a part of it is infinite or too large. */
 export function decode(m: SymTable, s: Sym, model: Assignment): Value {
   switch (s.kind) {
     case "ground":
@@ -41,7 +40,7 @@ export function decode(m: SymTable, s: Sym, model: Assignment): Value {
       );
     case "pointwise":
       if (s.form.kind === "known") return decode(m, s.form.f, model);
-      throw new InternalError("a function with an infinite domain is not a value of a variable");
+      throw new Unsupported("a counterexample contains a function that cannot be enumerated", noSpan);
     case "lazy":
       return decodeLazy(m, s.set, model);
   }
@@ -88,12 +87,10 @@ function decodeLazy(m: SymTable, set: Extract<Sym, { kind: "lazy" }>["set"], mod
       return functions(set.factors.map((f, i) => [i + 1, elements(f)] as const));
     case "union":
       return makeSet([...elements(set.left), ...elements(set.right)]);
-    case "difference": {
-      const right = elements(set.right);
-      return makeSet(elements(set.left).filter((e) => !right.some((r) => equalValues(e, r))));
-    }
+    case "difference":
+      return makeSet(elements(set.left).filter((e) => !model.truth(set.removes(m.ground(e)))));
     default:
-      throw new InternalError(`a set of the form '${set.kind}' is not a value of a variable`);
+      throw new Unsupported("a counterexample contains a set that cannot be enumerated", noSpan);
   }
 }
 

@@ -13,8 +13,10 @@ export type LazySet =
   | { readonly kind: "bounded"; readonly set: Sym; readonly most: number }
   | { readonly kind: "interval"; readonly low: Sym; readonly high: Sym }
   | { readonly kind: "union"; readonly left: Sym; readonly right: Sym }
-  /** \cap of two infinite sets, or a \ b. */
-  | { readonly kind: "intersection" | "difference"; readonly left: Sym; readonly right: Sym }
+  /** \cap of two infinite sets. */
+  | { readonly kind: "intersection"; readonly left: Sym; readonly right: Sym }
+  /** `removes` tests membership in `right`, which may be infinite, when a model is decoded. */
+  | { readonly kind: "difference"; readonly left: Sym; readonly right: Sym; readonly removes: (x: Sym) => Term }
   /** The elements of an infinite set that satisfy a predicate. */
   | { readonly kind: "filter"; readonly base: Sym; readonly test: (cx: Context, x: Sym) => Term }
   | { readonly kind: "naturals" }

@@ -120,7 +120,7 @@ export function listedInside(cx: Context, s: Sym, span: Span): Sym {
   switch (s.kind) {
     case "pointwise": {
       const f = listedPart(cx, s, span);
-      return f.kind === "pointwise" ? f : listedInside(cx, f, span);
+      return f.kind === "pointwise" ? withListedUpdates(cx, f, span) : listedInside(cx, f, span);
     }
     case "function":
       return cx.m.function(
@@ -143,4 +143,18 @@ export function listedInside(cx: Context, s: Sym, span: Span): Sym {
     default:
       return s;
   }
+}
+
+/** Applies `listedInside` to the keys and values of a total function's updates. An update that needs no change keeps
+ *  its identity, by which histories are compared. */
+function withListedUpdates(cx: Context, f: Pointwise, span: Span): Pointwise {
+  const { form } = f;
+  if (form.kind !== "except") return f;
+  const base = withListedUpdates(cx, form.base, span);
+  const inside = under(cx, form.when);
+  if (inside === null) return base === form.base ? f : base;
+  const [key, value] = [form.key, form.value].map((part) => listedInside(inside, part, span));
+  return base === form.base && key === form.key && value === form.value
+    ? f
+    : cx.m.pointwise({ ...form, base, key, value });
 }

@@ -7,6 +7,7 @@ import { isInfinite } from "./infinite.ts";
 import { merge } from "./merge.ts";
 import { onParts } from "./on-parts.ts";
 import { isSet, partsOf } from "./parts.ts";
+import { emptyPath } from "./path.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { boundsOf, intersectInterval, isHuge } from "./intervals.ts";
 
@@ -71,7 +72,8 @@ function differenceOfTwo(cx: Context, a: Sym, b: Sym, span: Span): Sym {
   if (isHuge(cx.m, a) && hasLazy(cx, b)) cx.machine.omitsErrors = true;
   if (hasLazy(cx, a)) {
     requireSet(cx, a, span);
-    return cx.m.lazy({ kind: "difference", left: a, right: b });
+    const removes = (x: Sym): Term => member({ ...cx, path: emptyPath, failures: [] }, x, b, span);
+    return cx.m.lazy({ kind: "difference", left: a, right: b, removes });
   }
   return keep(cx, a, span, (inside, c) => not(member(inside, c.value, b, span)));
 }

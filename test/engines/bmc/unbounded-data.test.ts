@@ -18,6 +18,8 @@ VARIABLES x, y
 RECURSIVE Sum(_), Triangle(_)
 Sum(S) == IF S = {} THEN 0 ELSE LET e == CHOOSE e \in S : TRUE IN e + Sum(S \ {e})
 Triangle(n) == IF n = 0 THEN 0 ELSE n + Triangle(n - 1)
+Doubling(n) == LET s[i \in 1..2] == IF i = 1 THEN n ELSE 2 * s[i - 1] IN s
+Label(n) == "k" \o ToString(n)
 Drawn == RandomElement({1, 2})
 Init == ${init}
 Next == ${next}
@@ -151,6 +153,24 @@ x \in 0..2^32 /\ y = 0 | (CHOOSE s \in 0..2^33 : s > x) # 7 /\ UNCHANGED <<x, y>
   TRUE | deadlock 0
 x \in 0..1000 /\ y = 0 | y' = (CHOOSE s \in 0..2^32 : s > x /\ (s * s) % 4 = 0) /\ x' = x
   y <= x + 2 | the answer may depend on which element of a wide interval a CHOOSE takes
+x = 1..3 /\ y = 0 | \E top \in Nat : x' = ((top - 2)..top) \cap (Nat \ {0}) /\ y' = y
+  Cardinality(x) = 3 | violated 1
+x = {} /\ y = 0 | \E top \in Nat : x' = (top..(top + 2)) \ {n \in Nat : n % 2 = 0} /\ y' = y
+  7 \in x => 9 \in x | violated 1
+x = {} /\ y = 0 | x' = (SUBSET {-1, 1}) \ (SUBSET Nat) /\ y' = y
+  {-1} \notin x | violated 1
+x = [k \in Nat |-> <<0, 0>>] /\ y = 0 | \E k \in Nat, n \in 1..3 : x' = [x EXCEPT ![k] = Doubling(n)] /\ y' = y
+  x[7][2] < 6 | violated 1
+  x[7][2] <= 6 | holds
+x = [k \in Nat |-> [a |-> <<0, 0>>]] /\ y = 0 | \E k \in Nat : x' = [x EXCEPT ![k].a = Doubling(3)] /\ y' = y
+  x[7].a[2] < 6 | violated 1
+x = [k \in Nat |-> {}] /\ y = 0 | x' = [x EXCEPT ![1] = Nat] /\ y' = y + 1
+  y = 0 | a counterexample contains a set that cannot be enumerated
+x \in Int /\ y = "" | x' = x /\ ((\E j \in 1..100000 : x = j /\ y' = Label(j)) \/ y' = Label(x))
+  (y # "" /\ x = 0) => y = Label(0) | holds
+  y # Label(70) | violated 1
+x \in Int /\ y = "" | x' = x /\ y' = IF \E j \in 1..100000 : Label(j) = Label(x + 1) THEN "" ELSE Label(x)
+  (y # "" /\ x = -1) => y = Label(-1) | holds
 `;
 
 const rows = table
