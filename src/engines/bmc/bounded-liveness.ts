@@ -12,7 +12,8 @@ import { nothingFair } from "../../eval/verdict/no-states.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Closing, closingOf, formulaTerm, SymbolicAtoms } from "./bounded-formula.ts";
 import type { Formula } from "../../eval/temporal/formula.ts";
-import { NotCheckable, Translator } from "../../eval/temporal/translate.ts";
+import { stringsIn } from "../../eval/problem/mentioned-strings.ts";
+import { type Atom, NotCheckable, Translator } from "../../eval/temporal/translate.ts";
 import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
 import { confirmSteps } from "../../eval/verdict/confirm.ts";
@@ -55,6 +56,7 @@ export class BoundedLiveness {
     this.#open = problem.liveness.flatMap((property) => this.#opened(property, translator));
     if (this.#open.length > 0 && checksOf(problem, "restriction").length > 0)
       this.#fairness = fairnessOf(problem, translator);
+    mentionStringsOf(machine, translator.atoms);
   }
 
   /** Names of the properties that were looked at at every depth, and of which no violation was found. */
@@ -201,6 +203,19 @@ export class BoundedLiveness {
     if (verdict.kind === "unknown") this.#undecided.set(property.name, verdict);
     return verdict;
   }
+}
+
+/** Adds the strings of the atoms to those that the spec mentions. The explicit evaluator has expanded the temporal
+ *  quantifiers, so an atom may hold a computed string as a literal. Precondition: the machine has encoded nothing. */
+function mentionStringsOf(machine: Machine, atoms: readonly Atom[]): void {
+  const { strings, program } = machine;
+  if (strings === null) return;
+  const formulas = atoms.map(({ expr }) => expr);
+  let all: ReadonlySet<string> | undefined;
+  machine.strings = {
+    ...strings,
+    mentioned: () => (all ??= new Set([...strings.mentioned(), ...stringsIn(program, formulas)])),
+  };
 }
 
 function fairnessOf(problem: Problem, translator: Translator): Formula {
