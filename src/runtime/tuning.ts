@@ -149,6 +149,15 @@ export const tuning = {
      *  actions. */
     minPaths: 6,
     maxPaths: 16,
+    /** Paths on which temporal atoms and constraints are compared too, at the cost of a second query. */
+    observedPaths: 4,
+    /** Queries for behaviours that walks do not find, and the work seconds of each. */
+    suppliedQueries: 12,
+    suppliedSeconds: 1,
+    /** States in the walks that continue one such behaviour. */
+    suppliedStates: 24,
+    /** Initial states that the solver supplies for a proof, if random choices find none. */
+    suppliedInitialStates: 4,
     /** Pairs of a cell and an element that are compared in one set or function; a larger one is left unconstrained. */
     comparisons: 20_000,
     /** Conflicts of one such query. Its states are fixed, so propagation nearly always decides it. */

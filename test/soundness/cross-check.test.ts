@@ -18,7 +18,7 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { crossChecked } from "../../src/portfolio/proof/cross-checked.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { createSolver } from "../../src/solver/index.ts";
-import { initialStep } from "../../src/eval/symbolic/index.ts";
+import { initialStep, predicate } from "../../src/eval/symbolic/index.ts";
 import { modelValue } from "../../src/core/value/index.ts";
 import { bareResult } from "../../src/eval/verdict/result.ts";
 
@@ -136,7 +136,7 @@ describe("the encoding must admit real states", () => {
     const groups = isPermuted ? [["a", "b", "c"].map(modelValue)] : [];
     const encoding = { machine, groups, states: [step.state], hasIntegers: true, check: solver.check.bind(solver) };
     const lost = await lostPath(encoding, pathsIn(sampleBehaviours(source, 0), 1, "initial"));
-    expect(lost === null).toBe(isAdmitted);
+    expect(lost.disagreement === null).toBe(isAdmitted);
   });
 
   // The sample comes from a spec with another step, which simulates an encoding that has lost it.
@@ -175,4 +175,70 @@ test.each([
   ["\\A s \\in SUBSET (1..60) : 0 \\notin s", false],
 ])("the assumption %s of a larger model is known to hold: %s", (assumption, expected) => {
   expect(assumptionsHold(problemOf(`ASSUME ${assumption}\nInit == x = 0\n${ring}`))).toBe(expected);
+});
+
+// Columns: the case, Init, Next and an invariant that holds. A search with these encodings has walks too.
+test.each([
+  ["STRING", "x = {}", "\\E s \\in STRING : x' = x \\cup {s}", "x \\subseteq STRING"],
+  ["STRING as keys", "x = <<>>", "\\E s, t \\in STRING : x' = (s :> t) @@ x", "DOMAIN x \\subseteq STRING"],
+  [
+    "numbered strings",
+    "x = {}",
+    '\\E n \\in Nat : x\' = x \\cup {[id |-> "k" \\o ToString(n)]}',
+    '[id |-> "k"] \\notin x',
+  ],
+  ["a total function", "x = [k \\in Nat |-> 0]", "\\E k \\in Nat : x' = [x EXCEPT ![k] = @ + 1]", "x[7] >= 0"],
+  [
+    "a nested total function",
+    "x = <<[k \\in STRING |-> {}]>>",
+    "\\E k \\in STRING : x' = [x EXCEPT ![1][k] = {k}]",
+    '"b" \\notin x[1]["a"]',
+  ],
+  ["a narrow Init", "x \\in Nat /\\ 3 * x = 215319", "x' = x + 1", "x > 0"],
+])("the bounded search is cross-checked with %s", async (_, init, next, invariant) => {
+  const model = modelOf(`Init == ${init}\nNext == ${next}\nP == ${invariant}`, "INVARIANT P");
+  const { verdict, stats } = await check(model, { engines: ["bounded"], length: 3 });
+  expect(verdict.kind).toBe("holds");
+  expect(stats.crossCheckedStates).toBeGreaterThan(20);
+  expect(stats.admittedStates).toBeGreaterThanOrEqual(4);
+});
+
+test("the solver supplies the initial states of a proof", async () => {
+  const init = "Init == x \\in [1..12 -> 1..12] /\\ \\A i \\in 1..12 : x[i] = 13 - i";
+  const model = modelOf(`${init}\nNext == x' = [x EXCEPT ![1] = 13 - @]\nP == x[1] \\in {1, 12}`, "INVARIANT P");
+  const { verdict, stats } = await prove(model, { workers: 1 });
+  expect(verdict.kind).toBe("proved");
+  expect(stats.crossCheckedStates).toBeGreaterThan(0);
+});
+
+test("a check that cannot be evaluated counts no state", () => {
+  const problem = problemOf(`Init == x = 0\n${ring}\nP == \\A n \\in Nat : n + x >= 0`, "INVARIANT P");
+  expect(testClaim(problem, sampleBehaviours(problem), {})).toBe(0);
+});
+
+test("temporal atoms are compared, also where they name symmetric values", async () => {
+  const body = String.raw`Init == x = {}
+Add(s) == x' = x \cup {s}
+Spec == Init /\ [][\E s \in T : Add(s)]_x /\ \A s \in T : WF_x(Add(s))
+P == \A s \in T : <>(s \in x)`;
+  const model = modelOf(`CONSTANT T\n${body}`, `${live} CONSTANT T = {t1, t2, t3}`);
+  const { verdict, stats } = await check(model, { engines: ["bounded"], length: 3 });
+  expect(verdict.kind).toBe("holds");
+  expect(stats.comparedPredicates).toBeGreaterThan(20);
+});
+
+test.each([
+  [true, null],
+  [false, expect.stringContaining("x is not 1")],
+])("an observation on a real path must be true: %s", async (isRight, expected) => {
+  const problem = problemOf("Init == x \\in 0..3\nNext == x' = x\nP == x = 1", "INVARIANT P");
+  const machine = createMachine(problem.program, "mixed");
+  const step = initialStep(machine, problem.init);
+  const solver = await createSolver("auto", machine.m.terms);
+  for (const t of [...step.inputs, step.taken]) solver.assert(t);
+  const { holds } = predicate(machine, problem.checks[0].expr, step.state, null);
+  const observe = () => [{ term: holds, fault: "x is not 1" }];
+  const encoding = { machine, states: [step.state], hasIntegers: true, check: solver.check.bind(solver), observe };
+  const path = { variables: ["x"], states: [{ values: [isRight ? 1 : 2], action: null }] };
+  expect((await lostPath(encoding, [path])).disagreement?.message ?? null).toEqual(expected);
 });

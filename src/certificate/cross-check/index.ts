@@ -6,8 +6,9 @@
 // An induction also covers unreachable states, which no walk visits. For those, `test-formulas.ts` evaluates the
 // induction's formulas under random inputs.
 export { Disagreement } from "./disagreement.ts";
-export { coveringPaths, type Encoding, lostPath, pathsIn } from "./lost-path.ts";
+export { coveringPaths, type Encoding, lostPath, type Observation, pathsIn } from "./lost-path.ts";
 export { Probe } from "./probe.ts";
-export { type Sample, sampleBehaviours, sampleFor, sampleOf } from "./sample.ts";
+export { type Sample, sampleBehaviours, sampleFor, sampleOf, sampleWith, seededSampleOf } from "./sample.ts";
 export { assumptionsHold, testClaim, testInvariant } from "./test-claim.ts";
 export { type Tested, testFormulas } from "./test-formulas.ts";
+export { Walker } from "./walker.ts";

@@ -1,4 +1,5 @@
 import { createLevelled, EvaluationError, type Levelled, Sampler, truthOf } from "../../eval/explicit/index.ts";
+import { isUnlistedFunction } from "../../eval/explicit/runtime/unlisted.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
 import { domainList, isFunction, rangeList, type Value } from "../../core/value/index.ts";
@@ -36,14 +37,19 @@ export class Probe {
   readonly #tooCostly = new Set<Expr>();
   readonly #maxTicksPerEvaluation: number;
 
+  /** Unless it `isRandom`, the probe makes choices in order, so that it can follow pinned ones. */
   constructor(
     { program, checkDeadlock }: Problem,
     ticksAtOnce: number = tuning.crossCheck.ticksAtOnce,
     ticksInAll: number = tuning.crossCheck.ticks,
+    isRandom = true,
   ) {
     this.#ticksLeft = ticksInAll;
     this.#maxTicksPerEvaluation = ticksAtOnce;
-    this.levelled = createLevelled(program, { sampler: this.sampler, deadlock: checkDeadlock });
+    this.levelled = createLevelled(program, {
+      ...(isRandom ? { sampler: this.sampler } : {}),
+      deadlock: checkDeadlock,
+    });
   }
 
   /** Runs an evaluation of `expr`. An expression that has exceeded its budget is not evaluated again. */
@@ -120,7 +126,7 @@ function spendSize(value: Value): void {
   const size =
     typeof value === "bigint" ? value.toString(32).length : typeof value === "string" ? 1 + (value.length >> 5) : 1;
   spend(size * ticks.explicitStep);
-  if (typeof value !== "object") return;
+  if (typeof value !== "object" || isUnlistedFunction(value)) return;
   if (value.kind === "set") value.elements.forEach(spendSize);
   if (value.kind === "function") domainList(value).forEach(spendSize);
   if (isFunction(value)) rangeList(value).forEach(spendSize);

@@ -1,13 +1,14 @@
 import { invariant } from "../../base/invariant.ts";
 import { remember } from "../../base/remember.ts";
-import { EvaluationError } from "../../eval/explicit/index.ts";
-import type { Expr, Problem } from "../../core/ir/ir.ts";
-import { splitNext } from "../../core/ir/split-next.ts";
+import type { Problem } from "../../core/ir/ir.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
-import { StateMap } from "../../core/value/state-map.ts";
-import { tuning } from "../../runtime/index.ts";
+import { isUnsupported } from "../../eval/symbolic/index.ts";
+import { type Layer, NoAnswer, symbolicLayers } from "../../eval/unrolling/symbolic-states.ts";
+import { type Budget, tuning } from "../../runtime/index.ts";
+import { type CheckLimits, SolverUnavailable } from "../../solver/index.ts";
 import { Probe } from "./probe.ts";
-import { isWithin, probeWalk, type Walk } from "./probe-walk.ts";
+import type { Walk } from "./probe-walk.ts";
+import { Walker } from "./walker.ts";
 
 /** Real behaviours of a problem. */
 export interface Sample {
@@ -21,67 +22,43 @@ export interface Sample {
  * Init, Next and the constraints, and are the same in every run.
  */
 export function sampleBehaviours(problem: Problem, length = Infinity): Sample {
-  const { init, next } = problem;
-  if (init === null || next === null) return { walks: [], states: 0 };
-  const walker = new Walker(problem, init, next);
-  const walks: Walk[] = [];
-  for (let statesLeft: number = tuning.crossCheck.states; statesLeft > 0; ) {
-    const walk = walker.walk(Math.min(length, tuning.crossCheck.length));
-    statesLeft -= Math.max(minWalkCost, walk.states.length);
-    if (walk.states.length > 0 || walk.end instanceof EvaluationError) walks.push(walk);
-  }
-  return { walks, states: walks.reduce((sum, walk) => sum + walk.states.length, 0) };
+  return sampleWith(new Walker(problem, new Probe(problem)).walks(length));
 }
 
+/** Returns the sample that consists of these walks. */
+export const sampleWith = (walks: readonly Walk[]): Sample => ({
+  walks,
+  states: walks.reduce((sum, walk) => sum + walk.states.length, 0),
+});
+
+const samples = new WeakMap<Problem, Sample>();
+
 /** Returns the sample without a bound. It is taken once for all claims about a problem. */
-export const sampleOf: (problem: Problem) => Sample = remember(sampleBehaviours, new WeakMap<Problem, Sample>());
+export const sampleOf: (problem: Problem) => Sample = remember(sampleBehaviours, samples);
 
-/** A walk counts as at least this many states, since Init is often the costliest part. */
-const minWalkCost = 4;
+/** Like `sampleOf`, but if random choices do not satisfy Init, the walks begin in initial states that the solver finds
+ *  and the explicit evaluator confirms. `sampleOf` returns those walks from then on. */
+export async function seededSampleOf(problem: Problem, budget: Budget): Promise<Sample> {
+  const { init } = problem;
+  if (init === null || sampleOf(problem).walks.length > 0) return sampleOf(problem);
+  const probe = new Probe(problem);
+  const prefixes = (await initialStatesOf(problem, budget))
+    .filter((values) => probe.truth({ name: "Init", expr: init, span: init.span }, 0, values) === true)
+    .map((values) => [{ values, action: null }]);
+  const sample = sampleWith(new Walker(problem, probe).walks(Infinity, prefixes));
+  samples.set(problem, sample);
+  return sample;
+}
 
-/** A walk ends after this many returns to its own states: it has closed its lassos. */
-const maxRevisits = 4;
-
-class Walker {
-  readonly #problem: Problem;
-  readonly #init: Expr;
-  readonly #probe: Probe;
-  readonly #actions: { readonly expr: Expr; taken: number }[];
-
-  constructor(problem: Problem, init: Expr, next: Expr) {
-    this.#problem = problem;
-    this.#init = init;
-    this.#probe = new Probe(problem);
-    this.#actions = splitNext(problem.program, next).map(({ expr }) => ({ expr, taken: 0 }));
-  }
-
-  walk(length: number): Walk {
-    const seen = new StateMap<true>();
-    return probeWalk(this.#problem, this.#probe, (states) => {
-      const last = states.at(-1);
-      if (last === undefined) return this.#probe.successor(this.#init, 0, null);
-      seen.set(last.values, true);
-      return states.length > length || states.length - seen.size >= maxRevisits ? undefined : this.#step(states, seen);
-    });
-  }
-
-  /** Tries the actions, rarely taken ones first, until one leads to a new state from which the walk can go on. */
-  #step(states: readonly TraceState[], seen: StateMap<true>): ReturnType<Probe["successor"]> {
-    const { sampler } = this.#probe;
-    // a random order, in which an action tends to come later the more often it was taken
-    const ranked = this.#actions.map((action) => ({ action, rank: sampler.below(1000 * (action.taken + 1)) }));
-    let fallback: TraceState | null | undefined = null;
-    for (const { action } of ranked.sort((a, b) => a.rank - b.rank)) {
-      const found = this.#probe.successor(action.expr, states.length, states[states.length - 1].values);
-      if (found instanceof EvaluationError) return found;
-      if (found === null) continue;
-      fallback ??= found;
-      if (found === undefined) continue;
-      const isFirst = action.taken++ === 0;
-      const isNew = seen.get(found.values) === undefined;
-      if (isFirst || (isNew && isWithin(this.#problem, this.#probe, states, found))) return found;
-    }
-    return fallback;
+/** Returns a few initial states of the symbolic encoding; none if the solver cannot tell. */
+async function initialStatesOf(problem: Problem, budget: Budget): Promise<Layer["states"]> {
+  const { suppliedInitialStates, suppliedSeconds } = tuning.crossCheck;
+  try {
+    const limits = (): CheckLimits => ({ budget, workSeconds: suppliedSeconds });
+    return (await symbolicLayers(problem, 0, suppliedInitialStates, { limits })).at(0)?.states ?? [];
+  } catch (error) {
+    if (error instanceof NoAnswer || error instanceof SolverUnavailable || isUnsupported(error)) return [];
+    throw error;
   }
 }
 

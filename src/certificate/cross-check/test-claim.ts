@@ -26,15 +26,17 @@ export interface Claim {
 
 /**
  * Throws `Disagreement` if a sampled behaviour has an error that the problem checks for, or contradicts the claim.
+ * Returns the number of states that were compared, which leaves out those in which no check could be evaluated.
  *
  * Precondition: no walk is longer than the bound of the result.
  */
-export function testClaim(problem: Problem, sample: Sample, claim: Claim): void {
+export function testClaim(problem: Problem, sample: Sample, claim: Claim): number {
   const { temporal = [], untaken = [], maxSteps = Infinity, stutters = true, allowsUndefined = false } = claim;
   const isAllowed = ({ diagnostic }: EvaluationError): boolean => allowsUndefined && isUndefinedValue(diagnostic);
   const probe = new Probe(problem);
+  let compared = 0;
   for (const walk of sample.walks) {
-    testChecks(probe, checksOf(problem, "required"), walk, isAllowed);
+    compared += testChecks(probe, checksOf(problem, "required"), walk, isAllowed);
     if (walk.end instanceof EvaluationError && !isAllowed(walk.end)) throw new Disagreement(walk.end.message, walk);
     if (walk.end === "deadlock" && problem.checkDeadlock) throw new Disagreement("a deadlock is reachable", walk);
     if (walk.states.length - 1 > maxSteps)
@@ -43,13 +45,18 @@ export function testClaim(problem: Problem, sample: Sample, claim: Claim): void 
   }
   for (const property of problem.liveness)
     if (temporal.includes(property.name)) testLassos(problem, sample, property, stutters);
+  return compared;
 }
 
-/** Throws `Disagreement` if an inductive invariant is false in a sampled state within the constraints. */
-export function testInvariant(problem: Problem, sample: Sample, invariant: NamedExpr): void {
+/** Throws `Disagreement` if an inductive invariant is false in a sampled state within the constraints. Returns
+ *  the number of states in which it could be evaluated. */
+export function testInvariant(problem: Problem, sample: Sample, invariant: NamedExpr): number {
   const probe = new Probe(problem);
   const check: Check = { ...invariant, role: "required", about: "state" };
-  for (const walk of sample.walks) testChecks(probe, [check], { ...walk, states: statesWithin(walk) });
+  return sample.walks.reduce(
+    (sum, walk) => sum + testChecks(probe, [check], { ...walk, states: statesWithin(walk) }),
+    0,
+  );
 }
 
 /** Whether all assumptions evaluate to TRUE within the budget of the cross-check. */
@@ -59,24 +66,31 @@ export function assumptionsHold(problem: Problem): boolean {
   return problem.program.assumptions.every(({ expr }) => probe.attempt(expr, () => evaluator.constant(expr)) === true);
 }
 
+/** Returns the number of states in which some check could be evaluated, or none applies. */
 function testChecks(
   probe: Probe,
   checks: readonly Check[],
   { variables, states }: Trace,
   isAllowed = (_: EvaluationError): boolean => false,
-): void {
-  for (const [i, { values }] of states.entries())
-    for (const check of checks) {
-      // no step leads to the first state, and only the first state is initial
-      if (check.about === (i === 0 ? "step" : "initial state")) continue;
+): number {
+  let compared = 0;
+  for (const [i, { values }] of states.entries()) {
+    // no step leads to the first state, and only the first state is initial
+    const applicable = checks.filter(({ about }) => about !== (i === 0 ? "step" : "initial state"));
+    let isCompared = applicable.length === 0;
+    for (const check of applicable) {
       const truth =
         check.about === "step"
           ? probe.truth(check, i, states[i - 1].values, values)
           : probe.truth(check, i + 1, values);
+      isCompared ||= truth === true;
       if (truth === true || truth === undefined || (truth !== false && isAllowed(truth))) continue;
       const reason = truth === false ? `${check.name} is violated` : `in ${check.name}, ${truth.message}`;
       throw new Disagreement(reason, { variables, states: states.slice(0, i + 1) });
     }
+    if (isCompared) compared++;
+  }
+  return compared;
 }
 
 /** Throws `Disagreement` if the walk takes the action, within the steps in which it is claimed to be never taken. */

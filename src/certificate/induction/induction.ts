@@ -221,7 +221,7 @@ export class Induction {
     const { machine, options, solvers } = this.#cx;
     if (options.sample === undefined || !this.#isSuccess()) return;
     const states = this.#steps.map((s) => s.state);
-    this.disagreement = await lostPath(
+    const admitted = await lostPath(
       {
         machine,
         states,
@@ -230,6 +230,7 @@ export class Induction {
       },
       coveringPaths(pathsIn(options.sample, states.length, from)),
     );
+    this.disagreement = admitted.disagreement;
   }
 
   /** A state that is reached by a step outside of ACTION_CONSTRAINT is checked, but goes no further: P need not hold

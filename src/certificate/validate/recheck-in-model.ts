@@ -1,4 +1,4 @@
-import { sampleOf } from "../cross-check/index.ts";
+import { seededSampleOf } from "../cross-check/index.ts";
 import type { InductReport } from "../induction/check-inductive.ts";
 import type { Certificate } from "../invariant/certificate-module.ts";
 import type { RecheckOptions } from "./recheck-options.ts";
@@ -18,6 +18,6 @@ export async function recheckInModel(
 ): Promise<InductReport> {
   const { recheckCertificate } = await import("./recheck-certificate.ts"); // loads the parser
   const text = certificateText(certificate, problem, model);
-  const sample = options.crossCheck === false ? undefined : sampleOf(problem);
+  const sample = options.crossCheck === false ? undefined : await seededSampleOf(problem, options.budget);
   return recheckCertificate(text, model.host, { ...options, sample }, reporter);
 }

@@ -34,6 +34,7 @@ export class SymbolicAtoms {
     if (known !== undefined) return known;
     const cx = rootContext(this.#machine, state, ofStep ? next : null);
     const term = evaluateBool(cx, expr);
+    this.#machine.onPredicate({ expr, state, next: cx.next, holds: term, failures: cx.failures });
     const { terms } = this.#machine.m;
     this.failing = terms.or(this.failing, terms.any(cx.failures.map((f) => f.guard)));
     this.limits.push(...cx.failures.filter(isLimit));

@@ -100,9 +100,9 @@ export class Search {
         : null;
     this.#assertions = new Assertions(machine, solver, sat);
     machine.skolems = { define: (t) => this.#assertions.assert(t), latest: FALSE, made: [], approximated: null };
-    this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
     this.#possible = new PossibleSearch(problem, machine);
     this.#liveness = problem.liveness.length === 0 ? null : new BoundedLiveness(problem, machine, options);
+    this.crossCheck = options.crossCheck === false ? null : new BoundedCrossCheck(problem, machine, solver, options);
     this.open = new OpenChecks(problem, options.attempt ?? 0);
     this.#unrolling = {
       problem,
@@ -129,6 +129,7 @@ export class Search {
       step = this.#append(step, pruned);
       const possible = step.taken !== FALSE;
       if (!possible && k > 0) return this.#finish(k - 1, true);
+      await this.crossCheck?.reached(this.#unrolling);
       const targets = this.open.encode((one) => stateTargets(this.#machine, one, step.state, k === 0));
       const started = (await this.#vacuity?.reached(step, targets, k === 0, pruned)) ?? possible;
       if (!started) return this.#finish(-1, true);

@@ -29,6 +29,7 @@ import type { OpenChecks } from "./open-checks.ts";
 import { counterexample, errorAt, type Subject, subjectOf } from "./subject.ts";
 import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
 import { confirmTotals } from "../../eval/verdict/confirm-totals.ts";
+import type { Choices } from "../../eval/explicit/replay.ts";
 import type { Value } from "../../core/value/value.ts";
 
 /** The part of a bounded search that its queries need. */
@@ -250,7 +251,7 @@ function statesOf({ machine, steps }: Unrolling, model: Assignment): readonly Tr
 }
 
 /** Like `statesOf`, but with placeholders replaced for the explicit evaluator; see NOTE(numbered strings). */
-function concreteStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
+export function concreteStates(unrolling: Unrolling, model: Assignment): readonly TraceState[] {
   const concrete = (value: Value): Value => withoutPlaceholders(unrolling.machine, model, value);
   return statesOf(unrolling, model).map(({ values, action }) => ({
     values: values.map(concrete),
@@ -271,6 +272,14 @@ function traceOf(unrolling: Unrolling, model: Assignment, decode = statesOf): Tr
   return { variables: unrolling.machine.program.variables.map((v) => v.name), states: decode(unrolling, model) };
 }
 
+/** Returns the values that each step chooses in a model. */
+export function choicesOf(machine: Machine, steps: readonly Step[], model: Assignment): readonly Choices[] {
+  const concrete = (value: Value): Value => withoutPlaceholders(machine, model, value);
+  return steps.map(
+    (s) => new Map([...decodeChosen(machine.m, s.chosen, model)].map(([id, values]) => [id, values.map(concrete)])),
+  );
+}
+
 /** Returns the verdict of the explicit evaluator, which follows the model's choices. */
 export function replayModel(
   unrolling: Unrolling,
@@ -279,15 +288,7 @@ export function replayModel(
   following: Step | null,
 ): Verdict {
   const { problem, machine, steps } = unrolling;
-  const chosen = [...steps, ...(following === null ? [] : [following])].map(
-    (s) =>
-      new Map(
-        [...decodeChosen(machine.m, s.chosen, model)].map(([id, values]) => [
-          id,
-          values.map((v) => withoutPlaceholders(machine, model, v)),
-        ]),
-      ),
-  );
+  const chosen = choicesOf(machine, [...steps, ...(following === null ? [] : [following])], model);
   const replay = (): Verdict =>
     unlessSpurious(machine, steps.length - 2, () =>
       (machine.limits.totals ? confirmTotals : confirm)(

@@ -45,7 +45,7 @@ export function confirmTotals(problem: Problem, outline: Trace, claim: Wrong, ch
 }
 
 /** Returns up to `maxBehaviours` behaviours of the spec that fit the outline. */
-function fittingBehaviours(
+export function fittingBehaviours(
   problem: Problem,
   levelled: Levelled,
   outline: Trace,

@@ -16,10 +16,13 @@ export function crossChecked<R extends Result>(problem: Problem, report: R, run:
   const proof = allVerdicts(report).find((v) => v.kind === "proved" || (v.kind === "holds" && v.complete));
   if ((proof?.kind !== "proved" && proof?.kind !== "holds") || !run.crossCheck) return report;
   const sample = sampleOf(problem);
-  testClaim(claimed, sample, { temporal: temporalOf(proof), untaken: report.details.untaken });
+  const crossCheckedStates = testClaim(claimed, sample, {
+    temporal: temporalOf(proof),
+    untaken: report.details.untaken,
+  });
   const larger = enlarged(claimed, proof.kind === "proved" ? (proof.anySize?.sets ?? []) : []);
   if (larger !== null) testClaim(larger, sampleBehaviours(larger), {});
-  return { ...report, stats: { ...report.stats, crossCheckedStates: sample.states } };
+  return { ...report, stats: { ...report.stats, crossCheckedStates } };
 }
 
 /**
