@@ -22,7 +22,7 @@ Boundary == ${choice}
 Init == cursor = 1 /\ page = -1 /\ corrupt = FALSE
 Align == cursor # ${closed} /\ page' = Boundary /\ UNCHANGED <<cursor, corrupt>>
 Request == \E size \in Nat : cursor' = (IF 3 * size = 215319 THEN ${closed} ELSE 3) /\ UNCHANGED <<page, corrupt>>
-WriteClosed == cursor = ${closed} /\ page # -1 /\ corrupt' = TRUE /\ UNCHANGED <<cursor, page>>
+WriteClosed == cursor = ${closed} /\ page = 8 /\ corrupt' = TRUE /\ UNCHANGED <<cursor, page>>
 Next == Align \/ Request \/ WriteClosed
 Intact == ~corrupt`.split("\n");
   const model = modelOfLines(lines, "CONSTANT None = None INIT Init NEXT Next INVARIANT Intact");
