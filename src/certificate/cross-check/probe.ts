@@ -1,4 +1,11 @@
-import { createLevelled, EvaluationError, type Levelled, Sampler, truthOf } from "../../eval/explicit/index.ts";
+import {
+  createLevelled,
+  EvaluationError,
+  type Interchange,
+  type Levelled,
+  Sampler,
+  truthOf,
+} from "../../eval/explicit/index.ts";
 import { isUnlistedFunction } from "../../eval/explicit/runtime/unlisted.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
@@ -25,6 +32,13 @@ export interface Successors {
   readonly isComplete: boolean;
 }
 
+interface ProbeOptions {
+  /** False: choices are made in order, so that they can follow pinned ones. */
+  readonly isRandom?: boolean;
+  /** Other orders of values. A method throws `Asymmetry` if its result depends on the order. */
+  readonly interchange?: Interchange;
+}
+
 /**
  * The explicit evaluator with random choices, on a counted budget. A method returns undefined if it cannot tell the
  * result: the budget has run out, or the error may be only a limit of the evaluator. The parameter `level` is the value
@@ -37,17 +51,17 @@ export class Probe {
   readonly #tooCostly = new Set<Expr>();
   readonly #maxTicksPerEvaluation: number;
 
-  /** Unless it `isRandom`, the probe makes choices in order, so that it can follow pinned ones. */
   constructor(
     { program, checkDeadlock }: Problem,
     ticksAtOnce: number = tuning.crossCheck.ticksAtOnce,
     ticksInAll: number = tuning.crossCheck.ticks,
-    isRandom = true,
+    { isRandom = true, interchange }: ProbeOptions = {},
   ) {
     this.#ticksLeft = ticksInAll;
     this.#maxTicksPerEvaluation = ticksAtOnce;
     this.levelled = createLevelled(program, {
       ...(isRandom ? { sampler: this.sampler } : {}),
+      interchange,
       deadlock: checkDeadlock,
     });
   }

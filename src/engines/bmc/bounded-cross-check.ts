@@ -155,7 +155,9 @@ export class BoundedCrossCheck {
   }
 
   get #observerProbe(): Probe {
-    this.#observer ??= new Probe(this.#problem, tuning.crossCheck.ticksAtOnce, tuning.crossCheck.ticks, false);
+    this.#observer ??= new Probe(this.#problem, tuning.crossCheck.ticksAtOnce, tuning.crossCheck.ticks, {
+      isRandom: false,
+    });
     return this.#observer;
   }
 

@@ -52,6 +52,12 @@ export const engineCatalogue = {
     text: (p: { message: string }) => `an undefined value was taken as a free choice: ${p.message}`,
     hint: "no choice violates the checks; guard the expression if it should never be undefined",
   },
+  W611: {
+    severity: "warning",
+    text: (p: { construct: string }) =>
+      `${p.construct} depends on the order of strings, so TLC may check other behaviours`,
+    hint: "Talus orders strings and record fields alphabetically, TLC by first occurrence; make the choice unique, or use \\E",
+  },
   W605: {
     severity: "warning",
     text: (p: { name: string; whole: boolean }) =>

@@ -18,6 +18,8 @@ export interface Interchange {
   /** The number of permutations in whose orders an evaluation may be repeated. Null: any dependence on the order is
    *  rejected. */
   readonly comparedOrders: number | null;
+  /** True: only the order of the values changes, so their text may be used. */
+  readonly keepsValues?: true;
   /** Whether some permutation changes the value. */
   moves(value: Value): boolean;
   /** Returns, for each order, the position of the value that comes first. `values` is in the real order. */

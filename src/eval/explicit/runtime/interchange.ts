@@ -87,7 +87,8 @@ export function sequenceInAnyOrder(machine: SymmetricMachine, from: Outcome, sit
 
 /** Returns the value, and rejects it if a permutation changes it, since its text would then break symmetry. */
 export function unmoved(machine: SymmetricMachine, value: Value, operator: string, site: Site): Value {
-  return machine.interchange.moves(value) ? machine.refuse(operator, site) : value;
+  const { interchange } = machine;
+  return interchange.keepsValues !== true && interchange.moves(value) ? machine.refuse(operator, site) : value;
 }
 
 const singleVariant = <T>(result: T): Variants<T> => ({ all: [result], indexes: [] });
