@@ -363,6 +363,8 @@ export interface Written extends Common {
   readonly path: string;
   /** Null if nothing was generated; the warnings say why. */
   readonly text: string | null;
+  /** The text at `path`, if nothing of the user's is lost by replacing it. Back up any other. */
+  readonly replaces?: string;
 }
 
 /** The answer of a command, as data. `toJson`, `headline`, `exitCodeOf` and `filesOf` format it. */

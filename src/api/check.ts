@@ -11,6 +11,7 @@ import type { Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import { pastUndefined } from "../portfolio/commands/past-undefined.ts";
 import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
+import { withBothTexts } from "./with-both-texts.ts";
 
 export type CheckOptions = OptionsOf<
   | BoundedOptionName
@@ -28,7 +29,9 @@ export type CheckOptions = OptionsOf<
  *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. `endOfRun`
  *  decides when the run ends. */
 export async function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
-  return pastUndefined(model, options, (checkOptions) => checkWithTlcSemantics(model, checkOptions));
+  return withBothTexts(model, options, (text, own) =>
+    pastUndefined(text, own, (checkOptions) => checkWithTlcSemantics(text, checkOptions)),
+  );
 }
 
 /** Does the work of `check`, except that an undefined value is always an error, as in TLC. */

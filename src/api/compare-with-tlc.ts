@@ -134,7 +134,7 @@ const missingInTlc: ReadonlySet<string> = new Set([
 ]);
 
 /** Each module in a file of its own, as TLC looks for them. */
-function filesOf({ modules, sources, diagnostics }: Model): ReadonlyMap<string, string> {
+function filesOf({ modules, sources, divergences }: Model): ReadonlyMap<string, string> {
   return new Map(
     modules.flatMap(({ name, file }) => {
       const isOwn = !file.startsWith("<");
@@ -143,7 +143,7 @@ function filesOf({ modules, sources, diagnostics }: Model): ReadonlyMap<string, 
         source === undefined
           ? null
           : isOwn
-            ? moduleWithoutTheorems(translated(source, file, diagnostics), file, name)
+            ? moduleWithoutTheorems(translated(source, file, divergences), file, name)
             : source;
       return text === null ? [] : [[`${name}.tla`, text] as const];
     }),
@@ -151,9 +151,9 @@ function filesOf({ modules, sources, diagnostics }: Model): ReadonlyMap<string, 
 }
 
 /** TLC needs the translation of a PlusCal algorithm in the file, where Talus made its own. */
-function translated(text: string, file: string, diagnostics: Model["diagnostics"]): string {
+function translated(text: string, file: string, divergences: Model["divergences"] = []): string {
   const found = findAlgorithm(text);
-  const isNewer = diagnostics.some(({ code, span }) => code === "W207" && span.file === file);
+  const isNewer = divergences.some((one) => one.file === file && one.text === "algorithm");
   if (found === null || (hasTranslation(text, found) && !isNewer)) return text;
   const { translation } = translate(text, file, found, { addLabels: true });
   return translation === null ? text : withTranslation(text, found, translation);

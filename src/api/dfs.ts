@@ -7,12 +7,17 @@ import { judge, refusalsOf } from "../portfolio/run/judge.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import type { OptionsOf } from "./options.ts";
+import { withBothTexts } from "./with-both-texts.ts";
 
 export type DfsOptions = OptionsOf<"length">;
 
 /** Runs a depth-first search of up to `length` steps. Traces are minimized, but are not always shortest. If the model
  *  has checks that this search does not support, such as temporal properties, a success is reported as `unknown`. */
 export async function dfs(model: Model, options: DfsOptions = {}): Promise<Checked> {
+  return withBothTexts(model, options, search);
+}
+
+async function search(model: Model, options: DfsOptions): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("dfs", model, diagnostics, run);

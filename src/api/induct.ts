@@ -50,6 +50,7 @@ import type { Value } from "../core/value/index.ts";
 import { falseLemmas } from "../answer/lemma-test.ts";
 import { testFailingLemmas } from "./test-failing-lemmas.ts";
 import { withHypothesis } from "./with-hypothesis.ts";
+import { withBothTexts } from "./with-both-texts.ts";
 
 export interface InductOptions
   extends OptionsOf<
@@ -95,7 +96,7 @@ interface Task {
 /** Checks an inductive invariant, conjunct by conjunct and action by action: Init => Inv, Inv /\ Next => Inv', Inv =>
  *  Safety. `details.induction` has the obligations; a counterexample to induction has two states. */
 export async function induct(given: Model, options: InductOptions): Promise<Checked> {
-  return inductIn(begin(options), given, options);
+  return withBothTexts(given, options, (model, own) => inductIn(begin(own), model, own));
 }
 
 /** Implements `induct` within a run that has already begun. A proof never rests on the cache of earlier runs

@@ -3,6 +3,7 @@ import type { Model } from "../frontend/model/index.ts";
 import { simulate as runSimulate } from "../portfolio/commands/simulate.ts";
 import type { OptionsOf } from "./options.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
+import { withBothTexts } from "./with-both-texts.ts";
 
 export type SimulateOptions = OptionsOf<
   | "walks"
@@ -22,7 +23,7 @@ export type SimulateOptions = OptionsOf<
 /** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, and
  *  `details.coverage` says how much the walks have seen. The same seed and number of workers take the same walks. */
 export function simulate(model: Model, options: SimulateOptions = {}): Promise<Checked> {
-  return runSimulate(model, options);
+  return withBothTexts(model, options, runSimulate);
 }
 
 /** Whether walks gave up on a model that a symbolic search may decide, such as one with a set that cannot be

@@ -11,6 +11,7 @@ import { checkLogOptions } from "./logs/log-options.ts";
 import { type LogTask, validateLogs } from "./logs/validate-logs.ts";
 import { refusalSentence } from "./report/index.ts";
 import type { Options, OptionsOf } from "./options.ts";
+import { withBothTexts } from "./with-both-texts.ts";
 
 export interface TraceOptions extends OptionsOf<"logs" | "unlogged" | "fields" | "actors"> {
   readonly logs: readonly string[];
@@ -20,6 +21,15 @@ type TraceAnswer = Followed | Checked;
 
 /** Validates an implementation's logs against the spec, and explains the first rejected line. */
 export async function trace(model: Model, options: TraceOptions): Promise<Followed | Checked> {
+  const files = options.logs.map((path) => logFile(model.host, path));
+  try {
+    return await withBothTexts(model, options, (text, own) => validate(text, files, own));
+  } finally {
+    for (const file of files) await file.close();
+  }
+}
+
+async function validate(model: Model, files: LogTask["files"], options: TraceOptions): Promise<TraceAnswer> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("trace", model, diagnostics, run);
@@ -30,15 +40,10 @@ export async function trace(model: Model, options: TraceOptions): Promise<Follow
   if (errors.length > 0) return refused("trace", model, [...diagnostics, ...errors], run);
   const verdict = checkAssumptions(problem);
   if (verdict !== null) return { ...refused("trace", model, diagnostics, run), problem, verdict };
-  const files = options.logs.map((path) => logFile(model.host, path));
-  try {
-    const { answer, clashes } = await tryBothMeanings({ model, problem, files, run }, options);
-    const warnings = [...diagnostics, ...clashes, ...answer.warnings];
-    if (answer.kind === "checked") return refused("trace", model, warnings, run);
-    return { ...answer, warnings, stats: run.measured({ lines: answer.lines }) };
-  } finally {
-    for (const file of files) await file.close();
-  }
+  const { answer, clashes } = await tryBothMeanings({ model, problem, files, run }, options);
+  const warnings = [...diagnostics, ...clashes, ...answer.warnings];
+  if (answer.kind === "checked") return refused("trace", model, warnings, run);
+  return { ...answer, warnings, stats: run.measured({ lines: answer.lines }) };
 }
 
 /** A field such as `clock` is ambiguous if the spec has a variable of that name (a "clash"): it may have its reserved

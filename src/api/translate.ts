@@ -6,11 +6,12 @@ import { findAlgorithm, translate as translateAlgorithm, withTranslation } from 
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin } from "../portfolio/run/options.ts";
 import type { OptionsOf } from "./options.ts";
+import { inspectTranslation } from "../frontend/module/inspect-translation.ts";
 
 export interface TranslateOptions extends OptionsOf<"force"> {}
 
 /** Translates the PlusCal algorithm of the root module, or a Quint spec, to TLA+. It writes nothing: `filesOf` returns
- *  the files. A translation that was edited by hand is replaced only with `force`. */
+ *  the files. A translation that may contain the user's own text is replaced only with `force`. */
 export async function translate(model: Model, options: TranslateOptions = {}): Promise<Written> {
   const run = begin(options);
   const path = model.files.spec;
@@ -29,10 +30,15 @@ export async function translate(model: Model, options: TranslateOptions = {}): P
   if (model.quint !== undefined) return answer(text, []); // it was translated when it was read
   const algorithm = findAlgorithm(text);
   if (algorithm === null) return answer(null, [runDiagnostic("E718", { path }, noSpan)]);
-  const editedTranslation = model.diagnostics.find(({ code, span }) => code === "W208" && span.file === path);
-  if (editedTranslation !== undefined && options.force !== true)
-    return answer(null, [runDiagnostic("E719", { path }, editedTranslation.span)]);
   const { translation, diagnostics } = translateAlgorithm(text, path, algorithm);
   if (translation === null || hasErrors(diagnostics)) return answer(null, diagnostics);
-  return answer(withTranslation(text, algorithm, translation), diagnostics);
+  const { status, isGenerated } = inspectTranslation(text, path, algorithm);
+  const translated = withTranslation(text, algorithm, translation, status === "current");
+  if (!isGenerated && translated !== text && options.force !== true) {
+    const { start = 0, text: head = "" } = algorithm.translation?.head ?? {};
+    const span = { file: path, start, end: start + head.length };
+    return answer(null, [runDiagnostic("E719", { path, isEdited: status === "edited" }, span)]);
+  }
+  const renamed = model.diagnostics.filter(({ code }) => code === "W143");
+  return { ...answer(translated, [...diagnostics, ...renamed]), ...(isGenerated ? { replaces: text } : {}) };
 }

@@ -10,6 +10,7 @@ import {
   realpathSync,
   rmSync,
   type Stats,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
@@ -17,11 +18,11 @@ import { replaceFile } from "./platform.node.ts";
 import { encodeLike } from "./encode-like.ts";
 
 /** Writes a file completely or not at all: under a temporary name, then synced and renamed. A string is written as
- *  UTF-8. An existing file keeps its mode and owner. A symbolic link is replaced, so that a link in a checkout cannot
- *  redirect generated output. Throws on failure; see `writeFailure`. */
-export function writeAtomically(path: string, content: string | Uint8Array | Iterable<Uint8Array>): void {
+ *  UTF-8. The file gets the mode and owner of `like`, or keeps its own. A symbolic link is replaced, so that a link in
+ *  a checkout cannot redirect generated output. Throws on failure; see `writeFailure`. */
+export function writeAtomically(path: string, content: string | Uint8Array | Iterable<Uint8Array>, like?: Stats): void {
   const old = lstatSync(path, { throwIfNoEntry: false });
-  const replaced = old?.isSymbolicLink() ? undefined : old;
+  const replaced = like ?? (old?.isSymbolicLink() ? undefined : old);
   if (replaced !== undefined) requireRegular(replaced);
   const temporary = join(dirname(path), `.talus-${crypto.randomUUID()}.tmp`);
   // A replacement stays private until it has the permissions of the old file.
@@ -50,6 +51,18 @@ export function editTextFile(path: string, text: string): void {
   const target = realpathSync.native(path);
   requireRegular(lstatSync(target));
   writeAtomically(target, encodeLike(readFileSync(target), text));
+}
+
+/** Copies a file with its mode to the first free name of `path.bak`, `path.2.bak` and so on, and returns that path. A
+ *  backup with the same content is reused. Throws on failure; see `writeFailure`. */
+export function backUp(path: string): string {
+  const content = readFileSync(path);
+  for (let count = 1; ; count++) {
+    const backup = count === 1 ? `${path}.bak` : `${path}.${count}.bak`;
+    const existing = lstatSync(backup, { throwIfNoEntry: false });
+    if (existing === undefined) writeAtomically(backup, content, statSync(path));
+    if (existing === undefined || (existing.isFile() && content.equals(readFileSync(backup)))) return backup;
+  }
 }
 
 function requireRegular(status: Stats): void {

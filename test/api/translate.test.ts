@@ -1,7 +1,7 @@
 // `talus translate` writes the translation of a PlusCal algorithm into its file.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { memoryHost, readModel, translate } from "../../src/index.ts";
 
 /** Returns the text of a file after `talus translate`, or the error codes if it fails. */
@@ -44,6 +44,7 @@ Termination == <>(pc = "Done")
 \\* END TRANSLATION`;
 /** The checksums after the BEGIN marker. The first is the one that pcal.trans computes. */
 const sums = '(chksum(pcal) = "c54dd09b" /\\ chksum(tla) = "4c0ead07")';
+const exempt = "(chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)";
 /** Returns the whole file, with `head` after the BEGIN marker. */
 const translated = (head: string): string => `${before}\n\\* BEGIN TRANSLATION ${head}\n${translation}${after}`;
 
@@ -52,12 +53,8 @@ test.each<[name: string, file: string, expected: string]>([
   ["with translation markers", `${before}\n\\* BEGIN TRANSLATION\n\\* END TRANSLATION${after}`, translated(sums)],
   ["with only the BEGIN marker", `${before}\n\\* BEGIN TRANSLATION${after}`, translated(sums)],
   ["with its own translation", translated(sums), translated(sums)],
-  ["with an older translation", translated(sums).replace(sums, "").replace("x' = x + 1", "x' = x"), translated(sums)],
-  [
-    "whose user wants no checksums",
-    translated("(chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)").replace("x' = x + 1", "x' = x"),
-    translated("(chksum(pcal) \\in STRING /\\ chksum(tla) \\in STRING)"),
-  ],
+  ["with an older translation", translated(sums).replace(sums, "").replaceAll("pc, x", "x, pc"), translated(sums)],
+  ["whose user wants no checksums", translated(exempt).replaceAll("pc, x", "x, pc"), translated(exempt)],
   ["with a syntax error", `${before.replace(":=", "=")}${after}`, "E158"],
   ["that needs labels", `${before.replace("x + 1;", "x + 1; x := 2;")}${after}`, "E148"],
   ["that is not there", "---- MODULE Count ----\n====\n", "E718"],
@@ -67,10 +64,34 @@ test("the translation uses the file's line endings", async () => {
   expect(await check((before + after).replaceAll("\n", "\r\n"))).toBe(translated(sums).replaceAll("\n", "\r\n"));
 });
 
-test("a manually edited translation is kept, unless forced", async () => {
-  const changed = translated(sums).replace("x' = x + 1", "x' = x + 2");
-  expect(await check(changed)).toBe("E719");
-  expect(await check(changed, true)).toBe(translated(sums));
+describe.each([sums, "", exempt])("a translation marked '%s' is kept, unless forced, if it has", (head) => {
+  test.each([
+    ["another step", "x' = x + 1", "x' = x + 2"],
+    ["a comment", "Next ==", "\\* see the design notes\nNext =="],
+    ["a block comment", "(* Global variables *)", "(* Global variables, as agreed *)"],
+    ["a definition", "Next ==", "Big == x > 1\nNext =="],
+    ["an assumption", "Next ==", "ASSUME 1 < 2\nNext =="],
+    ["a constant", "VARIABLES", "CONSTANT N\nVARIABLES"],
+    ["a variable", "VARIABLES", "VARIABLES y,"],
+    ["output", "/\\ x' = x + 1", "/\\ x' = x + 1 /\\ PrintT(x)"],
+    ["a syntax error", "Next ==", "to do ?\nNext =="],
+    ["nothing but a comment", /VARIABLES[^]*(?=\\\* END)/, "\\* translate this later\n"],
+  ])("%s", async (_, from, to) => {
+    const changed = translated(head).replace(from, to);
+    expect(await check(changed)).toBe("E719");
+    expect(await check(changed, true)).toBe(translated(head || sums));
+  });
+});
+
+test("a stale translation needs no force, unless it was edited too", async () => {
+  const stale = translated(sums).replace("x := x + 1", "x := x + 2");
+  expect(await check(stale)).toContain("x' = x + 2");
+  expect(await check(stale.replace("x = 0\n", "x = 1\n"))).toBe("E719");
+});
+
+test("a change of blanks that changes the meaning reaches the translation", async () => {
+  const text = await check(before.replace("x + 1", '"a b"') + after);
+  expect(await check(text.replace("a b", "ab"))).toContain(`x' = "ab"`);
 });
 
 test("a translation by pcal.trans is left unchanged", async () => {

@@ -1,18 +1,10 @@
 // An edit to a PlusCal algorithm is never hidden by its outdated translation.
 import { describe, expect, test } from "vitest";
 import { exitCodeOf, explore, memoryHost, readModel } from "../../src/index.ts";
-import { findAlgorithm, type Options, translate, withTranslation } from "../../src/frontend/pluscal/index.ts";
+import { translated, withoutChecksums } from "../frontend/pluscal/translated.ts";
 
 const moduleOf = (algorithm: string, property: string): string =>
   `---- MODULE M ----\nEXTENDS Integers, Sequences, TLC\n(* ${algorithm} *)\nP == ${property}\n====\n`;
-
-/** Returns the module with the translation of its algorithm inserted. */
-function translated(text: string, options: Partial<Options> = {}): string {
-  const found = findAlgorithm(text);
-  const translation = found === null ? null : translate(text, "M.tla", found, options).translation;
-  if (found === null || translation === null) throw new Error("the algorithm does not translate");
-  return withTranslation(text, found, translation);
-}
 
 /** Returns the codes of the model's diagnostics, then the exit code of the explicit search: 0 for success, 12 and 13
  *  for a violated invariant or property, and 14 for a failed assertion. */
@@ -22,7 +14,6 @@ async function check(text: string): Promise<string> {
   return [...model.diagnostics.map(({ code }) => code), exitCodeOf(await explore(model, { workers: 1 }))].join(" ");
 }
 
-const withoutChecksums = (text: string): string => text.replace(/\(chksum.*/, "");
 /** Process 1 waits for x = 1, which process 2 keeps toggling. So it terminates only under strong fairness. */
 const waiting = `M { variable x = 0;
 fair+ process (w = 1) { a: await x = 1 }
@@ -35,7 +26,7 @@ describe.each([
   ["checksums", "--algorithm", (text: string) => text],
   ["a fair algorithm", "--fair algorithm", (text: string) => text],
   ["no checksums", "--algorithm", withoutChecksums],
-])("an edit after translating, with %s", (_, start, prepare) => {
+])("an edit after translating, with %s", (form, start, prepare) => {
   // Columns: the edit, the algorithm, a property that holds before the edit, the old and the new text, and the result
   // after the edit. W207 means that the algorithm was edited, W208 that the translation was, and W211 that the
   // algorithm no longer translates.
@@ -62,10 +53,12 @@ describe.each([
     ["a broken expression", waiting, done, "1 - x", "1 -", "W211 0"],
     ["a label inside with", waiting, done, "await", "with (i = 1) c: await", "W211 0"],
     ["a lost end marker", waiting, done, "END TRANSLATION", "", "W206 0"],
-  ])("%s", async (_, algorithm, property, from, to, expected) => {
+  ])("%s", async (edit, algorithm, property, from, to, expected) => {
     const text = prepare(translated(moduleOf(`${start} ${algorithm}`, property)));
     expect(await check(text)).toBe("0");
-    expect(await check(text.replace(from, to))).toBe(expected);
+    // without checksums nothing shows which text is newer, and -nof or -sf on the command line explains two edits
+    const isInDoubt = form === "no checksums" || (form === "checksums" && ["-nof", "one fair of two"].includes(edit));
+    expect(await check(text.replace(from, to))).toBe(isInDoubt ? expected.replace("W207", "W216") : expected);
   });
 });
 

@@ -9,10 +9,15 @@ import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 import { leaveQueue } from "./leave-queue.ts";
 import type { StartEngine } from "../../portfolio/remote-executor.ts";
+import { withBothTexts } from "../with-both-texts.ts";
 
 /** Checks a model both locally and on the workers of a queue, and returns the strongest answer. If the queue is
  *  unavailable, the check runs locally, with a warning (W751). */
 export async function checkOnCluster(model: Model, options: CheckOptions, url: string): Promise<Checked> {
+  return withBothTexts(model, options, (text, own) => checkOneText(text, own, url));
+}
+
+async function checkOneText(model: Model, options: CheckOptions, url: string): Promise<Checked> {
   if (model.lowered === null) return check(model, options);
   if (needsThisMachine(options)) return withLocalWarning(await check(model, options), url, localOnlyReason);
   const deadline = deadlineIn(options.timeoutSeconds ?? null);

@@ -13,10 +13,15 @@ import { NoQueue } from "./connect.ts";
 import { joinOrReason, type Queued } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 import { leaveQueue } from "./leave-queue.ts";
+import { withBothTexts } from "../with-both-texts.ts";
 
 /** Checks an induction both locally and, split by obligation, on the workers of a queue. The first to finish gives the
  *  answer. If the queue is unavailable, the check runs locally, with a warning (W751). */
 export async function inductOnCluster(model: Model, options: InductOptions, url: string): Promise<Checked> {
+  return withBothTexts(model, options, (text, own) => inductOneText(text, own, url));
+}
+
+async function inductOneText(model: Model, options: InductOptions, url: string): Promise<Checked> {
   if (needsThisMachine(options)) return withLocalWarning(await induct(model, options), url, localOnlyReason);
   const deadline = deadlineIn(options.timeoutSeconds ?? null);
   const bundle = bundleOf(model, [], options);

@@ -11,6 +11,7 @@ import { withLocalWarning, localOnlyReason } from "./local-warning.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../../runtime/clock.ts";
 import { leaveQueue } from "./leave-queue.ts";
+import { withBothTexts } from "../with-both-texts.ts";
 
 /** The worker slots that one check can keep busy. This determines how many combinations run at a time. */
 const minSlotsPerCheck = 4;
@@ -50,7 +51,9 @@ export async function sweepOnCluster(
     }
   };
   return leaveQueue(
-    sweep(model, combinations, remainingOptions, checkCombination, concurrency),
+    withBothTexts(model, remainingOptions, (text, own) =>
+      sweep(text, combinations, own, checkCombination, concurrency),
+    ),
     Promise.resolve(joined),
     url,
     run.budget.deadline,

@@ -25,11 +25,17 @@ export function continueRun(read: ReadFile): readonly OutFile[] | Diagnostic {
   if ("code" in run) return run;
   const bundle = readBundle(run.bundle, read);
   if ("code" in bundle) return bundle;
-  // One splitter for each combination of constants. It reads its model only if one of its jobs has timed out.
+  // One splitter for each combination of constants and PlusCal text. It reads its model only if one of its jobs has
+  // timed out.
   const splitters = run.combinations.map((constants) => {
-    let split: ((job: Job) => readonly Job[]) | undefined;
-    return (job: Job): readonly Job[] =>
-      (split ??= splitterOf(readModel(withConstants(run.request, constants), bundleHost(bundle).host)))(job);
+    const byText = new Map<string | undefined, (job: Job) => readonly Job[]>();
+    return (job: Job): readonly Job[] => {
+      const { inDoubt } = job.request;
+      const request = { ...withConstants(run.request, constants), inDoubt };
+      const split = byText.get(inDoubt) ?? splitterOf(readModel(request, bundleHost(bundle).host));
+      byText.set(inDoubt, split);
+      return split(job);
+    };
   });
   const subdivided = new Set(run.jobs.map(({ of: parent }) => parent));
   const added = run.jobs.flatMap(({ job, combination }, index): readonly ListedJob[] => {

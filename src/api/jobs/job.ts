@@ -99,6 +99,8 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   mutation: "string",
   comparesSteps: "boolean",
   deterministicGuess: "boolean",
+  pluscal: "string",
+  inDoubt: "string",
 };
 
 const optionFields: Readonly<Record<keyof JobOptions, Kind>> = {

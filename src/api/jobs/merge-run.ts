@@ -30,6 +30,7 @@ import { decideObligations } from "../../portfolio/obligations/decide-obligation
 import { listObligations } from "../../portfolio/obligations/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
 import type { Options } from "../options.ts";
+import { withBothTexts } from "../with-both-texts.ts";
 
 /** Reads the model of a job folder from its bundle. The model has the diagnostic E750 if that fails. */
 export function modelOfRun(read: ReadFile): Model {
@@ -43,6 +44,13 @@ export function modelOfRun(read: ReadFile): Model {
  *  answer counts as `unknown` (W750). Throws `InternalError` if the cross-check refuted a job and no job has a
  *  counterexample. */
 export async function mergeRun(model: Model, read: ReadFile, options: Options = {}): Promise<Checked> {
+  return withBothTexts(model, options, (text, own) => mergeOneText(text, read, own));
+}
+
+/** Merges the jobs about the model's PlusCal text. A job that names none is about the algorithm. */
+async function mergeOneText(model: Model, read: ReadFile, options: Options): Promise<Checked> {
+  const isOwn = ({ request }: Job): boolean =>
+    (request.inDoubt ?? "algorithm") === (model.request.inDoubt ?? "algorithm");
   const run = begin(options);
   const manifest = readRun(read);
   if ("code" in manifest) return mergeJobs(model, [], run);
@@ -53,7 +61,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
   const admitted = manifest.jobs.map(({ job, combination }, i) => {
     const name = jobFile(i + 1);
     return withValueOrderOf(models[combination], () => {
-      const stored = readAnswer(name, job, read);
+      const stored = isOwn(job) ? readAnswer(name, job, read) : null;
       return stored && admitAnswer(models[combination], { name, job }, stored, options.acceptOtherBuilds ?? false);
     });
   });
@@ -69,7 +77,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
   const merging = manifest.combinations.map(async (constants, combination): Promise<Swept> => {
     const instance = models[combination];
     const roots = manifest.jobs.flatMap((entry, i) => {
-      const isRoot = entry.combination === combination && entry.of === null;
+      const isRoot = entry.combination === combination && entry.of === null && isOwn(entry.job);
       return isRoot ? [{ job: entry.job, answer: mergedAnswer(i, instance) }] : [];
     });
     return { constants, answer: await withValueOrderOf(instance, () => mergeJobs(instance, roots, run)) };
@@ -83,7 +91,7 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
   const trustWarnings = new Map(
     admitted.flatMap((item) => item?.warning ?? []).map((warning) => [warning.message, warning]),
   );
-  const jobWarnings = isIncomplete ? openJobs(manifest.jobs, answers) : [];
+  const jobWarnings = isIncomplete ? openJobs(manifest.jobs, answers, isOwn) : [];
   return { ...answer, warnings: [...answer.warnings, ...trustWarnings.values(), ...jobWarnings] };
 }
 
@@ -114,10 +122,16 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
 }
 
 /** Warns of the jobs that have no answer (W750) or timed out (W752), unless they have been subdivided. */
-function openJobs(jobs: readonly ListedJob[], answers: readonly (PlainAnswer | null)[]): readonly Diagnostic[] {
+function openJobs(
+  jobs: readonly ListedJob[],
+  answers: readonly (PlainAnswer | null)[],
+  isOwn: (job: Job) => boolean,
+): readonly Diagnostic[] {
   const subdivided = new Set(jobs.map(({ of: parent }) => parent));
   const find = (code: "W750" | "W752", isOpen: (answer: PlainAnswer | null) => boolean): readonly Diagnostic[] => {
-    const names = answers.flatMap((answer, i) => (!subdivided.has(i) && isOpen(answer) ? [jobFile(i + 1)] : []));
+    const names = answers.flatMap((answer, i) =>
+      !subdivided.has(i) && isOwn(jobs[i].job) && isOpen(answer) ? [jobFile(i + 1)] : [],
+    );
     return names.length === 0 ? [] : [jobDiagnostic(code, { names: names.slice(0, 5), count: names.length }, noSpan)];
   };
   return [

@@ -12,6 +12,7 @@ import type { Options } from "../options.ts";
 import { diagnose } from "../diagnose.ts";
 import { findingsOfInduction } from "../induct.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import { textsOf } from "../with-both-texts.ts";
 
 /** The number of guided walks in one job: about a million steps. */
 const walksPerJob = 100_000;
@@ -29,7 +30,9 @@ export function splitRun(
   const allCombinations = combinations.length === 0 ? [[]] : combinations; // without a sweep, one empty combination
   const jobs = allCombinations.flatMap((constants, combination) => {
     const instance = constants.length === 0 ? model : readModel(withConstants(request, constants), model.host);
-    return jobsOf(instance, bundle, options).map((job): ListedJob => ({ job, combination, of: null }));
+    return textsOf(instance)
+      .flatMap((text) => jobsOf(text, bundle, options))
+      .map((job): ListedJob => ({ job, combination, of: null }));
   });
   return [
     ...jobs.map(({ job }, i) => fileOfJob(i + 1, job)),
@@ -41,7 +44,8 @@ export function splitRun(
 /** Returns the diagnostics of the command whose jobs `splitRun` would make. */
 export function diagnoseSplit(model: Model, options: Options): readonly Diagnostic[] {
   const induction = inductionIn(options);
-  return induction === undefined ? diagnose(model) : findingsOfInduction(model, induction);
+  const [first] = textsOf(model);
+  return induction === undefined ? diagnose(first) : findingsOfInduction(first, induction);
 }
 
 /** Returns the induction that the options describe; undefined without a `candidate`. */

@@ -12,6 +12,7 @@ export function optionsOfRequest(request: ModelRequest): readonly GivenOption[] 
   return [
     ...option("config", request.config),
     ...libraries.flatMap((library) => option("library", library)),
+    ...option("pluscal", request.pluscal ?? request.inDoubt),
     ...constants.flatMap((constant) => option("const", constant)),
     // These are stored as `name=value`.
     ...translatedOptions.flatMap((text) => option(text.split("=")[0], text.slice(text.indexOf("=") + 1))),

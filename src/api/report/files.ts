@@ -51,7 +51,8 @@ function writtenFiles(answer: Written): readonly OutFile[] {
   const { quint, files, sources } = answer.model;
   if (quint !== undefined)
     return Object.values(files).map((path) => ({ name: fileName(path), text: sources.get(path) ?? "" }));
-  return isNew(answer) ? [{ name: fileName(answer.path), text: answer.text ?? "", isUserFile: true }] : [];
+  const { path, text, replaces = null } = answer;
+  return isNew(answer) ? [{ name: fileName(path), text: text ?? "", isUserFile: true, replaces }] : [];
 }
 
 function checkedFiles(answer: Checked, times: Times): readonly OutFile[] {

@@ -8,6 +8,8 @@ export interface OutFile {
   readonly encoding?: "latin1";
   /** The user maintains this file: keep its encoding and line ends, and follow a symbolic link. */
   readonly isUserFile?: true;
+  /** If this is present, back up an existing file first, unless it has this text. */
+  readonly replaces?: string | null;
 }
 
 /** Whether there is a text to write and it differs from the file's current content. */

@@ -11,6 +11,9 @@ import type { CaseRequest, CaseResult, CaseRun } from "./case-messages.ts";
 import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";
 import { serveSupervisor } from "../../runtime/serve-supervisor.node.ts";
+import { withBothTexts } from "../with-both-texts.ts";
+import { isInDoubt } from "../../frontend/model/in-doubt.ts";
+import type { Options } from "../options.ts";
 
 serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) => {
   const host = diskHost();
@@ -18,7 +21,7 @@ serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) 
   for (const [name, value] of host.environment ?? []) environment.set(name, value);
   const model = readModel(caseRequest.request, { ...host, environment });
   const { earlier, timeoutSeconds } = caseRequest;
-  const certificate = earlier?.certificate ?? null;
+  const certificate = isInDoubt(model) ? null : (earlier?.certificate ?? null); // it is about one of two texts
   if (certificate !== null && (await proveAgain(model, certificate, { timeoutSeconds }))) return "confirmed";
   const runEngine = (engine: EngineName): Promise<Checked> => runOneEngine(engine, model, caseRequest, emit);
   let engine = caseRequest.engine ?? "explore";
@@ -47,7 +50,7 @@ function runOneEngine(
   { timeoutSeconds, memoryMegabytes, length, walks }: CaseRequest,
   emit: (run: CaseRun) => void,
 ): Promise<Checked> {
-  return engines[engine](model, {
+  const options: Options = {
     timeoutSeconds,
     memoryMegabytes,
     diskMegabytes: 0,
@@ -59,5 +62,6 @@ function runOneEngine(
     workers: 1, // one thread for each model
     ...(length === null ? {} : { length, walkLength: length, bound: length, looksBeyond: true }),
     ...(walks === null ? {} : { walks }),
-  });
+  };
+  return withBothTexts(model, options, engines[engine]);
 }

@@ -39,6 +39,7 @@ export function foundOf(answer: Checked): Found {
     checked: lines.map(({ text }) => text),
     vacuous: vacuitiesIn(answer.warnings),
     impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue),
+    plusCalWarnings: answer.warnings.filter(({ code }) => plusCalCodes.has(code)),
     headline: headline(verdict),
     text: textOf(answer),
     isCut: verdict.kind === "unknown" && (verdict.reason !== "incomplete" || details.walks !== undefined),
@@ -128,3 +129,6 @@ function textOf(answer: Checked): string {
     }
   }
 }
+
+/** The warnings that the checked text may not be the one that the user means. */
+const plusCalCodes: ReadonlySet<string> = new Set(["W143", "W207", "W208", "W210", "W211", "W216", "W217", "W218"]);

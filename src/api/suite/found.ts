@@ -17,6 +17,8 @@ export interface Found {
   readonly vacuous?: readonly string[];
   /** Warnings about comparisons that are never true. */
   readonly impossibleTests?: readonly Diagnostic[];
+  /** Warnings about which PlusCal text was checked, and about names that the translation changes. */
+  readonly plusCalWarnings?: readonly Diagnostic[];
   /** The size of a model without an error whose `states` are not known. */
   readonly reachable?: Reachable;
   /** The definitions that bound such a model, as lines of `boundLines`. */

@@ -23,6 +23,8 @@ export interface TestOptions extends Pick<Options, "workers" | "timeoutSeconds" 
   readonly paths?: readonly string[];
   /** Additional directories to search for modules. */
   readonly libraries?: readonly string[];
+  /** The text to check where a PlusCal algorithm and its translation differ; see `ModelRequest`. */
+  readonly pluscal?: "algorithm" | "translation";
   /** The cache of an earlier run: the last text that `onResults` received. */
   readonly results?: string;
   /** Receives the updated cache after each model that was checked. */
@@ -77,8 +79,9 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
     }
   };
   await Promise.all(Array.from({ length: workers }, runQueue));
-  // The warnings about comparisons quote the spec, so its text has to be among the sources.
-  const warned = new Set(tested.flatMap(({ found }) => found.impossibleTests ?? []).flatMap(filesOfDiagnostic));
+  // These warnings quote the spec, so its text has to be among the sources.
+  const quoting = tested.flatMap(({ found }) => [...(found.impossibleTests ?? []), ...(found.plusCalWarnings ?? [])]);
+  const warned = new Set(quoting.flatMap(filesOfDiagnostic));
   const sources = new Map([...[...warned].map((file) => [file, host.read(file) ?? ""] as const), ...files.sources]);
   return { ...files, sources, models: tested.sort((a, b) => (a.config < b.config ? -1 : 1)) };
 }
@@ -86,9 +89,9 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
 /** Builds the worker's request; null if the model is skipped, or its module or configuration is missing. */
 function requestFor({ config, spec, expected }: Case, options: TestOptions, workers: number): CaseRequest | null {
   if (spec === null || expected?.skip !== undefined || kindOf(config) === null) return null;
-  const { libraries = [], timeoutSeconds = 60, memoryMegabytes } = options;
+  const { libraries = [], pluscal, timeoutSeconds = 60, memoryMegabytes } = options;
   return {
-    request: { spec, config, libraries },
+    request: { spec, config, libraries, pluscal },
     engine: expected === null ? null : (expected.engine ?? "explore"),
     length: expected?.length ?? null,
     walks: expected?.walks ?? null,

@@ -26,6 +26,7 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
   };
   return [
     ...(found.impossibleTests ?? []),
+    ...(found.plusCalWarnings ?? []),
     ...newlyVacuous(expected ?? {}, found).map((reason) => suiteDiagnostic("W741", { model, reason }, at)),
     ...(checked !== undefined && lacksSize ? [suiteDiagnostic("W742", { model }, at)] : []),
     ...Object.entries(uncompared).flatMap(([field, isMissing]) =>

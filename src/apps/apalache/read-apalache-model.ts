@@ -13,7 +13,7 @@ const noConfig = "(no configuration).cfg";
 export function readApalacheModel(request: ApalacheRequest): Model {
   const { command, spec, libraries, config, constantInit, invariants, properties } = request;
   const host = memoryHost({ [noConfig]: "CHECK_DEADLOCK TRUE" }, diskHost());
-  const files: ModelRequest = { spec, libraries, config: config ?? noConfig };
+  const files: ModelRequest = { spec, libraries, config: config ?? noConfig, pluscal: "translation" };
   if (command === "parse" || command === "typecheck") return readModel(files, host);
   const init = request.init ?? (config === undefined ? "Init" : undefined);
   const next = request.next ?? (config === undefined ? "Next" : undefined);

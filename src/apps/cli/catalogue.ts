@@ -14,6 +14,10 @@ export const cliCatalogue = {
     severity: "warning",
     text: (p: { option: string; reason: string }) => `--${p.option} has no effect ${p.reason}`,
   },
+  N719: {
+    severity: "note",
+    text: (p: { path: string; backup: string }) => `kept the previous ${p.path} as ${p.backup}`,
+  },
 } as const satisfies Catalogue;
 
 export const cliDiagnostic = diagnosticsOf(cliCatalogue);

@@ -17,7 +17,7 @@ import { runSupervised } from "./run-supervised.ts";
 import type { RunOrder } from "./run-messages.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
-import { prepareDirectory, writeInto, wroteText } from "./write-files.ts";
+import { prepareDirectory, resultsFolder, writeInto, wroteText } from "./write-files.ts";
 import { epochMilliseconds, processStart } from "../../runtime/clock.ts";
 import { options } from "./options.ts";
 
@@ -131,20 +131,24 @@ function isDocument({ json }: Outcome): boolean {
  *  verdict: what was asked for is not there. */
 function present(outcome: Outcome, settings: Settings, terminal: Terminal): number {
   const { directory } = outcome;
+  const backups: Diagnostic[] = [];
   const write = (): Diagnostic | null =>
-    directory === null || outcome.files.length === 0 ? null : writeInto(directory, outcome.files);
+    directory === null || outcome.files.length === 0
+      ? null
+      : writeInto(directory, outcome.files, resultsFolder, (note) => backups.push(note));
   const codeAfter = (unwritten: Diagnostic | null): number =>
     unwritten === null ? outcome.exitCode : exitCodes.usage.code;
   if (settings.json) {
     const unwritten = write();
-    const warnings =
-      unwritten === null ? outcome.json.warnings : [...outcome.json.warnings, diagnosticToJson(unwritten, new Map())];
+    const more = [...backups, ...(unwritten === null ? [] : [unwritten])];
+    const warnings = [...outcome.json.warnings, ...more.map((item) => diagnosticToJson(item, new Map()))];
     terminal.print(`${JSON.stringify({ ...outcome.json, warnings })}\n`);
     return codeAfter(unwritten);
   }
   terminal.tell(wrapWords(outcome.messages, terminal.errorColumns()));
   terminal.print(isDocument(outcome) ? outcome.text : wrapWords(outcome.text, terminal.columns()));
   const unwritten = write();
+  for (const note of backups) terminal.tell(`${renderDiagnostic(note, new Map(), { color: terminal.errorColor })}\n`);
   if (unwritten !== null) terminal.tell(`${renderDiagnostic(unwritten, new Map(), { color: terminal.errorColor })}\n`);
   else if (directory !== null && outcome.files.length > 0) terminal.print(`${wroteText(directory, outcome.files)}\n`);
   if (!settings.quiet) {

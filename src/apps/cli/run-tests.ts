@@ -46,6 +46,7 @@ async function runOnce(settings: Settings, terminal: Terminal, signals: Signals)
     ...options,
     paths,
     libraries: request.libraries,
+    pluscal: request.pluscal,
     ...(cachedResults === null ? {} : { results: cachedResults }),
     signal: signals.soon,
     onResults: (text) => {

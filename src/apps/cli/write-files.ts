@@ -1,26 +1,29 @@
-import { accessSync, constants, existsSync, mkdirSync, statSync } from "node:fs";
+import { accessSync, constants, existsSync, lstatSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { OutFile } from "../../api/report/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { type Diagnostic, visible } from "../../core/diagnostic/index.ts";
 import { cliDiagnostic } from "./catalogue.ts";
-import { editTextFile, writeAtomically, writeFailure } from "../../base/write-file.node.ts";
+import { backUp, editTextFile, writeAtomically, writeFailure } from "../../base/write-file.node.ts";
+import { encodeLike } from "../../base/encode-like.ts";
+import { sealed, sealOf } from "../../base/seal.ts";
 
 /** Where Talus keeps results that nobody has named a place for. */
 export const resultsFolder = ".talus";
 
 /** Writes files into a directory, which is made where it is missing, each whole or not at all. Git is told to ignore
- *  `results`. Comes back with what went wrong (E704). */
+ *  `results`. Comes back with what went wrong (E704). `onBackup` receives a note for each backup (N719). */
 export function writeInto(
   directory: string,
   files: readonly OutFile[],
   results: string = resultsFolder,
+  onBackup?: (note: Diagnostic) => void,
 ): Diagnostic | null {
-  const isOwn = `${directory}/`.startsWith(`${results}/`);
+  const needsGitignore = `${directory}/`.startsWith(`${results}/`) && !existsSync(join(results, ".gitignore"));
   return (
     prepareDirectory(directory) ??
-    (isOwn ? writeFiles(results, [{ name: ".gitignore", text: "*\n" }]) : null) ??
-    writeFiles(directory, files)
+    (needsGitignore ? writeFiles(results, [{ name: ".gitignore", text: "*\n" }]) : null) ??
+    writeFiles(directory, files, onBackup)
   );
 }
 
@@ -50,12 +53,20 @@ function makeDirectory(path: string): void {
   mkdirSync(path);
 }
 
-/** Writes every file whole or not at all: under a temporary name first, renamed when its bytes are on the disk. Stops
- *  at the first that fails (E704) and leaves nothing half-written. */
-export function writeFiles(directory: string, files: readonly OutFile[]): Diagnostic | null {
+/** Writes every file whole or not at all: under a temporary name first, renamed when its bytes are on the disk. A file
+ *  that may hold a user's text is backed up first. Stops at the first that fails (E704) and leaves nothing half-written. */
+export function writeFiles(
+  directory: string,
+  files: readonly OutFile[],
+  onBackup?: (note: Diagnostic) => void,
+): Diagnostic | null {
   for (const file of files) {
     const path = join(directory, file.name);
     try {
+      if (needsBackup(path, file)) {
+        const backup = backUp(path);
+        onBackup?.(cliDiagnostic("N719", { path, backup }, noSpan));
+      }
       if (file.isUserFile) editTextFile(path, file.text);
       else writeAtomically(path, bytesOf(file));
     } catch (error) {
@@ -65,8 +76,30 @@ export function writeFiles(directory: string, files: readonly OutFile[]): Diagno
   return null;
 }
 
+const isSource = (name: string): boolean => /\.(tla|cfg)$/.test(name);
+
+/** Whether the file at `path` may hold a user's text that `file` would replace. People go on to edit generated modules
+ *  and configurations, and may have their own under the same name. */
+function needsBackup(path: string, { name, text, isUserFile, replaces }: OutFile): boolean {
+  if (replaces === undefined && !isSource(name)) return false;
+  // a link is replaced, not followed, unless it is the user's file
+  if ((isUserFile ? statSync : lstatSync)(path, { throwIfNoEntry: false })?.isFile() !== true) return false;
+  const old = readFileSync(path);
+  return !hasText(old, replaces ?? text) && sealOf(old.toString()) !== "intact";
+}
+
+/** Whether these bytes are the text, in any encoding and with any line endings. */
+function hasText(bytes: Buffer, text: string): boolean {
+  try {
+    return encodeLike(bytes, text).equals(bytes);
+  } catch {
+    return false; // it has a line that the bytes lack
+  }
+}
+
 /** A module and its configuration denote strings of the spec, and TLA+ writes a control character as itself; other
  *  files spell it out. */
 function bytesOf({ name, text, encoding }: OutFile): Buffer {
-  return Buffer.from(encoding !== undefined || /\.(tla|cfg)$/.test(name) ? text : visible(text), encoding ?? "utf8");
+  if (encoding !== undefined) return Buffer.from(text, encoding);
+  return Buffer.from(isSource(name) ? sealed(text) : visible(text));
 }

@@ -5,6 +5,7 @@ import type { Model } from "../../frontend/model/model.ts";
 import { pose } from "../../frontend/model/pose.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { valueWarningsOfSpec } from "../../frontend/model/value-warnings.ts";
+import { renamedUses } from "../../frontend/module/renamed-uses.ts";
 import { load } from "../../frontend/module/load.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
 import { specOf } from "./spec-of.ts";
@@ -46,11 +47,12 @@ export function modelOf(path: string, { host, libraries, parseAlgorithms }: Envi
 /** Returns the diagnostics of a module without a configuration. The warnings about comparisons that are never true are
  *  included only if the module is the whole model. */
 function specFindings(path: string, { host, libraries, parse }: Environment, isWholeModel: boolean): Findings {
-  const { loaded, sources, diagnostics } = load(path, host, { libraryPaths: libraries, parse });
+  const { loaded, sources, diagnostics, renamings } = load(path, host, { libraryPaths: libraries, parse });
   if (loaded === null) return { diagnostics, sources };
   const { lowered, diagnostics: loweringDiagnostics } = lower(loaded, null);
   const valueWarnings = isWholeModel && lowered !== null ? valueWarningsOfSpec(lowered, sources) : [];
-  return { diagnostics: [...diagnostics, ...loweringDiagnostics, ...valueWarnings], sources };
+  const renamed = isWholeModel ? renamedUses(loaded, renamings, sources) : [];
+  return { diagnostics: [...diagnostics, ...loweringDiagnostics, ...renamed, ...valueWarnings], sources };
 }
 
 /** Returns the diagnostics of a model. A check counts as supported if any command supports it. */

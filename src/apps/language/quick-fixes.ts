@@ -1,5 +1,5 @@
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import { newTranslation } from "./new-translation.ts";
+import { mayRetranslate, newTranslation } from "./new-translation.ts";
 import type { TextEdit } from "./rename.ts";
 import type { View } from "./view.ts";
 
@@ -31,7 +31,7 @@ export function quickFixOf({ code, repair, span }: Diagnostic, view: View | null
 
 /** Returns the fix that replaces the whole file by one with a new PlusCal translation. */
 function translationFix({ text, path }: View): QuickFix | null {
-  const translated = newTranslation(text, path);
+  const translated = mayRetranslate(text, path) ? newTranslation(text, path) : null;
   if (translated === null) return null;
   const wholeFile = { file: path, start: 0, end: text.length };
   return { title: "Translate the algorithm", edits: [{ span: wholeFile, text: translated }] };

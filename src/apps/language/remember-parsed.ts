@@ -8,11 +8,12 @@ const maxCached = 100;
 /** Parses a file only when its text has changed since the last time. Memory: the trees of the last 100 files. */
 export function rememberParsed(): ParseFile {
   const cache = new Map<string, { readonly text: string; readonly parsed: ParsedFile }>();
-  return (text, file) => {
-    const before = cache.get(file);
-    const parsed = before?.text === text ? before.parsed : parseFile(text, file);
-    cache.delete(file); // reinserted at the end, so the first entry is the least recently used
-    cache.set(file, { text, parsed });
+  return (text, file, choice) => {
+    const key = `${choice?.pluscal} ${choice?.inDoubt} ${file}`;
+    const before = cache.get(key);
+    const parsed = before?.text === text ? before.parsed : parseFile(text, file, choice);
+    cache.delete(key); // reinserted at the end, so the first entry is the least recently used
+    cache.set(key, { text, parsed });
     const [oldest] = cache.keys();
     if (cache.size > maxCached && oldest !== undefined) cache.delete(oldest);
     return parsed;

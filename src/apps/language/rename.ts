@@ -1,3 +1,4 @@
+import { fileName } from "../../base/path.ts";
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
@@ -5,7 +6,7 @@ import type { FileHost } from "../../frontend/module/loaded.ts";
 import { keywords } from "../../frontend/syntax/tokens.ts";
 import { findingsOf } from "./findings.ts";
 import { mentionsOf, type ViewOf } from "./mentions.ts";
-import { newTranslation } from "./new-translation.ts";
+import { mayRetranslate, newTranslation } from "./new-translation.ts";
 import { declarationOf, type Occurrence } from "./occurrence.ts";
 import { parseAlgorithms, rememberParsed } from "./remember-parsed.ts";
 import type { Environment, View } from "./view.ts";
@@ -54,12 +55,11 @@ export function rename(
   if ("refusal" in texts) return texts;
 
   const before = new Map([...texts.keys()].map((path) => [path, findingsOf(path, environment).diagnostics] as const));
-  // W208: a PlusCal translation was edited manually
-  const editedTranslation = [...before.values()]
-    .flat()
-    .find(({ code, span: { file } }) => code === "W208" && texts.has(file));
-  if (editedTranslation !== undefined)
-    return { refusal: `${editedTranslation.message}; renaming would overwrite those edits.` };
+  const edited = [...texts.keys()].find((file) => !mayRetranslate(environment.host.read(file) ?? "", file));
+  if (edited !== undefined)
+    return {
+      refusal: `The PlusCal translation in ${fileName(edited)} may contain edits, which renaming would overwrite. Run talus translate first.`,
+    };
 
   const retranslations = retranslationEdits(texts, environment.host);
   for (const { span, text } of retranslations) texts.set(span.file, text);

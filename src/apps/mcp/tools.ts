@@ -20,6 +20,7 @@ const optionTexts = {
   config: "path of the configuration; default: Spec.cfg next to the module",
   const: 'overrides for the CONSTANTS of the configuration, such as "N = 3"',
   inv: "invariants to check instead of the configured ones: names, or expressions such as x <= 10",
+  pluscal: "after W216, check only this text of a PlusCal module",
   temporal: "temporal properties to check instead of the configured ones",
   "no-deadlock": "do not check for deadlock",
   length: "check behaviours of up to this many steps; an error beyond that bound is only a warning",
@@ -35,7 +36,7 @@ type ToolOption = keyof typeof optionTexts;
 
 const spec = "path of the module, Spec.tla";
 /** The options that select the model, which most tools share. */
-const model = ["config", "const", "inv"] as const;
+const model = ["config", "const", "inv", "pluscal"] as const;
 
 /** The tools, in the order in which an agent needs them. */
 export const tools: Readonly<Record<string, Tool>> = {

@@ -39,7 +39,9 @@ export function replaceTool(args: readonly string[], environment: NodeJS.Process
   const flag = files.find((word) => word.startsWith("-"));
   if (flag !== undefined) throw new UsageError(`${mainClass} ${flag} is not supported`, hint);
   if (files.length === 0) throw new UsageError("Missing input TLA+ module");
-  const options = libraries.flatMap((folder) => ["--library", folder]);
+  // pcal.trans always replaces the translation, and keeps the old file
+  const force = command === "translate" ? ["--force"] : [];
+  const options = [...force, ...libraries.flatMap((folder) => ["--library", folder])];
   const skipsConfig = command === "translate" && !rest.includes("-nocfg");
   return {
     commands: files.map((file) => [command, file.endsWith(".tla") ? file : `${file}.tla`, ...options]),

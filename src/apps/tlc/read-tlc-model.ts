@@ -34,6 +34,7 @@ function readFiles({ spec, config, libraries, writable, invariants, flags }: Tlc
     config: configPath,
     libraries: ["", ...libraries], // "" is the working directory
     deterministicGuess: true,
+    pluscal: "translation",
     ...(flags.has("deadlock") ? { deadlock: false } : {}),
   };
   const model = readModel(request, host);

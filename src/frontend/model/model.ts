@@ -3,13 +3,14 @@ import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import type { FileHost } from "../module/loaded.ts";
+import type { Divergence, TextChoice } from "../module/parse-file.ts";
 import type { Algorithm } from "../../core/trace/index.ts";
 import type { ModelFiles } from "./find-model.ts";
 import type { QuintSpec } from "../../core/trace/quint-notation.ts";
 import type { Types } from "../../core/trace/type.ts";
 
 /** The inputs of a model. Only `spec` is required; the configuration supplies whatever else is omitted. */
-export interface ModelRequest {
+export interface ModelRequest extends TextChoice {
   /** Path of the root module; `.tla` may be left out. Empty: there is no spec, only expressions over the standard
    *  modules. */
   readonly spec: string;
@@ -87,6 +88,8 @@ export interface Model {
   readonly sources: Sources;
   /** The PlusCal algorithms in these files. */
   readonly algorithms: readonly Algorithm[];
+  /** The files in which the algorithm and its translation differ. */
+  readonly divergences?: readonly Divergence[];
   /** The annotated types, if the request has `typedItf`. */
   readonly types?: Types;
   /** Set if the spec is written in Quint. */

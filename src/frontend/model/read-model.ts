@@ -5,6 +5,8 @@ import { ModelValueTable, withTable } from "../../core/value/model-value-table.t
 import { lower } from "../lower/lower.ts";
 import { load } from "../module/load.ts";
 import type { FileHost, LoadedModules, ParseFile } from "../module/loaded.ts";
+import { renamedUses } from "../module/renamed-uses.ts";
+import { isInDoubt, loadError, notLoaded } from "./in-doubt.ts";
 import { findModel } from "./find-model.ts";
 import { withConstants } from "./given-constants.ts";
 import { type Given, isName, sourceOf, withExpressions } from "./given-expressions.ts";
@@ -30,13 +32,28 @@ EXTENDS Integers, Sequences, FiniteSets, Bags, TLC, FiniteSetsExt, SequencesExt,
 /**
  * Reads a spec and its configuration through a host. Never throws for an invalid model: the diagnostics of both are
  * collected in `diagnostics`, so that one call shows all errors. `extra` has the names and expressions that a command
- * needs in addition to the request. For `parse`, see `ParseFile`.
+ * needs in addition to the request. For `parse`, see `ParseFile`. A model that is in doubt between a PlusCal algorithm
+ * and its translation is that of the algorithm, unless only the translation loads (W217).
  */
 export function readModel(
   request: ModelRequest,
   from: FileHost,
   extra: readonly Given[] = [],
   parse: ParseFile | undefined = from.parse,
+): Model {
+  const model = readOneText(request, from, extra, parse);
+  const error = isInDoubt(model) ? loadError(model) : undefined;
+  if (error === undefined) return model;
+  const other = readOneText({ ...request, inDoubt: "translation" }, from, extra, parse);
+  if (loadError(other) !== undefined) return model;
+  return { ...other, diagnostics: [...other.diagnostics, notLoaded("algorithm", error)] };
+}
+
+function readOneText(
+  request: ModelRequest,
+  from: FileHost,
+  extra: readonly Given[],
+  parse: ParseFile | undefined,
 ): Model {
   const texts = new Map<string, string | null>();
   const { host, files, loading, translation, toolbox } = loadSpec(request, from, texts, parse);
@@ -63,6 +80,7 @@ export function readModel(
     ...constants.diagnostics,
     ...(extended?.diagnostics ?? []),
     ...(lowering?.diagnostics ?? []),
+    ...(extended === null ? [] : renamedUses(extended.loaded, loading.renamings, sources)),
   ];
   if (lowered !== null) {
     recordValueOrder(lowered);
@@ -83,6 +101,7 @@ export function readModel(
     expressions: extended?.expressions ?? [],
     sources,
     algorithms: loading.algorithms,
+    divergences: loading.divergences,
     ...(translation === null ? {} : { quint: translation.quint }),
     ...(typed === null ? { diagnostics } : { ...typed, diagnostics: [...diagnostics, ...typed.diagnostics] }),
     host,
@@ -112,7 +131,7 @@ function loadSpec(
   const original = recording(withSpec, texts);
   const translation = request.translation === undefined ? null : readTranslation(request.translation, original);
   const found = translation?.source === request.spec ? translation.files : filesOf(request, original);
-  const options = { libraryPaths: request.libraries ?? [], parse: translation?.parse ?? parse };
+  const options = { libraryPaths: request.libraries ?? [], parse: translation?.parse ?? parse, choice: request };
   const spec = load(found.spec, original, options);
   // a Toolbox model generates a new root module, which extends the spec and is loaded in its place
   const toolbox = toolboxModel(found, spec.loaded, original);

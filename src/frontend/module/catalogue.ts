@@ -1,5 +1,9 @@
 import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
 
+/** Lists the first few names. */
+const someOf = (names: readonly string[]): string =>
+  names.length <= 4 ? names.join(", ") : `${names.slice(0, 3).join(", ")} and ${names.length - 3} more`;
+
 /** Findings about whole modules: files, names of modules, EXTENDS and INSTANCE. */
 export const moduleCatalogue = {
   E201: { text: (p: { path: string; reason: string }) => `cannot read '${p.path}': ${p.reason}` },
@@ -32,20 +36,20 @@ export const moduleCatalogue = {
   },
   W207: {
     severity: "warning",
-    text: (p: { name: string }) =>
-      `the PlusCal algorithm '${p.name}' has changed since it was translated; the current algorithm is checked`,
+    text: (p: { name: string; checked: string }) =>
+      `the PlusCal algorithm '${p.name}' has changed since it was translated; the ${p.checked === "algorithm" ? "current algorithm" : "stale translation"} is checked`,
     hint: "talus translate writes the new translation into the file",
   },
   W208: {
     severity: "warning",
-    text: (p: { name: string }) =>
-      `the translation of the PlusCal algorithm '${p.name}' was edited manually; the edited translation is checked`,
-    hint: "change the algorithm instead; talus translate --force then replaces the translation",
+    text: (p: { name: string; checked: string }) =>
+      `the translation of the PlusCal algorithm '${p.name}' was edited; the ${p.checked === "algorithm" ? "algorithm" : "edited translation"} is checked`,
+    hint: "to discard the edits, run talus translate --force, which keeps a backup",
   },
   W210: {
     severity: "warning",
-    text: (p: { name: string; option: string }) =>
-      `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; the translation is checked, and the result may not hold for the algorithm`,
+    text: (p: { name: string; option: string; checked: string }) =>
+      `the translation assumes the option ${p.option}, which the PlusCal algorithm '${p.name}' does not state; ${p.checked === "algorithm" ? "the algorithm is checked without it" : "the translation is checked, and the result may not hold for the algorithm"}`,
     hint: "if you removed 'fair' or an option, run talus translate; otherwise state the option: (* PlusCal options (...) *)",
   },
   W211: {
@@ -76,6 +80,26 @@ export const moduleCatalogue = {
     text: (p: { source: string }) =>
       `Talus does not run the Java overrides that ${p.source} may provide; the TLA+ definitions are used`,
     hint: "check that no definition only stands in for Java code, or replace it in the configuration: Op <- MyOp",
+  },
+  W216: {
+    severity: "warning",
+    text: (p: { name: string; different: readonly string[]; checked: string | null }) =>
+      `the PlusCal algorithm '${p.name}' and its translation differ in ${someOf(p.different)}, and the file does not show which is current; ${p.checked === null ? "a check succeeds only if both pass" : `the ${p.checked} is checked`}`,
+    hint: "talus check --pluscal algorithm or --pluscal translation selects one; talus translate --force replaces the translation",
+  },
+  W217: {
+    severity: "warning",
+    text: (p: { text: string; reason: string }) =>
+      `the ${p.text} is not checked, because the model does not load with it: ${p.reason}`,
+  },
+  W218: {
+    severity: "warning",
+    text: (p: { text: string; other: string }) => `this result is about the ${p.text}; ${p.other}`,
+  },
+  W219: {
+    severity: "warning",
+    text: () => "this PlusCal algorithm is not checked: only the first one inside the module is",
+    hint: "move it to a file of its own, or below the last line of the module",
   },
 } as const satisfies Catalogue;
 

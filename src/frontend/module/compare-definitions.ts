@@ -7,8 +7,10 @@ export interface Comparison {
   /** Definitions with the same syntax tree in both, up to the form of UNCHANGED and the positions in assertion
    *  messages. */
   readonly alike: ReadonlySet<string>;
-  /** Definitions of the fresh translation that the file lacks or defines with another meaning. */
+  /** The definitions and declarations that only one of them has, or that have another meaning. */
   readonly different: readonly string[];
+  /** Whether nothing differs, not even in what is printed. */
+  readonly isExact: boolean;
 }
 
 /** Compares syntax trees, so layout and parentheses count exactly where they change the parse. Any difference counts
@@ -16,27 +18,50 @@ export interface Comparison {
 export function compareDefinitions(fresh: readonly Unit[], written: readonly Unit[]): Comparison {
   const freshDefinitions = definitionsOf(fresh);
   const writtenDefinitions = definitionsOf(written);
-  const same = (name: string, acrossVersions: boolean): boolean =>
-    normalForm(name, freshDefinitions, acrossVersions) === normalForm(name, writtenDefinitions, acrossVersions);
-  const names = [...freshDefinitions.keys()];
-  const alike = new Set(names.filter((name) => same(name, false)));
+  const same = (name: string, ignored: Ignored): boolean =>
+    normalForm(name, freshDefinitions, ignored) === normalForm(name, writtenDefinitions, ignored);
+  const names = [...new Set([...freshDefinitions.keys(), ...writtenDefinitions.keys()])];
+  const alike = new Set(names.filter((name) => same(name, "nothing")));
   // older translators omit these; Terminating is compared as a part of Next
   const omitted = (name: string): boolean =>
     (name === "Terminating" || name === "Termination") && !writtenDefinitions.has(name);
-  const different = names.filter((name) => !alike.has(name) && !omitted(name) && !same(name, true));
-  return { alike, different };
+  const inexact = names.filter((name) => !alike.has(name) && !omitted(name) && !same(name, "versions"));
+  const different = inexact.filter((name) => !same(name, "versions and output"));
+  return { alike, different, isExact: inexact.length === 0 };
 }
 
+/** The differences that a normal form removes, besides layout. */
+type Ignored = "nothing" | "versions" | "versions and output";
+
+/** Indexes units by the names that they define or declare, and a unit without a name by its keyword. A repeated name
+ *  gets a number. */
 function definitionsOf(units: readonly Unit[]): ReadonlyMap<string, Unit> {
-  return new Map(units.flatMap((unit) => ("name" in unit && unit.name !== null ? [[unit.name.text, unit]] : [])));
+  const byName = new Map<string, Unit>();
+  const add = (name: string, unit: Unit): void => {
+    let key = name;
+    for (let count = 2; byName.has(key); count++) key = `${name} (${count})`;
+    byName.set(key, unit);
+  };
+  for (const unit of units) {
+    if (unit.kind === "variables")
+      for (const name of unit.names) add(`VARIABLE ${name.text}`, { ...unit, names: [name] });
+    else add(("name" in unit ? unit.name?.text : null) ?? unit.kind.toUpperCase(), unit);
+  }
+  return byName;
 }
+
+/** The message of an `assert`, whose position changes with the layout. */
+const assertionMessage =
+  /^Failure of assertion at line \d+, column \d+(?: of macro called at line \d+, column \d+)*\.$/;
 
 /** Translator versions write the conjuncts, disjuncts or elements of these in different orders. */
 const unordered: ReadonlySet<string> = new Set(["Init", "Next", "Spec", "vars"]);
 
-/** A definition as text, without spans and with junctions flattened. `acrossVersions` also ignores the order in
- *  `unordered` definitions, whether Terminating is inlined, and conjuncts that only print. */
-function normalForm(name: string, definitions: ReadonlyMap<string, Unit>, acrossVersions: boolean): string {
+/** A definition as text, without spans and with junctions flattened. Versions differ in the order in `unordered`
+ *  definitions, in whether Terminating is inlined, and in a CASE for a single process. Output is a conjunct that only prints, or an assertion's text. */
+function normalForm(name: string, definitions: ReadonlyMap<string, Unit>, ignored: Ignored): string {
+  const acrossVersions = ignored !== "nothing";
+  const withoutOutput = ignored === "versions and output";
   const terminating = definitions.get("Terminating");
   const sorted = (texts: readonly string[]): readonly string[] =>
     acrossVersions && unordered.has(name) ? texts.toSorted() : texts;
@@ -45,7 +70,7 @@ function normalForm(name: string, definitions: ReadonlyMap<string, Unit>, across
     if (e.kind === "junction" && (e.operator === operator || e.items.length === 1))
       return e.items.flatMap((item) => itemsOf(item, operator));
     if (!acrossVersions) return [e];
-    if (operator === "and" && calledName(e) === "PrintT") return [];
+    if (withoutOutput && operator === "and" && calledName(e) === "PrintT") return [];
     return name === "Next" && calledName(e) === "Terminating" && terminating?.kind === "operator"
       ? [terminating.body]
       : [e];
@@ -58,13 +83,25 @@ function normalForm(name: string, definitions: ReadonlyMap<string, Unit>, across
     const texts = [...sorted(others.map(text)), ...unchangedVariables.map((variable) => `UNCHANGED ${variable}`)];
     return texts.length === 1 ? texts[0] : `${operator}(${texts.join()})`;
   };
+  /** Matches `CASE self \in S -> "label"` where S is ProcSet, and `CASE self = e -> "label"` where {e} is. */
+  const startsOnlyProcess = ({ arms, other }: Extract<ExprNode, { kind: "case" }>): boolean => {
+    const [{ guard }] = arms;
+    const all = definitions.get("ProcSet");
+    if (arms.length > 1 || other !== null || guard.kind !== "operator-application" || all?.kind !== "operator")
+      return false;
+    const [self, ids] = guard.arguments;
+    const set = { "\\in": ids, "=": { kind: "set", elements: [ids] } }[guard.operator.text];
+    return calledName(self) === "self" && text(set) === text(all.body);
+  };
   /** Prints any node of the syntax tree, generically by its fields. */
   const text = (node: unknown): string => {
     if (typeof node !== "object" || node === null) return JSON.stringify(node ?? null);
     const e = node as ExprNode; // other nodes match none of the kinds below
     if (e.kind === "junction") return junction(e, e.operator);
     if (unchangedBy(e).length > 0) return junction(e, "and");
-    if (e.kind === "string" && e.value.startsWith("Failure of assertion at ")) return "assertion"; // has a position
+    if (e.kind === "string" && (withoutOutput ? /^Failure of assertion at / : assertionMessage).test(e.value))
+      return "assertion";
+    if (e.kind === "case" && acrossVersions && name === "Init" && startsOnlyProcess(e)) return text(e.arms[0].value);
     if (e.kind === "tuple" && name === "vars") return `<<${sorted(e.elements.map(text)).join()}>>`;
     const fields = Object.entries(node).filter(([key]) => key !== "span");
     return `{${fields.map(([key, value]) => `${key}:${text(value)}`).join()}}`;

@@ -3,6 +3,7 @@ import { nearest } from "../../base/nearest.ts";
 import { directoryOf, fileName, inDirectory, isRelative } from "../../base/path.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Algorithm } from "../../core/trace/algorithm.ts";
+import type { Renaming } from "../pluscal/index.ts";
 import type { ModuleNode, Name, OperatorDefinition } from "../syntax/tree.ts";
 import { moduleDiagnostic } from "./catalogue.ts";
 import { instancedModules } from "./instanced-modules.ts";
@@ -11,7 +12,7 @@ import { libraryModules } from "./library/index.ts";
 import { type FileHost, isThere, type LoadResult, type ParseFile } from "./loaded.ts";
 import { outsideOf } from "./outside-of.ts";
 import { overriddenOperators } from "./overridden-operators.ts";
-import { parseFile } from "./parse-file.ts";
+import { type Divergence, parseFile, type TextChoice } from "./parse-file.ts";
 import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
 
 /** Reads the module of `rootPath` and all that it reaches. A module is looked for among the modules nested around,
@@ -22,12 +23,12 @@ import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
 export function load(
   rootPath: string,
   host: FileHost,
-  options: { readonly libraryPaths?: readonly string[]; readonly parse?: ParseFile } = {},
+  options: { readonly libraryPaths?: readonly string[]; readonly parse?: ParseFile; readonly choice?: TextChoice } = {},
 ): LoadResult {
-  const { libraryPaths = [], parse = parseFile } = options;
-  const loader = new Loader(host, [directoryOf(rootPath), ...libraryPaths], parse);
+  const { libraryPaths = [], parse = parseFile, choice } = options;
+  const loader = new Loader(host, [directoryOf(rootPath), ...libraryPaths], (text, file) => parse(text, file, choice));
   const root = loader.loadRoot(rootPath);
-  const { sources, modules, diagnostics, algorithms } = loader;
+  const { sources, modules, diagnostics, algorithms, divergences, renamings } = loader;
   const failed = diagnostics.some(({ severity }) => severity === "error");
   const { definitions, placeholders, diagnostics: overridden } = javaOverrides(modules.values(), host);
   const copies = [...modules.values()].filter((module) => module !== root);
@@ -39,6 +40,8 @@ export function load(
     partial,
     sources,
     algorithms,
+    divergences,
+    renamings,
     diagnostics: [...diagnostics, ...overridden],
   };
 }
@@ -48,6 +51,8 @@ class Loader {
   readonly sources = new Map<string, string>();
   readonly diagnostics: Diagnostic[] = [];
   readonly algorithms: Algorithm[] = [];
+  readonly divergences: Divergence[] = [];
+  readonly renamings: Renaming[] = [];
   readonly #host: FileHost;
   readonly #searchPath: readonly string[];
   readonly #byFile = new Map<string, readonly ModuleNode[]>();
@@ -197,11 +202,13 @@ class Loader {
     const known = this.#byFile.get(path);
     if (known !== undefined) return known;
     this.sources.set(path, text);
-    const { modules, diagnostics, translated } = this.#parseFile(text, path);
+    const { modules, diagnostics, translated, divergence } = this.#parseFile(text, path);
     if (translated !== undefined) {
       this.sources.set(translated.file, translated.text);
       this.algorithms.push(translated.algorithm);
+      this.renamings.push(...translated.renamings);
     }
+    if (divergence !== undefined) this.divergences.push(divergence);
     this.diagnostics.push(...diagnostics);
     this.#byFile.set(path, modules);
     return modules;

@@ -1,8 +1,9 @@
 import type { Outside, WriteFile } from "../../core/outside/outside.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Algorithm } from "../../core/trace/algorithm.ts";
+import type { Renaming } from "../pluscal/index.ts";
 import type { ModuleNode, OperatorDefinition } from "../syntax/tree.ts";
-import type { ParsedFile } from "./parse-file.ts";
+import type { Divergence, ParsedFile, TextChoice } from "./parse-file.ts";
 
 /** The root module and every module that it reaches by EXTENDS or INSTANCE, by name. Nested modules stay inside their
  *  parents. */
@@ -68,7 +69,7 @@ export function isThere(path: string, host: FileHost): boolean {
 }
 
 /** Reads the modules of a text. One that remembers texts spares an editor most of the work. */
-export type ParseFile = (text: string, file: string) => ParsedFile;
+export type ParseFile = (text: string, file: string, choice?: TextChoice) => ParsedFile;
 
 export interface LoadResult {
   /** Null where there is an error. */
@@ -78,5 +79,8 @@ export interface LoadResult {
   readonly sources: ReadonlyMap<string, string>; // also when loading failed
   /** Of the PlusCal algorithms in these files, in the order in which the files were read. */
   readonly algorithms: readonly Algorithm[];
+  readonly divergences: readonly Divergence[];
+  /** The labels and variables that their translations rename. */
+  readonly renamings: readonly Renaming[];
   readonly diagnostics: readonly Diagnostic[];
 }

@@ -7,6 +7,7 @@ import {
   type Found,
   type Options,
   printed,
+  type Renaming,
   translate,
   type Translation,
 } from "../pluscal/index.ts";
@@ -15,14 +16,38 @@ import { type ModuleNode, parse, parseExpression, type ParseResult, parseUnits, 
 import { moduleDiagnostic } from "./catalogue.ts";
 import { compareDefinitions } from "./compare-definitions.ts";
 import { relocate } from "./relocate.ts";
-import { translationStatus } from "./translation-status.ts";
+import { type TranslationStatus, translationStatus } from "./translation-status.ts";
+
+/** One of the two texts of a translated PlusCal module. */
+export type PlusCalText = "algorithm" | "translation";
+
+/** Selects the text where an algorithm and its translation differ. */
+export interface TextChoice {
+  /** Check this text of every such module. Default: the one that the file shows to be current, or else both. */
+  readonly pluscal?: PlusCalText | undefined;
+  /** Set by Talus, for one of the two runs that check both: the text of the modules that do not show it. */
+  readonly inDoubt?: PlusCalText | undefined;
+}
+
+/** A file whose algorithm and translation differ, and the text that was read. */
+export interface Divergence {
+  readonly file: string;
+  readonly status: TranslationStatus["kind"];
+  readonly text: PlusCalText;
+}
 
 export interface ParsedFile extends ParseResult {
   /**
-   * For a PlusCal file: the generated translation, the `file` name that its spans use, and the algorithm's facts for
-   * traces.
+   * For a PlusCal file: the generated translation, the `file` name that its spans use, the algorithm's facts for
+   * traces, and the names that it changes.
    */
-  readonly translated?: { readonly file: string; readonly text: string; readonly algorithm: Algorithm };
+  readonly translated?: {
+    readonly file: string;
+    readonly text: string;
+    readonly algorithm: Algorithm;
+    readonly renamings: readonly Renaming[];
+  };
+  readonly divergence?: Divergence;
 }
 
 /** The parsed definitions of a fresh translation. */
@@ -32,43 +57,85 @@ type FreshUnits = ReturnType<typeof parseUnits> & Required<Pick<ParsedFile, "tra
  * Parses the modules of a file.
  *
  * If the file has a PlusCal algorithm without a translation, or with a stale one (W207), a fresh translation is used,
- * with spans in the algorithm. Any other translation is kept, with a warning if it was edited (W208), needs a
+ * with spans in the algorithm. The translation in the file is kept if it is current, was edited (W208), needs a
  * translator option (W210), or the algorithm does not translate (W211). Its definitions that match the fresh
- * translation get their spans in the algorithm.
+ * translation get their spans in the algorithm. In doubt (W216) the algorithm is read. `choice` overrides all this.
  */
-export function parseFile(text: string, file: string): ParsedFile {
+export function parseFile(text: string, file: string, choice: TextChoice = {}): ParsedFile {
   const found = findAlgorithm(text);
   if (found === null) return parse(text, file);
+  const ignored = found.others.map((end) =>
+    moduleDiagnostic("W219", undefined, { file, start: end - "algorithm".length, end }),
+  );
   const { translation: existing } = found;
-  if (existing?.body == null || !hasTranslation(text, found)) return withoutTranslation(text, file, found);
-  const { start, end } = existing.body;
+  const parsed =
+    existing?.body == null || !hasTranslation(text, found)
+      ? withoutTranslation(text, file, found)
+      : withWrittenTranslation(text, file, found, { head: existing.head, ...existing.body }, choice);
+  return withDiagnostics(parsed, ignored);
+}
+
+/** The BEGIN TRANSLATION line, and the offsets of the text below it. */
+interface Markers {
+  readonly head: { readonly text: string; readonly start: number };
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Parses a file that has an algorithm and a translation. */
+function withWrittenTranslation(
+  text: string,
+  file: string,
+  found: Found,
+  markers: Markers,
+  choice: TextChoice,
+): ParsedFile {
+  const { head, start, end } = markers;
   const parsed = parse(text, file);
   // the existing translation may have been made with -label
   const translateWith = (options: Partial<Options>): ReturnType<typeof translate> =>
     translate(text, file, found, { ...options, addLabels: true });
+  const untranslatable = (errors: readonly Diagnostic[]): ParsedFile =>
+    withDiagnostics(parsed, choice.pluscal === "algorithm" ? errors : errors.map(asWarning));
   const { translation, diagnostics } = translateWith({});
-  if (translation === null) return withDiagnostics(parsed, diagnostics.map(asWarning));
+  if (translation === null) return untranslatable(diagnostics);
   const fresh = parseTranslation(translation);
-  if (hasErrors(fresh.diagnostics))
-    return withDiagnostics(parsed, [...diagnostics, ...fresh.diagnostics].map(asWarning));
-  const name = translation.name.text;
+  if (hasErrors(fresh.diagnostics)) return untranslatable([...diagnostics, ...fresh.diagnostics]);
   const units = unitsBetween(parsed.modules, start, end);
   const { alike, different } = compareDefinitions(fresh.units, units);
-  const written = { head: existing.head.text, text: text.slice(start, end), units, different };
+  const written = { head: head.text, text: text.slice(start, end), units, different };
   const status = translationStatus(found, translation, written, (options) => translateWith(options).translation);
-  if (status.kind === "stale") {
-    // blank out the stale translation, so that all other offsets stay the same
+  const fromTranslation = (): ParsedFile => {
+    const replaced = new Set(units.filter((unit) => unit.kind === "operator" && alike.has(unit.name.text)));
+    return withAlgorithmSpans(parsed, fresh, replaced);
+  };
+  // blank out the translation, so that all other offsets stay the same
+  const fromAlgorithm = (): ParsedFile => {
     const rest = parse(text.slice(0, start) + written.text.replace(/[^\r\n]/g, " ") + text.slice(end), file);
-    const warning = moduleDiagnostic("W207", { name }, translation.name.span);
-    return withDiagnostics(withFreshUnits(rest, fresh, existing.head.start), [...diagnostics, warning]);
-  }
-  const span = { file, start: existing.head.start, end: existing.head.start + existing.head.text.length };
-  const replaced = new Set(units.filter((unit) => unit.kind === "operator" && alike.has(unit.name.text)));
-  return withDiagnostics(withAlgorithmSpans(parsed, fresh, replaced), [
-    ...diagnostics,
-    ...(status.kind === "edited" ? [moduleDiagnostic("W208", { name }, span)] : []),
-    ...(status.kind === "option" ? [moduleDiagnostic("W210", { name, option: status.option }, span)] : []),
-  ]);
+    return withFreshUnits(rest, fresh, head.start);
+  };
+  if (status.kind === "current") return withDiagnostics(fromTranslation(), diagnostics);
+
+  const checked = choice.pluscal ?? defaultText(status, choice);
+  const about = { name: translation.name.text, checked };
+  const headSpan = { file, start: head.start, end: head.start + head.text.length };
+  const warnings = (): readonly Diagnostic[] => {
+    if (status.kind === "stale") return [moduleDiagnostic("W207", about, translation.name.span)];
+    if (status.kind === "edited") return [moduleDiagnostic("W208", about, headSpan)];
+    if (status.kind === "option") return [moduleDiagnostic("W210", { ...about, option: status.option }, headSpan)];
+    if (status.kind !== "differs") return [];
+    const first = units.find((unit) => unit.kind === "operator" && different.includes(unit.name.text));
+    const span = first?.kind === "operator" ? first.name.span : headSpan;
+    return [moduleDiagnostic("W216", { ...about, checked: choice.pluscal ?? null, different }, span)];
+  };
+  const result = checked === "algorithm" ? fromAlgorithm() : fromTranslation();
+  const divergence = { file, status: status.kind, text: checked };
+  return withDiagnostics({ ...result, divergence }, [...diagnostics, ...warnings()]);
+}
+
+function defaultText({ kind }: TranslationStatus, { inDoubt = "algorithm" }: TextChoice): PlusCalText {
+  if (kind === "differs") return inDoubt;
+  return kind === "stale" ? "algorithm" : "translation";
 }
 
 /** An error in an algorithm does not block the translation in the file: to TLA+, the algorithm is a comment. */
@@ -158,7 +225,7 @@ function withAlgorithmSpans(result: ParseResult, fresh: FreshUnits, alike: Reado
  * span of the algorithm's name. Generated subexpressions such as UNCHANGED keep their spans in the translation.
  */
 function parseTranslation(translation: Translation): FreshUnits {
-  const { name, definitions, owners } = translation;
+  const { name, definitions, owners, renamings } = translation;
   const file = `<translation of ${name.span.file}>`;
   const { text, placeOf } = printed(definitions, file);
   const parsed = parseUnits(text, "");
@@ -181,7 +248,7 @@ function parseTranslation(translation: Translation): FreshUnits {
       return withSpan({ ...unit, name: named }, named.span);
     }),
     diagnostics: syntaxErrors.length > 0 ? syntaxErrors : diagnostics,
-    translated: { file, text, algorithm: { ...owners, steps } },
+    translated: { file, text, algorithm: { ...owners, steps }, renamings },
   };
 }
 

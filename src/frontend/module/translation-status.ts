@@ -1,13 +1,17 @@
 import { checksumOf, type Found, linesOf, type Options, type Translation } from "../pluscal/index.ts";
 import { parseUnits } from "../syntax/index.ts";
-import type { ExprNode, Unit } from "../syntax/tree.ts";
-import { compareDefinitions } from "./compare-definitions.ts";
+import type { Unit } from "../syntax/tree.ts";
+import { type Comparison, compareDefinitions } from "./compare-definitions.ts";
+import { showsEdit } from "./shows-edit.ts";
 
-/** How the translation in a file relates to its algorithm. Only a stale one is replaced by a fresh translation. */
+/** How the translation in a file relates to its algorithm. */
 export type TranslationStatus =
-  | { readonly kind: "current" | "stale" | "edited" }
+  /** "current": the definitions are equal. "stale": it is a translator's unedited output for an earlier algorithm.
+   *  "exempt": the user has switched the comparison off with `\in STRING`. "differs": the file does not show which of
+   *  the two was changed, or both were. `isExact` is that of the `Comparison` with another form of translation. */
+  | { readonly kind: "current" | "stale" | "edited" | "exempt" | "differs"; readonly isExact?: boolean }
   /** It is the translation under an option that the file does not state. */
-  | { readonly kind: "option"; readonly option: string };
+  | { readonly kind: "option"; readonly option: string; readonly isExact: boolean };
 
 /** The translation in a file. */
 export interface WrittenTranslation {
@@ -19,12 +23,15 @@ export interface WrittenTranslation {
   readonly different: readonly string[];
 }
 
+/** The result of comparing a text with its checksum. "exempt": the user has written `\in STRING`. */
+type Evidence = "unchanged" | "changed" | "exempt" | "unknown";
+
 /**
  * Decides whether the algorithm or its translation has changed since the translator ran.
  *
- * The BEGIN TRANSLATION line may record a checksum of each. "current" requires equal syntax trees, or a checksum that
- * the user has switched off with `\in STRING`. A matching checksum is not enough: it misses indentation, most options,
- * and all of a `--fair` algorithm. `translateWith` translates the algorithm under other options.
+ * The BEGIN TRANSLATION line may record a checksum of each. They only explain a difference between the definitions: that
+ * of the text changes with its layout, and that of the algorithm misses most options, and in some releases indentation.
+ * `translateWith` translates the algorithm under other options.
  */
 export function translationStatus(
   found: Found,
@@ -32,78 +39,87 @@ export function translationStatus(
   written: WrittenTranslation,
   translateWith: (options: Partial<Options>) => Translation | null,
 ): TranslationStatus {
-  const algorithmChecksum = recordedChecksum("p(?:lus)?cal", written.head);
-  const textChecksum = recordedChecksum("tla\\+?", written.head);
-  const isTextUntouched = textChecksum === checksumOf(written.text.replace(/\r?\n/g, ""));
-  const isTextEdited = textChecksum !== null && textChecksum !== "any" && !isTextUntouched;
-  if (algorithmChecksum === "any") return { kind: isTextEdited ? "edited" : "current" };
-  const hasChecksum = algorithmChecksum !== null && !found.fair;
-  // the checksum depends on the fairness option that the translator was given
-  const fairnessOptions = ["", "weak", "strong"] as const;
-  if (hasChecksum && fairnessOptions.every((fairness) => fresh.checksum(fairness) !== algorithmChecksum))
-    return { kind: "stale" };
-  if (isTextEdited) return { kind: "edited" };
   if (written.different.length === 0) return { kind: "current" };
+  const text = textEvidence(written);
+  const algorithm = algorithmEvidence(found, fresh, written.head);
+  if (algorithm === "exempt") return { kind: text === "changed" ? "edited" : "exempt" };
+  if (text === "changed") return { kind: algorithm === "changed" ? "differs" : "edited" };
 
-  // The definitions differ, although no checksum shows a change. A command-line option may explain that.
-  const differences = (options: Partial<Options>): readonly string[] => {
-    const { definitions } = translateWith(options) ?? fresh;
-    return compareDefinitions(parseUnits(linesOf(definitions).join("\n"), "").units, written.units).different;
-  };
-  const sameSteps = written.different.every(
-    (name) => frameDefinitions.has(name) && !(name === "Next" && fresh.nextIsStep),
+  const compare = ({ definitions }: Translation): Comparison =>
+    compareDefinitions(parseUnits(linesOf(definitions).join("\n"), "").units, written.units);
+  const old = algorithm === "unknown" && text === "unknown" ? translateWith({ unsimplified: true }) : null;
+  const asOld = old && compare(old);
+  if (asOld?.different.length === 0) return { kind: "current", isExact: asOld.isExact };
+  const isFrame = (name: string): boolean => frameDefinitions.has(name) && !(name === "Next" && fresh.nextIsStep);
+  const sameSteps = written.different.every(isFrame);
+  const unsimplified = !sameSteps && asOld?.different.every(isFrame) === true;
+  const frameOptions = commandLines.filter(
+    ([, { fairness }]) => (sameSteps || unsimplified) && !(fairness && fresh.statesFairness),
   );
-  const candidates = sameSteps ? commandLines.filter(([, { fairness }]) => !(fairness && fresh.statesFairness)) : [];
-  const [option] = candidates.find(([, options]) => differences(options).length === 0) ?? [];
-  if (option !== undefined) return { kind: "option", option };
-  if (isTextUntouched) return { kind: "stale" };
-  if (hasChecksum) return { kind: textChecksum === "any" ? "current" : "edited" };
+  for (const [option, options] of [...frameOptions, ...labelRoots(written)]) {
+    const other = translateWith({ ...options, unsimplified }) ?? fresh;
+    const { different, isExact } = compare(other);
+    if (different.length === 0 && algorithmEvidence(found, other, written.head) !== "changed")
+      return { kind: "option", option, isExact };
+  }
 
-  // No checksum decides. Keep anything that a translator would not write: dropping a disjunct that was added to Next
-  // would hide behaviours.
+  if (text === "unchanged") {
+    // the standard translator has a fault of its own, and takes the first algorithm even above the module
+    const mayBeCurrent = algorithm === "unchanged" || fresh.deviates || found.others.some((at) => at < found.start);
+    return { kind: mayBeCurrent ? "differs" : "stale" };
+  }
+  if (algorithm === "unchanged") return { kind: text === "exempt" ? "exempt" : "edited" };
+  if (algorithm === "changed") return { kind: "differs" };
   const hasCustomNext =
-    sameSteps && [true, false].every((stutterWhenDone) => differences({ stutterWhenDone }).includes("Next"));
-  const isCustom = hasCustomNext || hasCustomSpec(written.units) || hasAddedDefinition(written.units);
-  return { kind: isCustom ? "edited" : "stale" };
+    sameSteps &&
+    [true, false].every((stutterWhenDone) =>
+      compare(translateWith({ stutterWhenDone }) ?? fresh).different.includes("Next"),
+    );
+  return { kind: hasCustomNext || showsEdit(written) ? "edited" : "differs" };
 }
 
-function hasCustomSpec(units: readonly Unit[]): boolean {
-  return units.some((unit) => unit.kind === "operator" && unit.name.text === "Spec" && !isGenerated(unit.body));
+/** Compares a translation with its `chksum(tla)`. */
+export function textEvidence({ head, text }: Pick<WrittenTranslation, "head" | "text">): Evidence {
+  return evidenceOf("tla\\+?", head, (sum) =>
+    sum === checksumOf(text.replace(/\r?\n/g, "")) ? "unchanged" : "changed",
+  );
 }
 
-/** A translator ends with Spec and Termination. The model may use a definition that was added below them. */
-function hasAddedDefinition(units: readonly Unit[]): boolean {
-  const names = units.flatMap((unit) => (unit.kind === "operator" || unit.kind === "function" ? [unit.name.text] : []));
-  return names.includes("Spec") && names.slice(names.indexOf("Spec") + 1).some((name) => name !== "Termination");
+function algorithmEvidence({ fair }: Found, translation: Translation, head: string): Evidence {
+  return evidenceOf("p(?:lus)?cal", head, (sum) => {
+    if (fair && sum === checksumOf("fair")) return "unknown"; // the same for all `--fair` algorithms
+    // the checksum depends on the fairness option that the translator was given
+    const fairnessOptions = ["", "weak", "strong"] as const;
+    return fairnessOptions.some((fairness) => translation.checksums(fairness).includes(sum)) ? "unchanged" : "changed";
+  });
+}
+
+/** Reads `chksum(subject) = "12ab"` or `chksum(subject) \in STRING` from the BEGIN TRANSLATION line. */
+function evidenceOf(subject: string, head: string, compare: (sum: string) => Evidence): Evidence {
+  const found = new RegExp(`ch(?:ec)?ksum\\(${subject}\\)\\s*(?:=\\s*"([0-9a-f]+)"|\\\\in)`, "i").exec(head);
+  if (found === null) return "unknown";
+  return found[1] === undefined ? "exempt" : compare(found[1].toLowerCase());
 }
 
 /** The definitions that translator options change, and that people extend. */
-const frameDefinitions: ReadonlySet<string> = new Set(["vars", "Next", "Spec"]);
+const frameDefinitions: ReadonlySet<string> = new Set(["vars", "Terminating", "Next", "Spec"]);
+
+type CommandLine = readonly [flag: string, options: Partial<Options>];
 
 /** Options on the translator's command line leave no mark in the file: translating with -wf gives the same text,
  *  checksums included, as translating `fair process` and then deleting `fair`. */
-const commandLines: readonly (readonly [flag: string, options: Partial<Options>])[] = [
+const commandLines: readonly CommandLine[] = [
   ["-wf", { fairness: "weak" }],
   ["-sf", { fairness: "strong" }],
   ["-wfNext", { fairness: "next" }],
   ["-noDoneDisjunct", { stutterWhenDone: false }],
 ];
 
-/** Whether a formula has the form of a translator's Spec. */
-function isGenerated(e: ExprNode): boolean {
-  const isName = (item: ExprNode, name: string): boolean => item.kind === "name" && item.path[0].name.text === name;
-  if (e.kind === "junction") return e.operator === "and" && e.items.every(isGenerated);
-  if (e.kind === "quantifier" || e.kind === "let") return isGenerated(e.body);
-  if (e.kind === "operator-application") return e.operator.text === "[]" && isGenerated(e.arguments[0]);
-  if (e.kind === "box-action") return isName(e.action, "Next");
-  return e.kind === "fairness" || isName(e, "Init");
-}
-
-/**
- * Reads a checksum from the BEGIN TRANSLATION line: "12ab" for `chksum(subject) = "12ab"`, "any" for
- * `chksum(subject) \in STRING`, and null if there is neither.
- */
-function recordedChecksum(subject: string, head: string): string | null {
-  const found = new RegExp(`ch(?:ec)?ksum\\(${subject}\\)\\s*(?:=\\s*"([0-9a-f]+)"|\\\\in)`, "i").exec(head);
-  return found === null ? null : (found[1]?.toLowerCase() ?? "any");
+/** Returns the `-labelRoot` that may explain why the first added label has another name in the file. */
+function labelRoots({ different }: WrittenTranslation): readonly CommandLine[] {
+  if (!different.includes("Lbl_1")) return [];
+  const labelRoot = different.find((name) => name !== "Lbl_1" && /^\w*\D1$/.test(name) && !name.startsWith("Lbl_"));
+  return labelRoot === undefined
+    ? []
+    : [[`-labelRoot ${labelRoot.slice(0, -1)}`, { labelRoot: labelRoot.slice(0, -1) }]];
 }

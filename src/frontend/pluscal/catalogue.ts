@@ -84,6 +84,12 @@ export const plusCalCatalogue = {
       `every process chooses '${p.name}' using the '${p.other}' of one fixed process, so initial states may be missing`,
     hint: "the standard PlusCal translator does the same; choose the value in a first step, using 'with'",
   },
+  W143: {
+    severity: "warning",
+    text: (p: { kind: string; from: string; to: string; owner: string }) =>
+      `this does not refer to the ${p.kind} '${p.from}'${p.owner === "" ? "" : ` of ${p.owner}`}, which the translation renames to '${p.to}'`,
+    hint: "the translation makes all names unique; give it a name of its own in the algorithm",
+  },
   E156: { text: (p: { opening: string }) => `this '${p.opening}' is not closed before the expression ends` },
   E158: { text: () => "'=' compares; an assignment is written ':='" },
   E159: {

@@ -2,7 +2,7 @@
 // match. It is the CRC of the translator's syntax tree, printed as a TLA+ record. This file reproduces that text byte
 // for byte, so every irregular space and line break below is deliberate.
 import type { Block } from "./block.ts";
-import { checksumOf } from "./checksum.ts";
+import { checksumOf } from "../../base/checksum.ts";
 import { type Group, groups, hasLabels, initialValue, Splitter } from "./steps.ts";
 import {
   type Algorithm,
@@ -17,12 +17,14 @@ import {
 import { sortedByName } from "./write-step.ts";
 
 /**
- * Computes `chksum(pcal)`. The tree is printed after translation, when jumps have become assignments to `pc` and
- * `stack` in some statement lists but not in others. Comments and locations are not included. A `--fair` algorithm is
- * described by the word "fair" alone. `withPc` says whether the translation has the variable `pc`.
+ * Computes `chksum(pcal)` as the translators of tla2tools 1.8 and of 1.7.1 to 1.7.4 do, in this order. The tree is
+ * printed after translation, when jumps have become assignments to `pc` and `stack` in some statement lists but not in
+ * others. Comments and locations are not included. Only 1.8 includes the columns of bullets, and it describes a `--fair`
+ * algorithm by the word "fair" alone. `withPc` says whether the translation has the variable `pc`.
  */
-export function checksumOfAlgorithm(algorithm: Algorithm, withPc: boolean): string {
-  return checksumOf(algorithm.fair ? "fair" : new Describer(algorithm, withPc).algorithm());
+export function checksumsOfAlgorithm(algorithm: Algorithm, withPc: boolean): readonly string[] {
+  const tree = new Describer(algorithm, withPc).algorithm();
+  return [algorithm.fair ? "fair" : tree, tree.replace(/"\(col\d+\) (?=\/\\\\"|\\\\\/")/g, '"')].map(checksumOf);
 }
 
 const quoted = (names: readonly string[]): string => `<<${names.map((name) => `"${name}"`).join(", ")}>>`;

@@ -9,6 +9,8 @@ export interface Found {
   /** The offset after the comment that holds the algorithm. */
   readonly end: number;
   readonly translation: FoundTranslation | null;
+  /** The offsets after `--algorithm` of the other algorithms above the module or inside it. */
+  readonly others: readonly number[];
 }
 
 export interface FoundTranslation {
@@ -26,18 +28,32 @@ const afterName: ReadonlySet<string> = new Set(
 /** The maximum number of `--algorithm` mentions to examine. A text about PlusCal may have a few before the real one. */
 const maxMentions = 100;
 
-/** Finds the algorithm of a file; null if there is none. A mere mention of `--algorithm` does not count. */
+/**
+ * Finds the algorithm of a file: the first one inside a module, or else the first one; null if there is none. A mere
+ * mention of `--algorithm` does not count.
+ */
 export function findAlgorithm(text: string): Found | null {
+  const all = algorithmsIn(text);
+  if (all.length === 0) return null;
+  const moduleStart = Math.max(0, text.search(/---- *MODULE\b/));
+  const footer = text.lastIndexOf("====");
+  const beforeFooter = all.filter(({ start }) => footer < moduleStart || start < footer);
+  const { fair, start } = beforeFooter.find((one) => one.start > moduleStart) ?? all[0];
+  const others = beforeFooter.map((one) => one.start).filter((offset) => offset !== start);
+  return { fair, start, end: endOfComment(text, start), translation: findTranslation(text, moduleStart), others };
+}
+
+function algorithmsIn(text: string): readonly Pick<Found, "fair" | "start">[] {
   const mentions = /--(fair\s+)?algorithm(?=[\s(])/g;
+  const algorithms: Pick<Found, "fair" | "start">[] = [];
   for (let i = 0; i < maxMentions; i++) {
     const found = mentions.exec(text);
-    if (found === null) return null;
+    if (found === null) break;
     const start = mentions.lastIndex;
     const [, tokenAfterName] = scan(text, "", start, 2);
-    if (!afterName.has(tokenAfterName?.text ?? "")) continue;
-    return { fair: found[1] !== undefined, start, end: endOfComment(text, start), translation: findTranslation(text) };
+    if (afterName.has(tokenAfterName?.text ?? "")) algorithms.push({ fair: found[1] !== undefined, start });
   }
-  return null;
+  return algorithms;
 }
 
 /** Whether there is anything but comments between BEGIN TRANSLATION and END TRANSLATION. */
@@ -59,8 +75,10 @@ function endOfComment(text: string, start: number): number {
   return text.length;
 }
 
-function findTranslation(text: string): FoundTranslation | null {
-  const begin = /^.*\bBEGIN +TRANSLATION\b.*$/m.exec(text);
+function findTranslation(text: string, from: number): FoundTranslation | null {
+  const heads = /^.*\bBEGIN +TRANSLATION\b.*$/gm;
+  heads.lastIndex = from;
+  const begin = heads.exec(text);
   if (begin === null) return null;
   const after = begin.index + begin[0].length;
   const lineBreakLength = /^\r?\n?/.exec(text.slice(after, after + 2))?.[0].length ?? 0;

@@ -14,6 +14,8 @@ export interface Options {
   readonly stutterWhenDone: boolean;
   /** Whether `fair` may stand before the body of an algorithm without processes, as in PlusCal 1.5. */
   readonly fairBody: boolean;
+  /** Write `pc` and `Termination` even if no process can end, as translators did before PlusCal 1.5. */
+  readonly unsimplified?: boolean;
 }
 
 const fairness: ReadonlyMap<string, Options["fairness"]> = new Map([

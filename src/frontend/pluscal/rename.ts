@@ -1,3 +1,4 @@
+import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { type Block, isField, rewrite, type Token, word } from "./block.ts";
 import { plusCalDiagnostic } from "./catalogue.ts";
@@ -37,6 +38,16 @@ interface Entry {
   name: string;
 }
 
+/** A label or variable that has another name in the translation. */
+export interface Renaming {
+  readonly kind: "label" | "variable";
+  readonly from: string;
+  readonly to: string;
+  /** The process or procedure that declares it, as in "process left"; empty for the algorithm. */
+  readonly owner: string;
+  readonly span: Span;
+}
+
 /**
  * Makes the names of an algorithm unique, since they all share one TLA+ module. `report` has a comment for each
  * renaming. Two declarations of a name in one scope are an error (E150). With `forChecksum`, the label in
@@ -48,6 +59,9 @@ export function rename(
 ): {
   readonly algorithm: Algorithm;
   readonly report: readonly string[];
+  readonly renamings: readonly Renaming[];
+  /** Whether such a label was renamed. */
+  readonly deviates: boolean;
   readonly diagnostics: readonly Diagnostic[];
 } {
   const table = new NameTable(forChecksum);
@@ -79,12 +93,15 @@ export function rename(
     processes: processes?.map((p) => ({ ...table.part(p), name: table.token("Process", p.name, "") })) ?? null,
     body: table.statements(algorithm.body, ""),
   };
-  return { algorithm: renamed, report, diagnostics: table.diagnostics };
+  const { renamings, deviates, diagnostics } = table;
+  return { algorithm: renamed, report, renamings, deviates, diagnostics };
 }
 
 /** Used in three phases: add all declarations, call `makeUnique`, and then rewrite the parts of the algorithm. */
 class NameTable {
   readonly diagnostics: Diagnostic[] = [];
+  readonly renamings: Renaming[] = [];
+  deviates = false;
   readonly #entries: Entry[] = [];
   readonly #forChecksum: boolean;
   #changed: readonly Entry[] = []; // the entries that were renamed
@@ -133,7 +150,10 @@ class NameTable {
         if (entry.name === entry.id || entry.at === null) continue;
         const owner =
           entry.scope === "" ? "" : ` of ${procedures.has(entry.scope) ? "procedure" : "process"} ${entry.scope}`;
-        const { row, column } = entry.at;
+        const { row, column, span } = entry.at;
+        const renaming = { from: entry.id, to: entry.name, owner: owner.slice(" of ".length), span };
+        if (kind !== "Procedure" && kind !== "Process")
+          this.renamings.push({ kind: kind === "Label" ? "label" : "variable", ...renaming });
         report.push(`\\* ${kind} ${entry.id}${owner} at line ${row + 1} col ${column + 1} changed to ${entry.name}`);
       }
     });
@@ -202,6 +222,7 @@ class NameTable {
       const { after } = named;
       const procedure = this.#nameOf(named.procedure, "", "Procedure");
       if (after.kind !== "goto" || this.#forChecksum) return { ...named, procedure };
+      this.deviates ||= label(after.target.text) !== after.target.text;
       return { ...named, procedure, after: { ...after, target: goto(after.target) } };
     });
   }

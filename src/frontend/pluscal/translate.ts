@@ -4,14 +4,14 @@ import type { Algorithm as TraceAlgorithm } from "../../core/trace/algorithm.ts"
 import { addLabels } from "./add-labels.ts";
 import type { Block } from "./block.ts";
 import { checkReferences } from "./check-references.ts";
-import { checksumOfAlgorithm } from "./checksum-of-algorithm.ts";
+import { checksumsOfAlgorithm } from "./checksum-of-algorithm.ts";
 import { expandMacros } from "./expand-macros.ts";
 import type { Found } from "./find-algorithm.ts";
 import { knownTraps } from "./known-traps.ts";
 import { type Options, readOptions } from "./options.ts";
 import { parseAlgorithm } from "./parse-algorithm.ts";
 import { Refusal } from "./reader.ts";
-import { rename } from "./rename.ts";
+import { rename, type Renaming } from "./rename.ts";
 import { scan } from "./scan.ts";
 import { type Algorithm, allStatements, expressionsOf, type Variable } from "./tree.ts";
 import { formOf, writeAlgorithm } from "./write-algorithm.ts";
@@ -32,11 +32,14 @@ export interface Translation {
   readonly statesFairness: boolean;
   /** Whether Next is the algorithm's only step, and not a disjunction of named steps. */
   readonly nextIsStep: boolean;
+  readonly renamings: readonly Renaming[];
+  /** Whether the standard translator writes other steps, because it overlooks a renamed label; see `rename`. */
+  readonly deviates: boolean;
   /**
    * Returns the `chksum(pcal)` that the standard translator writes when it is run with this fairness; by default, that
-   * of the options. It costs half as much as the translation.
+   * of the options. There is one for each line of releases, the newest first. It costs half as much as the translation.
    */
-  readonly checksum: (fairness?: Options["fairness"]) => string;
+  readonly checksums: (fairness?: Options["fairness"]) => readonly string[];
 }
 
 /**
@@ -66,19 +69,21 @@ export function translate(
     const renamed = rename(algorithm);
     const errors = [...(mayAddLabels ? [] : missing), ...checkReferences(algorithm), ...renamed.diagnostics];
     if (errors.length > 0) return failed(errors);
-    const form = formOf(parsed, algorithm);
+    const form = options.unsimplified === true ? { withPc: true, canTerminate: true } : formOf(parsed, algorithm);
     return {
       translation: {
         name: parsed.name,
         report: renamed.report,
+        renamings: renamed.renamings,
+        deviates: renamed.deviates,
         expressions: expressionsOf(parsed),
         define: parsed.definitions,
         statesFairness: options.fairness !== "" || declaresFairness(parsed),
         nextIsStep: !form.withPc && parsed.processes === null,
         owners: ownersIn(renamed.algorithm, form.withPc),
         definitions: writeAlgorithm(withFairness(renamed.algorithm, options.fairness), form, options),
-        checksum: (fairness = options.fairness) =>
-          checksumOfAlgorithm(withFairness(rename(algorithm, true).algorithm, fairness), form.withPc),
+        checksums: (fairness = options.fairness) =>
+          checksumsOfAlgorithm(withFairness(rename(algorithm, true).algorithm, fairness), form.withPc),
       },
       diagnostics: [...warnings, ...knownTraps(algorithm)],
     };

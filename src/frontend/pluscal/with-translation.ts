@@ -1,4 +1,4 @@
-import { checksumOf } from "./checksum.ts";
+import { checksumOf } from "../../base/checksum.ts";
 import type { Found } from "./find-algorithm.ts";
 import { linesOf } from "./print.ts";
 import type { Translation } from "./translate.ts";
@@ -6,16 +6,15 @@ import type { Translation } from "./translate.ts";
 /**
  * Returns the file's text with the translation between the lines BEGIN TRANSLATION and END TRANSLATION, which are added
  * after the algorithm if they are missing. Nothing else changes. The BEGIN line records the checksums by which other
- * tools detect changes, unless it says `\in STRING`.
+ * tools detect changes, unless it says `\in STRING`. If the translation in the file `isCurrent`, it keeps its layout.
  */
-export function withTranslation(text: string, found: Found, translation: Translation): string {
+export function withTranslation(text: string, found: Found, translation: Translation, isCurrent = false): string {
   const lineBreak = /\r?\n/.exec(text)?.[0] ?? "\n";
   const { translation: old, end } = found;
   const written = old?.body == null ? [] : text.slice(old.body.start, old.body.end).split(/\r?\n/).slice(0, -1);
   const current = [...translation.report, ...linesOf(translation.definitions).map((line) => line.trimEnd()), ""];
-  // keep an existing translation that differs only in layout
-  const lines = withoutBlanks(written) === withoutBlanks(current) ? written : current;
-  const sums = { pcal: translation.checksum(), tla: checksumOf(lines.join("")) };
+  const lines = isCurrent && withoutBlanks(written) === withoutBlanks(current) ? written : current;
+  const sums = { pcal: translation.checksums()[0], tla: checksumOf(lines.join("")) };
   const body = lines.map((line) => `${line}${lineBreak}`).join("");
   const endLine = `\\* END TRANSLATION${lineBreak}`;
   if (old === null) {

@@ -29,8 +29,8 @@ export const quintCatalogue = {
   },
   E793: { text: (p: { feature: string }) => `${p.feature} cannot be used with a Quint spec` },
   E794: {
-    text: (p: { path: string }) => `'${p.path}' exists, and is not a translation of a Quint spec`,
-    hint: "--force overwrites it",
+    text: (p: { path: string }) => `'${p.path}' exists, and is not an unedited translation of a Quint spec`,
+    hint: "--force replaces it, and keeps a backup",
   },
 } as const satisfies Catalogue;
 

@@ -10,6 +10,7 @@ import { droppedAssumptions, findMergedName } from "./flattening-losses.ts";
 import { declarationsOf, noId, parseOutput, type QuintExpr, type QuintOutput } from "./quint-ir.ts";
 import { runCompiler } from "./run-compiler.node.ts";
 import { noLocations, type SourceLocations, sourcePlaces } from "./source-places.ts";
+import { sealOf } from "../../base/seal.ts";
 import { type Entry, header, translateModule } from "./translate-module.ts";
 
 /** The arguments with which `readModel` reads a Quint spec. */
@@ -18,7 +19,7 @@ export interface TranslatedSpec {
   readonly host: FileHost;
   /** The TLA+ name of each `further` formula of `translateSpec`. */
   readonly names: ReadonlyMap<string, string>;
-  /** E794 for each file on disk that the translation would overwrite, unless that file is an earlier translation. */
+  /** E794 for each file on disk that the translation would overwrite, unless that file is an unedited translation. */
   readonly conflicts: readonly Diagnostic[];
   readonly warnings: readonly Diagnostic[];
 }
@@ -197,7 +198,10 @@ function toTranslatedSpec(
     names: new Map(further.map((entry, i) => [texts[i], entries.get(entry) ?? entry.preferredName])),
     warnings: compiled.warnings,
     conflicts: [spec, config]
-      .filter((path) => host.read(path)?.startsWith(header) === false)
+      .filter((path) => hasOwnText(host.read(path)))
       .map((path) => quintDiagnostic("E794", { path }, noSpan)),
   };
 }
+
+const hasOwnText = (text: string | null): boolean =>
+  text !== null && (!text.startsWith(header) || sealOf(text) === "broken");

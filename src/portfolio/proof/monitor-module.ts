@@ -41,7 +41,7 @@ export function monitorModule(model: Model, spec: Problem, monitored: Problem): 
   const overrides = { init: nameOf(monitored.init), next: nameOf(monitored.next), invariants, checkDeadlock: false };
   const written = writtenExpressions(model);
   const original = written.config && { ...written.config, properties: [] };
-  const { libraries, deterministicGuess } = model.request;
+  const { libraries, deterministicGuess, pluscal, inDoubt } = model.request;
   return {
     lines: [...written.definitions, `VARIABLES ${variables.join(", ")}`, "", ...printed.lines],
     names: [...taken, ...variables, ...printed.names],
@@ -52,7 +52,7 @@ export function monitorModule(model: Model, spec: Problem, monitored: Problem): 
         certificate,
         config,
         problem: monitored,
-        request: { spec: model.files.spec, libraries, deterministicGuess },
+        request: { spec: model.files.spec, libraries, deterministicGuess, pluscal, inDoubt },
       };
     },
   };

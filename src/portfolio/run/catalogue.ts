@@ -108,8 +108,9 @@ export const runCatalogue = {
     hint: "an algorithm is written in a comment and begins with --algorithm Name",
   },
   E719: {
-    text: (p: { path: string }) => `the translation in '${p.path}' was edited manually`,
-    hint: "--force overwrites it",
+    text: (p: { path: string; isEdited: boolean }) =>
+      `the translation in '${p.path}' ${p.isEdited ? "was edited" : "may contain edits"}`,
+    hint: "--force replaces it, and keeps a backup",
   },
   E730: {
     text: (p: { name: string; option: string }) =>

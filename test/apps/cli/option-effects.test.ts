@@ -180,7 +180,7 @@ async function expectEffectOrWarning(command: CommandName, option: string): Prom
   if (example === undefined) throw new Error("option-examples.ts needs an example");
   const [value, context = ""] = example.split("|");
   const base = context.trim().startsWith("@") ? context : `${baseLines[command]} ${context}`;
-  const line = option === "library" ? base.replace("M.tla", "Uses.tla") : base;
+  const line = base.replace("M.tla", { library: "Uses.tla", pluscal: "Differs.tla" }[option] ?? "M.tla");
   const settings = settingsOf(command, `${line} --${option} ${value}`);
   if (settings.ignored.some(({ message }) => message.startsWith(`--${option} has no effect`))) return;
   if (option === "workers" || option === "seed") {

@@ -206,7 +206,7 @@ test("prove --out writes the certificate with its configuration, and induct agre
     reason: null,
     stats: { stateBits: expect.any(Number), clauses: 1 },
   });
-  expect(readFileSync(join(first.directory, "Lock_proof.tla"), "utf8")).toBe(json.invariant);
+  expect(readFileSync(join(first.directory, "Lock_proof.tla"), "utf8")).toContain(json.invariant);
   const again = await talus.run(
     ["induct", "Lock_proof.tla", "--inv", "InductiveInvariant", "--json"],
     {},

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { findingsOf, quickFixOf, type TextEdit, viewOf } from "../../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
 import { placeOf } from "./place.ts";
+import { translated } from "../../frontend/pluscal/translated.ts";
 
 /** Returns the text after the first of these edits. Throws if there is none. */
 function applyFirst(text: string, edits: readonly TextEdit[] = []): string {
@@ -81,10 +82,7 @@ test.each([algorithm("Again", "Agan", "count"), algorithm("Again", "Again", "cuo
 );
 
 test("an outdated translation is regenerated", () => {
-  const text = algorithm("Again", "Again", "count").replace(
-    "====",
-    "\\* BEGIN TRANSLATION\nVARIABLES pc, count\nInit == count = 7\n\\* END TRANSLATION\n====",
-  );
+  const text = translated(algorithm("Again", "Again", "count")).replace("Again:", "Start: skip; Again:");
   const environment = placeOf({ "Up.tla": text });
   const outdated = findingsOf("Up.tla", environment).diagnostics.find(({ code }) => code === "W207");
   const fix = outdated === undefined ? null : quickFixOf(outdated, viewOf("Up.tla", environment));

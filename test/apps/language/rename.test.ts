@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { occurrenceAt, rename } from "../../../src/apps/language/index.ts";
 import { module } from "../cli/talus.ts";
 import { type Files, withCursor } from "./place.ts";
+import { translated, withoutChecksums } from "../../frontend/pluscal/translated.ts";
 
 const count = module(
   "Count",
@@ -54,25 +55,20 @@ test("a rename that would break the implicit substitution of an INSTANCE is reje
   expect(renamed({ "Count.tla": count, "User.tla": user }, "m")).toMatch(/INSTANCE Count has no substitution for 'n'/);
 });
 
+const algorithm = module(
+  "Up",
+  "EXTENDS Naturals",
+  "(* --algorithm Up",
+  "variable n = 0;",
+  "begin",
+  "  Go: n := n + 1;",
+  "end algorithm *)",
+  "Fine == n < 9",
+);
+const renamedVariable = (text: string) => renamed({ "Up.tla": text.replace("variable n", "variable n¦") }, "m");
+
 test("the translation of an algorithm is updated too", () => {
-  const algorithm = module(
-    "Up",
-    "EXTENDS Naturals",
-    "(* --algorithm Up",
-    "variable n¦ = 0;",
-    "begin",
-    "  Go: n := n + 1;",
-    "end algorithm *)",
-    "\\* BEGIN TRANSLATION",
-    "VARIABLES pc, n",
-    "",
-    "vars == << pc, n >>",
-    "Init == /\\ n = 0",
-    '        /\\ pc = "Go"',
-    "\\* END TRANSLATION",
-    "Fine == n < 9",
-  );
-  const after = renamed({ "Up.tla": algorithm }, "m");
+  const after = renamedVariable(translated(algorithm));
   const text = typeof after === "string" ? after : after["Up.tla"];
   expect(text).toContain("variable m = 0;\nbegin\n  Go: m := m + 1;");
   expect(text).toContain("vars == << ");
@@ -80,19 +76,9 @@ test("the translation of an algorithm is updated too", () => {
   expect(text).not.toMatch(/\bn\b/);
 });
 
-test("a manually edited translation is not overwritten", () => {
-  const algorithm = module(
-    "Up",
-    "EXTENDS Naturals",
-    "(* --algorithm Up",
-    "variable n¦ = 0;",
-    "begin",
-    "  Go: n := n + 1;",
-    "end algorithm *)",
-    '\\* BEGIN TRANSLATION (chksum(pcal) \\in STRING /\\ chksum(tla) = "12ab")',
-    "VARIABLES pc, n",
-    "Init == n = 7",
-    "\\* END TRANSLATION",
-  );
-  expect(renamed({ "Up.tla": algorithm }, "m")).toMatch(/was edited manually/);
-});
+test.each([
+  ["an edit", translated(algorithm).replace("n' = n + 1", "n' = 7")],
+  ["an edit and no checksums", withoutChecksums(translated(algorithm)).replace("n' = n + 1", "n' = 7")],
+  ["a comment", translated(algorithm).replace("Next ==", "\\* mine\nNext ==")],
+  ["the fairness of an option", translated(algorithm, { fairness: "weak" })],
+])("a translation with %s is not overwritten", (_, text) => expect(renamedVariable(text)).toMatch(/may contain edits/));

@@ -47,10 +47,10 @@ test("the translation of a PlusCal dialect is checked, with a warning", async ()
   expect((await run({ "M.tla": mail, "M.cfg": `${behaviour} INVARIANT Inv` })).summary).toBe("12 W211");
 });
 
-// W208: a definition was added, so the translation counts as edited and is kept. W207: it is stale, and is replaced.
+// W208: a definition was added, so the translation counts as edited and is kept. W216: both are checked.
 test.each<[end: readonly string[], summary: string]>([
   [["Inv == x = 0", "\\* END TRANSLATION"], "12 W208"],
-  [["\\* END TRANSLATION", "Inv == x = 0"], "0 W207"],
+  [["\\* END TRANSLATION", "Inv == x = 0"], "12 W216 W218"],
 ])("a translation without checksums that differs from its algorithm and ends with %j", async (end, expected) => {
   const lines = [
     "(* --algorithm M { variable x = 0; { while (TRUE) { x := 0 } } } *)",

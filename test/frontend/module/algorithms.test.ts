@@ -1,6 +1,6 @@
 // Whether a module is loaded from its PlusCal algorithm or from the translation in its file. The source text of the
 // definition Go shows which was used. The warnings are W206 and W209 (the algorithm is ignored), W207 (the translation
-// is stale) and W208 (it was edited).
+// is stale), W208 (it was edited) and W216 (either may be current).
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
@@ -51,9 +51,9 @@ test.each<[title: string, body: readonly string[], expected: readonly string[]]>
   ["with an empty translation", [algorithm, withMarkers("")], [goInAlgorithm]],
   ["with the translation of an older translator", [algorithm, withMarkers(translation)], [goInAlgorithm]],
   [
-    "that is newer than its translation",
+    "that differs from a translation without checksums",
     [algorithm.replace("x + 1", "x + 2"), withMarkers(translation)],
-    ["W207", "Go: x := x + 2"],
+    ["W216", "Go: x := x + 2"],
   ],
   [
     "whose translation has other parentheses, and does not print",

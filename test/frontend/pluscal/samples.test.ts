@@ -20,5 +20,5 @@ test.each(readdirSync(folder))("%s has the same translation and checksum as with
   if (translation === null) throw new Error("a translation without errors");
   const written = [...translation.report, ...linesOf(translation.definitions)].join("\n");
   expect(tokens(written)).toBe(tokens(text.slice(body.start, body.end)));
-  expect(head.text).toContain(`chksum(pcal) = "${translation.checksum()}"`);
+  expect(head.text).toContain(`chksum(pcal) = "${translation.checksums()[0]}"`);
 });

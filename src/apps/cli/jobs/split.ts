@@ -10,9 +10,9 @@ import { readSpec } from "../../../api/read-spec.ts";
 import { folderReader } from "./folder-reader.ts";
 import type { Settings } from "../settings.ts";
 import type { Terminal } from "../terminal.ts";
-import { writeInto } from "../write-files.ts";
+import { resultsFolder, writeInto } from "../write-files.ts";
 import { packedFiles } from "../../../api/jobs/bundle.ts";
-import { obsoleteFiles } from "../../../api/jobs/job-files.ts";
+import { obsoleteFiles, readRun, runFile } from "../../../api/jobs/job-files.ts";
 
 /** Runs `talus split`: writes the jobs of a check, and returns the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {
@@ -22,8 +22,12 @@ export async function split(settings: Settings, terminal: Terminal): Promise<num
   const diagnostics = diagnoseSplit(model, options);
   printDiagnostics(terminal, diagnostics, model.sources);
   if (hasErrors(diagnostics)) return exitCodeOfErrors(diagnostics);
-  const files = splitRun(model, options, sweep);
   const [folder] = settings.paths;
+  // a run.json that is not a list of jobs may be the user's
+  const isForeign = "code" in readRun(folderReader(folder));
+  const files = splitRun(model, options, sweep).map((file) =>
+    isForeign && file.name === runFile ? { ...file, replaces: null } : file,
+  );
   // the files of an earlier split are removed only after the new ones are written
   const obsolete = obsoleteFiles(folderReader(folder), files);
   const code = writeJobs(files, settings, terminal, packedFiles(model));
@@ -46,7 +50,7 @@ function writeJobs(
   terminal: Terminal,
   packed?: readonly string[],
 ): number {
-  const writeError = writeInto(folder, files);
+  const writeError = writeInto(folder, files, resultsFolder, (note) => printDiagnostics(terminal, [note]));
   if (writeError !== null) {
     printDiagnostics(terminal, [writeError]);
     return exitCodes.usage.code;

@@ -1,6 +1,8 @@
 import { type OptionTable, behaviourCommands, modelCommands } from "./option-entry.ts";
 import { combinationsOf } from "../combinations.ts";
 
+const plusCalTexts = ["algorithm", "translation"] as const;
+
 /** Options that select the model and its properties. */
 export const modelOptions = {
   config: {
@@ -23,6 +25,14 @@ export const modelOptions = {
     default: null,
     repeatable: true,
     read: (value) => ({ request: { libraries: value.list() } }),
+  },
+  pluscal: {
+    value: "TEXT",
+    text: "the text to check where a PlusCal algorithm and its translation differ (default: the current one; in doubt, both)",
+    default: null,
+    choices: plusCalTexts,
+    commands: [...behaviourCommands, "parse", "eval", "test"],
+    read: (value) => ({ request: { pluscal: value.choice(plusCalTexts) } }),
   },
   const: {
     value: "NAME=VALUE,...",

@@ -115,10 +115,10 @@ export const outputOptions = {
   },
   force: {
     value: null,
-    text: "overwrite an existing configuration",
+    text: "replace an existing configuration, and keep a backup",
     default: null,
     commands: ["init", "translate"],
-    byCommand: { translate: { text: "overwrite a translation that has been edited" } },
+    byCommand: { translate: { text: "replace a translation that may contain edits, and keep a backup" } },
     read: () => ({ options: { force: true } }),
   },
   json: { value: null, text: "print the result as a single JSON object", default: null, read: () => ({ json: true }) },

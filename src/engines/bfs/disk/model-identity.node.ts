@@ -81,9 +81,15 @@ export const guessesFreely = ({ deterministicGuess }: Model["request"], { progra
 
 /** Returns the digest of each input. Paths are left out, so the spec can be moved. An undefined input is left out
  *  too. */
-function inputsOf({ modules, sources, files, request }: Model, problem: Problem, options: StorageRequest): Digests {
+function inputsOf(model: Model, problem: Problem, options: StorageRequest): Digests {
+  const { modules, sources, files, request, divergences = [] } = model;
   const { spec: _spec, config: _config, libraries: _libraries, deterministicGuess: _guess, ...overrides } = request;
-  const settings = { ...overrides, seed: options.seed, continue: options.continue || undefined };
+  // a checkpoint without this input was made from the algorithm
+  const texts = divergences.flatMap(({ status, text }) =>
+    text === "algorithm" && (status === "stale" || status === "differs") ? [] : [text],
+  );
+  const choice = { pluscal: texts.length === 0 ? undefined : divergences.map(({ text }) => text), inDoubt: undefined };
+  const settings = { ...overrides, ...choice, seed: options.seed, continue: options.continue || undefined };
   const { environment } = problem.program.outside;
   const inputs: readonly (readonly [string, unknown])[] = [
     ["the root module", problem.program.name],

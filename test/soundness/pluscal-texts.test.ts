@@ -1,0 +1,181 @@
+// Which text of a PlusCal module is checked, and which warning says so. pluscal/Lift.tla is the output of tla2tools 1.7.4.
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import type { Checked } from "../../src/answer/index.ts";
+import { withBothTexts } from "../../src/api/with-both-texts.ts";
+import * as talus from "../../src/index.ts";
+import { modelOf, run } from "../frontend/model/project.ts";
+import { translated, withoutChecksums } from "../frontend/pluscal/translated.ts";
+
+const sample = (name: string): string =>
+  readFileSync(new URL(`pluscal/${name}.tla`, import.meta.url), "utf8").replace(`MODULE ${name}`, "MODULE M");
+const project = (text: string, invariant: string) => ({
+  "M.tla": text,
+  "M.cfg": `SPECIFICATION Spec INVARIANT ${invariant}`,
+});
+const check = async (text: string, invariant: string, request = {}): Promise<string> =>
+  (await run(project(text, invariant), request)).summary;
+
+const lift = sample("Lift");
+const forced = lift.replace("up \\/ arrive", "up \\/ arrive \\/ (open' = TRUE /\\ UNCHANGED <<floor, pc>>)");
+const inAlgorithm = (text: string): string => text.replace("(floor < 2", "(floor < 1");
+const inTranslation = (text: string): string => text.replace("IF floor < 2", "IF floor < 1");
+const harmless = (text: string): string => text.replace("(floor < 2", "(floor <= 1");
+
+// Columns: the file, and the exit code with the warnings by default, for the algorithm, and for the translation.
+test.each([
+  ["untouched", lift, "0", "0", "0"],
+  ["with another layout", lift.replace("up ==", "\nup =="), "0", "0", "0"],
+  ["with a renamed algorithm", lift.replace("algorithm lift", "algorithm hoist"), "0", "0", "0"],
+  ["edited", forced, "12 W208", "0 W208", "12 W208"],
+  ["stale", inAlgorithm(lift), "12 W207", "12 W207", "0 W207"],
+  ["edited and stale", harmless(forced), "12 W216 W218", "0 W216", "12 W216"],
+  ["stale, with another layout", inAlgorithm(lift).replace("Next ==", "Next  =="), "12 W216 W218", "12 W216", "0 W216"],
+  ["without checksums, stale", inAlgorithm(withoutChecksums(lift)), "12 W216 W218", "12 W216", "0 W216"],
+  ["without checksums, edited", inTranslation(withoutChecksums(lift)), "12 W216 W218", "0 W216", "12 W216"],
+  ["without checksums, harmless", harmless(withoutChecksums(lift)), "0 W216 W218", "0 W216", "0 W216"],
+  ["exempt", inAlgorithm(lift).replace('= "74dbf0c4"', "\\in STRING"), "0", "12", "0"],
+  ["untranslatable", lift.replace("open := TRUE", "open = TRUE"), "0 W211", "150 E158", "0 W211"],
+])("a translation of 1.7.4, %s", async (_, text, ...expected) => {
+  const results = [];
+  for (const pluscal of [undefined, "algorithm", "translation"])
+    results.push(await check(text, "OpensAtTop", { pluscal }));
+  expect(results).toEqual(expected);
+});
+
+test.each([
+  ["a helper", sample("Gate"), "12 W208"],
+  ["a group after a define block", sample("Named").replace("data ==", "(* define statement *)\ndata =="), "0 W208"],
+  ["a group of variables", sample("Named"), "0 W208"],
+  [
+    "an assumption",
+    sample("Named").replace("data == << inside >>", "ASSUME FALSE").replaceAll("data", "inside"),
+    "10 E534 W208",
+  ],
+])("a translation without checksums that has %s was edited", async (_, text, expected) =>
+  expect(await check(text, "Alone")).toContain(expected),
+);
+
+const module = (algorithm: string, ...lines: readonly string[]): string =>
+  ["---- MODULE M ----", "EXTENDS Integers", `(* --algorithm M { ${algorithm} } *)`, ...lines, "===="].join("\n");
+const loop = module("variable x = 0; process (p \\in 1..2) { a: while (TRUE) { x := 1 - x } }", "Inv == x < 2");
+
+test.each([
+  ["keeps pc", translated(loop, { unsimplified: true }), "0 W603"],
+  [
+    "writes a CASE",
+    translated(loop, { unsimplified: true }).replace('|-> "a"', '|-> CASE self \\in 1..2 -> "a"'),
+    "0 W603",
+  ],
+  ["keeps pc, with -wf", translated(loop, { unsimplified: true, fairness: "weak" }), "0 W210 W603"],
+  [
+    "was given -labelRoot",
+    translated(module("variable x = 0; { x := 1 }", "Inv == x < 2"), { labelRoot: "L" }),
+    "0 W210",
+  ],
+])("an old translator that %s", async (_, text, expected) =>
+  expect(await check(withoutChecksums(text), "Inv")).toBe(expected),
+);
+
+describe("in doubt", () => {
+  const edited = inTranslation(withoutChecksums(lift));
+  const defined = withoutChecksums(translated(module("variable x = 0; define { Inv == x = 0 } { a: x := 1 }")));
+
+  test("a text that does not load is named, and the other is checked", async () => {
+    expect(await check(defined.replace("Inv ==", "Fine =="), "Inv")).toBe("12 W216 W217");
+    expect(await check(defined.replace("Inv ==", "Fine =="), "Fine")).toBe("12 W216 W217");
+    expect(await check(defined.replace("Inv ==", "Fine =="), "Neither")).toMatch(/^151 /);
+  });
+
+  test.each(
+    Object.entries({
+      check: talus.check,
+      prove: talus.prove,
+      dfs: talus.dfs,
+      simulate: talus.simulate,
+      explain: talus.explain,
+    }),
+  )("%s needs the translation to pass", async (_, command) => {
+    const answer = await command(await modelOf(project(edited, "OpensAtTop")), { workers: 1, walks: 5 });
+    expect(talus.exitCodeOf(answer)).toBe(12);
+    expect(answer.warnings.at(-1)?.message).toContain("this result is about the translation");
+  });
+
+  test("induct needs it too", async () => {
+    const candidate = [
+      'floor \\in 0..2 /\\ open \\in BOOLEAN /\\ pc \\in {"up", "arrive", "Done"}',
+      'pc # "up" => floor = 2',
+      'open => pc = "Done"',
+    ];
+    const exitCode = async (request: object) =>
+      talus.exitCodeOf(
+        await talus.induct(await modelOf(project(edited, "OpensAtTop"), request), { candidate, workers: 1 }),
+      );
+    expect([await exitCode({ pluscal: "algorithm" }), await exitCode({})]).toEqual([0, 12]);
+  });
+
+  test("behind an INSTANCE, and beside an edited translation that stays selected", async () => {
+    const root = ["VARIABLES floor, open, pc", "INSTANCE N", "G == INSTANCE G WITH inside <- floor"];
+    const files = { ...project("", "OpensAtTop"), "M.tla": root, "N.tla": edited.replace("MODULE M", "MODULE N") };
+    const { summary } = await run({ ...files, "G.tla": sample("Named").replace("MODULE M", "MODULE G") });
+    expect(summary).toBe("12 W216 W208 W218");
+  });
+
+  test("no partial result claims a success before both have passed", async () => {
+    const drafts: number[] = [];
+    const onDraft = (draft: Checked) => void drafts.push(talus.exitCodeOf(draft));
+    await withBothTexts(await modelOf(project(edited, "OpensAtTop")), { onDraft }, async (model, options) => {
+      const answer = await talus.explore(model, { workers: 1 });
+      options.onDraft(answer);
+      return answer;
+    });
+    expect(drafts).toEqual([20, 12]);
+  });
+});
+
+describe("renamed names", () => {
+  const renamed = sample("Renamed");
+  const locals = (formula: string): string =>
+    module(
+      "process (p = 1) variable n = 0; { a: n := n + 5 } process (q = 2) variable n = 0; { b: n := n + 1 }",
+      formula,
+    );
+
+  test.each([
+    ["a label", renamed, "0 W143"],
+    ["a label, with a translation", translated(renamed), "0 W143"],
+    ["both of its names", renamed.replace('pc[1] = "Inside"', 'pc[1] = "Inside_"'), "12"],
+    ["no label", translated(renamed.replace(/Alone == .*/, "Alone == busy \\in BOOLEAN")), "0"],
+    [
+      "a label in the algorithm",
+      renamed.replace("await ~busy", 'await pc[2] # "Take"').replace(/Alone == .*/, "Alone == busy \\in BOOLEAN"),
+      "0 W143",
+    ],
+    ["a variable", locals("Alone == n < 2"), "0 W143"],
+    ["a variable, with a translation", translated(locals("Alone == n < 2")), "0 W143"],
+    ["a field of that name", locals('Alone == [n |-> pc[1]].n \\in {"a", "Done"}'), "0"],
+  ])("a formula with %s", async (_, text, expected) => expect(await check(text, "Alone")).toBe(expected));
+
+  test("in another module, and on the command line", async () => {
+    const algorithm = locals("").replace("MODULE M", "MODULE N");
+    const files = { ...project("", "Alone"), "M.tla": ["EXTENDS N", "Alone == n < 2"], "N.tla": algorithm };
+    expect((await run(files)).summary).toBe("0 W143");
+    expect(await check(locals("Alone == n_ < 9"), "Alone", { invariants: ["n < 2"] })).toBe("0 W143");
+  });
+});
+
+test.each([
+  ["above the module", sample("Draft")],
+  [
+    "above the module, with its translation",
+    sample("Draft").replace("----", "\\* BEGIN TRANSLATION\nA == 1\n\\* END TRANSLATION\n----"),
+  ],
+  [
+    "further down",
+    sample("Draft")
+      .replace(/^[^]*?(?=----)/, "")
+      .replace("====", "(* --algorithm b { { skip } } *)\n===="),
+  ],
+])("another algorithm %s hides nothing", async (_, text) =>
+  expect((await run({ "M.tla": text })).summary).toMatch(/^14 .*W219/),
+);
