@@ -1,20 +1,29 @@
 // pluscal: compares our translations of PlusCal algorithms with those of pcal.trans, as syntax trees. Input: folders with
-// specs, and the class path of TLA+'s tools. Output: a line for each difference, then the counts.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+// specs, and the class path of TLA+'s tools. Output: a line for each difference, then the counts. With
+// --checkouts, it judges the translations that the files of repositories.tsv already have.
+import { readFileSync } from "node:fs";
+import { basename } from "node:path";
 import { parseArgs } from "node:util";
 import { findAlgorithm, linesOf, translate } from "../../src/frontend/pluscal/index.ts";
 import { translationSum } from "../../test/fuzz/translation-sum.ts";
 import { modulesOf } from "../modules-of.ts";
-import { runProcessSync } from "../run-process.ts";
+import { judgeTranslations } from "./judge-translations.ts";
+import { referenceTranslation } from "./reference-translation.ts";
 
 /** The command line. Returns the exit code: 0, or 1 if the translators differ; 64 for wrong usage. */
-export function main(args: readonly string[]): number {
-  const options = { tlc: { type: "string" } } as const;
+export async function main(args: readonly string[], root: string): Promise<number> {
+  const options = {
+    tlc: { type: "string" },
+    checkouts: { type: "string" },
+    older: { type: "string", multiple: true },
+  } as const;
   const { values, positionals: folders } = parseArgs({ args: [...args], options, allowPositionals: true });
+  if (values.tlc !== undefined && values.checkouts !== undefined)
+    return judgeTranslations(root, values.checkouts, [values.tlc, ...(values.older ?? [])]);
   if (values.tlc === undefined || folders.length === 0) {
-    console.log("usage: node bench/run.js pluscal --tlc CLASSPATH FOLDER...");
+    console.log(`usage: node bench/run.js pluscal --tlc CLASSPATH FOLDER...
+       node bench/run.js pluscal --tlc CLASSPATH [--older CLASSPATH]... --checkouts DIR
+DIR holds each repository as OWNER+NAME. --older names the translators of earlier releases, the newest first.`);
     return 64;
   }
   const seen = new Set<string>();
@@ -40,21 +49,4 @@ function compare(ours: string | null, reference: string | null) {
   if (own === "wrong") return other === "wrong" ? "both reject" : "only pcal.trans accepts";
   if (other === "wrong") return "only Talus accepts";
   return own === other ? "same tree" : "differ";
-}
-
-/** Runs pcal.trans on a copy of the spec. Returns the translation, or null if the algorithm is rejected. */
-function referenceTranslation(classPath: string, name: string, text: string): string | null {
-  const cwd = mkdtempSync(join(tmpdir(), "talus-pluscal-"));
-  try {
-    writeFileSync(join(cwd, name), text);
-    const command = ["java", "-XX:TieredStopAtLevel=1", "-cp", classPath, "pcal.trans", "-nocfg", name];
-    const { stdout, stderr, error } = runProcessSync(command, { cwd, seconds: 60 });
-    if (!stdout.includes("pcal.trans Version")) throw error ?? new Error(`pcal.trans did not start: ${stderr}`);
-    if (!stdout.includes("New file")) return null;
-    const written = readFileSync(join(cwd, name), "utf8");
-    const body = findAlgorithm(written)?.translation?.body;
-    return body == null ? null : written.slice(body.start, body.end);
-  } finally {
-    rmSync(cwd, { recursive: true, force: true });
-  }
 }
