@@ -31,7 +31,7 @@ const violated = { code: 12, verdict: "violated", property: "Even", depth: 2 };
 const complete = { code: 0, verdict: "holds", complete: true };
 
 test.each<Row>([
-  ...["19d6b5e", "d76f9f1", "dd2316c"].flatMap((release): Row[] => [
+  ...["19d6b5e", "d76f9f1", "dd2316c", "f9803c4d"].flatMap((release): Row[] => [
     [release, "replay Lock_Trace1.itf.json Lock.tla", { code: 0, verdict: "accepted", depth: 2 }],
     [release, "explore Lock_Trace1.tla", violated],
     [release, "induct Lock_proof.tla --inv InductiveInvariant --safety Mutex", { code: 0, verdict: "proved" }],
@@ -61,6 +61,23 @@ test.each<Row>([
     { code: 12, stats: { resumedStates: 33, distinct: 199, violations: 62 } },
   ],
   ["dd2316c", "explore Pick.tla --checkpoint checkpoint-guess", { code: 20, stats: { resumedStates: 3, distinct: 6 } }],
+  ["f9803c4d", "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
+  ["f9803c4d", "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
+  ["f9803c4d", "merge jobs --accept-other-builds", complete],
+  ["f9803c4d", "merge jobs-violated", violated],
+  // that release took these two for successes: one job left an obligation undecided, and `Gen` lacked a key
+  ["f9803c4d", "merge jobs-induction --accept-other-builds", { code: 20, omissions: [{ reason: "undecided" }] }],
+  ["f9803c4d", "merge jobs-gen --accept-other-builds", { code: 20, omissions: [{ reason: "values" }] }],
+  [
+    "f9803c4d",
+    "explore Ring.tla --checkpoint checkpoint",
+    { ...complete, stats: { resumedStates: expect.any(Number), distinct: 163 } },
+  ],
+  [
+    "f9803c4d",
+    "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
+    { ...complete, stats: { resumedStates: expect.any(Number), distinct: 37 } },
+  ],
 ])("files of %s: talus %s", async (release, line, report) => {
   expect(await reportOf(line, folderOf(release))).toMatchObject(report);
 });
@@ -83,8 +100,8 @@ test("the jobs of dd2316c can be run again", async () => {
 });
 
 // Talus does not read mutation reports; Stryker's viewer does, and users pass their ids to `--mutant`.
-test("a mutation report keeps the fields and the mutant ids of dd2316c", async () => {
-  const directory = folderOf("dd2316c");
+test.each(["dd2316c", "f9803c4d"])("a mutation report keeps the fields and the mutant ids of %s", async (release) => {
+  const directory = folderOf(release);
   await talus.run(["mutate", "Lock.tla", "--out", "new", "--workers", "1"], {}, { directory });
   // the values of `version` and `statusReason` may change, so only their types are compared
   const [released, current] = ["Lock_mutation.json", "new/Lock_mutation.json"].map((name) =>
