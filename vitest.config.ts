@@ -51,6 +51,7 @@ export default defineConfig(({ mode }) => ({
   ],
   test: {
     ...(modes[mode] ?? { include: all }),
+    env: { TALUS_FAIL_ON_CONTRADICTION: "1" },
     globalSetup: "test/build-talus.ts",
     setupFiles: ["test/random-seed.ts", "test/model-order.ts", "test/clean-up.ts"],
     testTimeout: 600_000, // only ends a test that hangs, also on a busy machine

@@ -7,6 +7,9 @@ import { benchmarks } from "./benchmarks.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
+// An engine that misses what another finds fails the benchmark.
+process.env.TALUS_FAIL_ON_CONTRADICTION = "1";
+
 const width = Math.max(...Object.keys(benchmarks).map((name) => name.length));
 const usage = [
   "usage: npm run bench -- NAME [ARGUMENTS]",

@@ -127,17 +127,3 @@ export function exitCodeOfErrors(diagnostics: readonly Diagnostic[]): number {
       return exitCodes.spec.code;
   }
 }
-
-/** How much a verdict matters when a run has several: the greatest is the headline. A violation outweighs what is not
- *  known, and that outweighs what holds. */
-export function weightOf(verdict: Verdict): number {
-  switch (verdict.kind) {
-    case "holds":
-    case "proved":
-      return 0;
-    case "unknown":
-      return 1;
-    default:
-      return 2;
-  }
-}

@@ -24,10 +24,17 @@ export type {
   Written,
 } from "./answer.ts";
 export { type EngineName, engineNames } from "./engine-names.ts";
-export { exitCodeOf, exitCodeOfErrors, exitCodes, weightOf } from "./exit-code.ts";
+export { exitCodeOf, exitCodeOfErrors, exitCodes } from "./exit-code.ts";
 export { headline, steps } from "./headline.ts";
 export type { Profile } from "../analysis/profile/index.ts";
 export { unmet } from "../eval/verdict/obligation.ts";
-export { type Counterexample, isCounterexample, isExitVerdict, type Verdict } from "../eval/verdict/verdict.ts";
+export {
+  type Counterexample,
+  isCounterexample,
+  isExitVerdict,
+  type Verdict,
+  weightOf,
+} from "../eval/verdict/verdict.ts";
+export { type NoError, noErrorIn } from "../eval/verdict/conclude.ts";
 export { isAboutUndefined } from "../eval/verdict/undefined-value.ts";
 export type { LemmaTest } from "./lemma-test.ts";

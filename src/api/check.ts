@@ -2,7 +2,7 @@ import type { Checked } from "../answer/index.ts";
 import { copyOf, type Model, pose, resolve } from "../frontend/model/index.ts";
 import { engines } from "../portfolio/commands/engines.ts";
 import { reportBound } from "../portfolio/commands/length-bound.ts";
-import { checkAbilities } from "../portfolio/conclude.ts";
+import { checkAbilities } from "../portfolio/merge-attempts.ts";
 import { boundOf, chooseEngines, givenOptions } from "../portfolio/plan-check.ts";
 import { runCheck } from "../portfolio/run-check.ts";
 import { begin } from "../portfolio/run/options.ts";

@@ -16,6 +16,7 @@ import { checked } from "../portfolio/run/checked.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import type { OptionsOf } from "./options.ts";
+import { conclude } from "../eval/verdict/conclude.ts";
 
 export type ExportOptions = OptionsOf<"format">;
 
@@ -42,7 +43,7 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
     return checked("export", model, problem, report, [...diagnostics, ...livenessWarnings.values()], run, details);
   };
   // A successful export has checked no step, so its verdict claims nothing.
-  const exported: Verdict = { kind: "holds", depth: -1, complete: false };
+  const exported = conclude({ verdicts: [{ kind: "holds", depth: -1, complete: false }], omissions: [] }).verdict;
   const failure = checkAssumptions(problem) ?? (await initialFailure(problem, run));
   if (failure !== null) return answer(failure, "none", 0);
   const machine = createMachine(problem.program, "bits");

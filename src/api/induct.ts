@@ -13,9 +13,8 @@ import { sampleOf } from "../certificate/cross-check/index.ts";
 import { checkInductive, type InductReport } from "../certificate/induction/check-inductive.ts";
 import { untypedVariables } from "../certificate/induction/candidate-states.ts";
 import {
-  firstOpen,
-  isSpent,
   type Obligation,
+  omissionsOf,
   type Share,
   undecided,
   unfinished,
@@ -26,8 +25,8 @@ import { typeConjuncts } from "../certificate/invariant/type-conjuncts.ts";
 import { noStates } from "../eval/verdict/no-states.ts";
 import { constraintsOf } from "../eval/verdict/restriction.ts";
 import { untakenFindings } from "../eval/verdict/untaken.ts";
-import type { AnySize, Verdict } from "../eval/verdict/verdict.ts";
-import { bareResult } from "../eval/verdict/result.ts";
+import type { AnySize } from "../eval/verdict/verdict.ts";
+import { bareResult, type Result } from "../eval/verdict/result.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../core/ir/ir.ts";
 import type { Types } from "../core/trace/type.ts";
@@ -51,6 +50,7 @@ import { falseLemmas } from "../answer/lemma-test.ts";
 import { testFailingLemmas } from "./test-failing-lemmas.ts";
 import { withHypothesis } from "./with-hypothesis.ts";
 import { withBothTexts } from "./with-both-texts.ts";
+import { conclude } from "../eval/verdict/conclude.ts";
 
 export interface InductOptions
   extends OptionsOf<
@@ -138,7 +138,8 @@ async function answerOf(
 ): Promise<Checked> {
   const { problem, constantInit, candidate, safety, isEquivalent } = task;
   const { length, uncheckedAssumptions = [] } = induction;
-  const verdict = verdictOf(induction, problem);
+  const result = resultOf(induction, problem);
+  const { verdict } = result;
   const isProved = verdict.kind === "proved";
   const mayGeneralize =
     isProved && constantInit === null && length === 1 && isEquivalent && uncheckedAssumptions.length === 0;
@@ -146,7 +147,7 @@ async function answerOf(
   const withSizes = anySize === undefined ? verdict : { ...verdict, anySize };
   const theorem = anySize === undefined ? null : theoremOf(model, problem, candidate.name, safety, anySize);
   const warnings = isProved ? vacuityWarnings : [];
-  const report = { ...bareResult(withSizes), depth: 0, engine: "induction", warnings, stats, solver };
+  const report = { ...result, verdict: withSizes, engine: "induction", warnings, stats, solver };
   // The candidate need not hold after a step outside an ACTION_CONSTRAINT.
   const hasActionConstraint = checksOf(problem, "restriction", "step").length > 0;
   const claimed = hasActionConstraint ? safety : [candidate, ...safety];
@@ -216,7 +217,7 @@ function draftListener(
   return (known) => {
     const obligations = [...withHypothesis(known, stated), rest];
     const induction: Induction = { ...stated, obligations, empty: [], missing: [] };
-    const report = { ...bareResult(verdictOf(induction, problem)), engine: "induction", solver };
+    const report = { ...resultOf(induction, problem), engine: "induction", solver };
     onDraft(checked("induct", model, problem, report, [], run, { induction }), run.budget.millisecondsLeft());
   };
 }
@@ -313,19 +314,13 @@ async function missingTypes(
   return finite.length > 0 || run.budget.spent() !== null ? finite : suggestTypes(model, problem, untyped, sample());
 }
 
-function verdictOf({ candidate, safety, obligations }: Induction, problem: Problem): Verdict {
+function resultOf({ candidate, safety, obligations }: Induction, problem: Problem): Result {
   const failed = obligations.find((o) => o.answer === "fails")?.counterexamples[0];
-  if (failed !== undefined) return failed;
-  const open = firstOpen(obligations);
-  if (open !== undefined) return unknown(open);
+  if (failed !== undefined) return bareResult(failed);
   const properties = [candidate, ...safety].map((p) => p.name);
-  return { kind: "proved", invariant: candidate.name, properties, within: constraintsOf(problem) };
-}
-
-function unknown(obligation: Obligation): Verdict {
-  const reason = isSpent(obligation.reason) ? obligation.reason : "incomplete";
-  const detail = obligation.reason ?? "an obligation was not decided";
-  return { kind: "unknown", depth: -1, reason, detail };
+  const claim = { kind: "proved", invariant: candidate.name, properties, within: constraintsOf(problem) } as const;
+  const concluded = conclude({ verdicts: [claim], omissions: omissionsOf(obligations) });
+  return { ...bareResult(concluded.verdict), ...concluded };
 }
 
 /** Resolves the names of the candidate, the safety properties and the view. */

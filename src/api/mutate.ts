@@ -12,7 +12,7 @@ import { type Model, pose } from "../frontend/model/index.ts";
 import { listMutations } from "../frontend/mutation/list-mutations.ts";
 import { keyOf } from "../frontend/mutation/operators.ts";
 import { readsEnabled } from "../frontend/mutation/reads-enabled.ts";
-import { checkAbilities } from "../portfolio/conclude.ts";
+import { checkAbilities } from "../portfolio/merge-attempts.ts";
 import { skipsStates, strengthOf } from "../portfolio/rank.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";

@@ -27,6 +27,7 @@ import { refused } from "../portfolio/run/refused.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Options } from "../portfolio/options.ts";
+import { notChecked } from "../eval/verdict/omission.ts";
 
 /** With the option `continue`, a violation does not end the run: the next walk starts. */
 export interface SampleOptions extends Options {
@@ -80,6 +81,7 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const stats = { solverSeconds: 0, terms: 0, generated, walks: counts.walks };
   const report = {
     ...splitVerdicts(verdicts),
+    omissions: notChecked(unsupported),
     warnings,
     depth: counts.longest,
     engine: "random-walks",

@@ -70,6 +70,7 @@ function unfinished(other: Checked): Checked {
     ...other,
     verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
     others: [],
+    omissions: [],
     depth: -1,
     obligations: allUnchecked(other.obligations ?? [], detail),
     warnings: [],
@@ -79,13 +80,14 @@ function unfinished(other: Checked): Checked {
 
 const worstFirst: readonly Strength[] = ["violated", "unknown", "bounded", "complete"];
 
-/** Selects the worst answer: by strength, then one with an error beyond its bound. Among `unknown` verdicts it takes
- *  the shallowest, since its depth must hold for the others too. */
+/** Selects the worst answer: by strength, then one with an error beyond its bound. Among `unknown` or bounded ones
+ *  it takes the shallowest, since its depth must hold for the others too. */
 function worstOf(answers: readonly Swept[]): Checked {
   const rank = ({ answer }: Swept): number => worstFirst.indexOf(strengthOf(answer.verdict));
   const isClean = ({ answer }: Swept): number => Number(answer.details.beyond === undefined);
   // A depth is at least -1, so an invalid model comes before every `unknown`.
-  const reach = ({ answer: { verdict } }: Swept): number => (verdict.kind === "unknown" ? verdict.depth : -2);
+  const reach = ({ answer: { verdict } }: Swept): number =>
+    verdict.kind === "unknown" || (verdict.kind === "holds" && !verdict.complete) ? verdict.depth : -2;
   const [worst] = answers.toSorted((a, b) => rank(a) - rank(b) || isClean(a) - isClean(b) || reach(a) - reach(b));
   return worst.answer;
 }
@@ -114,5 +116,7 @@ export function joinSweep(answers: readonly Swept[]): Checked {
       .map((item) => ({ ...item, message: `with ${constants.join(", ")}, ${item.message}` })),
   );
   const warnings = [...answer.warnings.filter(({ code }) => code !== "W731"), ...beyondWarnings];
-  return requireObligations({ ...answer, obligations, warnings, details: { ...answer.details, sweep: swept } });
+  const omissions = answers.flatMap((item) => item.answer.omissions);
+  const details = { ...answer.details, sweep: swept };
+  return requireObligations({ ...answer, omissions, obligations, warnings, details });
 }

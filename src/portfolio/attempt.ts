@@ -126,7 +126,8 @@ function afterAnswer<Name extends string>(
   const { verdict } = answer;
   const depth = verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
   // a search that cannot vouch for a shortest trace has covered only some behaviours
-  const isThorough = attempt.isThorough && answer.details.isShortest !== false;
+  const hasSampledChoices = answer.omissions.some(({ reason }) => reason === "values");
+  const isThorough = attempt.isThorough && answer.details.isShortest !== false && !hasSampledChoices;
   const beyond = answer.details.beyond ?? attempt.beyond;
   const ended = { ...attempt, beyond, isRunning: false, isThorough, depth: Math.max(attempt.depth, depth) };
   if (attempt.answer === null) return { ...ended, answer, seconds };

@@ -4,7 +4,7 @@ import type { Checked, EngineName } from "../answer/index.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { tuning, workwatch } from "../runtime/index.ts";
 import { type Attempt, newAttempt, violationsIn } from "./attempt.ts";
-import { checkAbilities, conclude, hidesStates } from "./conclude.ts";
+import { checkAbilities, mergeAttempts, hidesStates } from "./merge-attempts.ts";
 import { endOfRun } from "./end-of-run.ts";
 import { inlineExecutor } from "./executors.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
@@ -69,7 +69,7 @@ async function runPortfolio(model: Model, options: MutantOptions): Promise<Check
     const delay = delayOf(attempt, options);
     portfolio.add({ strategy, options: optionsOf(strategy.name, strategyOptions, 1) }, delay, attempt);
   }
-  return conclude(model, posed, await portfolio.run(), run);
+  return mergeAttempts(model, posed, await portfolio.run(), run);
 }
 
 /** Returns when a strategy starts. The concrete searches go first, since they kill most mutants at once. */

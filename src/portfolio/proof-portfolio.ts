@@ -20,6 +20,7 @@ import { traceByWalks } from "./proof/trace-by-walks.ts";
 import { proofTraits } from "./proof-traits.ts";
 import { strengthOf } from "./rank.ts";
 import type { ProofStrategy } from "./strategy.ts";
+import { contradictions } from "./contradictions.ts";
 
 export interface ProofRequest extends Request {
   readonly strategy: ProofStrategy;
@@ -178,7 +179,7 @@ function bestProof(attempts: readonly Attempt<string>[], { run }: Subject): Proo
     verdict,
     engine: result.engine ?? "ic3",
     solver: result.solver ?? "talus-sat",
-    warnings: [...result.warnings, ...failureWarnings(attempts, verdict)],
+    warnings: [...result.warnings, ...failureWarnings(attempts, verdict), ...contradictions(attempts)],
     stats: { solverSeconds: 0, terms: 0, ...result.stats },
   };
 }

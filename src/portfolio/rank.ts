@@ -1,4 +1,4 @@
-import type { Verdict } from "../eval/verdict/verdict.ts";
+import type { Verdict, Counterexample } from "../eval/verdict/verdict.ts";
 import { unmet } from "../eval/verdict/obligation.ts";
 import type { Details } from "../answer/index.ts";
 import type { Result } from "../eval/verdict/result.ts";
@@ -28,6 +28,17 @@ export function traceLength(verdict: Verdict): number {
   if (!("trace" in verdict)) return 0;
   const { states, loop } = verdict.trace;
   return Math.max(0, loop === undefined ? states.length - 1 : states.length);
+}
+
+/**
+ * Returns the smallest bound with which the bounded search is sure to find this error. It does not expand the states at
+ * the bound, so a deadlock or a failure in Next needs one step more than its trace, as does the step that closes a
+ * loop.
+ */
+export function boundFor(verdict: Counterexample): number {
+  const steps = verdict.trace.states.length - 1;
+  if (verdict.kind !== "violated") return steps + 1;
+  return (verdict.trace.loop ?? steps) === steps ? steps : steps + 1;
 }
 
 /** Returns the depth up to which there is no error: `Infinity` for a complete verdict, -1 if nothing is known. */

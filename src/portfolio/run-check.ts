@@ -1,5 +1,5 @@
 // The entry point of `check` with several engines. It decides where each engine runs, passes on partial results, and
-// completes the final answer. `check-portfolio.ts` schedules the engines, and `conclude.ts` merges their results.
+// completes the final answer. `check-portfolio.ts` schedules the engines, and `merge-attempts.ts` merges their results.
 import type { Checked, EngineName } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { ModelCopy, Posed } from "../frontend/model/index.ts";
@@ -10,7 +10,7 @@ import { type Attempt, violationsIn } from "./attempt.ts";
 import { runCheckPortfolio } from "./check-portfolio.ts";
 import { reportBound } from "./commands/length-bound.ts";
 import { completionOf } from "./completion-of.ts";
-import { conclude, hidesStates } from "./conclude.ts";
+import { mergeAttempts, hidesStates } from "./merge-attempts.ts";
 import { findsMoreErrors } from "./end-of-run.ts";
 import { bodyOf, type Request, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
 import type { Options } from "./options.ts";
@@ -50,7 +50,7 @@ export async function runCheck(
   const executor: StrategyExecutor<EngineName> = (request, listener) =>
     tried?.isFinished === true && request === tried.request ? replayTrial(tried, listener) : local(request, listener);
   const answerOf = (attempts: readonly Attempt[]): Checked =>
-    reportBound(conclude(model, posed, attempts, run), boundOf(options));
+    reportBound(mergeAttempts(model, posed, attempts, run), boundOf(options));
   // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();
   const attempts = await runCheckPortfolio({

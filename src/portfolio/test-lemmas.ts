@@ -10,7 +10,7 @@ import { isCounterexample, type Restriction } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { tuning, withWorkLimit } from "../runtime/index.ts";
 import { depthOf, newAttempt, violationsIn } from "./attempt.ts";
-import { conclude, hidesStates } from "./conclude.ts";
+import { mergeAttempts, hidesStates } from "./merge-attempts.ts";
 import { endOfRun } from "./end-of-run.ts";
 import { inlineExecutor } from "./executors.ts";
 import type { Options } from "./options.ts";
@@ -130,7 +130,7 @@ async function search(
     const limited = coversBehaviours(attempt) ? strategy : abandonedAfter(strategy, overrun * workSeconds);
     portfolio.add({ strategy: limited, options: optionsOf(strategy.name, options, 1) }, delay, attempt);
   }
-  return conclude(model, pose(model), await portfolio.run(), run);
+  return mergeAttempts(model, pose(model), await portfolio.run(), run);
 }
 
 /** Imposes a hard work limit on a strategy. An explicit search yields only between states or walks, and a lemma over

@@ -45,6 +45,7 @@ function vetoed<D>(result: Result<D>): Result<D | Record<string, never>> {
     ...result,
     verdict: unknown,
     others: [],
+    omissions: [...result.omissions, { reason: "unconfirmed", detail: vetoReason, depth: -1 }],
     depth: -1,
     details: {},
     ...(obligations === undefined ? {} : { obligations: allUnchecked(obligations, vetoReason) }),

@@ -14,6 +14,7 @@ import type { Strategy } from "../../src/portfolio/strategy.ts";
 import { checkpoint, spendSeconds } from "../../src/runtime/index.ts";
 import { bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
+import { earned } from "../earned.ts";
 
 /** A strategy that finds a proof after `seconds` of work. The proof of the strategy "smaller" holds for any size. */
 interface Script {
@@ -34,7 +35,7 @@ function requestOf({ name, seconds, clauses, text = "" }: Script): Request {
     const anySize = { sets: name === "smaller" ? ["Node"] : [], quorums: [] };
     const texts = { module: "M", text, config: "", invariant: "Inv" };
     const certificate = { ...texts, property: null, constants: [], length: 1, clauses };
-    const proof = bareResult({ kind: "proved", invariant: "", properties: [], anySize });
+    const proof = bareResult(earned({ kind: "proved", invariant: "", properties: [], anySize }));
     return { ...proof, engine: name, details: { certificate } };
   };
   return { strategy: { name, delay: 0, weight: 1, run }, options: {} };

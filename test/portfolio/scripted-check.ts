@@ -5,7 +5,7 @@ import { noSpan } from "../../src/base/span.ts";
 import { noCoverage } from "../../src/eval/verdict/coverage.ts";
 import { type StepProgress, silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Counterexample, Verdict } from "../../src/eval/verdict/verdict.ts";
-import type { Result } from "../../src/eval/verdict/result.ts";
+import { type Result, bareResult } from "../../src/eval/verdict/result.ts";
 import { bestOf } from "../../src/portfolio/best-of.ts";
 import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
@@ -14,6 +14,7 @@ import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
 import { mainEngines } from "../../src/portfolio/traits.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
+import { earned } from "../earned.ts";
 
 /**
  * The events of each engine, each written as "TIME: EVENT". For example, "4s: violation 7" means that the engine finds
@@ -87,15 +88,15 @@ function eventOf(name: string, steps: number, trend: string | undefined): Strate
 function verdictOf(name: string, depth: number): Verdict {
   switch (name) {
     case "holds": // no error up to the depth
-      return { kind: "holds", depth, complete: false };
+      return earned({ kind: "holds", depth, complete: false });
     case "complete": // no error in any state
-      return { kind: "holds", depth, complete: true };
+      return earned({ kind: "holds", depth, complete: true });
     case "complete-with-view":
-      return { kind: "holds", depth, complete: true, within: [{ kind: "VIEW", name: "V" }] };
+      return earned({ kind: "holds", depth, complete: true, within: [{ kind: "VIEW", name: "V" }] });
     case "sampled": // the search may have missed states
-      return { kind: "holds", depth, complete: false, sampled: "random values" };
+      return earned({ kind: "holds", depth, complete: false, sampled: "random values" });
     case "proved":
-      return { kind: "proved", invariant: "", properties: [] };
+      return earned({ kind: "proved", invariant: "", properties: [] });
     case "violation":
       return violation("invariant", depth);
     case "lasso":
@@ -125,7 +126,7 @@ function violation(of: "invariant" | "liveness", steps: number): Counterexample 
 }
 
 function resultOf(verdict: Verdict, details: Details = {}): Result<Details> {
-  return { verdict, others: [], depth: 0, engine: "an engine", solver: null, warnings: [], stats: {}, details };
+  return { ...bareResult(verdict), engine: "an engine", stats: {}, details };
 }
 
 /** The user's side of a run. */

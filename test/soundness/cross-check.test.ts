@@ -21,6 +21,7 @@ import { createSolver } from "../../src/solver/index.ts";
 import { initialStep, predicate } from "../../src/eval/symbolic/index.ts";
 import { modelValue } from "../../src/core/value/index.ts";
 import { bareResult } from "../../src/eval/verdict/result.ts";
+import { earned } from "../earned.ts";
 
 function modelOf(body: string, config = "") {
   const behaviour = config.includes("SPECIFICATION") ? "" : "INIT Init NEXT Next";
@@ -108,7 +109,7 @@ test("a proof for any size is tested with one more element", () => {
     "INVARIANT P",
   );
   const claim = (sets: string[]) => () => {
-    const proof = { kind: "proved", invariant: "P", properties: ["P"], anySize: { sets, quorums: [] } } as const;
+    const proof = earned({ kind: "proved", invariant: "P", properties: ["P"], anySize: { sets, quorums: [] } });
     crossChecked(problem, bareResult(proof), begin({}));
   };
   expect(claim([])).not.toThrow();

@@ -10,6 +10,7 @@ import { engineOptions, silentOptions } from "../../src/portfolio/proof/prove-on
 import { defaultSystemLimits } from "../../src/transforms/finite-domains/build-system.ts";
 import { allVerdicts, bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "./model-of-lines.ts";
+import { earned } from "../earned.ts";
 
 /** Builds a model with a counter `n`, and a log that only reachability bounds. After one write, the only step left is
  *  `last`, which decides the new value of n. */
@@ -54,6 +55,6 @@ test.each([
 });
 
 test("a complete search of a reduced model is cross-checked", () => {
-  const report = bareResult({ kind: "holds", depth: 1, complete: true });
+  const report = bareResult(earned({ kind: "holds", depth: 1, complete: true }));
   expect(() => crossChecked(modelEndingIn(stuck).problem, report, begin({}))).toThrow("a deadlock is reachable");
 });

@@ -8,12 +8,13 @@ import { fileOfAnswer, readJob } from "../../src/api/jobs/index.ts";
 import { prove } from "../../src/api/prove.ts";
 import { jobStarter } from "../../src/api/jobs/start-jobs.ts";
 import { afterEvent, isShortest, newAttempt } from "../../src/portfolio/attempt.ts";
-import { checkAbilities, conclude } from "../../src/portfolio/conclude.ts";
+import { checkAbilities, mergeAttempts } from "../../src/portfolio/merge-attempts.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { endOfRun } from "../../src/portfolio/end-of-run.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
+import { earned } from "../earned.ts";
 
 /** A model in which x cycles through 0..3. The invariants P and Q hold, and R is violated. */
 const ring = (invariants: string) =>
@@ -63,7 +64,12 @@ test("the depth of a refuted search does not make a trace a shortest one", () =>
 });
 
 test("merges and sweeps say when a proof rests on the first-order encoding", async () => {
-  const verdict: Verdict = { kind: "proved", invariant: "", properties: ["P"], restsOn: "first-order-encoding" };
+  const verdict: Verdict = earned({
+    kind: "proved",
+    invariant: "",
+    properties: ["P"],
+    restsOn: "first-order-encoding",
+  });
   const merged = await splitAndMerge(ring("P Q"), { engines: ["proof"] }, firstJobSays(verdict));
   expect(merged.verdict).toMatchObject({ kind: "proved", restsOn: "first-order-encoding" });
   const swept = { ...merged, details: { sweep: [{ constants: ["N = 9"], verdict, depth: 0 }] } };
@@ -86,18 +92,18 @@ test("a search that runs out of memory beyond its bound gives the verdict and th
     required: true,
     result: { status: "holds", depth: 10, within: [] },
   } as const;
-  const passed = { ...bareResult({ kind: "holds", depth: 10, complete: false }), obligations: [obligation] };
+  const passed = { ...bareResult(earned({ kind: "holds", depth: 10, complete: false })), obligations: [obligation] };
   const outOfMemory = bareResult({ kind: "unknown", depth: 30, reason: "memory", detail: "" });
   const bounded = afterEvent(newAttempt("explore"), { kind: "bound", answer: passed }, 1);
   const ended = afterEvent(bounded, { kind: "answer", answer: outOfMemory }, 2);
-  const { verdict, obligations } = conclude(model, pose(model, checkAbilities), [ended], begin({}));
+  const { verdict, obligations } = mergeAttempts(model, pose(model, checkAbilities), [ended], begin({}));
   expect(verdict).toMatchObject({ kind: "holds", depth: 30 });
   expect(obligations?.find(({ name }) => name === "P")?.result).toMatchObject({ status: "holds", depth: 30 });
 });
 
 test("the original of `mutate` does not wait for a converging search", () => {
   const forecast = { states: 1e7, seconds: 500, trend: "converging", threads: 1 } as const;
-  const passed = bareResult({ kind: "holds", depth: 10, complete: false });
+  const passed = bareResult(earned({ kind: "holds", depth: 10, complete: false }));
   const attempts = [
     afterEvent(newAttempt("bounded"), { kind: "answer", answer: passed }, 1),
     { ...newAttempt("explore"), forecast },

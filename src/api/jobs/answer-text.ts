@@ -2,7 +2,10 @@
 import { revived, type PlainAnswer } from "../../portfolio/result.ts";
 import { isObject } from "../suite/read-expectations.ts";
 import { plainJson } from "./plain-json.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { type Verdict, isSuccess } from "../../eval/verdict/verdict.ts";
+import { withOmissions } from "../../eval/verdict/conclude.ts";
+import { allVerdicts } from "../../eval/verdict/result.ts";
+import { deriveOmissions } from "./derive-omissions.ts";
 
 /** Serializes an answer as JSON. A bigint becomes `{$integer}`, and a map `{$map}`. */
 export function answerToText(answer: PlainAnswer): string {
@@ -35,7 +38,11 @@ function isVerdict(value: unknown): boolean {
   );
 }
 
-function isAnswer({ verdict, others, warnings, stats }: Readonly<Record<string, unknown>>): boolean {
+const isOmission = (value: unknown): boolean =>
+  isObject(value) && typeof value["reason"] === "string" && typeof value["detail"] === "string";
+
+function isAnswer({ verdict, others, omissions = [], warnings, stats }: Readonly<Record<string, unknown>>): boolean {
+  if (!Array.isArray(omissions) || !omissions.every(isOmission)) return false;
   return Array.isArray(others) && [verdict, ...others].every(isVerdict) && Array.isArray(warnings) && isObject(stats);
 }
 
@@ -49,7 +56,10 @@ export function answerIn(text: string): PlainAnswer | null {
       return value;
     });
     if (!isObject(parsed) || parsed["kind"] !== "checked" || !isAnswer(parsed)) return null;
-    return revived(parsed as unknown as PlainAnswer); // the fields that merging reads were validated
+    const answer = revived(parsed as unknown as PlainAnswer); // the fields that merging reads were validated
+    const omissions = parsed["omissions"] === undefined ? deriveOmissions(allVerdicts(answer)) : answer.omissions;
+    const stored = { ...answer, omissions };
+    return isSuccess(answer.verdict) ? withOmissions(stored, []) : stored;
   } catch {
     return null;
   }

@@ -8,7 +8,7 @@ import { plainJson } from "./plain-json.ts";
 import { isAlwaysBuiltIn } from "../../frontend/module/standard-modules.ts";
 import { type Combination, withConstants } from "../sweep.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
-import { checkAbilities } from "../../portfolio/conclude.ts";
+import { checkAbilities } from "../../portfolio/merge-attempts.ts";
 import type { Induction } from "./job.ts";
 import { readDataFiles } from "./read-data-files.ts";
 

@@ -2,7 +2,7 @@
 // of the whole, but a success is only as strong as that of the weakest part.
 import { joinCoverage } from "../../eval/verdict/coverage.ts";
 import type { Details } from "../../answer/answer.ts";
-import type { Verdict, Restriction } from "../../eval/verdict/verdict.ts";
+import type { Verdict, Restriction, Claim, Unknown } from "../../eval/verdict/verdict.ts";
 import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 import { compareResults, reach, strengthOf, traceLength } from "../../portfolio/rank.ts";
@@ -10,6 +10,8 @@ import type { Job } from "./job.ts";
 import { joinObligations } from "./join-obligations.ts";
 import { allUnchecked, mergeObligations } from "../../eval/verdict/obligation.ts";
 import { modelWarningCodes } from "../../portfolio/findings-of.ts";
+import { type Conclusion, conclude } from "../../eval/verdict/conclude.ts";
+import { restricted } from "../../eval/verdict/restriction.ts";
 
 /** A job with its answer. */
 export interface Answered {
@@ -33,15 +35,16 @@ export function joinAnswers(parts: readonly Answered[]): PlainAnswer {
   const lists = answers.flatMap((answer) => (answer.obligations === undefined ? [] : [answer.obligations]));
   const obligations = lists.length === answers.length ? mergeObligations(lists, "weakest") : undefined;
   if (violated !== undefined) return { ...violated, obligations };
-  const verdict = joinVerdicts(answers.map((answer) => answer.verdict));
+  const concluded = joinVerdicts(answers);
+  const { verdict } = concluded;
   const depth = "depth" in verdict ? Math.max(0, verdict.depth) : 0;
   const warnings = answers.flatMap((answer) => answer.warnings.filter(({ code }) => modelWarningCodes.has(code)));
   const beyond = answers.flatMap(({ details }) => details.beyond ?? []).at(0);
   return {
     ...firstAnswer,
-    verdict,
+    ...concluded,
     depth,
-    others: [],
+    stats: { ...firstAnswer.stats, ...leastCrossChecked(answers) },
     obligations,
     warnings,
     details: { ...sumWalks(answers), ...(beyond === undefined ? {} : { beyond }) },
@@ -56,6 +59,12 @@ export const hasTimedOut = ({ verdict }: PlainAnswer): boolean =>
 export function strongerOf(whole: PlainAnswer, parts: PlainAnswer): PlainAnswer {
   if (whole.details.induction !== undefined) return joinObligations([parts], whole);
   return compareResults(whole, parts) < 0 ? whole : parts;
+}
+
+/** Returns the count of the part that was cross-checked least, since a success needs every part. */
+function leastCrossChecked(answers: readonly PlainAnswer[]): PlainAnswer["stats"] {
+  const counts = answers.flatMap(({ stats }) => stats.crossCheckedStates ?? []);
+  return counts.length === 0 ? {} : { crossCheckedStates: Math.min(...counts) };
 }
 
 /** Sums the walk statistics and merges the coverage of several answers. */
@@ -92,18 +101,17 @@ export function liftPartAnswer({ request }: Job, answer: PlainAnswer): PlainAnsw
 }
 
 /** Returns the strongest verdict that all parts support. Precondition: no verdict is a violation. */
-function joinVerdicts(verdicts: readonly Verdict[]): Verdict {
-  const within = restrictionsIn(verdicts);
-  const restriction = within.length === 0 ? {} : { within };
+function joinVerdicts(answers: readonly PlainAnswer[]): Conclusion {
+  const verdicts = answers.map((answer) => answer.verdict);
+  // a check that one part has left out withdraws the whole claim, which does not list its checks
+  const omissions = answers.flatMap((answer) => answer.omissions).map(({ checks: _, ...omission }) => omission);
   const depth = Math.min(...verdicts.map(reach));
-  const verdict = joinUnknown(verdicts, depth) ?? joinProofs(verdicts, depth) ?? joinSearches(verdicts, depth);
-  return { ...verdict, ...restriction };
+  const joined = joinUnknown(verdicts, depth) ?? joinProofs(verdicts, depth) ?? joinSearches(verdicts, depth);
+  return conclude({ verdicts: [restricted(joined, restrictionsIn(verdicts))], omissions });
 }
 
-type VerdictOf<Kind> = Extract<Verdict, { kind: Kind }>;
-
 /** Returns `unknown` if any part is undecided; otherwise null. `depth` is the least depth of all parts. */
-function joinUnknown(verdicts: readonly Verdict[], depth: number): VerdictOf<"unknown"> | null {
+function joinUnknown(verdicts: readonly Verdict[], depth: number): Unknown | null {
   const partlyDecided = verdicts.find((verdict) => verdict.kind === "unknown" && verdict.otherwise !== undefined);
   const unknown = partlyDecided ?? verdicts.find((verdict) => strengthOf(verdict) === "unknown");
   if (unknown === undefined) return null;
@@ -114,7 +122,7 @@ function joinUnknown(verdicts: readonly Verdict[], depth: number): VerdictOf<"un
 
 /** Returns "proved" if every part is proved; otherwise null. A complete result whose proof depends on something
  *  (`restsOn`) is also "proved", since no other verdict can state that. */
-function joinProofs(verdicts: readonly Verdict[], depth: number): VerdictOf<"proved"> | null {
+function joinProofs(verdicts: readonly Verdict[], depth: number): Claim | null {
   const proofs = verdicts.flatMap((verdict) => (verdict.kind === "proved" ? [verdict] : []));
   const byStateGraph = [...new Set(proofs.flatMap((proof) => proof.byStateGraph ?? []))];
   const restsOn = proofs.find((proof) => proof.restsOn !== undefined)?.restsOn;
@@ -130,18 +138,16 @@ function joinProofs(verdicts: readonly Verdict[], depth: number): VerdictOf<"pro
   };
 }
 
-/** Returns "holds", for all behaviours if `depth` is infinite. It keeps the caveats of every part. */
-function joinSearches(verdicts: readonly Verdict[], depth: number): VerdictOf<"holds"> {
+/** Returns "holds", for all behaviours if `depth` is infinite. It is a sample if any part is. */
+function joinSearches(verdicts: readonly Verdict[], depth: number): Claim {
   const searched = verdicts.flatMap((verdict) => (verdict.kind === "holds" ? [verdict] : []));
   const sampled = searched.find((verdict) => verdict.sampled !== undefined)?.sampled;
-  const except = searched.find((verdict) => verdict.except !== undefined)?.except;
   const complete = depth === Infinity;
   return {
     kind: "holds",
     complete,
     depth: complete ? Math.max(...searched.map((verdict) => verdict.depth)) : depth,
     ...temporalPropertiesOf(verdicts),
-    ...(except === undefined ? {} : { except }),
     ...(sampled === undefined ? {} : { sampled }),
   };
 }

@@ -1,5 +1,5 @@
 import type { Induction } from "../../answer/index.ts";
-import { keyOf, leftToOthers, type Obligation } from "../../certificate/induction/obligation.ts";
+import { keyOf, leftToOthers, type Obligation, isSpent, unfinished } from "../../certificate/induction/obligation.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 
 /** Merges the results of jobs that each decided some obligations of one induction. Every job lists all obligations, so
@@ -25,10 +25,12 @@ export function joinObligations(answers: readonly PlainAnswer[], timedOut?: Plai
   };
 }
 
-/** Orders the results of one obligation: not attempted, unknown, holds, fails. */
+/** Orders the results of one obligation: not attempted, cut short by a limit, holds, undecided, fails. A job that has
+ *  tried an obligation in vain may know that another job's encoding lacks steps, so "holds" does not override it. */
 function rank({ answer, reason }: Obligation): number {
-  if (answer === "unknown") return reason === leftToOthers ? 0 : 1;
-  return answer === "holds" ? 2 : 3;
+  if (answer !== "unknown") return answer === "holds" ? 2 : 4;
+  if (reason === leftToOthers) return 0;
+  return isSpent(reason) || reason === unfinished ? 1 : 3;
 }
 
 /** Gives each obligation a unique key. Obligations with the same description are numbered. */

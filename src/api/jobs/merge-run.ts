@@ -11,7 +11,7 @@ import { readIndependentModel, readModel } from "../../frontend/model/read-model
 import { withValueOrderOf } from "../../frontend/model/value-order.ts";
 import { unreadModel } from "../../frontend/model/unread-model.ts";
 import { begin, type Run } from "../../portfolio/run/options.ts";
-import { checkAbilities, conclude, hidesStates } from "../../portfolio/conclude.ts";
+import { checkAbilities, mergeAttempts, hidesStates } from "../../portfolio/merge-attempts.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 import { afterEvent, newAttempt } from "../../portfolio/attempt.ts";
 import { strengthOf } from "../../portfolio/rank.ts";
@@ -118,7 +118,7 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
     const event = { kind: "answer", answer: joinAnswers(own) } as const;
     return [afterEvent(newAttempt(engine, posed.problem !== null && hidesStates(posed.problem)), event, 0)];
   });
-  return reportBound(conclude(model, posed, attempts, run), jobs.at(0)?.job.options.bound);
+  return reportBound(mergeAttempts(model, posed, attempts, run), jobs.at(0)?.job.options.bound);
 }
 
 /** Warns of the jobs that have no answer (W750) or timed out (W752), unless they have been subdivided. */

@@ -12,7 +12,7 @@ import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import type { Counterexample, Verdict } from "../../eval/verdict/verdict.ts";
 import { historyVariable } from "../../frontend/config/trace-invariants.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
-import { checkAbilities } from "../../portfolio/conclude.ts";
+import { checkAbilities } from "../../portfolio/merge-attempts.ts";
 import { strengthOf } from "../../portfolio/rank.ts";
 import type { PlainAnswer } from "../../portfolio/result.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";

@@ -4,7 +4,7 @@ import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
-import { checkAbilities } from "../../portfolio/conclude.ts";
+import { checkAbilities } from "../../portfolio/merge-attempts.ts";
 import type { Job } from "./job.ts";
 
 /** Jobs are split by the actions of at most this many first steps. */

@@ -89,12 +89,23 @@ function checkedFields(answer: Checked): Partial<Report> {
     complete: isComplete(verdict),
     ...("sampled" in verdict ? { sampled: verdict.sampled } : {}),
     ...checksField(answer.obligations),
+    ...omissionsField(answer),
     ...beyondField(answer),
     ...searchFields(answer),
     within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
     ...(details.induction === undefined ? {} : notInductive(details.induction)),
     ...(details.induction === undefined ? {} : counterexamplesJson(answer, details.induction)),
   };
+}
+
+function omissionsField({ omissions, model }: Checked): Partial<Report> {
+  const listed = omissions.map(({ reason, detail, span, checks }) => ({
+    reason,
+    detail,
+    ...(span === undefined ? {} : { place: describePlace(span, model.sources) }),
+    ...(checks === undefined ? {} : { checks }),
+  }));
+  return listed.length === 0 ? {} : { omissions: listed };
 }
 
 /** Lists the steps whose innermost action differs from their label in `trace`. */

@@ -21,6 +21,7 @@ export function unanswered(
     problem: null,
     verdict,
     others: [],
+    omissions: [],
     depth: 0,
     engine: null,
     solver: null,

@@ -28,7 +28,7 @@ import { RandomInputs, type Requirements, requirementsIn } from "./random-inputs
 /**
  * The formulas that a part of an induction gave to its solver.
  *
- * Precondition: the machine has pruned nothing with a solver, and has left no elements out of large sets (`cuts`). The
+ * Precondition: the machine has pruned nothing with a solver, and has left no elements out of large sets (`omissions`). The
  * formulas are then exact in every state of the candidate's types, whether the candidate holds there or not.
  */
 export interface Formulas {

@@ -37,7 +37,7 @@ export interface CandidateStates {
  *
  *  Precondition of every proof by induction: no state in which the candidate is TRUE is missing. So it also throws where
  *  picking a value may fail although the membership test succeeds; see `losesStates`. The exception is `size` > 0: sets and
- *  sequences that nothing bounds then have up to so many elements, and `machine.cuts` records it. */
+ *  sequences that nothing bounds then have up to so many elements, and `machine.omissions` records it. */
 export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0): CandidateStates {
   const { program } = machine;
   const picking = size === 0 ? machine : { ...machine, limits: { ...machine.limits, size } };

@@ -11,7 +11,7 @@ import type { Reporter } from "../../eval/verdict/report.ts";
 import { FiniteSupport, withSupport } from "./finite-support.ts";
 import { ProofCache } from "./proof-cache.ts";
 import { Induction } from "./induction.ts";
-import { infiniteSet, isOpen, type Obligation, type Share, undecided } from "./obligation.ts";
+import { infiniteSet, type Obligation, type Share, undecided } from "./obligation.ts";
 import type { ResultCache } from "./result-cache.ts";
 import type { RefuteOptions } from "./refute.ts";
 import type { Profiler } from "../../core/profile/index.ts";
@@ -167,7 +167,7 @@ async function checkWithin(
       more: (isApart): Promise<Solver> => createSolver(solverName, terms, isApart ? { isApart, ...shared } : {}),
     });
     const known = (): readonly Obligation[] =>
-      machine.cuts.length === 0 ? obligations : obligations.map((o) => upToSize(o, options.size));
+      machine.omissions.length === 0 ? obligations : obligations.map((o) => upToSize(o, options.size));
     const onSettled = (): void => {
       const all = [...finished, ...known()];
       options.onDecided?.(unlessInfinite(all, all, hasInfiniteStep || induction.hasInfiniteStep));
@@ -199,7 +199,7 @@ async function checkWithin(
       solvers.dispose();
     }
     // at this size, no action may be enabled
-    if (kind === "consecution" && obligations.length === 0 && machine.cuts.length > 0)
+    if (kind === "consecution" && obligations.length === 0 && machine.omissions.length > 0)
       obligations.push({ ...whole, ...undecided, answer: "holds", reason: null, isPlaceholder: true });
     finished.push(...known());
     hasInfiniteStep ||= induction.hasInfiniteStep;
@@ -210,7 +210,7 @@ async function checkWithin(
       disagreement: induction.disagreement,
       randomStates: induction.randomStates,
       assumesLimits: induction.assumesLimits,
-      isTruncated: machine.cuts.length > 0,
+      isTruncated: machine.omissions.length > 0,
       solver: solvers.name,
       seconds: solvers.seconds,
       terms: machine.m.terms.size,
@@ -225,7 +225,8 @@ async function checkWithin(
 /** Applies `unlessInfinite` to the finished parts. */
 function withdrawInfinite([initiation, consecution, safety]: Parts, hasInfiniteStep: boolean): Parts {
   const finished = [initiation, consecution, safety].flatMap((part) => part.obligations);
-  const isDoubted = (o: Obligation): boolean => o.answer === "fails" || (isOpen(o) && o.size === undefined);
+  // also if another job decides it: that job may do so in first-order logic, which says nothing of this encoding
+  const isDoubted = (o: Obligation): boolean => o.answer !== "holds" && o.size === undefined;
   const mayLackSteps =
     hasInfiniteStep &&
     (safety.result === null || safety.obligations.some((o) => o.conjunct.name === evaluable("Next") && isDoubted(o)));

@@ -61,7 +61,7 @@ export class FiniteSupport {
 
   /** The size up to which this part proves its obligations; null means any size. */
   get size(): number | null {
-    return this.#machine.cuts.length > 0 ? (this.#options.size ?? 0) : null;
+    return this.#machine.omissions.length > 0 ? (this.#options.size ?? 0) : null;
   }
 
   assert(terms: readonly Term[]): void {

@@ -205,7 +205,7 @@ export class Induction {
 
   /** Only a success is cross-checked, and not a truncated one: sampled states may be larger. */
   #isSuccess(): boolean {
-    return this.#cx.machine.cuts.length === 0 && this.obligations.every((o) => o.answer === "holds");
+    return this.#cx.machine.omissions.length === 0 && this.obligations.every((o) => o.answer === "holds");
   }
 
   #testFormulas(steps: readonly Step[], usesEnabled: boolean): void {

@@ -1,6 +1,7 @@
 import type { NamedExpr } from "../../core/ir/ir.ts";
 import { asOperand } from "../../eval/problem/as-operand.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Omission } from "../../eval/verdict/omission.ts";
 
 /** One of the questions that together say that a predicate is an inductive invariant: `Init => conjunct`, `IndInv /\
  *  action => conjunct'`, `IndInv => conjunct`. */
@@ -69,6 +70,14 @@ export function firstOpen(obligations: readonly Obligation[]): Obligation | unde
     open.find((o) => o.reason !== null) ??
     obligations.find((o) => o.answer === "unknown")
   );
+}
+
+/** Returns what keeps the obligations from being a proof: an omission for the one that best explains it, or none. */
+export function omissionsOf(obligations: readonly Obligation[]): readonly Omission[] {
+  const open = firstOpen(obligations) ?? obligations.find((o) => o.answer !== "holds");
+  if (open === undefined) return [];
+  const detail = open.reason ?? "an obligation was not decided";
+  return [{ reason: "undecided", detail, depth: -1, ...(isSpent(open.reason) ? { limit: open.reason } : {}) }];
 }
 
 /** Returns a key that is equal for obligations with the same description. */

@@ -15,6 +15,7 @@ import { type Edges, StateGraph } from "./state-graph.ts";
 import { StateStore } from "./state-store.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { type Violation, violationFilter } from "./violations.ts";
+import { conclude } from "../../eval/verdict/conclude.ts";
 
 /** One run of breadth-first search, level by level: all threads expand the states of a level, and the next begins when
  *  the last is done. So the depth is exact, and a violation is a shortest one, however many threads there are. */
@@ -82,7 +83,9 @@ export class BreadthFirstSearch {
 
   holds(): Extract<Verdict, { kind: "holds" }> {
     const isEmpty = this.#counts.generated === 0;
-    return { kind: "holds", depth: isEmpty ? -1 : this.#diameter - 1, complete: this.#store.queued === 0 };
+    const depth = isEmpty ? -1 : this.#diameter - 1;
+    const claim = { kind: "holds", depth, complete: this.#store.queued === 0 } as const;
+    return conclude({ verdicts: [claim], omissions: [] }).verdict;
   }
 
   /** The greatest number of steps after which all states are expanded; -1 at first. */

@@ -27,6 +27,7 @@ import type { PermutationGroup } from "../../transforms/symmetry/generate-group.
 import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
 import { vacuityOf } from "../../search/vacuity-of.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
+import { conclude, noBehaviours } from "../../eval/verdict/conclude.ts";
 
 /** Checks every reachable state, in breadth-first order, as TLC does: so the first violation that is found is a
  *  shortest one. Ends with `holds` only when no state is left, or none within `depth`. Properties of whole behaviours are
@@ -93,8 +94,7 @@ async function searchStates(
   const { evaluator } = tools;
   const wrong = checkAssumptions(problem, evaluator);
   if (wrong !== null) return report([wrong], warnings, nothing);
-  if (problem.init === null || problem.next === null)
-    return report([{ kind: "holds", depth: 0, complete: true }], warnings, nothing);
+  if (problem.init === null || problem.next === null) return report([noBehaviours().verdict], warnings, nothing);
   let violations: readonly Verdict[] = [];
   try {
     // temporal properties get a search of their own, without symmetry
@@ -171,7 +171,7 @@ function decidesBound(problem: Problem, search: BreadthFirstSearch): boolean {
 /** Nothing is wrong within the steps that the search has done. */
 function reportOfBound(problem: Problem, search: BreadthFirstSearch, warnings: readonly Diagnostic[]): ExploreResult {
   const { steps } = search;
-  const holds = { kind: "holds", depth: steps, complete: false } as const;
+  const holds = conclude({ verdicts: [{ kind: "holds", depth: steps, complete: false }], omissions: [] }).verdict;
   const seen = vacuityOf(problem, holds, search.statistics());
   const verdict = restricted(holds, restrictionsOf(problem, search.isCut));
   return { ...report([verdict], [...warnings, ...seen.findings], search.statistics(), seen.untaken), depth: steps };
@@ -275,6 +275,7 @@ function report(
 ): ExploreResult {
   return {
     ...splitVerdicts(verdicts),
+    omissions: [],
     warnings,
     details: { untaken, search },
     depth: Math.max(0, search.depth - 1),

@@ -9,7 +9,7 @@ import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
 import { confirmLasso } from "../../eval/lasso/index.ts";
 import { nothingFair } from "../../eval/verdict/no-states.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Verdict, Unknown } from "../../eval/verdict/verdict.ts";
 import { type Closing, closingOf, formulaTerm, SymbolicAtoms } from "./bounded-formula.ts";
 import type { Formula } from "../../eval/temporal/formula.ts";
 import { stringsIn } from "../../eval/problem/mentioned-strings.ts";
@@ -17,6 +17,7 @@ import { type Atom, NotCheckable, Translator } from "../../eval/temporal/transla
 import { boundedReplay, unlessSpurious } from "./bounded-replay.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
 import { confirmSteps } from "../../eval/verdict/confirm.ts";
+import { type Omission, undecidedChecks } from "../../eval/verdict/omission.ts";
 
 /** What a bounded search lends: the states so far, when the last one may be part of a behaviour that does not end, a
  *  solver, and a way back. */
@@ -41,7 +42,7 @@ export class BoundedLiveness {
   readonly #seed: number;
   readonly #stutters: boolean;
   readonly #atoms: SymbolicAtoms;
-  readonly #undecided = new Map<string, Verdict>();
+  readonly #undecided = new Map<string, Unknown>();
   /** The fairness, until a behaviour within the constraints was found that has it; null where nobody needs to know. */
   #fairness: Formula | null = null;
   #open: readonly Open[] = [];
@@ -65,9 +66,9 @@ export class BoundedLiveness {
     return [...new Set(this.#open.map((o) => o.property.name))].filter((name) => !undecided(name));
   }
 
-  /** A verdict for each property that could not be looked at. */
-  get undecided(): readonly Verdict[] {
-    return [...this.#undecided.values()];
+  /** Returns an omission for each property that a search to `depth` has left undecided. */
+  omissions(depth: number): readonly Omission[] {
+    return [...this.#undecided].map(([name, verdict]) => ({ ...undecidedChecks([name], verdict), depth }));
   }
 
   /** Looks at behaviours whose repetition ends with the last state. Violations come one at a time: each property is

@@ -12,8 +12,8 @@ import { createMachine, mostComposites } from "../../eval/unrolling/create-machi
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { bareResult, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { type Verdict, isSuccess } from "../../eval/verdict/verdict.ts";
+import { allVerdicts, bareResult, mapVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
 import { noUnwinding, raiseLimits, type UnwindingLimits } from "./raise-limits.ts";
 import { enumerated, mayNeedEnumeration, type RecordEncoding, RecordEncodingChange } from "./record-growth.ts";
@@ -22,12 +22,13 @@ import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
 import { tuning } from "../../runtime/index.ts";
-import { pastUndefined, type Searched } from "./past-undefined.ts";
+import { isClearInPart, pastUndefined, type Searched } from "./past-undefined.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { plural } from "../../base/format-count.ts";
 import { FALSE } from "../../solver/term/term-table.ts";
 import { mentionedStrings } from "../../eval/problem/mentioned-strings.ts";
 import { type DrawSearch, withDraws } from "./with-draws.ts";
+import { noBehaviours } from "../../eval/verdict/conclude.ts";
 
 /** The behaviours that a search covers. */
 interface Scope {
@@ -46,8 +47,7 @@ export async function checkBounded(problem: Problem, options: CheckOptions, repo
   const { evaluator } = createLevelled(problem.program, { deadlock: problem.checkDeadlock, print });
   const wrong = checkAssumptions(problem, evaluator);
   if (wrong !== null) return report(wrong, -1, options.solver);
-  if (problem.init === null || problem.next === null)
-    return report({ kind: "holds", depth: 0, complete: true }, 0, options.solver);
+  if (problem.init === null || problem.next === null) return report(noBehaviours().verdict, 0, options.solver);
   const search: DrawSearch = (posed, progress, isRewritten) => {
     const asked = isRewritten ? { ...options, findLemmas: undefined, onFound: undefined } : options;
     return pastUndefined(posed, asked, (own, isFree) =>
@@ -75,15 +75,16 @@ async function searchRuns(
     const found = await searchAll(problem, own, reporter, scope);
     const { verdict } = found;
     skipped ??= found.skipped;
-    if (verdict.kind !== "holds" && (verdict.kind !== "unknown" || verdict.otherwise === undefined))
-      return { ...found, skipped, depth: -1, stats: { ...found.stats, runs } };
-    if (verdict.kind === "unknown") cuts.add(verdict.detail);
+    if (!isClearInPart(verdict)) return { ...found, skipped, depth: -1, stats: { ...found.stats, runs } };
+    // runs are a sample anyway, so a choice from only some values belongs to their scope
+    for (const { reason, detail } of found.omissions) if (reason === "values") cuts.add(detail);
     longest = Math.max(longest, verdict.depth);
     if (scope.runs.advance() && runs < (options.runs ?? 1)) continue;
     const areAll = runs < (options.runs ?? 1) ? ["there are no more sequences of actions"] : [];
     const detail = [plural(runs, "random run"), ...areAll, ...cuts].join("; ");
     const missed: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail };
-    return { ...found, skipped, verdict: missed, others: [], depth: -1, stats: { ...found.stats, runs, longest } };
+    const stats = { ...found.stats, runs, longest };
+    return { ...found, skipped, verdict: missed, others: [], omissions: [], depth: -1, stats };
   }
 }
 
@@ -154,26 +155,22 @@ async function searchWith(
     await search.run();
   } catch (error) {
     if (!isUnsupported(error)) throw error;
-    search.verdicts.push({
-      kind: "unknown",
-      depth: search.depth,
-      reason: "incomplete",
-      detail: error.message,
-      ...(error instanceof Unsupported ? { span: error.span } : {}),
-    });
+    search.giveUp({ detail: error.message, ...(error instanceof Unsupported ? { span: error.span } : {}) });
   } finally {
     solver.dispose();
     helpers?.stop();
   }
   // the safety checks may hold while a temporal property exceeds a limit
-  const open = search.verdicts.filter((v) => v.kind !== "holds");
+  const concluded = search.conclusion();
+  const success = allVerdicts(concluded).find(isSuccess);
+  const open = allVerdicts(concluded).filter((v) => v.kind !== "holds");
   if (open.length > 0 && open.every((v) => v.kind === "unknown" && v.reason === "incomplete")) {
     const raised = raiseLimits(machine, options);
     if (raised !== null || search.open.hasPostponed) return raised;
   }
   const { seconds = 0, ...counts } = solver.statistics();
   return {
-    ...splitVerdicts(search.verdicts.map((verdict) => restricted(verdict, constraintsOf(problem)))),
+    ...mapVerdicts(concluded, (verdict) => restricted(verdict, constraintsOf(problem))),
     skipped: search.skipped,
     warnings: search.warnings,
     details: { untaken: search.untaken, ...(search.isShortest ? {} : { isShortest: false }) },
@@ -182,7 +179,7 @@ async function searchWith(
     solver: solver.name,
     stats: {
       ...counts,
-      ...(search.skipped === null ? search.crossCheck?.confirm(search.verdicts[0], search.untaken) : {}),
+      ...(success === undefined ? {} : search.crossCheck?.confirm(success, search.untaken)),
       ...(helpers?.overlappedSeconds ? { overlappedWorkSeconds: Number(helpers.overlappedSeconds.toFixed(3)) } : {}),
       ...(richShapes.size === 0 ? {} : { richShapes: richShapes.size }),
       solverSeconds: seconds,

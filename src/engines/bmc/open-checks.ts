@@ -2,20 +2,17 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import { isUnsupported, type Target, Unsupported } from "../../eval/symbolic/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Omission } from "../../eval/verdict/omission.ts";
 import { subjectOf } from "./subject.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { IntegerTable } from "../../solver/term/integer-table.ts";
-
-type Unknown = Extract<Verdict, { kind: "unknown" }>;
-type Reason = Pick<Unknown, "detail" | "span">;
 
 /** The checks that a search has left undecided so that it can continue with the others. Once a check is open, the
  *  search can still find a violation, but no further depth counts as complete. */
 export class OpenChecks {
   /** The problem without the checks that were dropped. */
   rest: Problem;
-  readonly #reasons: Reason[] = [];
+  readonly #reasons: Omission[] = [];
   /** The descriptions of the queries that ran out of budget. */
   readonly #postponed = new Set<string>();
   readonly #attempt: number;
@@ -62,7 +59,7 @@ export class OpenChecks {
   postpone(claim: Wrong, { isNonlinear }: IntegerTable): void {
     if (!isNonlinear) this.#linearPostponed++;
     this.#postponed.add(subjectOf(claim).about);
-    this.#reasons.push({ detail: `the solver did not decide ${subjectOf(claim).about}` });
+    this.#reasons.push({ reason: "undecided", detail: `the solver did not decide ${subjectOf(claim).about}` });
   }
 
   /** Whether the claim was decided for all shorter behaviours, so that a counterexample to it is a shortest one. */
@@ -71,13 +68,13 @@ export class OpenChecks {
   }
 
   /** Records that the search goes on without the behaviours that exceed a limit. */
-  omit(reason: Reason): void {
+  omit(reason: Omission): void {
     this.#reasons.push(reason);
     this.#omitsBehaviours = true;
   }
 
   /** Drops a check for all further depths. */
-  drop(claim: Wrong, reason: Reason): void {
+  drop(claim: Wrong, reason: Omission): void {
     this.#reasons.push(reason);
     if (claim.kind === "deadlock") this.rest = { ...this.rest, checkDeadlock: false };
     else if (checksOf(this.rest, "required").some((check) => check === claim.check))
@@ -96,17 +93,19 @@ export class OpenChecks {
       } catch (error) {
         if (!isUnsupported(error)) throw error;
         const location = error instanceof Unsupported ? { span: error.span } : {};
-        this.drop({ kind: "violated", check }, { detail: error.message, ...location });
+        this.drop({ kind: "violated", check }, { reason: "unsupported", detail: error.message, ...location });
         return [];
       }
     });
   }
 
-  /** Builds the `unknown` verdict. All checks were decided up to `depth`, and the remaining ones up to `searched`. */
-  verdict(depth: number, searched: number): Unknown {
-    const details = [...new Set(this.#reasons.map(({ detail }) => detail))];
-    if (!this.#areAllDropped && !this.#omitsBehaviours && searched > Math.max(1, depth))
-      details.push(`the other checks found no error in ${searched} steps`);
-    return { ...this.#reasons[0], kind: "unknown", reason: "incomplete", depth, detail: details.join("; ") };
+  /** Returns what is open. All checks were decided up to `depth`, and the remaining ones up to `searched`. */
+  omissions(depth: number, searched: number): readonly Omission[] {
+    const distinct = this.#reasons.filter(
+      ({ detail }, i) => this.#reasons.findIndex((other) => other.detail === detail) === i,
+    );
+    const hasGoneOn = !this.#areAllDropped && !this.#omitsBehaviours && searched > Math.max(1, depth);
+    const rest = hasGoneOn ? `; the other checks found no error in ${searched} steps` : "";
+    return distinct.map((one, i) => ({ ...one, depth, detail: one.detail + (i === distinct.length - 1 ? rest : "") }));
   }
 }

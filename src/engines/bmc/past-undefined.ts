@@ -14,9 +14,14 @@ export interface Searched extends Result {
 
 const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "unknown";
 
-/** Whether the checks hold, or symbolic random runs have ended without an error. */
-const findsNoError = (verdict: Verdict): boolean =>
-  verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.cause === "walks");
+/** Whether the search has reached its bound without an error, even if it has left behaviours out. */
+export const isClearInPart = (verdict: Verdict): verdict is Extract<Verdict, { kind: "holds" | "unknown" }> =>
+  verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.otherwise !== undefined);
+
+/** Whether the checks hold but for skipped undefined values, or symbolic random runs have ended without an error. */
+const findsNoError = (result: Result): boolean =>
+  result.omissions.every(({ reason }) => reason === "undefined") &&
+  allVerdicts(result).every((one) => (one.kind === "unknown" && one.cause === "walks") || isClearInPart(one));
 
 /** Runs a search that may skip the behaviours with an undefined value. If it skips one, the result is:
  *  - a counterexample that it found anyway, with warning W609;
@@ -41,9 +46,9 @@ export async function pastUndefined(
     problem.liveness.length === 0 &&
     problem.checks.every(({ role }) => role === "required") &&
     (!problem.checkDeadlock || options.runs !== undefined);
-  if (options.choosesUndefined === true && isSafety && allVerdicts(found).every(findsNoError)) {
+  if (options.choosesUndefined === true && isSafety && findsNoError(found)) {
     const { skipped: _, ...free } = await search({ ...problem, checkDeadlock: false }, true);
-    if (allVerdicts(free).every(findsNoError)) return warned(free, "W610");
+    if (findsNoError(free)) return warned(free, "W610");
   }
   return { ...found, verdict: skipped, others: [], warnings: [], details: {} };
 }

@@ -25,11 +25,9 @@ import { BoundedLiveness } from "./bounded-liveness.ts";
 import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { splitVerdicts } from "../../eval/verdict/result.ts";
+import type { Verdict, Claim } from "../../eval/verdict/verdict.ts";
 import { Assertions } from "../../eval/unrolling/assertions.ts";
 import { BoundedCrossCheck } from "./bounded-cross-check.ts";
-import { incompleteChoice } from "./incomplete-choice.ts";
 import { differs } from "../../eval/unrolling/differs.ts";
 import { PossibleSearch, type Witness } from "./possible.ts";
 import { emptyChecks, enabledAction, exchanges, possibility, repetition, type Subject } from "./subject.ts";
@@ -40,6 +38,8 @@ import { type RecordEncoding, reviewRecordEncoding } from "./record-growth.ts";
 import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
 import { isAboutUndefined, type UndefinedValue } from "../../eval/verdict/undefined-value.ts";
 import type { RandomRuns } from "./random-runs.ts";
+import { type Conclusion, conclude } from "../../eval/verdict/conclude.ts";
+import type { Omission } from "../../eval/verdict/omission.ts";
 
 /** A solver, the options that it was created with, and the actions to unroll: null for all. */
 interface Solving {
@@ -54,6 +54,7 @@ interface SearchOptions extends CheckOptions {
 
 /** One run of bounded model checking: the behaviours so far as a list of guarded states, asserted step by step. */
 export class Search {
+  /** The errors and limits that the search has met. */
   readonly verdicts: Verdict[] = [];
   readonly warnings: Diagnostic[] = [];
   untaken: readonly Untaken[] | undefined;
@@ -65,6 +66,10 @@ export class Search {
   skipped: UndefinedValue | null = null;
   readonly open: OpenChecks;
   readonly crossCheck: BoundedCrossCheck | null;
+  /** Set once the search has reached its bound, or has no behaviour left. */
+  #claim: Extract<Claim, { kind: "holds" }> | null = null;
+  /** The construct without an encoding that ended the search. */
+  #unsupported: readonly Omission[] = [];
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #solver: Solver;
@@ -152,7 +157,7 @@ export class Search {
       if (!(await this.#repetitions(allowed))) return this.#safetyFirst(k, following, allowed);
       if (!(await this.#witnesses(wanted))) return;
       if (this.open.isEmpty) await this.crossCheck?.unrolled(this.#steps.map((s) => s.state));
-      if (this.#machine.cuts.length === 0 && this.open.isEmpty && this.#coversAll) this.depth = k; // a cut leaves out behaviours
+      if (this.#missed().length === 0 && this.#runs === null) this.depth = k;
       this.#progress(k, "solve", this.depth === k);
       if (following === null) return this.#finish(k, expands); // below the bound: nothing is expanded any more
       this.#assertions.assert(allowed);
@@ -202,17 +207,11 @@ export class Search {
   }
 
   #finish(depth: number, complete: boolean): void {
-    if (this.open.isEmpty && this.#coversAll) this.depth = depth;
-    if (!this.open.isEmpty && this.verdicts.length === 0) this.verdicts.push(this.open.verdict(this.depth, depth));
+    if (this.open.isEmpty && this.skipped === null && this.#runs === null) this.depth = depth;
     if (this.verdicts.length > 0) return;
-    if (this.#machine.cuts.length > 0) {
-      this.verdicts.push(incompleteChoice(this.#machine.cuts, depth, complete));
-      return;
-    }
     const temporal = this.#liveness?.names ?? [];
-    this.verdicts.push({ kind: "holds", depth, complete, ...(temporal.length === 0 ? {} : { temporal }) });
-    for (const verdict of this.#liveness?.undecided ?? [])
-      this.verdicts.push(verdict.kind === "unknown" ? { ...verdict, depth } : verdict);
+    this.#claim = { kind: "holds", depth, complete, ...(temporal.length === 0 ? {} : { temporal }) };
+    if (this.#missed().length > 0) return;
     this.verdicts.push(...this.#possible.verdicts(Math.max(0, depth), complete));
     this.warnings.push(
       ...trueOfAll(this.#problem),
@@ -222,9 +221,30 @@ export class Search {
     this.untaken = this.#vacuity?.untaken(depth, complete);
   }
 
-  /** A skipped step and a random run leave out behaviours. */
-  get #coversAll(): boolean {
-    return this.skipped === null && this.#runs === null;
+  /** Ends the search at a construct without an encoding. */
+  giveUp(where: Pick<Omission, "detail" | "span">): void {
+    this.#unsupported = [{ reason: "unsupported", ...where, depth: this.depth }];
+    this.verdicts.push({ kind: "unknown", depth: this.depth, reason: "incomplete", ...where });
+  }
+
+  /** Returns the verdicts that the search has earned. Precondition: it has ended, or found an error. */
+  conclusion(): Conclusion {
+    const claim = this.#claim;
+    const missed = this.#missed();
+    if (claim === null) return conclude({ verdicts: this.verdicts, omissions: missed });
+    const omissions = missed.length > 0 ? missed : (this.#liveness?.omissions(claim.depth) ?? []);
+    return conclude({ verdicts: [claim, ...this.verdicts], omissions });
+  }
+
+  /** Returns the omissions so far that may hide an error of any check. */
+  #missed(): readonly Omission[] {
+    const skipped = this.skipped?.diagnostic;
+    return [
+      ...this.open.omissions(this.depth, this.#claim?.depth ?? -1),
+      ...this.#machine.omissions,
+      ...(skipped === undefined ? [] : [{ reason: "undefined", detail: skipped.message, span: skipped.span } as const]),
+      ...this.#unsupported,
+    ];
   }
 
   #state(k: number): StateSym {
@@ -342,7 +362,7 @@ export class Search {
     const stats = { solverSeconds: 0, terms: this.#machine.m.terms.size };
     const { onFound, solver, maxErrors } = this.#options;
     if (verdicts.length > 0)
-      onFound?.({ ...splitVerdicts(verdicts), warnings, depth, stats, engine: "bmc", solver, details: {} });
+      onFound?.({ ...this.conclusion(), warnings, depth, stats, engine: "bmc", solver, details: {} });
     return verdicts.length >= maxErrors;
   }
 

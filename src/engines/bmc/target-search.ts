@@ -145,7 +145,7 @@ export class TargetSearch {
     if (reason !== "incomplete") return false;
     const { open, machine } = this.#unrolling;
     if (detail === budgetSpent.detail) open.postpone(target.claim, machine.m.terms.integers);
-    else open.drop(target.claim, { detail });
+    else open.drop(target.claim, { reason: "undecided", detail });
     this.#remove(target);
     return true;
   }
@@ -191,7 +191,7 @@ export class TargetSearch {
     onPhase("replay");
     const verdict = replayModel(this.#unrolling, target, model, this.#following);
     if (verdict.kind === "unknown") {
-      open.drop(target.claim, verdict);
+      open.drop(target.claim, { reason: "unconfirmed", detail: verdict.detail, span: verdict.span });
       this.#remove(target);
       return null;
     }
@@ -210,7 +210,7 @@ export class TargetSearch {
 
   /** Continues the search without the behaviours in which this evaluation fails. */
   #omit(target: Target, reason: { readonly detail: string; readonly span: Span }): null {
-    this.#unrolling.open.omit(reason);
+    this.#unrolling.open.omit({ reason: "unsupported", ...reason });
     this.#remove(target);
     return null;
   }

@@ -6,6 +6,8 @@ import type { Reporter } from "../../eval/verdict/report.ts";
 import { allVerdicts, mapVerdicts, type Result } from "../../eval/verdict/result.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { mayDisable, type Rewritten, withRandomChoices } from "../../transforms/random/index.ts";
+import { withOmissions } from "../../eval/verdict/conclude.ts";
+import type { Omission } from "../../eval/verdict/omission.ts";
 
 /** Runs one search. `isRewritten` means that the problem differs from the original, so the original's lemmas do not
  *  apply and no partial result is final. */
@@ -53,16 +55,24 @@ async function searchRewritten(rewritten: Rewritten, reporter: Reporter, search:
       const { message, span } = verdict.diagnostic;
       return { ...unknown(`for some random values, an action may fail: ${message}`), span };
     }
-    if (!skipsDeadlock || (verdict.kind !== "holds" && verdict.kind !== "unknown")) return verdict;
-    if (verdict.kind === "unknown") return { ...verdict, depth: -1 };
-    const rest = `the other checks found no error in ${plural(verdict.depth, "step")}`;
-    return unknown(`whether a state is a deadlock depends on random values (--no-deadlock skips this check); ${rest}`);
+    return verdict;
   });
-  const { verdict } = result;
-  if (verdict.kind === "unknown") return { ...result, depth: verdict.depth };
-  if (verdict.kind !== "holds") return result;
-  const temporal = problem.liveness.map(({ name, span }): Verdict => {
-    return { ...unknown(`${name} was not checked: the spec draws random values`), depth: verdict.depth, span };
-  });
-  return { ...result, others: [...result.others, ...temporal] };
+  const searched = allVerdicts(result).find(({ kind }) => kind === "holds") ?? result.verdict;
+  if (searched.kind !== "holds" && searched.kind !== "unknown") return result;
+  const temporal = searched.kind === "holds" && !skipsDeadlock ? problem.liveness : [];
+  const concluded = withOmissions(result, [
+    ...(skipsDeadlock ? [openDeadlock(searched.depth)] : []),
+    ...temporal.map(({ name, span }): Omission => {
+      const detail = `${name} was not checked: the spec draws random values`;
+      return { reason: "unsupported", detail, span, checks: [name], depth: searched.depth };
+    }),
+  ]);
+  return concluded.verdict.kind === "unknown" ? { ...concluded, depth: concluded.verdict.depth } : concluded;
+}
+
+/** The omission of the deadlock check by a search that has found no other error in `steps` steps. */
+function openDeadlock(steps: number): Omission {
+  const rest = `the other checks found no error in ${plural(steps, "step")}`;
+  const detail = `whether a state is a deadlock depends on random values (--no-deadlock skips this check); ${rest}`;
+  return { reason: "unsupported", detail, depth: -1 };
 }

@@ -18,6 +18,7 @@ import { Chain, type ChainTarget } from "./chain.ts";
 import { ChainQueries, type Hit } from "./chain-queries.ts";
 import { orderActions } from "./order-actions.ts";
 import { type Actions, splitInstances } from "./split-instances.ts";
+import { noBehaviours } from "../../eval/verdict/conclude.ts";
 
 export interface ChainedOptions {
   /** The maximum number of steps of a counterexample; Infinity for no bound. */
@@ -39,7 +40,7 @@ export async function searchChained(problem: Problem, options: ChainedOptions, r
   const { program, init, next, checkDeadlock } = problem;
   const failedAssumption = checkAssumptions(problem, createLevelled(program, { deadlock: checkDeadlock }).evaluator);
   if (failedAssumption !== null) return chainedResult(failedAssumption);
-  if (init === null || next === null) return chainedResult({ kind: "holds", depth: 0, complete: true });
+  if (init === null || next === null) return chainedResult(noBehaviours().verdict);
   const worked = workwatch();
   const split = splitActions(program, next);
   const turns = splitInstances({ ...split, actions: orderActions(problem, split.program, split.actions) });

@@ -12,6 +12,7 @@ import { concludePath } from "../../search/rebuild-trace.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { vacuityOf } from "../../search/vacuity-of.ts";
+import { conclude } from "../../eval/verdict/conclude.ts";
 
 export interface DepthFirstOptions {
   /** The maximum number of steps. */
@@ -42,6 +43,7 @@ export async function searchDepthFirst(
     return {
       verdict: restricted(verdict, restrictionsOf(problem, counts.cut)),
       others: [],
+      omissions: [],
       warnings: vacuity?.findings ?? [],
       details: { untaken: vacuity?.untaken },
       stats: { solverSeconds: 0, terms: 0, distinct: counts.distinct },
@@ -156,8 +158,9 @@ class DepthFirstSearch implements Visitor {
   }
 
   #holds(): Verdict {
-    if (this.#isCut) return { kind: "holds", depth: this.#length, complete: false };
     const hasNoStates = this.expander.generated === 0;
-    return { kind: "holds", depth: hasNoStates ? -1 : this.#deepest, complete: true };
+    const deepest = hasNoStates ? -1 : this.#deepest;
+    const claim = { kind: "holds", depth: this.#isCut ? this.#length : deepest, complete: !this.#isCut } as const;
+    return conclude({ verdicts: [claim], omissions: [] }).verdict;
   }
 }

@@ -45,7 +45,7 @@ export function typedSystem(subject: Subject, types: readonly Expr[], machine: M
   const candidate = conjunction(types);
   const assumed = assumedBy({ candidate, constantInit: subject.constantInit ?? undefined });
   const { step, holds } = candidateStates(machine, assumed, size);
-  const isTruncated = machine.cuts.length > 0;
+  const isTruncated = machine.omissions.length > 0;
   const system = integerSystem(machine, subject.problem, step, holds);
   return { system, types, type: candidateOf(system, candidate.expr), isTruncated };
 }

@@ -41,6 +41,8 @@ import { withPredicates, type WithPredicates } from "../../transforms/predicates
 import { findMixture } from "../../certificate/invariant/writable.ts";
 import { type Symmetry, noSymmetry, symmetryOf } from "../../transforms/symmetry/symmetry-of.ts";
 import type { Decided, Escape } from "./search-outcome.ts";
+import { conclude } from "../../eval/verdict/conclude.ts";
+import { omissionsOf } from "../../certificate/induction/obligation.ts";
 
 /** Proves that nothing bad is reachable in any number of steps, or finds a shortest counterexample: IC3 on the finite
  *  transition system. `proved` is said only after the certificate's text was checked again by `recheck`; so neither the
@@ -317,7 +319,9 @@ class Proof {
     const counts = { clauses: cert.clauses };
     if (proved) {
       const untaken = await this.#untaken(system);
-      const report = this.#report({ kind: "proved", invariant: cert.text, properties }, cert, counts);
+      const claim = { kind: "proved", invariant: cert.text, properties } as const;
+      const { verdict, omissions } = conclude({ verdicts: [claim], omissions: omissionsOf(obligations) });
+      const report = { ...this.#report(verdict, cert, counts), omissions };
       return { ...report, warnings: untakenFindings(untaken), details: { ...report.details, untaken } };
     }
     const failed = obligations.find((o) => o.answer === "fails");
@@ -415,6 +419,7 @@ class Proof {
     return {
       verdict: restricted(verdict, constraintsOf(this.#problem)),
       others: [],
+      omissions: [],
       warnings: [],
       depth: 0,
       engine: this.#engine,

@@ -23,6 +23,7 @@ export function reportOf(verdict: Verdict, coverage: Coverage, warnings: readonl
   return {
     verdict,
     others: [],
+    omissions: [],
     warnings,
     depth,
     engine: "random-walks",

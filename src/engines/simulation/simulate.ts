@@ -16,6 +16,7 @@ import { isResumable } from "./is-resumable.ts";
 import { errorsReport, missReport, reportOf, type SimulateResult } from "./report.ts";
 import { guidedSimulation, type Minimization, type Simulation, uniformSimulation } from "./simulations.ts";
 import { takeWalks } from "./take-walks.ts";
+import { conclude, noBehaviours } from "../../eval/verdict/conclude.ts";
 
 export interface SimulateOptions {
   /** Walks to take; absent: see `tuning.simulate`. */
@@ -55,7 +56,7 @@ export async function simulate(
   const budget = options.budget.child();
   const wrong = checkAssumptions(problem, tools.evaluator);
   if (wrong !== null || problem.init === null || problem.next === null)
-    return reportOf(wrong ?? { kind: "holds", depth: 0, complete: true }, noCoverage, warnings);
+    return reportOf(wrong ?? noBehaviours().verdict, noCoverage, warnings);
   const coverage = (): Coverage => ({ ...simulation.coverage(), ...count });
   const [errors, known]: [Verdict[], Set<Cause>] = [[], new Set()];
   const report = (last: readonly Verdict[], taken = count.walks + 1): SimulateResult =>
@@ -82,7 +83,8 @@ export async function simulate(
         if (errors.length > 0) break;
         const isEmpty = coverage().generated === 0;
         warnings.push(noStates(problem, isEmpty ? "initial" : "expanded"));
-        return report([restricted({ kind: "holds", depth: isEmpty ? -1 : 0, complete: true }, constraintsOf(problem))]);
+        const claim = restricted({ kind: "holds", depth: isEmpty ? -1 : 0, complete: true }, constraintsOf(problem));
+        return report([conclude({ verdicts: [claim], omissions: [] }).verdict]);
       }
       if (!isCounterexample(verdict)) return report([verdict]);
       known.add(causeOf(verdict));

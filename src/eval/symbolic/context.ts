@@ -12,6 +12,7 @@ import type { SymTable } from "./sym-table.ts";
 import type { FreeChoices } from "./free-choice.ts";
 import type { FreshStrings } from "./fresh-strings.ts";
 import type { Skolems } from "./choose-in-interval.ts";
+import type { Omission } from "../verdict/omission.ts";
 
 /** Where evaluating goes wrong in TLC: `guard` is when. The text comes from replaying the state with the explicit
  *  evaluator. */
@@ -101,7 +102,7 @@ export interface Machine {
   constantValue: (e: Expr) => Value | null;
   /** Choices that left elements of their sets out, because there are too many: what is found with them is real, what is
    *  not found says less. */
-  readonly cuts: Cut[];
+  readonly omissions: Omission[];
   /** Values that may be exchanged in every behaviour, disjoint; none where all behaviours are wanted. */
   exchanges: readonly Exchange[];
   /** What has to be impossible for that; what takes part in an exchange is known by then. */
@@ -131,12 +132,6 @@ export interface EncodedPredicate {
   readonly next: StateSym | null;
   readonly holds: Term;
   readonly failures: readonly Failure[];
-}
-
-/** A choice from a set of which only a part was tried. */
-export interface Cut {
-  readonly text: string;
-  readonly span: Span;
 }
 
 export interface Limits {

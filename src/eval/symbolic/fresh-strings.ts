@@ -5,10 +5,11 @@ import type { Value } from "../../core/value/value.ts";
 import { type Context, Unsupported } from "./context.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import type { Numbered } from "./numbered-strings.ts";
+import { omit } from "./omit.ts";
 
 /** NOTE(fresh strings): a choice from STRING ranges over the strings of the spec, those of earlier choices, and one new
  *  string. Every behaviour is among these up to a renaming of the strings that the spec does not mention.
- *  Precondition: strings are only tested for equality. Otherwise the search counts as incomplete (a `Cut`). */
+ *  Precondition: strings are only tested for equality. Otherwise the search has an omission. */
 export interface FreshStrings {
   /** Returns every string that the problem mentions. */
   readonly mentioned: () => ReadonlySet<string>;
@@ -35,12 +36,13 @@ export function nextStrings(cx: Context, strings: FreshStrings, span: Span): rea
 
 /** Records that the precondition of NOTE(fresh strings) does not hold. Throws `Unsupported` if there are numbered
  *  strings. */
-export function inspectStrings({ machine: { strings, cuts } }: Context, span: Span): void {
+export function inspectStrings({ machine }: Context, span: Span): void {
+  const { strings } = machine;
   if (strings === null) return;
   if (strings.numbered.size > 0) throw inspectedNumbered(span);
   strings.areInspected = true;
   const text = "only some elements of STRING were tried, and the spec computes or orders strings";
-  if (strings.chosenAt !== null && !cuts.some((cut) => cut.text === text)) cuts.push({ text, span: strings.chosenAt });
+  if (strings.chosenAt !== null) omit(machine, text, strings.chosenAt);
 }
 
 /** The error for a spec that breaks the precondition of NOTE(numbered strings). */

@@ -6,7 +6,6 @@
 // the transition relation, `targets.ts` for what may be wrong with a state or a step, `decode.ts` for the way back.
 export {
   type Context,
-  type Cut,
   type EncodedPredicate,
   type Failure,
   type FailureKind,

@@ -32,7 +32,7 @@ export function createMachine(
     suppose: () => {},
     example: () => null,
     constantValue: () => null,
-    cuts: [],
+    omissions: [],
     exchanges: [],
     isTooDeep: false,
     exceeded: new Set(),

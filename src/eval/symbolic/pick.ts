@@ -20,6 +20,7 @@ import { groupByShape, richShapeOf } from "./rich-records.ts";
 import type { FunctionCell, Guarded, Sym } from "./sym.ts";
 import { unwindingLimit } from "./unwinding.ts";
 import { type FreshStrings, nextStrings } from "./fresh-strings.ts";
+import { omit } from "./omit.ts";
 
 /** An element of `set` that free inputs select: `value`, where `guard` holds. Every element can be selected, and where
  *  the set is empty the guard is false. Lazy sets are not listed: a subset is a bit for each element, a function a
@@ -243,12 +244,11 @@ function cut(
   choose: (most: number) => Guarded<Sym>,
   span: Span,
 ): Guarded<Sym> {
-  const { cuts, limits } = cx.machine;
+  const { limits } = cx.machine;
   if (limits.size === 0) throw new Unsupported("a nondeterministic choice from an infinite set is not supported", span);
   const text = `only ${what}s of up to ${limits.size} elements were tried`;
   inputs.cut = true;
-  if (!cuts.some((c) => c.text === text && c.span.file === span.file && c.span.start === span.start))
-    cuts.push({ text, span });
+  omit(cx.machine, text, span);
   return choose(limits.size);
 }
 

@@ -2,6 +2,7 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Obligation } from "./obligation.ts";
 import type { Untaken } from "./untaken.ts";
 import type { Verdict } from "./verdict.ts";
+import type { Omission } from "./omission.ts";
 
 /** The result of an engine, a strategy or a command, partial or final. It is plain data, which crosses threads. Every
  *  trace in it was replayed by the explicit evaluator. `D`: the details, whose types belong to higher layers. */
@@ -10,6 +11,8 @@ export interface Result<D = EngineDetails> {
   readonly verdict: Verdict;
   /** Further counterexamples and other verdicts. */
   readonly others: readonly Verdict[];
+  /** What the run left out on its own. The main verdict is a success only if there is nothing; see `conclude`. */
+  readonly omissions: readonly Omission[];
   /** Everything that the run was asked to check, each with its result. Commands add it, unless the model has errors. */
   readonly obligations?: readonly Obligation[];
   /** The depth that was searched completely; -1 if not even the initial states were. */
@@ -36,7 +39,7 @@ type Verdicts = Pick<Result, "verdict" | "others">;
 /** Returns a result that has nothing but this verdict. */
 export function bareResult(verdict: Verdict): Result {
   const stats = { solverSeconds: 0, terms: 0 };
-  return { verdict, stats, warnings: [], others: [], depth: 0, engine: null, solver: null, details: {} };
+  return { verdict, stats, warnings: [], others: [], omissions: [], depth: 0, engine: null, solver: null, details: {} };
 }
 
 /** Returns the verdicts of a result, the main one first. */

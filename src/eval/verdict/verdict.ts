@@ -4,7 +4,21 @@ import type { Trace } from "../../core/trace/trace.ts";
 
 /** What an engine found. `depth` counts steps: a trace of 8 states has depth 7. `within`: what the run did not look
  *  beyond, and may hide errors; absent where it is known to have hidden nothing. */
-export type Verdict =
+export type Verdict = Success | Finding;
+
+/** A claim that `conclude` has accepted. */
+export type Success = Claim & Earned;
+
+/** Only `conclude` gives a value this type. The mark has no value at run time, and the library's declarations omit it. */
+export interface Earned {
+  /** @internal */
+  readonly [earned]: true;
+}
+
+declare const earned: unique symbol;
+
+/** A claim that there is no error, with its scope. */
+export type Claim =
   | {
       readonly kind: "holds";
       readonly depth: number;
@@ -33,7 +47,10 @@ export type Verdict =
       /** Present if the certificate was validated for smaller constants only: `anySize` carries it over to the model. */
       readonly restsOn?: "first-order-encoding";
       readonly within?: readonly Restriction[];
-    }
+    };
+
+/** An error, or the reason why the run is undecided. */
+type Finding =
   /** `property` is the name of an invariant or property; `conjunct` the text of the part that fails, when it has
    *  several. `queue`: the states that waited when the search was done with the last one, where a property of whole
    *  behaviours asks for them; then it is about the search, and false because of this state. */
@@ -74,6 +91,18 @@ export type Verdict =
     }
   /** The input is wrong: a config that names nothing, an expression that cannot be evaluated at all. */
   | { readonly kind: "error"; readonly diagnostics: readonly Diagnostic[] };
+
+export type Unknown = Extract<Verdict, { readonly kind: "unknown" }>;
+
+export const isSuccess = (verdict: Verdict): verdict is Success =>
+  verdict.kind === "holds" || verdict.kind === "proved";
+
+/** How much a verdict matters when a run has several: the greatest is the headline. A violation outweighs what is not
+ *  known, and that outweighs what holds. */
+export function weightOf(verdict: Verdict): number {
+  if (isSuccess(verdict)) return 0;
+  return verdict.kind === "unknown" ? 1 : 2;
+}
 
 /** The constants whose values do not matter to a proof. */
 export interface AnySize {

@@ -8,7 +8,7 @@ import type { Storage } from "../../engines/bfs/disk/storage.ts";
 import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { allVerdicts, mapVerdicts, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { allVerdicts, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { noSpan } from "../../base/span.ts";
@@ -20,6 +20,7 @@ import { begin, defaultLength, type Run } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { maxSearchThreads, workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
+import { withOmissions } from "../../eval/verdict/conclude.ts";
 
 /** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. */
 export async function explore(model: Model, options: Options = {}): Promise<Checked> {
@@ -114,16 +115,11 @@ function searchThreads(options: Options, megabytes: number, run: Run): number {
   return max;
 }
 
-/**
- * If a search has missed states, for the reason `detail`, turns all its verdicts except counterexamples into `unknown`.
- * It also drops W603, which says that an action is never taken.
- */
+/** Adds the omission of a search that has missed states. It drops W603, which says that an action is never taken. */
 function withMissedStates(report: Result, detail: string | undefined): Result {
   if (detail === undefined) return report;
-  const incomplete: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", detail };
-  return mapVerdicts({ ...report, warnings: report.warnings.filter(({ code }) => code !== "W603") }, (v) =>
-    "trace" in v ? v : incomplete,
-  );
+  const warnings = report.warnings.filter(({ code }) => code !== "W603");
+  return withOmissions({ ...report, warnings }, [{ reason: "states", detail, depth: -1 }]);
 }
 
 /**

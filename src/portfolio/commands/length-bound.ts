@@ -2,12 +2,14 @@
 import { type Checked, headline } from "../../answer/index.ts";
 import { allUnchecked } from "../../eval/verdict/obligation.ts";
 import { noSpan } from "../../base/span.ts";
-import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { isUnlistable } from "../../eval/explicit/index.ts";
 import { runDiagnostic } from "../run/catalogue.ts";
 import { requireObligations } from "../obligations/require-obligations.ts";
 import { begin } from "../run/options.ts";
 import type { Options } from "../options.ts";
+import { conclude } from "../../eval/verdict/conclude.ts";
+import { boundFor } from "../rank.ts";
 
 type RunEngine = (options: Options) => Promise<Checked>;
 
@@ -41,17 +43,6 @@ export async function withinBound(options: Options, unlimited: RunEngine, limite
   return { ...decided, details: { ...decided.details, ...deferred.details } };
 }
 
-/**
- * Returns the smallest bound with which the bounded search is sure to find this error. It does not expand the states at
- * the bound, so a deadlock or a failure in Next needs one step more than its trace, as does the step that closes a
- * loop.
- */
-function boundFor(verdict: Counterexample): number {
-  const steps = verdict.trace.states.length - 1;
-  if (verdict.kind !== "violated") return steps + 1;
-  return (verdict.trace.loop ?? steps) === steps ? steps : steps + 1;
-}
-
 /** Turns an error that may lie beyond the bound into `unknown`; returns any other answer itself. */
 function deferIfBeyondBound(answer: Checked, bound: number): Checked {
   const { verdict, obligations = [] } = answer;
@@ -80,8 +71,9 @@ export function reportBound(answer: Checked, bound: number | undefined): Checked
   if (isCounterexample(verdict)) return { ...answer, details };
   if (verdict.kind === "proved" && beyond === undefined) {
     const { temporal, within } = verdict;
-    const holds: Verdict = { kind: "holds", depth: bound, complete: true, isProved: true, temporal, within };
-    return { ...answer, verdict: holds, others: [verdict, ...answer.others], depth: bound };
+    const holds = { kind: "holds", depth: bound, complete: true, isProved: true, temporal, within } as const;
+    const verdicts = [holds, verdict, ...answer.others];
+    return { ...answer, ...conclude({ verdicts, omissions: answer.omissions }), depth: bound };
   }
   const isBounded = verdict.kind === "holds" && !verdict.complete && verdict.sampled === undefined;
   const atBound = isBounded && verdict.depth >= bound ? truncateAt(answer, verdict, bound) : answer;

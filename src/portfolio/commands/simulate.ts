@@ -10,7 +10,6 @@ import { begin } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
-import type { Result } from "../../eval/verdict/result.ts";
 
 /**
  * Searches for a violation with guided random walks, and minimizes its trace. If it finds none, the verdict is
@@ -23,14 +22,9 @@ export async function simulate(model: Model, options: Options = {}): Promise<Che
   const { walks, length = tuning.simulate.length, seed = 1, uniform, minimize, besideSearch = false } = options;
   const maxErrors = Math.max(1, options.maxErrors ?? 1);
   const refusals = refusalsOf({ ...problem, postcondition: null });
-  // walks are not exhaustive up to their depth, so `judge` must not see it
-  const qualified = (report: Result): Result => ({
-    ...judge({ ...report, depth: -1 }, refusals),
-    depth: report.depth,
-  });
   const answerOf = (report: SimulateResult): Checked => {
     const { coverage } = report.details;
-    return checked("simulate", model, problem, qualified(report), diagnostics, run, {
+    return checked("simulate", model, problem, judge(report, refusals), diagnostics, run, {
       walks: { walks: coverage.walks, longest: coverage.longest, generated: coverage.generated, seed },
       coverage,
     });

@@ -3,13 +3,14 @@ import type { Details } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import type { ProofResult } from "../../engines/prover/prove-options.ts";
-import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { allVerdicts, mapVerdicts, splitVerdicts } from "../../eval/verdict/result.ts";
+import { mapVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { GraphResult } from "./liveness-by-graph.ts";
 import type { LivenessResult, LivenessTask } from "./prove-liveness.ts";
+import { withOmissions } from "../../eval/verdict/conclude.ts";
+import { type Omission, undecidedChecks } from "../../eval/verdict/omission.ts";
 
 /** A report that includes the temporal properties, and their certificates. */
 export interface WithBehaviours {
@@ -116,11 +117,7 @@ function mergeResults(
   };
   const known = mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, ...decided } : v));
   if (graph !== null) return { ...known, warnings: [...report.warnings, ...graph.warnings] };
-  const constraints = constraintsOf(problem);
-  return {
-    ...report,
-    ...splitVerdicts([...verdictsOf(uncertified).map((v) => restricted(v, constraints)), ...allVerdicts(known)]),
-  };
+  return withOmissions(known, omissionsOf(uncertified));
 }
 
 /** The result for a property that the run did not finish. */
@@ -128,8 +125,8 @@ const cutShort = { kind: "unknown", reason: "incomplete", detail: "the run was c
 
 type Undecided = Extract<LivenessResult, { kind: "unknown" }> & { readonly span: Span };
 
-/** Returns one `unknown` verdict for each distinct reason, naming the properties that it affects. */
-function verdictsOf(undecided: ReadonlyMap<string, Undecided>): readonly Verdict[] {
+/** Returns one omission for each distinct reason, naming the properties that it affects. */
+function omissionsOf(undecided: ReadonlyMap<string, Undecided>): readonly Omission[] {
   const byReason = new Map<string, (Undecided & { readonly name: string })[]>();
   for (const [name, result] of undecided) {
     const key = `${result.reason} ${result.detail}`;
@@ -137,15 +134,13 @@ function verdictsOf(undecided: ReadonlyMap<string, Undecided>): readonly Verdict
   }
   return [...byReason.values()].map((list) => {
     const { reason, cause, detail, span } = list[0];
-    const names = `${list.map(({ name }) => name).join(", ")} ${list.length === 1 ? "was" : "were"} not decided`;
-    return {
-      kind: "unknown",
-      depth: 0,
+    const checks = list.map(({ name }) => name);
+    const open = `${checks.join(", ")} ${checks.length === 1 ? "was" : "were"} not decided`;
+    return undecidedChecks(checks, {
       reason,
-      ...(cause === undefined ? {} : { cause }),
-      detail: reason === "incomplete" ? `${names}: ${detail}` : names,
-      otherwise: "no error",
-      ...(list.length === 1 ? { span } : {}),
-    };
+      cause,
+      detail: reason === "incomplete" ? `${open}: ${detail}` : open,
+      span: checks.length === 1 ? span : undefined,
+    });
   });
 }

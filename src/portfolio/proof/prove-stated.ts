@@ -12,6 +12,8 @@ import { type Certificate, statedCertificate } from "../../certificate/invariant
 import type { ProveOptions, ProofResult } from "../../engines/prover/prove-options.ts";
 import { provedNames } from "../../certificate/invariant/proved-names.ts";
 import { settledAtFirst } from "../../engines/prover/settled-at-first.ts";
+import { conclude } from "../../eval/verdict/conclude.ts";
+import { omissionsOf } from "../../certificate/induction/obligation.ts";
 
 /** The result of Houdini on the spec's own predicates: a proof, or at least an invariant. */
 export interface StatedResult {
@@ -72,7 +74,7 @@ function certificateOf(problem: Problem, conjuncts: readonly NamedExpr[], option
 export function reportOf(
   problem: Problem,
   certificate: Certificate,
-  { impossible, solver, stats }: InductReport,
+  { obligations, impossible, solver, stats }: InductReport,
   seconds: number,
 ): ProofResult {
   const impossibleKeys = new Set(impossible.map(keyOf));
@@ -83,10 +85,9 @@ export function reportOf(
     // null: the action is never taken; 0: nothing is known about it
     steps: impossibleKeys.has(keyOf(action)) ? null : 0,
   }));
-  const verdict = { kind: "proved", invariant: certificate.text, properties: provedNames(problem) } as const;
+  const claim = { kind: "proved", invariant: certificate.text, properties: provedNames(problem) } as const;
   return {
-    verdict: restricted(verdict, constraintsOf(problem)),
-    others: [],
+    ...conclude({ verdicts: [restricted(claim, constraintsOf(problem))], omissions: omissionsOf(obligations) }),
     warnings: untakenFindings(untaken),
     depth: 0,
     engine: "houdini",

@@ -183,6 +183,18 @@ export const runCatalogue = {
       `the engine '${p.engine}' stopped with an internal error: ${p.message}`,
     hint: "the verdict comes from the other engines; please report this with the spec",
   },
+  W715: {
+    severity: "warning",
+    text: (p: { engine: string; error: string }) =>
+      `a bug in Talus: the engine '${p.engine}' found no error within the depth of this one: ${p.error}`,
+    hint: "the counterexample was replayed and is valid; please report this with the spec",
+  },
+  W716: {
+    severity: "warning",
+    text: (p: { isOff: boolean }) =>
+      `this result was not cross-checked${p.isOff ? "" : ": the explicit evaluator could not evaluate any state"}`,
+    hint: "it rests on the symbolic encoding alone",
+  },
   E780: {
     severity: "error",
     text: (p: { folder: string; reason: string }) => `cannot resume from ${p.folder}: ${p.reason}`,

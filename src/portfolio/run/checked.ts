@@ -13,6 +13,7 @@ import { markSampled } from "./mark-sampled.ts";
 import { decideObligations } from "../obligations/decide-obligations.ts";
 import { forInduction, listObligations } from "../obligations/list-obligations.ts";
 import { requireObligations } from "../obligations/require-obligations.ts";
+import { crossCheckWarnings } from "./cross-check-warnings.ts";
 
 /**
  * Builds the answer of a command from an engine's result, whose verdicts `judge` has ordered, and from the model and
@@ -22,11 +23,13 @@ export function checked(
   command: CommandName,
   model: Model,
   problem: Problem,
-  { verdict, others, depth, engine, solver, warnings, stats, details: { untaken } }: Result,
+  result: Result,
   diagnostics: readonly Diagnostic[],
   run: Run,
   details: Details = {},
 ): Checked {
+  const { verdict, others, omissions, depth, engine, solver, warnings, stats } = result;
+  const { untaken } = result.details;
   const answer: Checked = {
     kind: "checked",
     command,
@@ -34,6 +37,7 @@ export function checked(
     problem,
     verdict,
     others,
+    omissions,
     depth,
     engine,
     solver,
@@ -50,7 +54,9 @@ export function checked(
   if (command === "export") return answer;
   const marked = markSampled(answer, problem);
   const withObligations = { ...marked, obligations: decideObligations(obligationsOf(answer, problem), marked) };
-  return run.isPartial ? withObligations : requireObligations(withObligations);
+  if (run.isPartial) return withObligations;
+  const final = requireObligations(withObligations);
+  return { ...final, warnings: [...final.warnings, ...crossCheckWarnings(final, problem)] };
 }
 
 function obligationsOf({ command, model, details: { induction } }: Checked, problem: Problem): readonly Obligation[] {

@@ -1,11 +1,11 @@
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { allVerdicts, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
+import type { Result } from "../../eval/verdict/result.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { weightOf } from "../../answer/index.ts";
 import { runDiagnostic } from "./catalogue.ts";
+import { withOmissions } from "../../eval/verdict/conclude.ts";
+import { notChecked } from "../../eval/verdict/omission.ts";
 
 /** What the config asks for and the run does not check: names, and a finding each where the config has not said it
  *  already (W304). */
@@ -39,35 +39,8 @@ export function refusalsOf(problem: Problem): Refusals {
   };
 }
 
-/** The report with the verdict that matters most in front. What holds apart from a property that was not checked is
- *  `unknown`, never `holds`: refusals make one verdict more, unless there is a violation. The order of the others is
- *  kept. */
+/** Concludes the report again, with the refused checks as omissions. */
 export function judge(report: Result, refusals: Refusals): Result {
-  const detail = `${refusals.names.join(", ")} ${refusals.names.length === 1 ? "was" : "were"} not checked`;
-  const verdicts = allVerdicts(report);
-  const violation = verdicts.some((verdict) => weightOf(verdict) === 2);
-  const whole = verdicts.every(
-    (verdict) => verdict.kind === "proved" || (verdict.kind === "holds" && verdict.complete && verdict.depth >= 0),
-  );
-  const within = verdicts
-    .flatMap((verdict) => ("within" in verdict && verdict.within !== undefined ? [verdict.within] : []))
-    .at(0);
-  const open: Verdict = {
-    kind: "unknown",
-    depth: report.depth,
-    reason: "incomplete",
-    cause: "skipped",
-    detail,
-    ...(whole ? { otherwise: "no error" } : {}),
-    ...(within === undefined ? {} : { within }),
-  };
-  const refused: readonly Verdict[] = refusals.names.length === 0 || violation ? [] : [open];
-  const ranked = [...verdicts, ...refused]
-    .map((verdict, i) => ({ verdict, i }))
-    .sort((a, b) => weightOf(b.verdict) - weightOf(a.verdict) || a.i - b.i);
-  return {
-    ...report,
-    ...splitVerdicts(ranked.map((r) => r.verdict)),
-    warnings: [...report.warnings, ...refusals.diagnostics],
-  };
+  const warnings = [...report.warnings, ...refusals.diagnostics];
+  return withOmissions({ ...report, warnings }, notChecked(refusals.names));
 }

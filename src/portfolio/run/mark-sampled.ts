@@ -4,8 +4,9 @@ import { mapVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { PlainAnswer } from "../result.ts";
 
-/** The engines that enumerate states. The symbolic ones model the level exactly, and reject other hidden inputs. */
-const enumerating: readonly (string | null)[] = ["explicit", "depth-first", "random-walks"];
+/** Whether the engine enumerates states. The symbolic ones model the level exactly, and reject other hidden inputs. */
+export const isEnumerating = (engine: string | null): boolean =>
+  engine === "explicit" || engine === "depth-first" || engine === "random-walks";
 
 /**
  * Withdraws every claim of completeness from an enumeration that was only a sample. That is the case if the spec reads
@@ -14,7 +15,7 @@ const enumerating: readonly (string | null)[] = ["explicit", "depth-first", "ran
  * Counterexamples stay. A search still succeeds, as in TLC, but a proof becomes `unknown`.
  */
 export function markSampled<A extends PlainAnswer>(answer: A, problem: Problem): A {
-  if (!enumerating.includes(answer.engine)) return answer;
+  if (!isEnumerating(answer.engine)) return answer;
   const { generated, distinct } = answer.stats;
   const sampled = hiddenInput(problem, generated !== undefined && generated === distinct);
   if (sampled === null) return answer;

@@ -12,6 +12,7 @@ export function refused(command: CommandName, model: Model, diagnostics: readonl
     problem: null,
     verdict: { kind: "error", diagnostics },
     others: [],
+    omissions: [],
     depth: 0,
     engine: null,
     solver: null,

@@ -7,6 +7,7 @@ import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { problemOfRow, rows } from "./rows.ts";
+import { earned } from "../../earned.ts";
 
 const violating = problemOf(
   "---- MODULE Spec ----\nEXTENDS Integers\nVARIABLE x\nInit == x \\in 0..1\nNext == x' = x + 2\nSmall == x < 4\nOdd == x # 7\n====",
@@ -77,7 +78,7 @@ test.each<[string, typeof violating, Partial<Engines>, readonly string[]]>([
   [
     "check misses a violation",
     violating,
-    { check: checkSaying(() => ({ kind: "holds", depth: 4, complete: false })) },
+    { check: checkSaying(() => earned({ kind: "holds", depth: 4, complete: false })) },
     ["verdict", "what is wrong"],
   ],
   [
@@ -117,7 +118,7 @@ test.each<[string, typeof violating, Partial<Engines>, readonly string[]]>([
     {
       explore: async (problem, o, r) => ({
         ...(await realEngines.explore(problem, o, r)),
-        verdict: { kind: "holds", depth: 4, complete: false },
+        verdict: earned({ kind: "holds", depth: 4, complete: false }),
         others: [],
       }),
     },

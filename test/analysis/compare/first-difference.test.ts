@@ -11,6 +11,7 @@ import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { compare } from "../../../src/api/index.ts";
 import { bareResult } from "../../../src/eval/verdict/result.ts";
+import { earned } from "../../earned.ts";
 
 /** A counter that steps by 2 modulo 8, from 0 or from 1. */
 const spec = `---- MODULE Spec ----
@@ -39,7 +40,7 @@ const holding = "INVARIANT Low";
 const bounded = "INVARIANT Low\nCONSTRAINT NotFive";
 
 /** The result of a faulty engine that reports success without searching. */
-const holds: Verdict = { kind: "holds", depth: 5, complete: false };
+const holds: Verdict = earned({ kind: "holds", depth: 5, complete: false });
 const immediateSuccess = { ...bareResult(holds), depth: 5, engine: "", solver: "" };
 
 /** Adds the constraint of the configuration `bounded` to a problem. */
@@ -107,7 +108,7 @@ test.each<readonly [name: string, config: string, faulty: Partial<Engines>, firs
   [
     "explore does not see that a property is violated",
     "PROPERTIES Returns Rests",
-    { liveness: async () => [{ kind: "holds", depth: 0, complete: true, temporal: ["Returns", "Rests"] }] },
+    { liveness: async () => [earned({ kind: "holds", depth: 0, complete: true, temporal: ["Returns", "Rests"] })] },
     "check says that Rests is violated, and explore that it is not",
   ],
   [

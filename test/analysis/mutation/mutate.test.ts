@@ -9,6 +9,7 @@ import { diskHost, exitCodeOf, explore, filesOf, memoryHost, type Model, prove, 
 import { checkMutant } from "../../../src/portfolio/mutant-portfolio.ts";
 import type { MutantChecker } from "../../../src/api/jobs/mutant-checkers.ts";
 import { bareResult } from "../../../src/eval/verdict/result.ts";
+import { earned } from "../../earned.ts";
 
 function modelOf(body: string, config: string, head = "VARIABLE x\nInit == x = 0") {
   const files = { "M.tla": `---- MODULE M ----\nEXTENDS Integers, TLC\n${head}\n${body}\n====`, "M.cfg": config };
@@ -171,7 +172,7 @@ describe("a run", () => {
   });
 
   test("does not count a bounded success as survival", async () => {
-    const bounded = async () => bareResult({ kind: "holds", depth: 9, complete: false });
+    const bounded = async () => bareResult(earned({ kind: "holds", depth: 9, complete: false }));
     const answer = await run(counter, { threshold: 50 }, bounded);
     expect(toText(answer, { color: false, width: 100, full: false })).toMatch(/up to 9 steps.*4 undecided/s);
     expect(exitCodeOf(answer)).toBe(exit.unknown);
@@ -193,7 +194,10 @@ test.each(mutatedSpecs)("the engines agree on the mutants of %s", async (name) =
 
 test("a counterexample refutes a bound that covers it", async () => {
   const { verdict } = await explore(mutantModel(counter, mutantsOf(counter)[1]), { workers: 1 });
-  expect([3, 4].map((depth) => refutes(verdict, { kind: "holds", depth, complete: false }))).toEqual([false, true]);
+  expect([3, 4].map((depth) => refutes(verdict, earned({ kind: "holds", depth, complete: false })))).toEqual([
+    false,
+    true,
+  ]);
 });
 
 describe("stuttering steps and ENABLED", () => {

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { outcomeOfCutShort } from "../../../src/apps/cli/cut-short.ts";
 import { readOptions } from "../../../src/apps/cli/read-options.ts";
 import { unanswered } from "../../../src/apps/cli/unanswered.ts";
+import { earned } from "../../earned.ts";
 
 // A bounded success stands after the user's time limit. After running out of memory, only a complete one does.
 test.each([
@@ -17,7 +18,7 @@ test.each([
     width: 100,
     startedAt: 0,
   } as const;
-  const draft = unanswered(order, { kind: "holds", depth: 10, complete });
+  const draft = unanswered(order, earned({ kind: "holds", depth: 10, complete }));
   const known = { depth: 10, terms: 0, states: null, solver: null, profile: null, draft };
   const outcome = outcomeOfCutShort(reason, known, order);
   // the warning W705 says what ended the run

@@ -9,6 +9,7 @@ import type { Verdict, Restriction } from "../../../src/eval/verdict/verdict.ts"
 import { allVerdicts, bareResult } from "../../../src/eval/verdict/result.ts";
 import { unreadModel } from "../../../src/frontend/model/index.ts";
 import type { Trace } from "../../../src/core/trace/index.ts";
+import { earned } from "../../earned.ts";
 
 const span = { file: "X.tla", start: 0, end: 1 };
 const wrong = (code: string, message = "it went wrong"): Diagnostic => ({ code, severity: "error", message, span });
@@ -29,49 +30,49 @@ const view: Restriction = { kind: "VIEW", name: "Small" };
 
 const rows: readonly (readonly [Verdict, number, string, string])[] = [
   [
-    { kind: "holds", depth: 10, complete: false },
+    earned({ kind: "holds", depth: 10, complete: false }),
     0,
     "holds",
     "No error up to 10 steps (bound reached: longer behaviours were not checked).",
   ],
   [
-    { kind: "holds", depth: 1, complete: false },
+    earned({ kind: "holds", depth: 1, complete: false }),
     0,
     "holds",
     "No error up to 1 step (bound reached: longer behaviours were not checked).",
   ],
   [
-    { kind: "holds", depth: 4, complete: true },
+    earned({ kind: "holds", depth: 4, complete: true }),
     0,
     "holds",
     "No error in any reachable state: each is reached within 4 steps.",
   ],
   [
-    { kind: "proved", invariant: "TRUE", properties: [] },
+    earned({ kind: "proved", invariant: "TRUE", properties: [] }),
     0,
     "proved",
     "No error in any reachable state (proved without a bound).",
   ],
   [
-    { kind: "holds", depth: 10, complete: false, within: [bound] },
+    earned({ kind: "holds", depth: 10, complete: false, within: [bound] }),
     0,
     "holds",
     "No error up to 10 steps within CONSTRAINT Bound (bound reached: longer behaviours were not checked).",
   ],
   [
-    { kind: "holds", depth: 4, complete: true, temporal: ["Done"], within: [bound, few] },
+    earned({ kind: "holds", depth: 4, complete: true, temporal: ["Done"], within: [bound, few] }),
     0,
     "holds",
     "No error in any reachable state within CONSTRAINT Bound, ACTION_CONSTRAINT Few: each is reached within 4 steps. Done holds for every fair behaviour within CONSTRAINT Bound, ACTION_CONSTRAINT Few, checked on the complete state graph.",
   ],
   [
-    { kind: "holds", depth: 4, complete: true, within: [view] },
+    earned({ kind: "holds", depth: 4, complete: true, within: [view] }),
     0,
     "holds",
     "No error in any reachable state: each is reached within 4 steps. States were deduplicated by VIEW Small.",
   ],
   [
-    { kind: "proved", invariant: "TRUE", properties: [], within: [bound] },
+    earned({ kind: "proved", invariant: "TRUE", properties: [], within: [bound] }),
     0,
     "proved",
     "No error in any reachable state within CONSTRAINT Bound (proved without a bound).",
@@ -180,6 +181,7 @@ const answerOf = (verdict: Verdict, depth: number): Checked => ({
   problem: null,
   verdict,
   others: [],
+  omissions: [],
   depth,
   engine: "bmc",
   solver: "z3",
@@ -231,7 +233,7 @@ test("the JSON object of a violation has its trace as ITF, and its depth", () =>
 });
 
 test("what was refused is never counted as holding, and a violation comes first", () => {
-  const report = { ...bareResult({ kind: "holds", depth: 4, complete: false }), depth: 4 };
+  const report = { ...bareResult(earned({ kind: "holds", depth: 4, complete: false })), depth: 4 };
   const refusal = { names: ["Live"], diagnostics: [wrong("E601", "the property 'Live' is a liveness property")] };
   const holding = judge(report, refusal);
   expect(allVerdicts(holding).map((v) => v.kind)).toEqual(["unknown", "holds"]);
@@ -239,7 +241,7 @@ test("what was refused is never counted as holding, and a violation comes first"
   expect(headline(holding.verdict)).toBe(
     "Unknown: Live was not checked. There is no error up to 4 steps; longer behaviours were not checked.",
   );
-  const whole = judge({ ...report, verdict: { kind: "holds", depth: 4, complete: true } }, refusal);
+  const whole = judge({ ...report, verdict: earned({ kind: "holds", depth: 4, complete: true }) }, refusal);
   expect(headline(whole.verdict)).toBe(
     "Unknown: Live was not checked. Otherwise there is no error in any reachable state.",
   );

@@ -18,6 +18,8 @@ import { decideObligations } from "./obligations/decide-obligations.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
 import { requireObligations } from "./obligations/require-obligations.ts";
 import { failureWarnings } from "./failures.ts";
+import { contradictions } from "./contradictions.ts";
+import { crossCheckWarnings } from "./run/cross-check-warnings.ts";
 
 /** The features that `check` supports when it runs all engines. */
 export const checkAbilities: Abilities = {
@@ -27,7 +29,7 @@ export const checkAbilities: Abilities = {
 };
 
 /** Builds the final answer of `check`: the strongest result of any engine, with the merged obligations and warnings. */
-export function conclude(model: Model, posed: Posed, attempts: readonly Attempt[], run: Run): Checked {
+export function mergeAttempts(model: Model, posed: Posed, attempts: readonly Attempt[], run: Run): Checked {
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const best = bestOf(attempts, run.budget.spent() ?? "budget");
@@ -50,6 +52,8 @@ export function conclude(model: Model, posed: Posed, attempts: readonly Attempt[
       // W340 reports an unused replacement, but an engine that ignores --view cannot tell that it is unused
       ...best.warnings.filter(({ code }) => code !== "W340"),
       ...failureWarnings(attempts, best.verdict),
+      ...contradictions(attempts),
+      ...crossCheckWarnings(best, problem),
     ]),
     stats: run.measured(best.stats),
   });

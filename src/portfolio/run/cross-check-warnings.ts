@@ -1,0 +1,18 @@
+import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import type { Result } from "../../eval/verdict/result.ts";
+import { isSuccess } from "../../eval/verdict/verdict.ts";
+import { runDiagnostic } from "./catalogue.ts";
+import { isEnumerating } from "./mark-sampled.ts";
+
+/** Returns W716 for a success of a symbolic engine whose cross-check has compared no state. A model without states has
+ *  its own warning. */
+export function crossCheckWarnings(
+  { verdict, engine, stats: { crossCheckedStates } }: Result<unknown>,
+  problem: Problem,
+): readonly Diagnostic[] {
+  const hasStates = problem.init !== null && !(verdict.kind === "holds" && verdict.depth < 0);
+  if (!isSuccess(verdict) || !hasStates || isEnumerating(engine) || crossCheckedStates > 0) return [];
+  return [runDiagnostic("W716", { isOff: crossCheckedStates === undefined }, noSpan)];
+}
