@@ -19,6 +19,9 @@ async function follows(claim: string, known = "k \\in Nat /\\ k = 3"): Promise<b
     [
       "VARIABLE k",
       "Items == {<<5, 7>>[i] : i \\in {j \\in {1, 2, k} : j <= 2}}",
+      "Prefix(i) == SubSeq(<<k, k, k>>, 1, i + k - 3)",
+      "Price(i) == CASE i = 1 -> 5 [] i = 2 -> 9",
+      "Offers == {[kind |-> i, cost |-> k + Price(i)] : i \\in {j \\in {1, 2, 3} : j = k}}",
       "Flags(S) == {IsFiniteSet(A) : A \\in S}",
       "Init == k = 0",
       "Next == k' = k + 1",
@@ -38,6 +41,10 @@ test.each([
   "Cardinality(Items) = 2",
   "(CHOOSE x \\in Items \\union {k + 9} : x # 5 /\\ x # 7) = 12",
   "\\A A \\in SUBSET Items : \\A x \\in A : x = 5 \\/ x = 7",
+  // the length of Tail(<<>>) is -1, so its domain is empty, and yet differs from other empty domains
+  "Cardinality({DOMAIN Tail(Prefix(i)) : i \\in {j \\in {0, 1} : j > 3 - k}} \\union {{}}) = 1",
+  "Cardinality({DOMAIN Tail(Prefix(i)) : i \\in {0, 1} \\ {k - 3}} \\union {{}}) = 1",
+  "\\A A \\in SUBSET ({DOMAIN Tail(Prefix(i)) : i \\in {0, 1} \\intersect {k - 2}} \\union {{}}) : Cardinality(A) < 2",
 ])("an undefined value is not an element: %s", async (claim) => {
   expect(await follows(`~(${claim})`)).toBe(false);
   expect(await follows(claim)).toBe(true);
@@ -56,8 +63,41 @@ test.each([
   "k > 3 => (CHOOSE i \\in {k} \\union 4..k : (CASE i # k -> 1 [] k > 3 -> 2) = 2) > 0",
   "k < 3 => \\A y \\in {<<5, 7>>[k]} : (CHOOSE v \\in {<<1, 9>>, <<2, k>>} : y \\in v[1]..v[2])[1] > 0",
   "k < 3 => \\A y \\in {CASE k = 1 -> 5 [] k = 2 -> 7} : (CHOOSE v \\in {<<1, 9>>, <<2, k>>} : y \\in v[1]..v[2])[1] > 0",
+  "k < 3 => \\A S \\in {Offers} : (CHOOSE o \\in S : \\A p \\in S : o.cost <= p.cost).cost > 0",
+  "k < 3 => \\A S \\in {Offers \\union {[kind |-> 0, cost |-> k]}} : (CHOOSE o \\in S : o.kind > 0).cost > 0",
+  "k < 3 => \\A S \\in {{<<o.cost, i>> : o \\in Offers, i \\in 1..k}} : (CHOOSE o \\in S : TRUE)[1] > 0",
 ])("the axioms of %s exclude no state", async (formula) => {
   expect(await follows(`(${formula}) /\\ k # 3`)).toBe(false);
+});
+
+// Columns: a set, and a predicate that two of its elements satisfy.
+test.each([
+  ["{<<k, 1>>, <<k, 2>>, <<k, 3>>}", "o[2] < 3"],
+  ["{<<k, 1>>} \\union {<<k, i>> : i \\in 2..k}", "o[2] < 3"],
+  ["{k} \\X (0..k)", "o[2] \\in {1, 2}"],
+  ["IF k = 3 THEN {k} \\X {1, 2} ELSE {}", "TRUE"],
+  ["UNION {{<<k, i>>} : i \\in 1..k}", "o[2] < 3"],
+])("a CHOOSE from %s is any match, and nothing else", async (set, predicate) => {
+  const second = `(CHOOSE o \\in ${set} : ${predicate})[2]`;
+  const proved = [
+    await follows(`${second} \\in {1, 2}`),
+    await follows(`${second} = 1`),
+    await follows(`${second} = 2`),
+  ];
+  expect(proved).toEqual([true, false, false]);
+});
+
+test.each([
+  "<<k>> # [a |-> k]",
+  "[a |-> k] # <<k, k>>",
+  "(TRUE :> k) # <<k>>",
+  "<<k>> \\notin {[a |-> k]}",
+  "[a |-> k] \\notin Nat \\X Nat",
+  "<<k>> \\notin [a : Nat, b : Nat]",
+  "Cardinality({<<k>>, [a |-> k]}) = 2",
+  "<<1, <<k>>>> # <<1, [a |-> k]>>",
+])("functions whose keys cannot be compared are not different: %s", async (claim) => {
+  await expect(follows(claim)).rejects.toThrow("values of different kinds are compared");
 });
 
 test.each([

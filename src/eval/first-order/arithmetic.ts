@@ -8,6 +8,7 @@ import { enumerated } from "./enumeration.ts";
 import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, integers, interval, isInteger } from "./integers.ts";
 import {
+  type Branch,
   cases,
   each,
   functionOf,
@@ -16,6 +17,7 @@ import {
   listed,
   notEncodable,
   nothing,
+  restricted,
   setOf,
   type Single,
   truth,
@@ -117,8 +119,9 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
   "\\intersect": (operands, vocabulary) => {
     const [a, b] = operands.map((set) => setOf(set, vocabulary.declare));
     const isFinite = a.isFinite === true || b.isFinite === true;
-    const cover = (): readonly Lifted[] | undefined => a.cover?.() ?? b.cover?.();
-    return total({ ...filtered(a, (x) => b.has(x)), arbitrary: a.arbitrary, isFinite, cover });
+    const both = filtered(a, (x) => b.has(x));
+    const cover = (): readonly Branch[] | undefined => both.cover?.() ?? restricted(b.cover?.(), (x) => a.has(x));
+    return total({ ...both, arbitrary: a.arbitrary, isFinite, cover });
   },
   "\\": (operands, vocabulary) => {
     const [a, b] = operands.map((set) => setOf(set, vocabulary.declare));

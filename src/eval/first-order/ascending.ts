@@ -1,5 +1,5 @@
 // Sorts the elements of a lifted set, for the operators whose result depends on the order of enumeration: CHOOSE and
-// folds. It needs a cover of the set: a finite list of values that includes all its elements.
+// folds. It needs a cover of the set; see `LiftedSet`.
 import { compareValues, makeSet, type Value } from "../../core/value/index.ts";
 import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
 import { atMost, integer, integerOf, isInteger } from "./integers.ts";
@@ -15,7 +15,7 @@ const maxSorted = 12;
 export function ascending(set: LiftedSet, vocabulary: Vocabulary): readonly Branch[] | null {
   const cover = set.cover?.();
   if (cover === undefined) return null;
-  const groundValues = cover.map(groundCases);
+  const groundValues = cover.map(({ value }) => groundCases(value));
   if (!groundValues.includes(null)) {
     const values: readonly Value[] = makeSet(
       groundValues.flatMap((branches) => branches?.map(({ value }) => value) ?? []),
@@ -24,8 +24,8 @@ export function ascending(set: LiftedSet, vocabulary: Vocabulary): readonly Bran
     const sorted = values.toSorted(compareValues).map(ground);
     return sorted.map((value) => ({ when: set.has(value), value })).filter(({ when }) => when !== no);
   }
-  if (cover.length > maxSorted || cover.some((v) => isInteger(v) !== yes)) return null;
-  const members = cover.map((v) => ({ term: vocabulary.shared(integerOf(v), "Int"), when: set.has(v) }));
+  if (cover.length > maxSorted || cover.some(({ value }) => isInteger(value) !== yes)) return null;
+  const members = cover.map(({ when, value }) => ({ term: vocabulary.shared(integerOf(value), "Int"), when }));
   return selectionSort(members, vocabulary);
 }
 

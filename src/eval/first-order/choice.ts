@@ -1,13 +1,20 @@
-// The first-order encoding of CHOOSE, and of the extremes of a set of integers. A set's cover is a finite list of
-// values that includes all its elements (see `LiftedSet`).
+// The first-order encoding of CHOOSE, and of the extremes of a set of integers. See `LiftedSet` for covers.
 import type { Expr } from "../../core/ir/ir.ts";
 import { reaches } from "../../core/ir/reaches.ts";
+import type { Template } from "./auxiliaries.ts";
 import { ascending, least } from "./ascending.ts";
-import { freeVariables } from "./bound-variables.ts";
-import { failures } from "./failures.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
-import { atMost, integer, integerOf, isInteger } from "./integers.ts";
-import { cases, groundCases, type Lifted, type LiftedSet, notEncodable, same } from "./lifted.ts";
+import { integer, integerOf, isInteger } from "./integers.ts";
+import {
+  type Branch,
+  cases,
+  type Chooser,
+  groundCases,
+  type Lifted,
+  type LiftedSet,
+  notEncodable,
+  nothing,
+} from "./lifted.ts";
 import type { Lifter, Scope } from "./lifter.ts";
 import type { Vocabulary } from "./sorts.ts";
 
@@ -20,12 +27,8 @@ export const hasOnlyIntegers = (set: LiftedSet): boolean =>
 const hasQuantifier = reaches((e) => e.kind === "forall" || e.kind === "exists");
 
 /** Returns the value of CHOOSE, which is meaningless if nothing matches. Where the set has a cover of constants or
- *  integers, it is TLC's choice, the least match. Otherwise it is a Skolem function of which only
- *  `(\E x : P(x)) => P(choice)` is known: every choice function satisfies that, including TLC's.
- *
- *  NOTE(axioms): an axiom must also be true where the expression is not evaluated and its operands are meaningless.
- *  Their `some` and `has` may then disagree, so each premise tests its witness as the conclusion tests the Skolem
- *  function. */
+ *  integers, it is TLC's choice, the least match. Otherwise it is known only to be a match if there is one: every choice
+ *  function satisfies that, including TLC's. */
 export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, scope: Scope): Lifted {
   const { vocabulary, evaluator } = lifter;
   const setExpr = e.set ?? notEncodable("CHOOSE has no set");
@@ -33,41 +36,48 @@ export function choice(lifter: Lifter, e: Extract<Expr, { kind: "choose" }>, sco
   const set = lifter.set(setExpr, scope);
   const scopeWith = (v: Lifted): Scope => lifter.withValues([{ variable: e.variable, set: setExpr }], [v], scope);
   const matches: Check = (v) => lifter.truth(e.body, scopeWith(v));
-  const isMatch: Check = (v) => all([set.has(v), matches(v)]);
   const cover = set.cover?.();
-  if (cover?.every((v) => groundCases(v) !== null) === true) return firstMatch(set, matches, vocabulary);
-  if (!hasOnlyIntegers(set)) {
-    // the choice may depend on all enclosing bound variables
-    const { sorts, args } = vocabulary.enclosing();
-    const chosen = set.arbitrary(sorts)(args);
-    const hasMatch = set.some((v) => all([same(v, v), isMatch(v), not(failures(lifter, e.body, scopeWith(v)))]));
-    vocabulary.assume(any([failures(lifter, setExpr, scope), not(hasMatch), isMatch(chosen)]), args);
-    return chosen;
-  }
+  if (cover?.every(({ value }) => groundCases(value) !== null) === true) return firstMatch(set, matches, vocabulary);
+  if (!hasOnlyIntegers(set)) return set.choose(matches, chooserOf(vocabulary));
   if (cover !== undefined) {
-    const members = cover.map((v) => ({ term: vocabulary.shared(integerOf(v), "Int"), when: isMatch(v) }));
+    const members = cover.map(({ when, value }) => ({
+      term: vocabulary.shared(integerOf(value), "Int"),
+      when: all([when, matches(value)]),
+    }));
     return integer(least(members, vocabulary).term);
   }
   // a CHOOSE with a quantifier is mostly Max or Min, which has a match because the set is finite
   if (set.isFinite === true && hasQuantifier(evaluator.program, e.body))
     for (const which of ["greatest", "least"] as const) extremum(set, which, vocabulary);
-  const holds = (x: Formula): Formula => isMatch({ kind: "integer", term: x });
-  const [chosen] = vocabulary.auxiliary("CHOOSE", holds, [[]], ([x]) =>
-    any([not(someInteger(set, holds, vocabulary)), holds(x([]))]),
-  );
-  return integer(chosen([]));
+  const isMatch: Template = (term) => all([set.has({ kind: "integer", term }), matches({ kind: "integer", term })]);
+  return integer(vocabulary.auxiliaries.choice(isMatch, someInteger(set)));
 }
 
-/** Returns the formula that some element satisfies `holds`. Each element is tested by the same formula as a variable
- *  would be, without the simplifications for constants; see NOTE(axioms). */
-function someInteger(set: LiftedSet, holds: (term: Formula) => Formula, vocabulary: Vocabulary): Formula {
-  const outerDepth = vocabulary.depth;
-  // a bound variable is called `x` and its depth
-  const mentionsInnerVariable = (term: Formula): boolean =>
-    freeVariables(term).some((name) => Number(name.slice(1)) > outerDepth);
-  return set.some((v) =>
-    mentionsInnerVariable(integerOf(v)) ? holds(integerOf(v)) : vocabulary.instance(integerOf(v), holds),
-  );
+/** Returns the set's quantifier, over the terms of its elements. */
+const someInteger =
+  (set: LiftedSet) =>
+  (check: Template): Formula =>
+    set.some((v) => check(integerOf(v)));
+
+/** Returns the choices of a CHOOSE. Each may depend on all enclosing bound variables. */
+function chooserOf(vocabulary: Vocabulary): Chooser {
+  const witness: Chooser["witness"] = (sort, holds) => vocabulary.auxiliaries.witness(sort, holds);
+  const oneOf: Chooser["oneOf"] = (options) => {
+    // an option that holds replaces the earlier ones if a free Boolean says so, or if none of them holds
+    const either = (earlier: Branch, { when, value }: Branch): Branch => {
+      const isTaken = vocabulary.shared(all([when, any([witness("Bool", () => yes), not(earlier.when)])]), "Bool");
+      return {
+        when: vocabulary.shared(any([earlier.when, when]), "Bool"),
+        value: cases([
+          { when: not(isTaken), value: earlier.value },
+          { when: isTaken, value },
+        ]),
+      };
+    };
+    const possible = options.flatMap(({ when, value }) => (when === no ? [] : [{ when, value: value() }]));
+    return possible.length === 0 ? nothing : possible.reduce(either).value;
+  };
+  return { witness, oneOf };
 }
 
 /** Returns the least element that matches, for a set whose cover consists of constants. */
@@ -86,16 +96,9 @@ function firstMatch(set: LiftedSet, matches: Check, vocabulary: Vocabulary): Lif
   );
 }
 
-/** Returns the greatest or least element of a set of integers, which is meaningless if it is empty. Precondition: the
- *  set has `isFinite`; otherwise the axiom that there is such an element could be false. See NOTE(axioms). */
+/** Returns the greatest or least element of a set of integers, which is meaningless if it is empty. Throws NotLifted
+ *  unless the set is known to be finite. */
 export function extremum(set: LiftedSet, which: "greatest" | "least", vocabulary: Vocabulary): Formula {
-  const has = (term: Formula): Formula => set.has({ kind: "integer", term });
-  const some = (check: (x: Formula) => Formula): Formula =>
-    someInteger(set, (x) => all([has(x), check(x)]), vocabulary);
-  const isBound = (bound: Formula): Formula =>
-    not(some((x) => not(which === "least" ? atMost(bound, x) : atMost(x, bound))));
-  const [bound] = vocabulary.auxiliary(which, has, [[]], ([x]) =>
-    any([not(some(() => yes)), all([has(x([])), isBound(x([]))])]),
-  );
-  return bound([]);
+  if (set.isFinite !== true) notEncodable("a set may be infinite");
+  return vocabulary.auxiliaries.extremum(which, (term) => set.has({ kind: "integer", term }), someInteger(set));
 }

@@ -48,6 +48,7 @@ export function enumerated(value: Lifted, vocabulary: Vocabulary, isQuantified =
       return check(skolemConstant([]));
     },
     split: set.some,
+    choose: isQuantified ? (check, { witness }) => elementOf(witness(sort, (x) => check(elementOf(x)))) : set.choose,
     arbitrary,
     code: () => ({ sorts: [sort], of: (v) => [rememberedTerm(v) ?? termOf(v, constantOf)] }),
   };

@@ -1,6 +1,7 @@
 // The first-order encoding of the built-in operators that take an operator as an argument: SelectSeq and the folds.
 import type { Expr } from "../../core/ir/ir.ts";
 import { ascending } from "./ascending.ts";
+import { upTo } from "./auxiliaries.ts";
 import { extremum, hasOnlyIntegers } from "./choice.ts";
 import { failures } from "./failures.ts";
 import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
@@ -125,33 +126,11 @@ function selection(whole: Sequence, test: Operator, vocabulary: Vocabulary): Res
   return { value, fails: () => any(tests.map(({ fails }) => fails())) };
 }
 
-/** Encodes SelectSeq for a sequence of any length, by axioms about three new symbols: `count` is the length of the
- *  result, `source` maps its indices to the selected positions in order, and `target` is the inverse of `source`. */
+/** Encodes SelectSeq for a sequence of any length, by a function from its indices to the selected positions. */
 function unboundedSelection(whole: Sequence, test: Operator, vocabulary: Vocabulary): Result {
-  const upTo = (i: Formula, last: Formula): Formula => all([atMost("1", i), atMost(i, last)]);
-  const isSelected = (k: Formula): Formula => all([upTo(k, whole.length), truthOf(test(whole.at(k)).value)]);
-  const forAll = (premise: (i: Formula) => Formula, holds: (i: Formula) => Formula): Formula =>
-    not(vocabulary.exists("Int", (i) => all([premise(i), not(holds(i))])));
-  const [length, sourceOf] = vocabulary.auxiliary("SelectSeq", isSelected, [[], ["Int"], ["Int"]], (symbols) => {
-    const [count, source, target] = symbols.map((f) => (i?: Formula) => f(i === undefined ? [] : [i]));
-    const isIndex = (i: Formula): Formula => upTo(i, count());
-    const isOrdered = (i: Formula): Formula =>
-      forAll(
-        (j) => all([isIndex(j), not(atMost(j, i))]),
-        (j) => not(atMost(source(j), source(i))),
-      );
-    const isSource = (i: Formula): Formula =>
-      all([isSelected(source(i)), atMost(i, source(i)), `(= ${target(source(i))} ${i})`]);
-    return all([
-      atMost("0", count()),
-      any([atMost(count(), "0"), isSource(count())]),
-      forAll(isIndex, isSource),
-      forAll(isIndex, isOrdered),
-      forAll(isSelected, (k) => all([isIndex(target(k)), `(= ${source(target(k))} ${k})`])),
-    ]);
-  });
+  const { count, source } = vocabulary.auxiliaries.selection(whole.length, (k) => truthOf(test(whole.at(k)).value));
   return {
-    value: sequence(vocabulary, { length: length([]), at: (i) => whole.at(sourceOf([i])) }),
+    value: sequence(vocabulary, { length: count, at: (i) => whole.at(source(i)) }),
     fails: () => vocabulary.exists("Int", (k) => all([upTo(k, whole.length), test(whole.at(k)).fails()])),
   };
 }

@@ -1,6 +1,15 @@
 // Unbounded integers, and sets of them, as lifted values: SMT-LIB terms of the sort Int.
 import { all, choose, type Formula, no, yes } from "./formula.ts";
-import { foreignMember, ground, integerTerm, type Lifted, type LiftedSet, termOf, test } from "./lifted.ts";
+import {
+  type Branch,
+  foreignMember,
+  ground,
+  integerTerm,
+  type Lifted,
+  type LiftedSet,
+  termOf,
+  test,
+} from "./lifted.ts";
 import type { Vocabulary } from "./sorts.ts";
 
 /** Returns the value of an integer term. A small numeral becomes a concrete value, so tests of it need no solver. */
@@ -32,6 +41,7 @@ export function integers(vocabulary: Vocabulary, holds: (term: Formula) => Formu
       return all([holds(x), check(integer(x))]);
     },
     sample: some,
+    choose: (check, { witness }) => integer(witness("Int", (x) => all([holds(x), check(integer(x))]))),
     arbitrary(parameters) {
       const chosen = vocabulary.declare(parameters, "Int");
       return (args) => integer(chosen(args));
@@ -49,12 +59,14 @@ export function interval(vocabulary: Vocabulary, low: Formula, high: Formula): L
   const first = Number(low);
   const count = Number(high) - first + 1;
   const isShort = Number.isSafeInteger(first + maxListed) && count <= maxListed;
+  const cover = (): readonly Branch[] =>
+    Array.from({ length: Math.max(0, count) }, (_, i) => ({ when: yes, value: ground(first + i) }));
   const set: LiftedSet = {
     ...integers(vocabulary, (x) => all([atMost(low, x), atMost(x, high)])),
     isFinite: true,
     bounds: { low, high },
     size: () => choose(atMost(low, high), `(+ (- ${high} ${low}) 1)`, "0"),
-    ...(isShort ? { cover: () => Array.from({ length: Math.max(0, count) }, (_, i) => ground(first + i)) } : {}),
+    ...(isShort ? { cover } : {}),
   };
   return low === "1" ? { ...set, length: choose(atMost("0", high), high, "0") } : set;
 }

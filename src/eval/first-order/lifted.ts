@@ -71,12 +71,15 @@ export interface LiftedSet {
   split?(test: (value: Lifted) => Formula): Formula;
   /** An under-approximation of `some` that tests only a few elements, for sets that cannot be quantified over. */
   sample(test: (value: Lifted) => Formula): Formula;
+  /** Returns an element that passes the test, which may be any such element. It is meaningless if there is none. */
+  choose(test: (value: Lifted) => Formula, chooser: Chooser): Lifted;
   /** An arbitrary element that depends on arguments of these sorts. With arithmetic it may also lie outside the set. */
   arbitrary(parameters: readonly string[]): (args: readonly Formula[]) => Lifted;
   /** Returns an encoding of the elements as terms, which are equal exactly for equal elements. */
   code(): Code;
-  /** Returns finitely many values that include all elements, if such are known. */
-  cover?(): readonly Lifted[] | undefined;
+  /** Returns the possible elements, if they are finitely many and known. Each has the condition under which it is an
+   *  element, and is meaningless elsewhere. Several may be equal. */
+  cover?(): readonly Branch[] | undefined;
   /** The set is finite for all values of the bound variables, even where its expression is not evaluated. */
   readonly isFinite?: boolean;
   /** Returns the number of elements if the set is finite and it is known. */
@@ -91,6 +94,14 @@ export interface LiftedSet {
   readonly parts?: readonly [LiftedSet, LiftedSet];
   /** The set is `{at(x) : x \in domain}`. */
   readonly imageOf?: { readonly domain: LiftedSet; at(x: Lifted): Lifted };
+}
+
+/** The choices from which `LiftedSet.choose` builds an element. */
+export interface Chooser {
+  /** Returns a term that satisfies `holds` if any value of the sort does. */
+  witness(sort: string, holds: (term: Formula) => Formula): Formula;
+  /** Returns the value of any one of the options whose conditions hold. It is meaningless if none does. */
+  oneOf(options: readonly { readonly when: Formula; value(): Lifted }[]): Lifted;
 }
 
 /** An encoding of values as tuples of terms of these sorts. */
@@ -215,10 +226,17 @@ export function scalarTerm(v: Lifted): { readonly sort: string; readonly term: F
 }
 
 /** Returns the cover of a union of sets, if each has one. */
-export function coverOf(sets: readonly LiftedSet[]): readonly Lifted[] | undefined {
+export function coverOf(sets: readonly LiftedSet[]): readonly Branch[] | undefined {
   const covers = sets.map((set) => set.cover?.());
   return covers.includes(undefined) ? undefined : covers.flatMap((cover) => cover ?? []);
 }
+
+/** Returns the cover of the elements that satisfy the condition. */
+export const restricted = (
+  cover: readonly Branch[] | undefined,
+  condition: (value: Lifted) => Formula,
+): readonly Branch[] | undefined =>
+  cover?.map(({ when, value }) => ({ when: all([when, condition(value)]), value })).filter(({ when }) => when !== no);
 
 /** Returns the value as a function; null if it is not one. */
 export function functionOf(value: Single): LiftedFunction | null {
@@ -257,7 +275,7 @@ export function listed(elements: readonly Lifted[], declare: Declare | null): Li
     elements.slice(0, -1).reduceRight((other, e, i) => choose(same(e, value), indexTerm(i), other), indexTerm(last));
   return {
     kind: "set",
-    cover: () => elements,
+    cover: () => elements.map((value) => ({ when: yes, value })),
     isFinite: true,
     isIntegers: elements.every((e) => e.kind !== "cases" && integerTerm(e) !== null),
     ...(elements.every((e, i) => e.kind === "ground" && e.value === i + 1) ? { length: String(elements.length) } : {}),
@@ -265,6 +283,7 @@ export function listed(elements: readonly Lifted[], declare: Declare | null): Li
     some,
     pick: some,
     sample: some,
+    choose: (check, { oneOf }) => oneOf(elements.map((e) => ({ when: check(e), value: () => e }))),
     arbitrary(parameters) {
       if (elements.length === 0 || declare === null) throw new NotLifted("a value is chosen from an empty set");
       if (elements.length === 1) return () => elements[0];
@@ -295,7 +314,8 @@ export function setOf(value: Lifted, declare: Declare | null = null): LiftedSet 
   const branches = value.branches.map((branch) => ({ when: branch.when, set: setOf(branch.value, declare) }));
   return {
     kind: "set",
-    cover: () => coverOf(branches.map(({ set }) => set)),
+    cover: () =>
+      coverOf(branches.map(({ when, set }) => ({ ...set, cover: () => restricted(set.cover?.(), () => when) }))),
     isFinite: branches.every(({ set }) => set.isFinite === true),
     size: () =>
       branches.reduceRight<Formula | undefined>((other, { when, set }) => {
@@ -306,6 +326,7 @@ export function setOf(value: Lifted, declare: Declare | null = null): LiftedSet 
     some: (check) => any(branches.map(({ when, set }) => all([when, set.some(check)]))),
     pick: (check) => any(branches.map(({ when, set }) => all([when, set.pick(check)]))),
     sample: (check) => any(branches.map(({ when, set }) => all([when, set.sample(check)]))),
+    choose: (check, chooser) => cases(branches.map(({ when, set }) => ({ when, value: set.choose(check, chooser) }))),
     arbitrary: () => notEncodable("a value is chosen from one of several sets"),
     code: () => notEncodable("a set has elements from one of several sets"),
   };
@@ -364,16 +385,24 @@ function sameSets(a: Single, b: Single): Formula {
 function sameFunctions(f: LiftedFunction, g: LiftedFunction): Formula {
   const { keys } = f;
   if (keys === null) return all([same(f.domain, g.domain), not(f.domain.some((k) => not(same(f.at(k), g.at(k)))))]);
-  if (g.keys !== null && (keys.length !== g.keys.length || !keys.every((k, i) => equalValues(k, (g.keys ?? [])[i]))))
-    return no;
+  if (g.keys !== null && !sameKeys(keys, g.keys)) return no;
   return all([
     g.keys === null ? same(f.domain, g.domain) : yes,
     ...keys.map((k) => same(f.at(ground(k)), g.at(ground(k)))),
   ]);
 }
 
+/** Whether two sorted lists of keys are equal. Throws NotLifted unless they can be compared, which those of a tuple and
+ *  a record cannot. */
+export function sameKeys(keys: readonly Value[], others: readonly Value[]): boolean {
+  if (keys.length === others.length && keys.every((key, i) => equalValues(key, others[i]))) return true;
+  for (const key of keys) for (const other of others) sameGround(key, other);
+  return false;
+}
+
 function sameGround(a: Value, b: Value): Formula {
   try {
+    strictEqual(b, a); // TLC may refuse only one order of the operands, and callers do not keep it
     return strictEqual(a, b) ? yes : no;
   } catch (error) {
     if (error instanceof KindMismatch) throw new NotLifted("values of different kinds are compared");

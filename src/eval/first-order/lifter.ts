@@ -9,7 +9,6 @@ import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { domainList, exactText, printValue, rangeList, type Value } from "../../core/value/index.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
-import { countInInterval } from "./cardinality.ts";
 import { choice } from "./choice.ts";
 import { exceptValue } from "./except-value.ts";
 import { functionValue } from "./function-value.ts";
@@ -486,7 +485,9 @@ export class Lifter {
     const base = this.set(e.binding.set, scope);
     const passes = (v: Lifted): Formula => this.truth(e.body, this.withValues([e.binding], [v], scope));
     const set = filtered(base, passes);
-    const size = (): Formula | undefined => base.bounds && countInInterval(base.bounds, passes, this.vocabulary);
+    const { bounds } = base;
+    const size = (): Formula | undefined =>
+      bounds && this.vocabulary.auxiliaries.count(bounds.low, bounds.high, (term) => passes({ kind: "integer", term }));
     return this.vocabulary.hasArithmetic ? { ...set, arbitrary: base.arbitrary, size } : set;
   }
 }

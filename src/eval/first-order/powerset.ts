@@ -1,7 +1,18 @@
 // The first-order encoding of `SUBSET S` in proofs about unbounded data. First-order logic cannot quantify over
 // subsets, so a quantifier is expanded if S is small, and a choice becomes a fresh membership predicate.
 import { all, any, choose, type Formula, yes } from "./formula.ts";
-import { type Code, type Lifted, type LiftedSet, listed, notEncodable, NotLifted, same, setOf } from "./lifted.ts";
+import {
+  type Branch,
+  type Code,
+  type Lifted,
+  type LiftedSet,
+  listed,
+  notEncodable,
+  NotLifted,
+  restricted,
+  same,
+  setOf,
+} from "./lifted.ts";
 import { setFromTests, filtered, image, subsets, union } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
 
@@ -11,31 +22,37 @@ const maxExpanded = 8;
 /** Returns `SUBSET set` for a vocabulary with arithmetic. */
 export function powerset(set: LiftedSet, vocabulary: Vocabulary): LiftedSet {
   const arbitrary: LiftedSet["arbitrary"] = (parameters) => arbitrarySubset(set, parameters, vocabulary);
-  const cover = (): readonly Lifted[] | undefined => {
+  const cover = (): readonly Branch[] | undefined => {
     const elements = set.cover?.();
     if (elements === undefined || elements.length > maxExpanded) return undefined;
-    const lists = elements.reduce<(readonly Lifted[])[]>(
+    const lists = elements.reduce<(readonly Branch[])[]>(
       (found, element) => found.flatMap((list) => [list, [...list, element]]),
       [[]],
     );
-    return lists.map((list) => listed(list, vocabulary.declare));
+    return lists.map((list) => ({
+      when: all(list.map(({ when }) => when)),
+      value: listed(
+        list.map(({ value }) => value),
+        vocabulary.declare,
+      ),
+    }));
   };
   const whole = subsets(set, vocabulary.declare);
-  const some: LiftedSet["some"] = (check) => {
-    const sets = cover() ?? notEncodable("a quantifier ranges over all subsets of a large set");
-    return any(sets.map((subset) => all([whole.has(subset), check(subset)])));
-  };
+  const passing = (check: (value: Lifted) => Formula): readonly Branch[] =>
+    restricted(cover(), check) ?? notEncodable("a quantifier ranges over all subsets of a large set");
+  const some: LiftedSet["some"] = (check) => any(passing(check).map(({ when }) => when));
   return {
     ...whole,
     isFinite: set.isFinite === true,
     cover,
     some,
     sample: (check) => (cover() === undefined ? whole.sample(check) : some(check)),
+    choose: (check, { oneOf }) => oneOf(passing(check).map(({ when, value }) => ({ when, value: () => value }))),
     arbitrary,
     pick: (check) => check(arbitrary([])([])),
     code() {
       const elements = set.cover?.() ?? notEncodable("a set has elements that are sets of unbounded size");
-      return { sorts: elements.map(() => "Bool"), of: (v) => elements.map((x) => setOf(v).has(x)) };
+      return { sorts: elements.map(() => "Bool"), of: (v) => elements.map(({ value }) => setOf(v).has(value)) };
     },
   };
 }
@@ -101,11 +118,17 @@ function family(set: LiftedSet, parameters: readonly string[], vocabulary: Vocab
   const isUsed = vocabulary.declare(indexed, "Bool");
   const element = set.arbitrary(indexed);
   return (args) => {
-    const some: LiftedSet["some"] = (check) =>
-      vocabulary.exists(vocabulary.indexSort(), (index) => {
+    const passesAt =
+      (check: (value: Lifted) => Formula) =>
+      (index: Formula): Formula => {
         const value = element([...args, index]);
         return all([isUsed([...args, index]), set.has(value), check(value)]);
-      });
-    return setFromTests({ some, has: (v) => all([set.has(v), some((x) => same(x, v))]) });
+      };
+    const some: LiftedSet["some"] = (check) => vocabulary.exists(vocabulary.indexSort(), passesAt(check));
+    return setFromTests({
+      some,
+      has: (v) => all([set.has(v), some((x) => same(x, v))]),
+      choose: (check, { witness }) => element([...args, witness(vocabulary.indexSort(), passesAt(check))]),
+    });
   };
 }

@@ -1,7 +1,6 @@
 // The first-order encoding of sequences of unbounded length: an integer term for the length, and a function from index
 // terms to items.
-import { freeVariables } from "./bound-variables.ts";
-import { all, any, type Formula, iff, not, yes } from "./formula.ts";
+import { all, type Formula, not } from "./formula.ts";
 import { atMost, integer, integerOf, interval } from "./integers.ts";
 import {
   cases,
@@ -75,7 +74,7 @@ export function sequences(vocabulary: Vocabulary, set: LiftedSet): LiftedSet {
     const item = set.arbitrary([...parameters, "Int"]);
     let isAssumed = false;
     const assumeFirstOccurrences = (): void => {
-      if (!isAssumed) vocabulary.assume(firstOccurrences(vocabulary, parameters, item), []);
+      if (!isAssumed) assumeOfScalars(vocabulary, parameters, item);
       isAssumed = true;
     };
     return (args) => ({
@@ -88,39 +87,17 @@ export function sequences(vocabulary: Vocabulary, set: LiftedSet): LiftedSet {
   );
 }
 
-/** Returns the axiom that each item, if it is a scalar, has a least positive index. This instance of well-ordering
- *  needs induction, which Z3 does not do. It is stated in two parts, because Z3 rejects a trigger that its own body
- *  matches. */
-function firstOccurrences(
+/** Adds the axiom that each item has a first occurrence, if the items are scalars. */
+function assumeOfScalars(
   vocabulary: Vocabulary,
   parameters: readonly string[],
   item: (args: readonly Formula[]) => Lifted,
-): Formula {
+): void {
   const sample = scalarTerm(item([...parameters.map((sort) => vocabulary.declare([], sort)([])), "0"]));
-  // the new symbols cannot describe a different sequence for each value of a bound variable
-  if (sample === undefined || freeVariables(sample.term).length > 0) return yes;
-  const { sort } = sample;
+  if (sample === undefined) return;
   const termAt = (args: readonly Formula[]): Formula =>
     scalarTerm(item(args))?.term ?? notEncodable("an item is no scalar");
-  const occurs = vocabulary.declare([...parameters, sort], "Bool");
-  const firstIndex = vocabulary.declare([...parameters, sort], "Int");
-  // quantifies over the parameters, and then over one variable of the sort `last`
-  const forAll = (last: string, holds: (outer: readonly Formula[], x: Formula) => Formula): Formula => {
-    const violated = (outer: readonly Formula[]): Formula =>
-      outer.length < parameters.length
-        ? vocabulary.exists(parameters[outer.length], (x) => violated([...outer, x]))
-        : vocabulary.exists(last, (x) => not(holds(outer, x)));
-    return not(violated([]));
-  };
-  const itemsOccurNoLater = forAll("Int", (outer, i) => {
-    const key = [...outer, termAt([...outer, i])];
-    return any([not(atMost("1", i)), all([occurs(key), atMost("1", firstIndex(key)), atMost(firstIndex(key), i)])]);
-  });
-  const firstIndexHasItem = forAll(sort, (outer, value) => {
-    const key = [...outer, value];
-    return any([not(occurs(key)), iff(value, termAt([...outer, firstIndex(key)]))]);
-  });
-  return all([itemsOccurNoLater, firstIndexHasItem]);
+  vocabulary.auxiliaries.firstOccurrences(parameters, sample.sort, termAt);
 }
 
 /** Returns the set with a `pick` that tests membership, since `arbitrary` may yield integers outside their range. */

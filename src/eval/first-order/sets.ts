@@ -1,8 +1,9 @@
 // Constructors of lifted sets: union, filter, image, product, powerset and function set. A lifted set does not list its
 // elements. It has methods that build the formulas for membership and quantification; `LiftedSet` documents them.
-import { equalValues, type Value } from "../../core/value/index.ts";
+import { compareValues, equalValues, type Value } from "../../core/value/index.ts";
 import { all, any, type Formula, no, not } from "./formula.ts";
 import {
+  type Branch,
   cases,
   coverOf,
   type Declare,
@@ -16,7 +17,9 @@ import {
   notEncodable,
   nothing,
   NotLifted,
+  restricted,
   same,
+  sameKeys,
   setOf,
   test,
   within,
@@ -34,6 +37,7 @@ export function setFromTests(set: Pick<LiftedSet, "has" | "some"> & Partial<Lift
     kind: "set",
     pick: set.some,
     sample: set.some,
+    choose: () => notEncodable("CHOOSE ranges over a set that cannot be quantified over"),
     arbitrary: () => notEncodable("a value is chosen from a set that depends on the state"),
     code: () => notEncodable("a set has elements that cannot be encoded as first-order terms"),
     ...set,
@@ -49,6 +53,8 @@ export const union = (a: LiftedSet, b: LiftedSet, declare: Declare): LiftedSet =
   some: (check) => any([a.some(check), b.some(check)]),
   pick: (check) => any([a.pick(check), b.pick(check)]),
   sample: (check) => any([a.sample(check), b.sample(check)]),
+  choose: (check, chooser) =>
+    chooser.oneOf([a, b].map((set) => ({ when: set.some(check), value: () => set.choose(check, chooser) }))),
   arbitrary(parameters) {
     const isLeft = declare(parameters, "Bool");
     const left = a.arbitrary(parameters);
@@ -78,12 +84,13 @@ export function filtered(set: LiftedSet, passes: Check): LiftedSet {
       return isKept === no ? no : all([isKept, check(v)]);
     };
   return setFromTests({
-    cover: () => set.cover?.()?.filter((v) => passes(v) !== no),
+    cover: () => restricted(set.cover?.(), passes),
     isFinite: set.isFinite === true,
     has: (v) => all([set.has(v), passes(v)]),
     some: (check) => set.some(among(check)),
     pick: (check) => set.pick(among(check)),
     sample: (check) => set.sample(among(check)),
+    choose: (check, chooser) => set.choose(among(check), chooser),
     code: () => set.code(),
   });
 }
@@ -92,20 +99,30 @@ export function filtered(set: LiftedSet, passes: Check): LiftedSet {
 export function mapped(sets: readonly LiftedSet[], f: (values: readonly Lifted[]) => Lifted): LiftedSet {
   const quantifier =
     (by: "some" | "pick" | "sample") =>
-    (check: Check): Formula => {
+    (check: Check, known: readonly Lifted[] = []): Formula => {
       const visit = (values: readonly Lifted[]): Formula =>
         values.length === sets.length ? check(f(values)) : sets[values.length][by]((v) => visit([...values, v]));
-      return visit([]);
+      return visit(known);
     };
   return setFromTests({
     isFinite: sets.every((set) => set.isFinite === true),
     cover() {
-      let rows: readonly (readonly Lifted[])[] = [[]];
+      let rows: readonly (readonly Branch[])[] = [[]];
       for (const cover of sets.map((set) => set.cover?.())) {
         if (cover === undefined || rows.length * cover.length > maxCover) return undefined;
         rows = rows.flatMap((row) => cover.map((v) => [...row, v]));
       }
-      return rows.map(f);
+      return rows.map((row) => ({ when: all(row.map(({ when }) => when)), value: f(row.map(({ value }) => value)) }));
+    },
+    choose(check, chooser) {
+      // each argument is chosen so that the later ones can still pass
+      const values: Lifted[] = [];
+      for (const set of sets) {
+        const value = set.choose((v) => quantifier("some")(check, [...values, v]), chooser);
+        if (value === nothing) return nothing;
+        values.push(value);
+      }
+      return f(values);
     },
     has: (v) => quantifier("some")((e) => same(e, v)),
     some: quantifier("some"),
@@ -161,6 +178,7 @@ function fieldOfArgument(domain: LiftedSet, at: (x: Lifted) => Lifted): Value | 
 export function product(keys: readonly Value[], sets: readonly LiftedSet[]): LiftedSet {
   const tuples = mapped(sets, (values) => withKeys(keys, values));
   const part = (value: Lifted, i: number): Lifted => each(value, (v) => functionOf(v)?.at(ground(keys[i])) ?? nothing);
+  const sortedKeys = keys.toSorted(compareValues);
   const keySet = listed(keys.map(ground), null);
   return {
     ...tuples,
@@ -169,8 +187,7 @@ export function product(keys: readonly Value[], sets: readonly LiftedSet[]): Lif
         const f = functionOf(v);
         if (f === null) return foreignMember(v);
         if (f.keys === null) return all([same(f.domain, keySet), ...sets.map((set, i) => set.has(part(v, i)))]);
-        const hasTheseKeys = f.keys.length === keys.length && same(listed(f.keys.map(ground), null), keySet) === "true";
-        return hasTheseKeys ? all(sets.map((set, i) => set.has(part(v, i)))) : "false";
+        return sameKeys(f.keys, sortedKeys) ? all(sets.map((set, i) => set.has(part(v, i)))) : "false";
       }),
     arbitrary(parameters) {
       const parts = sets.map((set) => set.arbitrary(parameters));
@@ -232,4 +249,8 @@ export const bigUnion = (sets: LiftedSet): LiftedSet =>
     some: (check) => sets.some((set) => setOf(set).some(check)),
     pick: (check) => sets[sets.cover?.() === undefined ? "pick" : "some"]((set) => setOf(set).pick(check)),
     sample: (check) => sets.sample((set) => setOf(set).sample(check)),
+    choose(check, chooser) {
+      const chosen = sets.choose((set) => setOf(set).some(check), chooser);
+      return chosen === nothing ? nothing : setOf(chosen).choose(check, chooser);
+    },
   });

@@ -4,10 +4,11 @@
 // Symbols are numbered: `set_0` is a parameter set, `Q0` a sort of quorums, `E0` an enumeration, `f1` an uninterpreted
 // function, `d0` a named term, and `x1` the outermost bound variable.
 import { exactText, type Value } from "../../core/value/index.ts";
-import { commonOffset, freeVariables, withCanonicalNames } from "./bound-variables.ts";
+import { Auxiliaries, type Template } from "./auxiliaries.ts";
+import { commonOffset, freeVariables } from "./bound-variables.ts";
 import { haveCommonMembers } from "./free-sets.ts";
 import { filtered } from "./sets.ts";
-import { all, any, call, type Formula, iff, no, not, yes } from "./formula.ts";
+import { all, any, call, type Formula, no, yes } from "./formula.ts";
 import {
   type Declare,
   foreignMember,
@@ -15,6 +16,7 @@ import {
   type Lifted,
   type LiftedElement,
   type LiftedSet,
+  notEncodable,
   NotLifted,
   same,
   setOf,
@@ -33,16 +35,6 @@ export type Quorums =
   | { readonly kind: "counted"; readonly condition: Formula }
   | { readonly kind: "listed"; readonly name: string; readonly sets: readonly Value[] };
 
-/** An auxiliary function, such as a count or a maximum. It is determined by the set of integers `k` that satisfy
- *  `holds`. */
-interface Auxiliary {
-  readonly holds: Formula;
-  readonly of: ReturnType<Declare>;
-}
-
-/** The maximum number of auxiliary functions of one name that `#relate` connects, since each pair needs an axiom. */
-const maxRelated = 12;
-
 /** `shared` names the terms that have more characters than this. */
 const maxUnnamed = 200;
 
@@ -60,10 +52,11 @@ export class Vocabulary {
   readonly #bound: { readonly sort: string }[] = [];
   /** Counts the calls of `enclosing`, whose results mention all bound variables. */
   #enclosingCalls = 0;
-  readonly #auxiliaries = new Map<string, readonly ReturnType<Declare>[]>();
-  /** The auxiliary functions that depend on no bound variable, by name. */
-  readonly #closed = new Map<string, readonly Auxiliary[]>();
   readonly #definitions = new Map<string, string>();
+  readonly auxiliaries = new Auxiliaries(this, (axiom) => {
+    const line = `(assert ${axiom})`;
+    if (!this.#lines.includes(line)) this.#lines.push(line);
+  });
   /** Whether the subsets that are being chosen may be assumed finite. `take` sets this while it assigns a variable. */
   choosesFiniteSets = false;
   /** Whether integers and sequences are unbounded. All constants then have their configured values. */
@@ -98,14 +91,13 @@ export class Vocabulary {
     }
   }
 
-  /** Returns `holds(term)`, encoded for a variable that a `let` binds to the term. Passing a numeral directly would
-   *  simplify the formula. Where the expression is undefined, that formula could disagree with the one for a variable
-   *  of equal value, which would make an axiom false. */
-  instance(term: Formula, holds: (term: Formula) => Formula): Formula {
-    const name = `x${this.#bound.push({ sort: "Int" })}`;
+  /** Encodes a formula or term once, for a variable of the sort. The result instantiates that text by a `let`, so its
+   *  instances for equal terms are equal. It is valid until the innermost quantifier ends. */
+  template(sort: string, encode: Template): Template {
+    const name = `x${this.#bound.push({ sort })}`;
     try {
-      const body = holds(name);
-      return body === yes || body === no ? body : `(let ((${name} ${term})) ${body})`;
+      const body = encode(name);
+      return (term) => (body === yes || body === no || term === name ? body : `(let ((${name} ${term})) ${body})`);
     } finally {
       this.#bound.pop();
     }
@@ -125,7 +117,7 @@ export class Vocabulary {
   }
 
   /** Returns the enclosing bound variables that the formula depends on, and their sorts. */
-  #parametersOf(formula: Formula): { readonly args: readonly Formula[]; readonly sorts: readonly string[] } {
+  parametersOf(formula: Formula): { readonly args: readonly Formula[]; readonly sorts: readonly string[] } {
     const args = freeVariables(formula);
     return { args, sorts: args.map((name) => this.#bound[Number(name.slice(1)) - 1].sort) };
   }
@@ -156,66 +148,10 @@ export class Vocabulary {
     return { value, recall };
   }
 
-  /** Asserts an axiom for all values of the bound variables `args`. Precondition: it only defines new symbols, so every
-   *  model of the other formulas can be extended to satisfy it. */
-  assume(axiom: Formula, args: readonly Formula[] = freeVariables(axiom)): void {
-    const free = this.#parametersOf(axiom);
-    if (free.args.some((name) => !args.includes(name))) throw new NotLifted("a choice depends on a hidden variable");
-    const violated = free.args.reduce((body, name, i) => `(exists ((${name} ${free.sorts[i]})) ${body})`, not(axiom));
-    const line = `(assert ${not(violated)})`;
-    if (axiom !== yes && !this.#lines.includes(line)) this.#lines.push(line);
-  }
-
-  /** Declares auxiliary integer functions, one for each list of parameter sorts in `signatures`, and asserts `axiom`
-   *  about them (see `assume`). They depend only on `name` and on the set of integers that satisfy `holds`, so a second
-   *  call with the same formula returns the same functions. */
-  auxiliary(
-    name: string,
-    holds: (term: Formula) => Formula,
-    signatures: readonly (readonly string[])[],
-    axiom: (functions: readonly ReturnType<Declare>[]) => Formula,
-  ): readonly ReturnType<Declare>[] {
-    const variable = `x${this.#bound.push({ sort: "Int" })}`;
-    let body: Formula;
-    try {
-      body = holds(variable);
-    } finally {
-      this.#bound.pop();
-    }
-    const set = `(exists ((${variable} Int)) ${body})`;
-    const { args, sorts } = this.#parametersOf(set);
-    const key = [name, ...sorts, withCanonicalNames(`${args.join(" ")} ${set}`)].join(" ");
-    const known = this.#auxiliaries.get(key);
-    const symbols = known ?? signatures.map((extra) => this.declare([...sorts, ...extra], "Int"));
-    const functions = symbols.map((f) => (extra: readonly Formula[]) => f([...args, ...extra]));
-    if (known !== undefined) return functions;
-    this.#auxiliaries.set(key, symbols);
-    this.assume(axiom(functions), args);
-    if (args.length === 0 && signatures.length === 1) {
-      const holdsOfK = body.replaceAll(new RegExp(`\\b${variable}\\b`, "g"), "k");
-      this.#relate(name, { holds: holdsOfK, of: symbols[0] }, signatures[0]);
-    }
-    return functions;
-  }
-
-  /** States that the function equals each earlier one of its name if their sets are equal. */
-  #relate(name: string, added: Auxiliary, sorts: readonly string[]): void {
-    const earlier = this.#closed.get(name) ?? [];
-    if (earlier.length >= maxRelated) return;
-    this.#closed.set(name, [...earlier, added]);
-    for (const other of earlier) {
-      const differs = (args: readonly Formula[]): Formula =>
-        args.length === sorts.length
-          ? not(iff(added.of(args), other.of(args)))
-          : this.exists(sorts[args.length], (x) => differs([...args, x]));
-      this.assume(any([`(exists ((k Int)) ${not(iff(added.holds, other.holds))})`, not(differs([]))]), []);
-    }
-  }
-
   /** Returns the term, or a name for it if it is long. Z3 shares the uses of a name. */
   shared(term: Formula, sort: string): Formula {
     if (term.length <= maxUnnamed) return term;
-    const { args, sorts } = this.#parametersOf(term);
+    const { args, sorts } = this.parametersOf(term);
     const definition = `(${args.map((name, i) => `(${name} ${sorts[i]})`).join(" ")}) ${sort} ${term}`;
     const name = this.#definitions.get(definition) ?? `d${this.#definitions.size}`;
     if (!this.#definitions.has(definition)) this.#lines.push(`(define-fun ${name} ${definition})`);
@@ -340,6 +276,7 @@ export class Vocabulary {
       some,
       pick: some,
       sample: some,
+      choose: () => notEncodable("choose depends on the number of elements"),
       arbitrary: (parameters) => {
         const chosen = this.declare(parameters, sort);
         return (args) => element(chosen(args));
