@@ -1,4 +1,5 @@
 import type { Expr, NamedExpr, Program, VariableId } from "../../core/ir/ir.ts";
+import { reaches } from "../../core/ir/reaches.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import type { Failure, FailureKind } from "../../eval/symbolic/context.ts";
@@ -66,9 +67,12 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
     candidate,
     untypedVariables(program, candidate).map((v) => v.name),
   );
-  // after a failure the picked value may lie outside its set
-  const tests = [...(step.failures.length > 0 ? constant : []), ...dependent, ...others].map((c) => {
+  // after a failure the picked value may lie outside its set; and a union may be unable to test its own elements
+  const isPickedExactly = step.failures.length === 0;
+  const doubtful = constant.filter((c) => !isPickedExactly || hasUnion(program, c.expr));
+  const tests = [...doubtful, ...dependent, ...others].flatMap((c) => {
     const { holds, fails, failures } = predicate(machine, withGreatestWitness(program, c.expr), step.state, null);
+    if (isPickedExactly && doubtful.includes(c) && failures.every((f) => isInfinite(f) || isLimit(f))) return [];
     const doubts = failures.filter(isInfinite);
     const doubt = machine.m.terms.any(doubts.map(({ guard }) => guard));
     const role = c.assignment !== null ? "type" : isShape(c.expr) ? "shape" : "lemma";
@@ -83,6 +87,9 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
     assumesLimits: [step, ...tests].some(({ failures }) => failures.some(isLimit)),
   };
 }
+
+/** Whether a type may mix kinds of values, as `Nat \union {"none"}` does, whose membership test fails. */
+const hasUnion = reaches((e) => e.kind === "builtin" && (e.operator === "\\union" || e.operator === "UNION"));
 
 /** Whether the failure is the enumeration of an infinite set, which says nothing about the value of the expression. */
 export const isInfinite = ({ kind }: Failure): boolean => kind === "infinite";
