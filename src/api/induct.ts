@@ -9,7 +9,7 @@ import { asOperand } from "../eval/problem/as-operand.ts";
 import { decideAssumptions } from "../certificate/induction/decide-assumptions.ts";
 import { typedCandidate, withoutWellTyped } from "../certificate/induction/typed-candidate.ts";
 import { annotatedTypes } from "../frontend/model/annotated-types.ts";
-import { sampleOf } from "../certificate/cross-check/index.ts";
+import { seededSampleOf } from "../certificate/cross-check/index.ts";
 import { checkInductive, type InductReport } from "../certificate/induction/check-inductive.ts";
 import { untypedVariables } from "../certificate/induction/candidate-states.ts";
 import {
@@ -234,6 +234,7 @@ async function decide(
   let initial: readonly Value[] | undefined;
   const revised = (obligations: readonly Obligation[]): readonly Obligation[] =>
     obligations.map((o) => withoutWellTyped(o, problem.program, annotations));
+  const sample = run.crossCheck && share === undefined ? await seededSampleOf(problem, run.budget) : undefined;
   try {
     const report = await run.engine(problem.program, (common) =>
       checkInductive(
@@ -244,7 +245,7 @@ async function decide(
           ...(share === undefined ? {} : { share }),
           candidate,
           safety,
-          sample: run.crossCheck && share === undefined ? sampleOf(problem) : undefined,
+          sample,
           complete: false,
           size: tuning.integerProofs.size,
           perAction: true,

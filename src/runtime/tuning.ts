@@ -181,6 +181,17 @@ export const tuning = {
     successors: 128,
     /** Cases into which the inputs of a step are split to show that none of them has some effect. */
     cases: 16,
+    firstOrder: {
+      /** Real paths that each query of a proof must admit. Only the first is tested once `workSeconds` are spent. */
+      paths: 4,
+      workSeconds: 0.3,
+      /** One such query. It is satisfiable, which Z3 rarely shows; a refutation with fixed states is short. */
+      query: 0.05,
+      /** The states at the start of a walk, whose sets and sequences are small. */
+      earlyStates: 6,
+      /** Mixtures of states, among which violations of lemmas are sought. */
+      mixedStates: 24,
+    },
   },
 
   // Engines and solvers
@@ -634,8 +645,6 @@ export const tuning = {
     size: 3,
     /** That size in Houdini, which makes hundreds of queries, and whose result is validated. */
     searchSize: 2,
-    /** Sampled steps that the first-order encoding must admit: each is a satisfiable quantified query. */
-    admittedSteps: 3,
     /** The first attempts at a first-order obligation: most are easy, or need more lemmas. */
     shortQuery: 0.3,
     /** Between two partial results of a first-order proof. */

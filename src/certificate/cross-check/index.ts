@@ -10,5 +10,5 @@ export { coveringPaths, type Encoding, lostPath, type Observation, pathsIn } fro
 export { Probe } from "./probe.ts";
 export { type Sample, sampleBehaviours, sampleFor, sampleOf, sampleWith, seededSampleOf } from "./sample.ts";
 export { assumptionsHold, testClaim, testInvariant } from "./test-claim.ts";
-export { type Tested, testFormulas } from "./test-formulas.ts";
+export { decodability, type Tested, testFormulas } from "./test-formulas.ts";
 export { Walker } from "./walker.ts";

@@ -231,7 +231,7 @@ class Comparison {
 }
 
 /** Returns a test of whether decoding a value is cheap. A lazy set may be huge or infinite. */
-function decodability({ m }: Machine): (s: Sym | null) => boolean {
+export function decodability({ m }: Machine): (s: Sym | null) => boolean {
   const isCheap = remember((s: Sym): boolean => {
     if (s.kind === "lazy") return s.set.kind === "interval" && hullSize(m, s.set) <= tuning.crossCheck.comparisons;
     if (s.kind === "set") return s.cells.every((c) => isCheap(c.value));

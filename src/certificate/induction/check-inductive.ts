@@ -3,17 +3,19 @@ import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { createSolver, isProgram, isSolverName, Lanes, LemmaLog, type Solver } from "../../solver/index.ts";
-import { fewUnfoldings, isUnsupported } from "../../eval/symbolic/index.ts";
+import { fewUnfoldings, isUnsupported, type Machine } from "../../eval/symbolic/index.ts";
 import { createMachine } from "../../eval/unrolling/create-machine.ts";
 import { type Disagreement, Probe, type Sample, testInvariant } from "../cross-check/index.ts";
 import type { NamedAction } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
+import type { Path } from "./cross-check-first-order.ts";
 import { FiniteSupport, withSupport } from "./finite-support.ts";
 import { ProofCache } from "./proof-cache.ts";
 import { Induction } from "./induction.ts";
 import { infiniteSet, type Obligation, type Share, undecided } from "./obligation.ts";
 import type { ResultCache } from "./result-cache.ts";
 import type { RefuteOptions } from "./refute.ts";
+import type { Decision } from "./unbounded-induction.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 
 export interface InductOptions {
@@ -86,7 +88,12 @@ export interface InductReport {
   /** The random states in which the cross-check evaluated the formulas. */
   readonly randomStates?: number;
   readonly solver: string;
-  readonly stats: { readonly solverSeconds: number; readonly terms: number };
+  readonly stats: {
+    readonly solverSeconds: number;
+    readonly terms: number;
+    /** The actions whose first-order queries were cross-checked on a real step. Absent if that was not tried. */
+    readonly crossCheckedActions?: number;
+  };
 }
 
 /** Checks that a predicate is an inductive invariant: Init => P, P /\ Next => P', P => Safety, the second one for each
@@ -130,11 +137,12 @@ async function checkOnce(problem: Problem, options: InductOptions, reporter: Rep
   // larger values are costly, and needed only for counterexamples
   const parts = await partsWith(options.size === undefined ? undefined : 1);
   const isUndecided = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
-  const obligations =
+  const { obligations, crossCheckedActions }: Decision =
     isUndecided && options.size !== undefined
       ? await (await import("./unbounded-induction.ts")).decideUnbounded(problem, options, parts, partsWith)
-      : parts.flatMap((part) => part.obligations);
-  return reportOf(problem, options, parts, await withSupport(obligations, supports, options.budget));
+      : { obligations: parts.flatMap((part) => part.obligations) };
+  const report = reportOf(problem, options, parts, await withSupport(obligations, supports, options.budget));
+  return crossCheckedActions === undefined ? report : { ...report, stats: { ...report.stats, crossCheckedActions } };
 }
 
 /** All parts have the same limit of `unfoldings`: one of them shows for all that no state needs more. `tooDeep` is called
@@ -172,8 +180,7 @@ async function checkWithin(
       const all = [...finished, ...known()];
       options.onDecided?.(unlessInfinite(all, all, hasInfiniteStep || induction.hasInfiniteStep));
     };
-    const support =
-      options.findsSupport === true && options.length === 1 ? new FiniteSupport(problem, machine, options) : null;
+    const support = supportFor(problem, machine, options);
     const induction = new Induction({
       problem,
       machine,
@@ -209,6 +216,7 @@ async function checkWithin(
       obligations: known(),
       disagreement: induction.disagreement,
       randomStates: induction.randomStates,
+      models: induction.models,
       assumesLimits: induction.assumesLimits,
       isTruncated: machine.omissions.length > 0,
       solver: solvers.name,
@@ -221,6 +229,9 @@ async function checkWithin(
   const safety = await run("safety", (induction) => induction.safety());
   return withdrawInfinite([initiation, consecution, safety], hasInfiniteStep);
 }
+
+const supportFor = (problem: Problem, machine: Machine, options: InductOptions): FiniteSupport | null =>
+  options.findsSupport === true && options.length === 1 ? new FiniteSupport(problem, machine, options) : null;
 
 /** Applies `unlessInfinite` to the finished parts. */
 function withdrawInfinite([initiation, consecution, safety]: Parts, hasInfiniteStep: boolean): Parts {
@@ -308,6 +319,8 @@ export interface Part<T> {
   readonly support: FiniteSupport | null;
   readonly disagreement: Disagreement | null;
   readonly randomStates: number;
+  /** See `Induction`. */
+  readonly models: readonly Path[];
   readonly obligations: readonly Obligation[];
   readonly solver: string;
   readonly seconds: number;

@@ -8,13 +8,10 @@ import type { Expr, NamedExpr, Problem, Program, VariableId } from "../../core/i
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import { noSpan as span } from "../../base/span.ts";
-import type { Value } from "../../core/value/index.ts";
 import type { Evaluator } from "../../eval/explicit/index.ts";
 import { NotLifted } from "../../eval/first-order/lifted.ts";
 import { type Claimed, type Known, SizeQuestions } from "../../eval/first-order/size-questions.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
-import { tuning } from "../../runtime/index.ts";
-import { coveringPaths, Disagreement, pathsIn } from "../cross-check/index.ts";
 import { assignmentsAndTests, assumedBy, untypedVariables } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
 import { withGreatestWitness } from "./greatest-witness.ts";
@@ -65,8 +62,6 @@ export interface FirstOrderObligations {
   readonly groups: readonly ObligationGroup[];
   /** Throws `NotLifted` if the types cannot be encoded. */
   hypothesis(): Promise<Hypothesis>;
-  /** Throws `Disagreement` if the encoding proves that a sampled step is impossible. */
-  crossCheck(queries: SizeQuestions): Promise<void>;
 }
 
 const truth = literal(true);
@@ -117,14 +112,7 @@ export function firstOrderObligations(
   ];
   let encodable: Promise<Hypothesis> | undefined;
   const hypothesis = (): Promise<Hypothesis> => (encodable ??= hypothesisOf(problem, options, evaluator));
-  return {
-    groups,
-    hypothesis,
-    crossCheck: (queries) =>
-      crossCheck(problem, options, async (from, claim) =>
-        queries.holdsAfter(premisesOf({ ...(await hypothesis()), selectors: null }, [...within, from]), next, [claim]),
-      ),
-  };
+  return { groups, hypothesis };
 }
 
 /** Returns the claim `c => TRUE`, which holds exactly where `c` can be evaluated. */
@@ -213,30 +201,4 @@ async function hypothesisOf(problem: Problem, options: InductOptions, evaluator:
     else lemmas.push({ ...conjunct, expr, variables: [...mentionedVariables(program, expr)] });
   }
   return { types: [...types, ...constantFacts], lemmas };
-}
-
-/**
- * Tests the encoding on a few sampled steps. If it proves that the first state of such a step always leads to a state
- * other than the second, it has excluded a real step.
- */
-async function crossCheck(
-  { program }: Problem,
-  { sample }: InductOptions,
-  proves: (from: Expr, claim: Claimed) => Promise<boolean>,
-): Promise<void> {
-  if (sample === undefined) return;
-  const isState = (values: readonly Value[]): Expr =>
-    and(
-      program.variables.map(({ id }) =>
-        call("=", { kind: "variable", variable: id, span }, { kind: "literal", value: values[id], span }),
-      ),
-    );
-  // early states are small
-  const walks = sample.walks.map((walk) => ({ ...walk, states: walk.states.slice(0, 2 * tuning.integerProofs.size) }));
-  const steps = coveringPaths(pathsIn({ ...sample, walks }, 2, "anywhere"));
-  for (const path of steps.slice(0, tuning.integerProofs.admittedSteps)) {
-    const [from, to] = path.states.map(({ values }) => isState(values));
-    if (await proves(from, { name: "another successor", expr: call("~", to), span, primed: true }))
-      throw new Disagreement("the first-order encoding excludes a real step", path);
-  }
 }

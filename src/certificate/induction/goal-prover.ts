@@ -5,7 +5,9 @@ import { NotLifted } from "../../eval/first-order/lifted.ts";
 import { SizeQuestions } from "../../eval/first-order/size-questions.ts";
 import { every, stopwatch, tuning } from "../../runtime/index.ts";
 import type { QuantifiedPool, QuantifiedSolver } from "../../solver/index.ts";
+import { assumedBy } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
+import { crossCheckFirstOrder, type Path } from "./cross-check-first-order.ts";
 import type { FirstOrderObligations, Goal, Hypothesis, Lemma, ObligationGroup } from "./first-order-obligations.ts";
 import type { FirstOrderResults } from "./join-proofs.ts";
 import type { Subject } from "./proof-cache.ts";
@@ -59,6 +61,8 @@ const rounds = {
     { lemmas: "all", seconds: longQuery, hasCore: false },
   ],
 } as const satisfies Record<string, readonly Attempt[]>;
+
+const noHypothesis: Hypothesis = { types: [], lemmas: [] };
 
 type Outcome = Omit<Obligation, keyof Question>;
 
@@ -119,10 +123,24 @@ export class GoalProver {
     return this.#cx.groups.flatMap(goalsOf).every((goal) => this.#isProved(goal));
   }
 
-  /** See `FirstOrderObligations`. */
-  crossCheck(): Promise<void> {
-    const { pool, proof } = this.#cx;
-    return pool.each([proof], (_, solver) => proof.crossCheck(this.#queries((lines) => solver.refutes(lines))));
+  /** Cross-checks the sections that are proved, and returns the number of actions that were tested; undefined if there
+   *  is no sample, or no action is among them. Precondition: the induction has succeeded. */
+  async crossCheck(models: readonly Path[]): Promise<number | undefined> {
+    const { problem, options, pool, proof } = this.#cx;
+    const { sample, budget } = options;
+    const open = this.#cx.groups.filter((group) => !goalsOf(group).every((goal) => this.#isProved(goal)));
+    const groups = this.#cx.groups.filter(({ section }) => !open.some((group) => group.section === section));
+    if (sample === undefined || groups.length === 0) return undefined;
+    const isInitiation = groups.every(({ section }) => section === "initiation");
+    const hypothesis = isInitiation ? noHypothesis : await proof.hypothesis();
+    const proved = { problem, candidate: assumedBy(options), groups, hypothesis, sample, models };
+    let tested: readonly ObligationGroup[] = [];
+    await pool.each([proved], async (_, solver) => {
+      const queries = this.#queries((lines) => solver.refutes(lines, tuning.crossCheck.firstOrder.query));
+      tested = await crossCheckFirstOrder(proved, queries, budget);
+    });
+    const isAction = ({ evaluable }: ObligationGroup): boolean => evaluable !== null;
+    return groups.some(isAction) ? tested.filter(isAction).length : undefined;
   }
 
   /** Returns the obligations so far. One of them states that all actions can be evaluated. */
@@ -164,7 +182,7 @@ export class GoalProver {
     let reason = `Z3 did not prove ${describe(goal.question, options.candidate.name)}`;
     if (goal.claim === null) reason += ` for ${goal.action?.name}`;
     try {
-      const hypothesis = goal.question.kind === "initiation" ? { types: [], lemmas: [] } : await proof.hypothesis();
+      const hypothesis = goal.question.kind === "initiation" ? noHypothesis : await proof.hypothesis();
       const posed = attempts.map((attempt) => ({
         attempt,
         lemmas: lemmasFor(problem.program, goal, hypothesis, attempt),

@@ -6,6 +6,7 @@ import type { Lanes } from "../../solver/lanes.ts";
 import { knowsIntegers } from "../../solver/names.ts";
 import type { Answer, CheckLimits, Solver } from "../../solver/solver.ts";
 import {
+  decodeState,
   type EncodedPredicate,
   type Machine,
   type StateSym,
@@ -22,7 +23,15 @@ import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
 import type { Failure } from "../../eval/symbolic/context.ts";
 import { isLimit } from "../../eval/symbolic/unwinding.ts";
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
-import { coveringPaths, type Disagreement, lostPath, pathsIn, type Probe, testFormulas } from "../cross-check/index.ts";
+import {
+  coveringPaths,
+  decodability,
+  type Disagreement,
+  lostPath,
+  pathsIn,
+  type Probe,
+  testFormulas,
+} from "../cross-check/index.ts";
 import { type NamedAction, namedActions } from "../../eval/problem/named-actions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
@@ -30,6 +39,7 @@ import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { type Broken, brokenConjuncts, grouped, isDoubt, type Split } from "./broken-conjuncts.ts";
 import { assumedBy, candidateStates, isInfinite } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
+import type { Path } from "./cross-check-first-order.ts";
 import { type Claim, decide } from "./decide.ts";
 import type { FiniteSupport, Query } from "./finite-support.ts";
 import {
@@ -84,6 +94,8 @@ export class Induction {
   disagreement: Disagreement | null = null;
   /** The random states in which the formulas were cross-checked. */
   randomStates = 0;
+  /** A step of each action from the solver, for the cross-check of a first-order proof. */
+  readonly models: Path[] = [];
   /** See `CandidateStates`. */
   assumesLimits = false;
   /** Next may enumerate an infinite set. The encoding lacks the steps in which it does. */
@@ -173,7 +185,7 @@ export class Induction {
     const impossible: NamedAction[] = [];
     for (const action of namedActions(problem.program, problem.next)) {
       const guard = possible.get(action.name)?.guard ?? FALSE;
-      if (guard === FALSE || (await this.#check([guard])).kind === "unsat") impossible.push(action);
+      if (guard === FALSE || !(await this.#isPossible(guard))) impossible.push(action);
     }
     return impossible;
   }
@@ -201,6 +213,18 @@ export class Induction {
     this.#exclude(expansionTargets(machine, problem, expansion, !options.complete), this.#fromCandidate(), expansion);
     await this.settle();
     this.#testFormulas([...this.#steps, expansion], options.complete && problem.checkDeadlock);
+  }
+
+  /** Whether the action with this guard may be taken. The last step of a model is added to `models`. */
+  async #isPossible(guard: Term): Promise<boolean> {
+    const { machine, options } = this.#cx;
+    const answer = await this.#check([guard]);
+    if (answer.kind !== "sat" || options.sample === undefined) return answer.kind !== "unsat";
+    const states = this.#steps.slice(-2).map(({ state }) => state);
+    const isMeaningful = !this.#doubts.some((doubt) => answer.model.truth(doubt.guard));
+    if (isMeaningful && states.flat().every(decodability(machine)))
+      this.models.push(states.map((state) => decodeState(machine.m, state, null, answer.model).values));
+    return true;
   }
 
   /** Only a success is cross-checked, and not a truncated one: sampled states may be larger. */

@@ -21,6 +21,12 @@ type Pass = (
   skipped: ReadonlySet<string>,
 ) => Promise<Parts>;
 
+/** The obligations, and what the cross-check has tested; see `InductReport`. */
+export interface Decision {
+  readonly obligations: readonly Obligation[];
+  readonly crossCheckedActions?: number | undefined;
+}
+
 /**
  * Returns the obligations, given the quantifier-free results for the `smallest` size. Those that are undecided, or
  * decided only up to a size, are first tried in first-order logic with arithmetic. If no proof is found soon,
@@ -34,7 +40,7 @@ export async function decideUnbounded(
   options: InductOptions,
   smallest: Parts,
   partsWith: Pass,
-): Promise<readonly Obligation[]> {
+): Promise<Decision> {
   const { program, init, next } = problem;
   const { budget, length } = options;
   const evaluator = createEvaluator(program);
@@ -43,22 +49,25 @@ export async function decideUnbounded(
   const isEncodable = (): boolean =>
     untypedVariables(program, assumed).length === 0 && formulas.some(mentionsWideSet(evaluator));
   const search = new SizeSearch(options, smallest, partsWith);
-  if (!smallest.some((part) => part.isTruncated) && !isEncodable()) return search.obligations();
+  if (!smallest.some((part) => part.isTruncated) && !isEncodable()) return { obligations: search.obligations() };
   if (search.isRefuted()) await search.enlarge();
-  if (search.isRefuted()) return search.obligations();
-  if (budget.spent() !== null)
-    return search.obligations().map((o) => (isOpen(o) ? { ...o, reason: budget.spent() } : o));
+  if (search.isRefuted()) return { obligations: search.obligations() };
+  const unproved = (reason: string | null): Decision => ({
+    obligations: search.obligations().map((o) => (isOpen(o) ? { ...o, reason } : o)),
+  });
+  if (budget.spent() !== null) return unproved(budget.spent());
   const pool = new QuantifiedPool(budget.signal, options.firstOrderWorkers ?? 1, options.secondsAlone ?? 0);
   try {
     const proof = firstOrderObligations(problem, options, evaluator);
     const groups = proof.groups.filter(({ section }) => isNeeded(section, search.parts, length));
     const prover = new GoalProver({ problem, options, evaluator, pool, proof, groups });
-    return await proveOrRefute(prover, search, options);
+    const obligations = await proveOrRefute(prover, search, options);
+    if (obligations.some((o) => o.answer !== "holds")) return { obligations };
+    return { obligations, crossCheckedActions: await prover.crossCheck(search.parts.flatMap((part) => part.models)) };
   } catch (error) {
     if (!(error instanceof NotLifted)) throw error;
     // the cross-check did not finish, so the proof does not count
-    const reason = budget.spent() ?? error.message;
-    return search.obligations().map((o) => (isOpen(o) ? { ...o, reason } : o));
+    return unproved(budget.spent() ?? error.message);
   } finally {
     pool.dispose();
   }
@@ -83,8 +92,8 @@ async function proveOrRefute(
     return joined();
   }
   const { steps = [] } = prover.results();
-  if (steps.length > 0 && steps.every((o) => o.answer === "holds")) await prover.crossCheck();
-  else await search.enlarge(Infinity, provedSteps(joined()));
+  if (steps.length === 0 || steps.some((o) => o.answer !== "holds"))
+    await search.enlarge(Infinity, provedSteps(joined()));
   return joined();
 }
 

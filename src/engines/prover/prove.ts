@@ -316,7 +316,8 @@ class Proof {
     this.#reporter.note(`Inductive invariant found: ${size}. Validating the certificate.`);
     const { obligations, proved, stats } = await this.#options.recheck(cert, { budget: this.#options.budget });
     this.#seconds += stats.solverSeconds;
-    const counts = { clauses: cert.clauses };
+    const { crossCheckedActions } = stats;
+    const counts = { clauses: cert.clauses, ...(crossCheckedActions === undefined ? {} : { crossCheckedActions }) };
     if (proved) {
       const untaken = await this.#untaken(system);
       const claim = { kind: "proved", invariant: cert.text, properties } as const;

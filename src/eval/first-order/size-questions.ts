@@ -5,7 +5,7 @@ import type { Evaluator } from "../explicit/index.ts";
 import type { Expr, NamedExpr, Problem, VariableId } from "../../core/ir/ir.ts";
 import { failures } from "./failures.ts";
 import { hasFiniteStates } from "./finite-states.ts";
-import { all, any, type Formula, no, not } from "./formula.ts";
+import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import type { FreeSet } from "./free-sets.ts";
 import { Lifter, type Scope } from "./lifter.ts";
 import { type Refuted, Vocabulary } from "./sorts.ts";
@@ -37,6 +37,8 @@ export class SizeQuestions {
   readonly #hasFiniteStates: boolean;
   readonly #isTextRefuted: (text: string) => Promise<boolean>;
   readonly #quorums = new Set<string>();
+  /** See `excluding`. */
+  #path: readonly Expr[] | null = null;
 
   /** `open` are the parameter sets, or "arithmetic" for the configured constants with unbounded integers, sets and
    *  sequences in the state. Once `isOver` is true, nothing more is proved; it is polled because encoding a query may
@@ -63,6 +65,14 @@ export class SizeQuestions {
     return [...this.#quorums];
   }
 
+  /** Returns queries that encode the same formulas and axioms, but whose methods say whether these exclude a state, or
+   *  a step. `path` has a predicate for each of its states. A sound encoding excludes no real path. */
+  excluding(path: readonly Expr[]): SizeQuestions {
+    const queries = new SizeQuestions(this.#problem, this.#open, this.#evaluator, this.#refuted, this.#isOver);
+    queries.#path = path;
+    return queries;
+  }
+
   /** Whether the constant predicate holds. */
   holds(constant: NamedExpr): Promise<boolean> {
     return this.#isRefuted((lifter) => violates(lifter, constant, emptyScope));
@@ -75,30 +85,38 @@ export class SizeQuestions {
     return this.#isRefuted((lifter) =>
       init === null
         ? "false"
-        : take(lifter, init, emptyScope, mode, (states) => violates(lifter, claim, scopeOf(states))),
+        : take(lifter, init, emptyScope, mode, (states) =>
+            this.#goal(lifter, violates(lifter, claim, scopeOf(states)), states),
+          ),
     );
   }
 
   /** Whether `known` implies the claim. */
   follows(known: Known, claim: NamedExpr): Promise<boolean> {
-    return this.#isRefuted((lifter) => assumed(lifter, known, (states) => violates(lifter, claim, scopeOf(states))));
+    return this.#isRefuted((lifter) =>
+      assumed(lifter, known, (states) => this.#goal(lifter, violates(lifter, claim, scopeOf(states)), states)),
+    );
   }
 
   /** Whether all claims hold for each step of `action` from a state that satisfies `known`. With `orFails`, it also
    *  proves that the action can be evaluated there; without it, the answer counts only if another query has proved
    *  that. */
   holdsAfter(known: Known, action: Expr, claims: readonly Claimed[], orFails = true): Promise<boolean> {
-    return this.#isRefuted((lifter) =>
-      assumed(lifter, known, (before) =>
-        take(lifter, action, scopeOf(before), { assigns: "next", orFails, isPositive: true }, (states) =>
-          any(
-            claims.map((c) =>
-              isFramed(c, states) ? no : violates(lifter, c, { ...scopeOf(states), primed: c.primed }),
-            ),
+    const mode = { assigns: "next", orFails, isPositive: true } as const;
+    return this.#isRefuted((lifter) => {
+      const violatesSome = (states: States): Formula =>
+        any(
+          claims.map((c) => (isFramed(c, states) ? no : violates(lifter, c, { ...scopeOf(states), primed: c.primed }))),
+        );
+      return assumed(lifter, known, (before) =>
+        all([
+          this.#goal(lifter, yes, before),
+          take(lifter, action, scopeOf(before), mode, (states) =>
+            this.#goal(lifter, violatesSome(states), states, true),
           ),
-        ),
-      ),
-    );
+        ]),
+      );
+    });
   }
 
   /** Whether every state that satisfies `known` has a successor. */
@@ -107,9 +125,14 @@ export class SizeQuestions {
     const mode = { assigns: "next", orFails: false, isPositive: false } as const;
     return this.#isRefuted((lifter) =>
       assumed(lifter, known, (states) =>
-        next === null ? "true" : not(take(lifter, next, scopeOf(states), mode, () => "true")),
+        this.#goal(lifter, next === null ? yes : not(take(lifter, next, scopeOf(states), mode, () => yes)), states),
       ),
     );
+  }
+
+  /** Returns the formula that a query seeks a model of: the violation, or the first or `primed` state of `#path`. */
+  #goal(lifter: Lifter, violation: Formula, states: States, primed = false): Formula {
+    return this.#path === null ? violation : lifter.truth(this.#path[primed ? 1 : 0], { ...scopeOf(states), primed });
   }
 
   /** Encodes the formula with a fresh vocabulary, and returns whether the solver proves it unsatisfiable. */

@@ -93,7 +93,7 @@ export function reportOf(
     engine: "houdini",
     solver,
     details: { untaken, certificate },
-    stats: { solverSeconds: seconds, terms: stats.terms, clauses: certificate.clauses },
+    stats: { ...stats, solverSeconds: seconds, clauses: certificate.clauses },
   };
 }
 

@@ -191,8 +191,10 @@ export const runCatalogue = {
   },
   W716: {
     severity: "warning",
-    text: (p: { isOff: boolean }) =>
-      `this result was not cross-checked${p.isOff ? "" : ": the explicit evaluator could not evaluate any state"}`,
+    text: (p: { isOff: boolean; isFirstOrder?: boolean }) =>
+      p.isFirstOrder === true
+        ? "the first-order encoding of this proof was not cross-checked: no concrete step could be tested"
+        : `this result was not cross-checked${p.isOff ? "" : ": the explicit evaluator could not evaluate any state"}`,
     hint: "it rests on the symbolic encoding alone",
   },
   E780: {

@@ -6,13 +6,15 @@ import { isSuccess } from "../../eval/verdict/verdict.ts";
 import { runDiagnostic } from "./catalogue.ts";
 import { isEnumerating } from "./mark-sampled.ts";
 
-/** Returns W716 for a success of a symbolic engine whose cross-check has compared no state. A model without states has
- *  its own warning. */
+/** Returns W716 for a success of a symbolic engine whose cross-check has compared no state, or no step of a
+ *  first-order proof. A model without states has its own warning. */
 export function crossCheckWarnings(
-  { verdict, engine, stats: { crossCheckedStates } }: Result<unknown>,
+  { verdict, engine, stats: { crossCheckedStates, crossCheckedActions } }: Result<unknown>,
   problem: Problem,
 ): readonly Diagnostic[] {
   const hasStates = problem.init !== null && !(verdict.kind === "holds" && verdict.depth < 0);
-  if (!isSuccess(verdict) || !hasStates || isEnumerating(engine) || crossCheckedStates > 0) return [];
+  if (!isSuccess(verdict) || !hasStates || isEnumerating(engine)) return [];
+  if (crossCheckedStates > 0)
+    return crossCheckedActions === 0 ? [runDiagnostic("W716", { isOff: false, isFirstOrder: true }, noSpan)] : [];
   return [runDiagnostic("W716", { isOff: crossCheckedStates === undefined }, noSpan)];
 }
