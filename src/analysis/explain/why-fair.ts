@@ -1,5 +1,6 @@
 // Answers the usual question about a liveness counterexample: why does fairness not force the missing step?
 // A `Scene` is a state or a step in which formulas are evaluated, and a `Part` is a subexpression with its scope.
+import { isQuintSpec } from "../../base/path.ts";
 import { type Part, unfold } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
@@ -35,7 +36,7 @@ export type WhyFair =
   | { readonly kind: "taken" }
   /** The spec has no fairness condition. `stops` says that the loop is a single stuttering state, and `remedy` is a
    *  condition to suggest. */
-  | { readonly kind: "no fairness"; readonly stops: boolean; readonly remedy: string }
+  | { readonly kind: "no fairness"; readonly stops: boolean; readonly remedy: string; readonly isQuint?: true }
   /** The behaviour ends in a state with only stuttering steps, so no fairness condition could exclude it. */
   | { readonly kind: "no step"; readonly state: number }
   /** The fairness formula is not a conjunction of WF and SF, or it or Next cannot be evaluated. */
@@ -100,6 +101,12 @@ function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], l
   const name = sourceText({ expr: next, frames: [] }, scenes[0].sources);
   const nextName = /^[\w!]+$/.test(name) ? name : "Next";
   const action = stops ? nextName : "A"; // "A" is a placeholder: fairness of Next would not exclude a real loop
+  if (isQuintSpec(program.variables[0]?.span.file ?? "")) {
+    const names = program.variables.map((v) => v.name).join(", ");
+    const step = next.kind === "apply" ? program.definitions[next.definition].name : "step";
+    const subscript = program.variables.length === 1 ? names : `(${names})`;
+    return { kind: "no fairness", stops, remedy: `weakFair(${stops ? step : action}, ${subscript})`, isQuint: true };
+  }
   return { kind: "no fairness", stops, remedy: `WF_${allVariables(program)}(${action})` };
 }
 

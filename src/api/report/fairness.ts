@@ -19,12 +19,17 @@ export function fairnessSentences(fair: WhyFair): readonly string[] {
       return ["The fairness conditions allow this behaviour: it takes each of their actions infinitely often."];
     case "no step":
       return [`No step changes state ${fair.state + 1}, so fairness conditions cannot exclude this behaviour.`];
-    case "no fairness":
+    case "no fairness": {
+      const advice =
+        fair.isQuint === true
+          ? `write \`${fair.remedy} implies\` before the property`
+          : `add ${fair.remedy} to its SPECIFICATION`;
       return [
         fair.stops
-          ? `The model has no fairness condition, so it may stutter forever: add ${fair.remedy} to its SPECIFICATION.`
-          : `The model has no fairness condition, so it may repeat these steps forever: add ${fair.remedy} to its SPECIFICATION for each action A that must happen.`,
+          ? `The model has no fairness condition, so it may stutter forever: ${advice}.`
+          : `The model has no fairness condition, so it may repeat these steps forever: ${advice} for each action A that must happen.`,
       ];
+    }
     case "unknown":
       return [];
     default:
