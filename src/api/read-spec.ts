@@ -19,7 +19,12 @@ interface Purpose {
   readonly options?: Options;
   /** Reads the TLA+ model. Default: `readModel`. */
   readonly read?: (request: ModelRequest, host: FileHost) => Model;
+  /** Called when Quint's compiler starts. */
+  readonly onCompile?: () => void;
 }
+
+/** The options whose values are formulas over the spec. */
+const formulaOptions = ["candidate", "safety", "lemmas", "view"] as const;
 
 /** Commands whose operands or results are TLA+ text about the spec. */
 const onlyForTla: readonly (CommandName | undefined)[] = ["init", "eval", "parse"];
@@ -27,7 +32,7 @@ const onlyForTla: readonly (CommandName | undefined)[] = ["init", "eval", "parse
 /** Reads a spec in TLA+ or Quint. For a `.qnt` file it runs Quint's compiler, and a `.json` file is that compiler's
  *  output. The formulas of `options` are then in Quint, and are returned as names of the model. */
 export async function readSpec(request: ModelRequest, host: FileHost, purpose: Purpose = {}): Promise<ReadSpec> {
-  const { command, options = {}, read = readModel } = purpose;
+  const { command, options = {}, read = readModel, onCompile } = purpose;
   const rejected = (...diagnostics: Model["diagnostics"]): ReadSpec => ({
     model: unreadModel(request, diagnostics),
     options,
@@ -40,16 +45,17 @@ export async function readSpec(request: ModelRequest, host: FileHost, purpose: P
   }
   const { quintDiagnostic, translateSpec } = await import("../frontend/quint/index.ts");
   if (onlyForTla.includes(command)) return rejected(quintDiagnostic("E793", { feature: `talus ${command}` }, noSpan));
-  const { candidate, safety, view } = options;
-  const formulas = [...(candidate ?? []), ...(safety ?? []), ...(view === undefined ? [] : [view])];
-  const translated = await translateSpec(request, host, formulas);
+  const formulas = formulaOptions.flatMap((key) => options[key] ?? []);
+  const translated = await translateSpec(request, host, formulas, onCompile);
   if ("code" in translated) return rejected(translated);
   if (command === "translate" && options.force !== true && translated.conflicts.length > 0)
     return rejected(...translated.conflicts);
   const nameOf = (text: string): string => translated.names.get(text) ?? text;
-  const renamed = { candidate: candidate?.map(nameOf), safety: safety?.map(nameOf), view: view && nameOf(view) };
-  const renamedOptions = Object.fromEntries(Object.entries(renamed).filter(([, value]) => value !== undefined));
+  const renamed = formulaOptions.flatMap((key) => {
+    const value = options[key];
+    return value === undefined ? [] : [[key, typeof value === "string" ? nameOf(value) : value.map(nameOf)]];
+  });
   const model = read(translated.request, translated.host);
   const diagnostics = [...translated.warnings, ...model.diagnostics];
-  return { model: Object.assign(model, { diagnostics }), options: { ...options, ...renamedOptions } };
+  return { model: Object.assign(model, { diagnostics }), options: { ...options, ...Object.fromEntries(renamed) } };
 }

@@ -125,10 +125,27 @@ function readTrace(path: string, { host, lowered, sources, quint }: Model, probl
   const unaliased = isJsonObject(json) && isJsonObject(json["#meta"]) ? json["#meta"]["unaliased"] : undefined;
   const { modelValues, variables } = problem.program;
   const annotated = lowered === null || quint !== undefined ? [] : annotatedTypes(lowered, sources).types;
-  const types = new Map([...(quint?.types ?? annotated)].map(([name, type]) => [quint?.names.get(name) ?? name, type]));
+  const traceNames = namesInTrace(quint?.names ?? new Map(), isJsonObject(json) ? json["vars"] : []);
+  const types = new Map([...(quint?.types ?? annotated)].map(([name, type]) => [traceNames.get(name) ?? name, type]));
   const scope = { types, modelValues, variables: variables.map(({ name }) => name) };
   const read = fromItf(withoutTypes(unaliased ?? json, scope), modelValues, host.environment);
   if (read.kind === "malformed") return runDiagnostic("E708", { path, problem: read.problem }, noSpan);
-  const specNames = new Map([...(quint?.names ?? [])].map(([name, original]) => [original, name]));
+  const specNames = new Map([...traceNames].map(([name, original]) => [original, name]));
   return { ...read.trace, variables: read.trace.variables.map((name) => specNames.get(name) ?? name) };
+}
+
+/** Returns the name that a trace has for each variable of a Quint spec. Quint's simulator and its compiler qualify
+ *  imported variables differently, so a name that the trace lacks matches the only one that differs just by a prefix. */
+function namesInTrace(names: ReadonlyMap<string, string>, vars: unknown): ReadonlyMap<string, string> {
+  const written: readonly string[] = Array.isArray(vars) ? vars.map(String) : [];
+  const own = [...names.values()];
+  const matches = (name: string, among: readonly string[]): readonly string[] =>
+    among.filter((other) => other.endsWith(`::${name}`) || name.endsWith(`::${other}`));
+  const unknown = written.filter((name) => !own.includes(name));
+  const missing = own.filter((name) => !written.includes(name));
+  const inTrace = (name: string): string => {
+    const found = missing.includes(name) ? matches(name, unknown) : [];
+    return found.length === 1 && matches(found[0], missing).length === 1 ? found[0] : name;
+  };
+  return new Map([...names].map(([name, original]) => [name, inTrace(original)]));
 }

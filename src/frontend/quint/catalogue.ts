@@ -1,17 +1,51 @@
+import { noSpan } from "../../base/span.ts";
 import { type Catalogue, type Diagnostic, diagnosticsOf } from "../../core/diagnostic/diagnostic.ts";
 
 /** Diagnostics about Quint specs. */
 export const quintCatalogue = {
   E290: { text: (p: { output: string }) => `Quint rejects the spec:\n${p.output}` },
   E291: {
-    text: (p: { name: string }) =>
-      `Quint's compiler replaces '${p.name}' by a declaration of another module with that name`,
-    hint: "rename one of them, or import the modules with `as`",
+    text: (p: { name: string }) => `cannot tell through which import '${p.name}' is visible`,
+    hint: "import its module directly, and give no import the name of another module",
+  },
+  E292: {
+    text: (p: { module: string; kind: string; name: string }) =>
+      `the module ${p.module} has no ${p.kind} '${p.name}' without parameters`,
+    hint: "--main selects the module, and --init and --next its actions",
+  },
+  E293: {
+    text: (p: { name: string; modules: readonly string[] }) =>
+      `the Quint spec has no module '${p.name}'; its modules are ${p.modules.join(", ")}`,
+    hint: "--main selects the module",
   },
   W290: {
     severity: "warning",
-    text: (p: { name: string }) => `the assumption '${p.name}' is not checked: Quint's compiler drops it`,
-    hint: "state it in the main module, with a name of its own",
+    text: (p: { name: string; constant: string }) =>
+      `the assumption '${p.name}' is not checked: the constant '${p.constant}' has no value, and the model does not use it`,
+    hint: "give the constant a value, by an instance or with --const",
+  },
+  W291: {
+    severity: "warning",
+    text: (p: { path: string }) =>
+      `'${p.path}' is checked as given: \`quint compile\` may have merged declarations of the same name, and dropped assumptions`,
+    hint: "check the .qnt file instead",
+  },
+  W292: {
+    severity: "warning",
+    text: (p: { symbol: string }) =>
+      `an operand of this '${p.symbol}' may be negative, and the result may then differ from that of \`quint run\``,
+    hint: "Talus rounds down, like `quint verify`: -7 / 2 is -4 and -7 % 2 is 1; `quint run` gives -3 and -1",
+  },
+  W293: {
+    severity: "warning",
+    text: () => "this fold may depend on the order of the set, and its result may then differ from that of `quint run`",
+    hint: "Talus checks only the sorted order; foldl over a list has the same order in every tool",
+  },
+  W294: {
+    severity: "warning",
+    text: (p: { name: string }) =>
+      `the operator passed to '${p.name}' calls a definition that is still running, and the result may then differ from that of \`quint run\``,
+    hint: "Talus follows the language; `quint run` continues the outer call with the arguments of the inner one",
   },
   E690: {
     text: (p: { construct: string }) => `the Quint spec uses ${p.construct}, which Talus does not translate`,
@@ -45,3 +79,7 @@ export class Rejection extends Error {
     this.diagnostic = diagnostic;
   }
 }
+
+/** Returns the rejection of a spec that cannot be read (E791). */
+export const unreadable = (path: string, problem: string): Rejection =>
+  new Rejection(quintDiagnostic("E791", { path, problem }, noSpan));

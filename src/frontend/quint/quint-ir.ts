@@ -1,29 +1,34 @@
 // The types of Quint's IR, accessors for it, and the validation of the compiler's output.
-import { noSpan } from "../../base/span.ts";
 import { parseJson } from "../../core/outside/parse-json.ts";
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
-import { quintDiagnostic, Rejection } from "./catalogue.ts";
+import { unreadable } from "./catalogue.ts";
 
 /** The parts of Quint's IR that the translation reads. */
 export interface QuintOutput {
   readonly modules: readonly QuintModule[];
   /** Inferred types by id; read them through `quint-types.ts`. */
   readonly types?: Readonly<Record<number, { readonly type?: unknown } | undefined>>;
-  /** The id of the declaration that each name refers to, by the id of the name. */
-  readonly table?: Readonly<Record<number, { readonly id: number } | undefined>>;
+  /** The declaration that each name refers to, by the id of the name. That of a type alias has its `type`. */
+  readonly table?: Readonly<Record<number, { readonly id: number; readonly type?: unknown } | undefined>>;
 }
 
 export interface QuintModule {
+  readonly id: number;
   readonly name: string;
   readonly declarations: readonly (Declaration | Import | { readonly kind: "typedef" })[];
 }
 
-interface Import {
+export interface Import {
+  readonly id: number;
   readonly kind: "import" | "export" | "instance";
   /** The name of the imported module. */
   readonly protoName: string;
   /** The imported name, or "*" for all. */
   readonly defName?: string;
+  /** The name after `as`. */
+  readonly qualifiedName?: string;
+  /** The constants that an instance sets. */
+  readonly overrides?: readonly (readonly [constant: Named, value: QuintExpr])[];
 }
 
 export interface Named {
@@ -69,6 +74,12 @@ export function declarationsOf({ declarations }: QuintModule): readonly Declarat
   return declarations.filter((item): item is Declaration => ["def", "var", "const", "assume"].includes(item.kind));
 }
 
+/** Returns the imports, instances and exports, in the order of the source. */
+export function importsOf({ declarations }: QuintModule): readonly Import[] {
+  const isImport = (item: { kind: string }): item is Import => ["import", "export", "instance"].includes(item.kind);
+  return declarations.filter(isImport).sort((a, b) => a.id - b.id);
+}
+
 export function bodyOf(declaration: Declaration): QuintExpr | null {
   if (declaration.kind === "def") return declaration.expr;
   return declaration.kind === "assume" ? declaration.assumption : null;
@@ -80,10 +91,10 @@ export function childrenOf(e: QuintExpr): readonly QuintExpr[] {
   return e.kind === "let" ? [e.opdef.expr, e.expr] : [];
 }
 
-/** Returns a name without the instances and modules that flattening puts before it. */
-export const lastSegment = (name: string): string => name.split("::").at(-1) ?? name;
+/** Returns a name without the instances and modules before it, and without the id after a bound name. */
+export const lastSegment = (name: string): string => name.replace(/^.*::|#\d+$/g, "");
 
-/** Parses the output of `quint compile` or `quint parse`. Rejects anything else with E791. */
+/** Parses the output of `quint compile`. Rejects anything else with E791. */
 export function parseOutput(text: string, path: string): QuintOutput {
   let json: unknown = null;
   let problem = "it is not the output of `quint compile --target json`";
@@ -93,7 +104,7 @@ export function parseOutput(text: string, path: string): QuintOutput {
     problem = `it is not JSON: ${error instanceof Error ? error.message : error}`;
   }
   if (isOutput(json)) return json;
-  throw new Rejection(quintDiagnostic("E791", { path, problem }, noSpan));
+  throw unreadable(path, problem);
 }
 
 const isList = (json: unknown, test: (item: unknown) => boolean): boolean => Array.isArray(json) && json.every(test);

@@ -5,14 +5,24 @@ import type { Type } from "../../core/trace/type.ts";
 import type { QuintOutput } from "./quint-ir.ts";
 
 /** Returns the number of parameters of the node with this id; 0 unless it is an operator. */
-export function arityOf({ types }: QuintOutput, id: number): number {
-  const type = types?.[id]?.type;
-  return isJsonObject(type) && type.kind === "oper" && Array.isArray(type.args) ? type.args.length : 0;
+export function arityOf(output: QuintOutput, id: number): number {
+  return parametersOf(output.types?.[id]?.type, output).length;
+}
+
+/** Returns the parameter types of an operator type; none for any other type. */
+function parametersOf(written: unknown, output: QuintOutput): readonly unknown[] {
+  const type = withoutAlias(written, output);
+  return isJsonObject(type) && type.kind === "oper" && Array.isArray(type.args) ? type.args : [];
+}
+
+function withoutAlias(type: unknown, output: QuintOutput): unknown {
+  const isAlias = isJsonObject(type) && type.kind === "const";
+  return isAlias ? withoutAlias(output.table?.[Number(type.id)]?.type, output) : type;
 }
 
 /** Returns the type of the node with this id. The parts that Quint leaves open are type variables. */
-export function typeOf({ types }: QuintOutput, id: number): Type {
-  return convertType(types?.[id]?.type);
+export function typeOf(output: QuintOutput, id: number): Type {
+  return convertType(output.types?.[id]?.type, output);
 }
 
 /** Returns a type and all types within it. */
@@ -33,34 +43,40 @@ const scalars = new Map([
   ["str", "Str"],
 ]);
 
-function convertType(type: unknown): Type {
+function convertType(written: unknown, output: QuintOutput): Type {
+  const type = withoutAlias(written, output);
   if (!isJsonObject(type)) return { kind: "name", name: "a" };
   switch (type.kind) {
     case "set":
     case "list":
-      return { kind: type.kind === "set" ? "Set" : "Seq", element: convertType(type.elem) };
+      return { kind: type.kind === "set" ? "Set" : "Seq", element: convertType(type.elem, output) };
     case "fun":
-      return { kind: "function", key: convertType(type.arg), value: convertType(type.res) };
+      return { kind: "function", key: convertType(type.arg, output), value: convertType(type.res, output) };
     case "tup":
       return {
         kind: "tuple",
-        elements: fieldsOf(type.fields)
+        elements: fieldsOf(type.fields, output)
           .sort(([a], [b]) => Number(a) - Number(b))
           .map(([, field]) => field),
       };
     case "rec":
     case "sum":
-      return { kind: type.kind === "rec" ? "record" : "variant", fields: new Map(fieldsOf(type.fields)) };
+      return { kind: type.kind === "rec" ? "record" : "variant", fields: new Map(fieldsOf(type.fields, output)) };
     default:
       return { kind: "name", name: scalars.get(`${type.kind}`) ?? "a" };
   }
 }
 
 /** Reads a row: Quint's list of the fields of a record, tuple or sum type, which may continue in `other`. */
-function fieldsOf(row: unknown): [string, Type][] {
+function fieldsOf(row: unknown, output: QuintOutput): [string, Type][] {
   if (!isJsonObject(row) || !Array.isArray(row.fields)) return [];
   const fields = row.fields
     .filter(isJsonObject)
-    .map((field): [string, Type] => [`${field.fieldName}`, convertType(field.fieldType)]);
-  return [...fields, ...fieldsOf(row.other)];
+    .map((field): [string, Type] => [`${field.fieldName}`, convertType(field.fieldType, output)]);
+  return [...fields, ...fieldsOf(row.other, output)];
+}
+
+/** Whether the node with this id is an operator that takes an operator. TLA+ cannot pass one as an argument. */
+export function takesOperator(output: QuintOutput, id: number): boolean {
+  return parametersOf(output.types?.[id]?.type, output).some((type) => parametersOf(type, output).length > 0);
 }

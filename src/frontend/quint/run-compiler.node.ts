@@ -1,52 +1,90 @@
 import { spawn } from "node:child_process";
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { type Leftover, noteLeftover } from "../../base/leftover.ts";
 import { commandLine, treeOptions } from "../../base/platform.node.ts";
 import { noSpan } from "../../base/span.ts";
+import { parseJson } from "../../core/outside/parse-json.ts";
+import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
+import { cacheEntry, type CompilerOutput } from "./compiler-cache.node.ts";
 
-/** The texts that Quint writes. Its compiled form has no locations, so its parser is asked for them. */
-export interface CompilerOutput {
-  readonly compiled: string;
-  readonly parsed: string;
-  readonly sourceMap: string;
-}
-
-/** Runs the `quint` of the PATH on a file. Rejects with E790 if it cannot run, and with E290 if it reports errors. */
-export async function runCompiler(path: string, flags: readonly string[]): Promise<CompilerOutput> {
+/** Returns the type-checked, unflattened modules of a file: from the cache, or else from this command of the `quint` on
+ *  the PATH, after a call of `onStart`. Rejects with E790 if Quint cannot run, and with E290 if it reports errors. */
+export async function runCompiler(
+  path: string,
+  [command, ...flags]: readonly string[],
+  onStart: () => void,
+): Promise<CompilerOutput> {
+  const words = [command, resolve(path), ...flags];
+  const entry = cacheEntry(words);
+  const cached = entry?.read() ?? null;
+  if (cached !== null) return cached;
+  onStart();
   const folder = mkdtempSync(join(tmpdir(), "talus-quint-"));
-  const compiled = join(folder, "compiled");
-  const parsed = join(folder, "parsed");
-  const sourceMap = join(folder, "map");
-  const unused = join(folder, "unused");
+  const startedAt = statSync(folder).ctimeMs;
+  const [compiled, sourceMap] = [join(folder, "compiled"), join(folder, "map")];
   // a leftover is registered so that it is also cleaned up if the run is cut short
   const leftover: Leftover = { kind: "directory", path: folder };
   noteLeftover(leftover, true);
   try {
-    // wait for both, even if one fails, before the folder is removed
+    // Only `parse` writes locations, and it infers no types. Both end before the folder is removed.
     const results = await Promise.allSettled([
-      run(["compile", resolve(path), "--target=json", ...flags], compiled),
-      run(["parse", resolve(path), `--out=${parsed}`, `--source-map=${sourceMap}`], unused),
+      run(["parse", resolve(path), `--source-map=${sourceMap}`]),
+      run([...words, `--out=${compiled}`], compiled),
     ]);
     for (const result of results) if (result.status === "rejected") throw result.reason;
-    const read = (file: string): string => readFileSync(file, "utf8");
-    return { compiled: read(compiled), parsed: read(parsed), sourceMap: read(sourceMap) };
+    const output = { compiled: trimmed(compiled), sourceMap: JSON.parse(readFileSync(sourceMap, "utf8")) };
+    entry?.write(output, startedAt);
+    return output;
   } finally {
     rmSync(folder, { recursive: true, force: true });
     noteLeftover(leftover, false);
   }
 }
 
-/** Runs `quint` with these arguments. Standard output goes to a file, because Quint exits without draining a pipe. */
-function run(words: readonly string[], output: string): Promise<void> {
+/** Reads the compiler's output without the parts that the translation does not use. They are most of it: the table
+ *  repeats a whole definition for each of its uses. */
+function trimmed(path: string): string {
+  // long integers stay text, behind a mark that no Quint string can hold
+  const json = parseJson(readFileSync(path, "utf8"), (digits) => `"${digits}`);
+  if (!isJsonObject(json) || !isJsonObject(json.table)) return "null";
+  const { modules, types } = json;
+  const entries = Object.entries(json.table).map(([key, item]) => [
+    key,
+    isJsonObject(item) ? { id: item.id, type: item.type } : item,
+  ]);
+  const text = JSON.stringify({ modules, types, table: Object.fromEntries(entries) });
+  return text.replaceAll(/"value":"\\"(-?\d+)"/g, '"value":$1');
+}
+
+/** The part of the compiler's output that describes a failure. Lines and columns count from 0. */
+interface Failure {
+  readonly message?: string;
+  readonly errors?: readonly {
+    readonly explanation: string;
+    readonly locs: readonly { readonly source: string; readonly start: { line: number; col: number } }[];
+  }[];
+}
+
+/** Returns the errors that Quint has written to the file of `--out`; "" if there are none. */
+function errorsIn(path: string | undefined): string {
+  if (path === undefined || !existsSync(path)) return "";
+  const { message = "", errors = [] }: Failure = JSON.parse(readFileSync(path, "utf8"));
+  const texts = errors.map(({ explanation, locs }) => {
+    const places = locs.map(({ source, start }) => `\n  at ${source}:${start.line + 1}:${start.col + 1}`);
+    return explanation.trim() + places.join("");
+  });
+  return [...new Set(texts)].join("\n") || message;
+}
+
+/** Runs `quint` with these arguments. `out` is the file of its `--out`, which then has its errors. */
+function run(words: readonly string[], out?: string): Promise<void> {
   const { program, args, shell } = commandLine("quint", words);
-  const file = openSync(output, "w");
-  const child = spawn(program, args, { shell, stdio: ["ignore", file, "pipe"], ...treeOptions() });
+  const child = spawn(program, args, { shell, stdio: ["ignore", "ignore", "pipe"], ...treeOptions() });
   const leftover: Leftover | null = child.pid === undefined ? null : { kind: "processes", group: child.pid };
   if (leftover !== null) noteLeftover(leftover, true);
-  closeSync(file);
   let errors = "";
   child.stderr?.setEncoding("utf8").on("data", (text) => {
     errors += text;
@@ -58,10 +96,11 @@ function run(words: readonly string[], output: string): Promise<void> {
     );
     child.on("close", (code, killedBy) => {
       if (leftover !== null) noteLeftover(leftover, false);
+      if (code === 1) errors ||= errorsIn(out);
       if (code === 0) succeed();
       else if (code === null) cannotRun(`it was ended by ${killedBy}`);
       // a shell reports a missing program as an ordinary failure
-      else if (shell && !/error/i.test(errors)) cannotRun(errors.trim());
+      else if (shell && !/error|QNT/i.test(errors) && !existsSync(out ?? "")) cannotRun(errors.trim());
       else fail(new Rejection(quintDiagnostic("E290", { output: errors.trim() || `exit code ${code}` }, noSpan)));
     });
   });

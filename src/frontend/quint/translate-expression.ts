@@ -1,56 +1,21 @@
 // Translates Quint's expressions and definitions to TLA+ text. Operators of a fixed arity come from the table in
 // `operators.ts`; binders, records, variants and variadic operators are handled here. Each result is a `Piece`
 // (`pieces.ts`): `closed` text needs no parentheses as an operand, and `open` text does.
-import { noSpan } from "../../base/span.ts";
 import { isIdentifier } from "../../core/trace/identifier.ts";
 import { printString } from "../../core/value/print.ts";
 import { concat, type Doc, group, line } from "../print/doc.ts";
-import { quintDiagnostic, Rejection } from "./catalogue.ts";
+import { initialComposition, stepComposition } from "./composition.ts";
 import { builtInValues, operators, type Template } from "./operators.ts";
 import { chain, closed, junction, listed, mapping, open, operand, type Piece, record, selector } from "./pieces.ts";
-import {
-  type Application,
-  childrenOf,
-  type Declaration,
-  type Definition,
-  type Lambda,
-  type Named,
-  noId,
-} from "./quint-ir.ts";
-import type { QuintExpr, QuintOutput } from "./quint-ir.ts";
-import { arityOf, partsOfType, typeOf } from "./quint-types.ts";
-import type { Reached } from "./reach.ts";
+import { type Application, childrenOf, type Declaration, type Definition, noId, type QuintExpr } from "./quint-ir.ts";
+import { arityOf, partsOfType, takesOperator, typeOf } from "./quint-types.ts";
 import { recordSet } from "./record-set.ts";
-import type { SourceLocations } from "./source-places.ts";
-
-/** The module that an expression is translated into. */
-export interface Target {
-  readonly output: QuintOutput;
-  readonly places: SourceLocations;
-  readonly reached: Reached;
-  readonly globals: ReadonlyMap<string, Declaration>;
-  /** Returns the TLA+ name of a declaration, which is translated on first use. */
-  nameOf(declaration: Declaration, isInitial: boolean): string;
-  /** Returns a name to bind that is not among `bound`. */
-  localName(binder: Named, bound: ReadonlySet<string>): string;
-  /** Returns `doc` with the location of a node, or of the name that it declares. */
-  located(doc: Doc, id: number, name?: string): Doc;
-}
-
-export interface Scope {
-  readonly target: Target;
-  /** True inside Init, where `x' = e` is translated to `x = e`. */
-  readonly isInitial: boolean;
-  /** Maps the Quint names that are bound here to their TLA+ names. */
-  readonly locals: ReadonlyMap<string, string>;
-  /** All TLA+ names that are bound here; TLA+ has no shadowing. */
-  readonly bound: ReadonlySet<string>;
-}
+import { asLambda, bind, type Closure, isInlined, meaningOf, reject, reserve, type Scope } from "./scope.ts";
 
 /** Returns `name(parameters) == body`. */
 export function translateDefinition({ id, name: original, expr }: Definition, name: string, outer: Scope): Doc {
   const { target } = outer;
-  const isOperator = expr.kind === "lambda" || (expr.kind === "name" && arityOf(target.output, expr.id) > 0);
+  const isOperator = expr.kind === "lambda" || arityOf(target.output, expr.id) > 0;
   const { params, expr: body } = isOperator
     ? asLambda(expr, arityOf(target.output, expr.id), outer)
     : { params: [], expr };
@@ -65,8 +30,10 @@ export function translateDefinition({ id, name: original, expr }: Definition, na
 
 /** Returns the TLA+ expression with the same value. Rejects an unknown operator with E690. */
 export function translate(e: QuintExpr, scope: Scope): Piece {
+  const located = (part: Piece): Piece => ({ ...part, doc: scope.target.located(part.doc, e.id) });
   const piece = translateNode(e, scope);
-  return { ...piece, doc: scope.target.located(piece.doc, e.id) };
+  const whole = scope.target.guards.has(e) ? open(operand(located(piece)), " = TRUE") : piece;
+  return located(whole);
 }
 
 function translateNode(e: QuintExpr, scope: Scope): Piece {
@@ -77,65 +44,59 @@ function translateNode(e: QuintExpr, scope: Scope): Piece {
       return { doc: `${e.value}`, closed: e.value >= 0 };
     case "str":
       return closed(printString(e.value));
-    case "name":
-      return closed(userName(e.name, scope) ?? builtInValues.get(e.name) ?? reject(`the name '${e.name}'`, e, scope));
+    case "name": {
+      const name = meaningOf(e.name, scope) ?? builtInValues.get(e.name) ?? reject(`the name '${e.name}'`, e, scope);
+      return typeof name === "string" ? closed(name) : reject("an operator as a value", e, scope);
+    }
     case "lambda":
       return reject("an operator as a value", e, scope);
     case "let":
       return translateLet(e.opdef, e.expr, scope);
-    case "app": {
-      const name = userName(e.opcode, scope);
-      if (name === null) return translateBuiltIn(e, scope);
-      if (e.args.length === 0) return closed(name);
-      const args = e.args.map((item) => translateArgument(item, scope));
-      return listed(`${name}(`, args, ")");
-    }
+    case "app":
+      return translateCall(e, scope);
   }
 }
 
-function reject(construct: string, { id }: QuintExpr, { target }: Scope): never {
-  throw new Rejection(quintDiagnostic("E690", { construct }, target.places.spans.get(id) ?? noSpan));
+function translateCall(e: Application, scope: Scope): Piece {
+  const callee = meaningOf(e.opcode, scope);
+  if (callee === null) return translateBuiltIn(e, scope);
+  if (typeof callee !== "string") return inline(callee, e, scope);
+  if (e.args.length === 0) return closed(callee);
+  const args = e.args.map((item) => translateArgument(item, scope));
+  return listed(`${callee}(`, args, ")");
 }
 
-/** Returns the TLA+ name of a local or a declaration of the spec; null for a built-in name. */
-function userName(name: string, { locals, target, isInitial }: Scope): string | null {
-  const declaration = target.globals.get(name);
-  return locals.get(name) ?? (declaration === undefined ? null : target.nameOf(declaration, isInitial));
-}
-
-/** Chooses TLA+ names for the binders, and returns them with the scope in which they are bound. */
-function bind(binders: readonly Named[], scope: Scope): readonly [names: readonly string[], inner: Scope] {
-  const locals = new Map(scope.locals);
-  const bound = new Set(scope.bound);
-  const names = binders.map((binder) => {
-    const name = scope.target.localName(binder, bound);
-    locals.set(binder.name, name);
-    bound.add(name);
-    return name;
-  });
-  return [names, { ...scope, locals, bound }];
-}
-
-/** Returns fresh names that no Quint name refers to. */
-function reserve(preferredNames: readonly string[], scope: Scope): readonly [names: readonly string[], inner: Scope] {
-  const [names, { bound }] = bind(
-    preferredNames.map((name) => ({ id: noId, name })),
-    scope,
-  );
-  return [names, { ...scope, bound }];
-}
-
-/** Returns an operator as a lambda. Its generated parameters cannot be written in Quint, so they capture nothing. */
-function asLambda(e: QuintExpr, arity: number, scope: Scope): Lambda {
-  if (e.kind === "lambda") return e;
-  if (e.kind !== "name") return reject("an operator that is neither a name nor a lambda", e, scope);
-  const params = Array.from({ length: arity }, (_, i) => ({ id: noId, name: `#${i}::x` }));
-  const args = params.map((item) => ({ ...item, kind: "name" as const }));
-  return { id: noId, kind: "lambda", params, expr: { id: noId, kind: "app", opcode: e.name, args } };
+/** Translates a call as the body of its operator. An argument that takes an operator is inlined in turn, and any other
+ *  becomes a LET. This terminates, because Quint has no recursion. */
+function inline({ operator, locals }: Closure, call: Application, caller: Scope): Piece {
+  const { output } = caller.target;
+  const { params, expr } = asLambda(operator, call.args.length, caller);
+  if (params.length !== call.args.length) reject(`'${call.opcode}' with ${call.args.length} arguments`, call, caller);
+  let scope: Scope = { ...caller, locals };
+  const definitions: Doc[] = [];
+  for (const [i, binder] of params.entries()) {
+    const argument = call.args[i];
+    // generated arguments have no type, so an operator is also passed on as it is bound
+    const isOperator = argument.kind === "lambda" || (argument.kind === "name" && argument.id === noId);
+    if (isOperator || takesOperator(output, argument.id) || takesOperator(output, binder.id)) {
+      const known = argument.kind === "name" ? caller.locals.get(argument.name) : undefined;
+      const meaning = known ?? { operator: argument, locals: caller.locals };
+      scope = { ...scope, locals: new Map(scope.locals).set(binder.name, meaning) };
+      continue;
+    }
+    const [[name], inner] = bind([binder], scope);
+    const definition = { ...binder, id: noId, kind: "def", qualifier: "def", expr: argument } as const;
+    definitions.push(translateDefinition(definition, name, { ...caller, bound: inner.bound }));
+    scope = inner;
+  }
+  return definitions.reduceRight((body, definition) => letIn(definition, body), translate(expr, scope));
 }
 
 function translateArgument(e: QuintExpr, outer: Scope): Piece {
-  const arity = e.kind === "lambda" ? e.params.length : arityOf(outer.target.output, e.id);
+  // a generated name has no type, but the operator that it stands for has one
+  const meaning = e.kind === "name" && e.id === noId ? outer.locals.get(e.name) : undefined;
+  const typed = typeof meaning === "object" ? meaning.operator : e;
+  const arity = typed.kind === "lambda" ? typed.params.length : arityOf(outer.target.output, typed.id);
   if (arity === 0) return translate(e.kind === "lambda" ? e.expr : e, outer);
   const { params, expr } = asLambda(e, arity, outer);
   const [names, scope] = bind(params, outer);
@@ -147,6 +108,10 @@ const letIn = (definition: Doc, body: Piece): Piece => open("LET ", definition, 
 /** `nondet x = oneOf(S)` and a generated value become \E. Any other definition becomes a LET. */
 function translateLet(definition: Definition, body: QuintExpr, outer: Scope): Piece {
   const { expr } = definition;
+  if (isInlined(expr, outer.target)) {
+    const locals = new Map(outer.locals).set(definition.name, { operator: expr, locals: outer.locals });
+    return translate(body, { ...outer, locals });
+  }
   const [[name], scope] = bind([definition], outer);
   if (definition.qualifier === "nondet" && expr.kind === "app" && expr.opcode === "oneOf" && expr.args.length === 1)
     return open(
@@ -176,10 +141,9 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
     case "and":
     case "actionAll":
       return junction("/\\", all());
+    case "or":
     case "actionAny":
       return junction("\\/", all());
-    case "or":
-      return disjunction(e, all(), scope);
     case "Set":
       return listed("{", all(), "}");
     case "List":
@@ -215,6 +179,9 @@ function translateBuiltIn(e: Application, scope: Scope): Piece {
       );
     case "matchVariant":
       return translateMatch(e, scope);
+    case "then":
+      if (args.length !== 2) reject(`'then' with ${args.length} arguments`, e, scope);
+      return translate(scope.isInitial ? initialComposition(e, scope) : stepComposition(e, scope), scope);
     case "enabled":
       return fromTable(e, { ...scope, isInitial: false });
     case "orKeep":
@@ -238,13 +205,20 @@ function fillTemplate(template: Template, e: Application, outer: Scope): Piece {
   const argumentCount = Math.max(...[...text.matchAll(/[$#](\d)/g)].map(([, digit]) => Number(digit))) + 1;
   if (e.args.length !== argumentCount) reject(`'${e.opcode}' with ${e.args.length} arguments`, e, outer);
   const preferredNames = [...new Set(text.match(/(?<=%)[a-zA-Z]/g))];
-  const [fresh, scope] = reserve(preferredNames, outer);
+  const isAtom = ({ kind }: QuintExpr): boolean => kind === "name" || kind === "int" || kind === "str";
+  const repeated = e.args.filter((item, i) => !isAtom(item) && text.split(new RegExp(`[$#]${i}`)).length > 2);
+  const [names, named] = reserve(
+    repeated.map(() => "arg"),
+    outer,
+  );
+  const [fresh, scope] = reserve(preferredNames, named);
   const lambda = arity === undefined ? null : asLambda(e.args[argumentCount - 1], arity, scope);
   const [params, inner] = bind(lambda?.params ?? [], scope);
   if (params.length !== (arity ?? 0)) reject(`'${e.opcode}' with an operator of ${params.length} parameters`, e, outer);
-  const args = e.args.map((item, i) =>
-    lambda && i === argumentCount - 1 ? translate(lambda.expr, inner) : translate(item, scope),
-  );
+  const args = e.args.map((item, i) => {
+    if (repeated.includes(item)) return closed(outer.target.located(names[repeated.indexOf(item)], item.id));
+    return lambda && i === argumentCount - 1 ? translate(lambda.expr, inner) : translate(item, scope);
+  });
   // literal text is at the even indices, and placeholders at the odd ones
   const parts = text.split(/([$#]\d|%\w|\n *)/).map((part, i): Doc => {
     if (i % 2 === 0) return part;
@@ -252,16 +226,10 @@ function fillTemplate(template: Template, e: Application, outer: Scope): Piece {
     if (part[0] === "%") return params[Number(part[1])] ?? fresh[preferredNames.indexOf(part[1])];
     return part[0] === "$" ? operand(args[Number(part[1])]) : args[Number(part[1])].doc;
   });
-  return template.closed === true ? closed(...parts) : open(...parts);
-}
-
-/** Quint's `or` stops at the first true operand, but in an action TLC evaluates every disjunct. Where a later one may
- *  be undefined, the equivalent implication keeps the order. */
-function disjunction(e: Application, items: readonly Piece[], { target }: Scope): Piece {
-  const { uses } = target.reached;
-  if (uses.get(e)?.temporal === true || !e.args.slice(1).some((item) => uses.get(item)?.partial === true))
-    return junction("\\/", items);
-  return open("~", operand(junction("\\/", items.slice(0, -1))), line(2), "=> ", operand(items[items.length - 1]));
+  return repeated.reduceRight(
+    (body, item, i) => letIn(concat(`${names[i]} == `, translate(item, named).doc), body),
+    template.closed === true ? closed(...parts) : open(...parts),
+  );
 }
 
 /** Returns the field name or tag that is the argument at `index`. */

@@ -1,9 +1,11 @@
 import { noSpan } from "../../base/span.ts";
+import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { printType, type Type } from "../../core/trace/type.ts";
 import type { SourceMark, Translation } from "../model/translation.ts";
 import { libraryModules } from "../module/library/index.ts";
 import { standardModules } from "../module/standard-modules.ts";
 import { concat, type Doc, group, line, mark, render } from "../print/doc.ts";
+import { branchingGuards } from "./branching-guards.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
 import { freshName, globalNames } from "./names.ts";
 import { instances } from "./operators.ts";
@@ -11,8 +13,10 @@ import { bodyOf, type Declaration, declarationsOf, lastSegment, type Named, noId
 import type { QuintExpr, QuintModule, QuintOutput } from "./quint-ir.ts";
 import { typeOf } from "./quint-types.ts";
 import { reach, type Reached } from "./reach.ts";
+import type { Scope, Target } from "./scope.ts";
+import { simulatorDifferences } from "./simulator-differences.ts";
 import type { SourceLocations } from "./source-places.ts";
-import { type Scope, type Target, translate, translateDefinition } from "./translate-expression.ts";
+import { translate, translateDefinition } from "./translate-expression.ts";
 
 /** The first line of every generated file. */
 export const header = "\\* Translated from Quint by Talus.";
@@ -29,6 +33,8 @@ export interface TranslatedModule extends Pick<Translation, "marks" | "variables
   readonly text: string;
   /** The TLA+ name of each entry. */
   readonly entries: ReadonlyMap<Entry, string>;
+  /** The expressions whose value may differ in Quint's simulator. */
+  readonly warnings: readonly Diagnostic[];
 }
 
 /** Translates the entries and the assumptions of a flat module, with the declarations that they reach. */
@@ -48,7 +54,7 @@ export function translateModule(
   const names = new Map(ordered.map((entry) => [entry, writer.entry(entry)]));
   for (const assumption of assumptions) writer.assume(assumption);
   const name = freshName(module.name, (item) => standardModules.has(item) || libraryModules.has(item));
-  return { ...writer.finish(name), name, entries: names };
+  return { ...writer.finish(name), name, entries: names, warnings: simulatorDifferences(writer) };
 }
 
 /** Collects the definitions of the TLA+ module, each after those that it uses. */
@@ -57,6 +63,7 @@ class ModuleWriter implements Target {
   readonly places: SourceLocations;
   readonly globals: ReadonlyMap<string, Declaration>;
   readonly reached: Reached;
+  readonly guards: ReadonlySet<QuintExpr>;
   /** The TLA+ name of each declaration, by its Quint name. */
   readonly #names: ReadonlyMap<string, string>;
   /** All top-level TLA+ names. */
@@ -79,6 +86,7 @@ class ModuleWriter implements Target {
       declarationsOf(module).flatMap((item) => (item.kind === "assume" ? [] : [[item.name, item]])),
     );
     this.reached = reach(roots, this.globals);
+    this.guards = branchingGuards(this.reached, output);
     this.#names = globalNames([...this.reached.declarations].map(({ name }) => name));
     this.#taken = new Set(this.#names.values());
   }
@@ -104,8 +112,8 @@ class ModuleWriter implements Target {
 
   localName({ id, name }: Named, bound: ReadonlySet<string>): string {
     const short = lastSegment(name);
-    // the compiler appends a number to a name that shadows another
-    const preferredName = id === noId || this.#offsetOf(short, id) >= 0 ? short : short.replace(/(?<=.)_\d+$/, "");
+    // flattening by the compiler appends a number to a name that shadows another
+    const preferredName = id === noId || name.includes("#") ? short : short.replace(/(?<=.)_\d+$/, "");
     const fresh = freshName(preferredName, (item) => bound.has(item) || this.#taken.has(item));
     this.#everBound.add(fresh);
     return fresh;

@@ -2,15 +2,19 @@
 // 64 for an invalid command line, and 150 for a spec with errors.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { talus } from "../../apps/cli/talus.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
-import { hasQuint } from "./quint.ts";
+import { hasQuint, useOwnCache } from "./quint.ts";
 
+useOwnCache();
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 const lease = { "lease.qnt": read("specs/quint/lease.qnt") };
+// runs on one path share one compilation
+const spec = fileURLToPath(new URL("../../../specs/quint/lease.qnt", import.meta.url));
 const unfenced = ["lease.qnt", "--main", "unfenced", "--inv", "ordered"];
-const fenced = ["lease.qnt", "--main", "fenced", "--inv", "ordered"];
+const fenced = [spec, "--main", "fenced", "--inv", "ordered"];
 
 test.runIf(hasQuint)("the example of the guide is checked and explained in Quint's terms", async () => {
   const words = ["check", ...unfenced, "--engine", "explore", "--workers", "1", "--explain", "--out", "out"];
@@ -32,7 +36,7 @@ test.runIf(hasQuint)("the example of the guide is checked and explained in Quint
 });
 
 test.runIf(hasQuint)("jobs carry the translation, and prove the example without Quint", async () => {
-  const { code, stderr, directory } = await talus.run(["split", ...fenced, "jobs", "--engine", "proof"], lease);
+  const { code, stderr, directory } = await talus.run(["split", ...fenced, "jobs", "--engine", "proof"]);
   expect(code, stderr).toBe(0);
   const withoutQuint = { directory, environment: { PATH: "" } };
   expect((await talus.run(["run-job", "jobs/job-1.json"], {}, withoutQuint)).code).toBe(0);
@@ -65,11 +69,11 @@ test.runIf(hasQuint)("translate writes a module for TLC, and overwrites the user
 
 test.runIf(hasQuint).each<[words: readonly string[], exitCode: number, output: string]>([
   [["prove", ...fenced], 0, "The certificate was validated"],
-  [["simulate", ...unfenced], 12, "Holding(1)"],
+  [["simulate", spec, ...unfenced.slice(1)], 12, "Holding(1)"],
   [["mutate", ...fenced, "--mutant", "3"], 0, "lease.qnt:26"],
-  [["induct", "lease.qnt", "--main", "fenced", "--inv", "token >= 0"], 20, "does not constrain"],
+  [["induct", spec, "--main", "fenced", "--inv", "token >= 0"], 20, "does not constrain"],
   [["check", ...fenced, "--check-deadlock"], 11, "--main fenced"],
 ])("talus %j", async (words, exit, text) => {
-  const { code, stdout, stderr } = await talus.run([...words, ...(exit === 11 ? ["--out", "out"] : [])], lease);
+  const { code, stdout, stderr } = await talus.run([...words, ...(exit === 11 ? ["--out", "out"] : [])]);
   expect([code, stdout + stderr]).toEqual([exit, expect.stringContaining(text)]);
 });

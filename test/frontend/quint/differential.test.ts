@@ -6,21 +6,16 @@ import { toItf } from "../../../src/core/trace/index.ts";
 import { operators } from "../../../src/frontend/quint/operators.ts";
 import { exitCodeOf, readModel, replay, toText } from "../../../src/index.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
-import { hasQuint, quint } from "./quint.ts";
+import { hasQuint, quint, seededRandom, useOwnCache } from "./quint.ts";
 import { prelude, randomExpressions } from "./random-expressions.ts";
 import { isLong, seed } from "../../long-checks.ts";
 
+useOwnCache();
 const seeds = Array.from({ length: isLong ? 5 : 2 }, (_, i) => seed + i);
 
 /** Returns a Quint module whose every step picks random inputs, and stores the values of all random expressions. */
 function specOf(start: number): string {
-  let state = start;
-  const random = (): number => {
-    // the linear congruential generator of Numerical Recipes
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return state / 2 ** 32;
-  };
-  const expressions = randomExpressions(random, isLong ? 2 : 1);
+  const expressions = randomExpressions(seededRandom(start), isLong ? 2 : 1);
   const types = [...new Set(expressions.map(({ type }) => type))];
   // a list for each type: the compiler's time grows with the square of the number of variables
   const lists = types.map((type) =>
@@ -111,7 +106,7 @@ test("the random expressions use every operator that the simulator evaluates", (
   };
   const text = specOf(seed);
   const unused = [...operators].filter(
-    ([name, { temporal }]) => !temporal && !text.includes(symbols[name] ?? `${name}(`),
+    ([name, { temporal }]) => !temporal && !name.startsWith("#") && !text.includes(symbols[name] ?? `${name}(`),
   );
   expect(unused.map(([name]) => name).sort()).toEqual(notSimulated);
 });

@@ -44,6 +44,16 @@ module system {
     all { A::become(m), B::reset, DOMAIN' = Map(), pair' = (false, Map()) }
   }
 
+  action raised = {
+    nondet m = Set(0, 1).oneOf()
+    all { A::become(A::n + m), any { B::up, B::stay }, keep }
+  }
+  action prepared = clear.then(raised).then(all { A::n == 1, B::up, A::stay, keep })
+  action restore(old: int): bool = all { A::stay, B::up, keep }.then(all { A::become(B::n), B::become(old), keep })
+  action bounce = restore(B::n)
+
+  pure def twice(f: (int) => int, x: int): int = f(f(x))
+  pure def applied(g: ((int) => int, int) => int, x: int): int = g(y => y + 1, x)
   val counters = Set(A::n, B::n)
   val unmarked = DOMAIN.get(2) != Full({ owner: "ann", marks: [1] })
   val outside = [5, 6][B::n] > 0

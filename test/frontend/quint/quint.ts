@@ -1,4 +1,6 @@
 import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { afterAll, beforeAll, inject, vi } from "vitest";
 import { commandLine, findProgram } from "../../../src/base/platform.node.ts";
 import { installed } from "../../installed.ts";
 
@@ -8,9 +10,24 @@ export const hasQuint = installed(
   "Quint on the PATH (npm ci, then run the tests through npm or npx)",
 );
 
+/** Gives the tests of a file a compiler cache that lasts for this run of the tests. */
+export function useOwnCache(): void {
+  beforeAll(() => void vi.stubEnv("XDG_CACHE_HOME", join(inject("dist"), "cache")));
+  afterAll(() => void vi.unstubAllEnvs());
+}
+
 /** Runs Quint, and throws if it fails. */
 export function quint(words: readonly string[], cwd: string): void {
   const { program, args, shell } = commandLine("quint", words);
   const { status, stdout, stderr } = spawnSync(program, args, { cwd, shell, encoding: "utf8" });
   if (status !== 0) throw new Error(`quint ${words.join(" ")}: ${stdout}${stderr}`);
+}
+
+/** Returns numbers in [0, 1) from the linear congruential generator of Numerical Recipes. */
+export function seededRandom(seed: number): () => number {
+  let state = seed;
+  return () => {
+    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+    return state / 2 ** 32;
+  };
 }

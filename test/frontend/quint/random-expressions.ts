@@ -1,5 +1,6 @@
 // Random, well-typed Quint expressions that have a value in every state. In a rule, `<T>` is an expression of type T.
-// Quint's simulator differs from its manual on negative division, so the rules divide natural numbers only.
+// Quint's simulator differs from its manual on negative division (W292) and on reentrant calls (W294). So the rules
+// divide natural numbers only, and the operator that is passed to `twice` has no nonterminal, which could call `twice`.
 
 /** The nonterminals of the grammar, with their Quint types. STATE tests a field name that is a keyword of TLA+. */
 export const types = {
@@ -49,7 +50,7 @@ const rules: Readonly<Record<Sort, readonly string[]>> = {
     "(abs(<I>) + 1) ^ (abs(<I>) % 3)", "<I> + 18446744073709551617 - 18446744073709551616", "<S>.size()", "<L>.length()",
     "<L>.append(<I>).head()", "[<I>, <I>, <I>][abs(<I>) % 3]", "<M>.put(5, <I>).get(5)", "<R>.a", "<T>._1",
     "<S>.fold(<I>, (sum, e) => sum + e * e)", "<S>.fold(0, plus)", "<L>.foldl(<I>, (sum, e) => 2 * sum - e)",
-    "<L>.foldr(<I>, (e, sum) => 2 * sum - e)", "if (<B>) <I> else <I>", "Set(<I>).getOnlyElement()", "twice(n => n * 2 + <I>, <I>)",
+    "<L>.foldr(<I>, (e, sum) => 2 * sum - e)", "if (<B>) <I> else <I>", "Set(<I>).getOnlyElement()", "twice(n => n * 2 + i, <I>)",
     "twice(abs, <I>)", "seven + <I>", "val n = <I> { n * n }", "def f(n) = n + <I> { f(f(<I>)) }", 'q::debug("", <I>)',
     "match <V> { | Line(n) => n | Box(t) => t._1 | Dot => <I> }", "match <V> { | Line(_) => <I> | _ => <I> }",
     "Set(i, j).powerset().size()", "Set(i, j).setOfMaps(Set(0, j)).size()", "Set(i, j).allListsUpTo(2).size()",

@@ -14,8 +14,9 @@ import {
   toJson,
   toText,
 } from "../../../src/index.ts";
-import { hasQuint } from "./quint.ts";
+import { hasQuint, useOwnCache } from "./quint.ts";
 
+useOwnCache();
 const spec = fileURLToPath(new URL("features.qnt", import.meta.url));
 
 /** The formulas of one run, as Quint expressions. By default it uses `init`, `step` and the declared invariants. */
@@ -28,8 +29,8 @@ interface Row {
 }
 
 /**
- * 0: success. 11: deadlock. 12: violated invariant. 13: violated property. 14: failed assertion. 76: an invariant
- * cannot be evaluated.
+ * 0: success. 11: deadlock. 12: violated invariant. 13: violated property. 14: failed assertion. 75, 76: an action or
+ * an invariant cannot be evaluated.
  */
 const rows: readonly (readonly [row: Row, exitCode: number])[] = [
   [{}, 0],
@@ -40,7 +41,23 @@ const rows: readonly (readonly [row: Row, exitCode: number])[] = [
   [{ next: "stop", deadlock: true }, 11],
   [{ next: "guarded" }, 14],
   [{ inv: "-7 / 2 == -4 and -7 % 2 == 1" }, 0],
-  [{ inv: "table.set(2, 0) == table and table.setBy(2, x => x + 1) == table and [1].replaceAt(1, 0) == [1]" }, 0],
+  [{ inv: "table.set(1 + B::n, 0) != table" }, 76],
+  [{ inv: "table.setBy(1 + B::n, x => x + 1) != table" }, 76],
+  [{ inv: "[1].replaceAt(B::n, 0) != []" }, 76],
+  [{ inv: "[1].slice(B::n, B::n) == []" }, 76],
+  [{ inv: "[1, 2].slice(B::n, 1) != [3]" }, 76],
+  [{ inv: "range(B::n, 1) != [3]" }, 76],
+  [{ inv: "Set((1, 0), (1, B::n)).setToMap() != table" }, 76],
+  [{ inv: "Set(1).allListsUpTo(-1 - B::n) == Set([])" }, 0],
+  [{ inv: "applied(twice, B::n) == B::n + 2 and applied((f, x) => applied(twice, f(x)), B::n) == B::n + 3" }, 0],
+  [{ inv: "twice(if (B::n > 0) (x => x + 1) else (x => x), 0) == (if (B::n > 0) 2 else 0)" }, 0],
+  // `then`: the second action sees the state after the first, but the arguments from before it
+  [{ init: "prepared", next: "stop", inv: "A::n == 1 and B::n > 0" }, 0],
+  [{ init: "prepared", next: "stop", inv: "B::n != 1" }, 12],
+  [{ next: "bounce", inv: "B::n == 0" }, 0],
+  [{ next: "bounce", inv: "A::n == 0" }, 12],
+  [{ next: "count.then(count)" }, 0],
+  [{ next: "count.then(count).then(count)" }, 75],
   [{ inv: "Set(3, 4).chooseSome().in(Set(3, 4)) and [A::n].in(Int.allLists())" }, 0],
   [{ inv: "Set(3, 4).fold(B::n, iadd) == B::n + 7" }, 0],
   [{ inv: "{ a: B::n, b: true }.in(tuples(Bool, Nat).map(((b, a)) => { a: a, b: b }))" }, 0],
@@ -62,7 +79,7 @@ describe.runIf(hasQuint)("a spec with instances", () => {
   let translated: TranslatedSpec;
   beforeAll(async () => {
     const formulas = rows.flatMap(([{ next, inv, temporal }]) => [next ?? [], inv ?? [], temporal ?? []].flat());
-    const init = "any { init, unequal, generated }";
+    const init = "any { init, unequal, generated, prepared }";
     const result = await translateSpec({ spec, main: "system", init }, diskHost(), [...new Set(formulas)]);
     if ("code" in result) throw new Error(result.message);
     translated = result;
@@ -94,21 +111,21 @@ describe.runIf(hasQuint)("a spec with instances", () => {
     const answer = await explore(await modelOf({ inv: "unmarked" }), { workers: 1 });
     expect(toText(answer, style).split("\n").slice(2, 16).join("\n")).toMatchInlineSnapshot(`
       "State 1: <Initial predicate>
-        pair = (false, Map())
         DOMAIN_2 = Map(1 -> Empty, 2 -> Empty)
+        pair = (false, Map())
         A_n = 0
         B_n = 0
 
       State 2: <fill>  features.qnt:28
+        DOMAIN_2.get(2): Empty -> Full({ marks: [0], owner: "ann" })
         pair._1: false -> true
         pair._2: Map() -> Map("k" -> 1)
-        DOMAIN_2.get(2): Empty -> Full({ marks: [0], owner: "ann" })
 
       State 3: <fill>  features.qnt:28
         DOMAIN_2.get(2).Full.marks[0]: 0 -> 1
       "
     `);
-    expect(toJson(answer).trace).toMatchObject({ vars: ["pair", "DOMAIN", "system::A::n", "system::B::n"] });
+    expect(toJson(answer).trace).toMatchObject({ vars: ["DOMAIN", "pair", "system::A::n", "system::B::n"] });
   });
 
   test("locations are exact, also in an instance", async () => {
@@ -137,7 +154,7 @@ const yes = call("and"); // the empty conjunction
 
 test.each<[text: string, request: Partial<ModelRequest>, message: string]>([
   [compiled(call("teleport")), {}, "E690 the Quint spec uses the operator 'teleport'"],
-  [compiled(call("then", yes, yes)), {}, "E690 the Quint spec uses the operator 'then'"],
+  [compiled(call("expect", yes, yes)), {}, "E690 the Quint spec uses the operator 'expect'"],
   [compiled(call("not", yes, yes)), {}, "E690 the Quint spec uses 'not' with 2 arguments"],
   [compiled({ id: 3, kind: "name", name: "q::step" }), {}, "E690 the Quint spec uses recursion"],
   [compiled({ kind: "app" }), {}, "E791 cannot read the Quint spec 'm.json': it is not the output of"],

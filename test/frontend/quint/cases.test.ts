@@ -1,0 +1,77 @@
+// Specs on which a plain translation, or Quint's own flattening, gives a wrong or a useless answer. The exit codes are 10
+// for a false assumption, 12 and 13 for a violated invariant and property, and 75 for an evaluation error in an action.
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import { readSpec } from "../../../src/api/read-spec.ts";
+import { diskHost } from "../../../src/frontend/model/disk-host.ts";
+import { check, exitCodeOf, explore, type ModelRequest, prove, readModel, toText } from "../../../src/index.ts";
+import { hasQuint, useOwnCache } from "./quint.ts";
+
+useOwnCache();
+const spec = fileURLToPath(new URL("cases.qnt", import.meta.url));
+const modelOf = (main: string, request: Partial<ModelRequest>) => readModel({ spec, main, ...request });
+const inv = (name: string): Partial<ModelRequest> => ({ invariants: [name] });
+const style = { color: false, width: 200 };
+
+describe.runIf(hasQuint)("Quint's meaning", () => {
+  test.each<[name: string, request: Partial<ModelRequest>, exitCode: number, warnings: readonly string[]]>([
+    ["window", inv("noOverflow"), 12, []],
+    ["queue", inv("safe"), 12, []],
+    ["merged", {}, 12, []],
+    ["inherited", {}, 12, []],
+    ["shelves", inv("apart"), 0, []],
+    ["shelves", inv("same"), 12, []],
+    ["overfull", {}, 10, []],
+    ["cluster", inv("counted"), 10, []],
+    ["repeated", {}, 10, []],
+    ["borrower", {}, 0, ["W290"]],
+    ["fifo", inv("short"), 0, []],
+    ["retry", inv("even"), 0, []],
+    ["ledger", inv("solvent"), 75, []],
+    ["ring", inv("inside"), 0, ["W292", "W292"]],
+  ])("%s with %j has the exit code %i in each engine", async (name, request, exitCode, warnings) => {
+    const model = await modelOf(name, request);
+    const options = { workers: 1 };
+    const bounded = () => check(model, { ...options, engines: ["bounded"], length: 4 });
+    for (const run of [() => explore(model, options), bounded, () => prove(model, options)]) {
+      const answer = await run();
+      const codes = answer.warnings.map(({ code }) => code).filter((code) => code.startsWith("W29"));
+      expect([exitCodeOf(answer), codes], toText(answer, style)).toEqual([exitCode, warnings]);
+    }
+  });
+
+  test.each([
+    ["commutative", []],
+    ["ordered", Array(5).fill("W293")],
+    ["reentrant", ["W294", "W294"]],
+  ])("the invariant %s holds with the warnings %j", async (name, warnings) => {
+    const answer = await explore(await modelOf("folds", inv(name)), { workers: 1 });
+    expect([exitCodeOf(answer), answer.warnings.map(({ code }) => code)]).toEqual([0, warnings]);
+  });
+
+  test("a file with several modules needs --main", async () => {
+    const { diagnostics } = await readModel({ spec });
+    expect(diagnostics).toMatchObject([{ code: "E293", message: expect.stringContaining("no module 'cases'") }]);
+  });
+
+  test("a guard does not multiply the successors", async () => {
+    const { stats } = await explore(await modelOf("terms", inv("bounded")), { workers: 1 });
+    // the initial state, 64 commits, and 6 * 64 steps of a node
+    expect(stats).toMatchObject({ distinct: 128, generated: 449 });
+  });
+
+  test("a lemma is a Quint formula", async () => {
+    const purpose = { options: { lemmas: ["conserved"], workers: 1 } };
+    const { model, options } = await readSpec({ spec, main: "jars", ...inv("fits") }, diskHost(), purpose);
+    expect(exitCodeOf(await prove(model, options))).toBe(0);
+  });
+
+  test("the advice on fairness is in Quint", async () => {
+    const answer = await check(await modelOf("job", { properties: ["finishes"] }), { workers: 1 });
+    expect(toText(answer, style)).toContain("write `weakFair(step, done) implies` before the property");
+  });
+
+  test.each([inv("absent"), inv("within"), { init: "safe" }])("%j is rejected", async (request) => {
+    expect((await modelOf("queue", request)).diagnostics.map(({ code }) => code)).toEqual(["E292"]);
+  });
+});
