@@ -25,6 +25,7 @@ export interface KnownSoFar {
   readonly solver: string | null;
   /** The checks that the run was to decide. */
   readonly scope?: Scope | null;
+  readonly isCompiling?: boolean;
   /** The best answer so far. */
   readonly draft?: Outcome;
   /** With `--profile`: the measurements so far. */
@@ -34,9 +35,10 @@ export interface KnownSoFar {
 /** Returns the outcome of a run that was cut short, with its profile so far. */
 export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order: RunOrder): Outcome {
   if (known.draft !== undefined) return outcomeOfPartial(reason, withoutEarlySuccess(reason, known.draft), order);
+  const phase = known.isCompiling === true ? "Quint's compiler had not finished" : "";
   const detail = {
-    timeout: "",
-    interrupted: "",
+    timeout: phase,
+    interrupted: phase,
     memory: "the checker's memory",
     incomplete: causes.incomplete,
   }[reason];
@@ -59,6 +61,7 @@ export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order:
   const { profile, states } = known;
   const seconds = outcome.json.stats.wallSeconds;
   const summary = states === null ? `${seconds} s` : `${seconds} s, ${stateCounts(states)}`;
+  if (phase !== "") return { ...outcome, summary, text: `${outcome.text}${phase}.\n` };
   if (profile === null) return { ...outcome, summary };
   return {
     ...outcome,

@@ -28,6 +28,8 @@ export type RunMessage =
   /** What to show where the run is cut short from now on. */
   | { readonly kind: "draft"; readonly outcome: Outcome }
   | { readonly kind: "keep"; readonly key: string; readonly text: string }
+  /** Quint's compiler has started. It has ended when the scope is reported. */
+  | { readonly kind: "compiling" }
   | { readonly kind: "scope"; readonly scope: Scope | null }
   /** What `--profile` has measured so far. */
   | { readonly kind: "profile"; readonly forms: ProfileForms };

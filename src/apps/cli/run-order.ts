@@ -32,9 +32,10 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
   const row = commands[command];
   invariant("ask" in row, "only a command that asks something of a model is supervised");
   const host = hostOf(order);
+  const onCompile = (): void => emit({ kind: "compiling" });
   const { model, options: given } =
     row.read === undefined
-      ? await readSpec(settings.request, host, { command, options: settings.options })
+      ? await readSpec(settings.request, host, { command, options: settings.options, onCompile })
       : { model: await row.read(settings), options: settings.options };
   emit({ kind: "scope", scope: scopeOf(command, model, given) });
   const format = (answer: Answer): Outcome => outcomeOf(answer, order, epochMilliseconds());

@@ -39,6 +39,7 @@ export async function runSupervised(
     onEvent: (message) => {
       if (message.kind === "note") return reporter.note(message.text);
       if (message.kind === "keep") return session?.results.add(message.key, message.text);
+      if (message.kind === "compiling") reporter.note(`compiling ${order.settings.request.spec} with Quint`);
       if (message.kind === "step") reporter.step(message.progress);
       if (message.kind === "draft") onDraft?.(message.outcome);
       known = withMessage(known, message);
@@ -52,7 +53,8 @@ export async function runSupervised(
 /** Adds a message of the child to the record from which the outcome of a killed run is built. */
 function withMessage(known: KnownSoFar, message: Exclude<RunMessage, { kind: "note" | "keep" }>): KnownSoFar {
   if (message.kind === "profile") return { ...known, profile: message.forms };
-  if (message.kind === "scope") return { ...known, scope: message.scope };
+  if (message.kind === "compiling") return { ...known, isCompiling: true };
+  if (message.kind === "scope") return { ...known, scope: message.scope, isCompiling: false };
   if (message.kind === "draft") return { ...known, draft: message.outcome };
   const { depth, terms, done, states, solver } = message.progress;
   return {
