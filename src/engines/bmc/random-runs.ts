@@ -1,4 +1,5 @@
 import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
+import { assignmentTo, type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts";
 import { splitNext } from "../../core/ir/split-next.ts";
 import { Sampler } from "../../eval/explicit/index.ts";
 import type { Step } from "../../eval/symbolic/index.ts";
@@ -21,6 +22,8 @@ function bodyOf(program: Program, next: Expr): Expr {
 /** Draws the actions of symbolic runs, as Apalache's `simulate` does: each step takes a random one of the enabled actions,
  *  and leaves its data to the solver. No sequence of actions is drawn twice. */
 export class RandomRuns {
+  readonly #program: Program;
+  readonly #next: Expr;
   readonly #actions: readonly Expr[];
   readonly #sampler: Sampler;
   readonly #root: Prefix;
@@ -28,6 +31,8 @@ export class RandomRuns {
   #steps: { readonly action: Expr; readonly prefix: Prefix }[] = [];
 
   constructor(program: Program, next: Expr, seed: number) {
+    this.#program = program;
+    this.#next = next;
     this.#actions = splitNext(program, bodyOf(program, next)).flatMap(({ expr }) =>
       expr.kind === "or" ? expr.items : [expr],
     );
@@ -65,6 +70,17 @@ export class RandomRuns {
     // no action was ever enabled here, so the whole of Next is searched for a deadlock
     const mayDeadlock = current.isStuck && problem.checkDeadlock;
     return mayDeadlock && problem.next !== null && (await stepOf(problem.next, problem)) === false ? false : null;
+  }
+
+  /** Returns the step of `action` with an empty list of witnesses for each choice of the other actions. The replay
+   *  evaluates all of Next, and would otherwise enumerate their wide sets. */
+  withOtherChoices(action: Expr, step: Step): Step {
+    const own = positiveBinders(this.#program, action);
+    const others: readonly Chooser[] = [
+      ...[...positiveBinders(this.#program, this.#next)].filter((binder) => !own.has(binder)),
+      ...this.#program.variables.map(({ id }) => assignmentTo(id)),
+    ];
+    return { ...step, chosen: new Map([...others.map((id) => [id, new Set<never>()] as const), ...step.chosen]) };
   }
 
   /** Ends the current run. Returns false if all sequences of actions have been tried. */

@@ -170,7 +170,8 @@ export class Search {
     if ((await this.#vacuity?.expanding(k, allowed)) === false || allowed === FALSE) return null;
     this.#progress(k, "unroll");
     const stepOf = async (action: Expr, problem: Problem): Promise<Step | false> => {
-      const step = this.#restricted(nextStep(this.#machine, action, this.#state(k), this.#steps[k].chosenBefore));
+      const own = this.#restricted(nextStep(this.#machine, action, this.#state(k), this.#steps[k].chosenBefore));
+      const step = this.#runs?.withOtherChoices(action, own) ?? own;
       return (await this.#enumerate(k, this.#targetsOfExpansion(problem, step, allowed), blocked, step)) && step;
     };
     if (this.#runs === null) return stepOf(next, this.open.rest);
