@@ -1,6 +1,7 @@
 // Decides what `talus apalache check` and `simulate` report. Printing is left to `run-apalache.ts`.
-import { type Checked, isCounterexample, type Verdict } from "../../answer/index.ts";
+import { type Checked, isCounterexample, type NoError, noErrorIn, type Verdict } from "../../answer/index.ts";
 import { longestBehaviour } from "../../api/longest-behaviour.ts";
+import { invariant } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
@@ -11,15 +12,27 @@ import type { Options } from "../../api/options.ts";
 import { simulateRuns } from "./simulate-runs.ts";
 
 /** The result of `check` or `simulate`. */
-export interface Outcome {
-  /** Counterexamples, or why there is no result; empty for a success. */
-  readonly failures: readonly Verdict[];
+export type Outcome = Passed | Failed;
+
+interface Output {
   readonly warnings: readonly Diagnostic[];
-  /** A phrase that qualifies a success. It is printed after the bound. */
-  readonly caveat: string;
   readonly examples: readonly Trace[];
+}
+
+export interface Passed extends Output {
+  readonly kind: "passed";
+  /** Only `noErrorIn` returns one, and only if nothing was left out. */
+  readonly success: NoError;
+  /** A phrase that qualifies the success. It is printed after the bound. */
+  readonly caveat: string;
   /** Whether no behaviour reaches the bound; absent where that is not known. */
   readonly isTooShort?: boolean;
+}
+
+export interface Failed extends Output {
+  readonly kind: "failed";
+  /** Counterexamples, or why there is no result. Not empty. */
+  readonly failures: readonly Verdict[];
 }
 
 /**
@@ -34,20 +47,23 @@ export async function findOutcome(model: Model, request: ApalacheRequest, given:
   const simulated =
     request.command === "simulate" ? await simulateRuns(filteredModel, request, checksDeadlock, options) : null;
   const found = simulated ?? (await search(filteredModel, request, options));
-  const failures = found.failures.map((failure) => withOriginalName(failure, model, filteredModel));
-  if (failures.length > 0 || found.isTooShort === false) return { ...found, failures };
+  if (found.kind === "failed")
+    return { ...found, failures: found.failures.map((failure) => withOriginalName(failure, model, filteredModel)) };
+  if (found.isTooShort === false) return found;
 
+  const { warnings, examples } = found;
+  const failed = (verdict: Verdict): Failed => ({ kind: "failed", failures: [verdict], warnings, examples });
   const longest = await longestBehaviour(model, request.length, { ...options, onProgress: undefined });
   if ("kind" in longest) {
     // a verdict instead of a trace: the search failed, which matters only if its result was requested
-    return checksDeadlock || request.outputTraces ? { ...found, failures: [longest] } : found;
+    return checksDeadlock || request.outputTraces ? failed(longest) : found;
   }
   const isTooShort = longest.states.length <= request.length;
-  if (isTooShort && checksDeadlock) return { ...found, failures: [{ kind: "deadlock", trace: longest }] };
+  if (isTooShort && checksDeadlock) return failed({ kind: "deadlock", trace: longest });
   return {
     ...found,
     isTooShort,
-    examples: simulated === null && longest.states.length > 0 ? [longest] : found.examples,
+    examples: simulated === null && longest.states.length > 0 ? [longest] : examples,
   };
 }
 
@@ -77,24 +93,22 @@ async function search(model: Model, { length, maxErrors, view }: ApalacheRequest
     findVacuous: false,
     signal: AbortSignal.any([decided.signal, ...(options.signal === undefined ? [] : [options.signal])]),
     onDraft: (partial) => {
-      if (!holdsUpTo(partial.verdict, length)) return;
+      if (!holdsUpTo(noErrorIn(partial), length)) return;
       earlySuccess ??= partial;
       decided.abort();
     },
   });
   // the abort after an early success may turn the final verdict into `unknown`
-  const { verdict, others, warnings } = last.verdict.kind === "unknown" ? (earlySuccess ?? last) : last;
+  const result = last.verdict.kind === "unknown" ? (earlySuccess ?? last) : last;
+  const { verdict, others, warnings } = result;
   if (verdict.kind !== "holds")
-    return { failures: [verdict, ...others.filter(isCounterexample)], warnings, caveat: "", examples: [] };
-  const unchecked = verdict.except ?? (verdict.sampled && `states that depend on ${verdict.sampled}`);
-  return {
-    failures: [],
-    warnings,
-    caveat: unchecked === undefined ? "" : ` (not checked: ${unchecked})`,
-    examples: [],
-  };
+    return { kind: "failed", failures: [verdict, ...others.filter(isCounterexample)], warnings, examples: [] };
+  const success = noErrorIn(result);
+  invariant(success !== null, "a result that holds has no omissions");
+  const caveat = verdict.sampled === undefined ? "" : ` (not checked: states that depend on ${verdict.sampled})`;
+  return { kind: "passed", success, warnings, caveat, examples: [] };
 }
 
-function holdsUpTo(verdict: Verdict, length: number): boolean {
-  return verdict.kind === "holds" && verdict.depth >= length && verdict.sampled === undefined;
+function holdsUpTo(success: NoError | null, length: number): boolean {
+  return success?.kind === "holds" && success.depth >= length && success.sampled === undefined;
 }

@@ -13,7 +13,7 @@ import type { Session } from "../cli/drop-ins.ts";
 import { OutputError, writeOutput } from "../cli/write-output.ts";
 import type { ApalacheRequest } from "./arguments.ts";
 import { apalacheCodes, exitLine } from "./exit-line.ts";
-import { findOutcome, type Outcome } from "./find-outcome.ts";
+import { findOutcome, type Passed } from "./find-outcome.ts";
 import { readApalacheModel } from "./read-apalache-model.ts";
 import { apalacheTraceFiles } from "./trace-files.ts";
 import { violationLine } from "./violation-line.ts";
@@ -97,15 +97,15 @@ async function check(run: Run): Promise<number> {
     const firstNumber = isRandom ? 1 : 0;
     for (const [i, trace] of outcome.examples.entries()) writeTrace(trace, null, firstNumber + i, run);
   }
+  if (outcome.kind === "passed") return reportSuccess(outcome, run);
   const { failures } = outcome;
-  if (failures.length === 0) return reportSuccess(outcome, run);
   const counterexamples = failures.filter((verdict) => verdict.kind === "violated" || verdict.kind === "deadlock");
   const otherFailures = failures.filter(({ kind }) => kind !== "violated" && kind !== "deadlock");
   const codes = otherFailures.map((verdict) => reportFailure(verdict, run));
   return counterexamples.length > 0 ? reportCounterexamples(counterexamples, run) : codes[0];
 }
 
-function reportSuccess({ isTooShort, caveat, examples }: Outcome, { request, print }: Run): number {
+function reportSuccess({ isTooShort, caveat, examples }: Passed, { request, print }: Run): number {
   if (request.command === "simulate" && request.outputTraces && examples.length < request.maxRuns)
     print(
       `Warning: wrote ${examples.length} of ${request.maxRuns} examples, because random walks do not support this run.`,

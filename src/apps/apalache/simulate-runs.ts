@@ -1,4 +1,4 @@
-import type { Checked } from "../../answer/index.ts";
+import { type Checked, type NoError, noErrorIn } from "../../answer/index.ts";
 import type { Options } from "../../api/options.ts";
 import { sampleWalks } from "../../api/sample-walks.ts";
 import { isUnsupportedByWalks, simulate } from "../../api/simulate.ts";
@@ -11,6 +11,9 @@ import type { Outcome } from "./find-outcome.ts";
 
 /** Whether the runs ended without finding a violation. */
 const foundNoViolation = ({ verdict }: Checked): boolean => verdict.kind === "unknown" && verdict.cause === "walks";
+
+/** The omissions of a symbolic run for which concrete walks can stand in. None of them is a sign of an error. */
+const replacedByWalks: readonly Checked["omissions"][number]["reason"][] = ["unsupported", "values", "undecided"];
 
 /**
  * Runs Apalache's `simulate` in up to two phases:
@@ -46,21 +49,22 @@ export async function simulateRuns(
   const walked = needsWalks ? await walk(model, request, options, examples) : null;
   if (walked !== null && isWalkFailure(walked, isUndecided)) return failure(walked, warnings);
 
-  const success = (description: string, longestRun: number | undefined): Outcome => ({
-    failures: [],
-    warnings,
-    caveat: ` in ${description} (this is not a proof)`,
-    examples,
-    ...(longestRun === length ? { isTooShort: false } : {}),
-  });
-  if (!isUndecided) return success(verdict.detail, stats.longest);
-  if (walked === null || !foundNoViolation(walked)) return failure(symbolic, warnings);
+  const outcome = (success: NoError | null, description: string, longestRun: number | undefined): Outcome => {
+    if (success === null) return failure(symbolic, warnings);
+    const caveat = ` in ${description} (this is not a proof)`;
+    const reached = longestRun === length ? { isTooShort: false } : {};
+    return { kind: "passed", success, warnings, caveat, examples, ...reached };
+  };
+  if (!isUndecided) return outcome(noErrorIn(symbolic), verdict.detail, stats.longest);
+  // a run that is undecided and names no omission may have met anything
+  if (walked === null || symbolic.omissions.length === 0) return failure(symbolic, warnings);
+  const open = symbolic.omissions.filter(({ reason }) => !replacedByWalks.includes(reason));
   const description = `${plural(maxRuns, "random run")} with random data, because ${verdict.detail}`;
-  return success(description, walked.details.walks?.longest);
+  return outcome(noErrorIn(walked, open), description, walked.details.walks?.longest);
 }
 
 function failure({ verdict }: Checked, warnings: Outcome["warnings"]): Outcome {
-  return { failures: [verdict], warnings, caveat: "", examples: [] };
+  return { kind: "failed", failures: [verdict], warnings, examples: [] };
 }
 
 /** Whether the walks found something to report. An evaluation error counts only if they replace the symbolic runs,
