@@ -40,9 +40,10 @@ async function explainSaved(given: Model, path: string, options: ExplainOptions)
   if (outcome.kind === "refused") return replayed("explain", model, outcome.replay, saved, diagnostics, run);
   if (outcome.kind === "fine")
     return replayed("explain", model, { kind: "accepted", violations: [] }, saved, diagnostics, run);
-  const verdict = confirmGenerated(outcome.verdict, saved.strict ?? null);
+  const confirmed = confirmGenerated(bareResult(outcome.verdict), saved.strict ?? null);
+  const { verdict } = confirmed;
   const report: Result = {
-    ...bareResult(verdict),
+    ...confirmed,
     depth: trace.states.length - 1,
     engine: "explicit",
     solver: "no solver",

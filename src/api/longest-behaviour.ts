@@ -38,8 +38,7 @@ export async function longestBehaviour(model: Model, length: number, options: Op
       (searchOptions) => bounded(query, searchOptions),
     );
     if (verdict.kind === "violated" && verdict.property === isShorter) longest = verdict.trace;
-    else if (verdict.kind === "holds" && verdict.except === undefined) maxStates = states - 1;
-    else if (verdict.kind === "holds") return undecided(states - 1, "incomplete", `not searched: ${verdict.except}`);
+    else if (verdict.kind === "holds") maxStates = states - 1;
     else if (verdict.kind === "unknown") return undecided(states - 1, verdict.reason, verdict.detail);
     else return verdict;
     states = (longest.states.length + maxStates + 1) >> 1;

@@ -7,7 +7,6 @@ import { type Model, type Posed, pose } from "../frontend/model/index.ts";
 import { annotatedTypes } from "../frontend/model/annotated-types.ts";
 import { withoutTypes } from "../core/trace/typed-itf.ts";
 import { fromItf, type Trace } from "../core/trace/index.ts";
-import { stringsAndKeys } from "../core/trace/strings-and-keys.ts";
 import { confirmReplay } from "../portfolio/commands/confirm-generated.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
@@ -52,11 +51,8 @@ export async function openTrace(
   const { trace, found } = readFittingTrace(path, model, problem);
   // Only a counterexample to induction has a `hypothesis`.
   if (trace?.hypothesis === undefined || model.request.init !== undefined) {
-    // The trace may come from Apalache, whose `Gen` makes other strings and keys. If so, let `Gen` offer those too.
-    const needsMore = trace !== null && strict !== null && !accepts(problem, trace);
-    const wider = needsMore ? pose(model, { ...abilities, generatedValues: stringsAndKeys(trace) }).problem : null;
     const saved = trace && {
-      problem: withDrawsOf(wider ?? problem, trace),
+      problem: withDrawsOf(problem, trace),
       trace: { ...trace, hypothesis: undefined },
       strict,
     };

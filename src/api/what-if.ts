@@ -10,6 +10,7 @@ import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts"
 import { memoryHost } from "../frontend/model/memory-host.ts";
 import { givenFor, readModel } from "../frontend/model/read-model.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
+import { mapVerdicts } from "../eval/verdict/result.ts";
 import { confirmGenerated } from "../portfolio/commands/confirm-generated.ts";
 import { actionText, type Trace, type TraceState, undeclaredModelValues } from "../core/trace/index.ts";
 import { StateMap } from "../core/value/state-map.ts";
@@ -55,8 +56,9 @@ export function whatIf(model: Model): WhatIf | null {
       if (outcome.kind !== "error") return unknown("this trace shows no violation");
       const remaining = problemFrom(problem, path, outcome.verdict);
       const silent = { step: () => {}, note: () => {} };
-      const { verdict } = await checkBounded(remaining, searchOptions(length, seconds), silent);
-      return isCounterexample(verdict) ? confirmGenerated(withPrefix(path, verdict), strict) : verdict;
+      const found = await checkBounded(remaining, searchOptions(length, seconds), silent);
+      const whole = mapVerdicts(found, (verdict) => (isCounterexample(verdict) ? withPrefix(path, verdict) : verdict));
+      return confirmGenerated(whole, strict).verdict;
     },
     values: (expression, trace) => valuesOf(model, expression, trace),
   };

@@ -519,7 +519,7 @@ export const tuning = {
   budgets: {
     /** The explicit search whose states suggest finite domains: enough for 150,000 states of most specs. */
     sampleStates: 12,
-    /** Whether Init allows integers outside the ranges of `Gen`; without an answer the result is only qualified. */
+    /** Whether Init allows values outside the ranges of `Gen`; without an answer all values are generated. */
     withinRanges: 60,
     /** The choices that force a counterexample; the rest of the explanation is shown before. */
     choices: 60,

@@ -5,7 +5,7 @@ import type { Type, Types } from "../../core/trace/type.ts";
 import { domainList, makeSet, modelValue, rangeList, type Value } from "../../core/value/index.ts";
 import { asOperand } from "../../eval/problem/as-operand.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
-import { isGenerator } from "../../frontend/generate/generators.ts";
+import { definesGen } from "../../frontend/generate/generator.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { untypedVariables } from "./candidate-states.ts";
 import { domainOf, factsIn, impliedType, listedValues } from "./implied-type.ts";
@@ -126,7 +126,7 @@ function isGenerated(program: Program, e: Expr): boolean {
   if (e.kind !== "builtin" && e.kind !== "apply") return false;
   const name = e.kind === "builtin" ? e.operator : program.definitions[e.definition].name;
   const right = e.arguments.at(1);
-  return /(?:^|!):?=$/.test(name) && right?.kind === "apply" && isGenerator(program, right.definition);
+  return /(?:^|!):?=$/.test(name) && right?.kind === "apply" && definesGen(program, right.definition);
 }
 
 /** Returns the conjunct `type(x)` if the facts imply one, else `@type(x)` from the annotation, else null. */

@@ -164,6 +164,10 @@ export type Expr =
       readonly kind: "builtin";
       readonly operator: BuiltinName;
       readonly arguments: readonly Argument[];
+      /** On the STRING of a `Gen`: only strings with this `typeSuffix` are chosen. */
+      readonly suffix?: string;
+      /** On `UNION {[d -> R] : d \in D}` of a `Gen`: D is never enumerated; see `lazyFunctions`. */
+      readonly isLazy?: true;
       readonly span: Span;
     }
   | { readonly kind: "and" | "or"; readonly items: readonly Expr[]; readonly span: Span } // flattened; left to right

@@ -5,7 +5,8 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { allVerdicts, mapVerdicts, type Result } from "../../eval/verdict/result.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { mayDisable, type Rewritten, withRandomChoices } from "../../transforms/random/index.ts";
+import type { Hoisted } from "../../frontend/generate/index.ts";
+import { mayDisable, withRandomChoices } from "../../transforms/random/index.ts";
 import { withOmissions } from "../../eval/verdict/conclude.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
 
@@ -16,6 +17,9 @@ export type DrawSearch = (problem: Problem, reporter: Reporter, isRewritten: boo
 type Unknown = Extract<Verdict, { kind: "unknown" }>;
 
 const unknown = (detail: string): Unknown => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
+
+/** The omission of an error that the rewritten problem has, but the original may not. */
+const unconfirmed = (detail: string): Omission => ({ reason: "unconfirmed", detail, depth: -1 });
 
 const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "unknown";
 
@@ -36,12 +40,12 @@ export async function withDraws(problem: Problem, reporter: Reporter, search: Dr
   const atEachUse = drawnAtEachUse === null ? plain : await searchRewritten(drawnAtEachUse, reporter, search);
   if (!allVerdicts(atEachUse).some(isError)) return atEachUse;
   const verdict = unknown("there is an error only if a LET definition or an argument draws a random value at each use");
-  return { ...atEachUse, verdict, others: [], depth: -1, details: {} };
+  return withOmissions({ ...atEachUse, verdict, others: [], depth: -1, details: {} }, [unconfirmed(verdict.detail)]);
 }
 
 /** Searches the rewritten problem. Whatever the rewriting does not preserve becomes `unknown`: temporal properties,
  *  deadlocks that depend on a draw, and errors in an action that the original might not evaluate. */
-async function searchRewritten(rewritten: Rewritten, reporter: Reporter, search: DrawSearch): Promise<Result> {
+async function searchRewritten(rewritten: Hoisted, reporter: Reporter, search: DrawSearch): Promise<Result> {
   const { problem, hasShared, isEager } = rewritten;
   const skipsDeadlock = problem.checkDeadlock && mayDisable(rewritten);
   const isPartial = skipsDeadlock || hasShared;
@@ -50,10 +54,13 @@ async function searchRewritten(rewritten: Rewritten, reporter: Reporter, search:
     isPartial ? { ...reporter, step: (progress) => reporter.step({ ...progress, done: false }) } : reporter,
     true,
   );
+  const doubts: Omission[] = [];
   const result = mapVerdicts(found, (verdict): Verdict => {
     if (isEager && (verdict.kind === "assert" || (verdict.kind === "evaluation-error" && verdict.property === null))) {
       const { message, span } = verdict.diagnostic;
-      return { ...unknown(`for some random values, an action may fail: ${message}`), span };
+      const detail = `for some random values, an action may fail: ${message}`;
+      doubts.push(unconfirmed(detail));
+      return { ...unknown(detail), span };
     }
     return verdict;
   });
@@ -61,6 +68,7 @@ async function searchRewritten(rewritten: Rewritten, reporter: Reporter, search:
   if (searched.kind !== "holds" && searched.kind !== "unknown") return result;
   const temporal = searched.kind === "holds" && !skipsDeadlock ? problem.liveness : [];
   const concluded = withOmissions(result, [
+    ...doubts,
     ...(skipsDeadlock ? [openDeadlock(searched.depth)] : []),
     ...temporal.map(({ name, span }): Omission => {
       const detail = `${name} was not checked: the spec draws random values`;

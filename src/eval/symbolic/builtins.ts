@@ -22,6 +22,7 @@ import * as sequences from "./sequences.ts";
 import { difference, intersection, requireSet, union, unionOfCells, unionOfSets } from "./sets.ts";
 import { joinText, lengthOfText, onTextOr, subText, tailOfText } from "./strings.ts";
 import type { Sym } from "./sym.ts";
+import { lazyFunctions } from "../../core/ir/lazy-functions.ts";
 import { doubtNames } from "./first-choice.ts";
 import { inspectStrings } from "./fresh-strings.ts";
 import { numberedString } from "./numbered-strings.ts";
@@ -38,7 +39,7 @@ export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: R
   UNION: bigUnion,
   DOMAIN: unary(domainOf),
   BOOLEAN: ({ m }) => m.set([false, true].map((value) => ({ guard: TRUE, value: m.ground(value) }))),
-  STRING: ({ m }) => m.lazy({ kind: "strings" }),
+  STRING: ({ m }, { suffix }) => m.lazy({ kind: "strings", suffix }),
   "->": binary((cx, from, to) =>
     onParts(cx, [from, to], (_, [domain, range]) => cx.m.lazy({ kind: "functions", domain, range })),
   ),
@@ -124,6 +125,13 @@ function calculated(operator: Arithmetic): Rule<Sym> {
 
 /** The set in UNION {A, B} is not made, so that A and B need not be comparable. */
 function bigUnion(cx: Context, e: BuiltinExpr): Sym {
+  const functions = lazyFunctions(e);
+  if (functions !== null)
+    return cx.m.lazy({
+      kind: "partial",
+      domains: evaluate(cx, functions.domains),
+      range: evaluate(cx, functions.range),
+    });
   const sets = operand(e, 0);
   if (sets.kind !== "set") return unionOfSets(cx, evaluate(cx, sets), e.span);
   return unionOfCells(

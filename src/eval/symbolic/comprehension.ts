@@ -21,7 +21,7 @@ export function comprehensionOf(cx: Context, e: Expr): Comprehension | null {
     case "map":
       return { cx, kind: "map", union: false, bindings: e.bindings, body: e.body };
     case "builtin":
-      return e.operator === "UNION" ? unionOf(cx, e.arguments[0]) : null;
+      return e.operator === "UNION" && e.isLazy !== true ? unionOf(cx, e.arguments[0]) : null;
     case "apply": {
       const { parameters, body, recursive } = cx.machine.program.definitions[e.definition];
       return parameters.length > 0 || recursive ? null : comprehensionOf({ ...cx, env: null }, body);

@@ -208,6 +208,7 @@ function expandForm(cx: Context, set: LazySet, span: Span): PlainSym {
     case "intersection":
     case "filter":
     case "sequences":
+    case "partial":
     case "naturals":
     case "integers":
     case "reals":

@@ -1,6 +1,7 @@
 // Lets the symbolic evaluator choose from the infinite set STRING, by trying finitely many representatives.
 import type { Span } from "../../base/span.ts";
 import { domainList, isFunction, rangeList } from "../../core/value/apply.ts";
+import { typeSuffix } from "../../core/value/type-suffix.ts";
 import type { Value } from "../../core/value/value.ts";
 import { type Context, Unsupported } from "./context.ts";
 import type { Guarded, Sym } from "./sym.ts";
@@ -23,15 +24,18 @@ export interface FreshStrings {
   areInspected: boolean;
 }
 
-/** Returns the candidates for one more choice from STRING. */
-export function nextStrings(cx: Context, strings: FreshStrings, span: Span): readonly Value[] {
+/** Returns the candidates for one more choice from STRING. With a `suffix`, they are of that uninterpreted type of
+ *  Apalache, or of no known type. The names of the former start with "v". */
+export function nextStrings(cx: Context, strings: FreshStrings, span: Span, suffix?: string): readonly Value[] {
   const mentioned = strings.mentioned();
-  let name = `s${strings.fresh.size + 1}`;
-  while (mentioned.has(name)) name += "_";
-  strings.fresh.add(name);
+  let name = `${suffix === undefined ? "s" : "v"}${strings.fresh.size + 1}`;
+  while (mentioned.has(name + (suffix ?? ""))) name += "_";
+  strings.fresh.add(name + (suffix ?? ""));
   strings.chosenAt ??= span;
   if (strings.areInspected || strings.numbered.size > 0) inspectStrings(cx, span);
-  return [...mentioned, ...strings.fresh];
+  const isOfType = (text: Value): boolean => suffix === undefined || typeSuffix(String(text)) === suffix;
+  const fresh = [...strings.fresh].filter((text) => isOfType(text) || !String(text).startsWith("v"));
+  return [...[...mentioned].filter(isOfType), ...fresh];
 }
 
 /** Records that the precondition of NOTE(fresh strings) does not hold. Throws `Unsupported` if there are numbered

@@ -13,6 +13,7 @@ export function isInfinite(s: Sym): boolean {
     case "reals":
     case "strings":
     case "sequences":
+    case "partial":
       return true;
     case "bounded":
       return isInfinite(set.set);

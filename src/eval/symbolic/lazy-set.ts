@@ -6,6 +6,8 @@ import type { Sym } from "./sym.ts";
 export type LazySet =
   | { readonly kind: "powerset"; readonly base: Sym }
   | { readonly kind: "functions"; readonly domain: Sym; readonly range: Sym }
+  /** The functions of `Gen`, whose domain is in `domains`. The set counts as infinite. */
+  | { readonly kind: "partial"; readonly domains: Sym; readonly range: Sym }
   | { readonly kind: "records"; readonly fields: readonly { readonly name: string; readonly set: Sym }[] }
   | { readonly kind: "product"; readonly factors: readonly Sym[] }
   | { readonly kind: "sequences"; readonly base: Sym }
@@ -22,4 +24,4 @@ export type LazySet =
   | { readonly kind: "naturals" }
   | { readonly kind: "integers" }
   | { readonly kind: "reals" }
-  | { readonly kind: "strings" };
+  | { readonly kind: "strings"; readonly suffix?: string | undefined };

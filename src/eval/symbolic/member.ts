@@ -116,6 +116,11 @@ function memberLazy(cx: Context, x: PlainSym, set: LazySet, span: Span): Term {
     }
     case "functions":
       return isFunction(x) ? memberOfFunctions(cx, x, set.domain, set.range, span) : refuse(cx, x, span);
+    case "partial": {
+      if (!isFunction(x)) return refuse(cx, x, span);
+      const keys = cx.m.set(cellsOfFunction(cx.m, x).map((c) => ({ guard: c.guard, value: c.key })));
+      return cx.m.terms.and(member(cx, keys, set.domains, span), memberOfFunctions(cx, x, keys, set.range, span));
+    }
     case "records":
       return isFunction(x)
         ? memberOfFields(

@@ -19,7 +19,7 @@ import { isSet, partsOf } from "./parts.ts";
 import { groupByShape, richShapeOf } from "./rich-records.ts";
 import type { FunctionCell, Guarded, Sym } from "./sym.ts";
 import { unwindingLimit } from "./unwinding.ts";
-import { type FreshStrings, nextStrings } from "./fresh-strings.ts";
+import { nextStrings } from "./fresh-strings.ts";
 import { omit } from "./omit.ts";
 
 /** An element of `set` that free inputs select: `value`, where `guard` holds. Every element can be selected, and where
@@ -103,6 +103,8 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
         span,
       );
     }
+    case "partial":
+      return pickPartial(cx, inputs, set, span);
     case "records":
       return pickFields(
         cx,
@@ -148,14 +150,16 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
       return pickBounded(cx, inputs, set, span);
     case "reals":
     case "strings":
-      return pickString(cx, inputs, set.kind === "strings" ? machine.strings : null, span);
+      return pickString(cx, inputs, set, span);
   }
 }
 
-function pickString(cx: Context, inputs: Inputs, strings: FreshStrings | null, span: Span): Guarded<Sym> {
-  if (strings === null) throw new Unsupported("a nondeterministic choice from an infinite set is not supported", span);
+function pickString(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarded<Sym> {
+  const { strings } = cx.machine;
+  if (strings === null || set.kind !== "strings")
+    throw new Unsupported("a nondeterministic choice from an infinite set is not supported", span);
   inputs.isInfinite = true;
-  const cells = nextStrings(cx, strings, span).map((text) => ({ guard: TRUE, value: cx.m.ground(text) }));
+  const cells = nextStrings(cx, strings, span, set.suffix).map((text) => ({ guard: TRUE, value: cx.m.ground(text) }));
   return pickCell(cx, inputs, cells);
 }
 
@@ -287,6 +291,34 @@ function comesBefore(terms: TermTable, a: readonly Term[], b: readonly Term[], o
   let less: Term = orEqual ? TRUE : FALSE;
   for (let i = a.length - 1; i >= 0; i--) less = terms.ite(terms.iff(a[i], b[i]), less, b[i]);
   return less;
+}
+
+/** A function with up to `most` entries, each a key and a value. Integer keys ascend, which avoids n! permutations. */
+function pickPartial(
+  cx: Context,
+  inputs: Inputs,
+  { domains, range }: Extract<LazySet, { kind: "partial" }>,
+  span: Span,
+): Guarded<Sym> {
+  const { terms } = cx.m;
+  const bounded = domains.kind === "lazy" && domains.set.kind === "bounded" ? domains.set : null;
+  if (bounded?.set.kind !== "lazy" || bounded.set.set.kind !== "powerset") {
+    const domain = pick(cx, inputs, domains, span);
+    const { guard, value } = pickLazy(cx, inputs, { kind: "functions", domain: domain.value, range }, span);
+    return { guard: terms.and(domain.guard, guard), value };
+  }
+  const cells: FunctionCell[] = [];
+  const guards: Term[] = [];
+  let present: Term = TRUE;
+  while (cells.length < bounded.most) {
+    present = terms.and(present, inputs.next("longer"));
+    const [key, value] = [bounded.set.set.base, range].map((set) => pick(cx, inputs, set, span));
+    const last = cells.at(-1)?.key;
+    const ascends = last?.kind === "integer" ? not(lessOrEqual(cx, key.value, last, span)) : TRUE;
+    cells.push({ key: key.value, guard: present, value: value.value });
+    guards.push(terms.implies(present, terms.all([key.guard, value.guard, ascends])));
+  }
+  return { guard: terms.all(guards), value: functionOf(cx, cells, span) };
 }
 
 /** A sequence of up to `most` elements of `base`. */

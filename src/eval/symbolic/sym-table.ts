@@ -246,6 +246,10 @@ function lazyParts(set: LazySet): readonly (Sym | string | Extract<LazySet, { ki
       return [set.set, String(set.most)];
     case "functions":
       return [set.domain, set.range];
+    case "partial":
+      return [set.domains, set.range];
+    case "strings":
+      return set.suffix === undefined ? [] : [set.suffix];
     case "records":
       return set.fields.flatMap((f) => [f.name, f.set]);
     case "product":

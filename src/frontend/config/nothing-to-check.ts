@@ -40,8 +40,11 @@ function suggestedInvariants(lowered: Lowered, problem: Problem): readonly strin
   const behaviour = [problem.init, problem.next, ...problem.checks.map(({ expr }) => expr), problem.view?.expr].filter(
     (e) => e != null,
   );
-  const names = propertyCandidates(lowered, behaviour)
-    .filter(({ kind, doubt }) => kind === "invariant" && doubt === null)
+  // the behaviour calls copies of the definitions that contain a choice operator
+  const copies = problem.program.definitions.slice(lowered.program.definitions.length);
+  const program = { ...lowered.program, definitions: [...lowered.program.definitions, ...copies] };
+  const names = propertyCandidates({ ...lowered, program }, behaviour)
+    .filter(({ name, kind, doubt }) => kind === "invariant" && doubt === null && !copies.some((d) => d.name === name))
     .map(({ name }) => name);
   return [...new Set([...lowered.theorems.filter((name) => names.includes(name)), ...names])].slice(0, maxNames);
 }

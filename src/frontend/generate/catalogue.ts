@@ -5,7 +5,7 @@ export const generateCatalogue = {
   N341: {
     severity: "note",
     text: (p: { set: string }) => `Gen ranges over ${p.set}, as inferred from its uses`,
-    hint: "other strings and keys, larger values and values of other types are not checked",
+    hint: "larger values and values of other types are not checked",
   },
   W349: {
     severity: "warning",

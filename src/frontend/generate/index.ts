@@ -1,12 +1,14 @@
-// generate: what `Gen` of the module Apalache stands for. Input: a problem. Output: the problem in which `Gen(n)` is a
-// choice from a set, and notes. Types need not be written, so the shape of a value is inferred from its uses: a guess,
-// of which both evaluators then see the result, a plain `x \in S`. A verdict is about that spec, and the notes say
-// which it is. Start reading at `with-generators.ts`; `infer.ts` finds shapes, `resolve-type.ts` their types.
-// `with-guesses.ts` turns `Guess(S)` into a choice from S.
-export { sampleConstants } from "./sample-constants.ts";
-export { isGuess } from "./guess-uses.ts";
+// generate: turns choice operators into quantifiers. Input: a problem. Output: one in which `Gen(n)`, `Guess(S)` or a
+// random operator is the variable of an `\E`, so that both evaluators see a plain choice from a set. `hoist-choices.ts`
+// is the pass for all three. Types need not be written, so the set of `Gen` is inferred from its uses, and a note shows
+// it. Start reading at `with-generators.ts`; `infer.ts` finds types, and `generated-set.ts` their sets.
+export type { ChoiceRules, Sharing } from "./choice-rules.ts";
 export { emptinessOf } from "./emptiness-of.ts";
-export { partsUnderEnabled } from "./negative-parts.ts";
+export { type Hoisted, hoistChoices } from "./hoist-choices.ts";
+export { partsUnderEnabled } from "./parts-under-enabled.ts";
+export { sampleConstants } from "./sample-constants.ts";
+export { mayDraw, shareDrawnSets } from "./share-drawn-sets.ts";
+export { unused } from "./value-hoister.ts";
 export { withChoose } from "./with-choose.ts";
-export { withGuesses } from "./with-guesses.ts";
 export { type Generated, withGenerators } from "./with-generators.ts";
+export { isGuess, withGuesses } from "./with-guesses.ts";

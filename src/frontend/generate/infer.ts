@@ -13,6 +13,7 @@ import type {
 } from "../../core/ir/ir.ts";
 import { isTuple } from "../types/state-type.ts";
 import { shapeOfBuiltin } from "./builtin-shapes.ts";
+import { type Generator, keyOf } from "./generator.ts";
 import { shapeOfValue } from "./shape-of-value.ts";
 import { shapeOfVariantOperator } from "./shape-of-variant-operator.ts";
 import type { Value } from "../../core/value/value.ts";
@@ -42,7 +43,9 @@ export class Inference {
   readonly #generator: (id: DefId) => boolean;
   readonly #variables = new Map<VariableId, Unknown>();
   readonly #definitions = new Map<DefId, Unknown>();
-  readonly #generated = new Map<Expr, Unknown>();
+  readonly #generated = new Map<string, Unknown>();
+  /** Whether it has skipped a recursive operator or reached a limit, so that it may have missed uses. */
+  hasGaps = false;
   #depth = 0;
   #work = 0;
 
@@ -69,12 +72,13 @@ export class Inference {
   }
 
   /** What is known of the value of an application of `Gen`, wherever it is evaluated. */
-  generated(e: Expr): Unknown {
-    return memo(this.#generated, e);
+  generated(e: Generator): Unknown {
+    return memo(this.#generated, keyOf(e));
   }
 
   #infer(e: Argument, scope: Scope): Unknown {
-    if (++this.#work > mostWork || e.kind === "lambda") return new Unknown();
+    if (e.kind === "lambda") return new Unknown();
+    if (++this.#work > mostWork) return this.#gap();
     switch (e.kind) {
       case "literal":
         return shapeOfValue(e.value);
@@ -162,6 +166,11 @@ export class Inference {
     }
   }
 
+  #gap(): Unknown {
+    this.hasGaps = true;
+    return new Unknown();
+  }
+
   #truth(e: Expr, scope: Scope): void {
     Unknown.unify(this.#infer(e, scope), truth());
   }
@@ -204,14 +213,14 @@ export class Inference {
   }
 
   #application(e: Extract<Expr, { kind: "apply" }>, scope: Scope): Unknown {
-    if (this.#generator(e.definition)) return memo(this.#generated, e);
+    if (this.#generator(e.definition)) return this.generated(e);
     const definition = this.#program.definitions[e.definition];
     const ofVariant = shapeOfVariantOperator(definition, e.arguments, (a) => this.#infer(a, scope));
     if (ofVariant !== null) return ofVariant;
     const { parameters, body, recursive } = definition;
     if (recursive) {
       e.arguments.forEach((a) => this.#infer(a, scope));
-      return new Unknown();
+      return this.#gap();
     }
     if (parameters.length > 0) return this.#body(parameters, body, new Map(), e.arguments, scope);
     const known = this.#definitions.get(e.definition);
@@ -222,13 +231,13 @@ export class Inference {
   }
 
   #applied(entry: Entry | undefined, given: readonly Argument[], scope: Scope): Unknown {
-    if (entry === undefined) return new Unknown();
+    if (entry === undefined) return this.#gap();
     return entry.kind === "value" ? entry.value : this.#body(entry.parameters, entry.body, entry.scope, given, scope);
   }
 
   /** The body of an operator, applied to arguments that are written in `scope`. */
   #body(parameters: readonly Parameter[], body: Expr, own: Scope, given: readonly Argument[], scope: Scope): Unknown {
-    if (this.#depth >= mostDepth) return new Unknown();
+    if (this.#depth >= mostDepth) return this.#gap();
     this.#depth++;
     const entries = parameters.flatMap((p, i): [LocalId, Entry][] => {
       const a = given[i];

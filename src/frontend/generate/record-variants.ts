@@ -1,36 +1,40 @@
+import { literal } from "../../core/ir/build.ts";
+import type { Expr } from "../../core/ir/ir.ts";
 import { makeSet, type SetValue, type Value } from "../../core/value/index.ts";
-import type { StateType, Variant } from "../types/state-type.ts";
 import type { Layout } from "./shape.ts";
 
-type RecordType = Extract<Variant, { kind: "record" }>;
+/** The name and the set of each field. */
+type Fields = readonly (readonly [Value, Expr])[];
 
 /** The record constructors that have the same fields. */
 type Group = readonly Layout[];
 
 /**
  * Splits an inferred record type into a union, for `Gen`. Type inference merges `[type |-> "a", x |-> 1]` and `[type
- * |-> "b", y |-> 2]` into one type, `whole`, with all three fields. `layouts` describes each such constructor: its
- * fields, and the strings that it puts in them.
+ * |-> "b", y |-> 2]` into one type with all three `keys`, whose values are in `sets`. `layouts` describes each such
+ * constructor: its fields, and the strings that it puts in them.
  *
- * The union has `whole`, which is the only form that Apalache generates, and each smaller record that the spec
+ * The union has the whole, which is the only form that Apalache generates, and each smaller record that the spec
  * constructs. If a tag field such as `type` distinguishes those constructors, each variant has only its own tags.
  */
-export function recordVariants(whole: RecordType, layouts: readonly Layout[]): StateType {
+export function recordVariants(keys: readonly Value[], sets: readonly Expr[], layouts: readonly Layout[]): Fields[] {
   const byFields = new Map<string, Group>();
-  for (const layout of layouts.filter(({ size }) => size < whole.keys.length)) {
-    const fieldMask = whole.keys.map((key) => layout.has(key)).join();
+  for (const layout of layouts.filter(({ size }) => size < keys.length)) {
+    const fieldMask = keys.map((key) => layout.has(key)).join();
     byFields.set(fieldMask, [...(byFields.get(fieldMask) ?? []), layout]);
   }
   const groups = [...byFields.values()];
-  const tag = whole.keys.find((key) => isTag(key, groups));
-  const variants = groups.map((group): Variant => {
-    const keys = whole.keys.filter((key) => group[0].has(key));
-    const fields = keys.map((key): StateType => {
-      const values = key === tag ? stringsAt(key, group) : null;
-      return values === null ? whole.fields[whole.keys.indexOf(key)] : [{ kind: "finite", values }];
-    });
-    return { kind: "record", keys, fields };
-  });
+  const tag = keys.find((key) => isTag(key, groups));
+  const whole: Fields = keys.map((key, i) => [key, sets[i]]);
+  const variants = groups.map(
+    (group): Fields =>
+      whole
+        .filter(([key]) => group[0].has(key))
+        .map(([key, set]) => {
+          const values = key === tag ? stringsAt(key, group) : null;
+          return [key, values === null ? set : literal(values)];
+        }),
+  );
   return [whole, ...variants];
 }
 

@@ -1,20 +1,16 @@
 import type { Type } from "../../core/trace/type.ts";
-import { unit } from "./new-strings.ts";
-import { atom, functionOf, integer, recordOf, setOf, taggedOf, truth, tupleOf, Unknown } from "./shape.ts";
-
-/** A generated function needs a finite domain. Its integer keys are these, plus the literals in the spec. */
-const integerKeys = [-1, 0, 1, 2, 3];
+import { atom, functionOf, integer, recordOf, setOf, taggedOf, truth, tupleOf, unit, Unknown } from "./shape.ts";
 
 /**
  * Converts an Apalache `@type` annotation to a type variable (`Unknown`) of the inference for `Gen`. Type variables of
  * the annotation stay unconstrained. So does an uninterpreted type such as NODE, unless `inventsValues`, which gives it
- * the string "s0_OF_NODE". `isKey` is set for the domain of a function.
+ * the string "s0_OF_NODE".
  */
-export function shapeOfType(type: Type, inventsValues = false, isKey = false): Unknown {
+export function shapeOfType(type: Type, inventsValues = false): Unknown {
   const inner = (part: Type): Unknown => shapeOfType(part, inventsValues);
   switch (type.kind) {
     case "name":
-      if (type.name === "Int") return integer(...(isKey ? integerKeys : []));
+      if (type.name === "Int") return integer();
       if (type.name === "Bool") return truth();
       if (type.name === "Str") return atom();
       if (type.name === "UNIT") return atom(unit);
@@ -26,10 +22,13 @@ export function shapeOfType(type: Type, inventsValues = false, isKey = false): U
     case "tuple":
       return tupleOf(type.elements.map(inner));
     case "function":
-      return functionOf(shapeOfType(type.key, inventsValues, true), inner(type.value));
+      return functionOf(inner(type.key), inner(type.value));
     case "record":
       return recordOf([...type.fields].map(([name, field]) => [name, inner(field)]));
     case "variant":
-      return taggedOf([...type.fields].map(([tag, value]) => [tag, inner(value)]));
+      return taggedOf(
+        [...type.fields].map(([tag, value]) => [tag, inner(value)]),
+        false,
+      );
   }
 }

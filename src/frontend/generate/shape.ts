@@ -4,8 +4,8 @@ import { isBoolean, isTuple, type Variant } from "../types/state-type.ts";
 /** The variant that all uses of a value have so far, or their conflict. */
 type Shape =
   | (Variant<Unknown, Unknown> & { readonly layouts?: readonly Layout[] })
-  /** A value of Apalache's module Variants, with the shape of each tag's value. */
-  | { readonly kind: "tagged"; readonly cases: ReadonlyMap<string, Unknown> }
+  /** A value of Apalache's module Variants, with the shape of each tag's value. `isOpen`: it may have more tags. */
+  | { readonly kind: "tagged"; readonly cases: ReadonlyMap<string, Unknown>; readonly isOpen: boolean }
   | { readonly kind: "several" };
 
 /** The fields of one record constructor or annotation, each with the strings that it is given there, if those are known.
@@ -13,6 +13,16 @@ type Shape =
 export type Layout = ReadonlyMap<Value, SetValue | null>;
 
 type Of<Kind> = Extract<Shape, { kind: Kind }>;
+
+/** The only value of Apalache's type UNIT. */
+export const unit = "U_OF_UNIT";
+
+/** Returns the types of the elements, fields, keys and values of a shape. */
+export function partsOfShape(shape: Shape): readonly Unknown[] {
+  if (shape.kind === "tagged") return [...shape.cases.values()];
+  if (shape.kind === "function") return [shape.keys, shape.range];
+  return shape.kind === "record" ? shape.fields : "element" in shape ? [shape.element] : [];
+}
 
 /** A type variable, in a union-find structure. */
 export class Unknown {
@@ -67,7 +77,7 @@ function join(p: Shape, q: Shape): Shape {
     if (!isTuple(p) || (admits(p, q) && admits(q, p))) return joinRecords(p, q);
   if (p.kind === "tagged" && q.kind === "tagged")
     return joined(
-      { kind: "tagged", cases: new Map([...p.cases, ...q.cases]) },
+      { kind: "tagged", cases: new Map([...p.cases, ...q.cases]), isOpen: p.isOpen && q.isOpen },
       [...p.cases].map(([tag, value]) => [value, q.cases.get(tag) ?? value]),
     );
   const [first, second] = [itemsOf(p), itemsOf(q)];
@@ -130,8 +140,8 @@ export const atom = (...seen: readonly Value[]): Unknown => new Unknown({ kind: 
 
 export const functionOf = (keys: Unknown, range: Unknown): Unknown => new Unknown({ kind: "function", keys, range });
 
-export const taggedOf = (cases: readonly (readonly [string, Unknown])[]): Unknown =>
-  new Unknown({ kind: "tagged", cases: new Map(cases) });
+export const taggedOf = (cases: readonly (readonly [string, Unknown])[], isOpen = true): Unknown =>
+  new Unknown({ kind: "tagged", cases: new Map(cases), isOpen });
 
 export function recordOf(fields: readonly (readonly [Value, Unknown])[], isOpen = false): Unknown {
   const layout = new Map(fields.map(([key, field]) => [key, stringsIn(field)]));

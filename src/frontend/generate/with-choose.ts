@@ -3,7 +3,7 @@ import type { Definition, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { formulasOf } from "../config/assemble.ts";
 import { generateDiagnostic } from "./catalogue.ts";
-import { isGuess } from "./guess-uses.ts";
+import { isGuess } from "./with-guesses.ts";
 
 /**
  * Returns the problem with Apalache's `Guess(S)` defined as `CHOOSE x \in S : TRUE`, as in TLC. That explores only one

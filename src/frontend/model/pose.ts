@@ -3,11 +3,10 @@ import { assemble, formulasOf } from "../config/assemble.ts";
 import { ineffectiveOverrides } from "../config/ineffective-overrides.ts";
 import { withFreeConstants } from "../config/free-constants.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
-import { type Generated, withChoose, withGenerators, withGuesses } from "../generate/index.ts";
+import { type Generated, shareDrawnSets, withChoose, withGenerators, withGuesses } from "../generate/index.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Types } from "../../core/trace/type.ts";
 import type { Lowered } from "../lower/lowered.ts";
-import type { Value } from "../../core/value/index.ts";
 import { annotatedTypes } from "./annotated-types.ts";
 import { modelDiagnostic } from "./catalogue.ts";
 import { missingConfig } from "./find-model.ts";
@@ -23,8 +22,6 @@ import { applyMutation, comparingSteps } from "../mutation/apply-mutation.ts";
 export interface Abilities {
   readonly traceInvariants?: boolean;
   readonly generators?: boolean;
-  /** Strings and integer keys that `Gen` makes besides its own. */
-  readonly generatedValues?: readonly Value[];
   readonly checks?: readonly ("POSTCONDITION" | "_POSSIBLE")[];
   /** "skip" sets `skipsUndefined` in the problem's program. */
   readonly undefinedValues?: "error" | "skip" | undefined;
@@ -38,10 +35,7 @@ export interface Posed {
   readonly constantInit: NamedExpr | null;
   /** Whether `Gen` was replaced by sets of small values, which the notes describe. */
   readonly generated: boolean;
-  /**
-   * A cheaper problem, in which `Gen` only makes integers that the spec mentions. It may replace `problem` if `ranges`
-   * hold in all initial states.
-   */
+  /** Cheaper problems, in which `Gen` makes only scalars that the spec mentions. */
   readonly near: Generated["near"];
   /** The same problem, except that it is an error to evaluate a `Gen` whose set may omit values. */
   readonly strict: Generated["strict"];
@@ -78,8 +72,9 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
 
   const { mutation, comparesSteps } = request;
   const written = assembled.problem;
+  const shared = shareDrawnSets(written);
   const { problem: unmutated, diagnostics: guessWarnings = [] } =
-    request.deterministicGuess === true ? withChoose(written) : { problem: withGuesses(written) };
+    request.deterministicGuess === true ? withChoose(shared) : { problem: withGuesses(shared) };
   diagnostics.push(...guessWarnings);
   const mutant = mutation === undefined ? unmutated : applyMutation(unmutated, mutation);
   if (mutant === null) return { ...failed, diagnostics: [modelDiagnostic("E795", { mutant: mutation ?? "" }, noSpan)] };
@@ -87,9 +82,7 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
   const { problem, constantInit } = withFreeConstants(checked, lowered, request.constantInit);
   const types = (): Types => model.quint?.types ?? model.types ?? annotatedTypes(lowered, model.sources).types;
   const generated =
-    can.generators === true
-      ? withGenerators(problem, types, can.generatedValues)
-      : { problem, near: null, strict: null, diagnostics: [] };
+    can.generators === true ? withGenerators(problem, types) : { problem, near: null, strict: null, diagnostics: [] };
   const { near, strict } = generated;
 
   const restrict = (variant: Problem): Problem => startingWith(withUndefinedValues(variant, can), request.first ?? []);
@@ -97,7 +90,7 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
     problem: restrict(generated.problem),
     constantInit,
     generated: generated.diagnostics.length > 0,
-    near: near === null ? null : { ...near, problem: restrict(near.problem) },
+    near: near === null ? null : { ...near, problem: (ranges) => restrict(near.problem(ranges)) },
     strict: strict === null ? null : restrict(strict),
     // on demand: workers and derived models need only the problem
     get diagnostics() {

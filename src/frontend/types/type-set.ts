@@ -9,8 +9,6 @@ export interface TypeSetOptions {
   readonly standard: (name: "Nat" | "Int" | "Seq", ...args: readonly Expr[]) => Expr;
   /** Returns a variable to bind within `scope`. */
   readonly bound: (name: string, scope: readonly BoundVariable[]) => BoundVariable;
-  /** Bounds the size of each set, sequence and partial function. */
-  readonly maxSize?: Expr;
   /** Where evaluation errors are reported. */
   readonly span?: Span;
 }
@@ -28,30 +26,17 @@ export function typeSet(type: StateType, options: TypeSetOptions, scope: readonl
 }
 
 function variantSet(variant: Variant, options: TypeSetOptions, scope: readonly BoundVariable[]): Expr {
-  const { maxSize, span = noSpan } = options;
+  const { span = noSpan } = options;
   const set = (type: StateType): Expr => typeSet(type, options, scope);
-  /** Returns `{x \in all : measure(x) <= maxSize}`, or `all` if there is no bound. */
-  const bounded = (measure: "Cardinality" | "Len", all: Expr): Expr => {
-    if (maxSize === undefined) return all;
-    const variable = options.bound("x", scope);
-    const body = call("\\leq", call(measure, local(variable)), maxSize);
-    return {
-      kind: "filter",
-      binding: { variable, set: { ...all, span } },
-      body: { ...body, span },
-      isGenerated: true,
-      span,
-    };
-  };
   switch (variant.kind) {
     case "finite":
       return finiteSet(variant.values);
     case "integers":
       return options.standard(variant.isNatural === true ? "Nat" : "Int");
     case "set":
-      return bounded("Cardinality", call("SUBSET", set(variant.element)));
+      return call("SUBSET", set(variant.element));
     case "sequence":
-      return bounded("Len", options.standard("Seq", set(variant.element)));
+      return options.standard("Seq", set(variant.element));
     case "record": {
       const fields = variant.fields.map((type, i) => ({ name: String(variant.keys[i]), value: set(type) }));
       if (!isTuple(variant)) return { kind: "record-set", fields, span };
@@ -66,7 +51,7 @@ function variantSet(variant: Variant, options: TypeSetOptions, scope: readonly B
       // partial functions: UNION {[d -> range] : d \in SUBSET keys}
       const variable = options.bound("d", scope);
       const functions = call("->", local(variable), typeSet(variant.range, options, [...scope, variable]));
-      const domains = bounded("Cardinality", call("SUBSET", keys));
+      const domains = call("SUBSET", keys);
       return call("UNION", { ...bind("map", [{ variable, set: domains }], { ...functions, span }), span });
     }
   }

@@ -2,7 +2,7 @@ import type { Checked, Details } from "../../answer/index.ts";
 import { historyVariable } from "../../frontend/config/trace-invariants.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checkBounded } from "../../engines/bmc/check-bounded.ts";
-import type { CheckOptions, Lemmas } from "../../eval/verdict/report.ts";
+import type { CheckOptions, Lemmas, Reporter } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { infinityAsLimit } from "../../eval/verdict/infinity-as-limit.ts";
 import { mapVerdicts, type Result } from "../../eval/verdict/result.ts";
@@ -96,20 +96,21 @@ export async function search(
         view: resolvedView?.expr ?? problem.view,
         findLemmas: lemmas?.advance,
       };
-      const searched = hasHistory ? { ...problem, liveness: [] } : problem;
-      const ranged = await withinRanges(searched, posed, checkOptions, run.reporter);
-      const confirmed = (found: Result): Result => mapVerdicts(found, (one) => confirmGenerated(one, posed.strict));
+      const ranged = (await withinRanges(problem, posed, checkOptions, run.reporter)) ?? problem;
+      const confirmed = (found: Result): Result => confirmGenerated(found, posed.strict);
       const onFound = (partial: Result): void =>
         options.onDraft?.(
           checked("check", model, problem, withoutHistory(confirmed(partial)), posed.diagnostics, run),
           run.budget.millisecondsLeft(),
         );
+      // the portfolio concludes from finished depths, and none is finished if Gen omits values
+      const unfinished: Reporter = { ...run.reporter, step: (now) => run.reporter.step({ ...now, done: false }) };
       const found = await checkBounded(
-        ranged.problem,
+        hasHistory ? { ...ranged, liveness: [] } : ranged,
         { ...checkOptions, ...(checkOptions.maxErrors > 1 ? { onFound } : {}) },
-        run.reporter,
+        posed.strict === null ? run.reporter : unfinished,
       );
-      return posed.generated ? withGenCaveat(confirmed(found), ranged.isAll) : found;
+      return confirmed(found);
     });
     const unsupported = refusalsOf({
       ...withoutChecks(problem, "possible"),
@@ -151,13 +152,6 @@ function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): 
       budget: run.budget.child({ signal }),
     });
   return sideTask(find, tuning.integerProofs.lemmas, run.budget.signal);
-}
-
-/** Qualifies a success: it covers only the values of Apalache's `Gen` operator that were encoded. */
-function withGenCaveat(report: Result, hasAllIntegers: boolean): Result {
-  const literals = hasAllIntegers ? "strings or keys" : "strings, keys or integers";
-  const except = `values of Gen that are larger, have a different structure, or contain further ${literals}`;
-  return mapVerdicts(report, (v) => (v.kind === "holds" ? { ...v, except } : v));
 }
 
 /** Removes the history variable of trace invariants from the report's traces. */

@@ -1,32 +1,49 @@
-// Apalache's `Gen(n)` stands for any value of a bounded size. Talus encodes it with only some strings, function keys
-// and record fields, so an action may appear disabled for lack of another one. This file withdraws the verdicts that
-// may depend on this.
+// Apalache's `Gen(n)` stands for any value of a bounded size. If its uses show only a part of its type, such as some
+// fields of a record, Talus omits values. This file withdraws the verdicts that may depend on them.
 import type { Problem } from "../../core/ir/ir.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
 import { replayEnd } from "../../eval/explicit/replay.ts";
 import type { TraceReplay } from "../../eval/replay/index.ts";
+import { withOmissions } from "../../eval/verdict/conclude.ts";
+import type { Omission } from "../../eval/verdict/omission.ts";
+import { mapVerdicts, type Result } from "../../eval/verdict/result.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { partsUnderEnabled } from "../../frontend/generate/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
-const caveat = "unless Gen makes strings, keys or fields that were not tried";
+const caveat = "unless Gen makes fields, tags or model values that were not tried";
+
+const omittedValues: Omission = {
+  reason: "values",
+  detail: "Gen may make fields, tags or model values that were not tried (annotate its variable with @type)",
+};
 
 /**
- * Returns `unknown` in place of a counterexample or an unmet _POSSIBLE that may depend on the values that `Gen` omits.
- * `strict` is the problem in which every `Gen` that omits values is an error; it is null if there is no such `Gen`.
+ * Concludes the result again, with the values that `Gen` omits and the counterexamples that may depend on them as
+ * omissions. `strict` is the problem in which every `Gen` that omits values is an error; null if there is no such `Gen`.
  */
-export function confirmGenerated(verdict: Verdict, strict: Problem | null): Verdict {
-  if (strict === null) return verdict;
-  const unknown = (detail: string): Verdict => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
-  if (verdict.kind === "assumption" && verdict.diagnostic.code === "E538")
-    return unknown(`nothing makes ${verdict.name} true, as _POSSIBLE requires, ${caveat}`);
-  if (!isCounterexample(verdict)) return verdict;
+export function confirmGenerated(result: Result, strict: Problem | null): Result {
+  if (strict === null) return result;
+  // random runs are a sample anyway, so a choice from only some values belongs to their scope
+  const isSample = result.verdict.kind === "unknown" && result.verdict.cause === "walks";
+  const omissions = isSample ? [] : [omittedValues];
+  const confirmed = mapVerdicts(result, (verdict): Verdict => {
+    const detail = isCounterexample(verdict) ? doubtAbout(verdict, strict) : null;
+    if (detail === null) return verdict;
+    omissions.push({ reason: "unconfirmed", detail, depth: -1 });
+    return { kind: "unknown", depth: -1, reason: "incomplete", detail };
+  });
+  return withOmissions(confirmed, omissions);
+}
+
+/** Returns why the counterexample may depend on the omitted values; null if it does not. */
+function doubtAbout(verdict: Counterexample, strict: Problem): string | null {
   const isLasso = verdict.kind === "violated" && verdict.of === "liveness";
   if (hasGenUnderEnabled(strict, "property" in verdict ? verdict.property : null, isLasso))
-    return unknown(`there is a counterexample, ${caveat}: it depends on whether an action with Gen is enabled`);
+    return `there is a counterexample, ${caveat}: it depends on whether an action with Gen is enabled`;
   if (verdict.kind === "deadlock" && !isBlockedBeforeGen(verdict, strict))
-    return unknown(`there is a deadlock, ${caveat} (--no-deadlock skips this check)`);
-  return verdict;
+    return `there is a deadlock, ${caveat} (--no-deadlock skips this check)`;
+  return null;
 }
 
 /** `confirmGenerated` for the violations in a replayed trace. */

@@ -3,18 +3,11 @@
 import { call, conditional, junction, literal, local } from "../../core/ir/build.ts";
 import { builtin } from "../../core/ir/builtins.ts";
 import type { Argument, BoundVariable, Expr, Program } from "../../core/ir/ir.ts";
-import { reaches } from "../../core/ir/reaches.ts";
-import { emptinessOf } from "../../frontend/generate/index.ts";
+import { emptinessOf, unused } from "../../frontend/generate/index.ts";
 
 export type Draw = Extract<Expr, { kind: "builtin" }>;
 
 export const isDraw = (e: Argument): boolean => e.kind === "builtin" && builtin(e.operator).effect === "random";
-
-/** Whether evaluating the expression may draw, other than through its free locals. */
-export const mayDraw = reaches(isDraw);
-
-/** A set that is never empty, for a choice whose value is not used. */
-export const unused: Expr = { kind: "set", elements: [literal(0)], span: literal(0).span };
 
 const operandsOf = (draw: Draw): readonly Expr[] => draw.arguments.filter((a) => a.kind !== "lambda");
 
@@ -32,6 +25,7 @@ export function choiceOf(
   const { span } = draw;
   const [first, second] = operandsOf(draw);
   if (draw.operator === "RandomElement") {
+    if (first.kind === "set" && first.elements.length === 0) return null;
     const isEmpty = emptinessOf(program, first);
     if (isEmpty === null) return { set: first, value: local(chosen) };
     const failure: Expr = { ...draw, arguments: [{ kind: "set", elements: [], span }] };

@@ -2,4 +2,4 @@
 // and Next allow every value of each draw, for the bounded search and its replay. A draw that is not rewritten stays, and
 // the symbolic evaluator rejects it. Start reading at `with-random-choices.ts`.
 export { mayDisable } from "./may-disable.ts";
-export { type Rewritten, type Sharing, withRandomChoices } from "./with-random-choices.ts";
+export { withRandomChoices } from "./with-random-choices.ts";

@@ -6,14 +6,14 @@ import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Expr, LocalId, Program, VariableId } from "../../core/ir/ir.ts";
 import { mentionsPrime } from "../../core/ir/mentions-prime.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
-import type { Rewritten } from "./with-random-choices.ts";
+import type { Hoisted } from "../../frontend/generate/index.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 
 /**
  * Whether the outcome of a draw may decide if a state has a successor. The result is false only if draws affect nothing
  * but the right sides of assignments `x' = e`, and no branch of Next mentions such an `x'` twice.
  */
-export function mayDisable({ problem: { program, next }, chosen }: Rewritten): boolean {
+export function mayDisable({ problem: { program, next }, chosen }: Hoisted): boolean {
   if (next === null) return false;
   // the locals whose values depend on a draw
   const drawn = new Set(chosen);

@@ -136,19 +136,33 @@ test.each<[line: string, message: string]>([
   expect(() => readApalacheArguments(line.split(" "), {})).toThrow(message),
 );
 
-test("Gen takes its shape from the annotation, and a success names its limits", async () => {
+test("Gen takes its shape from the annotation", async () => {
   const lines = ["EXTENDS Apalache, Sequences", "VARIABLE (* @type: Seq(Bool); *) x", "Init == x = Gen(2)"];
   enterFolder({ "G.tla": module("G", ...lines, "Next == x' = x", "Short == Len(x) # 2") });
   expect((await apalache("check --inv=Short G.tla")).code).toBe(12);
-  expect((await apalache("check --length=1 G.tla")).output).toContain("length 1 (not checked: values of Gen");
+  expect((await apalache("check --length=1 G.tla")).output).toContain("computation length 1\n");
 });
 
-test.each(["check", "simulate"])("%s says that Gen has only some strings", async (command) => {
-  const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = Gen(1)", "Next == x' = x", 'I == x # "a" \\/ x # "b"'];
+test.each(["check", "simulate"])("%s generates a new string in each step", async (command) => {
+  const lines = ["EXTENDS Apalache, Integers, FiniteSets", "VARIABLE (* @type: Set(Str); *) x", "Init == x = {}"];
+  enterFolder({ "G.tla": module("G", ...lines, "Next == x' = x \\cup {Gen(1)}", "I == Cardinality(x) <= 2") });
+  expect((await apalache(`${command} --inv=I --length=3 G.tla`)).code).toBe(12);
+});
+
+test.each<[command: string, exitCode: number]>([
+  ["check", 75],
+  ["simulate", 0],
+])("%s, where Gen may lack a field, exits with %i", async (command, code) => {
+  const lines = ["EXTENDS Apalache", "VARIABLE x", "Init == x = Gen(1)", "Next == x' = x", "I == x.a \\/ ~x.a"];
   enterFolder({ "G.tla": module("G", ...lines) });
-  const { output } = await apalache(`${command} --inv=I --length=1 G.tla`);
-  expect(output).toContain("hint: other strings");
-  if (command === "check") expect(output).toMatch(/length 1 \(not checked: values of Gen .* contain further strings/);
+  expect((await apalache(`${command} --inv=I --length=1 --no-deadlock G.tla`)).code).toBe(code);
+});
+
+test("the keys of a generated function may depend on --cinit", async () => {
+  const lines = ["EXTENDS Apalache, Integers", "CONSTANT N", "VARIABLE (* @type: Int -> Bool; *) x"];
+  const init = ["C == N \\in {3, 4}", "Init == x = Gen(4) /\\ DOMAIN x = 1..N"];
+  enterFolder({ "G.tla": module("G", ...lines, ...init, "Next == x' = x", "I == \\A k \\in DOMAIN x : k * k < 10") });
+  expect((await apalache("check --cinit=C --inv=I --length=0 G.tla")).code).toBe(12);
 });
 
 test("--cinit chooses constants from and inside values of Gen", async () => {
@@ -263,5 +277,34 @@ test.each<[line: string, files: typeof pool, exitCode: number, output: RegExp]>(
 ])("undefined values and rare data: apalache %s", async (line, spec, code, text) => {
   enterFolder(spec);
   const run = await apalache(`${line} B.tla`);
+  expect(run).toEqual({ code, output: expect.stringMatching(text) });
+});
+
+/** Each action chooses from a set that cannot be enumerated, in another way. */
+const bank = specWith(
+  "Amounts == 1..(2^64 - 1)",
+  "Init == n = 0 /\\ v = 0",
+  "Deposit == \\E a \\in Amounts : n' = n + a /\\ UNCHANGED v",
+  "Withdraw == \\E a \\in Amounts : a <= n /\\ n' = n - a - 1 /\\ v' = v + 1",
+  "Reset == n' \\in Amounts /\\ UNCHANGED v",
+  "Charge == n = 9000000000 /\\ n' = -1 /\\ UNCHANGED v",
+  "Pay == \\E a \\in Amounts : v' = v /\\ n' = IF a = n THEN 1 \\div (a - n) ELSE n",
+  "Next == Deposit \\/ Withdraw",
+  "Charged == Deposit \\/ Reset \\/ Charge",
+  "Paid == Reset \\/ Deposit \\/ Pay",
+  "Solvent == n >= 0",
+  "Even == n > 1997 => \\E half \\in Nat : n = 2 * half",
+  "Coin == \\E a \\in 1..1000 : n' = n + a /\\ UNCHANGED v",
+);
+
+test.each<[line: string, exitCode: number, output: RegExp]>([
+  ["--inv=Solvent --length=2", 12, /State 2: state invariant/],
+  ["--next=Charged --inv=Solvent --length=2", 12, /State 2: state invariant/],
+  ["--next=Paid --inv=Solvent --length=2", 75, /RuntimeError/],
+  // random walks would miss the counterexample that the solver has found
+  ["--next=Coin --inv=Even --length=2", 75, /cannot confirm.*Unknown/s],
+])("a symbolic run keeps its counterexample: simulate %s", async (line, code, text) => {
+  enterFolder(bank);
+  const run = await apalache(`simulate ${line} --max-run=9 --tuning-options=smt.randomSeed=1 B.tla`);
   expect(run).toEqual({ code, output: expect.stringMatching(text) });
 });

@@ -11,25 +11,25 @@ VARIABLE x
 Next == UNCHANGED x
 `;
 
-/** Returns the kind of verdict, the solver, and "integers" if the verdict excludes some integers. */
+/** Returns the kind of verdict and the solver. */
 async function check(init: string, invariant: string): Promise<readonly string[]> {
   const text = `${header}Init == ${init}\nInv == ${invariant}\n====\n`;
   const model = readModel({ spec: "Spec.tla", invariants: ["Inv"] }, memoryHost({ "Spec.tla": text }));
   const { verdict, solver } = await bounded(model, { length: 0 });
-  const except = verdict.kind === "holds" ? (verdict.except ?? "") : "";
-  return [verdict.kind, solver ?? "", except.includes("integers") ? "integers" : ""];
+  return [verdict.kind, solver ?? ""];
 }
 
-const pairs = "x = Gen(3) /\\ \\A p \\in x : p[1] \\in 0..3 /\\ p[2] \\in -1..1";
+const pairs = "x = Gen(3) /\\ \\A p \\in x : p \\in (0..3) \\X (-1..1)";
 
 test.each<[init: string, invariant: string, verdict: string, solver: string]>([
   // Init allows no other integers
   [pairs, "Cardinality(x) <= 3", "holds", "talus-sat"],
   [pairs, "<<3, -1>> \\notin x \\/ <<0, 1>> \\notin x", "violated", "talus-sat"],
   [pairs, "~ \\E p, q, r \\in x : Cardinality({p, q, r}) = 3", "violated", "talus-sat"],
+  ['x = Gen(2) /\\ x \\in [{"a", "b"} -> 1..3]', 'x["a"] < 4', "holds", "talus-sat"],
   // Init allows other integers, and only those violate the invariant
   ["x = Gen(2)", "\\A i \\in x : i \\in 0..3 \\/ i < 9", "violated", "z3-wasm"],
   ["x = Gen(2) /\\ \\A i \\in x : i > 1", "\\A i \\in x : i \\in 0..3 \\/ i < 9", "violated", "z3-wasm"],
 ])("%s: %s", async (init, invariant, verdict, solver) => {
-  expect(await check(init, invariant)).toEqual([verdict, solver, ""]);
+  expect(await check(init, invariant)).toEqual([verdict, solver]);
 });

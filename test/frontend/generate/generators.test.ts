@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
+import { infinityAsLimit } from "../../../src/eval/verdict/infinity-as-limit.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { withGenerators } from "../../../src/frontend/generate/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -28,7 +29,7 @@ async function check(module: string): Promise<readonly string[]> {
     },
     silentReporter,
   );
-  const { verdict } = report;
+  const { verdict } = infinityAsLimit(report, report.depth);
   const depth =
     "trace" in verdict && verdict.trace !== null
       ? verdict.trace.states.length - 1
@@ -55,13 +56,13 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
     "x := Gen(2) /\\ TypeOK",
     'x # {[kind |-> "b", to |-> 4]}',
     "violated 0",
-    '{x \\in SUBSET [kind : {"a", "b", "s1", "s2"}, to : Int] : Cardinality(x) <= 2}',
+    "{x \\in SUBSET [kind : STRING, to : Int] : Cardinality(x) <= 2}",
   ],
   [
     'x = Gen(2) /\\ x \\in SUBSET [kind : {"a", "b"}, to : Int]',
     "\\A m \\in x : m.to # 4",
     "violated 0",
-    '{x \\in SUBSET [kind : {"a", "b", "s1", "s2"}, to : Int] : Cardinality(x) <= 2}',
+    "{x \\in SUBSET [kind : STRING, to : Int] : Cardinality(x) <= 2}",
   ],
   ["x = Gen(3)", "Len(x) < 3 \\/ x[3] < x[1]", "violated 0", "{x \\in Seq(Int) : Len(x) <= 3}"],
   ["x = Gen(2)", "Len(x) < 3 \\/ x[3] < x[1]", "holds 2", "{x \\in Seq(Int) : Len(x) <= 2}"],
@@ -70,15 +71,15 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
     "x = Gen(2)",
     'x \\in [{"p", "q"} -> 1..3] => x["p"] = 2 \\/ x["q"] # 2',
     "violated 0",
-    'UNION {[d -> Int] : d \\in {x \\in SUBSET {"p", "q", "s1", "s2"} : Cardinality(x) <= 2}}',
+    "UNION {[d -> Int] : d \\in {x \\in SUBSET STRING : Cardinality(x) <= 2}}",
   ],
   [
     "x = Gen(1)",
     'x \\in [{"p", "q"} -> 1..3] => x["p"] = 2',
     "holds 2",
-    'UNION {[d -> Int] : d \\in {x \\in SUBSET {"p", "q", "s1", "s2"} : Cardinality(x) <= 1}}',
+    "UNION {[d -> Int] : d \\in {x \\in SUBSET STRING : Cardinality(x) <= 1}}",
   ],
-  ["x = Gen(1)", 'x \\in {"a"} \\X Int => x[2] < 5', "violated 0", '{"a", "s1", "s2"} \\X Int'],
+  ["x = Gen(1)", 'x \\in {"a"} \\X Int => x[2] < 5', "violated 0", "STRING \\X Int"],
   ["LET g == Gen(2) IN x = g \\cup {0}", "x # {0, 5, 6}", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
   ["\\E g \\in {Gen(2)} : x = g \\cup {0}", "x # {0, 5, 6}", "violated 0", "{x \\in SUBSET Int : Cardinality(x) <= 2}"],
   // inside a value
@@ -114,22 +115,33 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
   ["x = Gen(1)", "TRUE", "unknown -1", "its type cannot be inferred"],
   ["x = Gen(1)", "Cardinality(x) < 2", "unknown -1", "its element type cannot be inferred"],
   ["x = Gen(1)", 'x = 1 \\/ x = "a"', "unknown -1", "its uses have conflicting types"],
-  ["x = Gen(1)", "x \\in STRING", "holds 2", '{"s1", "s2"}'],
-  ["x = Gen(1)", "x \\in [Int -> BOOLEAN]", "unknown -1", "the domains of its functions cannot be inferred"],
+  ["x = Gen(1)", "x \\in STRING", "holds 2", "STRING"],
+  [
+    "x = Gen(2)",
+    "\\A k \\in DOMAIN x : k < 500 \\/ x[k]",
+    "violated 0",
+    "UNION {[d -> BOOLEAN] : d \\in {x \\in SUBSET Int : Cardinality(x) <= 2}}",
+  ],
+  // each use of a parameter has its own value, as in Apalache
+  ["x = Pair(Gen(1))", "x[1] - x[2] = 0", "violated 0", "Int"],
+  ["LET Set(v) == x = <<v, v>> IN Set(Gen(1))", "x[1] - x[2] = 0", "violated 0", "Int"],
+  ["x = LET Same(v) == LET w == v IN <<w, w>> IN Same(Gen(1))", "x[1] - x[2] = 0", "holds 2", "Int"],
+  ["LET g == Gen(1) IN x = Pair(g)", "x[1] - x[2] = 0", "holds 2", "Int"],
+  ["x = \\A i \\in {1, 2} : i = Gen(1)", "~x", "violated 0", "Int"],
+  ["x = IF TRUE THEN [i \\in 1..(1 + 1) |-> 1 + Gen(1)] ELSE <<>>", "x[1] = x[2]", "violated 0", "Int"],
 ];
 
 test.each(rows)("%s, where %s", async (init, inv, ...expected) => {
   const typed = init.includes("TypeOK") ? 'TypeOK == \\A m \\in x : m.kind \\in {"a", "b"} /\\ m.to \\in Int\n' : "";
   const entry = init.includes("Entry") ? "Entry(id) == [id |-> id, n |-> Gen(1)]\n" : "";
-  expect(await check(`VARIABLE x\n${typed}${entry}Init == ${init}\nNext == UNCHANGED x\nInv == ${inv}`)).toStrictEqual(
-    expected,
-  );
+  const pair = "Pair(v) == <<v, v>>\n";
+  expect(
+    await check(`VARIABLE x\n${typed}${entry}${pair}Init == ${init}\nNext == UNCHANGED x\nInv == ${inv}`),
+  ).toStrictEqual(expected);
 });
 
 test.each([
   ["its set depends on a bound variable", "x = [i \\in {1, 2} |-> [j \\in 1..i |-> 1 + Gen(1)]]", "TRUE"],
-  ["it is under a quantifier", "x = \\A i \\in {1, 2} : i = Gen(1)", "TRUE"],
-  ["its set could fail outside a branch", "x = IF TRUE THEN [i \\in 1..(1 + 1) |-> 1 + Gen(1)] ELSE <<>>", "TRUE"],
   ["it is in an invariant", "x = 1", "x = 1 + Gen(1)"],
 ])("Gen is not a choice if %s", async (_, init, inv) => {
   const [verdict] = await check(`VARIABLE x\nInit == ${init}\nNext == UNCHANGED x\nInv == ${inv}`);
@@ -152,16 +164,16 @@ test.each([
   ["UNCHANGED x", "LET g == Gen(1) IN g > x"],
   ["UNCHANGED x", "\\E g \\in {Gen(1)} : g > x"],
   ["UNCHANGED x", "Do(Is)"],
-  ["~Is /\\ x' = 2", "x = 1"],
-  ["Not(IsInside) /\\ x' = 2", "x = 1"],
-  ["LET P == x = 1 + Gen(1) IN (P => FALSE) /\\ x' = 2", "x = 1"],
-  ["IF Coin THEN UNCHANGED x ELSE x' = 2", "x = 1"],
 ])("no \\E chooses a Gen that has to hold for all values: %s, where %s", async (next, inv) => {
   expect((await check(uses(next, inv)))[0]).toMatch(/^unknown/);
 });
 
 test.each([
   ["Do(Jump)", "x = 1", "violated 1"],
+  ["~Is /\\ x' = 2", "x = 1", "violated 1"],
+  ["Not(IsInside) /\\ x' = 2", "x = 1", "violated 1"],
+  ["LET P == x = 1 + Gen(1) IN (P => FALSE) /\\ x' = 2", "x = 1", "violated 1"],
+  ["IF Coin THEN UNCHANGED x ELSE x' = 2", "x = 1", "violated 1"],
   ["x' = IF Coin THEN 1 ELSE 2", "x = 1", "violated 1"],
   ["Jump /\\ x' > 0", "ENABLED Jump", "holds 2"],
 ])("Gen is a choice in %s, where %s", async (next, inv, expected) => {
@@ -219,7 +231,8 @@ test("nested sets of narrow integers are chosen, not enumerated", async () => {
   expect(await annotated("", boxes, "\\A c \\in x[1] : c.row <= 8")).toBe("holds");
   expect(await annotated("", boxes, "Cardinality(x[1]) < 3")).toBe("violated");
   const nested = "x = Gen(2) /\\ \\A a \\in x : \\A b \\in a : \\A c \\in b : c.by \\in 0..3 /\\ c.d \\in 1..3";
-  expect(await annotated("", nested, "\\A a \\in x : \\A b \\in a : Cardinality(b) <= 2")).toBe("holds");
+  const type = "\\* @type: Set(Set(Set({ by: Int, d: Int })));";
+  expect(await annotated(type, nested, "\\A a \\in x : \\A b \\in a : Cardinality(b) <= 2")).toBe("holds");
   expect(await annotated("", nested, "Cardinality(UNION UNION x) < 8")).toBe("violated");
 });
 
@@ -232,10 +245,7 @@ test("a step may generate, and uses in other formulas count", async () => {
 test("a definition that is not checked counts where nothing else does", async () => {
   const module = (init: string): string =>
     `VARIABLE x\nTypeOK == x \\in SUBSET {"a", "b"}\nInit == ${init}\nNext == UNCHANGED x\nInv == TRUE`;
-  expect(await check(module("x = Gen(2)"))).toStrictEqual([
-    "holds 2",
-    '{x \\in SUBSET {"a", "b", "s1", "s2"} : Cardinality(x) <= 2}',
-  ]);
+  expect(await check(module("x = Gen(2)"))).toStrictEqual(["holds 2", "{x \\in SUBSET STRING : Cardinality(x) <= 2}"]);
   expect(await check(module("x = Gen(2) /\\ x > 0"))).toStrictEqual(["holds 2", "Int"]);
 });
 

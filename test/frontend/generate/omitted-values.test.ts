@@ -1,5 +1,5 @@
-// Our `Gen` chooses from a finite approximation of its type. It must make only values of that type. An error that could
-// be due to an omitted value, such as a deadlock, must be reported as `unknown`.
+// `Gen` must make only values of its type. If its uses show only a part of that type, a success is `unknown`, and so is
+// an error that could be due to an omitted value, such as a deadlock.
 import { expect, test } from "vitest";
 import { explain } from "../../../src/api/explain.ts";
 import { replay } from "../../../src/api/replay.ts";
@@ -42,9 +42,12 @@ test.each<[verdict: string, type: string, invariant: string]>([
   ["holds", "Set(A(Bool) | B(Str))", r`x = {} \/ VariantFilter("A", x) # {} \/ VariantFilter("B", x) # {}`],
   ["violated", "Set(A(Bool) | B(Str))", r`VariantFilter("A", x) = {} \/ VariantFilter("B", x) \subseteq {"k"}`],
   ["holds", "Some(Bool) | None(UNIT)", r`IsSome(x) \/ x = None`],
-  ["holds", "", r`x \in {None, Some(TRUE), Some(FALSE)}`],
+  ["unknown", "", r`x \in {None, Some(TRUE), Some(FALSE)}`],
   ["violated", "", r`x \in N => x = CHOOSE n \in N : TRUE`],
-  ["holds", "", r`x \in N \/ y = 0`],
+  ["unknown", "", r`x \in N \/ y = 0`],
+  ["unknown", "", "x = <<>>"],
+  ["unknown", "", r`\A m, n \in x : m.a + 0 = n.a => m = n`],
+  ["holds", "Set({ a: Int })", r`\A m, n \in x : m.a + 0 = n.a => m = n`],
 ])("%s for the type '%s': %s", async (expected, type, inv) => {
   expect((await verdictOf(type, [...generated, `Inv == ${inv}`], `${steps} INVARIANT Inv`)).kind).toBe(expected);
 });
@@ -52,7 +55,6 @@ test.each<[verdict: string, type: string, invariant: string]>([
 test.each<[missing: string, type: string, initial: string, next: string]>([
   ["a longer tuple", "", "<<TRUE>>", r`x' = Gen(3) /\ x'[1] /\ x' # x`],
   ["another field", "", "0", r`LET g == Gen(1) IN g.a /\ x' = x /\ "b" \in DOMAIN g`],
-  ["another key", "Str -> Bool", "[a |-> TRUE]", r`x' = Gen(3) /\ x'["a"] /\ x' # x`],
 ])("a step that needs %s is not a deadlock", async (_, type, start, next) => {
   const verdict = await verdictOf(type, [r`Init == x = ${start} /\ y = 0`, r`Next == y' = y /\ ${next}`], steps);
   expect(verdict).toMatchObject({ detail: expect.stringContaining("a deadlock, unless Gen") });
@@ -65,13 +67,13 @@ test("restricting Gen to the integers that Init needs does not make a behaviour 
     r`Spec == Init /\ [][y' = 7 * 8 /\ UNCHANGED x]_<<x, y>> /\ WF_y(Fair)`,
     "Live == <>(y # 0)",
   ];
-  expect((await verdictOf("Int", definitions, "SPECIFICATION Spec PROPERTY Live")).kind).toBe("unknown");
+  expect((await verdictOf("Int", definitions, "SPECIFICATION Spec PROPERTY Live")).kind).not.toBe("violated");
 });
 
-test("_POSSIBLE is undecided if it needs a key that Gen omits", async () => {
+test("_POSSIBLE may need any key", async () => {
   const definitions = [generated[0], r`Next == y = 1 /\ UNCHANGED <<x, y>>`, r`Far == \E k \in DOMAIN x : k > 50 * 50`];
   const verdict = await verdictOf("Int -> Bool", definitions, `${steps} CHECK_DEADLOCK FALSE _POSSIBLE Far`);
-  expect(verdict).toMatchObject({ kind: "unknown", detail: expect.stringContaining("_POSSIBLE requires, unless Gen") });
+  expect(verdict).toMatchObject({ kind: "holds" });
 });
 
 test.each<[outcome: string, type: string, value: unknown]>([
@@ -85,8 +87,11 @@ test.each<[outcome: string, type: string, value: unknown]>([
   expect(answer).toMatchObject({ replay: { kind } });
 });
 
-test("the deadlock of a saved trace is undecided if Gen omits the string that would end it", async () => {
-  const definitions = [r`Init == x = "a" /\ y = 0`, r`Next == x' = Gen(1) /\ Len(x') > 5 /\ y' = y`];
+test("the deadlock of a saved trace is undecided if Gen omits the field that would end it", async () => {
+  const definitions = [
+    r`Init == x = "a" /\ y = 0`,
+    r`Next == LET g == Gen(1) IN g.a /\ "b" \in DOMAIN g /\ x' = x /\ y' = y`,
+  ];
   const answer = await explain(modelOf("Str", definitions, steps, ["a"]), { trace: "saved.itf.json" });
   expect(answer).toMatchObject({ verdict: { detail: expect.stringContaining("a deadlock, unless Gen") } });
 });
@@ -94,8 +99,12 @@ test("the deadlock of a saved trace is undecided if Gen omits the string that wo
 test.each<[invariant: string, outcome: object]>([
   ["ENABLED Next", { kind: "undecided", violations: [] }],
   ["y = 1", { kind: "accepted", violations: [{ property: "Inv" }] }],
-])("replay reports a violation only if it does not depend on omitted strings: %s", async (inv, expected) => {
-  const definitions = [r`Init == x = "a" /\ y = 0`, r`Next == x' = Gen(1) /\ Len(x') > 5 /\ y' = y`, `Inv == ${inv}`];
+])("replay reports a violation only if it does not depend on omitted fields: %s", async (inv, expected) => {
+  const definitions = [
+    r`Init == x = "a" /\ y = 0`,
+    r`Next == LET g == Gen(1) IN g.a /\ "b" \in DOMAIN g /\ x' = x /\ y' = y`,
+    `Inv == ${inv}`,
+  ];
   const answer = await replay(modelOf("Str", definitions, `${steps} INVARIANT Inv`, ["a"]), {
     trace: "saved.itf.json",
   });

@@ -12,6 +12,7 @@ import { compileBounds, loopOver } from "./loops.ts";
 import { compileMember } from "./member.ts";
 import { typeOfBuiltin } from "./static-type.ts";
 import { readDomain } from "./track-reads.ts";
+import { lazyFunctions } from "../../../core/ir/lazy-functions.ts";
 import { readChanged, readExcess } from "./track-sets.ts";
 import { skipsUndefined } from "./undefined-values.ts";
 import { compileJunction } from "./logic.ts";
@@ -203,6 +204,11 @@ function compileEquivalence(e: Builtin, context: CompileContext): Piece {
 
 /** UNION S; where S is written as {A, B} or {A : x \in T} its elements need not be listed, so they may be infinite. */
 function compileBigUnion(e: Builtin, context: CompileContext): Piece {
+  const functions = lazyFunctions(e);
+  if (functions !== null) {
+    const operands = [functions.domains, functions.range].map((set) => compile(set, context).code);
+    return call(context, "partialFunctionSet", operands, e.span, "any");
+  }
   const sets = operand(e, 0);
   if (sets.kind !== "set" && sets.kind !== "map")
     return call(context, "bigUnion", [compile(sets, context).code], e.span, "any");

@@ -21,6 +21,7 @@ import { keepListed, recalled, remembered, slotOf } from "./operation-cache.ts";
 import * as bags from "./bags.ts";
 import * as scalars from "./scalars.ts";
 import * as sequences from "./sequences.ts";
+import { partialFunctionSet } from "./partial-function-set.ts";
 import * as sets from "./sets.ts";
 import { chosen, foldInAnyOrder, sequenceInAnyOrder, unmoved, withChosen } from "./interchange.ts";
 import { Thunk } from "./thunk.ts";
@@ -105,6 +106,7 @@ export const helpers = {
   ...scalars,
   ...sequences,
   ...sets,
+  partialFunctionSet,
   keepListed,
   recalled,
   remembered,

@@ -1,0 +1,57 @@
+import type { Expr, Problem, Program } from "../../core/ir/ir.ts";
+import type { Types } from "../../core/trace/type.ts";
+import { modelValue } from "../../core/value/construct.ts";
+import type { Value } from "../../core/value/index.ts";
+import { coversShape } from "./covers-shape.ts";
+import { isExact, whyNotGenerated } from "./generated-set.ts";
+import { definesGen, type Generator } from "./generator.ts";
+import { Inference } from "./infer.ts";
+import { shapeOfType } from "./shape-of-type.ts";
+import type { Unknown } from "./shape.ts";
+
+export interface GeneratorTypes {
+  readonly typeOf: (generator: Generator) => Unknown;
+  /** The model values that a string may be compared with where the inference has not looked. */
+  readonly modelValues: readonly Value[];
+}
+
+/**
+ * Infers the type of each `Gen` from the checked formulas, then also from the other definitions, and then also from the
+ * `annotations` of variables. The first type that is exact and has the structure of the annotation counts.
+ */
+export function generatorTypes(problem: Problem, annotations: Types = new Map()): GeneratorTypes {
+  const { program, init, next, checks, liveness, fairness } = problem;
+  const named = [...checks, ...liveness].map(({ expr }) => expr);
+  const checked = [init, next, ...named, ...fairness].filter((e) => e !== null);
+  const inferences = [inferFrom(program, checked), inferFrom(program, [...checked, ...otherDefinitions(program)])];
+  if (annotations.size > 0)
+    for (const invents of [false, true]) inferences.push(inferFrom(program, checked, annotations, invents));
+  const typeOf = (generator: Generator): Unknown => {
+    const types = inferences.map((inference) => inference.generated(generator));
+    const annotated = types.at(2);
+    const usable = types.filter((type) => whyNotGenerated(type) === null);
+    const covering = usable.filter((type) => annotated === undefined || coversShape(type, annotated));
+    return covering.find(isExact) ?? covering.at(0) ?? usable.at(0) ?? types[0];
+  };
+  return { typeOf, modelValues: inferences[0].hasGaps ? program.modelValues.map((name) => modelValue(name)) : [] };
+}
+
+function inferFrom(program: Program, formulas: readonly Expr[], types?: Types, invents = false): Inference {
+  const inference = new Inference(program, (id) => definesGen(program, id));
+  for (const { id, name } of program.variables) {
+    const type = types?.get(name);
+    if (type !== undefined) inference.declare(id, shapeOfType(type, invents));
+  }
+  for (const e of formulas) inference.look(e);
+  return inference;
+}
+
+/** Returns the other statements about the variables, such as a type invariant that is not checked. */
+function otherDefinitions(program: Program): readonly Expr[] {
+  return program.definitions
+    .filter(
+      (d) =>
+        d.parameters.length === 0 && !d.recursive && d.level > 0 && d.level < 3 && !d.body.span.file.startsWith("<"),
+    )
+    .map((d) => d.body);
+}
