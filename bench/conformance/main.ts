@@ -1,11 +1,11 @@
 // conformance: `talus explore` beside TLC on the public models of models.tsv; docs/conformance.md has the method.
 // Output: Markdown. Each run is kept in bench/results/conformance/{tlc,LABEL} and is not repeated; delete it to run again.
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { type Run, runLimited } from "./run-limited.ts";
-import { outputOf } from "../run-process.ts";
+import { readSample } from "./read-sample.ts";
+import { cached, hasVerdict, isAccepted, type Run, runLimited } from "./run-limited.ts";
 
 interface Row {
   readonly tlc: Run;
@@ -25,22 +25,16 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     console.log(usage);
     return 64;
   }
-  const table = readFileSync(join(root, "bench/conformance/models.tsv"), "utf8").trim().split("\n").slice(1);
   const rows: Row[] = [];
   console.log("| model | TLC | Talus | |\n|---|---|---|---|");
-  for (const [repository, revision, config, spec] of table.map((line) => line.split("\t"))) {
-    const name = `${repository}/${config}`;
-    if (!new RegExp(only).test(name)) continue;
-    const checkout = join(checkouts, repository.replace("/", "+"));
-    if (!outputOf(["git", "-C", checkout, "rev-parse", "HEAD"]).startsWith(revision))
-      throw new Error(`${checkout} is not at revision ${revision}`);
+  for (const { name, directory, config, spec } of readSample(join(root, "bench/conformance"), checkouts, only)) {
     const run = (folder: string, command: readonly string[]): Promise<Run> =>
-      cached(join(root, "bench/results/conformance", folder, `${name.replaceAll("/", "+")}.json`), () =>
-        runLimited(command, join(checkout, dirname(config)), Number(seconds)),
+      cached(join(root, "bench/results/conformance", folder), name, () =>
+        runLimited(command, directory, Number(seconds)),
       );
     const scratch = mkdtempSync(join(tmpdir(), "talus-conformance-"));
-    const tlcOptions = ["-workers", "1", "-metadir", scratch, "-teSpecOutDir", scratch, "-config", basename(config)];
-    const talusOptions = ["--workers", "1", "--config", basename(config)];
+    const tlcOptions = ["-workers", "1", "-metadir", scratch, "-teSpecOutDir", scratch, "-config", config];
+    const talusOptions = ["--workers", "1", "--config", config];
     const row = {
       tlc: await run("tlc", [...tlc.split(" "), ...tlcOptions, spec]),
       talus: await run(label, [process.execPath, resolve(talus), "explore", ...talusOptions, spec]),
@@ -53,17 +47,6 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   return rows.some(differs) ? 1 : 0;
 }
 
-async function cached(path: string, run: () => Promise<Run>): Promise<Run> {
-  if (existsSync(path)) return JSON.parse(readFileSync(path, "utf8"));
-  const result = await run();
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, JSON.stringify(result));
-  return result;
-}
-
-/** No error, a false assumption, a deadlock, a violation or a failed Assert. */
-const hasVerdict = ({ exit }: Run): boolean => exit !== "limit" && (exit === 0 || (exit >= 10 && exit <= 14));
-const isAccepted = (run: Run): boolean => run.exit === "limit" || hasVerdict(run);
 const bothEnd = ({ tlc, talus }: Row): boolean => hasVerdict(tlc) && hasVerdict(talus);
 const isSame = ({ tlc, talus }: Row): boolean => describe(tlc) === describe(talus);
 const differs = (row: Row): boolean => (bothEnd(row) ? !isSame(row) : isAccepted(row.tlc) && !isAccepted(row.talus));
