@@ -239,7 +239,7 @@ class ScopeBuilder {
         this.#instance(unit.instance, unit.local, position);
         return;
       case "assume":
-        this.#assumptions.push({ name: unit.name, body: unit.body, home: this.scope, position });
+        this.#assumptions.push({ isAxiom: unit.isAxiom, name: unit.name, body: unit.body, home: this.scope, position });
         if (unit.name !== null) this.#defineFormula(unit.name, unit.body, position);
         return;
       case "theorem":

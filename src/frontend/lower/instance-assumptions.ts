@@ -25,7 +25,7 @@ export function instanceAssumptions(
     const context = childContext(lowering, outer, site);
     const through = [...path, site.node.span];
     const own = site.target.assumptions
-      .filter(({ home }) => !home.library)
+      .filter(({ home, isAxiom }) => !home.library && !isAxiom)
       .map((formula): InstanceAssumption => {
         const { body, home, position } = formula;
         const { id } = lowering.define(formula, context, {

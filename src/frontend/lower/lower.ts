@@ -82,7 +82,7 @@ export function lower(
     variables: lowering.variables.slice(0, size.variables),
     unknowns: lowering.unknowns,
     definitions,
-    assumptions,
+    assumptions: assumptions.filter((_, i) => !root.assumptions[i].isAxiom),
     modelValues: config === null ? [] : modelValuesOf(config),
     outside: loaded.outside,
     namespace: namespaceOf(lowering, size.definitions),

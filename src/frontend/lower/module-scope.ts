@@ -43,6 +43,8 @@ export interface NestedModule {
 
 /** An ASSUME or THEOREM. */
 export interface Formula {
+  /** An AXIOM is resolved and level-checked like an ASSUME. As in TLC, it is never evaluated, so nothing may rely on it. */
+  readonly isAxiom: boolean;
   readonly name: Name | null;
   readonly body: ExprNode;
   readonly home: ModuleScope;

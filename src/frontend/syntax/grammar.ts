@@ -103,7 +103,9 @@ export class Grammar extends ProofGrammar {
     const first = this.OR([{ ALT: () => this.CONSUME(t.Assume) }, { ALT: () => this.CONSUME(t.Assumption) }]);
     const name = this.SUBRULE(this.factName);
     const body = this.SUBRULE(this.expression);
-    return this.ACTION((): Unit => ({ kind: "assume", name, body, span: this.spanFrom(first) }));
+    return this.ACTION(
+      (): Unit => ({ kind: "assume", isAxiom: first.image === "AXIOM", name, body, span: this.spanFrom(first) }),
+    );
   });
 
   private readonly theorem: Rule<Unit> = this.RULE("theorem", () => {

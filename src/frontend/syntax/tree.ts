@@ -24,7 +24,14 @@ export type Unit =
   | FunctionDefinition
   | InstanceDefinition
   | { readonly kind: "instance"; readonly local: boolean; readonly instance: InstanceNode; readonly span: Span }
-  | { readonly kind: "assume"; readonly name: Name | null; readonly body: ExprNode; readonly span: Span }
+  /** ASSUME, ASSUMPTION or AXIOM. */
+  | {
+      readonly kind: "assume";
+      readonly isAxiom: boolean;
+      readonly name: Name | null;
+      readonly body: ExprNode;
+      readonly span: Span;
+    }
   /** THEOREM, LEMMA, COROLLARY, PROPOSITION, with its proof. */
   | {
       readonly kind: "theorem";

@@ -33,7 +33,7 @@ describe("units", () => {
     ],
     ["I == INSTANCE M WITH Op <- \\/\nx == 1", ["(def I = (instance M Op<-\\/))", "(def x = 1)"]],
     ["I == INSTANCE M WITH Op <- SUBSET\nx == 1", ["(def I = (instance M Op<-SUBSET))", "(def x = 1)"]],
-    ["ASSUME a > 1\nASSUMPTION b\nAXIOM N == c", ["(assume (> a 1))", "(assume b)", "(assume N = c)"]],
+    ["ASSUME a > 1\nASSUMPTION b\nAXIOM N == c", ["(assume (> a 1))", "(assume b)", "(axiom N = c)"]],
     [
       "THEOREM Spec => []Inv\nLEMMA L == a\nCOROLLARY b\nPROPOSITION P == ASSUME a PROVE b",
       ["(theorem (=> Spec ([] Inv)))", "(theorem L = a)", "(theorem b)", "(theorem P = ...)"],

@@ -144,7 +144,7 @@ export function printUnit(unit: Unit): string {
     case "instance":
       return local === "" ? printInstance(unit.instance) : `(local ${printInstance(unit.instance)})`;
     case "assume":
-      return `(assume ${unit.name === null ? "" : `${unit.name.text} = `}${printExpression(unit.body)})`;
+      return `(${unit.isAxiom ? "axiom" : "assume"} ${unit.name === null ? "" : `${unit.name.text} = `}${printExpression(unit.body)})`;
     case "theorem":
       return `(theorem ${unit.name === null ? "" : `${unit.name.text} = `}${unit.statement.assumptions === null ? printExpression(unit.statement.goal) : "..."})`;
     case "facts":
