@@ -141,22 +141,46 @@ export function userName(system: System = thisSystem): string {
 
 /** Returns the number of threads that can run at once. Node 20 ignores the processor quota of a container. */
 export function processors(system: System = thisSystem): number {
-  return Math.min(system.processors(), ...(system.platform === "linux" ? processorQuotas(system) : []));
+  return Math.min(system.processors(), ...processorQuotas(system));
 }
 
-/** Returns the quotas of this process's control groups, version 1 or 2, and of their ancestors, rounded up. */
+/** Returns the quotas of this process's control groups, rounded up. */
 function processorQuotas(system: System): readonly number[] {
+  return controlGroups("cpu", system).flatMap(({ version, read }) => {
+    const files = version === 2 ? ["cpu.max"] : ["cpu.cfs_quota_us", "cpu.cfs_period_us"];
+    const [quota, period] = files.flatMap((file) => read(file).split(" ")).map(Number);
+    return quota > 0 && period > 0 ? [Math.ceil(quota / period)] : [];
+  });
+}
+
+/** Returns the least memory limit of this process's control groups, in bytes; Infinity if there is none. Node reads
+ *  only the process's own group, but Slurm and systemd set the limit on an ancestor. */
+export function memoryLimit(system: System = thisSystem): number {
+  const limits = controlGroups("memory", system).flatMap(({ version, read }) =>
+    (version === 2 ? ["memory.max", "memory.high"] : ["memory.limit_in_bytes"]).map((file) => Number(read(file))),
+  );
+  return Math.min(...limits.filter((bytes) => bytes > 0));
+}
+
+interface ControlGroup {
+  readonly version: 1 | 2;
+  /** Returns the text of one of the group's files; empty if it cannot be read. */
+  readonly read: (file: string) => string;
+}
+
+/** Returns this process's control groups for a controller, and their ancestors, whose limits bind it too. */
+function controlGroups(controller: "cpu" | "memory", system: System): readonly ControlGroup[] {
+  if (system.platform !== "linux") return [];
   const read = (path: string): string => attempt(() => system.read(path))?.trim() ?? "";
-  const quotas: number[] = [];
-  // Each line is `id:controllers:path`. Version 2 lists no controllers; of version 1, only the one with `cpu` matters.
-  for (const [, controllers, group] of read("/proc/self/cgroup").matchAll(/^\d+:(|(?:.*,)?cpu(?:,.*)?):(\/.*)$/gm)) {
+  // Each line is `id:controllers:path`. Version 2 lists no controllers.
+  return [...read("/proc/self/cgroup").matchAll(/^\d+:([^:\n]*):(\/.*)$/gm)].flatMap(([, controllers, group]) => {
+    const version = controllers === "" ? 2 : 1;
+    if (version === 1 && !controllers.split(",").includes(controller)) return [];
+    const root = posix.join("/sys/fs/cgroup", version === 2 ? "" : controller);
     const parts = group.split("/").filter((part) => part !== "");
-    for (let depth = parts.length; depth >= 0; depth--) {
-      const folder = posix.join("/sys/fs/cgroup", controllers === "" ? "" : "cpu", ...parts.slice(0, depth));
-      const files = controllers === "" ? ["cpu.max"] : ["cpu.cfs_quota_us", "cpu.cfs_period_us"];
-      const [quota, period] = files.flatMap((file) => read(`${folder}/${file}`).split(" ")).map(Number);
-      if (quota > 0 && period > 0) quotas.push(Math.ceil(quota / period));
-    }
-  }
-  return quotas;
+    return Array.from({ length: parts.length + 1 }, (_, depth) => ({
+      version,
+      read: (file) => read(posix.join(root, ...parts.slice(0, depth), file)),
+    }));
+  });
 }

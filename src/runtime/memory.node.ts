@@ -1,19 +1,21 @@
 import { totalmem } from "node:os";
 import { getEnvironmentData, resourceLimits, setEnvironmentData } from "node:worker_threads";
+import { memoryLimit } from "../base/platform.node.ts";
 import { tuning } from "./tuning.ts";
 
 // One memory budget serves a run; all amounts are megabytes. Workers get shares of it as heap limits, so that one of
 // them can run out alone. Heap limits cover neither typed arrays nor one huge allocation. Those are caught by the
 // watchdog of `supervise.node.ts`, which limits the resident memory of the whole process.
 
-/** Returns the budget of a run without `--memory`, from the bytes of the machine and of its container. Without a
- *  container limit, Node reports undefined, 0 or about 2^64. */
+/** Returns the budget of a run without `--memory`, from the bytes of the machine, of its container and of its
+ *  control groups. Without a container limit, Node reports undefined, 0 or about 2^64. */
 export function defaultMegabytes(
   machine: number = totalmem(),
   container: number | undefined = process.constrainedMemory(),
+  group: number = memoryLimit(),
 ): number {
   const { defaultShare, overhead, minHeap } = tuning.memory;
-  const available = Math.min(machine, container || Infinity) / 2 ** 20;
+  const available = Math.min(machine, container || Infinity, group) / 2 ** 20;
   return Math.max(minHeap, Math.floor(Math.min(available * defaultShare, available - overhead)));
 }
 

@@ -7,6 +7,7 @@ import {
   commandLine,
   findProgram,
   killTree,
+  memoryLimit,
   processors,
   replaceFile,
   startTimeOf,
@@ -137,6 +138,23 @@ test.each<[cgroup: string, files: Record<string, string>, processors: number]>([
   const read = (path: string): string =>
     path === "/proc/self/cgroup" ? group : (files[path.replace("/sys/fs/cgroup/", "")] ?? fail("ENOENT"));
   expect(processors(simulated("linux", { read, processors: () => 64 }))).toBe(count);
+});
+
+// A memory limit binds all groups below it. Slurm sets it on the job, above the task.
+test.each<[cgroup: string, files: Record<string, string>, bytes: number]>([
+  ["0::/batch/job/task", { "batch/job/memory.max": "8000\n", "batch/job/task/memory.max": "max\n" }, 8000],
+  ["0::/batch/job", { "batch/memory.max": "8000", "batch/job/memory.max": "9000" }, 8000],
+  ["0::/batch/job", { "batch/memory.max": "8000", "batch/job/memory.max": "7000" }, 7000],
+  ["0::/user.slice/a:b.scope", { "user.slice/memory.max": "max", "user.slice/memory.high": "6000" }, 6000],
+  ["0::/batch/job", { "batch/other/memory.max": "8000", "batch/job/memory.max": "max" }, Infinity],
+  ["5:memory:/slurm/job/task\n0::/", { "memory/slurm/job/memory.limit_in_bytes": "8000\n" }, 8000],
+  ["5:memory:/docker/a", { "memory/memory.limit_in_bytes": "8000" }, 8000],
+  ["5:cpu:/job", { "memory/job/memory.limit_in_bytes": "8000" }, Infinity],
+])("the control group %j with %j has %d bytes", (group, files, bytes) => {
+  const read = (path: string): string =>
+    path === "/proc/self/cgroup" ? group : (files[path.replace("/sys/fs/cgroup/", "")] ?? fail("ENOENT"));
+  expect(memoryLimit(simulated("linux", { read }))).toBe(bytes);
+  expect(memoryLimit(simulated("darwin", { read }))).toBe(Infinity);
 });
 
 describe("the checkout", () => {

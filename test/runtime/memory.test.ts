@@ -14,7 +14,11 @@ test.each([
   { machine: 10_000, container: 1000, budget: 600 },
   { machine: 10_000, container: 512, budget: 212 },
 ])("the default budget with a container limit of $container MB is $budget MB", ({ machine, container, budget }) => {
-  expect(defaultMegabytes(machine * 2 ** 20, container * 2 ** 20)).toBe(budget);
+  expect(defaultMegabytes(machine * 2 ** 20, container * 2 ** 20, Infinity)).toBe(budget);
+});
+
+test("the default budget is a share of a parent group's limit, which Node does not report", () => {
+  expect(defaultMegabytes(256 * 2 ** 30, 0, 8 * 2 ** 30)).toBe(4915);
 });
 
 test("workers and processes share one budget", () => {
