@@ -5,6 +5,7 @@ import { reportBound } from "../portfolio/commands/length-bound.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
 import { boundOf, chooseEngines, givenOptions } from "../portfolio/plan-check.ts";
 import { runCheck } from "../portfolio/run-check.ts";
+import { spillErrors } from "../portfolio/run/open-storage.node.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import type { Options } from "../portfolio/options.ts";
@@ -21,6 +22,8 @@ export type CheckOptions = OptionsOf<
   | "workers"
   | "eagerThreads"
   | "memoryMegabytes"
+  | "diskMegabytes"
+  | "spillFolder"
   | "elsewhere"
   | "turn"
 >;
@@ -64,9 +67,10 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
     const answer = infinityAsLimit(await engines[names[0]](model, { ...engineOptions, bound }));
     return explained(withWarnings(reportBound({ ...answer, command: "check" }, bound)));
   }
-  // Validate the view now, because the engine that reads it may start too late to reject it.
+  // Validate the view and the spill folder now, because the engine that reads them may start too late to reject them.
   const viewErrors = model.lowered === null ? [] : resolve(model.lowered, "view", view ?? null).diagnostics;
-  if (viewErrors.length > 0) return refused("check", model, [...posed.diagnostics, ...viewErrors], run);
+  const errors = [...viewErrors, ...spillErrors(options)];
+  if (errors.length > 0) return refused("check", model, [...posed.diagnostics, ...errors], run);
   return explained(withWarnings(await runCheck({ model, posed, problem, run, copy }, names, engineOptions)));
 }
 

@@ -48,8 +48,14 @@ const rules: readonly Rule[] = [
   {
     commands: ["explain"],
     when: ({ options }) => options.trace !== undefined,
-    ignores: ["length", "beyond-length", "engine", "workers", "seed", "no-cross-check"],
+    ignores: ["length", "beyond-length", "engine", "workers", "seed", "no-cross-check", "disk", "spill"],
     reason: "on a saved trace, since nothing is searched",
+  },
+  {
+    commands: ["check", "explain"],
+    when: ({ options }) => options.engines?.includes("explore") === false,
+    ignores: ["disk", "spill"],
+    reason: "without the engine explore",
   },
   { commands: ["explain"], when: ({ json }) => json, ignores: ["markdown"], reason: "with --json" },
   {

@@ -8,3 +8,6 @@ export function openStorage(_model: unknown, problem: Problem, { checkpointFolde
   const warning = runDiagnostic("W780", { reason: "a browser has no disk" }, noSpan);
   return { problem, diagnostics: checkpointFolder === undefined ? [] : [warning] };
 }
+
+/** A search in a browser ignores the spill folder. */
+export const spillErrors = (): readonly never[] => [];

@@ -27,7 +27,7 @@ import {
   meaningOfGuess,
   recordingDataFiles,
 } from "../../engines/bfs/disk/model-identity.node.ts";
-import type { CheckpointEvent, Storage, StorageRequest } from "../../engines/bfs/disk/storage.ts";
+import type { CheckpointEvent, Storage, StorageOptions, StorageRequest } from "../../engines/bfs/disk/storage.ts";
 
 /** Prepares the files of a search; touches none unless a folder is named. Diagnostics: E780, E781, W780, W782, W783. */
 export function openStorage(model: Model, problem: Problem, request: StorageRequest): Storage {
@@ -43,7 +43,8 @@ export function openStorage(model: Model, problem: Problem, request: StorageRequ
     const reason = folder === undefined ? "no checkpoint folder is given" : "the model has temporal properties";
     if (request.resume === true) throw new CannotResume(reason);
     const diagnostics = folder === undefined ? [] : [runDiagnostic("W780", { reason }, noSpan)];
-    if (maxBytes === 0 || (request.besideOthers === true && !canSpill())) return { problem, diagnostics };
+    const lacksDisk = request.besideOthers === true && parent === undefined && !canSpill();
+    if (maxBytes === 0 || lacksDisk) return { problem, diagnostics };
     if (parent !== undefined) withDiskErrors(parent, () => requireWritable(parent));
     const disk = new DiskFolder({ parent }, maxBytes);
     return { problem, diagnostics, disk, close: () => cleanUp(disk, request, () => disk.close()) };
@@ -53,6 +54,18 @@ export function openStorage(model: Model, problem: Problem, request: StorageRequ
     if (!(error instanceof CannotResume)) throw error;
     const parameters = { folder: folder ?? "a checkpoint", reason: error.message };
     return { problem, diagnostics: [runDiagnostic("E780", parameters, noSpan)] };
+  }
+}
+
+/** Returns E781 if a search could not spill to the folder that the options name. */
+export function spillErrors({ spillFolder, diskMegabytes }: StorageOptions): readonly Diagnostic[] {
+  try {
+    if (spillFolder !== undefined && diskMegabytes !== 0)
+      withDiskErrors(spillFolder, () => requireWritable(spillFolder));
+    return [];
+  } catch (error) {
+    if (!(error instanceof DiskFailure)) throw error;
+    return [runDiagnostic("E781", { reason: error.message }, noSpan)];
   }
 }
 

@@ -30,3 +30,18 @@ test.each<[options: Record<string, string>, message: string]>([
 ])("explore rejects the options %j", (given, message) => {
   expect(() => readOptions("explore", {}, given)).toThrow(message);
 });
+
+const dial = {
+  "Dial.tla": module("Dial", "EXTENDS Naturals", "VARIABLE n", "Init == n = 0", "Next == n' = (n + 1) % 4"),
+};
+
+test.each<[line: string, code: number, text: string]>([
+  ["check --disk 0", 0, "No error"],
+  ["check --spill states", 0, "No error"],
+  ["check --spill Dial.tla/states", 64, "E781"],
+  ["explain --spill Dial.tla/states", 64, "E781"],
+  ["check --engine bounded --disk 0", 0, "--disk has no effect without the engine explore"],
+])("talus %s", async (line, code, text) => {
+  const run = await talus.run([...line.split(" "), "Dial.tla", "--inv", "n < 4", "--workers", "1"], dial);
+  expect([run.code, run.stdout + run.stderr]).toEqual([code, expect.stringContaining(text)]);
+});

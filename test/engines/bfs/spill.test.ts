@@ -6,6 +6,7 @@ import { DiskFolder } from "../../../src/engines/bfs/disk/disk-folder.node.ts";
 import { FingerprintSet } from "../../../src/engines/bfs/fingerprint-set.ts";
 import { Helpers } from "../../../src/engines/bfs/helpers.ts";
 import { explore } from "../../../src/portfolio/commands/explore.ts";
+import { optionsOf } from "../../../src/portfolio/plan-check.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { intercept, noSpace, resultOf, scratchFolder, shift } from "./stored-search.ts";
 
@@ -27,6 +28,18 @@ test.each([
   expect(Math.min(spilled.stats.spilledStates, spilled.stats.spilledFingerprints)).toBeGreaterThan(10_000);
   expect(notes).toEqual([expect.stringContaining(`Spilling states to ${spillFolder}`)]);
   expect(fs.readdirSync(spillFolder)).toEqual([]);
+});
+
+test.each([
+  [undefined, 1],
+  [0, 0],
+])("a strategy of check with the disk limit %s spills %d times to the named folder", async (diskMegabytes, count) => {
+  const [spillFolder, notes] = [scratchFolder(), [] as string[]];
+  vi.stubEnv("TMPDIR", `${spillFolder}/missing`); // the default folder is of no concern then
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const options = optionsOf("explore", { ...small, spillFolder, diskMegabytes }, 1);
+  await explore(shift(30_000), { ...options, onNote: (text) => notes.push(text) });
+  expect(notes.filter((text) => text.includes(`Spilling states to ${spillFolder}`))).toHaveLength(count);
 });
 
 test("a small memory budget limits the threads, with a note", async () => {

@@ -66,14 +66,14 @@ export const resourceOptions = {
     value: "MEGABYTES",
     text: "disk limit for spilled states and checkpoints; 0 disables spilling (default: half of the free space)",
     default: null,
-    commands: ["explore"],
+    commands: ["check", "explain", "explore"],
     read: (value) => ({ options: { diskMegabytes: value.count(0) } }),
   },
   spill: {
     value: "DIR",
     text: "spill states that exceed the memory budget to DIR (default: the system's temporary directory)",
     default: null,
-    commands: ["explore"],
+    commands: ["check", "explain", "explore"],
     read: (value) => ({ options: { spillFolder: value.text } }),
   },
   checkpoint: {
