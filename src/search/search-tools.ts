@@ -32,13 +32,15 @@ export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | 
   readonly shared: SharedSearch;
   /** The symmetry group, without the identity. */
   readonly symmetry?: readonly Permutation[];
+  /** Whether a choice among symmetric values may keep SYMMETRY; see NOTE(orders). Default: true. */
+  readonly comparesOrders?: boolean;
   /** Whether to use the fingerprint functions of checkpoint format 1, to resume such a search. */
   readonly hasLegacyFingerprints?: boolean;
 }
 
 /** Creates the tools for one thread of a search. */
 export function searchTools(problem: Problem, settings: ToolSettings): SearchTools {
-  const { mode, shared, symmetry = [], hasLegacyFingerprints, ...evaluatorOptions } = settings;
+  const { mode, shared, symmetry = [], comparesOrders = true, hasLegacyFingerprints, ...evaluatorOptions } = settings;
   const facts = newFacts(problem, { mode, shared, seed: settings.seed });
   let muteDepth = 0;
   const muted = <T>(evaluate: () => T): T => {
@@ -58,7 +60,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
         if (muteDepth === 0) settings.print?.(text);
       },
       writesFiles: () => muteDepth === 0 && settings.print !== undefined,
-      interchange: interchangeOf(symmetry, problem.liveness.length === 0),
+      interchange: interchangeOf(symmetry, comparesOrders && problem.liveness.length === 0),
       statistic: (name, registers) => factValue(facts, name, registers),
     });
   const evaluator = evaluatorFor(problem.program, {});

@@ -2,7 +2,7 @@
 import type { EngineName } from "../../answer/index.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
-import type { Found } from "./found.ts";
+import type { Found, RecordedCount } from "./found.ts";
 import type { Inputs } from "./inputs.ts";
 
 /** The request that the worker of one model receives. */
@@ -17,6 +17,8 @@ export interface CaseRequest {
   /** The limit applies to each engine separately. */
   readonly timeoutSeconds: number;
   readonly memoryMegabytes: number;
+  /** The count of the model's entry. A search that finds fewer states recounts them. */
+  readonly recorded: RecordedCount | null;
   /** A cached proof for the same sources. If its certificate is still valid, no engine runs. */
   readonly earlier: CaseRun | null;
 }

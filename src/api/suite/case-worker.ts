@@ -3,13 +3,16 @@
 import type { Checked, EngineName } from "../../answer/index.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
-import type { Model } from "../../frontend/model/index.ts";
+import type { Model, ModelRequest } from "../../frontend/model/index.ts";
 import { readModel } from "../../frontend/model/read-model.ts";
 import { engines } from "../../portfolio/commands/engines.ts";
 import { proveAgain } from "../../portfolio/proof/prove-again.ts";
 import type { CaseRequest, CaseResult, CaseRun } from "./case-messages.ts";
 import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";
+import { needsRecount } from "./recorded-count.ts";
+import { recount } from "./recount.ts";
+import { Budget } from "../../runtime/index.ts";
 import { serveSupervisor } from "../../runtime/serve-supervisor.node.ts";
 import { withBothTexts } from "../with-both-texts.ts";
 import { isInDoubt } from "../../frontend/model/in-doubt.ts";
@@ -19,8 +22,10 @@ serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) 
   const host = diskHost();
   const environment = new WatchedEnvironment();
   for (const [name, value] of host.environment ?? []) environment.set(name, value);
-  const model = readModel(caseRequest.request, { ...host, environment });
-  const { earlier, timeoutSeconds } = caseRequest;
+  const read = (options: Partial<ModelRequest>): Model =>
+    readModel({ ...caseRequest.request, ...options }, { ...host, environment });
+  const model = read({});
+  const { earlier, recorded, timeoutSeconds, memoryMegabytes } = caseRequest;
   const certificate = isInDoubt(model) ? null : (earlier?.certificate ?? null); // it is about one of two texts
   if (certificate !== null && (await proveAgain(model, certificate, { timeoutSeconds }))) return "confirmed";
   const runEngine = (engine: EngineName): Promise<Checked> => runOneEngine(engine, model, caseRequest, emit);
@@ -40,8 +45,12 @@ serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) 
     certificate: answer.problem?.liveness.length === 0 ? (answer.details.certificate ?? null) : null,
   };
   emit({ ...run, inputs: null }); // counting the states may still run out of time
-  const found = await withSize(run.found, answer);
-  return { ...run, found, inputs: inputsOf(model.texts, environment) };
+  let found = await withSize(run.found, answer);
+  if (recorded !== null && needsRecount(found, recorded)) {
+    const budget = new Budget({ timeoutSeconds, memoryBytes: memoryMegabytes * 2 ** 20 });
+    found = { ...found, recount: await recount(read, recorded, budget) };
+  }
+  return { ...run, found, inputs: found.recount?.result === "unfinished" ? null : inputsOf(model.texts, environment) };
 });
 
 function runOneEngine(

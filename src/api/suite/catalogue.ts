@@ -36,6 +36,12 @@ export const suiteCatalogue = {
       `'${p.field}' of ${p.model} was not compared: this run did not measure it`,
     hint: "has the engine changed, or the model grown? `talus test --update` records what can be compared",
   },
+  W744: {
+    severity: "warning",
+    text: (p: { model: string }) =>
+      `the states of ${p.model} were counted twice: its entry is from a release with weaker reductions`,
+    hint: "`talus test --update` records the current count",
+  },
 } as const satisfies Catalogue;
 
 export const suiteDiagnostic = diagnosticsOf(suiteCatalogue);

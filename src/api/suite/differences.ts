@@ -4,6 +4,7 @@ import { ownValue } from "../../base/own-value.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
 import { type Found, type Place, vacuities } from "./found.ts";
+import { recordedCount, recountOf } from "./recorded-count.ts";
 
 /** A mismatch between a run and its expectation. */
 export interface Difference {
@@ -85,10 +86,12 @@ function sizeDifferences(expected: Expectation, found: Found): readonly string[]
       ? [`fewer states ${what}${within}: ${count(current)}, previously ${count(before)}`]
       : [];
   };
+  const recounted = recountOf(found, recordedCount(expected));
+  const caveat = recounted === "unfinished" ? "; a recount by the rules of earlier releases reached a limit" : "";
   const isRecorded = checked !== undefined || vacuous !== undefined;
   return [
     ...(isRecorded ? newlyVacuous(expected, found) : []).map((reason) => `the model holds vacuously: ${reason}`),
-    ...fewer("were checked", "all", states),
+    ...(recounted === "met" ? [] : fewer("were checked", "all", states)).map((message) => message + caveat),
     ...(reachable === undefined ? [] : fewer("are reachable", reachable.steps, reachable.states)),
     ...changedBounds(bounds, found.bounds ?? []),
   ];

@@ -27,6 +27,8 @@ export interface Expectation {
   readonly steps?: number | "all";
   /** The minimum number of distinct states. */
   readonly states?: number;
+  /** Whether `states` counts up to SYMMETRY. Releases up to 0.3.0 do not record it. */
+  readonly symmetric?: boolean;
   /** Actions that have to be taken. */
   readonly actions?: readonly string[];
   /** The checks of the model, line by line, see `checkedLines`. */
@@ -54,6 +56,7 @@ const count: FieldKind = {
   words: "a non-negative integer",
   accepts: (value) => Number.isSafeInteger(value) && Number(value) >= 0,
 };
+const flag: FieldKind = { words: "true or false", accepts: (value) => typeof value === "boolean" };
 const steps: FieldKind = {
   words: 'a non-negative integer or "all"',
   accepts: (value) => value === "all" || count.accepts(value),
@@ -70,13 +73,14 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   length: count,
   walks: count,
   timeout: { words: "a number of seconds", accepts: (v) => typeof v === "number" && v > 0 },
-  partial: { words: "true or false", accepts: (v) => typeof v === "boolean" },
+  partial: flag,
   skip: text,
   note: text,
   verdict: oneOf(foundVerdicts.filter((verdict) => verdict !== "unknown")),
   property: text,
   steps,
   states: count,
+  symmetric: flag,
   actions: texts,
   checked: texts,
   reachable: {

@@ -35,6 +35,7 @@ export function foundOf(answer: Checked): Found {
     property: report.property,
     steps: isExhaustive ? "all" : depth,
     states: isHolding && details.search?.whole === true ? details.search.distinct : null,
+    symmetric: answer.problem?.symmetry != null && !answer.warnings.some(({ code }) => code === "W607"),
     actions: isHolding && takenNames !== undefined ? [...new Set(takenNames)].sort() : null,
     checked: lines.map(({ text }) => text),
     vacuous: vacuitiesIn(answer.warnings),

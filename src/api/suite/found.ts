@@ -9,6 +9,10 @@ export interface Found {
   readonly steps: number | "all" | null;
   /** The number of distinct states; null if the search did not finish. */
   readonly states: number | null;
+  /** Whether `states` counts up to SYMMETRY. */
+  readonly symmetric?: boolean;
+  /** Present if `states` is less than the recorded count. */
+  readonly recount?: Recount;
   /** The names of the actions that were taken; null if that is not known. */
   readonly actions: readonly string[] | null;
   /** The checks of the model, as lines of `checkedLines`. */
@@ -31,6 +35,17 @@ export interface Found {
   readonly isCut: boolean;
   /** The locations of actions and of lines of `checked`, by name, and of the error, under the key "". */
   readonly places: Readonly<Record<string, Place>>;
+}
+
+/** The fields of an entry that describe its count. */
+export interface RecordedCount {
+  readonly states: number;
+  readonly symmetric: boolean;
+}
+
+/** Whether the model meets a recorded count under the reductions of the release that wrote it. */
+export interface Recount extends RecordedCount {
+  readonly result: "met" | "missed" | "unfinished";
 }
 
 /** The first levels of a breadth-first search. */

@@ -84,6 +84,7 @@ export function expectationOf(recordable: Found): Expectation {
     property: property ?? undefined,
     steps: steps ?? undefined,
     states: states ?? undefined,
+    symmetric: states !== null && recordable.symmetric === true ? true : undefined,
     actions: actions === null || actions.length === 0 ? undefined : actions,
     checked: checked.length === 0 ? undefined : checked,
     reachable: lastDepth < 0 ? undefined : { steps: complete ? "all" : lastDepth, states: within[lastDepth] },

@@ -4,6 +4,7 @@ import type { FileHost } from "../../frontend/module/loaded.ts";
 import type { CaseRequest, CaseRun } from "./case-messages.ts";
 import { areUnchanged, hashOf } from "./inputs.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
+import { needsRecount } from "./recorded-count.ts";
 import { formatVersions, unsupportedFormat } from "../../base/stored-formats.ts";
 
 /** The last run of a model. */
@@ -48,6 +49,7 @@ export class ResultCache {
     if (answered === null) return null;
     const { run, question, limit } = answered;
     if (run.found.verdict === "unknown" && caseRequest.timeoutSeconds > limit) return null;
+    if (needsRecount(run.found, caseRequest.recorded)) return null;
     const chosen = run.engine === "bounded" ? "bounded" : "explore"; // used if the request names no engine
     if (question !== cacheKey(caseRequest, caseRequest.engine ?? chosen)) return null;
     return run.inputs !== null && areUnchanged(run.inputs, host) ? run : null;

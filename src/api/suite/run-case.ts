@@ -24,8 +24,9 @@ export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Pr
     inputs: null,
     certificate: null,
   });
-  // The time limit applies to each attempt. A second one is the fallback engine, or follows an invalid certificate.
-  const attempts = caseRequest.engine === null || caseRequest.earlier !== null ? 2 : 1;
+  // The time limit applies to each attempt. A second one is the fallback engine or a recount, or follows an invalid
+  // certificate.
+  const attempts = caseRequest.engine === null || (caseRequest.earlier ?? caseRequest.recorded) !== null ? 2 : 1;
   let partial: CaseRun | undefined; // the last result that the worker has emitted
   try {
     const ending = await supervise<CaseRun, CaseResult>("case-worker", caseRequest, {

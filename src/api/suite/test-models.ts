@@ -8,6 +8,7 @@ import { type Difference, differences, isUndecided } from "./differences.ts";
 import { type Case, findCases } from "./find-cases.ts";
 import { kindOf } from "./find-files.ts";
 import { nothingFound } from "./found.ts";
+import { recordedCount } from "./recorded-count.ts";
 import { ResultCache } from "./result-cache.ts";
 import { runCase } from "./run-case.ts";
 import type { Suite, Tested } from "./suite.ts";
@@ -97,6 +98,7 @@ function requestFor({ config, spec, expected }: Case, options: TestOptions, work
     walks: expected?.walks ?? null,
     timeoutSeconds: expected?.timeout ?? timeoutSeconds,
     memoryMegabytes: megabytesOfProcess(memoryMegabytes, workers),
+    recorded: recordedCount(expected ?? {}),
     earlier: null,
   };
 }

@@ -5,10 +5,11 @@ import { newlyVacuous, statesWithin } from "./differences.ts";
 import type { Case } from "./find-cases.ts";
 import type { Found } from "./found.ts";
 import { expectationOf } from "./record.ts";
+import { recordedCount, recountOf } from "./recorded-count.ts";
 
 /** Returns the warnings about a model that has passed `talus test`: it is vacuous (W741), its entry in `talus.json`
- *  lacks its size (W742), or a part of that entry could not be compared (W743). The warnings about comparisons in the
- *  spec that are never true come first. */
+ *  lacks its size (W742), a part of that entry could not be compared (W743), or it needed a recount (W744). The
+ *  warnings about comparisons in the spec that are never true come first. */
 export function warningsOf({ config: model, expected, span }: Case, found: Found): readonly Diagnostic[] {
   const { checked, states, reachable, bounds, actions } = expected ?? {};
   const at = span ?? noSpan;
@@ -17,9 +18,11 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
   const isSizeMeasured = (current.reachable ?? current.bounds) !== undefined;
   const lacksSize = isSizeMeasured && !isSizeRecorded;
   const isFinished = found.verdict === "holds"; // a partial run is not expected to know everything
+  // without the reduction, even a smaller model may have more states than recorded
+  const hasLostSymmetry = expected?.symmetric === true && found.states !== null && found.symmetric === false;
   // For each field of the entry, whether it is recorded although this run did not measure it.
   const uncompared = {
-    states: isFinished && states !== undefined && statesWithin(found, "all") === null,
+    states: isFinished && states !== undefined && (statesWithin(found, "all") === null || hasLostSymmetry),
     actions: isFinished && actions !== undefined && found.actions === null,
     reachable: reachable !== undefined && statesWithin(found, reachable.steps) === null,
     bounds: bounds !== undefined && found.bounds === undefined,
@@ -29,6 +32,7 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
     ...(found.plusCalWarnings ?? []),
     ...newlyVacuous(expected ?? {}, found).map((reason) => suiteDiagnostic("W741", { model, reason }, at)),
     ...(checked !== undefined && lacksSize ? [suiteDiagnostic("W742", { model }, at)] : []),
+    ...(recountOf(found, recordedCount(expected ?? {})) === "met" ? [suiteDiagnostic("W744", { model }, at)] : []),
     ...Object.entries(uncompared).flatMap(([field, isMissing]) =>
       isMissing ? [suiteDiagnostic("W743", { model, field }, at)] : [],
     ),

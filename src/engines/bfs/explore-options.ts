@@ -36,7 +36,10 @@ export interface ExploreOptions {
   readonly now: () => number;
   /** Called with the number of distinct initial states, once all are known. */
   readonly onInitialStates?: (count: number) => void;
-  /** Told each distinct state within the constraints, and the steps to it; only with one worker. The array is reused. */
+  /** False: drop SYMMETRY at any choice among symmetric values, without comparing its results; only with one worker. */
+  readonly comparesOrders?: boolean;
+  /** Called with each distinct state within the constraints, and the steps to it; only with one worker. The array is
+   *  reused. It rules out every reduction other than VIEW and SYMMETRY, since `talus test` counts states by it. */
   readonly onState?: (values: readonly Value[], steps: number) => void;
   /** Called with each state outside the constraints, each time it is found; only with one worker. The array is reused. */
   readonly onLeftOut?: (values: readonly Value[]) => void;

@@ -85,11 +85,15 @@ async function searchStates(
     if (error instanceof EvaluationError) return report([limitOrError(error.diagnostic, -1)], warnings, nothing);
     throw error;
   }
-  const { workers, seed, now, profiler } = options;
+  const { workers, seed, now, profiler, comparesOrders } = options;
   const shared = new SharedSearch(workers);
   const print = (text: string): void => reporter.note(text);
   const { elements: symmetry, generators } = group;
-  const identity = { symmetry, hasLegacyFingerprints: options.checkpoints?.saved?.hasLegacyFingerprints };
+  const identity = {
+    symmetry,
+    comparesOrders,
+    hasLegacyFingerprints: options.checkpoints?.saved?.hasLegacyFingerprints,
+  };
   const tools = searchTools(problem, { mode: "bfs", shared, ...identity, seed, now, profiler, print, warn });
   const { evaluator } = tools;
   const wrong = checkAssumptions(problem, evaluator);
