@@ -32,9 +32,12 @@ export {
   type Counterexample,
   isCounterexample,
   isExitVerdict,
+  isSuccess,
+  type Success,
   type Verdict,
   weightOf,
 } from "../eval/verdict/verdict.ts";
-export { type NoError, noErrorIn } from "../eval/verdict/conclude.ts";
+export { type NoError, noErrorIn, withOmissions } from "../eval/verdict/conclude.ts";
+export { notChecked } from "../eval/verdict/omission.ts";
 export { isAboutUndefined } from "../eval/verdict/undefined-value.ts";
 export type { LemmaTest } from "./lemma-test.ts";

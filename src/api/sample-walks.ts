@@ -41,10 +41,9 @@ export interface SampleOptions extends Options {
 }
 
 export interface Sampled {
+  /** If the number of walks, the time limit or TLCSet("exit", TRUE) ends the run before any error, the verdict is
+   *  `unknown` with the cause "walks", since walks are not a proof. `noErrorIn` decides whether a drop-in succeeds. */
   readonly answer: Checked;
-  /** Whether no walk found an error before the run ended, whether by their number, the time limit or
-   *  TLCSet("exit", TRUE). The verdict is then `unknown`, since walks are not a proof. */
-  readonly isClean: boolean;
   readonly actions: readonly ActionCount[];
 }
 
@@ -53,7 +52,7 @@ export interface Sampled {
 export async function sampleWalks(model: Model, options: SampleOptions): Promise<Sampled> {
   const run = begin(options);
   const { problem: posed, diagnostics } = pose(model, { checks: ["POSTCONDITION"] });
-  if (posed === null) return { answer: refused("simulate", model, diagnostics, run), isClean: false, actions: [] };
+  if (posed === null) return { answer: refused("simulate", model, diagnostics, run), actions: [] };
   const { seed = 1, mode } = options;
   // TLC's simulation mode skips the properties of initial states. Smoke tests rely on that: they start anywhere.
   const skipped = checksOf(posed, "required", "initial state");
@@ -75,9 +74,8 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const { generated, actions } = walker.expander.counts;
   const { violations, ...totals } = counts;
   const failures = found === null ? violations : [...violations, found];
-  const isClean = failures.length === 0;
   const noError = unknown(`no error in ${counts.walks} random walks (this is not a proof)`);
-  const verdicts: readonly Verdict[] = isClean ? [{ ...noError, cause: "walks" }] : failures;
+  const verdicts: readonly Verdict[] = failures.length === 0 ? [{ ...noError, cause: "walks" }] : failures;
   const stats = { solverSeconds: 0, terms: 0, generated, walks: counts.walks };
   const report = {
     ...splitVerdicts(verdicts),
@@ -92,7 +90,7 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const answer = checked("simulate", model, problem, report, diagnostics, run, {
     walks: { ...totals, generated, seed },
   });
-  return { answer, isClean, actions };
+  return { answer, actions };
 }
 
 interface WalkCounts {

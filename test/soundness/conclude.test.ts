@@ -70,6 +70,8 @@ test("a drop-in reports no error after a success or clean random runs, and nothi
   expect(verdicts.map((verdict) => noErrorIn(bareResult(verdict)) !== null)).toEqual([true, true, false, false]);
   expect(noErrorIn(bareResult(walks), [{ reason: "unconfirmed", detail: "" }])).toBeNull();
   expect(noErrorIn({ ...bareResult(walks), others: [deadlock] })).toBeNull();
+  const exit = bareResult({ ...walks, cause: "exit" });
+  expect([noErrorIn(exit), noErrorIn(exit, [], ["exit"])]).toEqual([null, exit.verdict]);
 });
 
 test("the types refuse a success from anywhere else", () => {

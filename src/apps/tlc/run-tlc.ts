@@ -3,8 +3,7 @@ import { randomInt } from "node:crypto";
 import { appendFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { processors } from "../../base/platform.node.ts";
-import { exitCodes } from "../../answer/exit-code.ts";
-import { type Checked, exitCodeOf, isCounterexample, isExitVerdict } from "../../answer/index.ts";
+import { type Checked, isCounterexample } from "../../answer/index.ts";
 import { version } from "../../api/report/version.ts";
 import { hasErrors } from "../../core/diagnostic/index.ts";
 import { finishedMessage, timeText, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
@@ -17,14 +16,12 @@ import { OutputError, prepareOutput, writeOutput } from "../cli/write-output.ts"
 import type { Simulation, TlcRequest } from "./arguments.ts";
 import { closingMessages, coverageMessages, initialMessage, progressMessage } from "./count-messages.ts";
 import { dumpText } from "./dump.ts";
+import { endingOf, generalError } from "./ending.ts";
 import { messageCodes } from "./message-codes.ts";
 import { readTlcModel } from "./read-tlc-model.ts";
 import { traceText, walkText } from "./trace-formats.ts";
-import { withCodeFrame, verdictMessages } from "./verdict-messages.ts";
+import { withCodeFrame } from "./verdict-messages.ts";
 import type { Options } from "../../api/options.ts";
-
-/** TLC's exit code for a failure that has none of its own, such as a missing file. */
-const generalError = 255;
 
 const defaultCheckpointMinutes = 30;
 
@@ -50,10 +47,9 @@ export async function runTlc(request: TlcRequest, session: Session): Promise<num
   try {
     const model = start(run);
     const sampled = simulation === null ? await search(model, run) : await walk(model, simulation, run);
-    report(sampled, run);
+    const code = report(sampled, run);
     writeResults(sampled.answer, run);
-    const code = sampled.isClean ? exitCodes.ok.code : exitCodeOf(sampled.answer);
-    return code === exitCodes.usage.code ? generalError : code;
+    return code;
   } catch (error) {
     if (!(error instanceof OutputError)) throw error;
     print({ code: messageCodes.general, kind: "error", text: error.message });
@@ -119,13 +115,7 @@ async function search(model: Model, run: Run): Promise<Sampled> {
     seed: run.seed,
     onInitialStates: (count) => run.print(initialMessage(count)),
   });
-  return { answer, isClean: isCleanExit(answer), actions: answer.details.search?.actions ?? [] };
-}
-
-/** Whether the spec ended the search with TLCSet("exit", TRUE), and that counts as a success as in TLC. It does not if
- *  there are temporal properties: TLC checks them before it exits, but Talus leaves them undecided. */
-function isCleanExit({ verdict, others, problem }: Checked): boolean {
-  return isExitVerdict(verdict) && others.length === 0 && problem?.liveness.length === 0;
+  return { answer, actions: answer.details.search?.actions ?? [] };
 }
 
 function checkpointOptions({ request, folder, print }: Run): Options {
@@ -172,18 +162,16 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
   });
 }
 
-/** Prints the warnings, verdicts and statistics. `isClean` means that a partial search counts as a success. */
-function report({ answer, isClean, actions }: Sampled, { request: { flags }, print }: Run): void {
+/** Prints the warnings, verdicts and statistics, and returns the exit code. */
+function report({ answer, actions }: Sampled, { request: { flags }, print }: Run): number {
   for (const warning of answer.warnings)
     if (warning.severity === "warning")
       print({ code: messageCodes.general, kind: "warning", text: withCodeFrame(warning, answer) });
-  // a partial success among the other verdicts must not print TLC's sentence for success
-  const verdicts = [answer.verdict, ...answer.others.filter(({ kind }) => kind !== "holds" && kind !== "proved")];
-  const sample = isExitVerdict(answer.verdict) ? 'The search up to TLCSet("exit", TRUE)' : "The random walks";
-  if (isClean) print({ code: messageCodes.general, text: `${sample} met no violation. This is not a proof.` });
-  else for (const verdict of verdicts) verdictMessages(verdict, answer, flags.has("difftrace")).forEach(print);
+  const { messages, code } = endingOf(answer, flags.has("difftrace"));
+  messages.forEach(print);
   if (flags.has("coverage")) coverageMessages(answer, actions).forEach(print);
   closingMessages(answer, flags.has("tool")).forEach(print);
+  return code;
 }
 
 /** Writes the files of `-dumpTrace` and `-dump`. */

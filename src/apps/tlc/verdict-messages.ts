@@ -1,4 +1,11 @@
-import { type Checked, type Counterexample, exitCodeOf, headline, type Verdict } from "../../answer/index.ts";
+import {
+  type Checked,
+  type Counterexample,
+  exitCodeOf,
+  headline,
+  type Success,
+  type Verdict,
+} from "../../answer/index.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
 import { tlcMessage } from "../../api/report/trace-files.ts";
 import { type Diagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
@@ -7,14 +14,13 @@ import type { TlcMessage } from "../../core/trace/tlc-message.ts";
 import { tlcState, traceMessages } from "../../core/trace/to-tlc.ts";
 import { messageCodes } from "./message-codes.ts";
 
-/** Returns TLC's messages for one verdict of the answer. With `isDiff`, a trace shows only the changed variables. */
-export function verdictMessages(verdict: Verdict, answer: Checked, isDiff: boolean): readonly TlcMessage[] {
+/** Returns TLC's messages for an error or an `unknown`. With `isDiff`, a trace shows only the changed variables. */
+export function verdictMessages(
+  verdict: Exclude<Verdict, Success>,
+  answer: Checked,
+  isDiff: boolean,
+): readonly TlcMessage[] {
   switch (verdict.kind) {
-    case "holds":
-    case "proved": {
-      const caveat = verdict.kind === "holds" && verdict.sampled !== undefined ? `\n  ${headline(verdict)}` : "";
-      return [{ code: messageCodes.success, text: `Model checking completed. No error has been found.${caveat}` }];
-    }
     case "unknown":
       return [error(messageCodes.general, headline(verdict))];
     case "error": {

@@ -56,10 +56,15 @@ export function withOmissions<R extends Conclusion>(result: R, further: readonly
 export type NoError = Success | (Unknown & Earned);
 
 /** Returns the success that a drop-in may report for a result, or null. `earlier` are the omissions of the searches
- *  that this one stands in for. */
-export function noErrorIn(result: Conclusion, earlier: readonly Omission[] = []): NoError | null {
+ *  that this one stands in for. `endings` are the ends of a partial search that the replaced tool counts as a success. */
+export function noErrorIn(
+  result: Conclusion,
+  earlier: readonly Omission[] = [],
+  endings: readonly ("walks" | "exit")[] = ["walks"],
+): NoError | null {
   const { verdict, others, omissions } = withOmissions(result, earlier);
-  const isClean = (one: Verdict): boolean => isSuccess(one) || (one.kind === "unknown" && one.cause === "walks");
+  const isClean = (one: Verdict): boolean =>
+    isSuccess(one) || (one.kind === "unknown" && endings.some((ending) => ending === one.cause));
   return omissions.length === 0 && [verdict, ...others].every(isClean) ? (verdict as NoError) : null;
 }
 

@@ -1,9 +1,13 @@
 // `talus tlc`: the command line, output and files of TLC.
 import { existsSync, readdirSync, symlinkSync } from "node:fs";
 import { expect, test } from "vitest";
+import { explore } from "../../../src/api/explore.ts";
 import { readTlcArguments } from "../../../src/apps/tlc/arguments.ts";
+import { endingOf } from "../../../src/apps/tlc/ending.ts";
 import { replaceTool } from "../../../src/apps/tlc/other-tools.ts";
 import { runTlc } from "../../../src/apps/tlc/run-tlc.ts";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { module, talus } from "../cli/talus.ts";
 import { enterFolder, type Files, inSession, type Ran, read } from "../in-folder.ts";
 
@@ -67,6 +71,7 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
     10,
     "Postcondition Q",
   ],
+  ["Ring", "CONSTRAINT P _PERIODIC Q", 'P == TLCSet("exit", x = 1) Q == TRUE', 20, "Q was not checked"],
   ["-simulate Ring", "CONSTRAINT P", 'P == TLCSet("exit", x = 2)', 0, " 1 traces generated"],
   [
     "-generate num=4 Ring",
@@ -84,6 +89,13 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
   // a simulation, or a search that the spec has ended, must not claim TLC's success
   const isExhaustive = !/-simulate|"exit"/.test(line + definition);
   expect(run.output.includes("No error has been found")).toBe(code === 0 && isExhaustive);
+});
+
+test("a success that comes with an omission is not reported", async () => {
+  const answer = await explore(readModel({ spec: "Ring.tla" }, memoryHost(ring(""))), { workers: 1 });
+  expect(endingOf(answer, false).code).toBe(0);
+  const { code, messages } = endingOf({ ...answer, omissions: [{ reason: "states", detail: "some are lost" }] }, false);
+  expect([code, ...messages.map(({ text }) => text)]).toEqual([20, expect.stringContaining("some are lost")]);
 });
 
 test.each<[line: string, message: string]>([

@@ -1,0 +1,54 @@
+// The verdicts and the exit code of `talus tlc`. A success needs a `NoError`, which only `noErrorIn` returns.
+import { exitCodeOfVerdict, exitCodes } from "../../answer/exit-code.ts";
+import {
+  type Checked,
+  headline,
+  isExitVerdict,
+  isSuccess,
+  type NoError,
+  noErrorIn,
+  notChecked,
+  withOmissions,
+} from "../../answer/index.ts";
+import { invariant } from "../../base/invariant.ts";
+import type { TlcMessage } from "../../core/trace/tlc-message.ts";
+import { messageCodes } from "./message-codes.ts";
+import { verdictMessages } from "./verdict-messages.ts";
+
+export interface Ending {
+  readonly messages: readonly TlcMessage[];
+  readonly code: number;
+}
+
+/** TLC's exit code for a failure that has none of its own, such as a missing file. */
+export const generalError = 255;
+
+/** Returns the messages and the exit code for an answer. With `isDiff`, a trace shows only the changed variables. */
+export function endingOf(answer: Checked, isDiff: boolean): Ending {
+  // TLC checks the temporal properties before it obeys TLCSet("exit", TRUE); Talus leaves them undecided
+  const undecided = isExitVerdict(answer.verdict) ? (answer.problem?.liveness ?? []) : [];
+  const noError = noErrorIn(answer, notChecked(undecided.map(({ name }) => name)), ["walks", "exit"]);
+  if (noError !== null) return success(noError);
+  const { verdict, others } = withOmissions(answer, []);
+  const failures = [verdict, ...others].filter((one) => !isSuccess(one));
+  invariant(failures.length > 0, "a run without a success has an error or is undecided");
+  const code = exitCodeOfVerdict(failures[0]);
+  return {
+    messages: failures.flatMap((failure) => verdictMessages(failure, answer, isDiff)),
+    code: code === exitCodes.usage.code ? generalError : code,
+  };
+}
+
+function success(noError: NoError): Ending {
+  return { messages: [successMessage(noError)], code: exitCodes.ok.code };
+}
+
+/** A partial search exits with 0, as in TLC, but does not print TLC's sentence for success. */
+function successMessage(noError: NoError): TlcMessage {
+  if (noError.kind === "unknown") {
+    const sample = isExitVerdict(noError) ? 'The search up to TLCSet("exit", TRUE)' : "The random walks";
+    return { code: messageCodes.general, text: `${sample} met no violation. This is not a proof.` };
+  }
+  const caveat = noError.kind === "holds" && noError.sampled !== undefined ? `\n  ${headline(noError)}` : "";
+  return { code: messageCodes.success, text: `Model checking completed. No error has been found.${caveat}` };
+}
