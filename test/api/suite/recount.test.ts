@@ -38,7 +38,7 @@ type Variant = Parameters<typeof baton>[0];
 
 /** Returns the messages of the differences. `states` replaces the count of the search. */
 async function check(variant: Variant, entry: Expectation, { budget = new Budget(), states = NaN } = {}) {
-  const read = (options) => readModel({ spec: "Baton.tla", ...options }, memoryHost(baton(variant)));
+  const read = (options: object) => readModel({ spec: "Baton.tla", ...options }, memoryHost(baton(variant)));
   const found = { ...foundOf(await explore(read({}), { workers: 1 })), ...(Number.isNaN(states) ? {} : { states }) };
   const recorded = recordedCount(entry);
   if (recorded === null) throw new Error("the entry needs a count");
@@ -84,7 +84,13 @@ test("a recount that reaches a limit excuses nothing", async () => {
 
 test("a count up to SYMMETRY is not comparable once the model breaks the symmetry", async () => {
   const model = readModel({ spec: "Baton.tla" }, memoryHost(baton({ guard: `holder \\in ${first}` })));
-  const testCase = { config: "Baton.cfg", expected: { states: 6, symmetric: true }, span: null };
+  const testCase = {
+    config: "Baton.cfg",
+    spec: "Baton.tla",
+    seconds: 0,
+    expected: { states: 6, symmetric: true },
+    span: null,
+  };
   const warnings = warningsOf(testCase, foundOf(await explore(model, { workers: 1 })));
   expect(warnings.map(({ code }) => code)).toEqual(["W743"]);
 });
