@@ -1,4 +1,5 @@
 // Minimal path operations for both slashes and backslashes. They need no `node:path`, so they also work in a browser.
+import { isWindows } from "./is-windows.ts";
 
 /** Returns the directory without a trailing slash: "" for a bare file name, "/" for a file in the root. */
 export function directoryOf(path: string): string {
@@ -11,9 +12,10 @@ export function fileName(path: string): string {
   return path.slice(lastSlash(path) + 1);
 }
 
-/** Joins a directory and a file name. */
+/** Joins a directory and a file name. On Windows, a directory with a backslash gets another. */
 export function inDirectory(directory: string, name: string): string {
-  return directory === "" ? name : `${directory.replace(/[\\/]$/, "")}/${name}`;
+  const slash = isWindows() && directory.includes("\\") ? "\\" : "/";
+  return directory === "" ? name : `${directory.replace(/[\\/]$/, "")}${slash}${name}`;
 }
 
 /** Whether the path is relative to the working directory. */

@@ -3,6 +3,7 @@
 import fs from "node:fs";
 import { availableParallelism, userInfo } from "node:os";
 import { posix, win32 } from "node:path";
+import { quoteForWindows } from "./quote-for-windows.ts";
 
 /** The calls to the operating system. Each throws on failure. */
 export interface System {
@@ -92,11 +93,8 @@ export function commandLine(
   { platform }: System = thisSystem,
 ): { readonly program: string; readonly args: readonly string[]; readonly shell: boolean } {
   if (platform !== "win32" || /\.exe$/i.test(program)) return { program, args, shell: false };
-  // Quote only where necessary: a script that is called by a quoted bare name cannot find its own folder. Inside the
-  // quotes, a quote is doubled, and so are the backslashes before a quote or at the end.
-  const quoted = (word: string): string =>
-    /^[\w.:\\/@+-]+$/.test(word) ? word : `"${word.replace(/(\\*)("|$)/g, "$1$1$2$2")}"`;
-  return { program: [program, ...args].map(quoted).join(" "), args: [], shell: true };
+  // Quote only where necessary: a script that is called by a quoted bare name cannot find its own folder.
+  return { program: [program, ...args].map(quoteForWindows).join(" "), args: [], shell: true };
 }
 
 /** Returns the start time of a process, which distinguishes it from others with the same id: empty if the system does

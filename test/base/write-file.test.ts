@@ -31,6 +31,7 @@ test.each<[encoding: string, encode: (text: string) => Buffer]>([
   const target = join(folder, "target");
   writeFileSync(target, encode(algorithm));
   chmodSync(target, 0o640);
+  const { mode } = lstatSync(target); // Windows keeps only the permission to write
   symlinkSync("target", spec);
   const answer = await translate(await readModel({ spec }));
   expect(writeFiles(folder, filesOf(answer, new Date(), new Date()))).toBeNull();
@@ -39,7 +40,7 @@ test.each<[encoding: string, encode: (text: string) => Buffer]>([
   // In Latin-1, the "ö" was read as U+FFFD, but the file must get its original byte.
   const expected = algorithm.replace("*)\n", `*)\n${translation.replace("\ufffd", "ö")}`);
   expect(readFileSync(target)).toEqual(encode(expected));
-  expect(lstatSync(target).mode & 0o777).toBe(0o640);
+  expect(lstatSync(target).mode).toBe(mode);
   expect(lstatSync(spec).isSymbolicLink()).toBe(true);
 });
 

@@ -1,3 +1,5 @@
+import { isWindows } from "../../base/is-windows.ts";
+import { quoteForWindows } from "../../base/quote-for-windows.ts";
 import type { ModelRequest } from "../../frontend/model/index.ts";
 import type { CommandName } from "../../answer/answer.ts";
 
@@ -29,7 +31,7 @@ export function optionsOfRequest(request: ModelRequest): readonly GivenOption[] 
 /** Returns a command line such as `talus explain Spec.tla --length 12`, quoted for a shell. */
 export function commandLine(command: CommandName, files: readonly string[], options: readonly GivenOption[]): string {
   const words = options.flatMap(([name, value]) => (value === null ? [`--${name}`] : [`--${name}`, value]));
-  return ["talus", command, ...files, ...words].map(quote).join(" ");
+  return ["talus", command, ...files, ...words].map(isWindows() ? quoteForWindows : quote).join(" ");
 }
 
 /** Quotes a word for a POSIX shell, unless all its characters are safe. */
