@@ -65,6 +65,20 @@ test("solvers that tell one another what they learn agree with truth tables", as
   expect(told).toBeGreaterThan(100);
 });
 
+test.each([false, true])("a solver takes no clause whose assertions it lacks; in a worker: %s", async (isApart) => {
+  const table = new TermTable();
+  const [a, b] = [table.fresh("a"), table.fresh("b")];
+  const lemmas = new LemmaLog();
+  const solver = await createSolver("sat", table, { lemmas, isApart });
+  expect((await solver.check([a, b])).kind).toBe("sat");
+  lemmas.add({ glue: 1, literals: [not(a), not(b)] }, {}, 1);
+  expect((await solver.check([a, b])).kind).toBe("sat");
+  // the same clause does arrive if it relies on nothing
+  lemmas.add({ glue: 1, literals: [not(a), not(b)] }, {}, 0);
+  expect((await solver.check([a, b])).kind).toBe("unsat");
+  solver.dispose();
+});
+
 describe.each(available)("%s", (name) => {
   test("agrees with truth tables on random circuits, incrementally and with assumptions", async () => {
     for (let seed = 1; seed <= (embedded.includes(name) ? 30 : 4); seed++) {

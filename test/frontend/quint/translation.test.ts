@@ -28,6 +28,13 @@ interface Row {
   readonly deadlock?: boolean;
 }
 
+/** Every other swap disables `raise`, so only strong fairness forces it. */
+function interrupted(fairness: string): Row {
+  const [raise, both] = ["all { A::up, B::stay, keep }", "(A::n, B::n)"];
+  const temporal = `(swap.weakFair(${both}) and ${fairness}(${raise}, ${both})) implies eventually(A::n == B::n)`;
+  return { init: "unequal", next: `any { swap, ${raise} }`, temporal };
+}
+
 /**
  * 0: success. 11: deadlock. 12: violated invariant. 13: violated property. 14: failed assertion. 75, 76: an action or
  * an invariant cannot be evaluated.
@@ -69,6 +76,8 @@ const rows: readonly (readonly [row: Row, exitCode: number])[] = [
   [{ temporal: "always((next(B::n) >= B::n).orKeep(B::n))", next: "stop" }, 0],
   [{ temporal: "always(enabled(count) iff A::n + B::n < 3)" }, 0],
   [{ temporal: "fill.weakFair(pair) implies eventually(fill.mustChange(pair))" }, 0],
+  [interrupted("weakFair"), 13],
+  [interrupted("strongFair"), 0],
   // a swap changes both variables, and not the set of their values
   [{ temporal: "always(false.orKeep(counters))", next: "swap", init: "unequal" }, 13],
   [{ temporal: "always(false.orKeep((counters, pair)))", next: "swap", init: "unequal" }, 13],
