@@ -63,7 +63,7 @@ test.each<Row>([
   ["dd2316c", "explore Pick.tla --checkpoint checkpoint-guess", { code: 20, stats: { resumedStates: 3, distinct: 6 } }],
   ["f9803c4d", "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
   ["f9803c4d", "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
-  ["f9803c4d", "merge jobs --accept-other-builds", complete],
+  ["f9803c4d", "merge jobs --accept-other-builds", { code: 0, verdict: "proved" }],
   ["f9803c4d", "merge jobs-violated", violated],
   // that release took these two for successes: one job left an obligation undecided, and `Gen` lacked a key
   ["f9803c4d", "merge jobs-induction --accept-other-builds", { code: 20, omissions: [{ reason: "undecided" }] }],

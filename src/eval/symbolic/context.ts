@@ -12,7 +12,7 @@ import type { SymTable } from "./sym-table.ts";
 import type { FreeChoices } from "./free-choice.ts";
 import type { FreshStrings } from "./fresh-strings.ts";
 import type { Skolems } from "./choose-in-interval.ts";
-import type { Omission } from "../verdict/omission.ts";
+import type { Omission } from "../../core/diagnostic/omission.ts";
 
 /** Where evaluating goes wrong in TLC: `guard` is when. The text comes from replaying the state with the explicit
  *  evaluator. */

@@ -9,10 +9,11 @@ import { isEnumerating } from "./mark-sampled.ts";
 /** Returns W716 for a success of a symbolic engine whose cross-check has compared no state, or no step of a
  *  first-order proof. A model without states has its own warning. */
 export function crossCheckWarnings(
-  { verdict, engine, stats: { crossCheckedStates, crossCheckedActions } }: Result<unknown>,
+  { verdict, engine, warnings, stats: { crossCheckedStates, crossCheckedActions } }: Result<unknown>,
   problem: Problem,
 ): readonly Diagnostic[] {
-  const hasStates = problem.init !== null && !(verdict.kind === "holds" && verdict.depth < 0);
+  const isEmpty = (verdict.kind === "holds" && verdict.depth < 0) || warnings.some(({ code }) => code === "W601");
+  const hasStates = problem.init !== null && !isEmpty;
   if (!isSuccess(verdict) || !hasStates || isEnumerating(engine)) return [];
   if (crossCheckedStates > 0)
     return crossCheckedActions === 0 ? [runDiagnostic("W716", { isOff: false, isFirstOrder: true }, noSpan)] : [];

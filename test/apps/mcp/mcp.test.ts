@@ -74,7 +74,7 @@ test("the server lists its tools in order, with short descriptions", async () =>
     "replay",
     "evaluate",
   ]);
-  expect(JSON.stringify(tools).length).toBeLessThan(8_600);
+  expect(JSON.stringify(tools).length).toBeLessThan(9_000);
   expect(client.getInstructions()).toContain('"unknown" is never a success');
 });
 

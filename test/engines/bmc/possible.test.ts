@@ -39,30 +39,30 @@ interface Row {
 
 const rows: readonly Row[] = [
   { config: "_POSSIBLE Full Last Skip Late LateStep", length: 5, checked: ["holds"] },
-  { config: "_POSSIBLE Full Skip", length: 2, checked: ["holds", "unknown"], explored: ["holds"] },
-  { config: "_POSSIBLE Full Last", length: 3, checked: ["holds", "unknown"], explored: ["holds"] },
+  { config: "_POSSIBLE Full Skip", length: 2, checked: ["unknown", "holds"], explored: ["holds"] },
+  { config: "_POSSIBLE Full Last", length: 3, checked: ["unknown", "holds"], explored: ["holds"] },
   {
     config: "_POSSIBLE Full Far Jump",
     length: 5,
-    checked: ["holds", "assumption Far", "assumption Jump"],
+    checked: ["assumption Far", "assumption Jump", "holds"],
     explored: ["assumption Far", "assumption Jump"],
   },
   {
     config: "CONSTRAINT Near _POSSIBLE Full Last",
     length: 5,
-    checked: ["holds", "assumption Last"],
+    checked: ["assumption Last", "holds"],
     explored: ["assumption Last"],
   },
   {
     config: "ACTION_CONSTRAINT Slow _POSSIBLE Full Skip",
     length: 5,
-    checked: ["holds", "assumption Full"],
+    checked: ["assumption Full", "holds"],
     explored: ["assumption Full"],
   },
   {
     config: "CONSTRAINT None _POSSIBLE Near Skip",
     length: 5,
-    checked: ["holds", "assumption Near", "assumption Skip"],
+    checked: ["assumption Near", "assumption Skip", "holds"],
     explored: ["assumption Near", "assumption Skip"],
   },
   { config: "_POSSIBLE Odd", length: 5, checked: ["evaluation-error Odd 3"] },

@@ -55,7 +55,7 @@ test("all properties share the two atoms of a fairness condition", () => {
 test.each([
   ["\\A i \\in {1, 5} : [](x = i => [](<<x>>[i] < 3))", ["holds"]],
   ["\\A i \\in {1, 5} : [](x = i => [](<<x>>[i] > 0))", ["violated"]],
-  ["\\A i \\in {1, 2} : [](x = i => [](<<x>>[i] >= 0))", ["holds", "unknown"]],
+  ["\\A i \\in {1, 2} : [](x = i => [](<<x>>[i] >= 0))", ["unknown", "holds"]],
 ])("the bounded search evaluates a consequent only for premises that can hold: %s", async (property, kinds) => {
   const options = { length: 4, maxErrors: 1, view: null, seed: 0, solver: "auto", encoding: "auto" };
   const problem = problemWith(property);
