@@ -41,11 +41,11 @@ function isComparable(verdict: Verdict): verdict is Comparable {
 }
 
 /** Returns the depth up to which the strategy has excluded errors like this one, by its answer or its progress. */
-function clearedDepth({ answer, isThorough, depth }: Attempt<string>, error: Comparable): number {
+function clearedDepth({ answer, beyond, isThorough, depth }: Attempt<string>, error: Comparable): number {
   const verdicts = answer === null ? [] : allVerdicts(answer);
   const exact = verdicts.filter(isSuccess).filter((claim) => !skipsStates(claim) && covers(claim, error));
   // a search for several errors goes on past its own
-  const beforeOwn = verdicts.flatMap((verdict) => ("trace" in verdict ? [boundFor(verdict) - 1] : []));
+  const beforeOwn = [...verdicts, beyond].flatMap((own) => (own && "trace" in own ? [boundFor(own) - 1] : []));
   const progress = isThorough && !violatesLiveness(error) ? Math.min(depth, ...beforeOwn) : -1;
   return Math.max(progress, ...exact.map(reach));
 }

@@ -238,9 +238,7 @@ test("what was refused is never counted as holding, and a violation comes first"
   const holding = judge(report, refusal);
   expect(allVerdicts(holding).map((v) => v.kind)).toEqual(["unknown", "holds"]);
   expect(exitCodeOfVerdict(holding.verdict)).toBe(20);
-  expect(headline(holding.verdict)).toBe(
-    "Unknown: Live was not checked. Otherwise there is no error up to 4 steps.",
-  );
+  expect(headline(holding.verdict)).toBe("Unknown: Live was not checked. Otherwise there is no error up to 4 steps.");
   const whole = judge({ ...report, verdict: earned({ kind: "holds", depth: 4, complete: true }) }, refusal);
   expect(headline(whole.verdict)).toBe(
     "Unknown: Live was not checked. Otherwise there is no error in any reachable state.",
