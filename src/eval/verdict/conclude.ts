@@ -4,7 +4,7 @@ import { type Omission, omitsBehaviours } from "./omission.ts";
 import { allVerdicts, type Result, splitVerdicts } from "./result.ts";
 import { type Claim, type Earned, isSuccess, type Success, type Unknown, type Verdict, weightOf } from "./verdict.ts";
 
-/** What a search or a proof has established. */
+/** The verdicts and omissions of a search or a proof. */
 export interface Evidence {
   /** The verdicts that are due if nothing was left out: the claims that there is no error, with their scope, and the
    *  errors and limits that were met. Not empty. */
@@ -27,7 +27,7 @@ export function conclude(evidence: Evidence): Conclusion;
 export function conclude({ verdicts, omissions }: Evidence): Conclusion {
   const ofBehaviours = omissions.filter(omitsBehaviours);
   const ofChecks = omissions.filter((omission) => !omitsBehaviours(omission));
-  const earned = verdicts.map((verdict) => verdict as Verdict); // an unearned success is dropped below
+  const earned = verdicts as readonly Verdict[]; // an unearned success is dropped below
   const supported = ofBehaviours.length === 0 ? earned : earned.filter((verdict) => !needsAllBehaviours(verdict));
   const hasError = supported.some((verdict) => weightOf(verdict) === 2);
   // a limit that ended the run explains it better than the behaviours that it had left out before

@@ -11,7 +11,7 @@ export interface Result<D = EngineDetails> {
   readonly verdict: Verdict;
   /** Further counterexamples and other verdicts. */
   readonly others: readonly Verdict[];
-  /** What the run left out on its own. The main verdict is a success only if there is nothing; see `conclude`. */
+  /** The run's omissions. The main verdict is a success only if there are none; see `conclude`. */
   readonly omissions: readonly Omission[];
   /** Everything that the run was asked to check, each with its result. Commands add it, unless the model has errors. */
   readonly obligations?: readonly Obligation[];
