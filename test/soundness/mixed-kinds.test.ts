@@ -1,7 +1,7 @@
 // Variables that hold values of kinds that TLC cannot compare, such as 1 and "k". A certificate states the type of each
 // variable as a set, which TLC must be able to evaluate.
 import { expect, test } from "vitest";
-import { check, prove } from "../../src/index.ts";
+import { check, explore, induct, prove } from "../../src/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 const r = String.raw;
@@ -47,4 +47,16 @@ test("comparing a sequence with a bag is an evaluation error in the bounded sear
   const model = modelOfLines(lines, "INIT Init NEXT Next PROPERTY Grows");
   const { verdict } = await check(model, { engines: ["bounded"], length: 3 });
   expect(verdict).toMatchObject({ kind: "evaluation-error", diagnostic: { code: "E508" } });
+});
+
+test("a function of integers that is not a tuple is in no product, as in TLC", async () => {
+  const lines = [
+    "VARIABLE n",
+    "Init == n = 0",
+    "Next == n' = 1 - n",
+    r`Inv == n \in 0..1 /\ (0 :> n) \notin Nat \X Nat`,
+  ];
+  const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv");
+  expect((await explore(model, { workers: 1 })).verdict.kind).toBe("holds");
+  expect((await induct(model, { candidate: ["Inv"], workers: 1 })).verdict.kind).toBe("proved");
 });

@@ -281,6 +281,8 @@ export class RecordSet extends LazySet {
   }
 }
 
+const isNumber = (value: Value): boolean => typeof value === "number" || typeof value === "bigint";
+
 /** S \X T \X ... */
 export class ProductSet extends LazySet {
   readonly factors: readonly AnySet[];
@@ -297,6 +299,8 @@ export class ProductSet extends LazySet {
     return this.factors.map(textOf).join(" \\X ");
   }
   has(value: Value, site: Site): boolean {
+    // TLC compares a function of other integers with tuples, but not with sequences
+    if (typeof value === "object" && value.kind === "function" && value.keys.every(isNumber)) return false;
     if (typeof value !== "object" || value.kind !== "tuple") return wrongKind(value, this, site);
     if (value.elements.length !== this.factors.length) return false;
     for (let i = 0; i < this.factors.length; i++) if (!memberOf(value.elements[i], this.factors[i], site)) return false;
