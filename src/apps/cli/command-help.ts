@@ -284,9 +284,9 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     operands: "",
     summary: "start the Model Context Protocol server for AI agents",
     about: [
-      "Serves the tools parse, check, prove, explain, mutate, replay, evaluate and init over standard input and",
-      "output. Results are short and start with the verdict; traces and long output are written to .talus. Every",
-      "call has a time limit.",
+      "Serves the tools parse, check, prove, induct, explain, mutate, replay, evaluate and init over standard input",
+      "and output. Results are short and start with the verdict; traces and long output are written to .talus.",
+      "Every call has a time limit and a memory budget.",
     ],
     examples: ["talus mcp", "talus mcp --timeout 120 --library modules"],
   },
@@ -296,8 +296,8 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     summary: "start the language server",
     about: [
       "Speaks the Language Server Protocol over standard input and output. Provides diagnostics for TLA+, PlusCal",
-      "and configurations, go to definition, references, completion and hover, and runs check, prove and explain",
-      "from the editor. See docs/guide/editors.md for the setup.",
+      "and configurations, go to definition, references, completion and hover, and runs check, prove, induct and",
+      "explain from the editor. See docs/guide/editors.md for the setup.",
     ],
     examples: ["talus lsp", "talus lsp --library modules"],
   },

@@ -101,7 +101,10 @@ export const evaluationCatalogue = {
     text: (p: { name: string }) => `the postcondition ${p.name} is false`,
     hint: "it is evaluated after all states have been found",
   },
-  E536: { text: (p: { operator: string; reason: string }) => `${p.operator}: ${p.reason}` },
+  E536: {
+    text: (p: { operator: string; reason: string }) => `${p.operator} failed: ${p.reason}`,
+    hint: "check the arguments of this library operator, and any file that it reads or writes",
+  },
   E537: {
     limit: true,
     text: (p: { variable: string }) =>

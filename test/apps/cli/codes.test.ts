@@ -72,6 +72,11 @@ test("no message has an unfilled parameter", () => {
   expect(messages.filter((message) => /undefined(?! value)|NaN|\[object|^$/.test(message))).toEqual([]);
 });
 
+test("every page has words in its message or its hint", () => {
+  const textOf = (code: string): string => `${codePage(code)?.message} ${codePage(code)?.hint ?? ""}`;
+  expect(codes.filter((code) => !/[a-z]/i.test(textOf(code)))).toEqual([]);
+});
+
 test.each([
   ["E323", "the ... '...' must be a state-level expression, but it is ..."],
   ["E398", "the config replaces the constant '...' by ..."],

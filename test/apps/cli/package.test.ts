@@ -108,7 +108,7 @@ test("no link in a page is dead, and none leads out of the package", () => {
   const { files } = JSON.parse(readFileSync(`${root}package.json`, "utf8")) as { readonly files: readonly string[] };
   const packed = (path: string): boolean =>
     ["README.md", "LICENSE"].includes(path) || files.some((entry) => path === entry || path.startsWith(`${entry}/`));
-  const pages = sourceFiles(["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "docs"], [".md"]);
+  const pages = sourceFiles(["README.md", "CHANGELOG.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "docs"], [".md"]);
   const dead = pages.flatMap(({ path, text }) =>
     relativeLinksIn(text).flatMap((link) => {
       const target = join(dirname(path), link).replaceAll("\\", "/");

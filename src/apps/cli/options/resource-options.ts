@@ -60,6 +60,9 @@ export const resourceOptions = {
     text: "memory budget, excluding Z3 and up to 300 MB of Node overhead (default: 60% of the machine or container)",
     default: null,
     commands: [...behaviourCommands, "eval", "test", "mcp", "lsp", "worker"],
+    byCommand: {
+      mcp: { text: "memory budget per call (default: 2048, or 60% of the machine or container if that is less)" },
+    },
     read: (value) => ({ options: { memoryMegabytes: value.count(64) } }),
   },
   disk: {
