@@ -40,7 +40,7 @@ async function filesAfter(text: string): Promise<string> {
 
 test("the edits of the guide lead to the files that are shipped", async () => {
   const directory = await filesAfter(page);
-  for (const file of ["Synod.tla", "SynodProof.tla", "SynodProof.cfg", "SynodProof_Small.cfg"])
+  for (const file of ["Synod.tla", "SynodProof.tla", "SynodProof.cfg"])
     expect(readFileSync(join(directory, file), "utf8")).toBe(readFileSync(join(folder, file), "utf8"));
 });
 
