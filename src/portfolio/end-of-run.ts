@@ -1,5 +1,5 @@
 // The policy that decides when `check` ends. All times are seconds of the schedule, which count work and not wall time.
-// Each `Attempt` is the current state of one strategy. docs/internals/portfolio.md has a table of the budgets.
+// Each `Attempt` is the current state of one strategy. docs/guide/which-command.md has a table of the budgets.
 import { unmet } from "../eval/verdict/obligation.ts";
 import { tuning } from "../runtime/index.ts";
 import {
