@@ -4,22 +4,35 @@ import { modelValue } from "../../core/value/construct.ts";
 import type { Value } from "../../core/value/index.ts";
 import { coversShape } from "./covers-shape.ts";
 import { isExact, whyNotGenerated } from "./generated-set.ts";
-import { definesGen, type Generator } from "./generator.ts";
+import { definesGen, type Generator, keyOf } from "./generator.ts";
 import { Inference } from "./infer.ts";
 import { shapeOfType } from "./shape-of-type.ts";
 import type { Unknown } from "./shape.ts";
+import { isSettled } from "./is-settled.ts";
+import { maybeInlined } from "./maybe-inlined.ts";
+import type { Span } from "../../base/span.ts";
 
 export interface GeneratorTypes {
   readonly typeOf: (generator: Generator) => Unknown;
+  /** Whether one choice from the set of that type covers all that the generator can do in Apalache. */
+  readonly isComplete: (generator: Generator) => boolean;
   /** The model values that a string may be compared with where the inference has not looked. */
   readonly modelValues: readonly Value[];
 }
 
+/** The `@type` annotations of a spec. */
+export interface Annotations {
+  /** Those of the variables. */
+  readonly types: Types;
+  /** Whether one precedes the name at `span`. */
+  readonly isAnnotated: (span: Span) => boolean;
+}
+
 /**
  * Infers the type of each `Gen` from the checked formulas, then also from the other definitions, and then also from the
- * `annotations` of variables. The first type that is exact and has the structure of the annotation counts.
+ * annotations of variables. The first type that is exact and has the structure of the annotation counts.
  */
-export function generatorTypes(problem: Problem, annotations: Types = new Map()): GeneratorTypes {
+export function generatorTypes(problem: Problem, { types: annotations, isAnnotated }: Annotations): GeneratorTypes {
   const { program, init, next, checks, liveness, fairness } = problem;
   const named = [...checks, ...liveness].map(({ expr }) => expr);
   const checked = [init, next, ...named, ...fairness].filter((e) => e !== null);
@@ -33,7 +46,19 @@ export function generatorTypes(problem: Problem, annotations: Types = new Map())
     const covering = usable.filter((type) => annotated === undefined || coversShape(type, annotated));
     return covering.find(isExact) ?? covering.at(0) ?? usable.at(0) ?? types[0];
   };
-  return { typeOf, modelValues: inferences[0].hasGaps ? program.modelValues.map((name) => modelValue(name)) : [] };
+  const hasGaps = inferences[0].hasGaps();
+  const inlined = maybeInlined(program, checked, {
+    isAnnotated,
+    determines: (body, generator) =>
+      whyNotGenerated(inferFrom(program, [body], annotations, true).generated(generator)) === null,
+  });
+  const isComplete = (generator: Generator): boolean => {
+    const [type, annotated] = [typeOf(generator), inferences.at(3)?.generated(generator)];
+    if (inlined.has(keyOf(generator)) || whyNotGenerated(type) !== null || !isExact(type)) return false;
+    if (annotated === undefined) return isSettled(type, hasGaps);
+    return coversShape(type, annotated) && [type, annotated].some((one) => isSettled(one, hasGaps));
+  };
+  return { typeOf, isComplete, modelValues: hasGaps ? program.modelValues.map((name) => modelValue(name)) : [] };
 }
 
 function inferFrom(program: Program, formulas: readonly Expr[], types?: Types, invents = false): Inference {

@@ -17,7 +17,7 @@ import { type Generator, keyOf } from "./generator.ts";
 import { shapeOfValue } from "./shape-of-value.ts";
 import { shapeOfVariantOperator } from "./shape-of-variant-operator.ts";
 import type { Value } from "../../core/value/value.ts";
-import { elementOf, functionOf, recordOf, setOf, truth, tupleOf, Unknown } from "./shape.ts";
+import { elementOf, functionOf, hasConflict, recordOf, setOf, truth, tupleOf, Unknown } from "./shape.ts";
 
 /** What a local stands for: a value, or an operator with the scope that it was written in. */
 type Entry =
@@ -36,16 +36,15 @@ const mostWork = 300_000;
 
 /** Infers shapes of values by unification over formulas: both sides of an equation have one shape, an element of S is
  *  what S has elements of, and so on (compare Hindley and Milner, with operators inferred anew for each application).
- *  It only helps to guess what `Gen` should generate: nothing depends on it being right, and where uses do not fit
- *  together nothing is said. */
+ *  It guesses what `Gen` should generate; `generatorTypes` decides whether a success may rely on the guess. */
 export class Inference {
   readonly #program: Program;
   readonly #generator: (id: DefId) => boolean;
   readonly #variables = new Map<VariableId, Unknown>();
   readonly #definitions = new Map<DefId, Unknown>();
   readonly #generated = new Map<string, Unknown>();
-  /** Whether it has skipped a recursive operator or reached a limit, so that it may have missed uses. */
-  hasGaps = false;
+  readonly #inferred: Unknown[] = [];
+  #hasSkipped = false;
   #depth = 0;
   #work = 0;
 
@@ -54,6 +53,12 @@ export class Inference {
     this.#program = program;
     this.#generator = generator;
     for (const id of open) this.#definitions.set(id, new Unknown());
+  }
+
+  /** Whether it may have missed uses: it has skipped a recursive operator, reached a limit, or met a conflict, which
+   *  disconnects the parts of two types. */
+  hasGaps(): boolean {
+    return this.#hasSkipped || hasConflict(this.#inferred);
   }
 
   /** What is known of a definition without parameters. */
@@ -77,6 +82,12 @@ export class Inference {
   }
 
   #infer(e: Argument, scope: Scope): Unknown {
+    const type = this.#typeOf(e, scope);
+    this.#inferred.push(type);
+    return type;
+  }
+
+  #typeOf(e: Argument, scope: Scope): Unknown {
     if (e.kind === "lambda") return new Unknown();
     if (++this.#work > mostWork) return this.#gap();
     switch (e.kind) {
@@ -136,7 +147,7 @@ export class Inference {
       case "tuple":
         return tupleOf(e.elements.map((x) => this.#infer(x, scope)));
       case "product":
-        return setOf(tupleOf(e.factors.map((x) => this.#elementOf(x, scope))));
+        return setOf(tupleOf(e.factors.map((x) => this.#elementOf(x, scope))).stated());
       case "select":
         return this.#selected(this.#infer(e.function, scope), e.argument, scope);
       case "except":
@@ -167,7 +178,7 @@ export class Inference {
   }
 
   #gap(): Unknown {
-    this.hasGaps = true;
+    this.#hasSkipped = true;
     return new Unknown();
   }
 
@@ -193,7 +204,7 @@ export class Inference {
     const inner: Scope = new Map([...scope, [variable.id, { kind: "value", value }]]);
     if (variable.tuple === null) return inner;
     const elements = variable.tuple.map(() => new Unknown());
-    Unknown.unify(value, tupleOf(elements));
+    Unknown.unify(value, tupleOf(elements).stated());
     return new Map([
       ...inner,
       ...variable.tuple.map((part, i): [LocalId, Entry] => [part.id, { kind: "value", value: elements[i] }]),
@@ -273,7 +284,7 @@ export class Inference {
   #function(e: Extract<Expr, { kind: "function" }>, scope: Scope): Unknown {
     const keys = e.bindings.map((b) => this.#elementOf(b.set, scope));
     const value = new Unknown();
-    const whole = functionOf(keys.length === 1 ? keys[0] : tupleOf(keys), value);
+    const whole = functionOf(keys.length === 1 ? keys[0] : tupleOf(keys).stated(), value);
     const inner = e.bindings.reduce((s, b, i) => this.#with(b.variable, keys[i], s), scope);
     Unknown.unify(
       this.#infer(e.body, e.self === null ? inner : new Map([...inner, [e.self, { kind: "value", value: whole }]])),

@@ -7,6 +7,11 @@ import { atom, functionOf, integer, recordOf, setOf, taggedOf, truth, tupleOf, u
  * the string "s0_OF_NODE".
  */
 export function shapeOfType(type: Type, inventsValues = false): Unknown {
+  const shape = outermost(type, inventsValues);
+  return shape.shape === null ? shape : shape.stated();
+}
+
+function outermost(type: Type, inventsValues: boolean): Unknown {
   const inner = (part: Type): Unknown => shapeOfType(part, inventsValues);
   switch (type.kind) {
     case "name":

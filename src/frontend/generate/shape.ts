@@ -28,6 +28,7 @@ export function partsOfShape(shape: Shape): readonly Unknown[] {
 export class Unknown {
   #same: Unknown | null = null;
   #shape: Shape | null;
+  #isStated = false;
 
   constructor(shape: Shape | null = null) {
     this.#shape = shape;
@@ -36,6 +37,17 @@ export class Unknown {
   /** What is known by now; null: nothing. */
   get shape(): Shape | null {
     return this.#root().#shape;
+  }
+
+  /** Whether the spec states the outermost kind of this type, so that no further use can change it. */
+  get isStated(): boolean {
+    return this.#root().#isStated;
+  }
+
+  /** Records that the spec states this type, as an annotation, a product or a tuple of bound variables does. */
+  stated(): this {
+    this.#root().#isStated = true;
+    return this;
   }
 
   /** Whether both were found to have one shape. */
@@ -52,6 +64,7 @@ export class Unknown {
     const [x, y] = [a.#root(), b.#root()];
     if (x === y) return;
     x.#same = y;
+    y.#isStated ||= x.#isStated;
     const [p, q] = [x.#shape, y.#shape];
     if (q === null) y.#shape = p;
     else if (p !== null) {
@@ -60,6 +73,16 @@ export class Unknown {
       y.#shape = joined;
     }
   }
+}
+
+/** Whether one of the types, or a part of one, has conflicting uses. */
+export function hasConflict(types: readonly Unknown[]): boolean {
+  const shapes = new Set(types.map(({ shape }) => shape));
+  for (const shape of shapes) {
+    if (shape?.kind === "several") return true;
+    if (shape !== null) for (const part of partsOfShape(shape)) shapes.add(part.shape);
+  }
+  return false;
 }
 
 function join(p: Shape, q: Shape): Shape {

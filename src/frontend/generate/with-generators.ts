@@ -4,11 +4,10 @@ import type { BoundVariable, Check, Expr, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
-import type { Types } from "../../core/trace/type.ts";
 import { formulasOf } from "../config/assemble.ts";
 import { generateDiagnostic } from "./catalogue.ts";
-import { type Extent, generatedSet, generatedText, isExact, whyNotGenerated } from "./generated-set.ts";
-import { generatorTypes } from "./generator-types.ts";
+import { type Extent, generatedSet, generatedText, whyNotGenerated } from "./generated-set.ts";
+import { type Annotations, generatorTypes } from "./generator-types.ts";
 import { type Generator, isGenerator, keyOf } from "./generator.ts";
 import { hoistChoices } from "./hoist-choices.ts";
 import { partsUnderEnabled } from "./parts-under-enabled.ts";
@@ -19,7 +18,7 @@ export interface Generated {
   /** `ranges` limit generated variables to the scalars that the spec uses with their types. `problem` generates only
    *  within the given ones; if those hold in all initial states, it has the same behaviours. Null if there are none. */
   readonly near: { readonly ranges: readonly Check[]; readonly problem: (ranges: readonly Check[]) => Problem } | null;
-  /** The problem in which a Gen is an error if its set may omit values (`isExact`). Null if no set does. */
+  /** The problem in which a Gen is an error if its set may omit values (`isComplete`). Null if no set does. */
   readonly strict: Problem | null;
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -32,13 +31,15 @@ type SetOf = (generator: Generator, fresh: Fresh, equal?: Expr) => Expr;
 const mayChoose = reaches(isGenerator);
 
 /** Returns the problem in which `Gen(n)` is a choice from the values of its type whose collections have up to n
- *  elements, with a note for each. Where no type is found, evaluating `Gen` says why. `types` returns the annotations of
- *  variables. */
-export function withGenerators(problem: Problem, types?: () => Types): Generated {
+ *  elements, with a note for each. Where no type is found, evaluating `Gen` says why. */
+export function withGenerators(problem: Problem, annotations?: () => Annotations): Generated {
   const { program } = problem;
   if (!formulasOf(problem).some((e) => mayChoose(program, e)))
     return { problem, near: null, strict: null, diagnostics: [] };
-  const { typeOf, modelValues } = generatorTypes(problem, types?.());
+  const { typeOf, isComplete, modelValues } = generatorTypes(
+    problem,
+    annotations?.() ?? { types: new Map(), isAnnotated: () => false },
+  );
   const extentOf = ({ arguments: [size], span }: Generator, fresh: Fresh): Extent => {
     return { size: size.kind === "lambda" ? null : size, modelValues, fresh, span };
   };
@@ -51,7 +52,7 @@ export function withGenerators(problem: Problem, types?: () => Types): Generated
     const [type, extent, { span }] = [typeOf(generator), extentOf(generator, fresh), generator];
     const reason = whyNotGenerated(type);
     if (reason !== null) return refusal(generator, reason);
-    areExact &&= isExact(type);
+    areExact &&= isComplete(generator);
     notes.set(keyOf(generator), generateDiagnostic("N341", { set: generatedText(program, type, extent) }, span));
     const target = equal && onlyInInit.has(keyOf(generator)) ? throughNames(program, equal) : null;
     if (target?.kind !== "variable") return generatedSet(type, extent);
@@ -70,7 +71,7 @@ export function withGenerators(problem: Problem, types?: () => Types): Generated
   const all = within([]);
   const near = ranges.size === 0 ? null : { ranges: [...ranges.values()], problem: within };
   const exactOnly: SetOf = (generator, fresh) =>
-    isExact(typeOf(generator)) ? setOf([], generator, fresh) : refusal(generator, "its type is not fully known");
+    isComplete(generator) ? setOf([], generator, fresh) : refusal(generator, "its type is not fully known");
   return {
     problem: all,
     near,

@@ -1,9 +1,11 @@
 // Reads Apalache's type annotations, such as `\* @type: Set(Int);` before a declaration. The parser drops comments, so
 // they are found by scanning the source text.
 import type { Diagnostic, Sources } from "../../core/diagnostic/index.ts";
-import { parseType, type Type, type Types } from "../../core/trace/type.ts";
+import { parseType, type Type } from "../../core/trace/type.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import { modelDiagnostic } from "./catalogue.ts";
+import type { Span } from "../../base/span.ts";
+import type { Annotations } from "../generate/index.ts";
 
 /**
  * Returns the `@type` annotations of the variables and of the constants without a value. Raises W760 for a variable
@@ -12,19 +14,21 @@ import { modelDiagnostic } from "./catalogue.ts";
 export function annotatedTypes(
   { program, unassignedConstants }: Lowered,
   sources: Sources,
-): { readonly types: Types; readonly diagnostics: readonly Diagnostic[] } {
+): Annotations & { readonly diagnostics: readonly Diagnostic[] } {
   const comments = new Map([...sources].map(([file, text]) => [file, commentsBeforeTokens(text)]));
   const aliases = typeAliases([...comments.values()].flatMap((ofFile) => [...ofFile.values()]));
+  const typeAt = ({ file, start }: Span): string | undefined =>
+    annotations(comments.get(file)?.get(start) ?? "", "type").at(-1);
   const types = new Map<string, Type>();
   const diagnostics: Diagnostic[] = [];
   for (const [i, { name, span }] of [...program.variables, ...unassignedConstants].entries()) {
-    const text = annotations(comments.get(span.file)?.get(span.start) ?? "", "type").at(-1);
+    const text = typeAt(span);
     const type = text === undefined ? "no '@type: ...;' comment precedes it" : parseType(text, aliases);
     const isVariable = i < program.variables.length;
     if (typeof type !== "string") types.set(name, type);
     else if (isVariable) diagnostics.push(modelDiagnostic("W760", { name, reason: type }, span));
   }
-  return { types, diagnostics };
+  return { types, isAnnotated: (span) => typeAt(span) !== undefined, diagnostics };
 }
 
 /** Returns the text of each `@typeAlias: name = text;` by its name. */

@@ -3,9 +3,15 @@ import { assemble, formulasOf } from "../config/assemble.ts";
 import { ineffectiveOverrides } from "../config/ineffective-overrides.ts";
 import { withFreeConstants } from "../config/free-constants.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
-import { type Generated, shareDrawnSets, withChoose, withGenerators, withGuesses } from "../generate/index.ts";
+import {
+  type Generated,
+  shareDrawnSets,
+  withChoose,
+  withGenerators,
+  withGuesses,
+  type Annotations,
+} from "../generate/index.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
-import type { Types } from "../../core/trace/type.ts";
 import type { Lowered } from "../lower/lowered.ts";
 import { annotatedTypes } from "./annotated-types.ts";
 import { modelDiagnostic } from "./catalogue.ts";
@@ -80,9 +86,14 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
   if (mutant === null) return { ...failed, diagnostics: [modelDiagnostic("E795", { mutant: mutation ?? "" }, noSpan)] };
   const checked = comparesSteps === true ? comparingSteps(unmutated, mutant) : mutant;
   const { problem, constantInit } = withFreeConstants(checked, lowered, request.constantInit);
-  const types = (): Types => model.quint?.types ?? model.types ?? annotatedTypes(lowered, model.sources).types;
+  const annotations = (): Annotations => {
+    const { types, isAnnotated } = annotatedTypes(lowered, model.sources);
+    return { types: model.quint?.types ?? model.types ?? types, isAnnotated };
+  };
   const generated =
-    can.generators === true ? withGenerators(problem, types) : { problem, near: null, strict: null, diagnostics: [] };
+    can.generators === true
+      ? withGenerators(problem, annotations)
+      : { problem, near: null, strict: null, diagnostics: [] };
   const { near, strict } = generated;
 
   const restrict = (variant: Problem): Problem => startingWith(withUndefinedValues(variant, can), request.first ?? []);

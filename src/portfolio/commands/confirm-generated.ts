@@ -11,11 +11,11 @@ import { type Counterexample, isCounterexample, type Verdict } from "../../eval/
 import { partsUnderEnabled } from "../../frontend/generate/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
-const caveat = "unless Gen makes fields, tags or model values that were not tried";
+const caveat = "unless Gen makes values that were not tried";
 
 const omittedValues: Omission = {
   reason: "values",
-  detail: "Gen may make fields, tags or model values that were not tried (annotate its variable with @type)",
+  detail: "Gen may make values that were not tried (annotate its variable, or its LET definition, with @type)",
 };
 
 /**

@@ -52,6 +52,35 @@ test.each<[verdict: string, type: string, invariant: string]>([
   expect((await verdictOf(type, [...generated, `Inv == ${inv}`], `${steps} INVARIANT Inv`)).kind).toBe(expected);
 });
 
+const length = r`RECURSIVE L(_) L(s) == IF s = <<>> THEN 0 ELSE 1 + L(Tail(s))`;
+const wide = r`RECURSIVE R(_) R(n) == IF n = 0 THEN {[p |-> 1, q |-> 2]} ELSE R(n - 1)`;
+
+test.each<[verdict: string, type: string, definition: string, invariant: string]>([
+  ["unknown", "", length, "x # <<1, 2>> => L(x) # 1"],
+  ["violated", "Seq(Int)", length, "x # <<1, 2>> => L(x) # 1"],
+  ["holds", "<<Int, Int>>", length, "x # <<1, 2>> => L(x) # 1"],
+  ["unknown", "", wide, r`x # [p |-> 1] => x \notin R(1)`],
+  ["unknown", "", "", "x # <<1, 2>> => DOMAIN x = {1, 2}"],
+  ["holds", "", "", "x # <<1, TRUE>> => DOMAIN x = {1, 2}"],
+  ["holds", "", "", r`x \in Int \X Int`],
+  ["unknown", "", "", r`x # [p |-> 1] => \A k \in {"a"} : x # [a |-> [p |-> 1, q |-> 2], b |-> 1][k]`],
+])("a guessed type gives no success: %s for '%s' with '%s': %s", async (expected, type, definition, inv) => {
+  const verdict = await verdictOf(type, [definition, ...generated, `Inv == ${inv}`], `${steps} INVARIANT Inv`);
+  expect(verdict.kind).toBe(expected);
+});
+
+// Apalache gives each use of a polymorphic LET definition its own value.
+test.each<[verdict: string, definition: string, init: string]>([
+  ["unknown", "", "x = LET g == Gen(1) IN <<g, g>>"],
+  ["unknown", "Any1 == Gen(1)", "LET g == Any1 h == g IN x = <<h, h>>"],
+  ["holds", "", "x = LET (* @type: Int; *) g == Gen(1) IN <<g, g>>"],
+  ["holds", "(* @type: Int; *) Any1 == Gen(1)", "x = LET g == Any1 IN <<g, g>>"],
+  ["holds", "", "x = LET g == Gen(1) + 0 IN <<g, g>>"],
+])("a success needs a LET with one value: %s for '%s': %s", async (expected, definition, init) => {
+  const definitions = [definition, r`Init == y = 0 /\ ${init}`, generated[1], "Inv == x[1] - x[2] = 0"];
+  expect((await verdictOf("<<Int, Int>>", definitions, `${steps} INVARIANT Inv`)).kind).toBe(expected);
+});
+
 test.each<[missing: string, type: string, initial: string, next: string]>([
   ["a longer tuple", "", "<<TRUE>>", r`x' = Gen(3) /\ x'[1] /\ x' # x`],
   ["another field", "", "0", r`LET g == Gen(1) IN g.a /\ x' = x /\ "b" \in DOMAIN g`],
