@@ -35,7 +35,6 @@ export {
   isSuccess,
   type Success,
   type Verdict,
-  weightOf,
 } from "../eval/verdict/verdict.ts";
 export { type NoError, noErrorIn, withOmissions } from "../eval/verdict/conclude.ts";
 export { notChecked } from "../eval/verdict/omission.ts";

@@ -4,7 +4,7 @@ import { plural } from "../../base/format-count.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { allVerdicts, mapVerdicts, type Result } from "../../eval/verdict/result.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Unknown, Verdict } from "../../eval/verdict/verdict.ts";
 import type { Hoisted } from "../../frontend/generate/index.ts";
 import { mayDisable, withRandomChoices } from "../../transforms/random/index.ts";
 import { withOmissions } from "../../eval/verdict/conclude.ts";
@@ -13,8 +13,6 @@ import type { Omission } from "../../eval/verdict/omission.ts";
 /** Runs one search. `isRewritten` means that the problem differs from the original, so the original's lemmas do not
  *  apply and no partial result is final. */
 export type DrawSearch = (problem: Problem, reporter: Reporter, isRewritten: boolean) => Promise<Result>;
-
-type Unknown = Extract<Verdict, { kind: "unknown" }>;
 
 const unknown = (detail: string): Unknown => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
 

@@ -2,7 +2,16 @@
 // success only if it has left out nothing. The types enforce this: see `Earned`.
 import { type Omission, omitsBehaviours } from "./omission.ts";
 import { allVerdicts, type Result, splitVerdicts } from "./result.ts";
-import { type Claim, type Earned, isSuccess, type Success, type Unknown, type Verdict, weightOf } from "./verdict.ts";
+import {
+  type Claim,
+  type Earned,
+  isError,
+  isSuccess,
+  type Success,
+  type Unknown,
+  type Verdict,
+  weightOf,
+} from "./verdict.ts";
 
 /** The verdicts and omissions of a search or a proof. */
 export interface Evidence {
@@ -29,7 +38,7 @@ export function conclude({ verdicts, omissions }: Evidence): Conclusion {
   const ofChecks = omissions.filter((omission) => !omitsBehaviours(omission));
   const earned = verdicts as readonly Verdict[]; // an unearned success is dropped below
   const supported = ofBehaviours.length === 0 ? earned : earned.filter((verdict) => !needsAllBehaviours(verdict));
-  const hasError = supported.some((verdict) => weightOf(verdict) === 2);
+  const hasError = supported.some(isError);
   // a limit that ended the run explains it better than the behaviours that it had left out before
   const isWithdrawn = supported.length < earned.length;
   const groups = [...(isWithdrawn ? [ofBehaviours] : []), ...ofChecks.map((omission) => [omission])];

@@ -97,11 +97,14 @@ export type Unknown = Extract<Verdict, { readonly kind: "unknown" }>;
 export const isSuccess = (verdict: Verdict): verdict is Success =>
   verdict.kind === "holds" || verdict.kind === "proved";
 
+/** Whether the verdict reports an error of the spec or the model. */
+export const isError = (verdict: Verdict): boolean => !isSuccess(verdict) && verdict.kind !== "unknown";
+
 /** How much a verdict matters when a run has several: the greatest is the headline. A violation outweighs what is not
  *  known, and that outweighs what holds. */
 export function weightOf(verdict: Verdict): number {
-  if (isSuccess(verdict)) return 0;
-  return verdict.kind === "unknown" ? 1 : 2;
+  if (isError(verdict)) return 2;
+  return isSuccess(verdict) ? 0 : 1;
 }
 
 /** The constants whose values do not matter to a proof. */

@@ -1,8 +1,8 @@
-import { type CommandName, weightOf } from "../../answer/index.ts";
+import type { CommandName } from "../../answer/index.ts";
 import { remember } from "../../base/remember.ts";
 import { nothingToCheck } from "../../frontend/config/nothing-to-check.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { isError, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { falseInstanceAssumptions } from "./false-instance-assumptions.ts";
@@ -26,7 +26,7 @@ export function unchecked(
   verdict: Verdict,
 ): readonly Diagnostic[] {
   if (lowered === null) return [];
-  const hasError = weightOf(verdict) === 2; // the greatest weight, above unknown and success
+  const hasError = isError(verdict);
   const vacuous = searches.has(command) && !hasError ? nothingToCheck(lowered, config, problem) : [];
   const isSuccess = verdict.kind === "holds" || verdict.kind === "proved";
   const length = verdict.kind === "holds" && !verdict.complete ? verdict.depth : Infinity;
