@@ -3,6 +3,10 @@
 //
 // Effort is counted, not timed (`work.ts`). A tick is the unit of counted work, and a work second is 40 million ticks.
 // A duration or budget is in work seconds unless its name or comment gives another unit.
+//
+// Tests and benchmarks can override a constant within its range (`tuning-ranges.ts`), so read it where it is used, and
+// not while a module loads.
+import { TuningTable } from "./tuning-table.ts";
 
 /** Ticks that each kind of work costs. */
 export const ticks = {
@@ -945,3 +949,11 @@ export const tuning = {
     afterStateGraph: 3,
   },
 } as const;
+
+let table: TuningTable | undefined;
+
+/** Returns all constants by name. It is built on first use, which must precede any other change to them. */
+export const tuningTable = (): TuningTable => (table ??= new TuningTable({ "ticks.": ticks, "": tuning }));
+
+// Worker threads and child processes inherit the variable. A browser has no `process`.
+if (typeof process !== "undefined" && process.env.TALUS_TUNING) tuningTable().override(process.env.TALUS_TUNING);

@@ -1,8 +1,6 @@
 // The cost control of learned steps, the cache of learned-steps.ts. All work is counted in ticks, not in time.
 import { ticksSpent, tuning } from "../../../runtime/index.ts";
 
-const { warmUp, firstCredit, maxCredit, margin, pausePerCredit, lateWarmUp, earlyEnd } = tuning.learning;
-
 /** The flag that all threads share. Only the leading thread writes it. */
 interface Team {
   learningPays: boolean;
@@ -26,13 +24,13 @@ export class Payoff {
   /** The work and the states of the current ordinary period, which ends after `#pause` ticks. */
   #periodTicks = 0;
   #periodStates = 0;
-  #pause: number = warmUp;
-  #nextPause = firstCredit * pausePerCredit;
+  #pause: number = tuning.learning.warmUp;
+  #nextPause = tuning.learning.firstCredit * tuning.learning.pausePerCredit;
   #credit = 0;
   /** The work per state that learned steps must stay below to earn credit. */
   #ticksPerState = 0;
   /** The ticks that are left of the first ordinary period and of the misses that follow it. */
-  #warmUpLeft: number = warmUp + firstCredit;
+  #warmUpLeft: number = tuning.learning.warmUp + tuning.learning.firstCredit;
   /** The states of the first trial, the words of their steps, and those that came from trees; null after it. */
   #firstTrial: { states: number; words: number; reused: number } | null = { states: 0, words: 0, reused: 0 };
 
@@ -42,7 +40,7 @@ export class Payoff {
     this.#isLeader = leads;
     this.#isEager = isEager;
     if (!startsLate) return;
-    this.#pause = lateWarmUp;
+    this.#pause = tuning.learning.lateWarmUp;
     this.#warmUpLeft = 0;
   }
 
@@ -83,26 +81,27 @@ export class Payoff {
 
   /** Accounts for a state that was expanded with learning on, and pauses learning if the credit is gone. */
   #afterLearnedState(spent: number, retry: (hasPaid: boolean) => boolean): void {
-    this.#credit = Math.min(maxCredit, this.#credit + this.#ticksPerState - spent);
-    if (this.#credit === maxCredit) this.#nextPause = warmUp;
-    if (!this.#hasPaid && this.#credit > firstCredit) this.#announce(true);
+    this.#credit = Math.min(tuning.learning.maxCredit, this.#credit + this.#ticksPerState - spent);
+    if (this.#credit === tuning.learning.maxCredit) this.#nextPause = tuning.learning.warmUp;
+    if (!this.#hasPaid && this.#credit > tuning.learning.firstCredit) this.#announce(true);
     if (this.#credit >= 0 && !this.#isHopeless()) return;
     const isRetried = retry(this.#hasPaid);
     this.#announce(false);
     if (isRetried) {
-      this.#credit = firstCredit;
+      this.#credit = tuning.learning.firstCredit;
       return;
     }
     this.#isOn = false;
     this.#warmUpLeft = 0;
     this.#pause = this.#nextPause;
-    this.#nextPause = Math.max(2 * this.#nextPause, firstCredit * pausePerCredit);
+    this.#nextPause = Math.max(2 * this.#nextPause, tuning.learning.firstCredit * tuning.learning.pausePerCredit);
     this.#periodTicks = this.#periodStates = 0;
   }
 
   /** The first trial runs code that V8 has not optimized, and the search may be short. So it gets only a part of its
    *  credit unless the trees supply some of the steps. */
   #isHopeless(): boolean {
+    const { earlyEnd, firstCredit } = tuning.learning;
     const trial = this.#firstTrial;
     if (trial === null || trial.states < earlyEnd.minStates) return false;
     return this.#credit < (1 - earlyEnd.loss) * firstCredit && trial.reused < earlyEnd.reused * trial.words;
@@ -120,7 +119,7 @@ export class Payoff {
     this.#periodStates++;
     if (this.#periodTicks < this.#pause || !(this.#isLeader || this.#team.learningPays)) return;
     this.#isOn = true;
-    this.#credit = firstCredit;
-    this.#ticksPerState = Math.floor((margin * this.#periodTicks) / this.#periodStates);
+    this.#credit = tuning.learning.firstCredit;
+    this.#ticksPerState = Math.floor((tuning.learning.margin * this.#periodTicks) / this.#periodStates);
   }
 }
