@@ -1,4 +1,5 @@
 import { defineConfig } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
@@ -19,6 +20,17 @@ const integration = [
   "test/solver/{lanes,sat/families,term/project}.test.ts",
   "test/soundness/{outside-witness,overlooked-models,unreachable-states}.test.ts",
 ];
+
+/** Vitest starts the largest files first. These are small but slow, and would run alone at the end. */
+const slow =
+  /\/(?:outside-witness|guide|specs\/(?:induct|expect|prove)|integers\/command|own-limits|fuzz\/(?:rows|tuning)|released\/interface)\.test\.ts$/;
+
+class SlowFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (slow.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
+  }
+}
 
 const root = fileURLToPath(new URL(".", import.meta.url)).replaceAll("\\", "/");
 const all = ["test/**/*.test.ts"];
@@ -54,6 +66,7 @@ export default defineConfig(({ mode }) => ({
     env: { TALUS_FAIL_ON_CONTRADICTION: "1" },
     globalSetup: "test/build-talus.ts",
     setupFiles: ["test/random-seed.ts", "test/model-order.ts", "test/clean-up.ts"],
+    sequence: { sequencer: SlowFirst },
     testTimeout: 600_000, // only ends a test that hangs, also on a busy machine
     hookTimeout: 600_000,
     maxWorkers: 3, // on two cores: many tests wait for a time limit, a server or a child process

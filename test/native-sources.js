@@ -1,17 +1,32 @@
 // Node's module hook for the sources that vitest does not load itself (`vitest.config.ts`).
-import { readFileSync } from "node:fs";
+import { createHash, randomUUID } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { register } from "node:module";
 import { isMainThread } from "node:worker_threads";
-import { transform } from "esbuild";
+import { transform, version } from "esbuild";
 
 if (isMainThread) register(import.meta.url); // hooks run in a thread of their own
 
 const loaders = { ts: "ts", tla: "text" };
 
+const cache = new URL("../node_modules/.cache/native-sources/", import.meta.url);
+mkdirSync(cache, { recursive: true });
+
 export async function load(url, context, next) {
   const loader = loaders[url.slice(url.lastIndexOf(".") + 1)];
   if (loader === undefined) return next(url, context);
-  const options = { loader, format: "esm", sourcefile: url };
-  const { code } = await transform(readFileSync(new URL(url), "utf8"), options);
-  return { format: "module", source: code, shortCircuit: true };
+  const source = await compiled(readFileSync(new URL(url), "utf8"), { loader, format: "esm", sourcefile: url });
+  return { format: "module", source, shortCircuit: true };
+}
+
+/** Every test process loads about a thousand files, so their JavaScript is cached by content. */
+async function compiled(text, options) {
+  const key = createHash("sha256").update(JSON.stringify([version, options, text]));
+  const file = new URL(key.digest("hex"), cache);
+  if (existsSync(file)) return readFileSync(file, "utf8");
+  const { code } = await transform(text, options);
+  const partial = new URL(randomUUID(), cache);
+  writeFileSync(partial, code);
+  renameSync(partial, file);
+  return code;
 }

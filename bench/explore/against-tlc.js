@@ -6,11 +6,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { runProcess } from "../run-process.ts";
+import { tlcJar as jar } from "../tlc-jar.ts";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
 const specs = join(here, "../../specs/cluster-membership");
 const levels = process.argv[2] ?? "13";
-const jar = process.env.TLA2TOOLS_JAR;
 
 /** Runs a program to its end: what it printed, and its wall and processor seconds (as the kernel's books have them, to
  *  a twentieth of a second). */

@@ -2,6 +2,7 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFile
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { runProcessSync } from "../run-process.ts";
+import { tlcCommand } from "../tlc-jar.ts";
 import type { Tally } from "./confirm-unsat.ts";
 
 /** TLC's exit codes for a deadlock and for a violated property. */
@@ -13,7 +14,7 @@ const violations = [11, 12, 13];
 export function confirmCertificates(
   folder: string,
   library: string,
-  tlc: string,
+  jar: string,
   seconds: number,
 ): Tally & { inductive: number } {
   const tally: Tally & { inductive: number } = { confirmed: 0, inductive: 0, open: 0, refuted: [], unread: [] };
@@ -27,8 +28,7 @@ export function confirmCertificates(
       const config = readFileSync(path.replace(/tla$/, "cfg"), "utf8");
       const exitWith = (text: string): number | null => {
         writeFileSync(join(cwd, "Witness.cfg"), text);
-        return runProcessSync([tlc, "-noGenerateSpecTE", "-config", "Witness.cfg", basename(path)], { cwd, seconds })
-          .exit;
+        return runProcessSync([...tlcCommand(jar), "-config", "Witness.cfg", basename(path)], { cwd, seconds }).exit;
       };
       const fromInvariant = inductiveConfig(readFileSync(path, "utf8"), config);
       const exits = [exitWith(config), fromInvariant === null ? null : exitWith(fromInvariant)];

@@ -1,11 +1,12 @@
 // witness: outside tools check the proofs of other benchmarks. cvc5 gets the queries that Z3 has refuted, which Talus
 // writes to TALUS_UNSAT_FOLDER, and TLC gets the certificates of finite models. Output: counts, and each disagreement.
 import { parseArgs } from "node:util";
+import { tlcJar } from "../tlc-jar.ts";
 import { confirmCertificates } from "./confirm-certificates.ts";
 import { confirmUnsat, type Tally } from "./confirm-unsat.ts";
 
 const usage = `usage: node bench/run.js witness [--unsat DIR [--cvc5 PROGRAM] [--only REGEX] [--query SECONDS (2)]]
-  [--certificates DIR --library DIR [--timeout SECONDS (60)]]   TALUS_TLC is the command that starts TLC`;
+  [--certificates DIR --library DIR [--timeout SECONDS (60)]]   TLA2TOOLS_JAR is the path of tla2tools.jar`;
 
 /** The command line. Returns 1 for a disagreement or a file that a tool cannot read, and 64 for wrong usage. */
 export function main(args: readonly string[]): number {
@@ -21,8 +22,7 @@ export function main(args: readonly string[]): number {
   };
   const { values } = parseArgs({ args: [...args], options });
   const { unsat, cvc5 = "cvc5", only = "", query = "2", certificates, library, timeout = "60" } = values;
-  const tlc = process.env.TALUS_TLC;
-  if (certificates === undefined ? unsat === undefined : library === undefined || tlc === undefined) {
+  if (certificates === undefined ? unsat === undefined : library === undefined || tlcJar === undefined) {
     console.log(usage);
     return 64;
   }
@@ -35,8 +35,8 @@ export function main(args: readonly string[]): number {
   };
   if (unsat !== undefined)
     print("cvc5 on Z3's unsat answers", confirmUnsat(unsat, cvc5, Number(query), new RegExp(only)));
-  if (certificates !== undefined && library !== undefined && tlc !== undefined) {
-    const tally = confirmCertificates(certificates, library, tlc, Number(timeout));
+  if (certificates !== undefined && library !== undefined && tlcJar !== undefined) {
+    const tally = confirmCertificates(certificates, library, tlcJar, Number(timeout));
     print("TLC on certificates", tally);
     console.log(`${tally.inductive} of the confirmed ones were also checked from all states of the invariant`);
   }

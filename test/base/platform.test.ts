@@ -173,9 +173,8 @@ describe("the checkout", () => {
   test("names no action that runs on Node 20", () => {
     // the first major version of each action that runs on a later Node
     const oldest: Record<string, number> = { checkout: 5, "setup-node": 5, cache: 5, upload: 6, download: 7 };
-    const texts = ["action.yml", ".github/workflows/platforms.yml", "docs/guide/ci.md", "docs/guide/cluster.md"].map(
-      read,
-    );
+    const workflows = ["platforms", "long-checks"].map((name) => `.github/workflows/${name}.yml`);
+    const texts = ["action.yml", ...workflows, "docs/guide/ci.md", "docs/guide/cluster.md"].map(read);
     const uses = [...texts.join("").matchAll(/actions\/([\w-]+?)(?:-artifact)?@v(\d+)/g)];
     expect(uses).not.toEqual([]);
     expect(uses.filter(([, name, version]) => !(Number(version) >= oldest[name])).map(([use]) => use)).toEqual([]);

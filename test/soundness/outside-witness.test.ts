@@ -1,6 +1,6 @@
 // Independent tools confirm Talus's results: cvc5 the queries that Z3 has refuted, and TLC the certificates.
 import { spawnSync } from "node:child_process";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
@@ -10,11 +10,11 @@ import { confirmUnsat } from "../../bench/witness/confirm-unsat.ts";
 import { module, talus } from "../apps/cli/talus.ts";
 import { installed } from "../installed.ts";
 import { temporaryFolder } from "../temporary-folder.ts";
+import { testWithTlc } from "../with-tlc.ts";
+import { isLong } from "../long-checks.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
-const tlc = process.env.TALUS_TLC ?? "";
 const hasCvc5 = installed(spawnSync("cvc5", ["--version"]).status === 0, "cvc5 (Debian: apt-get install cvc5)");
-const hasTlc = installed(tlc !== "", "TLC (TALUS_TLC is the command that starts it)");
 
 test.runIf(hasCvc5)("cvc5 confirms a recorded answer, and refutes a wrong one", async () => {
   const folder = temporaryFolder();
@@ -50,26 +50,44 @@ test.runIf(hasCvc5)("cvc5 contradicts no unsat answer in the proofs of our specs
   ];
   for (const words of runs)
     await talus.run([...words, "--timeout", "60"], {}, { environment: { TALUS_UNSAT_FOLDER: folder } });
-  const { confirmed, open, refuted, unread } = confirmUnsat(folder, "cvc5", 1);
+  const { confirmed, open, refuted, unread } = confirmUnsat(folder, "cvc5", isLong ? 5 : 0.25);
   process.stderr.write(`\ncvc5 confirmed ${confirmed} of Z3's unsat answers, and left ${open} open.\n`);
   expect([...refuted, ...unread].map((path) => readFileSync(path, "utf8"))).toEqual([]);
   expect(confirmed).toBeGreaterThan(0);
 });
 
-test.runIf(hasTlc)("TLC confirms the certificates of our specs, and refutes a weakened one", async () => {
-  const [folder, classics] = [temporaryFolder(), join(root, "specs/classics")];
-  for (const name of ["Peterson", "TokenRing", "TwoPhaseCommit"])
-    await talus.run(["prove", join(classics, `${name}.tla`), "--init", "Init", "--next", "Next", "--out", folder], {});
-  const { confirmed, inductive, open, refuted } = confirmCertificates(folder, classics, tlc, 60);
-  process.stderr.write(
-    `\nTLC confirmed ${confirmed} certificates, ${inductive} as inductive, and left ${open} open.\n`,
-  );
-  expect([confirmed + open, refuted]).toEqual([readdirSync(folder).filter((f) => f.endsWith("_proof.tla")).length, []]);
-  expect(confirmed).toBeGreaterThan(0);
-  // this invariant is true in every reachable state, but not inductive, so TLC must refute it
-  const weak = temporaryFolder();
+const classics = join(root, "specs/classics");
+
+/** The certificates of three specs, and an invariant that is true in every reachable state, but not inductive. */
+async function certificates() {
   const body = ["VARIABLE x", "Init == x = 0", "Next == x' = 2 * x", "Inv == x \\in {0, 1}"];
-  writeFileSync(join(weak, "Weak_proof.tla"), module("Weak_proof", "EXTENDS Naturals", ...body));
-  writeFileSync(join(weak, "Weak_proof.cfg"), "INIT Init\nNEXT Next\nINVARIANTS\n  Inv\n");
-  expect(confirmCertificates(weak, weak, tlc, 60).refuted).toHaveLength(1);
+  const weak = module("Weak_proof", "EXTENDS Naturals", ...body);
+  const all = [{ name: "Weak_proof", text: weak, config: "INIT Init\nNEXT Next\nINVARIANTS\n  Inv\n" }];
+  const folder = temporaryFolder();
+  // TLC enumerates all states of an invariant, so the models are small
+  const constants = { Peterson: [], TokenRing: ["N=3"], TwoPhaseCommit: ["Participants={p1,p2,p3}", "Needed=3"] };
+  for (const [spec, values] of Object.entries(constants)) {
+    const options = ["--init", "Init", "--next", "Next", "--out", folder, ...values.flatMap((v) => ["--const", v])];
+    await talus.run(["prove", join(classics, `${spec}.tla`), ...options]);
+    const read = (ending: string): string => readFileSync(join(folder, `${spec}_proof.${ending}`), "utf8");
+    all.push({ name: `${spec}_proof`, text: read("tla"), config: read("cfg") });
+  }
+  return all;
+}
+
+testWithTlc("TLC and induct accept the certificates of our specs, and refute a weakened one", {
+  recording: new URL("tlc-on-certificates.jsonl", import.meta.url),
+  inputs: certificates,
+  askTlc({ name, text, config }, jar) {
+    const folder = temporaryFolder({ [`${name}.tla`]: text, [`${name}.cfg`]: config });
+    const { confirmed, inductive, refuted } = confirmCertificates(folder, classics, jar, 300);
+    return refuted.length > 0 ? "refuted" : inductive > 0 ? "inductive" : confirmed > 0 ? "invariant" : "open";
+  },
+  async judge({ name, text, config }, answer) {
+    const invariant = /^INVARIANTS\n\s+(\w+)/m.exec(config)?.[1] ?? "";
+    const words = ["induct", `${name}.tla`, "--inv", invariant, "--library", classics, "--workers", "1"];
+    const { code } = await talus.run(words, { [`${name}.tla`]: text, [`${name}.cfg`]: config });
+    expect(name === "Weak_proof" ? ["refuted"] : ["inductive", "invariant"], name).toContain(answer);
+    expect(code, name).toBe(answer === "refuted" ? 12 : 0);
+  },
 });

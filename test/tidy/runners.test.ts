@@ -27,6 +27,6 @@ test("the long checks only change numbers, such as a fuzzer's number of cases", 
   const otherUses = sourceFiles(["test"], [".ts"])
     .filter(({ path }) => path !== "test/long-checks.ts" && path !== "test/tidy/runners.test.ts")
     .flatMap(({ path, text }) => text.split("\n").map((line) => `${path}: ${line.trim()}`))
-    .filter((line) => /TALUS_(LONG|NIGHTLY)|\bisLong\b(?! \? \d)/.test(line) && !line.includes("long-checks.ts"));
+    .filter((line) => /TALUS_LONG|NIGHTLY|\bisLong\b(?! \? \d)/.test(line) && !line.includes("long-checks.ts"));
   expect(otherUses).toEqual([]);
 });

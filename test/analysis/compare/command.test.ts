@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { module, type Run, talus } from "../../apps/cli/talus.ts";
-import { installed } from "../../installed.ts";
+import { tlcJar } from "../../../bench/tlc-jar.ts";
+import { hasTlc } from "../../with-tlc.ts";
 
 const made: string[] = [];
 afterAll(() => made.forEach((path) => rmSync(path, { recursive: true, force: true })));
@@ -344,13 +345,9 @@ test("errors of the input are what they are for check", async () => {
   expect(await compare([], null, { "Spec.cfg": "INIT Start\nNEXT Next\n" })).toMatchObject({ code: 151 });
 });
 
-const hasTlc = installed(
-  process.env.TLA2TOOLS_JAR !== undefined,
-  "Java, and the path of tla2tools.jar in TLA2TOOLS_JAR",
-);
-
-test.runIf(hasTlc)("the real TLC", async () => {
-  const run = await talus.run(["compare", "Spec.tla", "--length", "4", "-q"], files);
+// The tests above replay its recorded output.
+test.runIf(hasTlc)("the real TLC: live", async () => {
+  const run = await talus.run(["compare", "Spec.tla", "--length", "4", "-q", "--tlc", tlcJar ?? ""], files);
   expect(run.code, run.stdout).toBe(0);
   expect(run.stdout).toMatch(/^the trace of check, in TLC +found +confirmed +agree$/m);
 });

@@ -1,12 +1,10 @@
 // The verdict of a model does not depend on its layout: instances, LOCAL names, overrides and options. Each random
 // model has a known error, or none. Every command must find it in a random layout, and must give as strong an answer as
 // in the plain layout. TALUS_LAYOUTS sets the number of runs.
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { runProcessSync } from "../../../bench/run-process.ts";
+import { tlcCommand } from "../../../bench/tlc-jar.ts";
 import type { Checked } from "../../../src/answer/index.ts";
 import { induct } from "../../../src/api/induct.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
@@ -20,8 +18,10 @@ import { type LaidOut, layOut } from "./lay-out.ts";
 import { layouts, plainLayout } from "./layout.ts";
 import { tinyModel } from "./tiny-model.ts";
 import { isLong } from "../../long-checks.ts";
+import { temporaryFolder } from "../../temporary-folder.ts";
+import { testWithTlc } from "../../with-tlc.ts";
 
-const { TALUS_LAYOUTS, TALUS_TLC } = process.env;
+const { TALUS_LAYOUTS } = process.env;
 const quickRuns = 25;
 
 /** The kind of error that an answer reports, as `TinyModel` names it; "unknown" contradicts nothing. */
@@ -108,27 +108,15 @@ test("no layout of a model changes or weakens its verdict", async () => {
 
 const tlcExitCodes = { none: 0, deadlock: 11, invariant: 12, "action property": 13, liveness: 13 };
 
-// TALUS_TLC is a command that starts TLC
-test.skipIf(TALUS_TLC === undefined)(
-  "TLC gives every layout the expected verdict",
-  () => {
-    fc.assert(
-      fc.property(tinyModel, layouts(true), (tiny, layout) => {
-        const laidOut = layOut(tiny, layout);
-        const cwd = mkdtempSync(join(tmpdir(), "talus-layout-"));
-        try {
-          for (const [name, text] of Object.entries(laidOut.files)) writeFileSync(join(cwd, name), text);
-          const { status, stdout } = spawnSync(TALUS_TLC ?? "", ["-noGenerateSpecTE", "Root.tla"], {
-            cwd,
-            encoding: "utf8",
-          });
-          expect(status, `${textOf(laidOut)}${stdout}`).toBe(tlcExitCodes[tiny.error]);
-        } finally {
-          rmSync(cwd, { recursive: true, force: true });
-        }
-      }),
-      { numRuns: Number(TALUS_LAYOUTS ?? 60), endOnFailure: true },
-    );
+testWithTlc("TLC and Talus give every layout the expected verdict", {
+  recording: new URL("tlc-answers.jsonl", import.meta.url),
+  inputs: () =>
+    fc
+      .sample(fc.tuple(tinyModel, layouts(true)), Number(TALUS_LAYOUTS ?? (isLong ? 60 : 12)))
+      .map(([tiny, layout]) => ({ ...layOut(tiny, layout), error: tiny.error })),
+  askTlc: ({ files }, jar) => runProcessSync([...tlcCommand(jar), "Root.tla"], { cwd: temporaryFolder(files) }).exit,
+  async judge(laidOut, exit) {
+    const answer = await explore(readModel(laidOut.request, memoryHost(laidOut.files)), { workers: 1 });
+    expect([exit, errorOf(answer)], textOf(laidOut)).toEqual([tlcExitCodes[laidOut.error], laidOut.error]);
   },
-  3_600_000,
-);
+});

@@ -1,6 +1,7 @@
 // Generates tiny specs that combine VIEW, SYMMETRY, constraints, TLC's registers and a POSTCONDITION. Each part is
 // given twice: as TLA+ text for the checker, and as a function for the naive search in `reference-search.ts`.
 import fc from "fast-check";
+import { expect } from "vitest";
 
 /** A state of the generated spec. `owners` is a sorted subset of `nodes`. */
 export interface State {
@@ -136,6 +137,21 @@ export const combinations: fc.Arbitrary<Combination> = fc.record(
   },
   { noNullPrototype: true },
 );
+
+/** Restores the functions of a combination that was stored as JSON. */
+export function fromStored(stored: Combination): Combination {
+  const find = <P extends Part<unknown>>(parts: readonly P[], wanted: Part<unknown> | null): P | null =>
+    wanted === null ? null : (parts.find(({ text }) => text === wanted.text) ?? expect.unreachable(wanted.text));
+  return {
+    ...stored,
+    actions: stored.actions.flatMap((action) => find(actions, action) ?? []),
+    view: find(views, stored.view),
+    constraint: find(constraints, stored.constraint),
+    actionConstraint: find(steps, stored.actionConstraint),
+    invariant: find(invariants, stored.invariant),
+    property: find(steps, stored.property),
+  };
+}
 
 /** Combinations with a VIEW, several threads, and nothing that forces one. Most of the views are unsound. */
 export const sharedViews: fc.Arbitrary<Combination> = fc

@@ -14,14 +14,12 @@ import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { localHelpers } from "../../engines/bfs/local-helpers.ts";
 import { plainOptions } from "../../engines/bfs/plain-options.ts";
-import { installed } from "../../installed.ts";
-import { type Combination, combinations, filesOf, type State, sharedViews } from "./combination.ts";
+import { testWithTlc } from "../../with-tlc.ts";
+import { type Combination, combinations, filesOf, fromStored, type State, sharedViews } from "./combination.ts";
 import { type Expected, referenceSearch, traceFault } from "./reference-search.ts";
 import { isLong } from "../../long-checks.ts";
 
 type Files = ReturnType<typeof filesOf>;
-
-const jar = process.env.TLA2TOOLS_JAR;
 
 /** Returns the files of a combination, the result of the reference search, and the verdict after the POSTCONDITION. */
 function prepare(combination: Combination): { files: Files; expected: Expected; verdict: string } {
@@ -124,31 +122,24 @@ const tlcVerdicts: Readonly<Record<string, string>> = {
   Post: "postcondition",
 };
 
-const hasTlc = installed(jar !== undefined, "Java, and the path of tla2tools.jar in TLA2TOOLS_JAR");
-
-test.runIf(hasTlc)(
-  "the naive search agrees with TLC",
-  async () => {
-    const agrees = async (combination: Combination): Promise<void> => {
-      const { files, expected, verdict } = prepare(combination);
-      const model = { files: new Map(Object.entries(files)), root: "Spec.tla", config: "Spec.cfg", arguments: [] };
-      const answer = await runTlc(model, {
-        jar: jar ?? "",
-        java: "java",
-        milliseconds: null,
-        signal: plainOptions.budget.signal,
-      });
-      if (answer.kind !== "ran") throw new Error("TLC did not run");
-      const { run, output } = answer;
-      const text = `${Object.values(files).join("\n")}\n${output}`;
-      const kind = run.verdict.kind === "violated" ? run.verdict.of : run.verdict.kind;
-      const isPostFalse = kind === "unknown" && /Postcondition Post .* is false/.test(output);
-      expect.soft(isPostFalse ? "postcondition" : kind, text).toBe(tlcVerdicts[verdict]);
-      // TLC prints no counts after an error in an initial state
-      if (run.distinct !== null)
-        expect.soft([run.generated, run.distinct], text).toEqual([expected.generated, expected.distinct]);
-    };
-    await fc.assert(fc.asyncProperty(combinations, agrees), { numRuns: 100 });
+testWithTlc("the naive search agrees with TLC", {
+  recording: new URL("tlc-answers.jsonl", import.meta.url),
+  inputs: () => fc.sample(combinations, isLong ? 100 : 16),
+  async askTlc(combination: Combination, jar) {
+    const files = new Map(Object.entries(prepare(combination).files));
+    const settings = { jar, java: "java", milliseconds: null, signal: plainOptions.budget.signal };
+    const answer = await runTlc({ files, root: "Spec.tla", config: "Spec.cfg", arguments: [] }, settings);
+    if (answer.kind !== "ran") throw new Error("TLC did not run");
+    const { verdict, generated, distinct } = answer.run;
+    const kind = verdict.kind === "violated" ? verdict.of : verdict.kind;
+    const isPostFalse = kind === "unknown" && /Postcondition Post .* is false/.test(answer.output);
+    return { kind: isPostFalse ? "postcondition" : kind, generated, distinct };
   },
-  3_600_000,
-);
+  judge(combination, { kind, generated, distinct }) {
+    const { files, expected, verdict } = prepare(fromStored(combination));
+    expect(kind, textOf(files)).toBe(tlcVerdicts[verdict]);
+    // TLC prints no counts after an error in an initial state
+    if (distinct !== null)
+      expect([generated, distinct], textOf(files)).toEqual([expected.generated, expected.distinct]);
+  },
+});

@@ -1,0 +1,46 @@
+# This workflow has been checked with actionlint, but has not run.
+name: Long checks
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  long-checks:
+    runs-on: ubuntu-latest
+    timeout-minutes: 210
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          path: talus
+      # the revisions of bench/tables
+      - uses: actions/checkout@v6
+        with:
+          repository: tlaplus/Examples
+          ref: 32a32c7b0b97562da2dd4b2e55b7f81cd6fea2b9
+          path: examples
+      - uses: actions/checkout@v6
+        with:
+          repository: tlaplus/tlaplus
+          ref: cc6b616cf7e7384a8335e74f36c446a0cede5bad
+          path: tlaplus
+      - uses: actions/checkout@v6
+        with:
+          repository: apalache-mc/apalache
+          ref: 4943c45f196371e802f8b388818063ecc918c925
+          path: apalache
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - uses: mamba-org/setup-micromamba@v2
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends wine wine64 redis-server cvc5 z3 berkeley-abc
+      - run: gh release download v1.8.0 --repo tlaplus/tlaplus --pattern tla2tools.jar
+        env:
+          GH_TOKEN: ${{ github.token }}
+      - run: npm ci
+        working-directory: talus
+      - run: npm run test:long -- --minutes 180 --examples ../examples --tlc ../tlaplus --apalache ../apalache
+        working-directory: talus
+        env:
+          TLA2TOOLS_JAR: ${{ github.workspace }}/tla2tools.jar
