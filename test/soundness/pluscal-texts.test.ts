@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
 import { withBothTexts } from "../../src/api/with-both-texts.ts";
+import { checksumOf } from "../../src/base/checksum.ts";
 import * as talus from "../../src/index.ts";
 import { modelOf, run } from "../frontend/model/project.ts";
 import { translated, withoutChecksums } from "../frontend/pluscal/translated.ts";
@@ -76,6 +77,43 @@ test.each([
 ])("an old translator that %s", async (_, text, expected) =>
   expect(await check(withoutChecksums(text), "Inv")).toBe(expected),
 );
+
+describe("a stale translation yields to the algorithm", () => {
+  const stale = inAlgorithm(lift);
+  const above = (comment: string): string => stale.replace("EXTENDS", `${comment}\nEXTENDS`);
+
+  test.each([
+    ["a mention of both markers", above("\\* Do not edit between BEGIN TRANSLATION and END TRANSLATION.")],
+    ["a mention of each marker", above("(* See BEGIN TRANSLATION\n   and END TRANSLATION. *)")],
+    ["a line that starts like a marker", above("(* BEGIN TRANSLATION marks generated text. *)")],
+    ["words before the marker", stale.replace("\\* BEGIN", "\\* PlusCal: BEGIN")],
+    ["a rule in a comment and in a string", above("(* (* *) ==== *)").replace("\\* BEGIN", 'S == "===="\n\\* BEGIN')],
+    ["an inner module", stale.replace("\\* BEGIN", "---- MODULE I ----\n====\n\\* BEGIN")],
+    ["CRLF and a byte-order mark", `\ufeff${stale.replaceAll("\n", "\r\n")}`],
+    ["carriage returns", stale.replaceAll("\n", "\r")],
+  ])("with %s", async (_, text) => expect(await check(text, "OpensAtTop")).toBe("12 W207"));
+
+  test.each([[["EXTENDS N"]], [["VARIABLES floor, open, pc", "INSTANCE N"]]])("behind %j", async (root) => {
+    const files = { ...project("", "OpensAtTop"), "M.tla": root, "N.tla": stale.replace("MODULE M", "MODULE N") };
+    expect((await run(files)).summary).toBe("12 W207");
+  });
+});
+
+test.each(["", "====\n"])("a translation below the end of the module hides no algorithm (%j)", async (footer) => {
+  const parked = /\\\* BEGIN[^]*END TRANSLATION.*\n/.exec(lift)?.[0];
+  const text = `${module("variable x = 0; { a: assert x = 1 }").replace("Integers", "TLC")}\n${parked}${footer}`;
+  expect((await run({ "M.tla": text })).summary).toBe("14 E516");
+});
+
+test("options that a --fair algorithm's checksum cannot show make no translation stale", async () => {
+  const fair = module("variable x = 0; process (p \\in 1..2) { a: x := 1 }", "Inv == x < 2").replace(
+    "--alg",
+    "--fair alg",
+  );
+  // the 1.8 line records the same checksum for all of them
+  const text = translated(fair, { fairness: "weak" }).replace(/(?<=pcal\) = ")\w+/, checksumOf("fair"));
+  expect(await check(text, "Inv")).toBe("0 W216 W218");
+});
 
 describe("in doubt", () => {
   const edited = inTranslation(withoutChecksums(lift));

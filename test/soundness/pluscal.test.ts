@@ -57,7 +57,7 @@ describe.each([
     const text = prepare(translated(moduleOf(`${start} ${algorithm}`, property)));
     expect(await check(text)).toBe("0");
     // without checksums nothing shows which text is newer, and -nof or -sf on the command line explains two edits
-    const isInDoubt = form === "no checksums" || (form === "checksums" && ["-nof", "one fair of two"].includes(edit));
+    const isInDoubt = form === "no checksums" || ["-nof", "one fair of two"].includes(edit);
     expect(await check(text.replace(from, to))).toBe(isInDoubt ? expected.replace("W207", "W216") : expected);
   });
 });

@@ -66,7 +66,11 @@ export function translationStatus(
   if (text === "unchanged") {
     // the standard translator has a fault of its own, and takes the first algorithm even above the module
     const mayBeCurrent = algorithm === "unchanged" || fresh.deviates || found.others.some((at) => at < found.start);
-    return { kind: mayBeCurrent ? "differs" : "stale" };
+    // no checksum tells an edit of a `--fair` algorithm from options that have the same effect
+    const explains = (options: Partial<Options>): boolean =>
+      compare(translateWith(options) ?? fresh).different.length === 0;
+    const mayBeOptions = algorithm === "unknown" && sameSteps && combinedOptions.some(explains);
+    return { kind: mayBeCurrent || mayBeOptions ? "differs" : "stale" };
   }
   if (algorithm === "unchanged") return { kind: text === "exempt" ? "exempt" : "edited" };
   if (algorithm === "changed") return { kind: "differs" };
@@ -81,7 +85,7 @@ export function translationStatus(
 /** Compares a translation with its `chksum(tla)`. */
 export function textEvidence({ head, text }: Pick<WrittenTranslation, "head" | "text">): Evidence {
   return evidenceOf("tla\\+?", head, (sum) =>
-    sum === checksumOf(text.replace(/\r?\n/g, "")) ? "unchanged" : "changed",
+    sum === checksumOf(text.replace(/[\r\n]/g, "")) ? "unchanged" : "changed",
   );
 }
 
@@ -114,6 +118,10 @@ const commandLines: readonly CommandLine[] = [
   ["-wfNext", { fairness: "next" }],
   ["-noDoneDisjunct", { stutterWhenDone: false }],
 ];
+
+const combinedOptions = (["weak", "strong", "next", "none"] as const).flatMap((fairness) =>
+  [true, false].map((stutterWhenDone) => ({ fairness, stutterWhenDone })),
+);
 
 /** Returns the `-labelRoot` that may explain why the first added label has another name in the file. */
 function labelRoots({ different }: WrittenTranslation): readonly CommandLine[] {

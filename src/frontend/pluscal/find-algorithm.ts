@@ -1,3 +1,4 @@
+import { findTranslation, type FoundTranslation } from "./find-translation.ts";
 import { scan } from "./scan.ts";
 
 /** The offsets of a PlusCal algorithm in a file, and of its existing translation. */
@@ -11,13 +12,6 @@ export interface Found {
   readonly translation: FoundTranslation | null;
   /** The offsets after `--algorithm` of the other algorithms above the module or inside it. */
   readonly others: readonly number[];
-}
-
-export interface FoundTranslation {
-  /** The line with BEGIN TRANSLATION, without its line break. */
-  readonly head: { readonly text: string; readonly start: number };
-  /** From the line after it to the line with END TRANSLATION; null where that is missing. */
-  readonly body: { readonly start: number; readonly end: number } | null;
 }
 
 /** The tokens that may follow the name of an algorithm. */
@@ -40,7 +34,8 @@ export function findAlgorithm(text: string): Found | null {
   const beforeFooter = all.filter(({ start }) => footer < moduleStart || start < footer);
   const { fair, start } = beforeFooter.find((one) => one.start > moduleStart) ?? all[0];
   const others = beforeFooter.map((one) => one.start).filter((offset) => offset !== start);
-  return { fair, start, end: endOfComment(text, start), translation: findTranslation(text, moduleStart), others };
+  const translation = findTranslation(text, moduleStart, start);
+  return { fair, start, end: endOfComment(text, start), translation, others };
 }
 
 function algorithmsIn(text: string): readonly Pick<Found, "fair" | "start">[] {
@@ -73,18 +68,4 @@ function endOfComment(text: string, start: number): number {
     if (depth === 0) return marks.lastIndex;
   }
   return text.length;
-}
-
-function findTranslation(text: string, from: number): FoundTranslation | null {
-  const heads = /^.*\bBEGIN +TRANSLATION\b.*$/gm;
-  heads.lastIndex = from;
-  const begin = heads.exec(text);
-  if (begin === null) return null;
-  const after = begin.index + begin[0].length;
-  const lineBreakLength = /^\r?\n?/.exec(text.slice(after, after + 2))?.[0].length ?? 0;
-  const end = /^.*\bEND +TRANSLATION\b/m.exec(text.slice(after));
-  return {
-    head: { text: begin[0], start: begin.index },
-    body: end === null ? null : { start: after + lineBreakLength, end: after + end.index },
-  };
 }

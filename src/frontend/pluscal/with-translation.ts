@@ -9,25 +9,35 @@ import type { Translation } from "./translate.ts";
  * tools detect changes, unless it says `\in STRING`. If the translation in the file `isCurrent`, it keeps its layout.
  */
 export function withTranslation(text: string, found: Found, translation: Translation, isCurrent = false): string {
-  const lineBreak = /\r?\n/.exec(text)?.[0] ?? "\n";
+  const lineBreak = lineBreaks.exec(text)?.[0] ?? "\n";
   const { translation: old, end } = found;
-  const written = old?.body == null ? [] : text.slice(old.body.start, old.body.end).split(/\r?\n/).slice(0, -1);
+  const written = old?.body == null ? [] : text.slice(old.body.start, old.body.end).split(lineBreaks).slice(0, -1);
   const current = [...translation.report, ...linesOf(translation.definitions).map((line) => line.trimEnd()), ""];
   const lines = isCurrent && withoutBlanks(written) === withoutBlanks(current) ? written : current;
   const sums = { pcal: translation.checksums()[0], tla: checksumOf(lines.join("")) };
   const body = lines.map((line) => `${line}${lineBreak}`).join("");
   const endLine = `\\* END TRANSLATION${lineBreak}`;
   if (old === null) {
-    // insert after the line on which the algorithm's comment ends
-    const restOfLine = text.slice(end).search(/\r?\n/);
-    const offset = restOfLine < 0 ? text.length : end + restOfLine + lineBreak.length;
     const beginLine = `\\* BEGIN TRANSLATION ${checksumText(sums)}${lineBreak}`;
-    return text.slice(0, offset) + beginLine + body + endLine + text.slice(offset);
+    const [before, after] = splitAfterComment(text, end, lineBreak);
+    return before + beginLine + body + endLine + after;
   }
   const { head } = old;
-  const afterHead = head.start + head.text.length + lineBreak.length;
-  const rest = old.body === null ? endLine + text.slice(afterHead) : text.slice(old.body.end);
+  const afterHead = text.slice(head.start + head.text.length).replace(lineBreaks, "");
+  const rest = old.body === null ? endLine + afterHead : text.slice(old.body.end);
   return text.slice(0, head.start) + withSums(head.text, sums) + lineBreak + body + rest;
+}
+
+/** A file may mix them. */
+const lineBreaks = /\r\n?|\n/;
+
+/** Splits the text below the line on which a comment ends. If something on that line may continue on the next, it moves
+ *  to the second part and keeps its column, which matters in a list of conjuncts. */
+function splitAfterComment(text: string, end: number, lineBreak: string): readonly [string, string] {
+  const restOfLine = /^[ \t]*(?:\\\*.*)?(?:\r\n?|\n)/.exec(text.slice(end))?.[0];
+  if (restOfLine !== undefined) return [text.slice(0, end) + restOfLine, text.slice(end + restOfLine.length)];
+  const lineStart = Math.max(text.lastIndexOf("\n", end - 1), text.lastIndexOf("\r", end - 1)) + 1;
+  return [text.slice(0, end) + lineBreak, text.slice(lineStart, end).replace(/[^\t]/gu, " ") + text.slice(end)];
 }
 
 function withoutBlanks(lines: readonly string[]): string {
