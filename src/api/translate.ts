@@ -1,6 +1,7 @@
 import { noSpan } from "../base/span.ts";
 import type { Written } from "../answer/index.ts";
 import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
+import { specPath } from "../frontend/model/find-model.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { findAlgorithm, translate as translateAlgorithm, withTranslation } from "../frontend/pluscal/index.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
@@ -10,11 +11,11 @@ import { inspectTranslation } from "../frontend/module/inspect-translation.ts";
 
 export interface TranslateOptions extends OptionsOf<"force"> {}
 
-/** Translates the PlusCal algorithm of the root module, or a Quint spec, to TLA+. It writes nothing: `filesOf` returns
+/** Translates the PlusCal algorithm of the requested module, or a Quint spec, to TLA+. It writes nothing: `filesOf` returns
  *  the files. A translation that may contain the user's own text is replaced only with `force`. */
-export async function translate(model: Model, options: TranslateOptions = {}): Promise<Written> {
+export async function translate(read: Model, options: TranslateOptions = {}): Promise<Written> {
   const run = begin(options);
-  const path = model.files.spec;
+  const { model, path } = requestedFile(read);
   const answer = (text: string | null, warnings: readonly Diagnostic[]): Written => ({
     kind: "written",
     verdict: "translated",
@@ -41,4 +42,13 @@ export async function translate(model: Model, options: TranslateOptions = {}): P
   }
   const renamed = model.diagnostics.filter(({ code }) => code === "W143");
   return { ...answer(translated, [...diagnostics, ...renamed]), ...(isGenerated ? { replaces: text } : {}) };
+}
+
+/** Returns the file that the user has named, and a model with its source. The root module may be another, as MCX.tla
+ *  replaces X.tla. */
+function requestedFile(model: Model): { readonly model: Model; readonly path: string } {
+  const path = specPath(model.request.spec, model.host);
+  const text = path.endsWith(".tla") && path !== model.files.spec ? model.host.read(path) : null;
+  if (text === null) return { model, path: model.files.spec };
+  return { model: { ...model, sources: new Map([...model.sources, [path, text]]) }, path };
 }

@@ -99,3 +99,41 @@ test("a translation by pcal.trans is left unchanged", async () => {
   const text = readFileSync(sample, "utf8").replaceAll("Workers", "Count");
   expect(await check(text)).toBe(text);
 });
+
+describe("the text around a new translation", () => {
+  const inserted = (text: string): string => text.replace(/\\\* BEGIN TRANSLATION \([^]*?END TRANSLATION\r?\n?/, "@");
+
+  test.each([
+    ["mixed line ends", `${before.replace("\n", "\r\n")}\n`, "Small == x < 3\n===="],
+    ["other mixed line ends", `${before}\r\n`, "Small == x < 3\n===="],
+    ["carriage returns", `${before.replaceAll("\n", "\r")}\r`, "Small == x < 3\r===="],
+    ["a line comment after the algorithm", `${before} \\* (* done\n`, "===="],
+    [
+      "a mention of the marker",
+      `${before}\n`,
+      "(* Add a BEGIN TRANSLATION line\nand an END TRANSLATION line. *)\n====",
+    ],
+  ])("stays, with %s", async (_, above, below) =>
+    expect(inserted(await check(above + below))).toBe(`${above}@${below}`),
+  );
+
+  test.each([" (* a long\nremark *)\n====", " Both == /\\ x > 0\n                          /\\ x < 2\n====", " ===="])(
+    "keeps its column if it shares a line with the algorithm: %j",
+    async (rest) =>
+      expect(inserted(await check(before + rest))).toBe(`${before}\n@${" ".repeat("end algorithm; *)".length)}${rest}`),
+  );
+
+  test("stays below a lone BEGIN marker with another line end", async () => {
+    const above = `${before.replace("\n", "\r\n")}\n`;
+    expect(inserted(await check(`${above}\\* BEGIN TRANSLATION\nOne == 1\n====`))).toBe(`${above}@One == 1\n====`);
+  });
+});
+
+test.each(["EXTENDS Count", "(* --algorithm own { variable y = 0; { y := 1 } } *)"])(
+  "the named module is translated, not its MC module with %s",
+  async (body) => {
+    const files = { "Count.tla": before + after, "MCCount.tla": `---- MODULE MCCount ----\n${body}\n====` };
+    const model = await readModel({ spec: "Count" }, memoryHost({ ...files, "MCCount.cfg": "" }));
+    expect(await translate(model)).toMatchObject({ path: "Count.tla", text: translated(sums) });
+  },
+);

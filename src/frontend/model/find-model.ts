@@ -17,7 +17,7 @@ export interface ModelFiles {
  *  section of the spec. Whether the spec itself exists is left to the loader, a `--config` file that does not exist to
  *  the reader. */
 export function findModel(given: string, config: string | null, host: FileHost): ModelFiles {
-  const spec = withSuffix(given, ".tla", host);
+  const spec = specPath(given, host);
   if (config !== null) return { spec, config: withSuffix(config, ".cfg", host) };
   const name = fileName(spec).replace(/\.tla$/, "");
   const beside = (file: string): string => inDirectory(directoryOf(spec), file);
@@ -31,6 +31,9 @@ export function findModel(given: string, config: string | null, host: FileHost):
     config: configSections(host.read(spec) ?? "", spec).some((section) => section.name === name) ? spec : null,
   };
 }
+
+/** Returns the path of a spec whose `.tla` may be left out. */
+export const specPath = (given: string, host: FileHost): string => withSuffix(given, ".tla", host);
 
 /** Says which configuration was looked for, and which there are beside the spec (N701). */
 export function missingConfig(spec: string, host: FileHost): Diagnostic {
