@@ -32,11 +32,18 @@ export function endingOf(answer: Checked, isDiff: boolean): Ending {
   const { verdict, others } = withOmissions(answer, []);
   const failures = [verdict, ...others].filter((one) => !isSuccess(one));
   invariant(failures.length > 0, "a run without a success has an error or is undecided");
-  const code = exitCodeOfVerdict(failures[0]);
   return {
     messages: failures.flatMap((failure) => verdictMessages(failure, answer, isDiff)),
-    code: code === exitCodes.usage.code ? generalError : code,
+    code: tlcExitCode(failures[0]),
   };
+}
+
+function tlcExitCode(failure: Checked["verdict"]): number {
+  // TLC evaluates the invariants of an initial state as a part of Init
+  if (failure.kind === "evaluation-error" && failure.in === "invariant" && failure.trace.states.length === 1)
+    return exitCodes.evaluationNext.code;
+  const code = exitCodeOfVerdict(failure);
+  return code === exitCodes.usage.code ? generalError : code;
 }
 
 function success(noError: NoError): Ending {

@@ -39,7 +39,7 @@ const ring = (config: string, ...more: readonly string[]): Files => ({
 const success = "Model checking completed. No error has been found.";
 
 // TLC's exit codes: 10 assumption, 11 deadlock, 12 invariant, 13 temporal or action property, 76 evaluation of an
-// invariant, 150 spec, 151 configuration, 255 any other error. Talus adds 20 for `unknown`.
+// invariant (75 in an initial state), 150 spec, 151 configuration, 255 any other error. Talus adds 20 for `unknown`.
 test.each<[line: string, config: string, definitions: string, exitCode: number, output: string | RegExp]>([
   ["Ring", "", "", 0, `${success}\n5 states generated, 3 distinct states found, 0 states left on queue.`],
   ["-Xmx1g -ea -cp a.jar tlc2.TLC -workers auto -fp 3 Ring.tla -note -config Ring", "", "", 0, success],
@@ -53,6 +53,7 @@ test.each<[line: string, config: string, definitions: string, exitCode: number, 
   ["Ring", "PROPERTY P", "P == <>[](x = 0)", 13, /Temporal properties were violated.*\nBack to state 1: <Reset/s],
   ["Ring", "", "ASSUME 1 = 2", 10, "Error: Assumption line 10, col 8 to line 10, col 12 of module Ring is false."],
   ["Ring", "INVARIANT P", "P == <<TRUE>>[x + 1]", 76, "Error: Evaluating invariant P failed."],
+  ["Ring", "INVARIANT P", "P == <<TRUE>>[x]", 75, "Error: Evaluating invariant P failed."],
   ["Ring", "", "P == z", 150, "Error: Parsing or semantic analysis failed."],
   ["Ring", "INVARIANT Q", "", 151, "E320"],
   ["-config None Ring", "", "", 255, "None.cfg"],
