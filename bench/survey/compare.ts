@@ -30,7 +30,7 @@ export function outcomeOf(run: Run): Outcome {
 }
 
 /** Whether a run has loaded its model and ended within its limit. */
-export const isFinished = ({ isLoaded, exit }: Outcome): boolean => isLoaded && exit !== "limit";
+const isFinished = ({ isLoaded, exit }: Outcome): boolean => isLoaded && exit !== "limit";
 
 /** Returns whether the checkers agree on each aspect, or null for one on which TLC gives no answer. */
 export function compare(tlc: Outcome, talus: Outcome): Readonly<Record<Aspect, boolean | null>> {

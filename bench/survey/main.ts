@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { readSample, type SampledModel } from "../conformance/read-sample.ts";
 import { cached, runLimited } from "../conformance/run-limited.ts";
-import { aspects, compare, initialStatesLine, isFinished, type Outcome, outcomeOf } from "./compare.ts";
+import { aspects, compare, initialStatesLine, type Outcome, outcomeOf } from "./compare.ts";
 
 const usage = `usage: node bench/run.js survey --checkouts DIR --tlc COMMAND [--talus COMMAND] [--label NAME] [--only REGEX]
 DIR holds each repository as OWNER+NAME.`;
@@ -31,8 +31,9 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   console.log("| model | TLC | Talus | differences |\n|---|---|---|---|");
   for (const model of readSample(join(root, "bench/survey"), checkouts, only)) {
     const tlc = await run(tlcCommand, model, join(results, "tlc"), limits.tlc);
-    const until = isFinished(tlc) ? undefined : initialStatesLine;
-    const seconds = isFinished(tlc) || tlc.initialStates !== null ? limits.talus : limits.loading;
+    // a model that TLC rejects is run to its end too, so that a false success would show
+    const until = tlc.exit === "limit" ? initialStatesLine : undefined;
+    const seconds = tlc.exit !== "limit" || tlc.initialStates !== null ? limits.talus : limits.loading;
     const talus = await run(talusCommand, model, join(results, label), seconds, until);
     const row = compare(tlc, talus);
     rows.push(row);
