@@ -50,6 +50,20 @@ test.each([
   expect(await follows(claim)).toBe(true);
 });
 
+// Each claim would be true if its unused part had a value.
+test.each([
+  "DOMAIN [i \\in 1..2 |-> TRUE /\\ k] = 1..2",
+  "DOMAIN [[i \\in 1..k |-> i] EXCEPT ![1] = (TRUE /\\ @)] = 1..k",
+  "IsFiniteSet({i \\in 1..k : i})",
+  '{} \\subseteq (1..k) \\ {"a"}',
+  '{} \\subseteq {"a"} \\intersect (1..k)',
+  "Assert(TRUE, <<5, 7>>[k])",
+  "Assert(TRUE, TRUE /\\ k)",
+])("an error counts although the formula does not use the value: %s", async (claim) => {
+  const isProved = await follows(claim).catch((error) => (error instanceof NotLifted ? false : Promise.reject(error)));
+  expect(isProved).toBe(false);
+});
+
 /** A condition that has no value for i = 3. */
 const undefinedAt3 = "SubSeq(<<k, k>>, 1, 2)[i] # k";
 

@@ -1,5 +1,8 @@
 // Encodes the condition under which the evaluation of an expression fails, for example by applying a function outside
 // its domain. `Lifter.value` is exact only where this condition is false, so every proof obligation includes it.
+//
+// An operand of the wrong kind is not part of the condition: `Lifter.value` throws NotLifted for it. But that encodes
+// functions and sets lazily, so this file encodes their parts too, whether or not the formula uses them.
 import { absurd } from "../../base/invariant.ts";
 import { children } from "../../core/ir/children.ts";
 import type { Binding, Expr } from "../../core/ir/ir.ts";
@@ -65,7 +68,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
       return quantifierFailures(lifter, e.bindings, e.body, scope, isAction);
     case "function":
       if (e.self !== null) requireTermination(lifter.value(e, scope));
-      return quantifierFailures(lifter, e.bindings, e.body, scopeOfBody(lifter, e, scope));
+      return lazyBodyFailures(lifter, e.bindings, e.body, scopeOfBody(lifter, e, scope), "value");
     case "set":
       requireComparable(lifter.set(e, scope));
       return any(e.elements.map((x) => failsIn(x)));
@@ -73,7 +76,7 @@ function encodeFailures(lifter: Lifter, e: Expr, scope: Scope, isAction: boolean
       if (lifter.isOneValue(e) || countedQuorums(lifter, e, scope) !== null) return no;
       // a failure occurs only positively in a query, so a sequence or a function can be chosen
       const quantifier = lifter.vocabulary.hasArithmetic ? "pick" : "some";
-      return quantifierFailures(lifter, [e.binding], e.body, scope, false, quantifier);
+      return lazyBodyFailures(lifter, [e.binding], e.body, scope, "truth", quantifier);
     }
     case "if":
       return any([
@@ -138,7 +141,10 @@ function exceptFailures(lifter: Lifter, e: Extract<Expr, { kind: "except" }>, sc
     const updatedSoFar: Expr = i === 0 ? e.base : { ...e, updates: e.updates.slice(0, i) };
     const old = path.reduce<Expr>((f, argument) => ({ kind: "select", function: f, argument, span }), updatedSoFar);
     const definitionOfAt = { id: at, name: "@", parameters: [], body: old, recursive: false, span };
-    return any([failsIn(old), failsIn({ kind: "let", definitions: [definitionOfAt], body: value, span })]);
+    const newValue: Expr = { kind: "let", definitions: [definitionOfAt], body: value, span };
+    const fails = any([failsIn(old), failsIn(newValue)]);
+    if (fails !== yes) lifter.value(newValue, scope);
+    return fails;
   });
   return any([failsIn(e.base), ...ofUpdates]);
 }
@@ -161,10 +167,27 @@ function quantifierFailures(
   body: Expr,
   scope: Scope,
   isAction = false,
+): Formula {
+  const sets = bindings.map((b) => failures(lifter, b.set, scope));
+  return any([...sets, lifter.bind(bindings, scope, (inner) => failures(lifter, body, inner, isAction))]);
+}
+
+/** Like `quantifierFailures`, for the body of a function or a filter. It also encodes the body, by the method `as`. */
+function lazyBodyFailures(
+  lifter: Lifter,
+  bindings: readonly Binding[],
+  body: Expr,
+  scope: Scope,
+  as: "value" | "truth",
   by: "some" | "pick" = "some",
 ): Formula {
   const sets = bindings.map((b) => failures(lifter, b.set, scope));
-  return any([...sets, lifter.bind(bindings, scope, (inner) => failures(lifter, body, inner, isAction), by)]);
+  const failsAt = (inner: Scope): Formula => {
+    const fails = failures(lifter, body, inner);
+    if (fails !== yes) lifter[as](body, inner);
+    return fails;
+  };
+  return any([...sets, lifter.bind(bindings, scope, failsAt, by)]);
 }
 
 const countsElements = reaches((e) => e.kind === "builtin" && e.operator === "Cardinality");
@@ -189,9 +212,18 @@ function builtinFailures(
     failures(lifter, operand(x), scope, isAction && e.operator === "=>" && i === 1),
   );
   if (e.operator === "\\union") requireComparable(lifter.set(a, scope), lifter.set(b, scope));
+  if (e.operator === "\\intersect" || e.operator === "\\") {
+    const [left, right] = [lifter.set(a, scope), lifter.set(b, scope)];
+    // an infinite set, such as `Seq(S)`, may have no sample
+    if (right.isFinite === true) requireComparable(left, right);
+    else requireComparable(right, left);
+  }
   if (e.operator === "UNION") requireComparable(lifter.set(e, scope));
   if (e.operator === "=>") return any([ofOperands[0], all([lifter.truth(a, scope), ofOperands[1]])]);
-  if (e.operator === "Assert") return any([ofOperands[0], not(lifter.truth(a, scope))]);
+  if (e.operator === "Assert") {
+    lifter.value(b, scope); // TLC evaluates the message even if the condition holds
+    return any([...ofOperands, not(lifter.truth(a, scope))]);
+  }
   const applied = applyArithmetic(lifter, e, scope);
   if (applied !== null) return any([...ofOperands, applied.fails]);
   const isCounting = countsElements(lifter.evaluator.program, e);
