@@ -37,6 +37,15 @@ const systems: readonly (readonly [init: string, next: string, invariant: string
   ["x = Big", r`(\A t \in x..(x + 1) : t >= Big) /\ x' = 0`, "x # 0", "violated"],
   ["x = 0", r`x' = IsFiniteSet({k \in Nat : k < 2})`, "TRUE", "evaluation-error"],
   ["x = {}", "x' = Big..(Big + 1)", "x = {}", "violated"],
+  // an operand of a lazy set or function is not a set
+  ...[
+    r`<<>> \in Seq(x)`,
+    r`<<>> \in [{} -> x]`,
+    r`None \notin [x -> Node]`,
+    r`<<9, 1>> \notin {1} \X x`,
+    r`[a |-> 9, b |-> 1] \notin [a : {1}, b : x]`,
+    r`DOMAIN <<[i \in Nat, j \in x |-> 0]>> = {1}`,
+  ].map((claim) => ["x = 0", "x' = x + 1", `x = 1 => ${claim}`, "evaluation-error"] as const),
   [
     r`x = [p \in All |-> FALSE]`,
     r`\E p \in All : x' = [x EXCEPT ![p] = TRUE]`,

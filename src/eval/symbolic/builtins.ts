@@ -6,7 +6,7 @@ import { alternativesOf } from "./alternatives.ts";
 import { addBags, bagCardinality, bagOfAll, bagToSet, bagUnion, copiesIn, setToBag, subtractBags } from "./bags.ts";
 import { cardinality } from "./cardinality.ts";
 import { type Context, type Failure, Unsupported, fail } from "./context.ts";
-import { evaluate, truth } from "./evaluate.ts";
+import { evaluate, evaluateSet, truth } from "./evaluate.ts";
 import { elementsOf, setOfCells } from "./expand.ts";
 import { foldSet } from "./fold-set.ts";
 import { domainOf, functionOf, override } from "./functions.ts";
@@ -19,7 +19,7 @@ import { isInteger, partsOf } from "./parts.ts";
 import { permutations } from "./permutations.ts";
 import { listed, listedInside } from "./pointwise.ts";
 import * as sequences from "./sequences.ts";
-import { difference, intersection, requireSet, union, unionOfCells, unionOfSets } from "./sets.ts";
+import { difference, intersection, union, unionOfCells, unionOfSets } from "./sets.ts";
 import { joinText, lengthOfText, onTextOr, subText, tailOfText } from "./strings.ts";
 import type { Sym } from "./sym.ts";
 import { lazyFunctions } from "../../core/ir/lazy-functions.ts";
@@ -32,17 +32,13 @@ export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: R
   "\\union": binary(union),
   "\\intersect": binary(intersection),
   "\\": binary(difference),
-  SUBSET: unary((cx, base, span) => {
-    requireSet(cx, base, span);
-    return onParts(cx, [base], (_, [set]) => cx.m.lazy({ kind: "powerset", base: set }));
-  }),
+  SUBSET: (cx, e) => onParts(cx, setOperands(cx, e), (_, [base]) => cx.m.lazy({ kind: "powerset", base })),
   UNION: bigUnion,
   DOMAIN: unary(domainOf),
   BOOLEAN: ({ m }) => m.set([false, true].map((value) => ({ guard: TRUE, value: m.ground(value) }))),
   STRING: ({ m }, { suffix }) => m.lazy({ kind: "strings", suffix }),
-  "->": binary((cx, from, to) =>
-    onParts(cx, [from, to], (_, [domain, range]) => cx.m.lazy({ kind: "functions", domain, range })),
-  ),
+  "->": (cx, e) =>
+    onParts(cx, setOperands(cx, e), (_, [domain, range]) => cx.m.lazy({ kind: "functions", domain, range })),
   "+": calculated("+"),
   "-": calculated("-"),
   "*": calculated("*"),
@@ -56,7 +52,7 @@ export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: R
   Real: ({ m }) => m.lazy({ kind: "reals" }),
   "/": unsupported,
   Infinity: unsupported,
-  Seq: unary(({ m }, base) => m.lazy({ kind: "sequences", base })),
+  Seq: (cx, e) => cx.m.lazy({ kind: "sequences", base: setOperands(cx, e)[0] }),
   Len: unary(either(lengthOfText, sequences.length)),
   "\\o": numberedOr(binary(concatenation)),
   Append: binary(sequences.append),
@@ -102,6 +98,10 @@ export const operators: { readonly [N in Exclude<BuiltinName, PredicateName>]: R
     throw new Unsupported(`the operator ${name.kind === "ground" ? String(name.value) : ""} is not supported`, span);
   }),
 };
+
+function setOperands(cx: Context, e: BuiltinExpr): readonly Sym[] {
+  return e.arguments.map((_, i) => evaluateSet(cx, operand(e, i)));
+}
 
 function unsupported(_: Context, e: BuiltinExpr): never {
   throw new Unsupported(`'${e.operator}' is not supported by the symbolic engines (try talus explore)`, e.span);

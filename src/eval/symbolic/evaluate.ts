@@ -25,6 +25,7 @@ import { onParts } from "./on-parts.ts";
 import { partsOf } from "./parts.ts";
 import { predicates } from "./predicates.ts";
 import { evaluateQuantifier } from "./quantifier.ts";
+import { requireSet } from "./sets.ts";
 import type { Guarded, Sym } from "./sym.ts";
 import { applyDefinition } from "./apply-definition.ts";
 import { applyLocal, readLocal, readReplaced, readVariable } from "./names.ts";
@@ -122,7 +123,7 @@ function valueOf(cx: Context, e: Expr): Sym {
         m.lazy({ kind: "records", fields: sets.map((set, i) => ({ name: e.fields[i].name, set })) });
       return onParts(
         cx,
-        e.fields.map((f) => evaluate(cx, f.value)),
+        e.fields.map((f) => evaluateSet(cx, f.value)),
         (_, sets) => named(sets),
       );
     }
@@ -134,7 +135,7 @@ function valueOf(cx: Context, e: Expr): Sym {
     case "product":
       return onParts(
         cx,
-        e.factors.map((f) => evaluate(cx, f)),
+        e.factors.map((f) => evaluateSet(cx, f)),
         (_, factors) => m.lazy({ kind: "product", factors }),
       );
     case "select":
@@ -155,6 +156,14 @@ function valueOf(cx: Context, e: Expr): Sym {
     default:
       return absurd(e);
   }
+}
+
+/** Evaluates an operand of a lazy set or function. A value that is not a set is a failure, even if no later operator
+ *  uses the operand. */
+export function evaluateSet(cx: Context, e: Expr): Sym {
+  const value = evaluate(cx, e);
+  requireSet(cx, value, e.span);
+  return value;
 }
 
 /** The condition under which `e` is TRUE; a value that is not a boolean is a failure. */

@@ -18,7 +18,7 @@ import {
 } from "./context.ts";
 import { type LazyFunction, bind } from "./environment.ts";
 import { bindVariable, forEachBinding, keyOf } from "./bindings.ts";
-import { evaluate } from "./evaluate.ts";
+import { evaluate, evaluateSet } from "./evaluate.ts";
 import { compute, used } from "./names.ts";
 import { apply, functionOf } from "./functions.ts";
 import { pointwise } from "./pointwise.ts";
@@ -30,7 +30,7 @@ import { isWideDomain } from "./total-functions.ts";
 
 /** Returns the function that `e` constructs, with only its domain evaluated. */
 export function lazyFunction(cx: Context, e: Extract<Expr, { kind: "function" }>): LazyFunction {
-  const domains = e.bindings.map((binding) => evaluate(cx, binding.set));
+  const domains = e.bindings.map((binding) => evaluateSet(cx, binding.set));
   const made: LazyFunction = {
     kind: "lazy-function",
     expr: e,
