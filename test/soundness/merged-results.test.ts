@@ -121,3 +121,8 @@ test("an invariant stays proved when `prove` finds a lasso", async () => {
   const statuses = Object.fromEntries(obligations.map(({ name, result }) => [name, result.status]));
   expect(statuses).toMatchObject({ P: "proved", L: "violated" });
 });
+
+test("a split induction reports a false ASSUME", async () => {
+  const model = counterModel("ASSUME 1 = 2\nNext == x' = x\nInv == x \\in {0}", "INIT Init NEXT Next");
+  expect((await splitAndMerge(model, { candidate: ["Inv"], parts: 2 })).verdict.kind).toBe("assumption");
+});

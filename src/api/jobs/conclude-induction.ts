@@ -2,6 +2,7 @@ import type { Checked } from "../../answer/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { inductionOf } from "./job.ts";
 import { type Answered, joinAnswers } from "./join-answers.ts";
+import type { Decided } from "../induct.ts";
 import type { Options } from "../options.ts";
 
 /** Returns the answer of `induct` for the obligations that these jobs have decided; null if no job has an answer. It
@@ -14,13 +15,12 @@ export async function concludeInduction(
 ): Promise<Checked | null> {
   const [{ job }] = jobs;
   const { solver, stats, details } = joinAnswers(jobs);
-  if (details.induction === undefined) return null;
+  const induct = async (decided?: Decided): Promise<Checked> =>
+    (await import("../induct.ts")).induct(model, { ...options, ...inductionOf(job.options), decided });
+  // a job stops at a false ASSUME before it lists any obligation, and so does `induct`
+  if (details.induction === undefined)
+    return jobs.some(({ answer }) => answer.verdict.kind === "assumption") ? induct() : null;
   const { obligations, empty } = details.induction; // `empty` has the vacuity warnings
   const counts = { solverSeconds: stats.solverSeconds, terms: stats.terms };
-  const { induct } = await import("../induct.ts");
-  return induct(model, {
-    ...options,
-    ...inductionOf(job.options),
-    decided: { obligations, empty, stats: counts, solver: solver ?? "none" },
-  });
+  return induct({ obligations, empty, stats: counts, solver: solver ?? "none" });
 }
