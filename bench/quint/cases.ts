@@ -8,7 +8,7 @@ export interface QuintCase {
 }
 
 const distributed = "examples/classic/distributed";
-const words = (line: string): readonly string[] =>
+export const words = (line: string): readonly string[] =>
   (line.match(/"[^"]*"|\S+/g) ?? []).map((one) => one.replaceAll('"', ""));
 
 /** Returns the state machines of Quint's table of examples, with the arguments of the script that makes the table. */
