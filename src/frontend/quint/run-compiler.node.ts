@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { type Leftover, noteLeftover } from "../../base/leftover.ts";
@@ -9,6 +9,7 @@ import { parseJson } from "../../core/outside/parse-json.ts";
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
 import { cacheEntry, type CompilerOutput } from "./compiler-cache.node.ts";
+import { compilerHook } from "./compiler-hook.ts";
 
 /** Returns the type-checked, unflattened modules of a file: from the cache, or else from this command of the `quint` on
  *  the PATH, after a call of `onStart`. Rejects with E790 if Quint cannot run, and with E290 if it reports errors. */
@@ -24,17 +25,15 @@ export async function runCompiler(
   onStart();
   const folder = mkdtempSync(join(tmpdir(), "talus-quint-"));
   const startedAt = statSync(folder).ctimeMs;
-  const [compiled, sourceMap] = [join(folder, "compiled"), join(folder, "map")];
+  const [compiled, sourceMap, hook] = ["compiled", "map", "hook.cjs"].map((name) => join(folder, name));
   // a leftover is registered so that it is also cleaned up if the run is cut short
   const leftover: Leftover = { kind: "directory", path: folder };
   noteLeftover(leftover, true);
   try {
-    // Only `parse` writes locations, and it infers no types. Both end before the folder is removed.
-    const results = await Promise.allSettled([
-      run(["parse", resolve(path), `--source-map=${sourceMap}`]),
-      run([...words, `--out=${compiled}`], compiled),
-    ]);
-    for (const result of results) if (result.status === "rejected") throw result.reason;
+    writeFileSync(hook, compilerHook);
+    const options = `${process.env.NODE_OPTIONS ?? ""} --require ${JSON.stringify(hook)}`;
+    await run([...words, `--out=${compiled}`], compiled, { ...process.env, NODE_OPTIONS: options });
+    if (!existsSync(sourceMap)) await run(["parse", resolve(path), `--source-map=${sourceMap}`]);
     const output = { compiled: trimmed(compiled), sourceMap: JSON.parse(readFileSync(sourceMap, "utf8")) };
     entry?.write(output, startedAt);
     return output;
@@ -44,8 +43,7 @@ export async function runCompiler(
   }
 }
 
-/** Reads the compiler's output without the parts that the translation does not use. They are most of it: the table
- *  repeats a whole definition for each of its uses. */
+/** Reads the compiler's output without the parts that the translation does not use. */
 function trimmed(path: string): string {
   // long integers stay text, behind a mark that no Quint string can hold
   const json = parseJson(readFileSync(path, "utf8"), (digits) => `"${digits}`);
@@ -80,9 +78,9 @@ function errorsIn(path: string | undefined): string {
 }
 
 /** Runs `quint` with these arguments. `out` is the file of its `--out`, which then has its errors. */
-function run(words: readonly string[], out?: string): Promise<void> {
+function run(words: readonly string[], out?: string, env?: NodeJS.ProcessEnv): Promise<void> {
   const { program, args, shell } = commandLine("quint", words);
-  const child = spawn(program, args, { shell, stdio: ["ignore", "ignore", "pipe"], ...treeOptions() });
+  const child = spawn(program, args, { shell, env, stdio: ["ignore", "ignore", "pipe"], ...treeOptions() });
   const leftover: Leftover | null = child.pid === undefined ? null : { kind: "processes", group: child.pid };
   if (leftover !== null) noteLeftover(leftover, true);
   let errors = "";

@@ -1,10 +1,12 @@
 // The cache of Quint's compiler, with a stand-in for Quint that writes a fixed spec.
-import { chmodSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { chmodSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
 import { runCompiler } from "../../../src/frontend/quint/run-compiler.node.ts";
 import { talus } from "../../apps/cli/talus.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
+import { findProgram } from "../../../src/base/platform.node.ts";
+import { hasQuint } from "./quint.ts";
 
 const manifest = (version: string): string => JSON.stringify({ name: "@informalsystems/quint", version });
 
@@ -64,4 +66,16 @@ test.runIf(isPosix)("a run shows that it waits for the compiler, and names it if
   const settings = { directory: folder, environment, interruptAt: "compiling main.qnt with Quint" };
   const { code, stdout } = await talus.run(["check", "main.qnt"], {}, settings);
   expect([code, stdout]).toEqual([20, expect.stringContaining("Quint's compiler had not finished")]);
+});
+
+test.runIf(isPosix && hasQuint)("the real compiler is started once, and gives the locations too", async () => {
+  const folder = temporaryFolder({
+    "m.qnt": "module m { val a = 1 }",
+    quint: `#!/bin/sh\necho "$1" >> "$0.log"\nexec "${findProgram("quint")}" "$@"\n`,
+  });
+  chmodSync(join(folder, "quint"), 0o755);
+  vi.stubEnv("PATH", folder + delimiter + process.env.PATH);
+  const { sourceMap } = await runCompiler(join(folder, "m.qnt"), ["typecheck"], () => {});
+  expect(Object.values(sourceMap.sourceIndex)).toEqual([join(folder, "m.qnt")]);
+  expect(readFileSync(join(folder, "quint.log"), "utf8")).toBe("typecheck\n");
 });

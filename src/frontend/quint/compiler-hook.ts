@@ -1,0 +1,26 @@
+/**
+ * A CommonJS script that Node loads before Quint's command line. Only `quint parse` has an option to write locations,
+ * and it infers no types; but all commands share its code, which the script tells to write `map` beside the script. It
+ * also drops what the translation does not read: the table repeats a whole definition for each of its uses.
+ *
+ * It does nothing in any other program, or in a Quint that is built differently. `runCompiler` then sees no locations,
+ * and asks `quint parse`.
+ */
+export const compilerHook = `
+const { realpathSync } = require("node:fs");
+const { join } = require("node:path");
+try {
+  const commands = require(join(realpathSync(process.argv[1]), "../cliCommands.js"));
+  const { load, outputResult } = commands;
+  const slim = ([id, item]) => [id, { id: item.id, type: item.type }];
+  if (typeof load === "function" && typeof outputResult === "function") {
+    commands.load = (args) => load({ ...args, sourceMap: join(__dirname, "map") });
+    commands.outputResult = (result) => {
+      const stage = result.value?.stage?.args === undefined ? result.value : result.value.stage;
+      if (stage?.table instanceof Map) stage.table = new Map([...stage.table].map(slim));
+      delete stage?.effects;
+      return outputResult(result);
+    };
+  }
+} catch {}
+`;
