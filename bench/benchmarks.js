@@ -7,7 +7,7 @@ export const benchmarks = {
   speed: { about: "time beside an earlier release, Apalache and TLC" },
   deep: { about: "guided search and chained layers for deep bugs" },
   integers: { about: "bounded search over wide integers, beside Apalache" },
-  quint: { about: "verdicts on Quint's examples and tests, and wall time beside Apalache" },
+  quint: { about: "verdicts on Quint's examples and on public projects, and wall time beside Apalache" },
   generate: { about: "accountable safety of Ethereum's 3SF, with Gen" },
   prove: { about: "proofs of the TLA+ Examples" },
   protocols: { about: "proofs of the protocols of Endive or Recomp-Verify" },

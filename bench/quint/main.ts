@@ -1,14 +1,16 @@
-// quint: Talus on the specs of a checkout of informalsystems/quint, with `quint` on the PATH. Output: Markdown.
+// quint: Talus on the specs of a checkout of informalsystems/quint, or of other projects, with `quint` on the PATH.
+// Output: Markdown.
 // `speed` gives both checkers the output of `quint compile`, which is what `quint verify` sends to Apalache.
-import { mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Command, outputOf, runProcess } from "../run-process.ts";
 import { exampleCases, protocols, type QuintCase, verificationCases } from "./cases.ts";
+import { projectCases, repositories } from "./projects.ts";
 
 const usage =
-  "usage: node bench/run.js quint examples|verification|speed CHECKOUT [--apalache FILE] [--only REGEX] [--limit SECONDS]";
+  "usage: node bench/run.js quint examples|verification|speed|projects CHECKOUT [--apalache FILE] [--only REGEX] [--limit SECONDS]";
 
 interface Setting {
   readonly talus: Command;
@@ -23,7 +25,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   const options = { apalache: text, only: text, limit: text };
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const [part, checkout] = positionals;
-  if (checkout === undefined || !["examples", "verification", "speed"].includes(part)) {
+  if (checkout === undefined || !["examples", "verification", "speed", "projects"].includes(part)) {
     console.log(usage);
     return 64;
   }
@@ -33,6 +35,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     limit: Number(values.limit ?? 120),
     isChosen: (one) => new RegExp(values.only ?? "").test(one.args.join(" ")),
   };
+  if (part === "projects") return projects({ ...setting, limit: Number(values.limit ?? 60) });
   if (part === "speed") return speed(setting, values.apalache && resolve(values.apalache));
   return verdicts(part === "examples" ? exampleCases(checkout) : verificationCases, setting);
 }
@@ -49,6 +52,32 @@ async function verdicts(all: readonly QuintCase[], { talus, checkout, limit, isC
     const answer = (/^error E.*(?:\n.*)?/m.exec(stderr)?.[0] ?? stdout.split("\n")[0]).replaceAll(/\s+/g, " ");
     if (isAnswered) answered++;
     console.log(`| \`${args.join(" ")}\` | ${isAnswered ? exit : `**${exit}**`} | ${answer} |`);
+  }
+  console.log(`\n${answered} of ${cases.length} are answered.`);
+  return answered === cases.length ? 0 : 1;
+}
+
+/** `checkout` has a folder for each repository. The limit is on processor seconds, after compilation. */
+async function projects({ talus, checkout, limit, isChosen }: Setting): Promise<number> {
+  const missing = Object.entries(repositories).filter(([name]) => !existsSync(join(checkout, basename(name))));
+  for (const [name, commit] of missing) console.log(`${checkout} needs a checkout of ${name} at ${commit}.`);
+  if (missing.length > 0) return 64;
+  const cases = projectCases.filter(isChosen);
+  let answered = 0;
+  console.log("| command | exit code | compiler | Talus | answer |\n|---|---:|---:|---:|---|");
+  for (const { args, exits } of cases) {
+    // this run fills the compiler's cache, and then finds no such module
+    const compiler = await runProcess([...talus, "check", args[1], "--main=_"], { cwd: checkout });
+    const run = await runProcess([...talus, ...args, "--quiet", "--workers=1"], {
+      cwd: checkout,
+      isOver: ({ cpuSeconds, seconds }) => (cpuSeconds ?? seconds) > limit,
+      isGentle: true,
+    });
+    const isAnswered = !run.isStopped && run.exit !== null && exits.includes(run.exit);
+    if (isAnswered) answered++;
+    const times = [compiler, run].map(({ cpuSeconds, seconds }) => `${(cpuSeconds ?? seconds).toFixed(1)} s`);
+    const exit = isAnswered ? run.exit : `**${run.exit}**`;
+    console.log(`| \`${args.join(" ")}\` | ${exit} | ${times.join(" | ")} | ${run.stdout.split("\n")[0]} |`);
   }
   console.log(`\n${answered} of ${cases.length} are answered.`);
   return answered === cases.length ? 0 : 1;
