@@ -17,6 +17,8 @@ import { serveSupervisor } from "../../runtime/serve-supervisor.node.ts";
 import { withBothTexts } from "../with-both-texts.ts";
 import { isInDoubt } from "../../frontend/model/in-doubt.ts";
 import type { Options } from "../options.ts";
+import { readSpec } from "../read-spec.ts";
+import { isQuintSpec } from "../../base/path.ts";
 
 serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) => {
   const host = diskHost();
@@ -24,7 +26,9 @@ serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) 
   for (const [name, value] of host.environment ?? []) environment.set(name, value);
   const read = (options: Partial<ModelRequest>): Model =>
     readModel({ ...caseRequest.request, ...options }, { ...host, environment });
-  const model = read({});
+  const { model } = await readSpec(caseRequest.request, { ...host, environment });
+  // Its result depends on Quint's version and on files that only the compiler reads, so it is not cached.
+  const isQuint = isQuintSpec(caseRequest.request.spec);
   const { earlier, recorded, timeoutSeconds, memoryMegabytes } = caseRequest;
   const certificate = isInDoubt(model) ? null : (earlier?.certificate ?? null); // it is about one of two texts
   if (certificate !== null && (await proveAgain(model, certificate, { timeoutSeconds }))) return "confirmed";
@@ -46,11 +50,15 @@ serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) 
   };
   emit({ ...run, inputs: null }); // counting the states may still run out of time
   let found = await withSize(run.found, answer);
-  if (recorded !== null && needsRecount(found, recorded)) {
+  if (recorded !== null && !isQuint && needsRecount(found, recorded)) {
     const budget = new Budget({ timeoutSeconds, memoryBytes: memoryMegabytes * 2 ** 20 });
     found = { ...found, recount: await recount(read, recorded, budget) };
   }
-  return { ...run, found, inputs: found.recount?.result === "unfinished" ? null : inputsOf(model.texts, environment) };
+  return {
+    ...run,
+    found,
+    inputs: isQuint || found.recount?.result === "unfinished" ? null : inputsOf(model.texts, environment),
+  };
 });
 
 function runOneEngine(

@@ -4,7 +4,7 @@ import { type Catalogue, diagnosticsOf } from "../../core/diagnostic/diagnostic.
 export const suiteCatalogue = {
   E740: {
     text: (p: { paths: readonly string[] }) => `there is no model in ${p.paths.join(", ")}`,
-    hint: "a model is a configuration, X.cfg or X_Small.cfg, beside a module X.tla",
+    hint: "a model is a configuration, X.cfg or X_Small.cfg, beside a module X.tla, or a .qnt file that talus.json or the command names",
   },
   E741: { text: (p: { reason: string }) => `this file is not JSON: ${p.reason}` },
   E742: { text: (p: { field: string; words: string }) => `'${p.field}' must be ${p.words}` },

@@ -6,6 +6,14 @@ import { type FoundVerdict, foundVerdicts } from "./found.ts";
 export interface Expectation {
   /** The root module, relative to `talus.json`. Default: the module that the configuration is named after. */
   readonly spec?: string;
+  /** For a Quint model: `--main`, `--init`, `--next`, `--inv`, `--temporal`, `--const` and `--check-deadlock`. */
+  readonly main?: string;
+  readonly init?: string;
+  readonly next?: string;
+  readonly invariants?: readonly string[];
+  readonly properties?: readonly string[];
+  readonly constants?: readonly string[];
+  readonly deadlock?: boolean;
   /** Default "explore". */
   readonly engine?: EngineName;
   /** The bound of the engine "bounded", or the length of a walk for "walks". */
@@ -69,6 +77,13 @@ const oneOf = (choices: readonly string[]): FieldKind => ({
 /** The fields of an expectation, in the order in which they are written. */
 export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   spec: text,
+  main: text,
+  init: text,
+  next: text,
+  invariants: texts,
+  properties: texts,
+  constants: texts,
+  deadlock: flag,
   engine: oneOf(engineNames),
   length: count,
   walks: count,

@@ -10,10 +10,11 @@ import { canonical, contains, filesBelow, folderOf, foldersAround, kindOf } from
 import { leftOut, leftOutFolders, originalOf } from "./left-out.ts";
 import { expectationFile, type Expectations, readExpectations } from "./read-expectations.ts";
 import { readManifest } from "./read-manifest.ts";
+import { fileOf, quintSpecOf } from "./quint-model.ts";
 
 /** A model of the suite. */
 export interface Case {
-  /** Path of its configuration. */
+  /** Path of its configuration, or the name of a Quint model. */
   readonly config: string;
   /** Path of its root module; null if no module fits the name of the configuration. */
   readonly spec: string | null;
@@ -40,7 +41,7 @@ export interface FoundCases {
  *  configurations are models; elsewhere, all are. Raises E740 to E746. */
 export function findCases(paths: readonly string[], host: FileHost): FoundCases {
   const given = paths.map((path) => canonical(path.replaceAll("\\", "/"), !paths.every(isAbsolute)));
-  const missing = given.filter((path) => kindOf(path) === null);
+  const missing = given.filter((path) => kindOf(fileOf(path)) === null);
   const sources = new Map<string, string>();
   const nothing = { cases: [], expectations: [], sources, warnings: [] };
   if (missing.length > 0)
@@ -62,8 +63,14 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
   const { cases, diagnostics } = mergeCases(expectations, files, named("manifest.json"), read);
   const isSelected = ({ config, spec }: Pick<Case, "config" | "spec">): boolean =>
     given.some((path) => path === spec || contains(path, config));
-  const selected = cases.filter(isSelected).sort((a, b) => (a.config < b.config ? -1 : 1));
+  // a Quint file may be a library, so without an entry it is a model only if it is named
+  const unlisted = [...new Set(given)]
+    .filter((path) => quintSpecOf(path) === path && !cases.some(({ spec }) => spec === path))
+    .map((path): Case => ({ config: path, spec: path, expected: null, span: null, seconds: null }));
+  const selected = [...cases, ...unlisted].filter(isSelected).sort((a, b) => (a.config < b.config ? -1 : 1));
   const found = [...readings.flatMap((reading) => reading.diagnostics), ...diagnostics];
+  const unknownLabels = given.filter((path) => fileOf(path) !== path && !cases.some(({ config }) => config === path));
+  if (unknownLabels.length > 0) found.push(suiteDiagnostic("E740", { paths: unknownLabels }, noSpan));
   if (selected.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
   const configs = selected.map(({ config }) => config);
   const copies = new Map(
@@ -121,7 +128,7 @@ function mergeCases(
         );
       const spec =
         expected.spec === undefined
-          ? moduleOf(config, new Set(filesBelow(folderOf(config), { deep: false })))
+          ? (quintSpecOf(config) ?? moduleOf(config, new Set(filesBelow(folderOf(config), { deep: false }))))
           : canonical(posix.join(folderOf(path), expected.spec));
       cases.set(config, { config, spec, expected, span, seconds: null });
     }

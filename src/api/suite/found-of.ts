@@ -8,6 +8,7 @@ import { valueFlowCatalogue } from "../../frontend/value-flow/catalogue.ts";
 import { checkedLines } from "./checked-lines.ts";
 import { countReachable } from "./count-reachable.ts";
 import { type Found, foundVerdicts, type Place, vacuities } from "./found.ts";
+import { quintCatalogue } from "../../frontend/quint/catalogue.ts";
 
 /** Reduces the answer for one model of `talus test` to a `Found`, which is cached and compared with the expectation. */
 export function foundOf(answer: Checked): Found {
@@ -41,6 +42,9 @@ export function foundOf(answer: Checked): Found {
     vacuous: vacuitiesIn(answer.warnings),
     impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue),
     plusCalWarnings: answer.warnings.filter(({ code }) => plusCalCodes.has(code)),
+    ...(model.quint === undefined
+      ? {}
+      : { quintWarnings: answer.warnings.filter(({ code }) => code in quintCatalogue) }),
     headline: headline(verdict),
     text: textOf(answer),
     isCut: verdict.kind === "unknown" && (verdict.reason !== "incomplete" || details.walks !== undefined),

@@ -23,6 +23,8 @@ export interface Found {
   readonly impossibleTests?: readonly Diagnostic[];
   /** Warnings about which PlusCal text was checked, and about names that the translation changes. */
   readonly plusCalWarnings?: readonly Diagnostic[];
+  /** Warnings that Quint's own tools may give another result. */
+  readonly quintWarnings?: readonly Diagnostic[];
   /** The size of a model without an error whose `states` are not known. */
   readonly reachable?: Reachable;
   /** The definitions that bound such a model, as lines of `boundLines`. */

@@ -1,6 +1,7 @@
 import type { Suite } from "./suite.ts";
 import { countsText, failsRun, resultWords } from "./suite-text.ts";
 import { escapeGithubCommand, escapeMarkdown } from "../../base/escape.ts";
+import { fileOf } from "./quint-model.ts";
 
 /** Returns GitHub workflow commands that annotate each difference at its source line. */
 export function githubAnnotations({ models }: Suite): string {
@@ -9,7 +10,7 @@ export function githubAnnotations({ models }: Suite): string {
     .filter(failsRun)
     .flatMap(({ config, differences }) =>
       differences.map(({ message, place }) => {
-        const { file, line } = place ?? { file: config, line: 1 };
+        const { file, line } = place ?? { file: fileOf(config), line: 1 };
         const properties = `file=${property(file)},line=${line},title=${property(config)}`;
         return `::error ${properties}::${escapeGithubCommand(message, "message")}\n`;
       }),

@@ -1,6 +1,7 @@
 import { version } from "../report/index.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { escapeXml } from "../../base/escape.ts";
+import { fileOf } from "./quint-model.ts";
 
 /** Renders the suite as JUnit XML: a test suite for each folder, and a test case for each model. */
 export function junitXml({ models }: Suite): string {
@@ -34,7 +35,7 @@ const folderName = ({ config }: Tested): string => config.replace(/\/?[^/]*$/, "
 function testCase(model: Tested): string {
   const { config, status, found, differences, seconds } = model;
   const name = config.replace(/^.*\//, "");
-  const identity = `classname="${escapeXml(folderName(model))}" name="${escapeXml(name)}" file="${escapeXml(config)}"`;
+  const identity = `classname="${escapeXml(folderName(model))}" name="${escapeXml(name)}" file="${escapeXml(fileOf(config))}"`;
   const head = `    <testcase ${identity} time="${seconds.toFixed(3)}"`;
   const messages = differences.map(({ message }) => message);
   const body = escapeXml([...messages, found.text].filter((text) => text !== "").join("\n"));

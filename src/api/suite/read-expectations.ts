@@ -6,6 +6,7 @@ import { suiteDiagnostic } from "./catalogue.ts";
 import { contradictionIn, type Expectation, fields } from "./expectation.ts";
 import { canonical, folderOf } from "./find-files.ts";
 import { unsupportedFormat } from "../../base/stored-formats.ts";
+import { quintFields, quintSpecOf } from "./quint-model.ts";
 
 /** Name of the files that hold expectations. */
 export const expectationFile = "talus.json";
@@ -77,8 +78,17 @@ function validateEntry(name: string, entry: unknown, span: Span): readonly Diagn
     if (kind === undefined) return [suiteDiagnostic("E743", { field, known: [...kinds.keys()] }, span)];
     return kind.accepts(value) ? [] : [suiteDiagnostic("E742", { field, words: kind.words }, span)];
   });
-  const reason = errors.length === 0 ? contradictionIn(entry as Expectation) : null; // validated above
+  if (errors.length > 0) return errors;
+  const reason = misplacedField(name, entry) ?? contradictionIn(entry as Expectation); // validated above
   return reason === null ? errors : [suiteDiagnostic("E744", { reason }, span)];
+}
+
+/** Returns why a field does not apply to the language of the model; null if all do. */
+function misplacedField(name: string, entry: object): string | null {
+  if (quintSpecOf(name) !== null)
+    return "spec" in entry ? "a Quint model is named after its spec, and has no 'spec'" : null;
+  const field = quintFields.find((one) => one in entry);
+  return field === undefined ? null : `'${field}' is only for a Quint model, whose name is FILE.qnt or FILE.qnt#LABEL`;
 }
 
 /** Returns the locations at which `name` occurs as an object key. */

@@ -6,6 +6,7 @@ import type { Found } from "./found.ts";
 import { expectationFile, isObject } from "./read-expectations.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { formatVersions } from "../../base/stored-formats.ts";
+import { quintFields } from "./quint-model.ts";
 
 /** A `talus.json`, updated with the results of a run. */
 export interface RecordedFile {
@@ -63,6 +64,7 @@ function recordOf({ spec, span, expected, engine, found }: Tested, path: string)
   const entry: Expectation = {
     spec: isFromManifest ? posix.relative(folderOf(path), spec) : expected?.spec,
     engine: engine === "explore" ? undefined : engine,
+    ...Object.fromEntries(quintFields.map((field) => [field, expected?.[field]])),
     ...{ length, walks, timeout, partial, skip, note },
     ...expectationOf(found),
   };

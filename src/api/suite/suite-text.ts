@@ -1,8 +1,9 @@
 import { plural } from "../../base/format-count.ts";
-import { commandLine, type GivenOption } from "../report/index.ts";
+import { commandLine, type GivenOption, optionsOfRequest } from "../report/index.ts";
 import { type Paint, paintFor } from "../../core/diagnostic/index.ts";
 import type { Found } from "./found.ts";
 import type { Suite, Tested } from "./suite.ts";
+import { requestOf } from "./quint-model.ts";
 
 /** Rendering options. `brief` omits the models that passed or were skipped. */
 export interface SuiteTextOptions {
@@ -86,7 +87,13 @@ function hintsFor({ config, spec, engine, expected, found, status }: Tested): re
   if (spec === null) return [];
   const length: readonly GivenOption[] =
     expected?.length === undefined || engine === "explore" ? [] : [["length", String(expected.length)]];
-  const options: readonly GivenOption[] = [["config", config], ...length];
+  const { main, deadlock, ...request } = requestOf(spec, config, expected);
+  const options: readonly GivenOption[] = [
+    ...(main === undefined ? [] : [["main", main] as const]),
+    ...optionsOfRequest(request),
+    ...(deadlock === true ? [["check-deadlock", null] as const] : []),
+    ...length,
+  ];
   const rerun = {
     explore: commandLine("explore", [spec], options),
     bounded: commandLine("check", [spec], [...options, ["engine", "bounded"]]),

@@ -16,6 +16,7 @@ import { warningsOf } from "./warnings-of.ts";
 import { stopwatch } from "../../runtime/clock.ts";
 import { megabytesOfProcess, processesWithin } from "../../runtime/memory.node.ts";
 import type { Options } from "../options.ts";
+import { fileOf, requestOf } from "./quint-model.ts";
 
 /** `workers` models are checked in parallel. `timeoutSeconds` (default 60) applies to each model whose entry has no
  *  limit. */
@@ -81,7 +82,11 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
   };
   await Promise.all(Array.from({ length: workers }, runQueue));
   // These warnings quote the spec, so its text has to be among the sources.
-  const quoting = tested.flatMap(({ found }) => [...(found.impossibleTests ?? []), ...(found.plusCalWarnings ?? [])]);
+  const quoting = tested.flatMap(({ found }) => [
+    ...(found.impossibleTests ?? []),
+    ...(found.plusCalWarnings ?? []),
+    ...(found.quintWarnings ?? []),
+  ]);
   const warned = new Set(quoting.flatMap(filesOfDiagnostic));
   const sources = new Map([...[...warned].map((file) => [file, host.read(file) ?? ""] as const), ...files.sources]);
   return { ...files, sources, models: tested.sort((a, b) => (a.config < b.config ? -1 : 1)) };
@@ -89,10 +94,10 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
 
 /** Builds the worker's request; null if the model is skipped, or its module or configuration is missing. */
 function requestFor({ config, spec, expected }: Case, options: TestOptions, workers: number): CaseRequest | null {
-  if (spec === null || expected?.skip !== undefined || kindOf(config) === null) return null;
+  if (spec === null || expected?.skip !== undefined || kindOf(fileOf(config)) === null) return null;
   const { libraries = [], pluscal, timeoutSeconds = 60, memoryMegabytes } = options;
   return {
-    request: { spec, config, libraries, pluscal },
+    request: { ...requestOf(spec, config, expected), libraries, pluscal },
     engine: expected === null ? null : (expected.engine ?? "explore"),
     length: expected?.length ?? null,
     walks: expected?.walks ?? null,
@@ -108,13 +113,17 @@ function withoutRun(testCase: Case): Tested {
   const skip = testCase.expected?.skip;
   const why =
     skip ??
-    (kindOf(testCase.config) === null
+    (kindOf(fileOf(testCase.config)) === null
       ? "There is no such file. If that is intended, remove its entry from talus.json."
       : 'No module matches the name of this configuration: name one as "spec" in talus.json.');
   const found = nothingFound(why, false);
   const common = { ...testCase, found, engine: "explore", seconds: 0, isKnown: false } as const;
   return skip === undefined
-    ? { ...common, status: "failed", differences: [{ message: why, place: { file: testCase.config, line: 1 } }] }
+    ? {
+        ...common,
+        status: "failed",
+        differences: [{ message: why, place: { file: fileOf(testCase.config), line: 1 } }],
+      }
     : { ...common, status: "skipped", differences: [] };
 }
 

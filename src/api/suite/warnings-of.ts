@@ -30,6 +30,7 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
   return [
     ...(found.impossibleTests ?? []),
     ...(found.plusCalWarnings ?? []),
+    ...(found.quintWarnings ?? []),
     ...newlyVacuous(expected ?? {}, found).map((reason) => suiteDiagnostic("W741", { model, reason }, at)),
     ...(checked !== undefined && lacksSize ? [suiteDiagnostic("W742", { model }, at)] : []),
     ...(recountOf(found, recordedCount(expected ?? {})) === "met" ? [suiteDiagnostic("W744", { model }, at)] : []),
