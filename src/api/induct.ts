@@ -308,7 +308,8 @@ async function missingTypes(
 ): Promise<readonly string[]> {
   const { lowered } = model;
   const untyped = untypedVariables(problem.program, candidate).map((v) => v.id);
-  if (untyped.length === 0 || lowered === null) return [];
+  // the conjuncts are TLA+, which a Quint spec cannot take
+  if (untyped.length === 0 || lowered === null || model.quint !== undefined) return [];
   const budget = run.budget.child({ workSeconds: tuning.budgets.types });
   const isOver = (): boolean => budget.spent() !== null;
   const finite = hasWideIntegers(problem) ? [] : await typeConjuncts(problem, untyped, lowered.names, isOver);

@@ -20,6 +20,7 @@ import { requireObligations } from "./obligations/require-obligations.ts";
 import { failureWarnings } from "./failures.ts";
 import { contradictions } from "./contradictions.ts";
 import { crossCheckWarnings } from "./run/cross-check-warnings.ts";
+import { withQuintAdvice } from "./run/quint-wording.ts";
 
 /** The features that `check` supports when it runs all engines. */
 export const checkAbilities: Abilities = {
@@ -37,7 +38,7 @@ export function mergeAttempts(model: Model, posed: Posed, attempts: readonly Att
   if (best.engine === null && bug != null) throw new InternalError(bug.message);
   // a depth may come from an engine's progress, which does not say whether a constraint has applied
   const isQualified = strengthOf(best.verdict) === "complete" || "within" in best.verdict;
-  return requireObligations({
+  const merged = requireObligations({
     kind: "checked",
     ...best,
     verdict: isQualified ? best.verdict : restricted(best.verdict, constraintsOf(problem)),
@@ -57,6 +58,7 @@ export function mergeAttempts(model: Model, posed: Posed, attempts: readonly Att
     ]),
     stats: run.measured(best.stats),
   });
+  return withQuintAdvice(merged);
 }
 
 /** Whether the explicit search may skip states of this problem. */

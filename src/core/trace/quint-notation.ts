@@ -1,3 +1,4 @@
+import type { Span } from "../../base/span.ts";
 import { domainList, isFunction, rangeList, type Value } from "../value/index.ts";
 import { type Notation, type Parts, withNotation } from "../value/notation.ts";
 import type { Type, Types } from "./type.ts";
@@ -9,6 +10,15 @@ export interface QuintSpec {
   readonly types: Types;
   /** The name that Quint's tools use for each variable. */
   readonly names: ReadonlyMap<string, string>;
+  /** The names of the assumptions that the model lacks, because they need a constant without a value. */
+  readonly uncheckedAssumptions?: readonly string[];
+  readonly partialCalls?: readonly PartialCall[];
+}
+
+/** A call of a built-in operator of Quint that can fail. */
+export interface PartialCall {
+  readonly operator: string;
+  readonly span: Span;
 }
 
 /** Runs `work` so that it prints values in the language of the model. */

@@ -116,7 +116,8 @@ class Assembler {
       ?.filter((name) => !ofTraces.some((d) => d?.name === name))
       .map(this.#given);
     const found = this.#named("invariant", given ?? this.#config?.invariants ?? []);
-    const isAction = ({ definition }: Named): boolean => given !== undefined && definition.level === 2;
+    const isAction = ({ definition }: Named): boolean =>
+      (given !== undefined || this.#overrides.actionInvariants === true) && definition.level === 2;
     return [found.filter(isAction), found.filter((one) => !isAction(one)), ofTraces.filter((d) => d !== null)];
   }
 

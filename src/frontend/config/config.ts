@@ -46,6 +46,8 @@ export interface ConstantReplacement {
 
 /** What the command line puts in place of the config's; undefined: keep the config's. */
 export interface Overrides {
+  /** The configuration stands for a command line, so its invariants may be actions too. */
+  readonly actionInvariants?: boolean;
   /** `x'` in the initial predicate means `x`. */
   readonly primedInit?: boolean;
   readonly init?: string;

@@ -68,7 +68,12 @@ export function pose(model: Model, can: Abilities = {}, more: readonly string[] 
   };
   if (lowered === null || hasErrors(model.diagnostics)) return failed;
   if (model.problem !== undefined) return { ...failed, problem: model.problem };
-  const assembled = assemble(lowered, config, { ...overridesOf(request), primedInit: request.primedInit, ...can });
+  const assembled = assemble(lowered, config, {
+    ...overridesOf(request),
+    primedInit: request.primedInit,
+    actionInvariants: model.quint !== undefined,
+    ...can,
+  });
   const constantInitErrors = resolve(lowered, "cinit", request.constantInit ?? null).diagnostics;
   const diagnostics = [...model.diagnostics, ...assembled.diagnostics, ...constantInitErrors];
   if (files.config === null && diagnostics.some((d) => missingConfigCodes.has(d.code)))

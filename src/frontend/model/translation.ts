@@ -7,12 +7,13 @@ import type { Type } from "../../core/trace/type.ts";
 import type { FileHost, ParseFile } from "../module/loaded.ts";
 import { parseFile } from "../module/parse-file.ts";
 import { relocate } from "../module/relocate.ts";
+import { parse } from "../syntax/index.ts";
 
 /** A range of a generated module, and the span of the source text that it translates. */
 export type SourceMark = readonly [start: number, end: number, source: Span];
 
 /** Relates a generated module to its Quint spec. It is stored as a file of the host, so that jobs carry it along. */
-export interface Translation {
+export interface Translation extends Pick<QuintSpec, "uncheckedAssumptions" | "partialCalls"> {
   /** The path of the Quint spec. */
   readonly source: string;
   readonly files: { readonly spec: string; readonly config: string };
@@ -38,18 +39,21 @@ export function readTranslation(path: string, host: FileHost): ReadTranslation |
   const text = host.read(path);
   if (text === null) return null;
   const translation: Translation = JSON.parse(text, (key, value) => (key === "fields" ? new Map(value) : value));
-  const { source, files, marks, variables } = translation;
+  const { source, files, marks, variables, uncheckedAssumptions, partialCalls } = translation;
   const paths = new Set(marks.map(([, , { file }]) => file));
   return {
     ...translation,
     quint: {
       source,
+      uncheckedAssumptions,
+      partialCalls,
       types: new Map(variables.map(({ name, type }) => [name, type])),
       names: new Map(variables.map(({ name, original }) => [name, original])),
     },
     sources: new Map([...paths].map((file) => [file, host.read(file) ?? ""])),
+    // a string of the spec may look like PlusCal
     parse: (module, file) =>
-      file === files.spec ? relocate(parseFile(module, file), locator(module, file, marks)) : parseFile(module, file),
+      file === files.spec ? relocate(parse(module, file), locator(module, file, marks)) : parseFile(module, file),
   };
 }
 

@@ -21,8 +21,8 @@ export const quintCatalogue = {
   W290: {
     severity: "warning",
     text: (p: { name: string; constant: string }) =>
-      `the assumption '${p.name}' is not checked: the constant '${p.constant}' has no value, and the model does not use it`,
-    hint: "give the constant a value, by an instance or with --const",
+      `the assumption '${p.name}' is not checked: the constant '${p.constant}' has no value`,
+    hint: "a run without errors is `unknown` until the constant has a value, by an instance or with --const",
   },
   W291: {
     severity: "warning",
@@ -46,6 +46,17 @@ export const quintCatalogue = {
     text: (p: { name: string }) =>
       `the operator passed to '${p.name}' calls a definition that is still running, and the result may then differ from that of \`quint run\``,
     hint: "Talus follows the language; `quint run` continues the outer call with the arguments of the inner one",
+  },
+  W295: {
+    severity: "warning",
+    text: (p: { name: string }) =>
+      `several actions passed to '${p.name}' assign the same variable, and the result may then differ from that of \`quint run\``,
+    hint: "Talus takes only the actions that the call selects; `quint run` runs all arguments first, and keeps the last assignment",
+  },
+  W296: {
+    severity: "warning",
+    text: () => "this nondet is used as a condition, and its value may then differ from that of `quint run`",
+    hint: "Talus reads it as `exists`, like `quint verify`; `quint run` may try only one element",
   },
   E690: {
     text: (p: { construct: string }) => `the Quint spec uses ${p.construct}, which Talus does not translate`,

@@ -21,6 +21,8 @@ export interface Compiled {
   readonly invariants: readonly QuintExpr[];
   readonly properties: readonly QuintExpr[];
   readonly further: readonly QuintExpr[];
+  /** The names of the assumptions that the module lacks (W290). */
+  readonly uncheckedAssumptions: readonly string[];
   readonly warnings: readonly Diagnostic[];
 }
 
@@ -71,12 +73,12 @@ export async function compileSpec(
     further: further.map((text) => formula(text)),
   };
   const given = (request.constants ?? []).map((text) => /\w+/.exec(text)?.[0] ?? "");
-  const { flat, warnings } = withCheckableAssumptions(instantiation.finish(), Object.values(formulas).flat(), {
+  const { flat, ...assumptions } = withCheckableAssumptions(instantiation.finish(), Object.values(formulas).flat(), {
     isNeeded: ({ id, name }) =>
       given.includes(lastSegment(name)) || declarationsOf(module).some((own) => own.id === id),
     places,
   });
-  return { ...formulas, output: { ...output, modules: [flat] }, places, warnings };
+  return { ...formulas, ...assumptions, output: { ...output, modules: [flat] }, places };
 }
 
 /** Returns the module of `--main`, or else as in Quint: the only one in the file, or the one named after the file. */
@@ -90,32 +92,36 @@ function mainModule({ modules }: QuintOutput, { spec, main }: ModelRequest, plac
 
 /**
  * Removes the assumptions about constants that the model does not have: a module may be imported for its definitions or
- * types alone, without values for its constants. Returns W290 for each one that no instance checks either. `isNeeded`
- * selects the assumptions and constants that belong to the model even if no formula reaches them.
+ * types alone, without values for its constants. Each gets W290, and prevents a success, unless it has no constant with
+ * a value and an instance checks it. `isNeeded` selects the assumptions and constants that belong to the model even if
+ * no formula reaches them.
  */
 function withCheckableAssumptions(
   module: QuintModule,
   formulas: readonly QuintExpr[],
   { isNeeded, places }: { readonly isNeeded: (item: Declaration) => boolean; readonly places: SourceLocations },
-): { readonly flat: QuintModule; readonly warnings: readonly Diagnostic[] } {
+): { readonly flat: QuintModule } & Pick<Compiled, "uncheckedAssumptions" | "warnings"> {
   const all = declarationsOf(module);
   const globals = new Map(all.filter(({ kind }) => kind !== "assume").map((item) => [item.name, item]));
   const bodiesOf = (items: readonly Declaration[]): readonly QuintExpr[] => items.flatMap((item) => bodyOf(item) ?? []);
   const assumptions = all.filter(({ kind }) => kind === "assume");
   const used = reach([...formulas, ...bodiesOf(assumptions.filter(isNeeded))], globals).declarations;
-  const unsetIn = (assumption: Declaration): Declaration | undefined =>
-    [...reach(bodiesOf([assumption]), globals).declarations].find(
-      (item) => item.kind === "const" && !used.has(item) && !isNeeded(item),
+  const constantsOf = (assumption: Declaration): readonly Declaration[] =>
+    [...reach(bodiesOf([assumption]), globals).declarations].filter(
+      (item) => item.kind === "const" || (item.kind === "def" && item.qualifier === "override"),
     );
+  const isUnset = (item: Declaration): boolean => item.kind === "const" && !used.has(item) && !isNeeded(item);
+  const unsetIn = (assumption: Declaration): Declaration | undefined => constantsOf(assumption).find(isUnset);
   const removed = assumptions.filter((item) => unsetIn(item) !== undefined);
   const declarations = all.filter((item) => !removed.includes(item));
-  const warnings = removed
-    .filter(({ id }) => !declarations.some((item) => item.kind === "assume" && item.id === id))
-    .map((item) => {
-      const parameters = { name: item.name, constant: lastSegment(unsetIn(item)?.name ?? "") };
-      return quintDiagnostic("W290", parameters, places.spans.get(item.id) ?? noSpan);
-    });
-  return { flat: { ...module, declarations }, warnings };
+  const isCheckedElsewhere = (item: Declaration): boolean =>
+    constantsOf(item).every(isUnset) && declarations.some(({ kind, id }) => kind === "assume" && id === item.id);
+  const unchecked = removed.filter((item) => !isCheckedElsewhere(item));
+  const warnings = unchecked.map((item) => {
+    const parameters = { name: item.name, constant: lastSegment(unsetIn(item)?.name ?? "") };
+    return quintDiagnostic("W290", parameters, places.spans.get(item.id) ?? noSpan);
+  });
+  return { flat: { ...module, declarations }, warnings, uncheckedAssumptions: unchecked.map(({ name }) => name) };
 }
 
 /** Reads a spec that is already the output of `quint compile`. The formulas of the request must be its names. */
@@ -149,6 +155,7 @@ export function readCompiled(
     invariants: invariants?.map(named) ?? operandsOf(entryPoint(module, "q::inv")).flatMap(conjunctsOf),
     properties: properties?.map(named) ?? operandsOf(entryPoint(module, "q::temporalProps")),
     further: further.map(named),
+    uncheckedAssumptions: [],
     warnings: [quintDiagnostic("W291", { path: spec }, noSpan)],
   };
 }

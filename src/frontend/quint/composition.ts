@@ -2,7 +2,7 @@
 // composition is rewritten, in Quint's IR, to a choice from the set of the states that it produces.
 import { type Application, childrenOf, type Definition, type Named, noId, type QuintExpr } from "./quint-ir.ts";
 import { arityOf, typeOf } from "./quint-types.ts";
-import { type Binder, reach } from "./reach.ts";
+import { assignedBy, type Binder, reach } from "./reach.ts";
 import { reject, type Scope } from "./scope.ts";
 
 const app = (opcode: string, ...args: readonly QuintExpr[]): QuintExpr => ({ id: noId, kind: "app", opcode, args });
@@ -53,18 +53,6 @@ export function stepComposition(e: Application, scope: Scope): QuintExpr {
 export function initialComposition(e: Application, scope: Scope): QuintExpr {
   const { globals, reached } = scope.target;
   const assigns = (part: QuintExpr): boolean => reached.uses.get(part)?.assignment === true;
-  const variablesOf = (action: QuintExpr): readonly string[] => {
-    const assignments = [...reach([action], globals).uses.keys()].filter(
-      (part) => part.kind === "app" && part.opcode === "assign",
-    );
-    return [
-      ...new Set(
-        assignments
-          .flatMap((part) => childrenOf(part).slice(0, 1))
-          .flatMap((target) => (target.kind === "name" ? target.name : [])),
-      ),
-    ];
-  };
   const valueOf = (variable: string): QuintExpr => app("get", named("#::state"), text(variable));
   /** Returns the set of the states that an action produces, each a map from the names of the assigned variables. */
   const statesOf = (action: QuintExpr): QuintExpr => {
@@ -100,7 +88,7 @@ export function initialComposition(e: Application, scope: Scope): QuintExpr {
           ...call.args.slice(1).map((part) => (part.kind === "str" ? part : branchOf(part))),
         );
       case "then": {
-        const after = variablesOf(first).reduce(
+        const after = assignedBy(first, globals).reduce(
           (body, name) => define({ id: noId, name }, "val", valueOf(name), body),
           withDefinitions(second),
         );
@@ -124,7 +112,7 @@ export function initialComposition(e: Application, scope: Scope): QuintExpr {
   };
   if ([...outerLocals(e, scope)].some((binder) => "expr" in binder && assigns(binder.expr)))
     reject("'then' in init with a local action from outside it", e, scope);
-  const assignments = variablesOf(e).map((name) => app("assign", named(name), valueOf(name)));
+  const assignments = assignedBy(e, globals).map((name) => app("assign", named(name), valueOf(name)));
   return define(
     { id: noId, name: "#::state" },
     "nondet",

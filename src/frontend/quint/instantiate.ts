@@ -173,7 +173,7 @@ export class Instantiation {
       const constant = this.#output.table?.[id]?.id;
       if (constant === undefined)
         throw new Rejection(quintDiagnostic("E291", { name }, this.#places.spans.get(id) ?? noSpan));
-      const definition = { kind: "def", id, name, qualifier: "pureval", expr } as const;
+      const definition = { kind: "def", id, name, qualifier: "override", expr } as const;
       constants.set(constant, { definition, site: { module: host, instance: parent }, owner });
     }
     parent.children.set(declaration.id, owner);

@@ -20,8 +20,9 @@ export function freshName(preferredName: string, isTaken: (name: string) => bool
 }
 
 /** Returns distinct identifiers for the names of a flat module. A name keeps as many of its qualifiers as it needs to
- *  differ from the others; one that is not qualified keeps its spelling where TLA+ allows it. */
-export function globalNames(names: readonly string[]): Map<string, string> {
+ *  differ from the others; one that is not qualified keeps its spelling where TLA+ allows it. `--const` names the
+ *  `constants`, so they need to differ only from each other and from those. */
+export function globalNames(names: readonly string[], constants: readonly string[]): Map<string, string> {
   /** Returns `c`, `b::c` and `a::b::c` for `a::b::c`. */
   const suffixesOf = (name: string): readonly string[] =>
     name.split("::").map((_, i, parts) => parts.slice(-1 - i).join("::"));
@@ -31,7 +32,11 @@ export function globalNames(names: readonly string[]): Map<string, string> {
   const taken = new Set<string>();
   const unqualifiedFirst = names.toSorted((a, b) => Number(a.includes("::")) - Number(b.includes("::")));
   for (const name of unqualifiedFirst) {
-    const preferredName = suffixesOf(name).find((suffix) => counts.get(suffix) === 1) ?? name;
+    const isOnlyConstant = (suffix: string): boolean =>
+      !names.includes(suffix) && constants.every((other) => suffixesOf(other).includes(suffix) === (other === name));
+    const isDistinct = (suffix: string): boolean =>
+      counts.get(suffix) === 1 || (constants.includes(name) && isOnlyConstant(suffix));
+    const preferredName = suffixesOf(name).find(isDistinct) ?? name;
     const fresh = freshName(preferredName, (candidate) => taken.has(candidate));
     result.set(name, fresh);
     taken.add(fresh);

@@ -80,3 +80,11 @@ export function reach(roots: readonly QuintExpr[], globals: ReadonlyMap<string, 
   for (const root of roots) visit(root, new Map());
   return { declarations, uses, binders, locals };
 }
+
+/** Returns the variables that an action assigns, directly or through global definitions. */
+export function assignedBy(action: QuintExpr, globals: ReadonlyMap<string, Declaration>): readonly string[] {
+  const targets = [...reach([action], globals).uses.keys()].flatMap((e) =>
+    e.kind === "app" && e.opcode === "assign" ? e.args.slice(0, 1) : [],
+  );
+  return [...new Set(targets.flatMap((target) => (target.kind === "name" ? target.name : [])))];
+}

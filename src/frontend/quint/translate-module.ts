@@ -8,7 +8,7 @@ import { concat, type Doc, group, line, mark, render } from "../print/doc.ts";
 import { branchingGuards } from "./branching-guards.ts";
 import { quintDiagnostic, Rejection } from "./catalogue.ts";
 import { freshName, globalNames } from "./names.ts";
-import { instances } from "./operators.ts";
+import { instances, partialOperators } from "./operators.ts";
 import { bodyOf, type Declaration, declarationsOf, lastSegment, type Named, noId } from "./quint-ir.ts";
 import type { QuintExpr, QuintModule, QuintOutput } from "./quint-ir.ts";
 import { typeOf } from "./quint-types.ts";
@@ -17,6 +17,7 @@ import type { Scope, Target } from "./scope.ts";
 import { simulatorDifferences } from "./simulator-differences.ts";
 import type { SourceLocations } from "./source-places.ts";
 import { translate, translateDefinition } from "./translate-expression.ts";
+import type { PartialCall } from "../../core/trace/quint-notation.ts";
 
 /** The first line of every generated file. */
 export const header = "\\* Translated from Quint by Talus.";
@@ -28,7 +29,7 @@ export interface Entry {
   readonly isInitial?: true;
 }
 
-export interface TranslatedModule extends Pick<Translation, "marks" | "variables"> {
+export interface TranslatedModule extends Pick<Translation, "marks" | "variables" | "partialCalls"> {
   readonly name: string;
   readonly text: string;
   /** The TLA+ name of each entry. */
@@ -54,7 +55,17 @@ export function translateModule(
   const names = new Map(ordered.map((entry) => [entry, writer.entry(entry)]));
   for (const assumption of assumptions) writer.assume(assumption);
   const name = freshName(module.name, (item) => standardModules.has(item) || libraryModules.has(item));
-  return { ...writer.finish(name), name, entries: names, warnings: simulatorDifferences(writer) };
+  const formulas = entries.map(({ expr }) => expr);
+  const warnings = simulatorDifferences(writer, formulas);
+  return { ...writer.finish(name), name, entries: names, warnings, partialCalls: partialCallsOf(writer) };
+}
+
+function partialCallsOf({ reached, places }: Target): readonly PartialCall[] {
+  // the instances of a module share the ids of its nodes
+  return [...new Map([...reached.uses.keys()].map((e) => [e.id, e])).values()].flatMap((e) => {
+    const span = places.spans.get(e.id);
+    return e.kind === "app" && partialOperators.has(e.opcode) && span !== undefined ? { operator: e.opcode, span } : [];
+  });
 }
 
 /** Collects the definitions of the TLA+ module, each after those that it uses. */
@@ -87,7 +98,12 @@ class ModuleWriter implements Target {
     );
     this.reached = reach(roots, this.globals);
     this.guards = branchingGuards(this.reached, output);
-    this.#names = globalNames([...this.reached.declarations].map(({ name }) => name));
+    const declared = [...this.reached.declarations];
+    const constants = declared.flatMap(({ kind, name }) => (kind === "const" ? name : []));
+    this.#names = globalNames(
+      declared.map(({ name }) => name),
+      constants,
+    );
     this.#taken = new Set(this.#names.values());
   }
 

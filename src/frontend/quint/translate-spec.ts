@@ -64,7 +64,7 @@ function toTranslatedSpec(
     PROPERTIES: numbered(compiled.properties, "property"),
   };
   const further = numbered(compiled.further, "formula");
-  const { name, text, entries, marks, variables, warnings } = translateModule(
+  const { name, text, entries, warnings, ...facts } = translateModule(
     compiled.output,
     [...Object.values(sections).flat(), ...further],
     compiled.places,
@@ -77,7 +77,12 @@ function toTranslatedSpec(
   const files = {
     [spec]: text,
     [config]: [header, ...lines, "CHECK_DEADLOCK FALSE", ""].join("\n"),
-    [translation]: translationText({ source: request.spec, files: { spec, config }, marks, variables }),
+    [translation]: translationText({
+      source: request.spec,
+      files: { spec, config },
+      uncheckedAssumptions: compiled.uncheckedAssumptions,
+      ...facts,
+    }),
   };
   // these options are now part of the generated configuration, and must not be read again as TLA+
   const { main, init, next, invariants, properties, ...rest } = request;

@@ -14,6 +14,7 @@ import { decideObligations } from "../obligations/decide-obligations.ts";
 import { forInduction, listObligations } from "../obligations/list-obligations.ts";
 import { requireObligations } from "../obligations/require-obligations.ts";
 import { crossCheckWarnings } from "./cross-check-warnings.ts";
+import { withQuintAdvice, withQuintErrors } from "./quint-wording.ts";
 
 /**
  * Builds the answer of a command from an engine's result, whose verdicts `judge` has ordered, and from the model and
@@ -52,7 +53,7 @@ export function checked(
     },
   };
   if (command === "export") return answer;
-  const marked = markSampled(answer, problem);
+  const marked = markSampled(withQuintAdvice(withQuintErrors(answer)), problem);
   const withObligations = { ...marked, obligations: decideObligations(obligationsOf(answer, problem), marked) };
   if (run.isPartial) return withObligations;
   const final = requireObligations(withObligations);

@@ -2,10 +2,11 @@ import type { Checked, CommandName } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Run } from "./options.ts";
+import { withQuintAdvice } from "./quint-wording.ts";
 
 /** Returns the answer for a model that has errors and cannot be checked. */
 export function refused(command: CommandName, model: Model, diagnostics: readonly Diagnostic[], run: Run): Checked {
-  return {
+  return withQuintAdvice({
     kind: "checked",
     command,
     model,
@@ -20,5 +21,5 @@ export function refused(command: CommandName, model: Model, diagnostics: readonl
     stats: run.measured({ solverSeconds: 0, terms: 0 }),
     shown: (trace) => trace,
     details: {},
-  };
+  });
 }

@@ -224,3 +224,53 @@ module folds {
   }
   val reentrant = twice(n => 2 * n + twice(m => m, 2), s.size()) == 14 and viaTwice(n => twice(m => m + 1, n)) == 4
 }
+
+module bounds {
+  const LOW: int
+  const HIGH: int
+  assume isOrdered = LOW < HIGH and LOW > 0
+  pure val low = LOW
+}
+
+// the assumption holds in one instance, and the other sets only the constant that makes it false
+module halfSet {
+  import bounds(LOW = 1, HIGH = 2) as Whole
+  import bounds(LOW = 0) as Half
+  var n: int
+  action init = n' = Whole::low + Half::low
+  action step = n' = n
+}
+
+// a module that is imported for a definition, and also instantiated
+module both {
+  import library.one
+  import library(N = 10) as L
+  var n: int
+  action init = n' = one
+  action step = n' = n
+}
+
+module simulated {
+  var n: int
+  action choose(c, a, b) = if (c) a else b
+  action isSmall = {
+    nondet m = 0.to(200).oneOf()
+    m == n
+  }
+  action init = n' = 0
+  action step = all { isSmall, n' = n }
+  action chosen = choose(true, n' = 0, n' = 1)
+  action tested = if (isSmall) n' = 0 else n' = 1
+  invariant isZero = n == 0
+  temporal neverFalls = next(n) >= n
+  temporal rises = next(n) > n
+}
+
+// its text must not be read as PlusCal, a comment or the end of a module
+module quoting {
+  var text: str
+  action init = text' = "(* --algorithm a begin skip end algorithm *) ==== \ é"
+  action step = text' = "\n"
+  invariant isKept = text != "
+"
+}

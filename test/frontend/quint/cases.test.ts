@@ -1,10 +1,11 @@
 // Specs on which a plain translation, or Quint's own flattening, gives a wrong or a useless answer. The exit codes are 10
-// for a false assumption, 12 and 13 for a violated invariant and property, and 75 for an evaluation error in an action.
+// for a false assumption, 12 and 13 for a violated invariant and property, 20 for `unknown`, and 75 for an evaluation
+// error in an action.
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { readSpec } from "../../../src/api/read-spec.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
-import { check, exitCodeOf, explore, type ModelRequest, prove, readModel, toText } from "../../../src/index.ts";
+import { check, exitCodeOf, explore, induct, type ModelRequest, prove, readModel, toText } from "../../../src/index.ts";
 import { hasQuint, useOwnCache } from "./quint.ts";
 
 useOwnCache();
@@ -24,7 +25,11 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
     ["overfull", {}, 10, []],
     ["cluster", inv("counted"), 10, []],
     ["repeated", {}, 10, []],
-    ["borrower", {}, 0, ["W290"]],
+    ["borrower", {}, 20, ["W290"]],
+    ["borrower", { constants: ["N = 10"] }, 0, []],
+    ["borrower", { constants: ["N = 9"] }, 10, []],
+    ["halfSet", {}, 20, ["W290"]],
+    ["both", {}, 0, []],
     ["fifo", inv("short"), 0, []],
     ["retry", inv("even"), 0, []],
     ["ledger", inv("solvent"), 75, []],
@@ -47,6 +52,38 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
   ])("the invariant %s holds with the warnings %j", async (name, warnings) => {
     const answer = await explore(await modelOf("folds", inv(name)), { workers: 1 });
     expect([exitCodeOf(answer), answer.warnings.map(({ code }) => code)]).toEqual([0, warnings]);
+  });
+
+  test.each<[name: string, request: Partial<ModelRequest>, exitCode: number, warnings: readonly string[]]>([
+    ["simulated", {}, 0, []],
+    ["simulated", { next: "chosen" }, 0, ["W295"]],
+    ["simulated", { next: "tested" }, 0, ["W296"]],
+    // an action invariant also holds for the steps that change nothing
+    ["simulated", inv("neverFalls"), 0, []],
+    ["simulated", inv("rises"), 13, []],
+    ["quoting", {}, 0, []],
+  ])("%s with %j has the exit code %i", async (name, request, exitCode, warnings) => {
+    const answer = await explore(await modelOf(name, request), { workers: 1 });
+    const codes = answer.warnings.map(({ code }) => code).filter((code) => code.startsWith("W2"));
+    expect([exitCodeOf(answer), codes], toText(answer, style)).toEqual([exitCode, warnings]);
+  });
+
+  test("an unchecked assumption prevents the success of the portfolio and of an induction", async () => {
+    const model = await modelOf("borrower", {});
+    const options = { workers: 1 };
+    for (const answer of [await check(model, options), await induct(model, { ...options, candidate: ["isTwo"] })])
+      expect([exitCodeOf(answer), toText(answer, style)]).toEqual([20, expect.stringContaining("isLarge")]);
+  });
+
+  test.each([
+    ["voting", {}, "E390", "import M(N = 3)"],
+    ["cluster", {}, "E534", "`quint run` does not check assumptions"],
+  ])("the hint for %s is in Quint", async (name, request, code, hint) => {
+    const { verdict, warnings } = await check(await modelOf(name, request), { workers: 1 });
+    expect("diagnostic" in verdict ? verdict.diagnostic : warnings[0]).toMatchObject({
+      code,
+      hint: expect.stringContaining(hint),
+    });
   });
 
   test("a file with several modules needs --main", async () => {

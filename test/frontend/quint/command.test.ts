@@ -71,7 +71,11 @@ test.runIf(hasQuint).each<[words: readonly string[], exitCode: number, output: s
   [["prove", ...fenced], 0, "The certificate was validated"],
   [["simulate", spec, ...unfenced.slice(1)], 12, "Holding(1)"],
   [["mutate", ...fenced, "--mutant", "3"], 0, "lease.qnt:26"],
-  [["induct", spec, "--main", "fenced", "--inv", "token >= 0"], 20, "does not constrain"],
+  [
+    ["induct", spec, "--main", "fenced", "--inv", "token >= 0"],
+    20,
+    "does not constrain phase, granted, inFlight, log: add a conjunct such as phase.in(S)",
+  ],
   [["check", ...fenced, "--check-deadlock"], 11, "--main fenced"],
 ])("talus %j", async (words, exit, text) => {
   const { code, stdout, stderr } = await talus.run([...words, ...(exit === 11 ? ["--out", "out"] : [])]);

@@ -57,5 +57,11 @@ module system {
   val counters = Set(A::n, B::n)
   val unmarked = DOMAIN.get(2) != Full({ owner: "ann", marks: [1] })
   val outside = [5, 6][B::n] > 0
+  val noKey = DOMAIN.get(2) == Map(Empty -> Empty).get(DOMAIN.get(2))
+  val noUpdate = table.set(1, 0).set(1 + B::n, 0) != table
+  val noIndex = [1].replaceAt(B::n, 0) != []
+  val noSlice = [1].slice(B::n, B::n) == []
+  val noHead = [1].slice(0, 1 - B::n).head() > 0
+  val noQuotient = 1 / B::n > 0
   invariant bounded = A::inRange and B::inRange
 }

@@ -84,12 +84,29 @@ const rows: readonly (readonly [row: Row, exitCode: number])[] = [
   [{ temporal: "always(false.orKeep(Set(A::n).union(Set(B::n))))", next: "swap", init: "unequal" }, 13],
 ];
 
+/** Invariants that cannot be evaluated, with the message and the text at its location. */
+const errors = [
+  [
+    "noKey",
+    `'get' fails: Full({ marks: [0], owner: "ann" }) is not a key of Map(Empty -> Empty)`,
+    "Map(Empty -> Empty).get(DOMAIN.get(2))",
+  ],
+  ["noUpdate", "'set' fails: 2 is not a key of the map", ""],
+  ["outside", "'nth' fails: the index 2 is outside [5, 6]", "[5, 6][B::n]"],
+  ["noIndex", "'replaceAt' fails: the index 1 is outside [1]", "[1].replaceAt(B::n, 0)"],
+  ["noSlice", "'slice' fails: it needs 0 <= start <= end <= length", "[1].slice(B::n, B::n)"],
+  ["noHead", "'head' fails: the list is empty", "[1].slice(0, 1 - B::n).head()"],
+  ["noQuotient", "'/' fails: the divisor is 0", "1 / B::n"],
+];
+
 describe.runIf(hasQuint)("a spec with instances", () => {
   let translated: TranslatedSpec;
   beforeAll(async () => {
     const formulas = rows.flatMap(([{ next, inv, temporal }]) => [next ?? [], inv ?? [], temporal ?? []].flat());
     const init = "any { init, unequal, generated, prepared }";
-    const result = await translateSpec({ spec, main: "system", init }, diskHost(), [...new Set(formulas)]);
+    const result = await translateSpec({ spec, main: "system", init }, diskHost(), [
+      ...new Set([...formulas, ...errors.map(([name]) => name)]),
+    ]);
     if ("code" in result) throw new Error(result.message);
     translated = result;
   });
@@ -109,6 +126,14 @@ describe.runIf(hasQuint)("a spec with instances", () => {
   test.each(rows)("%j has the exit code %i", async (row, code) => {
     const answer = await explore(await modelOf(row), { workers: 1 });
     expect(exitCodeOf(answer), JSON.stringify(answer.warnings) + toText(answer, style)).toBe(code);
+  });
+
+  test.each(errors)("the error of %s is in Quint's terms", async (inv, message, text) => {
+    const { verdict, model } = await explore(await modelOf({ inv }), { workers: 1 });
+    if (verdict.kind !== "evaluation-error") throw new Error(verdict.kind);
+    const { diagnostic } = verdict;
+    const { file, start, end } = diagnostic.span;
+    expect([diagnostic.message, model.sources.get(file)?.slice(start, end)]).toEqual([message, text]);
   });
 
   test("the declared invariants are the default, and apalache::generate is a free choice", async () => {
