@@ -30,6 +30,9 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
     ["borrower", { constants: ["N = 9"] }, 10, []],
     ["halfSet", {}, 20, ["W290"]],
     ["both", {}, 0, []],
+    // an action invariant is also checked on the steps that change nothing
+    ["simulated", inv("neverFalls"), 0, []],
+    ["simulated", inv("rises"), 13, []],
     ["fifo", inv("short"), 0, []],
     ["retry", inv("even"), 0, []],
     ["ledger", inv("solvent"), 75, []],
@@ -58,9 +61,6 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
     ["simulated", {}, 0, []],
     ["simulated", { next: "chosen" }, 0, ["W295"]],
     ["simulated", { next: "tested" }, 0, ["W296"]],
-    // an action invariant also holds for the steps that change nothing
-    ["simulated", inv("neverFalls"), 0, []],
-    ["simulated", inv("rises"), 13, []],
     ["quoting", {}, 0, []],
   ])("%s with %j has the exit code %i", async (name, request, exitCode, warnings) => {
     const answer = await explore(await modelOf(name, request), { workers: 1 });
