@@ -9,8 +9,9 @@
 export const compilerHook = `
 const { realpathSync } = require("node:fs");
 const { join } = require("node:path");
+const { argv } = require("node:process");
 try {
-  const commands = require(join(realpathSync(process.argv[1]), "../cliCommands.js"));
+  const commands = require(join(realpathSync(argv[1]), "../cliCommands.js"));
   const { load, outputResult } = commands;
   const slim = ([id, item]) => [id, { id: item.id, type: item.type }];
   if (typeof load === "function" && typeof outputResult === "function") {

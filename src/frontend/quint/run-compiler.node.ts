@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { type Leftover, noteLeftover } from "../../base/leftover.ts";
-import { commandLine, treeOptions } from "../../base/platform.node.ts";
+import { commandLine, thisSystem, treeOptions } from "../../base/platform.node.ts";
 import { noSpan } from "../../base/span.ts";
 import { parseJson } from "../../core/outside/parse-json.ts";
 import { isJsonObject } from "../../core/trace/from-tlc-json.ts";
@@ -31,8 +31,8 @@ export async function runCompiler(
   noteLeftover(leftover, true);
   try {
     writeFileSync(hook, compilerHook);
-    const options = `${process.env.NODE_OPTIONS ?? ""} --require ${JSON.stringify(hook)}`;
-    await run([...words, `--out=${compiled}`], compiled, { ...process.env, NODE_OPTIONS: options });
+    const options = `${thisSystem.environment.NODE_OPTIONS ?? ""} --require ${JSON.stringify(hook)}`;
+    await run([...words, `--out=${compiled}`], compiled, { ...thisSystem.environment, NODE_OPTIONS: options });
     if (!existsSync(sourceMap)) await run(["parse", resolve(path), `--source-map=${sourceMap}`]);
     const output = { compiled: trimmed(compiled), sourceMap: JSON.parse(readFileSync(sourceMap, "utf8")) };
     entry?.write(output, startedAt);
