@@ -23,17 +23,29 @@ const hints: Readonly<Partial<Record<string, string>>> = {
   W601: "is a condition of init, or the value of a constant, too strong?",
 };
 
+const inQuint = (advice: string): string => advice.replace(/(\w+) \\in S\b/, "$1.in(S)");
+
 /** Returns the answer with the hints and the advice for a Quint spec. Any other answer is unchanged. */
 export function withQuintAdvice(answer: Checked): Checked {
   if (answer.model.quint === undefined) return answer;
   const hinted = (d: Diagnostic): Diagnostic => (d.code in hints ? { ...d, hint: hints[d.code] } : d);
   const advised = (verdict: Verdict): Verdict => {
     if (verdict.kind === "error") return { ...verdict, diagnostics: verdict.diagnostics.map(hinted) };
-    if (verdict.kind === "unknown") return { ...verdict, detail: verdict.detail.replace(/(\w+) \\in S\b/, "$1.in(S)") };
+    if (verdict.kind === "unknown") return { ...verdict, detail: inQuint(verdict.detail) };
     return "diagnostic" in verdict ? { ...verdict, diagnostic: hinted(verdict.diagnostic) } : verdict;
   };
-  const { verdict, others, warnings } = answer;
-  return { ...answer, verdict: advised(verdict), others: others.map(advised), warnings: warnings.map(hinted) };
+  const { verdict, others, warnings, details } = answer;
+  const { induction } = details;
+  const obligations = (induction?.obligations ?? []).map((one) =>
+    typeof one.reason === "string" ? { ...one, reason: inQuint(one.reason) } : one,
+  );
+  return {
+    ...answer,
+    verdict: advised(verdict),
+    others: others.map(advised),
+    warnings: warnings.map(hinted),
+    details: induction === undefined ? details : { ...details, induction: { ...induction, obligations } },
+  };
 }
 
 /** Returns the answer with its evaluation errors in terms of Quint's operators and values. */

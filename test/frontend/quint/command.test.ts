@@ -74,7 +74,7 @@ test.runIf(hasQuint).each<[words: readonly string[], exitCode: number, output: s
   [
     ["induct", spec, "--main", "fenced", "--inv", "token >= 0"],
     20,
-    "does not constrain phase, granted, inFlight, log: add a conjunct such as phase.in(S)",
+    "does not constrain phase, granted, token, inFlight, log: add a conjunct such as phase.in(S)",
   ],
   [["check", ...fenced, "--check-deadlock"], 11, "--main fenced"],
 ])("talus %j", async (words, exit, text) => {
