@@ -24,7 +24,7 @@ function expectRun(name, words, code, pattern, environment = {}) {
   const env = { ...process.env, ...environment };
   const { status, stdout, stderr } = spawnSync(process.execPath, [command, ...words], { ...place, env });
   report(name, status === code && pattern.test(stdout + stderr), `${stdout}${stderr}exit code ${status}`);
-  return stdout;
+  return stdout + stderr;
 }
 
 const [peterson, ring] = ["Peterson.tla", "TokenRing.tla"].map((name) => join("my specs", name));
