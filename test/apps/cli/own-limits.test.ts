@@ -75,9 +75,7 @@ async function run(command: CommandName, module: string, config: string): Promis
     "Spec.cfg": `INIT Start\nNEXT Step\nCHECK_DEADLOCK FALSE\n${config}\n`,
     "t.itf.json": trace,
   };
-  // starting threads takes far longer than these checks, so one position stands for all
-  const workers = command === "check" && config !== "INVARIANT Inv" ? { workers: "1" } : {};
-  const given = { length: "3", ...workers, ...(command === "induct" ? { inv: ["Range"] } : {}) };
+  const given = { length: "3", ...(command === "induct" ? { inv: ["Range"] } : {}) };
   const takesTrace = command === "replay" || command === "explain";
   const settings = readOptions(
     command,
