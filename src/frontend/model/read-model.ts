@@ -103,7 +103,7 @@ function readOneText(
     algorithms: loading.algorithms,
     divergences: loading.divergences,
     ...(translation === null ? {} : { quint: translation.quint }),
-    ...(typed === null ? { diagnostics } : { ...typed, diagnostics: [...diagnostics, ...typed.diagnostics] }),
+    ...(typed === null ? { diagnostics } : { types: typed.types, diagnostics: [...diagnostics, ...typed.diagnostics] }),
     host,
     texts,
   };
