@@ -4,7 +4,7 @@ import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { isGenerator, type Generator, keyOf } from "./generator.ts";
 import { isLinearIn, mentions } from "./local-uses.ts";
 
-/** What is known of the type of a definition, apart from its uses. */
+/** The tests of whether a definition is monomorphic. */
 interface OwnTypes {
   /** Whether a `@type` annotation precedes the name at `span`. */
   readonly isAnnotated: (span: Span) => boolean;
