@@ -12,6 +12,7 @@ export const benchmarks = {
   prove: { about: "proofs of the TLA+ Examples" },
   protocols: { about: "proofs of the protocols of Endive or Recomp-Verify" },
   "integer-proofs": { about: "proofs over unbounded integers" },
+  provers: { about: "the work of plain prove beside that of its best strategy" },
   invariants: { about: "induct on published inductive invariants, and on mutants" },
   "lemma-cache": { about: "induct after one more lemma, with and without its cache" },
   witness: { about: "cvc5 on Z3's unsat answers, and TLC on certificates" },

@@ -1,26 +1,13 @@
 // protocols: the verdicts of `talus prove` on the protocols of Endive or Recomp-Verify, given only the spec and its
 // safety property. Input: a checkout of will62794/endive or of cmu-soda/recomp-verify. Output: a Markdown row per
 // protocol.
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Ran, runCase } from "../corpus/run-case.ts";
+import { type Protocol, protocolsIn } from "./models.ts";
 import { wrapperOf } from "./wrapper.ts";
 import { runProcessSync } from "../run-process.ts";
-
-interface Protocol {
-  readonly name: string;
-  readonly directory: string;
-  readonly spec: string;
-  readonly config: string; // the text, not a path
-}
-
-/** The keys of Endive's settings file that are read here. */
-interface Settings {
-  readonly safety: string;
-  readonly constants: string | readonly string[];
-  readonly constraint: string;
-}
 
 /** The keys of the command's JSON that are read here. */
 interface Answer {
@@ -31,8 +18,6 @@ interface Answer {
   readonly stats: Readonly<Record<string, number>>;
   readonly anySize?: { readonly sets: readonly string[]; readonly quorums: readonly string[] };
 }
-
-const suffix = ".config.json";
 
 /** The command line. Returns the exit code: 0, or 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
@@ -59,10 +44,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   console.log(
     "| protocol | verdict | engine | processor seconds | clauses | any size of | why | TLAPS |\n|---|---|---|---:|---:|---|---|---|",
   );
-  const benchmarks = join(resolve(values.checkout), "benchmarks");
-  const protocols = existsSync(join(benchmarks, "tla"))
-    ? recompVerifyProtocols(join(benchmarks, "tla"))
-    : endiveProtocols(benchmarks);
+  const protocols = protocolsIn(values.checkout);
   for (const { name, config, ...one } of protocols.filter(({ name }) => new RegExp(values.only ?? "").test(name))) {
     const file = join(out, `${name.replace("/", "-")}.cfg`);
     writeFileSync(file, config);
@@ -79,34 +61,6 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     console.log(rowOf(name, ran, values.tlapm === undefined ? "" : obligations(resolve(values.tlapm), one, proof)));
   }
   return 0;
-}
-
-const endiveProtocols = (directory: string): readonly Protocol[] =>
-  readdirSync(directory)
-    .filter((file) => file.endsWith(suffix))
-    .sort()
-    .map((file) => {
-      const name = file.slice(0, -suffix.length);
-      const settings = JSON.parse(readFileSync(join(directory, file), "utf8")) as Settings; // Endive's own file
-      return { name, directory, spec: `${name}.tla`, config: configOf(settings) };
-    });
-
-/** Recomp-Verify has a folder for each protocol, with a subfolder for each size. */
-const recompVerifyProtocols = (root: string): readonly Protocol[] =>
-  readdirSync(root, { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".cfg"))
-    .sort()
-    .map((file) => {
-      const config = `${readFileSync(join(root, file), "utf8")}\nCHECK_DEADLOCK FALSE\n`;
-      const spec = basename(file).replace(/cfg$/, "tla");
-      return { name: dirname(file), directory: join(root, dirname(file)), spec, config };
-    });
-
-/** Endive checks invariants, but not deadlocks. */
-function configOf({ safety, constants, constraint }: Settings): string {
-  const lines = typeof constants === "string" ? [constants] : constants;
-  const sections = ["INIT Init", "NEXT Next", `INVARIANT ${safety}`, "CHECK_DEADLOCK FALSE"];
-  return [...sections, constraint, ...lines, ""].join("\n");
 }
 
 /** Runs TLAPS on the written proof, and returns "PROVED of TOTAL" obligations; "" if no proof was written. */
