@@ -1,9 +1,8 @@
-import { extendsList } from "./needed-modules.ts";
 import { certificatePrinter } from "./certificate-printer.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Certificate } from "./certificate-module.ts";
-import { moduleEnd } from "./module-text.ts";
+import { extendsList, moduleEnd } from "./module-text.ts";
 
 /** Matches `Name ==` on a line of its own, with the indented lines of its body. */
 const definitionPattern = /^(\w+) ==\n(?: .*\n|\n(?= ))+\n?/gm;

@@ -1,18 +1,17 @@
 import { certificatePrinter } from "./certificate-printer.ts";
+import { call, variable } from "../../core/ir/build.ts";
 import type { Expr, NamedExpr, Program, VariableId } from "../../core/ir/ir.ts";
 import type { Shape } from "../../transforms/finite-domains/shape.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import type { ModelValue } from "../../core/value/value.ts";
 import { certificateHead } from "./certificate-head.ts";
-import { wrappedLines } from "./clause-layout.ts";
 import type { Cube } from "../../transforms/finite-domains/cube.ts";
 import { functionDomains } from "./function-domains.ts";
-import { moduleText } from "./module-text.ts";
+import { extendsList, moduleText } from "./module-text.ts";
 import { NameSupply } from "../../transforms/text/name-supply.ts";
-import { extendsList, hasLengths, neededModules } from "./needed-modules.ts";
 import { namedValues } from "./named-values.ts";
-import { shapeConjuncts } from "./shape-text.ts";
-import type { Names } from "../../transforms/text/value-text.ts";
+import { shapeConjuncts } from "./shape-conjuncts.ts";
+import { printedNames, type Vocabulary } from "../../transforms/text/vocabulary.ts";
 import type { Restriction } from "../../eval/verdict/verdict.ts";
 
 /** An inductive invariant as TLA+ text over the spec's own variables. */
@@ -63,7 +62,7 @@ export interface CertificateFrame {
 export interface CertificateContent extends CertificateFrame {
   readonly system: TransitionSystem;
   /** Variables that the system holds still; all that is known of them is the set that they stay in. */
-  readonly counters: ReadonlyMap<VariableId, string>;
+  readonly counters: ReadonlyMap<VariableId, "Nat" | "Int">;
   /** Conjuncts that the clauses rely on. */
   readonly lemmas: readonly Expr[];
   /** Cubes without a reachable state, for the shapes. */
@@ -71,14 +70,14 @@ export interface CertificateContent extends CertificateFrame {
   /** Definitions for clauses to name: those that none does are left out. */
   readonly named: readonly NamedExpr[];
   /** Null: there is no certificate. */
-  readonly conjuncts: (names: Names, supply: NameSupply) => Conjuncts | null;
+  readonly conjuncts: (words: Vocabulary, supply: NameSupply) => Conjuncts | null;
 }
 
 export interface Conjuncts {
   /** The shapes of the variables: those of the system, or some that cover all reachable states. */
   readonly shapes: readonly Shape[];
-  /** Lines of each conjunct beyond the shapes. */
-  readonly lines: readonly (readonly string[])[];
+  /** The conjuncts beyond the shapes. A string is the name of a definition. */
+  readonly clauses: readonly (Expr | string)[];
 }
 
 /** Names that a certificate defines. */
@@ -104,33 +103,31 @@ export function certificateModule(content: CertificateContent): Certificate | nu
   const own = certificateNames(content, supply);
   const shapeName = supply.global("Shape");
   const { names, made } = namedValues(program, supply);
-  const conjuncts = content.conjuncts(names, supply);
+  const conjuncts = content.conjuncts({ program, names }, supply);
   if (conjuncts === null) return null;
-  const { shapes, lines: clauses } = conjuncts;
+  const { shapes, clauses } = conjuncts;
   const shown = { ...system, shapes };
-  const shapeNames = {
-    names,
-    supply,
-    scope: [],
-    domains: functionDomains(shown, content.excluded),
-    lengths: hasLengths(taken),
-  };
+  const shapeNames = { program, names, supply, scope: [], domains: functionDomains(shown, content.excluded) };
   const shape = variables.flatMap((v) => {
     const numbers = content.counters.get(v.id);
-    return numbers === undefined ? shapeConjuncts(program, shown, v.id, shapeNames) : [`${v.name} \\in ${numbers}`];
+    return numbers === undefined ? shapeConjuncts(shown, v.id, shapeNames) : [call("\\in", variable(v), call(numbers))];
   });
-  const { print, modules } = certificatePrinter(program, { mayBind: (name) => supply.mayBind(name) });
+  const { print, modules } = certificatePrinter(program, {
+    nameOf: printedNames(shapeNames),
+    mayBind: (name) => supply.mayBind(name),
+  });
+  const texts = clauses.map((c) => (typeof c === "string" ? `  /\\ ${c}` : print(c)));
   const body = [
     `${shapeName} ==${shape.length === 0 ? " TRUE" : ""}`,
-    ...shape.flatMap((c) => wrappedLines(`  /\\ ${c}`)),
+    ...shape.map((c) => print(c)),
     "",
     `${own.invariant} ==`,
     `  /\\ ${shapeName}`,
     ...content.lemmas.map((lemma) => print(lemma)),
-    ...clauses.flat(),
+    ...texts.sort((a, b) => a.split("\n").length - b.split("\n").length),
   ].join("\n");
   const isNamed = ({ name }: { readonly name: string }): boolean => new RegExp(`\\b${name}\\b`).test(body);
-  const constants = made().filter(isNamed); // names are also asked for while texts are compared
+  const constants = made().filter(isNamed); // names are also asked for while clauses are compared
   const named = content.named.filter(isNamed).flatMap(({ name, expr }) => [`${name} ==`, print(expr, "  ")]);
   const frame = { ...content, definitions: [...content.definitions, ...named] };
   return { ...written(frame, own, constants, body, modules), clauses: clauses.length, config: "" };
@@ -142,7 +139,7 @@ export function statedCertificate(frame: CertificateFrame, conjuncts: readonly E
   const own = certificateNames(frame, supply);
   const { names, made } = namedValues(frame.program, supply);
   const { print, modules } = certificatePrinter(frame.program, {
-    nameOf: (value) => names(value, "scalar"),
+    nameOf: names,
     mayBind: (name) => supply.mayBind(name),
   });
   const body = [`${own.invariant} ==`, ...conjuncts.map((conjunct) => print(conjunct))].join("\n");
@@ -156,11 +153,11 @@ function written(
   body: string,
   modules: ReadonlySet<string>,
 ): Omit<Certificate, "clauses" | "config"> {
-  const { program, taken, length, within, properties, definitions } = frame;
+  const { program, length, within, properties, definitions } = frame;
   const { module, invariant, property } = own;
   const lines = [
     ...(frame.about?.head ?? certificateHead({ spec: program.name, length, within, properties })),
-    `EXTENDS ${extendsList([program.name, ...neededModules(body, taken), ...modules])}`,
+    `EXTENDS ${extendsList([program.name, ...modules])}`,
     ...(constants.length === 0 ? [] : ["", `CONSTANTS ${constants.map((c) => c.name).join(", ")}`]),
     "",
     ...(definitions.length === 0 ? [] : [...definitions, ""]),

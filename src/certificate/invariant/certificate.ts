@@ -1,20 +1,19 @@
-import type { Program } from "../../core/ir/ir.ts";
+import { spend, ticks } from "../../runtime/index.ts";
+import { bind, call, implication, junction, local } from "../../core/ir/build.ts";
+import type { Binding, Expr } from "../../core/ir/ir.ts";
 import type { TransitionSystem, StateBit } from "../../transforms/finite-domains/transition-system.ts";
-import type { SetValue, Value } from "../../core/value/value.ts";
-import { type Clause, clauseOf, guardSaying, type Implication, implicationOf } from "./clause.ts";
+import { type Clause, clauseOf, guarded, saying } from "./clause.ts";
 import { type CertificateContent, type Certificate, type Conjuncts, certificateModule } from "./certificate-module.ts";
-import { clauseLines } from "./clause-layout.ts";
 import { type Cube, bitOf, subsumes, isPositive } from "../../transforms/finite-domains/cube.ts";
 import { Cover, Folder, type Unit, singleUnit } from "./fold.ts";
-import { hasLengths } from "./needed-modules.ts";
 import { Minimizer } from "./minimize.ts";
 import { joinValues } from "./join-values.ts";
 import type { NameSupply } from "../../transforms/text/name-supply.ts";
-import { placeOf } from "../../transforms/finite-domains/place.ts";
+import { guard, placeOf } from "../../transforms/finite-domains/place.ts";
 import { withLengths } from "./sequence-lengths.ts";
 import { Simplifier } from "./simplify.ts";
 import type { Symmetry } from "../../transforms/symmetry/symmetry-of.ts";
-import { type Names, valueText } from "../../transforms/text/value-text.ts";
+import { boundAt, interval, valueExpr, type Vocabulary } from "../../transforms/text/vocabulary.ts";
 import type { Shape } from "../../transforms/finite-domains/shape.ts";
 import type { Ground } from "../../eval/symbolic/values/sym.ts";
 
@@ -34,8 +33,8 @@ export interface CertificateInput extends Omit<CertificateContent, "excluded" | 
  *  Null: the clauses are not inductive, which happens where values were exchanged that are not symmetric. */
 export function certificate(input: CertificateInput): Certificate | null {
   const { system, isReadable } = input;
-  const conjuncts = (names: Names, supply: NameSupply): Conjuncts | null => {
-    const units = isReadable ? readableUnits(input, names) : plainUnits(input);
+  const conjuncts = (words: Vocabulary, supply: NameSupply): Conjuncts | null => {
+    const units = isReadable ? readableUnits(input, words) : plainUnits(input);
     if (units === null) return null;
     const isAbsence = (unit: Unit): boolean => isReadable && unit.cubes.every((c) => absentKey(system, c) !== null);
     const absent = units
@@ -43,10 +42,7 @@ export function certificate(input: CertificateInput): Certificate | null {
       .flatMap((u) => u.cubes.map((c) => absentKey(system, c)).filter((k) => k !== null));
     return {
       shapes: withoutKeys(system.shapes, absent),
-      lines: units
-        .filter((u) => !isAbsence(u))
-        .map((unit) => unitLines(input, unit, names, supply))
-        .sort((a, b) => a.length - b.length),
+      clauses: units.filter((u) => !isAbsence(u)).map((unit) => unitExpr(system, unit, words, supply)),
     };
   };
   return certificateModule({ ...input, excluded: input.cubes, length: 1, conjuncts });
@@ -59,11 +55,11 @@ function plainUnits({ system, cubes, hasTime }: CertificateInput): readonly Unit
 }
 
 /** The clauses, shortened, folded, and without those that the rest does without. */
-function readableUnits(input: CertificateInput, names: Names): readonly Unit[] | null {
-  const { program, system, cubes, symmetry, hasTime } = input;
+function readableUnits(input: CertificateInput, words: Vocabulary): readonly Unit[] | null {
+  const { system, cubes, symmetry, hasTime } = input;
   const minimizer = new Minimizer(system, hasTime);
   const strong = withoutSubsumed(minimizer.strengthen(withoutSubsumed(cubes), symmetry.images));
-  const folder = new Folder(program, system, names, symmetry.groups, hasTime);
+  const folder = new Folder(system, words, symmetry.groups, hasTime);
   const units = folder.fold(withoutSubsumed(joinValues(system, strong)));
   const left = minimizer.minimize(units.map((u) => u.cubes));
   if (left === null) return null;
@@ -95,65 +91,46 @@ function withoutImplied(units: readonly Unit[]): readonly Unit[] {
   return kept;
 }
 
-function unitLines(
-  { program, system, taken }: CertificateInput,
-  unit: Unit,
-  names: Names,
-  supply: NameSupply,
-): readonly string[] {
-  const chosen = new Map<Value, { readonly name: string; readonly domain: Unit["variables"][number]["domain"] }>();
-  const quantifiers = new Map<SetValue, string[]>();
-  for (const { value, domain } of unit.variables) {
-    const name = supply.bound(
-      domainText(domain.set, names),
-      [...chosen.values()].map((c) => c.name),
-    );
-    chosen.set(value, { name, domain });
-    quantifiers.set(domain.set, [...(quantifiers.get(domain.set) ?? []), name]);
+function unitExpr(system: TransitionSystem, unit: Unit, words: Vocabulary, supply: NameSupply): Expr {
+  const bindings: Binding[] = [];
+  for (const { domain } of unit.variables) {
+    const name = words.names(domain.set);
+    const scope = bindings.map(({ variable }) => variable.name);
+    const set = (name === null ? interval(words.program, domain.set.elements) : null) ?? valueExpr(domain.set, words);
+    bindings.push({ variable: boundAt(scope.length, supply.bound(name ?? "i", scope)), set });
   }
-  const bound: Names = (v, role) => {
-    const variable = chosen.get(v);
-    return variable !== undefined && variable.domain.roles.has(role) ? variable.name : names(v, role);
-  };
-  const clause = withLengths(unitClause(program, system, unit, bound), hasLengths(taken));
-  const nameOf = (i: number): string => chosen.get(unit.variables[i].value)?.name ?? "";
-  const different = unit.different.map((pair) => pair.map(nameOf));
-  return clauseLines({
-    quantifiers: [...quantifiers].map(([set, list]) => `${list.join(", ")} \\in ${domainText(set, names)}`),
-    implication: withDifferent(clause, different),
-  });
+  const locals = bindings.map(({ variable }) => local(variable));
+  const replace: Vocabulary["replace"] = (v, role) =>
+    locals.find((_, i) => unit.variables[i].value === v && unit.variables[i].domain.roles.has(role));
+  const clause = withLengths(words.program, unitClause(system, unit, { ...words, replace }));
+  const different = unit.different.map((pair) => pair.map((i) => locals[i]));
+  return bind("forall", bindings, clauseExpr(clause, different));
 }
 
-/** `leader[n] /\ leader[p] => n = p` reads better than `n # p /\ leader[n] => ~leader[p]`; `pc[p] = "wait" => turn = q`
- *  stays. */
-function withDifferent(clause: Clause, different: readonly (readonly string[])[]): Implication {
-  const { premises, conclusions } = implicationOf(clause);
-  const isNegated = clause.conclusions.length === 0 && /^~| # | \\notin /.test(conclusions[0]);
-  if (isNegated && clause.premises.length > 1 && different.length === 1)
-    return { premises: clause.premises.map(({ text }) => text), conclusions: [different[0].join(" = ")] };
-  return { premises: [...different.map((pair) => pair.join(" # ")), ...premises], conclusions };
+/** Returns the clause for `different` pairs of variables. If it has no conclusion, the premise whose negation reads best
+ *  becomes one. */
+function clauseExpr({ premises, conclusions }: Clause, different: readonly (readonly Expr[])[]): Expr {
+  const distinct = different.map((pair) => call("#", ...pair));
+  const given = premises.map(({ expr }) => expr);
+  if (conclusions.length > 0) return implication([...distinct, ...given], junction("or", conclusions.map(guarded)));
+  const { expr, negated } = premises.reduce((a, b) => (b.weight >= a.weight ? b : a));
+  // `leader[n] /\ leader[p] => n = p` reads better than `n # p /\ leader[n] => ~leader[p]`
+  const isNegative = negated.kind === "builtin" && ["~", "#", "\\notin"].includes(negated.operator);
+  if (isNegative && given.length > 1 && different.length === 1) return implication(given, call("=", ...different[0]));
+  return implication([...distinct, ...given.filter((e) => e !== expr)], negated);
 }
 
-function unitClause(program: Program, system: TransitionSystem, { cube, equality }: Unit, names: Names): Clause {
-  if (equality === null) return clauseOf(program, system, cube, names);
-  const rest = cube.filter((l) => !equality.includes(l));
-  const clause = rest.length === 0 ? { premises: [], conclusions: [] } : clauseOf(program, system, rest, names);
-  const places = equality.map((l) => placeOf(program, system, system.bits[bitOf(l)], names));
-  const guards = new Map(places.flatMap((p) => p.guards).map((g) => [g.text, guardSaying(g)]));
-  for (const { text } of clause.premises) guards.delete(text);
+function unitClause(system: TransitionSystem, { cube, equality }: Unit, words: Vocabulary): Clause {
+  const rest = cube.filter((l) => !equality?.includes(l));
+  spend(rest.length * ticks.firstOrderExpr);
+  if (equality === null) return clauseOf(system, cube, words);
+  const clause = rest.length === 0 ? { premises: [], conclusions: [] } : clauseOf(system, rest, words);
+  const [a, b] = equality.map((l) => placeOf(system, system.bits[bitOf(l)], words));
+  const premises = [...clause.premises, ...[...a.guards, ...b.guards].map((g) => saying(g))];
   return {
-    premises: [...clause.premises, ...guards.values()],
-    conclusions: [...clause.conclusions, { text: `${places[0].text} # ${places[1].text}`, length: null, guards: [] }],
+    premises: premises.filter((p) => p === premises.find((q) => q.key === p.key)),
+    conclusions: [...clause.conclusions, { ...guard(call("#", a.expr, b.expr)), guards: [] }],
   };
-}
-
-function domainText(set: SetValue, names: Names): string {
-  const numbers = set.elements.filter((v): v is number => typeof v === "number");
-  const consecutive =
-    numbers.length === set.elements.length && numbers.every((n, i) => i === 0 || n === numbers[i - 1] + 1);
-  return (
-    names(set, "scalar") ?? (consecutive ? `${numbers[0]}..${numbers[numbers.length - 1]}` : valueText(set, names))
-  );
 }
 
 /** A key that is in no domain of the function at the path. */

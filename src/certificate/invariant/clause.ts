@@ -1,22 +1,24 @@
-import { spend, ticks } from "../../runtime/index.ts";
-import type { Program } from "../../core/ir/ir.ts";
+import { call, junction, literal } from "../../core/ir/build.ts";
+import type { Expr } from "../../core/ir/ir.ts";
 import type { StateBit, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import type { Ground } from "../../eval/symbolic/values/sym.ts";
 import { type Cube, bitOf, isPositive } from "../../transforms/finite-domains/cube.ts";
 import {
   type Guard,
-  type Length,
   type Place,
-  apartText,
   compositeGuards,
-  lengthOf,
+  guard,
+  hasKey,
+  hasValue,
+  keyOf,
+  noneOf,
   placeKey,
   placeOf,
 } from "../../transforms/finite-domains/place.ts";
-import { type Names, listText, valueText } from "../../transforms/text/value-text.ts";
+import { enumeration, hasOperators, valueExpr, type Vocabulary } from "../../transforms/text/vocabulary.ts";
 
-/** A clause: if all premises hold, one of the conclusions does. Clauses that say the same of different values have
- *  texts that differ in the names of these values only, and in the order. */
+/** A clause: if all premises hold, one of the conclusions does. Clauses that say the same of different values
+ *  differ in these values only, and in the order. */
 export interface Clause {
   readonly premises: readonly Saying[];
   readonly conclusions: readonly Conclusion[];
@@ -25,7 +27,7 @@ export interface Clause {
 /** A thing that a cube says, with its negation. `weight`: how well the negation reads as a conclusion; below 0: others
  *  can only be read where it holds. */
 export interface Saying extends Guard {
-  readonly negated: string;
+  readonly negated: Expr;
   readonly weight: number;
 }
 
@@ -42,85 +44,80 @@ interface Group {
 
 /** The clause that excludes `cube`. Literals about one place are said together: where a value is excluded from
  *  some alternatives, the clause names the others. */
-export function clauseOf(program: Program, system: TransitionSystem, cube: Cube, names: Names): Clause {
-  spend(cube.length * ticks.firstOrderExpr);
-  if (cube.length === 0) return { premises: [], conclusions: [{ text: "FALSE", length: null, guards: [] }] };
+export function clauseOf(system: TransitionSystem, cube: Cube, words: Vocabulary): Clause {
+  if (cube.length === 0) return { premises: [], conclusions: [{ ...guard(literal(false)), guards: [] }] };
   const groups = new Map<string, Group>();
   for (const literal of cube) {
     const bit = system.bits[bitOf(literal)];
     const inside = bit.fact.kind === "contains" || bit.fact.kind === "defined";
     const key = `${placeKey(bit)} ${inside ? "inside" : "value"}`;
-    const group = groups.get(key) ?? { place: placeOf(program, system, bit, names), bits: [] };
+    const group = groups.get(key) ?? { place: placeOf(system, bit, words), bits: [] };
     group.bits.push({ bit, positive: isPositive(literal) });
     groups.set(key, group);
   }
   const said = new Said();
   // what is said for sure first: it says that parts are there which the others speak of
-  for (const g of groups.values()) isInside(g) ? sayInside(said, g, names, true) : sayValue(said, g, names, true);
-  for (const g of groups.values()) isInside(g) ? sayInside(said, g, names, false) : sayValue(said, g, names, false);
+  for (const g of groups.values()) isInside(g) ? sayInside(said, g, words, true) : sayValue(said, g, words, true);
+  for (const g of groups.values()) isInside(g) ? sayInside(said, g, words, false) : sayValue(said, g, words, false);
   return said;
 }
 
 const isInside = (g: Group): boolean => g.bits[0].bit.fact.kind === "contains" || g.bits[0].bit.fact.kind === "defined";
 
-/** A guard as a premise. */
-export const guardSaying = ({ text, length }: Guard): Saying => ({ text, length, negated: `~(${text})`, weight: -1 });
+/** A predicate as a premise; by default one that guards others. */
+export const saying = ({ expr, key, length }: Guard, weight = -1): Saying => ({
+  expr,
+  key,
+  length,
+  negated: expr.kind === "builtin" && expr.operator === "\\in" ? { ...expr, operator: "\\notin" } : call("~", expr),
+  weight,
+});
 
 class Said implements Clause {
   readonly premises: Saying[] = [];
   readonly conclusions: Conclusion[] = [];
 
-  premise(guards: readonly Guard[], saying: Saying): void {
-    for (const guard of guards) this.#add(guardSaying(guard));
-    this.#add(saying);
+  premise(guards: readonly Guard[], premise: Saying): void {
+    for (const g of guards) this.#add(saying(g));
+    this.#add(premise);
   }
 
-  #add(saying: Saying): void {
-    const i = this.premises.findIndex((p) => p.text === saying.text);
-    if (i < 0) this.premises.push(saying);
-    else if (saying.weight < this.premises[i].weight) this.premises[i] = { ...this.premises[i], weight: saying.weight };
+  #add(premise: Saying): void {
+    const i = this.premises.findIndex((p) => p.key === premise.key);
+    if (i < 0) this.premises.push(premise);
+    else if (premise.weight < this.premises[i].weight)
+      this.premises[i] = { ...this.premises[i], weight: premise.weight };
   }
 
   knows(guards: readonly Guard[]): boolean {
-    return guards.every((g) => this.premises.some((p) => p.text === g.text));
+    return guards.every((g) => this.premises.some((p) => p.key === g.key));
   }
 
-  /** `text` is the case only if the guards hold too. */
-  conclusion(guards: readonly Guard[], text: string, length: Length | null): void {
-    const conclusion = { text, length, guards: guards.filter((g) => !this.knows([g])) };
-    if (!this.conclusions.some((c) => conclusionText(c) === conclusionText(conclusion)))
+  /** The predicate is the case only if the guards hold too. */
+  conclusion(guards: readonly Guard[], { expr, key, length }: Guard): void {
+    const conclusion = { expr, key, length, guards: guards.filter((g) => !this.knows([g])) };
+    if (!this.conclusions.some((c) => c.key === key && conclusionKey(c) === conclusionKey(conclusion)))
       this.conclusions.push(conclusion);
   }
 }
 
-/** With its guards, in brackets where there are any. */
-export const conclusionText = ({ guards, text }: Conclusion): string =>
-  guards.length === 0 ? text : `(${[...guards.map((g) => g.text), text].join(" /\\ ")})`;
+/** Returns the conjunction of a conclusion's guards and its predicate. */
+export const guarded = ({ guards, expr }: Conclusion): Expr => junction("and", [...guards.map((g) => g.expr), expr]);
 
-function sayInside(said: Said, { place, bits }: Group, names: Names, positive: boolean): void {
-  const guards = compositeGuards(place, names);
-  const chosen = bits.filter((b) => b.positive === positive);
-  const elements = chosen.flatMap(({ bit }) =>
-    bit.fact.kind === "contains" ? [valueText(bit.fact.element.value, names, "element")] : [],
-  );
-  const say = (element: string, set: string, length: Length | null): void => {
-    if (positive)
-      said.premise(guards, { text: `${element} \\in ${set}`, negated: `${element} \\notin ${set}`, weight: 1, length });
-    else said.conclusion(guards, `${element} \\in ${set}`, length);
-  };
-  for (const { bit } of chosen) {
-    if (bit.fact.kind === "defined")
-      say(
-        valueText(bit.fact.key.value, names, "key"),
-        `DOMAIN ${place.text}`,
-        lengthOf(place.text, place.shape, bit.fact.key, names),
-      );
-  }
-  if (!positive || elements.length < 3) elements.forEach((e) => say(e, place.text, null));
-  else {
-    const text = `${listText(elements)} \\subseteq ${place.text}`;
-    said.premise(guards, { text, negated: `~(${text})`, weight: 0, length: null });
-  }
+const conclusionKey = (c: Conclusion): string => [...c.guards, c].map(({ key }) => key).join(" and ");
+
+/** Identifies a clause up to the order of its parts. A premise may be written in either polarity. */
+export const clauseKey = ({ premises, conclusions }: Clause): string =>
+  [...premises.map((p) => `${p.key} or else ${keyOf(p.negated)}`), ...conclusions.map(conclusionKey)].sort().join("\n");
+
+function sayInside(said: Said, { place, bits }: Group, words: Vocabulary, positive: boolean): void {
+  const guards = compositeGuards(place, words);
+  const facts = bits.filter((b) => b.positive === positive).map(({ bit }) => bit.fact);
+  const elements = facts.flatMap((f) => (f.kind === "contains" ? [valueExpr(f.element.value, words, "element")] : []));
+  const say = (g: Guard): void => (positive ? said.premise(guards, saying(g, 1)) : said.conclusion(guards, g));
+  for (const fact of facts) if (fact.kind === "defined") say(hasKey(place, fact.key, words));
+  if (!positive || elements.length < 3) elements.forEach((e) => say(guard(call("\\in", e, place.expr))));
+  else said.premise(guards, saying(guard(call("\\subseteq", enumeration(elements), place.expr)), 0));
 }
 
 /** What a value may be: of the scalars these, and a set or a function if `composite`. */
@@ -129,7 +126,7 @@ interface Alternatives {
   readonly composite: boolean;
 }
 
-function sayValue(said: Said, { place, bits }: Group, names: Names, positive: boolean): void {
+function sayValue(said: Said, { place, bits }: Group, words: Vocabulary, positive: boolean): void {
   const { shape, guards } = place;
   const certain = bits.some((b) => b.positive) || guards.length === 0;
   if (certain !== positive) return;
@@ -146,14 +143,13 @@ function sayValue(said: Said, { place, bits }: Group, names: Names, positive: bo
     composite: all.composite && !rest.composite,
   };
   const size = (a: Alternatives): number => a.scalars.length + (a.composite ? 1 : 0);
-  const text = alternativesText(place, rest, excluded, names);
-  const negated = alternativesText(place, excluded, rest, names);
-  if (certain || (said.knows(guards) && size(rest) <= size(excluded))) {
-    // of the two ways to say it, the shorter one decides the side
-    if (size(rest) <= size(excluded) || bits.some((b) => b.positive))
-      said.premise(guards, { text, negated, weight: isBoolean(rest) ? booleanWeight(rest) : 2, length: null });
-    else said.conclusion(guards, negated, null);
-  } else said.conclusion(guards, negated, null);
+  const negated = oneOf(place, excluded, rest, words);
+  // of the two ways to say it, the shorter one decides the side
+  if (bits.some((b) => b.positive) || (size(rest) <= size(excluded) && said.knows(guards))) {
+    const weight = isBoolean(rest) ? booleanWeight(rest) : 2;
+    const expr = oneOf(place, rest, excluded, words);
+    said.premise(guards, { expr, key: keyOf(expr), length: null, negated, weight });
+  } else said.conclusion(guards, guard(negated));
 }
 
 /** Of two booleans, the one that is false in the premise reads better as the conclusion. */
@@ -162,27 +158,17 @@ const booleanWeight = ({ scalars }: Alternatives): number => (scalars[0]?.value 
 const isBoolean = (a: Alternatives): boolean => a.scalars.every((s) => typeof s.value === "boolean");
 
 /** That the value is one of `some`, and so none of `others`; together they are all that it may be. */
-function alternativesText(place: Place, some: Alternatives, others: Alternatives, names: Names): string {
-  const value = (g: Ground): string => valueText(g.value, names);
-  if (some.composite) {
-    if (others.scalars.length === place.shape.scalars.length) return apartText(place.text, place.shape, names);
-    if (others.scalars.length === 1) return `${place.text} # ${value(others.scalars[0])}`;
-    return `${place.text} \\notin ${listText(others.scalars.map(value))}`;
-  }
-  const [first] = some.scalars;
-  if (some.scalars.length === 0) return "FALSE";
-  if (some.scalars.length === 1)
-    return typeof first.value === "boolean"
-      ? first.value
-        ? place.text
-        : `~${place.text}`
-      : `${place.text} = ${value(first)}`;
-  if (!others.composite && others.scalars.length === 1) return `${place.text} # ${value(others.scalars[0])}`;
-  return segmentText(place.text, some, others) ?? `${place.text} \\in ${listText(some.scalars.map(value))}`;
+function oneOf(place: Place, some: Alternatives, others: Alternatives, words: Vocabulary): Expr {
+  if (some.composite) return noneOf(place, others.scalars, words);
+  if (some.scalars.length === 0) return literal(false);
+  if (some.scalars.length === 1) return hasValue(place, some.scalars[0], words);
+  if (!others.composite && others.scalars.length === 1) return noneOf(place, others.scalars, words);
+  const compared = hasOperators(words.program, "<", ">") ? segment(place.expr, some, others) : null;
+  return compared ?? call("\\in", place.expr, enumeration(some.scalars.map((s) => valueExpr(s.value, words))));
 }
 
 /** An upper or a lower part of the numbers that there are, by comparison. */
-function segmentText(text: string, some: Alternatives, others: Alternatives): string | null {
+function segment(e: Expr, some: Alternatives, others: Alternatives): Expr | null {
   const numbers = (a: Alternatives): readonly number[] =>
     a.scalars.map((s) => s.value).filter((v): v is number => typeof v === "number");
   const [mine, theirs] = [numbers(some), numbers(others)];
@@ -194,22 +180,7 @@ function segmentText(text: string, some: Alternatives, others: Alternatives): st
   )
     return null;
   if (Math.min(...mine, ...theirs) < 0) return null;
-  if (Math.min(...mine) > Math.max(...theirs)) return `${text} > ${Math.max(...theirs)}`;
-  if (Math.max(...mine) < Math.min(...theirs)) return `${text} < ${Math.min(...theirs)}`;
+  if (Math.min(...mine) > Math.max(...theirs)) return call(">", e, literal(Math.max(...theirs)));
+  if (Math.max(...mine) < Math.min(...theirs)) return call("<", e, literal(Math.min(...theirs)));
   return null;
-}
-
-/** A clause as it is written. */
-export interface Implication {
-  readonly premises: readonly string[];
-  readonly conclusions: readonly string[];
-}
-
-/** Of premises without a conclusion, the one whose negation reads best becomes it. */
-export function implicationOf({ premises, conclusions }: Clause): Implication {
-  const texts = premises.map((p) => p.text);
-  if (conclusions.length > 0 || premises.length === 0)
-    return { premises: texts, conclusions: conclusions.map(conclusionText) };
-  const best = premises.reduce((a, b) => (b.weight >= a.weight ? b : a));
-  return { premises: texts.filter((t) => t !== best.text), conclusions: [best.negated] };
 }

@@ -1,12 +1,12 @@
 import { spend, ticks } from "../../runtime/index.ts";
-import type { Program } from "../../core/ir/ir.ts";
+import { literal } from "../../core/ir/build.ts";
 import type { Shape } from "../../transforms/finite-domains/shape.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import { compareValues } from "../../core/value/compare.ts";
 import { makeSet } from "../../core/value/construct.ts";
 import { printValue } from "../../core/value/print.ts";
 import type { SetValue, Value } from "../../core/value/value.ts";
-import { type Clause, clauseOf, conclusionText } from "./clause.ts";
+import { clauseKey, clauseOf } from "./clause.ts";
 import {
   type BitLiteral,
   type Cube,
@@ -18,7 +18,7 @@ import {
 import { placeKey } from "../../transforms/finite-domains/place.ts";
 import { Renamer } from "../../transforms/symmetry/rename.ts";
 import { assignments, everywhere } from "../../transforms/symmetry/symmetry-of.ts";
-import { type Names, type Role, valueText } from "../../transforms/text/value-text.ts";
+import type { Names, Role, Vocabulary } from "../../transforms/text/vocabulary.ts";
 
 /** Clauses that are written as one: a clause with variables for some of its values, or just one clause. */
 export interface Unit {
@@ -53,32 +53,31 @@ const mostInstances = 800;
 /** Finds the clauses among `cubes` that say the same of all values of some set, and folds them. Every clause is in some
  *  unit. */
 export class Folder {
-  readonly #program: Program;
   readonly #system: TransitionSystem;
   readonly #renamer: Renamer;
-  readonly #names: Names;
+  readonly #words: Vocabulary;
   readonly #models: readonly Domain[];
   readonly #indices: readonly Domain[];
+  /** The `clauseKey` of each cube that has been an instance. */
+  readonly #keys = new Map<string, string>();
 
   readonly #hasTime: () => boolean;
 
   /** `hasTime` false: the clauses that are left stay by themselves. */
   constructor(
-    program: Program,
     system: TransitionSystem,
-    names: Names,
+    words: Vocabulary,
     groups: readonly (readonly Value[])[],
     hasTime: () => boolean,
   ) {
     this.#hasTime = hasTime;
-    this.#program = program;
     this.#system = system;
-    this.#names = names;
+    this.#words = words;
     this.#renamer = new Renamer(system);
     this.#models = groups.map((values) => domain(values, everywhere));
     const isKnown = (values: readonly Value[]): boolean =>
       this.#models.some((m) => printValue(m.set) === printValue(makeSet([...values])));
-    this.#indices = indexSets(system, names)
+    this.#indices = indexSets(system, words.names)
       .filter((values) => !isKnown(values))
       .flatMap((values) =>
         [everywhere, new Set<Role>(["key", "element"]), new Set<Role>(["key"])].map((roles) => domain(values, roles)),
@@ -139,31 +138,31 @@ export class Folder {
     return [...models, ...withIndices].filter((plan) => plan.length > 0).sort((a, b) => b.length - a.length);
   }
 
-  /** The clause with other values, if its text is that of `cube` with their names in place of the others; else null. */
+  /** The clause with other values, if substituting them in the expression of `cube` gives its own; else null. */
   #instance(cube: Cube, plan: readonly Domain[], map: ReadonlyMap<Value, Value>): Cube | null {
     const literals = this.#renamed(cube, plan, map);
     if (literals === null) return null;
     const image = sortCube(literals);
-    const renamed: Names = (v, role) => {
-      const other = plan.find((d) => d.roles.has(role) && d.values.includes(v)) === undefined ? undefined : map.get(v);
-      return other === undefined ? this.#names(v, role) : valueText(other, this.#names, role);
+    const replace: Vocabulary["replace"] = (v, role) => {
+      const other = map.get(v);
+      const isVariable = other !== undefined && plan.some((d) => d.roles.has(role) && d.values.includes(v));
+      return isVariable ? literal(other) : undefined;
     };
-    return sameText(
-      clauseOf(this.#program, this.#system, cube, renamed),
-      clauseOf(this.#program, this.#system, image, this.#names),
-    )
-      ? image
-      : null;
+    spend((cube.length + image.length) * ticks.firstOrderExpr);
+    if ([...map].every(([v, other]) => v === other)) return image;
+    const id = image.join();
+    const key = this.#keys.get(id) ?? clauseKey(clauseOf(this.#system, image, this.#words));
+    this.#keys.set(id, key);
+    return key === clauseKey(clauseOf(this.#system, cube, { ...this.#words, replace })) ? image : null;
   }
 
   #renamed(cube: Cube, plan: readonly Domain[], map: ReadonlyMap<Value, Value>): readonly BitLiteral[] | null {
     spend(cube.length * ticks.symbolicExpr);
+    const renamings = plan.map((d) => ({ values: restricted(map, d), roles: d.roles }));
     const literals: BitLiteral[] = [];
     for (const l of cube) {
       let renamed: BitLiteral | null = l;
-      for (const d of plan)
-        renamed =
-          renamed === null ? null : this.#renamer.literal(renamed, { values: restricted(map, d), roles: d.roles });
+      for (const renaming of renamings) renamed = renamed === null ? null : this.#renamer.literal(renamed, renaming);
       if (renamed === null) return null;
       literals.push(renamed);
     }
@@ -242,23 +241,13 @@ function restricted(map: ReadonlyMap<Value, Value>, d: Domain): ReadonlyMap<Valu
   return new Map([...map].filter(([v]) => d.values.includes(v)));
 }
 
-function sameText(a: Clause, b: Clause): boolean {
-  const sorted = (list: readonly string[]): string => [...new Set(list)].sort().join("\n");
-  // what is written may be either
-  const premises = (c: Clause): string => sorted(c.premises.map((p) => `${p.text} or else ${p.negated}`));
-  return (
-    premises(a) === premises(b) &&
-    sorted(a.conclusions.map(conclusionText)) === sorted(b.conclusions.map(conclusionText))
-  );
-}
-
 /** Sets of at least two scalars that are domains of functions in the state. Sets of strings are those of records,
  *  unless the spec has a name for them. */
 function indexSets(system: TransitionSystem, names: Names): readonly (readonly Value[])[] {
   const found = new Map<string, readonly Value[]>();
   const visit = (shape: Shape): void => {
     const keys = shape.function?.cells.map((c) => c.key.value) ?? [];
-    const isRecord = keys.every((k) => typeof k === "string") && names(makeSet(keys), "scalar") === null;
+    const isRecord = keys.every((k) => typeof k === "string") && names(makeSet(keys)) === null;
     if (keys.length > 1 && !isRecord && keys.every((k) => typeof k !== "object" || k.kind === "model")) {
       const sorted = [...keys].sort(compareValues);
       found.set(printValue(makeSet(sorted)), sorted);

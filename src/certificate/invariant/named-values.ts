@@ -5,7 +5,7 @@ import type { ModelValue, Value } from "../../core/value/value.ts";
 import { constantValues } from "../../eval/problem/constant-values.ts";
 import { stringSets } from "../../eval/problem/string-sets.ts";
 import type { NameSupply } from "../../transforms/text/name-supply.ts";
-import type { Names } from "../../transforms/text/value-text.ts";
+import type { Names } from "../../transforms/text/vocabulary.ts";
 
 /** Names of the spec for values, and those that had to be made. */
 export interface NamedValues {

@@ -4,8 +4,8 @@ import { buildSystem } from "../../transforms/finite-domains/build-system.ts";
 import { functionDomains } from "./function-domains.ts";
 import { NameSupply } from "../../transforms/text/name-supply.ts";
 import { namedValues } from "./named-values.ts";
-import { hasLengths } from "./needed-modules.ts";
-import { shapeConjuncts } from "./shape-text.ts";
+import { lineOf } from "../../transforms/text/vocabulary.ts";
+import { shapeConjuncts } from "./shape-conjuncts.ts";
 
 /** These limits suffice for specs of a few hundred lines. Higher ones cost more time than a suggestion is worth. */
 const limits = { rounds: 20, bits: 4000, terms: 500_000 };
@@ -27,13 +27,7 @@ export async function typeConjuncts(
   const taken = new Set([...names, ...program.variables.map((v) => v.name)]);
   const supply = new NameSupply(taken);
   const named = namedValues(program, supply);
-  const textOptions = {
-    names: named.names,
-    supply,
-    scope: [],
-    domains: functionDomains(system, []),
-    lengths: hasLengths(taken),
-  };
-  const conjuncts = variables.flatMap((variable) => shapeConjuncts(program, system, variable, textOptions));
+  const own = { program, names: named.names, supply, scope: [], domains: functionDomains(system, []) };
+  const conjuncts = variables.flatMap((variable) => shapeConjuncts(system, variable, own)).map((e) => lineOf(e, own));
   return named.made().length > 0 ? [] : conjuncts; // the spec has no names for some values
 }

@@ -6,7 +6,6 @@ import type { Ground } from "../../eval/symbolic/values/sym.ts";
 import { comparable, sortOf } from "../../eval/symbolic/values/parts.ts";
 import { printValue } from "../../core/value/print.ts";
 import { joinAll } from "./join-shapes.ts";
-import { isFieldName } from "../../transforms/text/value-text.ts";
 
 /** Fields that may be missing, beyond which the sets of records are too many to write down. */
 const mostOptional = 6;
@@ -33,7 +32,7 @@ function hasOwnTexts(f: FunctionShape): boolean {
   const optional = f.cells.filter((c) => !c.sure).length;
   return (
     f.sequence ||
-    (optional <= mostOptional && f.cells.every((c) => typeof c.key.value === "string" && isFieldName(c.key.value)))
+    (optional <= mostOptional && f.cells.every((c) => typeof c.key.value === "string" && /^\w+$/.test(c.key.value)))
   );
 }
 

@@ -1,4 +1,4 @@
-import { filled } from "../invariant/clause-layout.ts";
+import { filled, render } from "../../frontend/print/index.ts";
 import type { ActionCase } from "./action-cases.ts";
 
 /** The names and formulas from which a TLAPS proof is printed. */
@@ -85,4 +85,4 @@ function byClause(word: string, facts: readonly string[], names: readonly string
 }
 
 const listed = (head: string, items: readonly string[]): readonly string[] =>
-  filled([...new Set(items)], ",", head, " ".repeat(head.length));
+  render(filled([...new Set(items)], ","), head, 100).split("\n");

@@ -85,7 +85,7 @@ export function lower(
     assumptions: assumptions.filter((_, i) => !root.assumptions[i].isAxiom),
     modelValues: config === null ? [] : modelValuesOf(config),
     outside: loaded.outside,
-    namespace: namespaceOf(lowering, size.definitions),
+    namespace: namespaceOf(lowering, size.definitions, config),
   };
   const names = [...named.keys()];
   const find = (name: string): Definition | null => definitions[named.get(name)?.id ?? -1] ?? null;

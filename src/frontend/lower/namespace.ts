@@ -4,6 +4,7 @@
 import { type BuiltinName, builtins, builtinsOf, isBuiltin } from "../../core/ir/builtins.ts";
 import type { DefId, LibraryOperator, Namespace, Path } from "../../core/ir/ir.ts";
 import { isIdentifier } from "../../core/trace/identifier.ts";
+import type { Config } from "../config/config.ts";
 import { standardModules } from "../module/standard-modules.ts";
 import { infixOperators, postfixOperators } from "../syntax/operators.ts";
 import type { Captured, InstanceContext } from "./context.ts";
@@ -15,9 +16,9 @@ import { innermost } from "./symbol.ts";
 
 /** Returns the names of the first `count` definitions. Each path is found by resolving it, so it accounts for LOCAL,
  *  substitutions and overrides. This adds entries without bodies: call it when the lowering is complete. */
-export function namespaceOf(lowering: Lowering, count: number): Namespace {
+export function namespaceOf(lowering: Lowering, count: number, config: Pick<Config, "constants"> | null): Namespace {
   const paths = pathsOf(lowering, count);
-  const library = new Map<DefId | BuiltinName, LibraryOperator>(standardOperators(lowering));
+  const library = new Map<DefId | BuiltinName, LibraryOperator>(standardOperators(lowering, config));
   // a library definition without a path can still be reached through a new INSTANCE of its module
   for (const { id, name, context, local } of lowering.entries.slice(0, count)) {
     const { scope } = context;
@@ -82,15 +83,17 @@ const isWritable = (name: string): boolean =>
     : name === "-." || infixOperators.has(name) || postfixOperators.has(name);
 
 /** Lists the built-in operators of the standard modules that are not overridden, and how a module can access each. */
-function standardOperators({
-  scopes,
-  overrides,
-  root,
-}: Lowering): readonly (readonly [BuiltinName, LibraryOperator])[] {
+function standardOperators(
+  { scopes, overrides, root }: Lowering,
+  config: Pick<Config, "constants"> | null,
+): readonly (readonly [BuiltinName, LibraryOperator])[] {
   const { entries } = root.scope;
-  /** Whether extending the module would redefine a name of the spec. */
+  const assigned = new Set(config?.constants.flatMap(({ name, module }) => (module === null ? [name.text] : [])));
+  /** Whether extending the module would redefine a name of the spec, or one that only its configuration has. */
   const clashes = (module: string): boolean =>
-    builtinsOf(module).some((name) => entries.has(name) && entries.get(name)?.symbol.kind !== "builtin") ||
+    builtinsOf(module).some((name) =>
+      entries.has(name) ? entries.get(name)?.symbol.kind !== "builtin" : assigned.has(name),
+    ) ||
     (standardModules.get(module)?.some(clashes) ?? true);
   const modules = new Set(Object.values(builtins).flatMap(({ module }) => module ?? []));
   modules.delete("TalusFolds"); // no other tool has it

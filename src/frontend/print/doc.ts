@@ -3,10 +3,11 @@ export type Doc =
   | string
   | { readonly kind: "concat"; readonly parts: readonly Doc[]; readonly width: number }
   | { readonly kind: "line"; readonly indent: number; readonly width: number }
+  | { readonly kind: "fill"; readonly doc: Doc; readonly width: number }
   | { readonly kind: "mark"; readonly note: (offset: number) => void; readonly width: number }
   | { readonly kind: "group"; readonly flat: Doc; readonly broken: Doc; readonly width: number };
 
-const widthOf = (doc: Doc): number => (typeof doc === "string" ? doc.length : doc.width);
+export const widthOf = (doc: Doc): number => (typeof doc === "string" ? doc.length : doc.width);
 
 export function concat(...parts: readonly Doc[]): Doc {
   return joined(parts);
@@ -16,6 +17,12 @@ export function concat(...parts: readonly Doc[]): Doc {
 export function joined(docs: readonly Doc[], ...separator: readonly Doc[]): Doc {
   const parts = docs.flatMap((doc, i) => (i === 0 ? [doc] : [...separator, doc]));
   return { kind: "concat", parts, width: parts.reduce((sum: number, part) => sum + widthOf(part), 0) };
+}
+
+/** Joins documents by `separator` and a space. In a broken group, each line has as many of them as fit. */
+export function filled(docs: readonly Doc[], separator: string): Doc {
+  const parts = docs.map((doc, i): Doc => (i === 0 ? doc : { kind: "fill", doc, width: 1 + widthOf(doc) }));
+  return joined(parts, separator);
 }
 
 /** A space, or in a broken group a new line that starts `indent` columns right of the group. */
@@ -55,6 +62,9 @@ export function render(doc: Doc, prefix: string, maxWidth: number): string {
       write(fits ? part.flat : part.broken, fits ? null : column, trailing);
     } else if (part.kind === "concat") {
       for (const [i, inner] of part.parts.entries()) write(inner, margin, trailingWidth(part.parts, i, trailing));
+    } else if (part.kind === "fill") {
+      write(column + part.width + trailing <= maxWidth ? " " : line(), margin, 0);
+      write(part.doc, margin, trailing);
     } else if (part.kind === "mark") {
       part.note(text.length);
     } else if (margin === null) {

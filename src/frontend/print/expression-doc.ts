@@ -11,7 +11,7 @@ import { isField, valueExpression } from "../../core/ir/value-expression.ts";
 import { printValue } from "../../core/value/print.ts";
 import type { Value } from "../../core/value/value.ts";
 import { canonicalName } from "../lower/operator-names.ts";
-import { concat, type Doc, group, hardLine, joined, line } from "./doc.ts";
+import { concat, type Doc, filled, group, hardLine, joined, line } from "./doc.ts";
 import {
   bindingSet,
   closed,
@@ -314,7 +314,8 @@ function bracketed(e: Of<Bracketed | "box-action" | "angle-action">, scope: Scop
     case "set":
     case "tuple": {
       const docs = e.elements.map((part) => (e.kind === "set" ? first(part).doc : docOf(part, scope)));
-      return e.kind === "set" ? listOf("{", docs, "}") : listOf("<<", docs, ">>");
+      const [open, close] = e.kind === "set" ? ["{", "}"] : ["<<", ">>"];
+      return concat(open, group(concat(filled(docs, ","), close)));
     }
     case "filter":
       return group(concat(bounded("{", [e.binding], e.body, scope), "}"));

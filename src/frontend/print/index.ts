@@ -3,6 +3,7 @@
 // Start reading at `print-expression.ts`. `inline-hidden.ts` removes the definitions that have no name there,
 // `expression-doc.ts` chooses names and syntax, `precedence.ts` the parentheses, and `doc.ts` the line breaks.
 // `print-definitions.ts` writes whole definitions, whose structure survives parsing.
+export { filled, render } from "./doc.ts";
 export { inlineText } from "./inline-text.ts";
 export { type PrintedDefinitions, printDefinitions } from "./print-definitions.ts";
 export { isPrintable, type Printed, printExpression, type PrintOptions, type Unprintable } from "./print-expression.ts";

@@ -4,7 +4,7 @@
 import { invariant } from "../../base/invariant.ts";
 import { usualName } from "../lower/operator-names.ts";
 import { infixOperators, type OperatorSymbol, postfixOperators, prefixOperators } from "../syntax/operators.ts";
-import { concat, type Doc, group, joined, line } from "./doc.ts";
+import { concat, type Doc, filled, group, joined, line, widthOf } from "./doc.ts";
 
 /** A printed expression, with all that decides whether it needs parentheses. */
 export interface Piece {
@@ -62,8 +62,10 @@ function operand(piece: Piece, parent: OperatorSymbol, position: "first" | "midd
   const continuesLeftChain =
     position === "first" && operator === parent && parent.fixity === "infix" && parent.leftAssociative;
   const isNestedPrefix = parent.fixity === "prefix" && operator?.fixity === "prefix" && operator.low >= parent.low;
-  // `~a = b` and `1..n + 1` parse correctly, but mislead readers
-  const isMisleading = operator?.fixity === "infix" && (parent.fixity === "prefix" || parent.text === "..");
+  // `~a = b`, `1..n + 1` and `A \union B \X C` parse correctly, but mislead readers
+  const isMisleading =
+    operator?.fixity === "infix" &&
+    (parent.fixity === "prefix" || parent.text === ".." || (parent.text === "\\union" && operator.text === "\\X"));
   const isTight =
     operator === undefined ||
     (continuesLeftChain && piece.guardedList === undefined && parent.text !== "\\X") ||
@@ -83,6 +85,8 @@ function prefixText(name: string): string {
   return /\w/.test(name) ? `${name} ` : name;
 }
 
+const filling: ReadonlySet<string> = new Set(["@@", "/\\", "\\/"]);
+
 /** Applies an operator to one operand, or between two or more. */
 export function operation(operator: OperatorSymbol, pieces: readonly Piece[]): Piece {
   const { fixity, text } = operator;
@@ -96,17 +100,24 @@ export function operation(operator: OperatorSymbol, pieces: readonly Piece[]): P
   if (fixity === "prefix") return { doc: concat(prefixText(text), docs[0]), operator, isOpen };
   const isLikeBinding = text === "\\in" || operands[0].isLikeBinding;
   if (fixity === "postfix") return { doc: concat(docs[0], text), operator, isLikeBinding };
+  if (filling.has(text)) return { doc: group(filled(docs, ` ${text}`)), operator, isOpen, isLikeBinding };
   const doc = text === ".." ? joined(docs, text) : joined(docs, ` ${usualName(text)}`, line(2));
   return { doc: group(doc), operator, isOpen, isLikeBinding };
 }
 
-/** A conjunction or disjunction of two or more items: infix if it fits on the line, and a bulleted list otherwise. */
+/** Two items of this width fit on a line. */
+const shortItem = 42;
+
+/** A conjunction or disjunction of two or more items: infix if it fits on the line, and a bulleted list otherwise.
+ *  Many short premises or disjuncts, as in a clause, stay infix and fill their lines. */
 export function junctionOf(kind: "and" | "or", items: readonly Piece[]): Piece {
   const operator = symbolOf(kind === "and" ? "/\\" : "\\/", 2);
   invariant(operator !== undefined, "the table of operators has the junctions");
   const inline = operation(operator, items);
   const bullets = items.map(({ doc }) => concat(`${operator.text} `, doc));
   const list = joined(bullets, line());
+  if (items.length > 3 && items.every(({ doc }) => widthOf(doc) <= shortItem))
+    return { ...inline, doc: kind === "or" ? inline.doc : group(inline.doc, list), guardedList: inline.doc };
   const enclosed = concat("( ", joined(bullets, line(2)), " )");
   return { ...inline, doc: group(inline.doc, list), guardedList: group(inline.doc, enclosed) };
 }

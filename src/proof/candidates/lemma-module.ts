@@ -26,7 +26,7 @@ export type SpecPrinter = (e: Expr) => string | null;
 export function specPrinter(model: Model, { program }: Problem): SpecPrinter {
   const { names, made } = namedValues(program, namesFor(model, program));
   const nameOf = (v: Value): string | null => {
-    const name = names(v, "scalar");
+    const name = names(v);
     return made().some(({ value }) => value === v) ? null : name;
   };
   return (e) => {

@@ -41,7 +41,7 @@ export function proofModule(model: Model, problem: Problem, lemmas: readonly str
   const { names } = namedValues(program, supply);
   const textOf = (e: Expr): string => {
     const locals = new Map([...freeLocals(e)].map(([id, { name }]) => [id, name]));
-    const printed = printExpression(program, e, { locals, width: Infinity, nameOf: (v) => names(v, "scalar") });
+    const printed = printExpression(program, e, { locals, width: Infinity, nameOf: names });
     if (printed.kind === "printed") return printed.text;
     throw new Unsupported(`a candidate invariant cannot be written: ${printed.reason}`, e.span);
   };

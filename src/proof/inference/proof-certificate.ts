@@ -55,7 +55,7 @@ export function inductionCertificate(
 ): Certificate | null {
   const conjuncts = (): Conjuncts => ({
     shapes: content.system.shapes,
-    lines: invariants.map(({ name }) => [`  /\\ ${nameInCertificate(options, name)}`]),
+    clauses: invariants.map(({ name }) => nameInCertificate(options, name)),
   });
   return certificateModule({ ...content, program, named: [], excluded: [], length, conjuncts });
 }

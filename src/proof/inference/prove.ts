@@ -27,7 +27,7 @@ import type { Certificate } from "../../certificate/invariant/certificate-module
 import { type BitLiteral, type Cube, bitOf, isPositive } from "../../transforms/finite-domains/cube.ts";
 import { Ic3, type Ic3Result } from "../../engines/ic3/ic3.ts";
 import { kInduction } from "../../engines/k-induction/k-induction.ts";
-import { hasLengths } from "../../certificate/invariant/needed-modules.ts";
+import { hasOperators } from "../../transforms/text/vocabulary.ts";
 import { defaultTurns, type ProveOptions, type ProofResult } from "../prove-options.ts";
 import { contentOf, inductionCertificate, nameableInvariants, type SharedContent } from "./proof-certificate.ts";
 import { proofMachine } from "./proof-machine.ts";
@@ -110,7 +110,7 @@ class Proof {
   #refused = "";
 
   constructor(problem: Problem, options: ProveOptions, reporter: Reporter, clocks: Clocks, unfoldings: number) {
-    const isWritable = hasLengths(new Set(options.names));
+    const isWritable = hasOperators(problem.program, "Nat", "Int");
     const held = isWritable ? holdCounters(problem) : { problem, counters: new Map() };
     this.#given = problem;
     this.#problem = held.problem;

@@ -1,32 +1,24 @@
-import type { Program } from "../../core/ir/ir.ts";
+import { call, junction } from "../../core/ir/build.ts";
+import type { Expr, Program } from "../../core/ir/ir.ts";
 import type { StateBit, TransitionSystem } from "./transition-system.ts";
-import { type Guard, apartText, compositeGuards, placeOf } from "./place.ts";
-import { type Names, noNames, valueText } from "../text/value-text.ts";
+import { type Guard, compositeGuards, hasKey, hasValue, noneOf, placeOf } from "./place.ts";
+import { lineOf, valueExpr, type Vocabulary } from "../text/vocabulary.ts";
 
 /** What a bit says when it is true, on one line: `nodeState[n1] = Active`. */
-export function bitText(program: Program, system: TransitionSystem, bit: StateBit, names: Names = noNames): string {
-  const place = placeOf(program, system, bit, names);
+export function bitText(program: Program, system: TransitionSystem, bit: StateBit): string {
+  const words: Vocabulary = { program, names: (v) => (typeof v === "object" && v.kind === "model" ? v.name : null) };
+  const place = placeOf(system, bit, words);
   const { fact } = bit;
-  const within = (guards: readonly Guard[], text: string): string => [...guards.map((g) => g.text), text].join(" /\\ ");
+  const within = (guards: readonly Guard[], e: Expr): string =>
+    lineOf(junction("and", [...guards.map((g) => g.expr), e]), words);
   switch (fact.kind) {
     case "composite":
-      return within(place.guards, apartText(place.text, place.shape, names));
+      return within(place.guards, noneOf(place, place.shape.scalars, words));
     case "contains":
-      return within(
-        compositeGuards(place, names),
-        `${valueText(fact.element.value, names, "element")} \\in ${place.text}`,
-      );
+      return within(compositeGuards(place, words), call("\\in", valueExpr(fact.element.value, words), place.expr));
     case "defined":
-      return within(
-        compositeGuards(place, names),
-        `${valueText(fact.key.value, names, "key")} \\in DOMAIN ${place.text}`,
-      );
-    case "equals": {
-      const { value } = fact.value;
-      return within(
-        place.guards,
-        value === true ? place.text : value === false ? `~${place.text}` : `${place.text} = ${valueText(value, names)}`,
-      );
-    }
+      return within(compositeGuards(place, words), hasKey(place, fact.key, words).expr);
+    case "equals":
+      return within(place.guards, hasValue(place, fact.value, words));
   }
 }

@@ -11,7 +11,7 @@ import {
 } from "../../core/value/index.ts";
 import type { StateType, Variant } from "../../frontend/types/state-type.ts";
 import { spend, ticks } from "../../runtime/index.ts";
-import { isFieldName } from "../text/value-text.ts";
+import { isField } from "../../core/ir/value-expression.ts";
 
 /** A sequence that was seen with more elements than this is treated as unbounded. */
 const maxBoundedLength = 5;
@@ -70,7 +70,7 @@ function functionTypes(functions: readonly Mapping[], named: readonly SetValue[]
       return [{ kind: "sequence", element: range(), maxLength: length > maxBoundedLength ? undefined : length }];
     if (length > 1 && (range().length > 1 || !hasNamedDomain)) return [recordType(functions, named)];
   }
-  if (!hasNamedDomain && functions.every((f) => f.kind === "record" && f.fields.every(isFieldName))) {
+  if (!hasNamedDomain && functions.every((f) => f.kind === "record" && f.fields.every(isField))) {
     const fieldsOf = (f: Mapping): string => domainList(f).join();
     const kinds = [...new Set(functions.map(fieldsOf))].sort();
     return kinds.map((kind) =>

@@ -13,7 +13,7 @@ import {
   negated,
   sortCube,
 } from "../finite-domains/cube.ts";
-import type { Role } from "../text/value-text.ts";
+import type { Role } from "../text/vocabulary.ts";
 
 /** Other values in place of some, in some roles. */
 export interface Renaming {

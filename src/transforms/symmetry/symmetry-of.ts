@@ -4,7 +4,7 @@ import type { ModelValue, Value } from "../../core/value/value.ts";
 import { type BitLiteral, bitLiteral, bitOf, type Cube, negated, sortCube } from "../finite-domains/cube.ts";
 import { stringSets } from "../../eval/problem/string-sets.ts";
 import { Renamer } from "./rename.ts";
-import type { Role } from "../text/value-text.ts";
+import type { Role } from "../text/vocabulary.ts";
 
 /** Values that the spec may treat alike. */
 export type Group = readonly Value[];

@@ -1,3 +1,5 @@
+import { isBuiltin } from "../../core/ir/builtins.ts";
+
 /** Names for a module that extends a spec: none of them is taken there, and no bound variable has the name of a
  *  definition or constant. */
 export class NameSupply {
@@ -36,7 +38,7 @@ export class NameSupply {
   }
 
   #isGlobal(name: string): boolean {
-    return this.#taken.has(name) || this.#global.has(name);
+    return this.#taken.has(name) || this.#global.has(name) || isBuiltin(name);
   }
 }
 

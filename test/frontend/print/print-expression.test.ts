@@ -44,11 +44,10 @@ LET f[n \in Nat] == f[n - 1] IN f[2]`.split("\n"),
 )("has exactly these parentheses: %s", (text) => expect(plain(text)).toBe(text));
 
 test("a junction that does not fit becomes a bulleted list", () => {
-  const text = String.raw`\A y \in S : (a = y /\ b = y /\ c = y /\ x = y) => (x' = y \/ (x' = a /\ y \in S /\ b = c))`;
+  const text = String.raw`\A y \in S : (a = y /\ b = y /\ x = y) => (x' = y \/ (x' = a /\ y \in S /\ b = c))`;
   expect(plain(text, { width: 32, prefix: "Inv == " })).toBe(String.raw`Inv == \A y \in S :
          ( /\ a = y
            /\ b = y
-           /\ c = y
            /\ x = y ) =>
            \/ x' = y
            \/ /\ x' = a
@@ -135,4 +134,13 @@ test("an operator that a library module only re-exports is reached through its o
   expect(check({ Spec: "EXTENDS SequencesExt\nGoal == Cardinality(Range(<<>>))" })).toBe(
     "Cardinality(LET FunctionsOps == INSTANCE Functions IN FunctionsOps!Range(<<>>)) (* FiniteSets *)",
   );
+});
+
+test.each([
+  ["{1001, 1002, 1003, 1004, 1005, 1006}", "{1001, 1002, 1003,\n 1004, 1005, 1006}"],
+  ["<<1001, 1002, 1003, 1004, 1005>>", "<<1001, 1002, 1003,\n  1004, 1005>>"],
+  ["1 :> 2 @@ 3 :> 4 @@ 5 :> 6 @@ 7 :> 8", "1 :> 2 @@ 3 :> 4 @@\n5 :> 6 @@ 7 :> 8"],
+  ["TRUE /\\ TRUE /\\ TRUE /\\ TRUE => FALSE", "TRUE /\\ TRUE /\\\nTRUE /\\ TRUE =>\n  FALSE"],
+])("%s fills its lines", (text, expected) => {
+  expect(check({ Spec: `EXTENDS TLC\nGoal == ${text}` }, "", { width: 20 })).toBe(expected);
 });

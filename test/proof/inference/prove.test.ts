@@ -28,6 +28,7 @@ async function check(
   const [invariant] = certificate.text.split("InductiveProperty ==");
   const [, body = ""] = invariant.split("Shape ==\n");
   const lines = body
+    .replace(/\n {3,}/g, " ")
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line.startsWith("/\\") && line !== "/\\ Shape")
@@ -126,7 +127,8 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
       'Inv == "n" \\in DOMAIN r => r.id = "a"',
     ],
     [
-      'r \\in {<<>>} \\union [id : {"a"}] \\union [top : {"none"}] \\union [id : {"a"},',
+      'r \\in {<<>>} \\union [id : {"a"}] \\union [top : {"none"}] \\union [id : {"a"}, n : 1..3] ' +
+        '\\union [id : {"a"}, top : {"none"}] \\union [id : {"a"}, n : 1..3, top : {"none"}]',
       '"n" \\in DOMAIN r => "id" \\in DOMAIN r',
     ],
   ],
@@ -134,7 +136,7 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
     "tuples of different kinds",
     "t",
     ['Init == t = <<1, "a">>', 'Next == t\' = <<3 - t[1], "b">>', "Inv == t[1] < 3"],
-    ['t \\in ({1, 2} \\X {"a", "b"})'],
+    ['t \\in {1, 2} \\X {"a", "b"}'],
   ],
   [
     "sequences of different kinds",
@@ -370,7 +372,7 @@ test.each<[string, string, readonly string[], readonly string[], string?]>([
       'Next == \\E k \\in {1, 2} : f\' = [f EXCEPT ![k] = <<"b", (@[2] + 1) % 3>>]',
       "Inv == \\A k \\in {1, 2} : f[k][2] < 3",
     ],
-    ['f \\in [{1, 2} -> ({"a", "b"} \\X (0..2))]'],
+    ['f \\in [{1, 2} -> {"a", "b"} \\X (0..2)]'],
   ],
   ["no initial state", "x", ["Init == x \\in {}", "Next == x' = x", "Inv == x = 0"], ["holds, complete"]],
   [
@@ -479,9 +481,9 @@ test("a spec with another Len has its sequences described without it", async () 
   const text = async (len: string): Promise<string> =>
     (await provingOf(spec(len), "INIT Init\nNEXT Next\nINVARIANT Inv\n").prove()).details.certificate?.text ?? "none";
   expect(await text("")).toMatch(
-    /EXTENDS Spec, Integers, Sequences\n[^]*\n {2}\/\\ q # <<>> => q\[1\] = 3\n {2}\/\\ Len\(q\) >= 2 => q\[2\] = 4\n/,
+    /EXTENDS Spec, Sequences\n[^]*\n {2}\/\\ q # <<>> => q\[1\] = 3\n {2}\/\\ Len\(q\) >= 2 => q\[2\] = 4\n/,
   );
   expect(await text("Len(s) == s\n")).toMatch(
-    /EXTENDS Spec, Integers\n[^]*\n {2}\/\\ 1 \\in DOMAIN q => q\[1\] = 3\n {2}\/\\ 2 \\in DOMAIN q => q\[2\] = 4\n/,
+    /EXTENDS Spec\n[^]*\n {2}\/\\ 1 \\in DOMAIN q => q\[1\] = 3\n {2}\/\\ 2 \\in DOMAIN q => q\[2\] = 4\n/,
   );
 });

@@ -18,12 +18,10 @@ InductiveInvariant ==
   /\ [announced |-> "committed"] \in mail => decision = "committed"
   /\ \A p, q \in Participants : state[p] = "committed" => state[q] \in {"committed", "ready"}
   /\ \A p \in Participants :
-       [announced |-> "committed"] \in mail
-         => state[p] \in {"committed", "ready"}
+       [announced |-> "committed"] \in mail => state[p] \in {"committed", "ready"}
   /\ \A p \in Participants :
-       state[p] \in {"aborted", "working"} /\ p \in heard
-         => decision = "aborted"
+       state[p] \in {"aborted", "working"} /\ p \in heard => decision = "aborted"
   /\ \A p \in Participants :
-       state[p] \in {"aborted", "working"} /\ [from |-> p, vote |-> "yes"] \in mail
-         => decision = "aborted"
+       state[p] \in {"aborted", "working"} /\ [from |-> p, vote |-> "yes"] \in mail =>
+         decision = "aborted"
 =============================================================================

@@ -1,7 +1,11 @@
+import { noSpan as span } from "../../base/span.ts";
+import { call, chain } from "../../core/ir/build.ts";
+import type { Expr } from "../../core/ir/ir.ts";
+import { isField } from "../../core/ir/value-expression.ts";
 import { makeSet } from "../../core/value/construct.ts";
 import { printValue } from "../../core/value/print.ts";
 import type { Value } from "../../core/value/value.ts";
-import { isFieldName, listText, type Names, valueText } from "../../transforms/text/value-text.ts";
+import { enumeration, lineOf, valueExpr, type Vocabulary } from "../../transforms/text/vocabulary.ts";
 
 /** Tuples of one length, or records of the same fields, as rows. */
 interface Rows {
@@ -10,11 +14,11 @@ interface Rows {
 }
 
 /**
- * Prints a set of tuples and records as a union of products, as in
+ * Returns a set of tuples and records as a union of products, as in
  * `[rm : RM, type : {"Prepared"}] \union (Node \X Node)`.
  * Returns null if it is not a union of a few products, or if listing its elements is shorter.
  */
-export function productsText(values: readonly Value[], names: Names): string | null {
+export function asProducts(values: readonly Value[], words: Vocabulary): Expr | null {
   const groups = new Map<string, Rows & { readonly rows: (readonly Value[])[] }>();
   const others: Value[] = [];
   for (const value of values) {
@@ -30,17 +34,17 @@ export function productsText(values: readonly Value[], names: Names): string | n
   }
   const products = [...groups.values()].map(productsOf);
   if (products.length === 0 || products.some((p) => p === null)) return null;
-  const texts = products.flatMap((list) => (list ?? []).map((rows) => productText(rows, names)));
-  if (others.length > 0) texts.push(listText(others.map((v) => valueText(v, names))));
-  const text = texts.length === 1 ? texts[0] : `(${texts.join(" \\union ")})`;
-  const listed = listText(values.map((v) => valueText(v, names)));
-  return text.length < listed.length ? text : null;
+  const listed = (all: readonly Value[]): Expr => enumeration(all.map((v) => valueExpr(v, words)));
+  const sets = products.flatMap((list) => (list ?? []).map((rows) => product(rows, words)));
+  const union = chain("\\union", others.length === 0 ? sets : [...sets, listed(others)]);
+  const length = (set: Expr): number => lineOf(call("SUBSET", set), words).length; // with its parentheses
+  return length(union) < length(listed(values)) ? union : null;
 }
 
 function rowOf(value: Value): { readonly fields: readonly string[] | null; readonly cells: readonly Value[] } | null {
   if (typeof value !== "object") return null;
   if (value.kind === "tuple" && value.elements.length > 1) return { fields: null, cells: value.elements };
-  if (value.kind === "record" && value.fields.every(isFieldName)) return { fields: value.fields, cells: value.values };
+  if (value.kind === "record" && value.fields.every(isField)) return { fields: value.fields, cells: value.values };
   return null;
 }
 
@@ -65,12 +69,8 @@ const isProduct = (rows: readonly (readonly Value[])[]): boolean =>
 const columnsOf = (rows: readonly (readonly Value[])[]): readonly ReadonlyMap<string, Value>[] =>
   rows[0].map((_, i) => new Map(rows.map((row) => [printValue(row[i]), row[i]])));
 
-function productText({ fields, rows }: Rows, names: Names): string {
-  const columns = columnsOf(rows).map((column) => {
-    const set = makeSet(column.values());
-    return names(set, "scalar") ?? valueText(set, names);
-  });
-  return fields === null
-    ? `(${columns.join(" \\X ")})`
-    : `[${fields.map((f, i) => `${f} : ${columns[i]}`).join(", ")}]`;
+function product({ fields, rows }: Rows, words: Vocabulary): Expr {
+  const factors = columnsOf(rows).map((column) => valueExpr(makeSet(column.values()), words));
+  if (fields === null) return { kind: "product", factors, span };
+  return { kind: "record-set", fields: fields.map((name, i) => ({ name, value: factors[i] })), span };
 }
