@@ -37,6 +37,13 @@ export class Pipeline {
     return this.#searches > 0 ? null : this.guards(task);
   }
 
+  /** Runs Houdini to its end, and then `guards`. Its invariant speaks of quorums as the spec does. */
+  async inSpecTerms(task: ProofTask): Promise<ProofResult | null> {
+    const { report, lemmas } = await runHoudini(task);
+    this.#lemmas = lemmas;
+    return report ?? this.guards(task);
+  }
+
   async #search(task: ProofTask, predicates: ProveOptions["predicates"]): Promise<ProofResult> {
     const options = { ...engineOptions(task), predicates, lemmas: () => this.#lemmas };
     this.#searches++;

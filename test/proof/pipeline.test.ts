@@ -7,6 +7,7 @@ import { prove as proveCommand } from "../../src/portfolio/commands/prove.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { givenLemmas } from "../../src/proof/candidates/given-lemmas.ts";
 import { prove } from "../../src/proof/inference/prove.ts";
+import { Pipeline } from "../../src/proof/pipeline.ts";
 import type { ProofResult } from "../../src/proof/prove-options.ts";
 import { engineOptions, type ProofTask } from "../../src/proof/task.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
@@ -53,6 +54,11 @@ test.each([
 ])("the lemmas %j join a running search", async (names, conjuncts) => {
   const result = await withLateLemmas("x = 6 => y = 6", names);
   expect([result.verdict.kind, conjunctsOf(result)]).toEqual(["proved", conjuncts]);
+});
+
+test("the search of a generalization uses the spec's inductive predicates", async () => {
+  const result = (await new Pipeline().inSpecTerms(taskOf("x = 6 => y = 6"))) ?? expect.unreachable("it has a proof");
+  expect(conjunctsOf(result)).toContain("Same");
 });
 
 test("a lemma about a held counter hides no error", async () => {

@@ -25,8 +25,8 @@ const clausesOf = ({ details }: ProofResult): number => details.certificate?.cla
 
 /**
  * Finds the other sizes of constants for which a proof holds. If Next chooses quorums, IC3 searches once more, with
- * guards. The proof itself stands whenever the budget ends. `isForAll`: only a proof for any size is of use, so that
- * search is not limited further.
+ * guards and Houdini's lemmas. The proof itself stands whenever the budget ends. `isForAll`: only a proof for any size
+ * is of use, so that search is not limited further.
  */
 export async function generalize(task: ProofTask, report: ProofResult, isForAll: boolean): Promise<ProofResult> {
   if (anySizeOf(report) !== undefined) return report;
@@ -37,7 +37,7 @@ export async function generalize(task: ProofTask, report: ProofResult, isForAll:
     const hasBeenCostly = worked() > 1.5 * generalizing.attempt && !isForAll;
     if (options.profile === true || hasBeenCostly) return null;
     const budget = run.budget.child(isForAll ? {} : { workSeconds: generalizing.attempt });
-    return new Pipeline().guards({ ...task, run: { ...run, budget } });
+    return new Pipeline().inSpecTerms({ ...task, run: { ...run, budget } });
   };
   // A long invariant usually lists the quorums, and Z3 would spend the budget on it. So that search comes first.
   const outlook = clausesOf(report) > readableClauses ? await sizesOf(task, report, { provesNothing: true }) : null;
