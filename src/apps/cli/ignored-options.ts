@@ -1,4 +1,5 @@
 import type { CommandName } from "../../answer/index.ts";
+import { coversStates } from "../../api/engines.ts";
 import { isQuintSpec } from "../../base/path.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
@@ -53,7 +54,7 @@ const rules: readonly Rule[] = [
   },
   {
     commands: ["check", "explain"],
-    when: ({ options }) => options.engines?.includes("explore") === false,
+    when: ({ options }) => options.engines?.some((engine) => coversStates({ engine })) === false,
     ignores: ["disk", "spill"],
     reason: "without the engine explore",
   },
