@@ -33,7 +33,7 @@ export async function runLimited(
 }
 
 /** Returns the run of the model `name` that `folder` keeps, or else runs it and keeps the result. */
-export async function cached(folder: string, name: string, run: () => Promise<Run>): Promise<Run> {
+export async function cached<R extends Run>(folder: string, name: string, run: () => Promise<R>): Promise<R> {
   const path = join(folder, `${name.replaceAll("/", "+")}.json`);
   if (existsSync(path)) return JSON.parse(readFileSync(path, "utf8"));
   const result = await run();

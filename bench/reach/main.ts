@@ -1,42 +1,63 @@
 // reach: the share of the survey's models on which the bounded search answers within a limit of processor time.
-// Output: Markdown, a row for each model without an answer. Each run is kept in the output folder, and is not repeated.
-import { readFileSync } from "node:fs";
+// Output: Markdown. Each run is kept in bench/results/reach/{tlc,LABEL} and is not repeated; delete it to run again.
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { readSample, type SampledModel } from "../conformance/read-sample.ts";
-import { cached, type Run } from "../conformance/run-limited.ts";
-import { runProcess } from "../run-process.ts";
+import { cached, isAccepted, type Run, runLimited } from "../conformance/run-limited.ts";
+import { runProcess, type Usage } from "../run-process.ts";
+import { initialStatesLine } from "../survey/compare.ts";
 
-const usage = `usage: node bench/run.js reach --checkouts DIR [--part development|reserved] [--length N (5)] [--seconds S (30)]
-  [--talus COMMAND] [--out DIR] [--only REGEX]
+const usage = `usage: node bench/run.js reach --checkouts DIR --tlc COMMAND [--part development|reserved]
+  [--talus COMMAND] [--label NAME] [--only REGEX]
 DIR holds each repository as OWNER+NAME. The reserved part is for reporting only: no repair may be guided by it.`;
+
+/** A number of steps, and the processor seconds for them. */
+interface Goal {
+  readonly length: number;
+  readonly seconds: number;
+}
+
+type MeasuredRun = Run & Omit<Usage, "cpuSeconds">;
+
+const short: Goal = { length: 5, seconds: 30 };
+const long: Goal = { length: 10, seconds: 60 };
+const maxMegabytes = 2048;
+const tlcSeconds = 10;
 
 /** The command line. Returns the exit code: 0, or 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
-  const options = { checkouts: text, part: text, length: text, seconds: text, talus: text, out: text, only: text };
+  const options = { checkouts: text, part: text, tlc: text, talus: text, label: text, only: text };
   const { values } = parseArgs({ args: [...args], options });
-  const { checkouts, part = "development", length = "5", seconds = "30", only = "" } = values;
-  const survey = join(root, "bench/survey");
+  const { checkouts, tlc, part = "development", label = "talus", only = "" } = values;
+  const [survey, results] = [join(root, "bench/survey"), join(root, "bench/results/reach")];
   const names = namesOf(survey, part);
-  if (checkouts === undefined || names.size === 0 || !(Number(seconds) > 0)) {
+  if (checkouts === undefined || tlc === undefined || names.size === 0) {
     console.log(usage);
     return 64;
   }
   const talus = values.talus?.split(" ") ?? [process.execPath, join(root, "bin/talus.js")];
-  const command = [...talus, "check", "--engine", "bounded", "--length", length, "--memory", "2048", "--json"];
-  const out = values.out ?? join(root, `bench/results/reach-${length}-${seconds}`);
-  const counts = { answered: 0, open: 0, rejected: 0 };
-  console.log("| model | why there is no answer |\n|---|---|");
-  for (const model of readSample(survey, checkouts, only).filter(({ name }) => names.has(name))) {
-    const { verdict, reason } = reportOf(await cached(out, model.name, () => run(command, model, Number(seconds))));
-    const outcome = verdict === "error" ? "rejected" : verdict === "unknown" ? "open" : "answered";
-    counts[outcome]++;
-    if (outcome !== "answered") console.log(`| ${model.name} | ${verdict}: ${reason?.replaceAll(/[|\n]/g, " ")} |`);
+  const models = readSample(survey, checkouts, only).filter(({ name }) => names.has(name));
+  const rows: (readonly (string | null)[])[] = [];
+  console.log(`| model | ${short.length} steps | ${long.length} steps |\n|---|---|---|`);
+  for (const model of models) {
+    const loaded = await cached(join(results, "tlc"), model.name, () => load(tlc.split(" "), model));
+    if (!isAccepted(loaded) && !initialStatesLine.test(loaded.output)) continue;
+    const runTo = (goal: Goal): Promise<MeasuredRun> =>
+      cached(join(results, label, String(goal.length)), model.name, () => search(talus, model, goal));
+    const longRun = await runTo(long);
+    // the search deepens step by step, so the long run contains the short one
+    const shortRun = failureOf(longRun, short) === null ? longRun : await runTo(short);
+    const row = [failureOf(shortRun, short), failureOf(longRun, long)];
+    rows.push(row);
+    if (row.some((failure) => failure !== null))
+      console.log(`| ${model.name} | ${row.map((failure) => failure ?? "answered").join(" | ")} |`);
   }
-  console.log(
-    `- answered: ${counts.answered} of ${counts.answered + counts.open}; ${counts.rejected} more do not load`,
-  );
+  console.log(`- TLC accepts ${rows.length} of ${models.length}`);
+  for (const [i, { length, seconds }] of [short, long].entries())
+    console.log(`- ${length} steps in ${seconds} s: ${rows.filter((row) => row[i] === null).length} of ${rows.length}`);
   return 0;
 }
 
@@ -46,20 +67,36 @@ function namesOf(survey: string, part: string): ReadonlySet<string> {
   return new Set(rows.map((row) => row.split("\t")).flatMap((row) => (row[4] === part ? `${row[0]}/${row[2]}` : [])));
 }
 
-/** At the limit Talus is interrupted, not killed, so that it names the costliest expression. */
-async function run(command: readonly string[], model: SampledModel, seconds: number): Promise<Run> {
-  const { exit, isStopped, stdout, error } = await runProcess([...command, "--config", model.config, model.spec], {
-    cwd: model.directory,
-    isGentle: true,
-    isOver: (usage) => (usage.cpuSeconds ?? usage.seconds) > seconds,
-  });
-  if (error !== undefined) throw error;
-  return { exit: isStopped ? "limit" : (exit ?? 255), output: stdout };
+/** Runs TLC until it has computed the initial states. */
+async function load(tlc: readonly string[], { directory, config, spec }: SampledModel): Promise<Run> {
+  const scratch = mkdtempSync(join(tmpdir(), "talus-reach-"));
+  const line = [...tlc, "-noGenerateSpecTE", "-workers", "1", "-metadir", scratch, "-config", config, spec];
+  try {
+    return await runLimited(line, directory, tlcSeconds, initialStatesLine);
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
 }
 
-/** An answer that comes after the limit does not count. */
-function reportOf({ exit, output }: Run): { readonly verdict: string; readonly reason: string | null } {
-  if (!output.startsWith("{") || exit === 255) return { verdict: "unknown", reason: `no report, exit ${exit}` };
-  const report = JSON.parse(output);
-  return exit === "limit" && report.verdict !== "unknown" ? { verdict: "unknown", reason: "too late" } : report;
+/** At the limit Talus is interrupted, not killed, so that it names the costliest expression. */
+async function search(talus: readonly string[], model: SampledModel, goal: Goal): Promise<MeasuredRun> {
+  const options = ["--engine=bounded", `--length=${goal.length}`, "--workers=1", `--memory=${maxMegabytes}`, "--json"];
+  const secondsOf = (used: Usage): number => used.cpuSeconds ?? used.seconds;
+  const run = await runProcess([...talus, "check", ...options, "--config", model.config, model.spec], {
+    cwd: model.directory,
+    isGentle: true,
+    isOver: (used) => secondsOf(used) > goal.seconds,
+  });
+  if (run.error !== undefined) throw run.error;
+  const exit = run.isStopped ? "limit" : (run.exit ?? 255);
+  return { exit, output: run.stdout, seconds: secondsOf(run), megabytes: run.megabytes };
+}
+
+/** Returns why a run does not count, or null if it answers within the limits. */
+function failureOf({ exit, output, seconds, megabytes }: MeasuredRun, goal: Goal): string | null {
+  if (!output.startsWith("{") || exit === 255) return `no report, exit ${exit}`;
+  const { verdict, reason } = JSON.parse(output);
+  if (verdict === "unknown" || verdict === "error") return `${verdict}: ${reason}`.replaceAll(/[|\n]/g, " ");
+  if (seconds > goal.seconds) return "too late";
+  return (megabytes ?? 0) > maxMegabytes ? "too much memory" : null;
 }
