@@ -338,6 +338,8 @@ export const tuning = {
 
   /** Bounded model checking. */
   bounded: {
+    /** Work seconds in which a replay looks for the evaluation error that TLC meets first, before it takes the solver's. */
+    firstErrorSeconds: 0.25,
     /** The limits of NOTE(unwinding), doubled from search to search. Nested quantifiers cost a power of the limit. */
     unwinding: { first: 4, last: 64 },
     /** The cells that a set may gain for records of one shape before they share cells: NOTE(rich records). Sharing is

@@ -14,6 +14,7 @@ import { type Chooser, positiveBinders } from "../../core/ir/positive-binders.ts
 import { Pins } from "./runtime/pins.ts";
 import { hasSummary, summaryReason } from "../../core/value/summary.ts";
 import type { Levelled } from "./levelled.ts";
+import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
 /** `diagnostic` is that of a claimed evaluation error, which may be a limit of this evaluator. A refusal names the
  *  state (from 0) where the trace stops being one of the spec's; `undecided`: it was not refuted, only this evaluator
@@ -125,13 +126,13 @@ class Replay {
   }
 
   /** Evaluates Init or Next with only the choices that lead to state `i`; false if they are not known. */
-  #asChosen(action: Expr, i: number, evaluate: () => Value): Truth {
+  #asChosen(action: Expr, i: number, evaluate: () => Value, maxEnumerated = maxUnpinned): Truth {
     const [chosen, recorded] = [this.#chosen.at(i), this.#trace.states.at(i)?.witnesses];
     if (chosen === undefined && recorded === undefined) return false;
     const pins = new Pins(
       positiveBinders(this.#problem.program, action),
       (id) => chosen?.get(id) ?? recorded,
-      maxUnpinned,
+      maxEnumerated,
     );
     const truth = this.#truth(() => this.#evaluator.pinned(pins, evaluate));
     if (pins.used.size > 0) this.#used.set(i, { witnesses: [...pins.used] });
@@ -267,7 +268,10 @@ class Replay {
       else this.#evaluator.visitSuccessors(action, this.#values(last), () => undefined);
       return true;
     };
-    const truth = this.#asChosen(action, last + 1, search);
+    // many small sets multiply, and then they are pinned too
+    const truth =
+      metered(tuning.bounded.firstErrorSeconds * ticksPerSecond, () => this.#asChosen(action, last + 1, search))
+        .result ?? this.#asChosen(action, last + 1, search, 1);
     return typeof truth === "boolean" ? this.#truth(search) : truth;
   }
 

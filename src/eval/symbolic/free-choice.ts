@@ -23,7 +23,7 @@ export interface FreeChoices {
 /** Returns the condition, replaced by a free choice where the failures from index `firstFailure` on make it undefined.
  *  Removes those failures. */
 export function freeCondition(cx: Context, firstFailure: number, condition: Term): Term {
-  const choice = replaceFailures(cx, firstFailure);
+  const choice = replaceFailures(cx, firstFailure, true);
   return choice === null ? condition : cx.m.terms.ite(choice.where, choice.variable, condition);
 }
 
@@ -31,7 +31,7 @@ export function freeCondition(cx: Context, firstFailure: number, condition: Term
 export function freeValue(cx: Context, firstFailure: number, e: Expr, value: Sym): Sym {
   const { m } = cx;
   const isCondition = e.kind === "builtin" && isPredicate(e.operator);
-  const choice = isCondition || isIntegerValued(m, value) ? replaceFailures(cx, firstFailure) : null;
+  const choice = isCondition || isIntegerValued(m, value) ? replaceFailures(cx, firstFailure, isCondition) : null;
   if (choice === null) return value;
   const free = isCondition
     ? m.bool(choice.variable)
@@ -54,14 +54,18 @@ export function hasChosenSince({ freeChoices, skolems, m }: Machine, age: Age): 
 
 /** Removes the failures about undefined values from index `firstFailure` on. Returns the condition `where` one of them
  *  occurs, and a fresh Boolean `variable`. Returns null if none can occur, or if free choices are off. */
-function replaceFailures(cx: Context, firstFailure: number): { readonly where: Term; readonly variable: Term } | null {
+function replaceFailures(
+  cx: Context,
+  firstFailure: number,
+  isCondition: boolean,
+): { readonly where: Term; readonly variable: Term } | null {
   const { freeChoices } = cx.machine;
   if (freeChoices === null) return null;
   const recorded = cx.failures.splice(firstFailure);
   cx.failures.push(...recorded.filter((failure) => !isUndefined(failure)));
   const where = anyOf(cx.m.terms, recorded.filter(isUndefined));
-  // an infeasible failure would only add an unbounded integer
-  if (where === FALSE || !cx.machine.feasible([where], true)) return null;
+  // a needless unbounded integer is worth a query beyond the budget; a needless Boolean is not
+  if (where === FALSE || !cx.machine.feasible([where], !isCondition)) return null;
   freeChoices.latest = cx.m.terms.fresh("undefined");
   return { where, variable: freeChoices.latest };
 }

@@ -2,7 +2,7 @@
 // each possible error to `cx.failures`, with the guard under which it occurs. A failure is either about an undefined
 // value, and may be excused, or fatal.
 import { FALSE, type Term, type TermTable, not } from "../../solver/term/term-table.ts";
-import { type Context, type Failure, type FailureKind, under } from "./context.ts";
+import { type Context, type Failure, type FailureKind, joinFailures, under } from "./context.ts";
 import type { Outcome } from "./actions/outcome.ts";
 import { assume } from "./path.ts";
 
@@ -55,7 +55,10 @@ export function excuse(cx: Context, failures: readonly Failure[], decided: Term)
   const { terms } = cx.m;
   const fatal = failures.filter((failure) => !isUndefined(failure));
   const isOpen = not(terms.or(decided, anyOf(terms, fatal)));
-  for (const failure of [...fatal, ...onlyIf(terms, failures.filter(isUndefined), isOpen)]) cx.failures.push(failure);
+  const excusable = failures.filter(isUndefined);
+  // otherwise each enclosing operator would restrict the failure of every instance of a quantifier again
+  const joined = excusable.some((failure) => failure.endsBranch) ? excusable : joinFailures(terms, excusable);
+  for (const failure of [...fatal, ...onlyIf(terms, joined, isOpen)]) cx.failures.push(failure);
 }
 
 /** Kleene's disjunction: returns the condition that one of the operands is defined and true. */
