@@ -11,8 +11,9 @@ export const assignmentTo = (variable: VariableId): Chooser => `${variable}'`;
 const memos = perProgram(() => new WeakMap<Expr, ReadonlySet<LocalId>>());
 
 /**
- * Returns the variables whose \E occurs in `root` only positively. If `root` holds with their ranges restricted, it
- * also holds with the full ranges. A position of unknown polarity, such as an argument, counts as negative.
+ * Returns the variables whose \E or `{e : x \in S}` occurs in `root` only positively. If `root` holds with their ranges
+ * restricted, it also holds with the full ranges. A position of unknown polarity, such as an argument, counts as
+ * negative.
  */
 export function positiveBinders(program: Program, root: Expr): ReadonlySet<LocalId> {
   const known = memos(program).get(root);
@@ -40,11 +41,11 @@ export function positiveBinders(program: Program, root: Expr): ReadonlySet<Local
 }
 
 const existentialVariables = (e: Argument): readonly LocalId[] =>
-  e.kind === "exists" ? e.bindings.map(({ variable }) => variable.id) : [];
+  e.kind === "exists" || e.kind === "map" ? e.bindings.map(({ variable }) => variable.id) : [];
 
 /**
- * Splits the children of `e` into those in which it is monotone and the others. A LET definition takes the polarity of
- * its uses.
+ * Splits the children of `e` into those in which it is monotone, by implication or inclusion, and the others. A LET
+ * definition takes the polarity of its uses.
  */
 export function partsByPolarity(e: Argument): readonly [monotone: readonly Argument[], others: readonly Argument[]] {
   switch (e.kind) {
@@ -52,6 +53,13 @@ export function partsByPolarity(e: Argument): readonly [monotone: readonly Argum
     case "or":
       return [e.items, []];
     case "exists":
+    case "record-set":
+    case "product":
+      return [children(e), []];
+    case "map":
+      return [e.bindings.map(({ set }) => set), [e.body]];
+    case "filter":
+      return [[e.binding.set], [e.body]];
     case "forall":
       return [[e.body], e.bindings.map(({ set }) => set)];
     case "let":
@@ -66,7 +74,13 @@ export function partsByPolarity(e: Argument): readonly [monotone: readonly Argum
     case "box-action":
     case "angle-action":
       return [[e.action], [e.subscript]];
+    case "builtin": {
+      const [left, right] = e.arguments;
+      if (e.operator === "=>" || e.operator === "\\in" || e.operator === "->") return [[right], [left]];
+      if (e.operator === "\\") return [[left], [right]];
+      return e.operator === "\\union" || e.operator === "UNION" ? [e.arguments, []] : [[], e.arguments];
+    }
     default:
-      return e.kind === "builtin" && e.operator === "=>" ? [[e.arguments[1]], [e.arguments[0]]] : [[], children(e)];
+      return [[], children(e)];
   }
 }

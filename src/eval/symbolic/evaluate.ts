@@ -115,11 +115,8 @@ function valueOf(cx: Context, e: Expr): Sym {
       );
     case "filter":
       return evaluateFilter(cx, e);
-    case "map": {
-      const cells: Guarded<Sym>[] = [];
-      forEachBinding(cx, e.bindings, TRUE, (inside, guard) => cells.push({ guard, value: evaluate(inside, e.body) }));
-      return setOfCells(cx, cells, e.span);
-    }
+    case "map":
+      return setOfCells(cx, imageCells(cx, e), e.span);
     case "function":
       return evaluateFunction(cx, e);
     case "record":
@@ -166,6 +163,13 @@ function valueOf(cx: Context, e: Expr): Sym {
     default:
       return absurd(e);
   }
+}
+
+/** Returns the elements of `{e : x \in S}`, without comparing them. */
+export function imageCells(cx: Context, e: Extract<Expr, { kind: "map" }>): readonly Guarded<Sym>[] {
+  const cells: Guarded<Sym>[] = [];
+  forEachBinding(cx, e.bindings, TRUE, (inside, guard) => cells.push({ guard, value: evaluate(inside, e.body) }));
+  return cells;
 }
 
 /** A record or a tuple; see NOTE(no value). */

@@ -9,11 +9,14 @@ import { problemOf } from "../../fuzz/problem-of.ts";
 const moduleOf = (name: string, lines: string): string =>
   `---- MODULE ${name} ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\n${lines}\n====`;
 
-/** Searches five steps. `library` is the text of a module Library. */
+/** Searches five steps. `library` is the text of a module Library. Undefined values are skipped if `options` has
+ *  `choosesUndefined`. */
 async function search(lines: string, config = "", options: Partial<CheckOptions> = {}, library = "") {
   const text = moduleOf("Spec", lines);
   const files = { "Library.tla": moduleOf("Library", library) };
-  const problem = problemOf(text, `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE ${config}`, {}, files);
+  const written = problemOf(text, `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE ${config}`, {}, files);
+  const skipping = { ...written, program: { ...written.program, skipsUndefined: true as const } };
+  const problem = options.choosesUndefined === undefined ? written : skipping;
   const defaults = { length: 5, maxErrors: 1, view: null, seed: 1, solver: "auto", encoding: "auto" };
   const { verdict, stats } = await checkBounded(
     problem,
@@ -171,6 +174,73 @@ Init == q = <<>> /\ \E a \in 1..15 : \E b \in {a + 19, a + 20} : s = {a, b}
 Next == s' = s /\ q' = Ordered(s)
 Inv == ${invariant}`;
   expect((await search(lines, "", { length: 1 })).summary).toBe(expected);
+});
+
+const clocks = String.raw`Node == {"a", "b"}
+LOCAL Stamp(f) == [clock |-> f]
+Stamps == {Stamp(f) : f \in [Node -> Nat]}
+Evens == {2 * n : n \in Nat}
+Ramps == {f \in [1..20 -> 0..5] : f[1] < f[2]}
+Or(A, B) == A \cup B`;
+
+// Columns: a set, a condition that some element v meets, and one that none meets.
+test.each([
+  ["Stamps", "v.clock.a = 70", "v.clock.a < 0"],
+  [String.raw`L!Stamps \cup {[clock |-> [a |-> -1, b |-> -1]]}`, "v.clock.a = 70", "v.clock.a < -1"],
+  [String.raw`Evens \cup {-1}`, "v = -1", "v = 1"],
+  [String.raw`Evens \ {4}`, "v = 6", "v = 4"],
+  ["[Node -> Overridden]", "v.a.clock.b = v.b.clock.b + 70", "v.b.clock.a < 0"],
+  [String.raw`[to : Node, by : Evens] \X Evens`, String.raw`v[1].by = 70 /\ v[2] = 2`, "v[1].by = v[2] + 1"],
+  ["[1..Len(x) -> Evens]", "v = <<>>", "v # <<>>"],
+  ["[Node -> Ramps]", "v.a[1] = v.b[2]", "v.b[1] = 5"],
+  ["Or(Ramps, {<<0>>})", "v[1] = 4", "v[1] = 5"],
+  [String.raw`UNION {[1..n -> Nat] : n \in 0..2}`, "v = <<70, 1>>", "Len(v) > 2"],
+  [String.raw`[Node -> UNION {[T -> Nat] : T \in SUBSET Node}]`, "v.a = [b |-> 70]", "v.a = [b |-> -1]"],
+])("a choice from a huge set inside another set is not enumerated: %s", async (set, some, none) => {
+  const summaryOf = async (condition: string): Promise<string> => {
+    const lines = String.raw`VARIABLE x
+${clocks}
+L == INSTANCE Library
+Overridden == {}
+Init == x = <<>>
+Next == \E v \in ${set} : x' = <<v>>
+Inv == x # <<>> => LET v == x[1] IN ~(${condition})`;
+    return (await search(lines, "CONSTANT Overridden <- Stamps", { length: 1 }, clocks)).summary;
+  };
+  expect([await summaryOf(some), await summaryOf(none)]).toEqual(["violated 1", "holds"]);
+});
+
+// Columns: Next, Inv and the result. The witnesses of a replay must not stand for the set anywhere else.
+test.each([
+  [String.raw`x' \in Evens \cup {1}`, "x # 70", "violated 1"],
+  [String.raw`x' \in Evens \cup {1}`, String.raw`x = 0 \/ x = 1 \/ x + 2 \in Evens`, "E514 1"],
+  [String.raw`x' \in Evens \ Evens`, "x = 0", "unknown"],
+  [String.raw`x' \in {<<1, 2>>[n] : n \in Nat} \cup {1}`, "x < 3", "unknown"],
+])("a nested choice fails closed: %s, %s", async (next, invariant, expected) => {
+  const lines = `VARIABLE x\n${clocks}\nInit == x = 0\nNext == ${next}\nInv == ${invariant}`;
+  expect((await search(lines, "", { length: 1 })).summary).toBe(expected);
+});
+
+test("the replay of an evaluation error does not enumerate a product of small choices", async () => {
+  const lines = String.raw`VARIABLES a, b, c, d
+Sets == SUBSET (1..6)
+Init == /\ a \in Sets /\ b \in Sets /\ c \in Sets /\ d \in Sets
+        /\ <<0, 0, 0, 0, 0, 0>>[1 + Cardinality(a \cap b \cap c \cap d)] = 0
+Next == UNCHANGED <<a, b, c, d>>
+Inv == TRUE`;
+  const worked = workwatch();
+  expect((await search(lines)).summary).toBe("E501 -1");
+  expect(worked()).toBeLessThan(0.5);
+});
+
+test("the undefined values of all pairs of elements cost few terms", async () => {
+  const lines = String.raw`VARIABLE s
+Init == s \in SUBSET [id : 1..60]
+Next == UNCHANGED s
+Inv == s # {} => \A a \in s : a.id > 1 => \A b \in s : b.id = a.parent`;
+  const { summary, stats } = await search(lines, "", { length: 0, choosesUndefined: false });
+  expect(summary).toBe("E503 0");
+  expect(stats.terms).toBeLessThan(20_000);
 });
 
 // Columns: Next, and the expression that takes the work.

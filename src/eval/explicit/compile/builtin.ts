@@ -218,7 +218,7 @@ function compileBigUnion(e: Builtin, context: CompileContext): Piece {
   else {
     const bounds = compileBounds(sets.bindings, context, "a set constructor");
     let inner: CompileContext = { ...context, block: context.block.braced("") };
-    for (const bound of bounds) inner = loopOver(bound, inner, false);
+    for (const bound of bounds) inner = loopOver({ ...bound, isImage: true }, inner, false);
     inner.block.line(`${parts}.push(${compile(sets.body, inner).code});`);
   }
   return call(context, "unionOf", [parts], e.span, "any");

@@ -17,6 +17,8 @@ export interface Bound {
   readonly listed: boolean;
   readonly span: Span;
   readonly origin?: Origin | undefined;
+  /** The binding is one of `{e : x \in S}`. */
+  readonly isImage?: true;
 }
 
 /** Evaluates the sets of `bindings`, in order. With `asIntervals`, an interval is not made into a set. */
@@ -70,7 +72,8 @@ export function loopOver(bound: Bound, context: CompileContext, searching: Searc
     const { low, high } = bound.interval;
     const [pinned, tried, i, n] = ["p", "w", "i", "n"].map((prefix) => base.fresh(prefix));
     const [site, witnesses] = [base.site(bound.span), searching === true ? "R.witnesses" : "null"];
-    context.block.line(`const ${pinned} = R.pins?.inInterval(${bound.variable.id}, ${low}, ${high}, ${site}) ?? null;`);
+    const operands = [bound.variable.id, low, high, site, bound.isImage === true].join(", ");
+    context.block.line(`const ${pinned} = R.pins?.inInterval(${operands}) ?? null;`);
     call(context, "requireEnumerable", [`${pinned} ?? ${witnesses}`, low, high], bound.span, "value");
     context.block.line(`const ${tried} = ${pinned} ?? candidates(${witnesses}, ${low}, ${high});`);
     const isCandidate = `${i} < ${tried}.length`;
@@ -87,7 +90,12 @@ export function loopOver(bound: Bound, context: CompileContext, searching: Searc
 /** A loop over the elements of the set called `set`; in its body, `name` is the element. */
 export function openLoop(
   set: string,
-  { span, listed, chooser }: Pick<Bound, "span" | "listed"> & { readonly chooser?: Chooser | undefined },
+  {
+    span,
+    listed,
+    isImage,
+    chooser,
+  }: Pick<Bound, "span" | "listed" | "isImage"> & { readonly chooser?: Chooser | undefined },
   context: CompileContext,
   searching: Searching,
 ): { readonly block: Block; readonly name: string } {
@@ -100,7 +108,8 @@ export function openLoop(
     return { block: body, name };
   }
   const site = base.site(span);
-  const pinned = chooser === undefined ? "" : `R.pins?.inSet(${JSON.stringify(chooser)}, ${set}, ${site}) ?? `;
+  const pinned =
+    chooser === undefined ? "" : `R.pins?.inSet(${JSON.stringify(chooser)}, ${set}, ${site}, ${isImage === true}) ?? `;
   const witnesses =
     searching === "infinite" ? `${set}.finite ? null : R.witnesses` : searching ? "R.witnesses" : "null";
   context.block.line(`let ${rest} = null;`);

@@ -37,7 +37,7 @@ export function compileMap(e: Extract<Expr, { kind: "map" }>, context: CompileCo
   const list = keep(context, "[]", "value").code;
   const outer = context.block.braced("");
   let inner: CompileContext = { ...context, block: outer };
-  for (const bound of bounds) inner = loopOver(bound, inner, false);
+  for (const bound of bounds) inner = loopOver({ ...bound, isImage: true }, inner, false);
   const value = forced(inner, compile(e.body, inner), e.body.span);
   inner.block.line(`${list}.push(${value.code});`);
   return call(context, "makeSetOf", [list], e.span, "set");

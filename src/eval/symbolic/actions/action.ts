@@ -22,6 +22,7 @@ import { isOnlyData } from "./is-only-data.ts";
 import { type Inputs, type LabelSym, type Outcome, joinOutcomes, turn } from "./outcome.ts";
 import { assume } from "../path.ts";
 import { pick, pickRecords } from "./pick.ts";
+import { hasHugeComprehension, pickNested } from "./pick-nested.ts";
 import { listedInside } from "../operators/pointwise.ts";
 import { withinSizeGuard } from "./size-guard.ts";
 import { wantsPick } from "./wants-pick.ts";
@@ -269,23 +270,22 @@ function branch(
   return descend(ax, 0, first);
 }
 
-/** Is `e` a comprehension over a set that is better not listed? */
+/** Is `e` a comprehension over a set that is better not enumerated, or is it built from a huge one? */
 export function pickable(cx: Context, e: Expr, inputs: Inputs | null): boolean {
-  const written = inputs === null ? null : comprehensionOf(cx, e);
-  return (
-    inputs !== null &&
-    written !== null &&
-    written.bindings.some(
-      (b) =>
-        pickable(written.cx, b.set, inputs) || wantsPick(cx, evaluate({ ...written.cx, failures: [] }, b.set), inputs),
-    )
+  if (inputs === null) return false;
+  const written = comprehensionOf(cx, e);
+  if (written === null) return hasHugeComprehension(cx, e, inputs);
+  return written.bindings.some(
+    (b) =>
+      pickable(written.cx, b.set, inputs) || wantsPick(cx, evaluate({ ...written.cx, failures: [] }, b.set), inputs),
   );
 }
 
 /** An element of the set that `e` denotes, selected by inputs. */
 export function pickElement(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> {
+  if (!pickable(cx, e, inputs)) return pick(cx, inputs, evaluate(cx, e), e.span);
   const written = comprehensionOf(cx, e);
-  if (written === null || !pickable(cx, e, inputs)) return pick(cx, inputs, evaluate(cx, e), e.span);
+  if (written === null) return pickNested(cx, inputs, e);
   const small =
     written.kind === "filter" && !written.union ? boundedFilter(written.cx, written.bindings[0], written.body) : null;
   if (small !== null) return pick(cx, inputs, small, e.span);
@@ -297,6 +297,7 @@ export function pickElement(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> 
     const picked = pickElement(written.cx, inputs, set);
     guard = terms.and(guard, picked.guard);
     last = picked.value;
+    if (written.kind === "map") inputs.record(variable.id, picked.value);
     inside = bindVariable(inside, variable, picked.value, set.span);
   }
   const there = under(inside, guard);

@@ -119,12 +119,8 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
         set.factors.map((f, i) => ({ key: m.ground(i + 1), present: TRUE, set: f })),
         span,
       );
-    case "union": {
-      const left = pick(cx, inputs, set.left, span);
-      const right = pick(cx, inputs, set.right, span);
-      const which = inputs.next("side");
-      return { guard: m.terms.ite(which, left.guard, right.guard), value: merge(m, which, left.value, right.value) };
-    }
+    case "union":
+      return pickEither(cx, inputs, pick(cx, inputs, set.left, span), pick(cx, inputs, set.right, span));
     case "intersection":
     case "difference": {
       const left = pick(cx, inputs, set.left, span);
@@ -152,6 +148,12 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
     case "strings":
       return pickString(cx, inputs, set, span);
   }
+}
+
+/** Selects one of two picked elements by an input. */
+export function pickEither({ m }: Context, inputs: Inputs, left: Guarded<Sym>, right: Guarded<Sym>): Guarded<Sym> {
+  const which = inputs.next("side");
+  return { guard: m.terms.ite(which, left.guard, right.guard), value: merge(m, which, left.value, right.value) };
 }
 
 function pickString(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarded<Sym> {
@@ -199,14 +201,19 @@ function pickFields(
   fields: readonly { readonly key: Sym; readonly present: Term; readonly set: Sym }[],
   span: Span,
 ): Guarded<Sym> {
+  const picked = fields.map((f) => ({ ...f, element: pick(cx, inputs, f.set, span) }));
+  return joinFields(cx, picked, span);
+}
+
+/** Returns the function that maps each present key to its picked element. */
+export function joinFields(
+  cx: Context,
+  fields: readonly { readonly key: Sym; readonly present: Term; readonly element: Guarded<Sym> }[],
+  span: Span,
+): Guarded<Sym> {
   const { m } = cx;
-  const cells: FunctionCell[] = [];
-  const guards: Term[] = [];
-  for (const f of fields) {
-    const value = pick(cx, inputs, f.set, span);
-    cells.push({ key: f.key, guard: f.present, value: value.value });
-    guards.push(m.terms.implies(f.present, value.guard));
-  }
+  const cells = fields.map(({ key, present, element }) => ({ key, guard: present, value: element.value }));
+  const guards = fields.map(({ present, element }) => m.terms.implies(present, element.guard));
   const areDistinct = cells.every((c) => c.key.kind === "ground");
   return { guard: m.terms.all(guards), value: areDistinct ? m.function(cells) : functionOf(cx, cells, span) };
 }

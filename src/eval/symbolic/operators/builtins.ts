@@ -6,11 +6,11 @@ import { alternativesOf } from "../values/alternatives.ts";
 import { addBags, bagCardinality, bagOfAll, bagToSet, bagUnion, copiesIn, setToBag, subtractBags } from "./bags.ts";
 import { cardinality } from "./cardinality.ts";
 import { type Context, type Failure, Unsupported, fail } from "../context.ts";
-import { evaluate, evaluateSet, truth } from "../evaluate.ts";
+import { evaluate, evaluateSet, imageCells, truth } from "../evaluate.ts";
 import { elementsOf, setOfCells } from "../values/expand.ts";
 import { foldSet } from "./fold-set.ts";
 import { domainOf, functionOf, override } from "./functions.ts";
-import { incomparableIn } from "../values/infinite.ts";
+import { incomparableIn, isInfinite } from "../values/infinite.ts";
 import { type Arithmetic, arithmetic, lessOrEqual, negate } from "./integers.ts";
 import { onParts } from "../values/on-parts.ts";
 import { type BuiltinExpr, binary, called, operand, type Rule, ternary, unary, valueOf } from "./operands.ts";
@@ -123,7 +123,8 @@ function calculated(operator: Arithmetic): Rule<Sym> {
   return binary((cx, a, b, span) => arithmetic(cx, operator, a, b, span));
 }
 
-/** The set in UNION {A, B} is not made, so that A and B need not be comparable. */
+/** The set in UNION {A, B} is not made, so that A and B need not be comparable. Nor is that in
+ *  `UNION {e : x \in S}`, if it has an infinite element. */
 function bigUnion(cx: Context, e: BuiltinExpr): Sym {
   const functions = lazyFunctions(e);
   if (functions !== null)
@@ -133,6 +134,11 @@ function bigUnion(cx: Context, e: BuiltinExpr): Sym {
       range: evaluate(cx, functions.range),
     });
   const sets = operand(e, 0);
+  if (sets.kind === "map") {
+    const cells = imageCells(cx, sets);
+    const hasInfinite = cells.some(({ value }) => partsOf(value).some((part) => isInfinite(part.value)));
+    return hasInfinite ? unionOfCells(cx, cells, e.span) : unionOfSets(cx, setOfCells(cx, cells, sets.span), e.span);
+  }
   if (sets.kind !== "set") return unionOfSets(cx, evaluate(cx, sets), e.span);
   return unionOfCells(
     cx,
