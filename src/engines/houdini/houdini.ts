@@ -66,7 +66,12 @@ export class Houdini {
       if (proposal === null) break;
       const queries = this.#queriesFor(proposal.types);
       await checkpoint(this.#budget.signal);
-      const lemmas = queries.candidates(proposal.exprs);
+      const lemmas: Candidate[] = [];
+      for (const expr of proposal.exprs) {
+        lemmas.push(...queries.candidates([expr]));
+        if (budget.due) await checkpoint(this.#budget.signal);
+        if (budget.spent() !== null) return null;
+      }
       const { broken, states } = await queries.refute(lemmas);
       if (broken.size === 0) return { queries, lemmas };
       for (const { expr } of broken) dropped.add(expressionKey(expr));
