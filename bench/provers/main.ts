@@ -11,7 +11,8 @@ import { median } from "../median.ts";
 import { protocolsIn } from "../protocols/models.ts";
 
 const usage = `usage: node bench/run.js provers --checkout DIR [--only REGEX] [--strategies REGEX] [--build DIR]... [--out DIR]
-DIR is a checkout as for "protocols". Plain prove is that of the first build, by default this one.`;
+DIR is a checkout as for "protocols". Plain prove is that of the first build, by default this one.
+--strategies matches the index of a build and a name, as in 0:ic3.`;
 
 type Request = Parameters<typeof Talus.readModel>[0];
 
@@ -25,6 +26,9 @@ interface Outcome {
 
 /** The processor time of plain `prove`. A strategy gets that of the best run so far. */
 const maxSeconds = 60;
+
+/** A proof for the configured sizes alone saves the queries about other sizes. */
+const comparisons = ["ratio to a proof for as many sets", "ratio to any proof"];
 
 /** The command line. Returns the exit code: 0, or 64 for wrong usage. */
 export async function main(args: readonly string[], root: string): Promise<number> {
@@ -44,8 +48,9 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   }
   const out = resolve(values.out ?? join(root, "bench/results/provers"));
   mkdirSync(out, { recursive: true });
-  const ratios: number[] = [];
-  console.log("| model | work seconds | any size of | best strategy | ratio |\n|---|---:|---|---|---:|");
+  const ratios: number[][] = [];
+  console.log(`| model | work seconds | any size of | best strategy | ${comparisons.join(" | ")} |`);
+  console.log("|---|---:|---|---|---:|---:|");
   for (const [name, request] of requestsOf(root, checkout, out).filter(([name]) => new RegExp(only).test(name))) {
     const measure = async (build: number, seconds: number, strategy?: ProofEngineName): Promise<Outcome> => {
       const file = join(out, `${name}-${build}-${strategy ?? "plain"}.json`);
@@ -58,19 +63,24 @@ export async function main(args: readonly string[], root: string): Promise<numbe
       continue;
     }
     let best = { work: plain.work, cpuSeconds: plain.cpuSeconds, label: "none is better" };
+    let least = plain.work;
     for (const build of builds.keys())
-      for (const strategy of proofEngineNames.filter((one) => new RegExp(strategies).test(one))) {
+      for (const strategy of proofEngineNames.filter((one) => new RegExp(strategies).test(`${build}:${one}`))) {
         const { work, cpuSeconds, sets } = await measure(build, best.cpuSeconds, strategy);
-        const label = `${strategy} of build ${build}${sets.length < plain.sets.length ? ", for fewer sizes" : ""}`;
-        if (work !== null && work < best.work) best = { work, cpuSeconds, label };
+        if (work === null) continue;
+        least = Math.min(least, work);
+        if (work < best.work && sets.length >= plain.sets.length)
+          best = { work, cpuSeconds, label: `${build}:${strategy}` };
       }
-    const ratio = plain.work / best.work;
-    ratios.push(ratio);
-    console.log(`| ${name} | ${plain.work} | ${plain.sets.join(", ")} | ${best.label} | ${ratio.toFixed(2)} |`);
+    const pair = [plain.work / best.work, plain.work / least];
+    ratios.push(pair);
+    const cells = [name, plain.work, plain.sets.join(", "), best.label, ...pair.map((ratio) => ratio.toFixed(2))];
+    console.log(`| ${cells.join(" | ")} |`);
   }
-  console.log(
-    `\n${ratios.length} proofs: median ${median(ratios).toFixed(2)}, worst ${Math.max(...ratios).toFixed(2)}`,
-  );
+  for (const [i, title] of comparisons.entries()) {
+    const column = ratios.map((pair) => pair[i]);
+    console.log(`- ${title}: median ${median(column).toFixed(2)}, worst ${Math.max(...column).toFixed(2)}`);
+  }
   return 0;
 }
 
