@@ -39,14 +39,14 @@ export async function generalize(task: ProofTask, report: ProofResult, isForAll:
     const budget = run.budget.child(isForAll ? {} : { workSeconds: generalizing.attempt });
     return new Pipeline().inSpecTerms({ ...task, run: { ...run, budget } });
   };
-  // A long invariant usually lists the quorums, and Z3 would spend the budget on it. So that search comes first.
-  const outlook = clausesOf(report) > readableClauses ? await sizesOf(task, report, { provesNothing: true }) : null;
+  // IC3's clauses usually list the quorums, and Z3 would spend the budget on them. So that search comes first.
+  const isLong = clausesOf(report) > readableClauses;
+  const outlook = isLong || report.engine === "ic3" ? await sizesOf(task, report, { provesNothing: true }) : null;
   if (outlook?.isOpen !== true || outlook.possible.length === 0) return generalizeFrom(task, report, searchWithGuards);
   const guarded = await searchWithGuards();
   if (guarded !== null && isCounterexample(guarded.verdict)) return guarded;
-  const isShorter = guarded !== null && isProof(guarded) && clausesOf(guarded) < clausesOf(report);
-  return isShorter
-    ? generalizeFrom(task, guarded, async () => null)
+  return guarded !== null && isProof(guarded) && clausesOf(guarded) <= Math.max(readableClauses, clausesOf(report))
+    ? generalizeFrom(task, guarded, async () => (isLong ? null : report))
     : generalizeFrom(task, report, async () => guarded);
 }
 
