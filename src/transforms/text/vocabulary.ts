@@ -70,11 +70,10 @@ export function interval(program: Program, values: readonly Value[]): Expr | nul
   return call("..", literal(first), literal(first + values.length - 1));
 }
 
-/** Returns the names for the printer. A negative number has no spelling without an operator, so it keeps its sign even
- *  if that is overridden; validation then decides whether the certificate holds. */
+/** Returns the names for the printer. If the minus sign is overridden, a negative number is written as a difference. */
 export function printedNames({ program, names }: Vocabulary): Names {
   if (program.namespace.library.has("-.")) return names;
-  return (v) => ((typeof v === "number" || typeof v === "bigint") && v < 0 ? `(${v})` : names(v));
+  return (v) => ((typeof v === "number" || typeof v === "bigint") && v < 0 ? `(0 - ${-v})` : names(v));
 }
 
 /** Prints an expression that was built with this vocabulary, on one line. */

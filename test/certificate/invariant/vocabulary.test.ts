@@ -65,8 +65,8 @@ test.each<readonly [string, Row, string]>([
   ],
   [
     "an overridden minus sign",
-    { head: ["EXTENDS Integers", "Minus(a) == 0 - a"], values: negatives, constants: "-. <- Minus" },
-    "x \\in (-2)..0",
+    { head: ["EXTENDS Integers", "Minus(a) == a"], values: negatives, constants: "-. <- Minus" },
+    "x \\in (0 - 2)..0",
   ],
   ["a keyword as a field", { values: ["[NEW |-> 1]", "[NEW |-> 2]", "[NEW |-> 4]"] }, 'x["NEW"]'],
   [
