@@ -27,6 +27,7 @@ import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
 import type { Verdict, Claim } from "../../eval/verdict/verdict.ts";
+import { isStackOverflow } from "../../eval/explicit/runtime/failure.ts";
 import { Assertions } from "../../eval/unrolling/assertions.ts";
 import { EncodingCutShort, watchEncoding } from "../../eval/unrolling/watch-encoding.ts";
 import { BoundedCrossCheck } from "./bounded-cross-check.ts";
@@ -132,6 +133,7 @@ export class Search {
     } catch (error) {
       if (error instanceof EncodingCutShort) this.#stop({ kind: "unknown", reason: error.limit, detail: "" });
       else if (isUnsupported(error)) this.#giveUp({ detail: error.message, ...locationOf(error) });
+      else if (isStackOverflow(error)) this.#giveUp({ detail: "an expression or value is nested too deeply" });
       else throw error;
     } finally {
       watch.stop();

@@ -216,9 +216,25 @@ test.each([
   [String.raw`x' \in Evens \cup {1}`, String.raw`x = 0 \/ x = 1 \/ x + 2 \in Evens`, "E514 1"],
   [String.raw`x' \in Evens \ Evens`, "x = 0", "unknown"],
   [String.raw`x' \in {<<1, 2>>[n] : n \in Nat} \cup {1}`, "x < 3", "unknown"],
+  [String.raw`x' \in {n : n \in 1..20000} \cup {"a"}`, "TRUE", "unknown"],
+  [String.raw`x' \in (1..20000) \cup {0} \cup {"a"}`, "TRUE", "unknown"],
+  [String.raw`x' \in {IF n = 7 THEN "a" ELSE n : n \in 1..20000}`, "TRUE", "unknown"],
+  [String.raw`x' \in {[v |-> IF n = 7 THEN "a" ELSE n] : n \in 1..20000}`, "TRUE", "unknown"],
+  [String.raw`x' \in {[a |-> n = 7, v |-> IF n = 7 THEN "a" ELSE n] : n \in 1..20000}`, "TRUE", "holds"],
+  [String.raw`x' \in UNION {IF n = 7 THEN {"a"} ELSE {n} : n \in 1..20000}`, "TRUE", "unknown"],
+  [String.raw`x' \in [a : 1..9, b : 1..9] \cup SUBSET (1..8)`, "TRUE", "unknown"],
 ])("a nested choice fails closed: %s, %s", async (next, invariant, expected) => {
   const lines = `VARIABLE x\n${clocks}\nInit == x = 0\nNext == ${next}\nInv == ${invariant}`;
   expect((await search(lines, "", { length: 1 })).summary).toBe(expected);
+});
+
+test("an endless recursive function over subsets gives no verdict", async () => {
+  const lines = String.raw`VARIABLE x
+f[T \in SUBSET (1..7)] == IF T # {3} THEN 0 ELSE f[T]
+Init == x \in SUBSET (1..7)
+Next == UNCHANGED x
+Inv == f[x] = 0`;
+  expect((await search(lines)).summary).toBe("unknown");
 });
 
 test("the replay of an evaluation error does not enumerate a product of small choices", async () => {

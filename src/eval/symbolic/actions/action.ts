@@ -1,14 +1,12 @@
 import { noSpan, type Span } from "../../../base/span.ts";
 import type { Expr, VariableId } from "../../../core/ir/ir.ts";
-import { FALSE, TRUE, type Term } from "../../../solver/term/term-table.ts";
+import { TRUE, type Term } from "../../../solver/term/term-table.ts";
 import { forEach } from "./action-forall.ts";
 import { selection } from "./action-select.ts";
 import { branches, testOfAction, testOfAssigned } from "./action-test.ts";
 import { type VisitBranch, visitBranches } from "../operators/branches.ts";
-import { boundedFilter } from "../operators/bounded-filter.ts";
 import { composition } from "./compose.ts";
-import { comprehensionOf } from "../operators/comprehension.ts";
-import { type Context, type Failure, NeedsWitness, Unsupported, tooDeep, under, whileEncoding } from "../context.ts";
+import { type Context, type Failure, NeedsWitness, Unsupported, tooDeep, whileEncoding } from "../context.ts";
 import { type Environment, bindArguments, bindDefinitions, lookup } from "../environment.ts";
 import { equal } from "../values/equal.ts";
 import { leadsTo } from "../see-through.ts";
@@ -22,7 +20,7 @@ import { isOnlyData } from "./is-only-data.ts";
 import { type Inputs, type LabelSym, type Outcome, joinOutcomes, turn } from "./outcome.ts";
 import { assume } from "../path.ts";
 import { pick, pickRecords } from "./pick.ts";
-import { hasHugeComprehension, pickNested } from "./pick-nested.ts";
+import { pickable } from "./pick-element.ts";
 import { listedInside } from "../operators/pointwise.ts";
 import { withinSizeGuard } from "./size-guard.ts";
 import { wantsPick } from "./wants-pick.ts";
@@ -268,46 +266,6 @@ function branch(
     return cells.flatMap((cell, k) => choose(cell, turn(o, k)));
   };
   return descend(ax, 0, first);
-}
-
-/** Is `e` a comprehension over a set that is better not enumerated, or is it built from a huge one? */
-export function pickable(cx: Context, e: Expr, inputs: Inputs | null): boolean {
-  if (inputs === null) return false;
-  const written = comprehensionOf(cx, e);
-  if (written === null) return hasHugeComprehension(cx, e, inputs);
-  return written.bindings.some(
-    (b) =>
-      pickable(written.cx, b.set, inputs) || wantsPick(cx, evaluate({ ...written.cx, failures: [] }, b.set), inputs),
-  );
-}
-
-/** An element of the set that `e` denotes, selected by inputs. */
-export function pickElement(cx: Context, inputs: Inputs, e: Expr): Guarded<Sym> {
-  if (!pickable(cx, e, inputs)) return pick(cx, inputs, evaluate(cx, e), e.span);
-  const written = comprehensionOf(cx, e);
-  if (written === null) return pickNested(cx, inputs, e);
-  const small =
-    written.kind === "filter" && !written.union ? boundedFilter(written.cx, written.bindings[0], written.body) : null;
-  if (small !== null) return pick(cx, inputs, small, e.span);
-  const { terms } = cx.m;
-  let inside: Context = written.cx;
-  let guard: Term = TRUE;
-  let last: Sym = cx.m.ground(false);
-  for (const { variable, set } of written.bindings) {
-    const picked = pickElement(written.cx, inputs, set);
-    guard = terms.and(guard, picked.guard);
-    last = picked.value;
-    if (written.kind === "map") inputs.record(variable.id, picked.value);
-    inside = bindVariable(inside, variable, picked.value, set.span);
-  }
-  const there = under(inside, guard);
-  if (there === null) return { guard: FALSE, value: last };
-  if (written.union) {
-    const picked = pick(there, inputs, evaluate(there, written.body), e.span);
-    return { guard: terms.and(guard, picked.guard), value: picked.value };
-  }
-  if (written.kind === "map") return { guard, value: evaluate(there, written.body) };
-  return { guard: terms.and(guard, evaluateBool(there, written.body)), value: last };
 }
 
 /** IF and CASE whose branches may assign. */

@@ -19,6 +19,7 @@ import { isSet, partsOf } from "../values/parts.ts";
 import { groupByShape, richShapeOf } from "../values/rich-records.ts";
 import type { FunctionCell, Guarded, Sym } from "../values/sym.ts";
 import { unwindingLimit } from "../unwinding.ts";
+import { requireComparablePicks } from "./comparable-picks.ts";
 import { nextStrings } from "./fresh-strings.ts";
 import { omit } from "../omit.ts";
 
@@ -120,7 +121,7 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
         span,
       );
     case "union":
-      return pickEither(cx, inputs, pick(cx, inputs, set.left, span), pick(cx, inputs, set.right, span));
+      return pickFromUnion(cx, inputs, [set.left, set.right], span);
     case "intersection":
     case "difference": {
       const left = pick(cx, inputs, set.left, span);
@@ -148,6 +149,13 @@ function pickLazy(cx: Context, inputs: Inputs, set: LazySet, span: Span): Guarde
     case "strings":
       return pickString(cx, inputs, set, span);
   }
+}
+
+/** No evaluator enumerates an infinite union, so its elements need not be comparable. */
+function pickFromUnion(cx: Context, inputs: Inputs, sets: readonly [Sym, Sym], span: Span): Guarded<Sym> {
+  const [left, right] = sets.map((set) => pick(cx, inputs, set, span));
+  if (!sets.some(isInfinite)) requireComparablePicks(cx, left, right, span);
+  return pickEither(cx, inputs, left, right);
 }
 
 /** Selects one of two picked elements by an input. */

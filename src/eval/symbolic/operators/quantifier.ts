@@ -2,7 +2,7 @@ import type { Expr } from "../../../core/ir/ir.ts";
 import { FALSE, TRUE, type Term, not } from "../../../solver/term/term-table.ts";
 import { type Domains, areOrdered, domainsOf, forEachCombination, ordered } from "./combinations.ts";
 import { type Context, type Failure, NeedsWitness, Unsupported, mayFail, possible } from "../context.ts";
-import { pickable } from "../actions/action.ts";
+import { pickable } from "../actions/pick-element.ts";
 import { bindVariable } from "../bindings.ts";
 import { evaluate, evaluateBool } from "../evaluate.ts";
 import { type Exchange, doubt, reorders } from "../actions/first-choice.ts";

@@ -2,7 +2,7 @@
 import type { Expr } from "../../../core/ir/ir.ts";
 import { FALSE, type Term, not } from "../../../solver/term/term-table.ts";
 import { ageOf } from "../../../solver/term/younger.ts";
-import { pickElement } from "../actions/action.ts";
+import { pickElement } from "../actions/pick-element.ts";
 import { bindVariable } from "../bindings.ts";
 import { type Context, mayFail, under } from "../context.ts";
 import { canEliminate, eliminate } from "../actions/eliminate.ts";
