@@ -1,11 +1,13 @@
 // invariants: `induct` on public specs with the inductive invariants of their authors, and on a mutant of each that lacks
 // a guard. Input: a folder of checkouts, named OWNER+NAME. Output: Markdown. The JSON reports are kept in
-// bench/results/invariants, so a run can be resumed.
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+// bench/results/invariants, so a run can be resumed. The part `drop` is in `drop-conjuncts.ts`.
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { runProcess } from "../run-process.ts";
-import { type Edit, groups, revisions, type Row } from "./rows.ts";
+import { dropConjuncts } from "./drop-conjuncts.ts";
+import { prepare } from "./prepare.ts";
+import { groups, revisions } from "./rows.ts";
 
 /** The fields of the report that are read here, and the measurement. */
 interface Measured {
@@ -21,11 +23,16 @@ interface Measured {
 export async function main(args: readonly string[], root: string): Promise<number> {
   const text = { type: "string" } as const;
   const options = { checkouts: text, only: text, talus: text, timeout: text, fresh: { type: "boolean" } } as const;
-  const { values } = parseArgs({ args: [...args], options });
+  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { checkouts, only = "", talus = join(root, "bin/talus.js"), timeout = "120", fresh = false } = values;
   if (checkouts === undefined) {
     const folders = Object.entries(revisions).map(([name, revision]) => `${name} at ${revision}`);
     console.log(`--checkouts DIR is required; DIR holds ${folders.join(", ")}`);
+    return 64;
+  }
+  if (positionals.length > 0) {
+    if (positionals.join() === "drop") return dropConjuncts({ root, checkouts, only, talus: resolve(talus), fresh });
+    console.log("the only part is drop");
     return 64;
   }
   let isRight = true;
@@ -55,24 +62,6 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     if (cells.some((cell) => cell !== "")) console.log(`| ${[group, row.name, ...cells].join(" | ")} |`);
   }
   return isRight ? 0 : 1;
-}
-
-/** Copies the modules of a folder, with the edits, and writes the configuration. */
-export function prepare(
-  { constants, behaviour = "INIT Init NEXT Next" }: Row,
-  from: string,
-  to: string,
-  edits: readonly Edit[],
-): void {
-  mkdirSync(to, { recursive: true });
-  for (const name of readdirSync(from)) if (name.endsWith(".tla")) copyFileSync(join(from, name), join(to, name));
-  for (const [module, before, after] of edits) {
-    const file = join(to, `${module}.tla`);
-    const text = readFileSync(file, "utf8");
-    if (text.replace(before, after) === text) throw new Error(`${module} does not contain ${before}`);
-    writeFileSync(file, text.replace(before, after));
-  }
-  writeFileSync(join(to, "Induct.cfg"), `${behaviour}\n${constants === "" ? "" : `CONSTANTS ${constants}\n`}`);
 }
 
 function cellOf({ verdict, obligations = [], exit, seconds, cpuSeconds }: Measured): string {

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
-import { prepare } from "../invariants/main.ts";
+import { prepare } from "../invariants/prepare.ts";
 import { groups } from "../invariants/rows.ts";
 import { processUsage } from "../process-usage.js";
 import { startProcess } from "../run-process.ts";
