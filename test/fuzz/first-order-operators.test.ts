@@ -24,6 +24,7 @@ afterAll(solver.dispose);
  */
 function compared(state: string, text: string) {
   const lines = [
+    "INSTANCE Bags",
     ...declarations,
     `Init == ${state}`,
     "Next == UNCHANGED <<n, s, small, q, msgs>>",
@@ -70,4 +71,18 @@ test("the encoding admits the evaluator's value, and its errors", async () => {
   await fc.assert(property, { numRuns: isLong ? 600 : 30 });
   // the test is not vacuous: some expressions failed, and some values were proved
   expect(outcomes).toEqual(new Set(["error", "exact"]));
+});
+
+test.each([
+  "CopiesIn(n, SetToBag(s) (+) SetToBag({n}))",
+  "BagIn(n, SetToBag(s) (-) SetToBag({n}))",
+  "BagToSet((n :> 2 @@ 7 :> 1) (-) SetToBag(s))",
+  "CopiesIn(9, SetToBag(s))",
+  "IsABag(n :> n - 1)",
+  "CopiesIn(n, (n :> 0) (+) SetToBag(s))",
+])("the encoding of %s is exact", async (text) => {
+  const state = "n = 1 /\\ s = {1, 7} /\\ small = {} /\\ q = <<>> /\\ msgs = {}";
+  const { value, proves } = compared(state, text);
+  expect(await proves((e) => call("=", e, value === null ? e : literal(value)))).toBe(value !== null);
+  expect(await proves((e) => call("#", e, value === null ? e : literal(value)))).toBe(false);
 });

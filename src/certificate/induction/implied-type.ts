@@ -1,9 +1,11 @@
 // Derives the type of a variable from the conjuncts of a candidate invariant, called facts, if none of them has the
 // plain form `x \in S`.
-import { call, field, local, select } from "../../core/ir/build.ts";
+import { bind, call, field, literal, local, select } from "../../core/ir/build.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
-import type { Expr, Program } from "../../core/ir/ir.ts";
+import type { Expr, LocalId, Program } from "../../core/ir/ir.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
+import { localLimit } from "../../core/ir/shift-locals.ts";
+import { makeSet } from "../../core/value/index.ts";
 import { substitute } from "../../core/ir/substitute.ts";
 import { throughNames } from "../../core/ir/through-names.ts";
 import { mapParts } from "../../core/ir/map-parts.ts";
@@ -34,14 +36,12 @@ function expanded(program: Program, e: Expr): Expr {
  *  recognizes `\in`, `\subseteq`, a \A over the elements, and `DOMAIN` together with a \A over the values. */
 export function impliedType(program: Program, subject: Expr, facts: readonly Expr[]): Expr | null {
   const { span } = subject;
-  const isClosed = (e: Expr): boolean => freeLocals(e).size === 0;
   const [set] = rightSides(program, "\\in", subject, facts).filter(isClosed);
   if (set !== undefined) return set;
-  const [superset] = rightSides(program, "\\subseteq", subject, facts).filter(isClosed);
-  const elements = superset ?? typeOfAll(program, [subject], facts, (element) => element);
+  const elements = elementType(program, subject, facts);
   if (elements !== null) return { ...call("SUBSET", elements), span };
   const domain = domainOf(program, subject, facts);
-  if (domain === null) return null;
+  if (domain === null) return partialType(program, subject, facts);
   const range = typeOfAll(program, [domain, call("DOMAIN", subject)], facts, (key) => select(subject, key));
   if (range !== null) return { ...call("->", domain, range), span };
   const keys = throughNames(program, domain);
@@ -53,6 +53,26 @@ export function impliedType(program: Program, subject: Expr, facts: readonly Exp
   });
   const count = new Set(fields.map(({ name }) => name)).size;
   return count > 0 && count === keys.elements.length ? { kind: "record-set", fields, span } : null;
+}
+
+const isClosed = (e: Expr): boolean => freeLocals(e).size === 0;
+
+function elementType(program: Program, set: Expr, facts: readonly Expr[]): Expr | null {
+  return rightSides(program, "\\subseteq", set, facts).find(isClosed) ?? typeOfAll(program, [set], facts, (e) => e);
+}
+
+/** Returns `UNION {[d -> T] : d \in SUBSET S}` for a bag, or another function whose domain varies within S. */
+function partialType(program: Program, subject: Expr, facts: readonly Expr[]): Expr | null {
+  const domains = [call("DOMAIN", subject), call("BagToSet", subject)];
+  const [keys] = domains.flatMap((domain) => elementType(program, domain, facts) ?? []);
+  if (keys === undefined) return null;
+  const isBag = facts.some((fact) => isSame(program, call("IsABag", subject), fact));
+  const positive = call("\\", call("Nat"), literal(makeSet([0])));
+  const range = typeOfAll(program, domains, facts, (key) => select(subject, key)) ?? (isBag ? positive : null);
+  if (range === null) return null;
+  const variable = { id: localLimit(program, [range]) as LocalId, name: "d", tuple: null }; // an unused id
+  const sets = bind("map", [{ variable, set: call("SUBSET", keys) }], call("->", local(variable), range));
+  return { kind: "builtin", operator: "UNION", arguments: [sets], isLazy: true, span: subject.span };
 }
 
 /** Returns the set of constants that `subject` equals in the branches of a disjunction among the facts, or null. */

@@ -3,6 +3,7 @@
 // is, in proofs about unbounded integers and sequences; lift-builtin.ts has the other encodings.
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Expr } from "../../core/ir/ir.ts";
+import { bagToSet, combinedBags, copiesIn, isBag } from "./bags.ts";
 import { cardinality, sizeAfter } from "./cardinality.ts";
 import { enumerated } from "./enumeration.ts";
 import { all, any, choose, type Formula, no, not, yes } from "./formula.ts";
@@ -14,6 +15,7 @@ import {
   functionOf,
   ground,
   type Lifted,
+  groundCases,
   listed,
   notEncodable,
   nothing,
@@ -61,6 +63,15 @@ const onIntegers =
     const [a, b] = operands.map(integerOf);
     return { value: apply(a, b), fails: any([notIntegers(operands), fails(b)]) };
   };
+
+/** Builds the rule of an operator whose operands from the index `first` on are bags. It is taken to fail on any other
+ *  function, which can only lose a proof. Concrete operands are left to the explicit evaluator. */
+const onBags =
+  (first: number, apply: (operands: readonly Lifted[], vocabulary: Vocabulary) => Lifted): Rule =>
+  (operands, vocabulary) =>
+    operands.every((operand) => groundCases(operand) !== null)
+      ? null
+      : { value: apply(operands, vocabulary), fails: not(all(operands.slice(first).map(isBag))) };
 
 const isNotPositive = (term: Formula): Formula => atMost(term, "0");
 
@@ -135,6 +146,18 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
       ? total(truth("true"))
       : notEncodable("a set may be infinite");
   },
+  IsABag: onBags(1, ([value]) => truth(isBag(value))),
+  SetToBag: onBags(1, ([set], { declare }) => ({
+    kind: "function",
+    keys: null,
+    domain: setOf(set, declare),
+    at: () => ground(1),
+  })),
+  BagToSet: onBags(0, ([bag]) => bagToSet(bag)),
+  BagIn: onBags(1, ([key, bag]) => truth(setOf(bagToSet(bag)).has(key))),
+  CopiesIn: onBags(1, ([key, bag]) => integer(copiesIn(key, bag))),
+  "\\oplus": onBags(0, ([a, b], vocabulary) => combinedBags("+", a, b, vocabulary)),
+  "\\ominus": onBags(0, ([a, b], vocabulary) => combinedBags("-", a, b, vocabulary)),
   ":>": ([key, value], vocabulary) =>
     total(
       key.kind === "ground"

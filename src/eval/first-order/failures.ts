@@ -12,7 +12,7 @@ import { countedQuorums, isFromCounts } from "./counted-quorums.ts";
 import { all, any, type Formula, no, not, yes } from "./formula.ts";
 import { scopeOfBody } from "./function-value.ts";
 import { applyHigherOrder } from "./higher-order.ts";
-import { combinations, comparedCount, operand } from "./lift-builtin.ts";
+import { combinations, comparedCount, operand, partialType } from "./lift-builtin.ts";
 import { groundCases, type Lifted, type LiftedSet, nothing, NotLifted, same, test } from "./lifted.ts";
 import { asFunction, type Lifter, type Scope } from "./lifter.ts";
 import { truthsUntil } from "./short-circuit.ts";
@@ -199,6 +199,8 @@ function builtinFailures(
   scope: Scope,
   isAction: boolean,
 ): Formula {
+  const sets = partialType(lifter, e);
+  if (sets !== null) return any(sets.map((set) => failures(lifter, set, scope)));
   const higherOrder = applyHigherOrder(lifter, e, scope);
   if (higherOrder !== null)
     return any([

@@ -7,6 +7,9 @@ import { sameExpression } from "../../core/ir/same-expression.ts";
 import type { Value } from "../../core/value/index.ts";
 import { all, any, type Formula, iff, no, not } from "./formula.ts";
 import { applyArithmetic } from "./arithmetic.ts";
+import { lazyFunctions } from "../../core/ir/lazy-functions.ts";
+import { partialFunctions } from "./bags.ts";
+import { enumerated } from "./enumeration.ts";
 import { isQuorum } from "./counted-quorums.ts";
 import { applyHigherOrder } from "./higher-order.ts";
 import type { Lifter, Scope } from "./lifter.ts";
@@ -79,7 +82,7 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
     case "SUBSET":
       return subsets(set(0), declare);
     case "UNION":
-      return bigUnion(set(0));
+      return lazyUnion(lifter, e, scope) ?? bigUnion(set(0));
     case "->":
       return functions(set(0), set(1));
     case "DOMAIN":
@@ -102,6 +105,18 @@ export function liftBuiltin(lifter: Lifter, e: Builtin, scope: Scope): Lifted {
     default:
       return overCombinations(lifter, e, scope);
   }
+}
+
+/** Returns the sets of keys and of values if `e` is a generated type of partial functions, and else null. */
+export function partialType({ vocabulary }: Lifter, e: Builtin): readonly Expr[] | null {
+  const type = vocabulary.hasArithmetic ? lazyFunctions(e) : null;
+  if (type?.domains.kind !== "builtin" || type.domains.operator !== "SUBSET") return null;
+  return [operand(type.domains.arguments[0]), type.range];
+}
+
+function lazyUnion(lifter: Lifter, e: Builtin, scope: Scope): LiftedSet | null {
+  const sets = partialType(lifter, e)?.map((set) => enumerated(lifter.value(set, scope), lifter.vocabulary));
+  return sets === undefined ? null : partialFunctions(sets[0], sets[1], lifter.vocabulary);
 }
 
 /** If `a` and `b` are items of one sequence, as in `s[j] # s[i]`, adds the axiom that each item has a first occurrence.
