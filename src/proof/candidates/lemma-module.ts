@@ -66,7 +66,10 @@ export function minerFor(
   types: readonly StateType[],
   samples: readonly Row[],
   canPrint: (e: Expr) => boolean,
-  { more = [], isBasic = false }: { readonly more?: readonly Conjecture[]; readonly isBasic?: boolean },
+  {
+    more = [],
+    ...mode
+  }: { readonly more?: readonly Conjecture[]; readonly isBasic?: boolean; readonly isAdvice?: boolean },
 ): LemmaMiner {
   const stated = statedCandidates(problem, predicates());
   const effects = problem.next === null ? [] : effectLemmas(problem.program, problem.next);
@@ -76,7 +79,7 @@ export function minerFor(
     ...more,
   ].filter(({ expr }) => !hasEffect(problem.program, expr));
   const language = specLanguage(problem, glossary, spread(samples, statesForQuorums), canPrint);
-  return new LemmaMiner({ language: { ...language, isBasic }, types, samples, given, canPrint });
+  return new LemmaMiner({ language: { ...language, ...mode }, types, samples, given, canPrint });
 }
 
 /** Whether the spec names a set of quorums. */

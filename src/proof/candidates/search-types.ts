@@ -66,7 +66,7 @@ function integerRange(states: readonly Row[]): readonly [min: number, max: numbe
  * Applies `change` to the maximum length of each sequence in the type, except within sets and other sequences. An
  * undefined length is unbounded.
  */
-function withLengths(type: StateType, change: (maxLength: number | undefined) => number | undefined): StateType {
+export function withLengths(type: StateType, change: (maxLength: number | undefined) => number | undefined): StateType {
   return type.map((variant): Variant => {
     if (variant.kind === "sequence") return { ...variant, maxLength: change(variant.maxLength) };
     if (variant.kind === "function") return { ...variant, range: withLengths(variant.range, change) };

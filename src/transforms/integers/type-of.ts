@@ -102,5 +102,7 @@ export function isOfVariant(v: Value, variant: Variant): boolean {
   if (variant.kind === "finite") return isElement(v, variant.values);
   if (variant.kind === "integers") return isInteger(v);
   if (variant.kind === "set") return typeof v === "object" && v.kind === "set";
-  return isFunction(v) && (variant.kind !== "record" || domainList(v).join() === variant.keys.join());
+  if (!isFunction(v) || variant.kind !== "record" || variant.isOpen === true) return isFunction(v);
+  const keys = domainList(v);
+  return keys.length === variant.keys.length && keys.every((key, i) => key === variant.keys[i]);
 }

@@ -6,6 +6,7 @@ import { noSpan as span } from "../../base/span.ts";
 import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { equalValues, isElement, isInteger, type Value } from "../../core/value/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 import { finiteTests, type Test } from "../integers/literals.ts";
 import { bindersOver, closure, elementsIn, isNumeric, type Operand, type Row, type Scope } from "../integers/scopes.ts";
 import { isSubset } from "../integers/type-of.ts";
@@ -147,6 +148,9 @@ function comparisons(a: Term, b: Term): readonly Atom[] {
  */
 function patternAtoms(scope: Omit<Scope, "rows">, terms: readonly Term[], language: SpecLanguage): readonly Atom[] {
   const { glossary, sorts } = language;
+  const messages = scope.binders.filter(({ operands: [{ type }] }) => type[0]?.kind === "record");
+  // a third message would make the tables cubic
+  if (language.isAdvice && messages.length > 1) return [];
   const scalars = terms.filter(({ guard, expr }) => guard === null && expr.kind !== "builtin" && expr.kind !== "apply");
   const sets = scope.operands.filter(({ type }) => type.length === 1 && type[0].kind === "set");
   return sets.flatMap((set) =>
@@ -160,25 +164,56 @@ function patternAtoms(scope: Omit<Scope, "rows">, terms: readonly Term[], langua
       );
       // each pattern has at most one equation for each field
       let patterns: (readonly Atom[])[] = [[]];
-      for (const field of fields) {
-        const equations = fieldEquations(field, sorts.of(field.expr, element), scalars);
+      const ordered: (readonly Atom[])[] = [];
+      const byField = fields.map((field) => fieldEquations(field, sorts.of(field.expr, element), scalars));
+      for (const [i, equations] of byField.entries()) {
+        if (language.isAdvice && messages.length === 0)
+          ordered.push(
+            ...orderedPatterns(fields[i], sorts.of(fields[i].expr, element), scalars, byField.toSpliced(i, 1)),
+          );
         patterns = patterns
           .flatMap((pattern) => [...equations.map((equation) => [...pattern, equation]), pattern])
           .slice(0, 4 * maxPatterns);
       }
       const useful = patterns.filter((pattern) => pattern.some(({ uses }) => uses !== 0));
-      return useful.slice(0, maxPatterns).map((pattern): Atom => {
+      let last: { readonly row: Row; readonly extended: readonly Row[] } | undefined;
+      return [...useful.slice(0, maxPatterns), ...ordered.slice(0, maxPatterns)].map((pattern): Atom => {
         const expr = bind("exists", [bound], junction("and", [...premises, ...pattern.map((test) => test.expr)]));
-        const holds = (row: Row): boolean =>
-          values(row).some((v) => {
-            const inner = [...row, v];
-            return pattern.every((test) => test.holds(inner));
-          });
+        const holds = (row: Row): boolean => {
+          if (last?.row !== row) last = { row, extended: values(row).map((v) => [...row, v]) };
+          if (language.isAdvice) spend(last.extended.length * ticks.element);
+          return last.extended.some((inner) => pattern.every((test) => test.holds(inner)));
+        };
         const uses = pattern.reduce((mask, test) => mask | test.uses, set.uses);
-        return { expr, negated: call("~", expr), uses, holds, cost: 1 + costs.pattern, isTwoSided: false };
+        return {
+          expr,
+          negated: call("~", expr),
+          uses,
+          holds,
+          cost: 1 + costs.pattern,
+          isTwoSided: ordered.includes(pattern),
+        };
       });
     }),
   );
+}
+
+/** Returns the patterns that order one field, and have the best equation for each of the `others`. With them, a lemma can
+ *  say that no member of a quorum has sent an older version. */
+function orderedPatterns(
+  field: Operand,
+  sort: Sort,
+  scalars: readonly Term[],
+  others: readonly (readonly Atom[])[],
+): readonly (readonly Atom[])[] {
+  const equations = others.flatMap(([best]) => (best === undefined || best.uses === 0 ? [] : [best]));
+  if (!isNumeric(field.type) || !sort.root.isOrdered || equations.length === 0) return [];
+  const tags = others.find(([best]) => best?.uses === 0)?.map((tag) => [tag]) ?? [[]];
+  const own: Side = { ...field, uses: 0, guard: null };
+  return scalars
+    .filter((term) => term.sort.root === sort.root && isNumeric(term.type))
+    .flatMap((term) => [relation("<", own, term), relation("<", term, own)])
+    .flatMap((order) => tags.map((tag) => [...tag, ...equations, order]));
 }
 
 /** Returns equations for a field in a pattern. A string field is compared with its values, any other with terms. */

@@ -3,7 +3,8 @@ import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import type { StateType } from "../../frontend/types/state-type.ts";
 import { tuning } from "../../runtime/index.ts";
-import type { Row } from "../integers/scopes.ts";
+import { isFunction, rangeList, type Value } from "../../core/value/index.ts";
+import { elementsIn, type Row } from "../integers/scopes.ts";
 import { binderCost, clausesOf, type Penalty, type Prefix, prefixOf, type Scored } from "./separating-clauses.ts";
 import type { SpecLanguage } from "./spec-language.ts";
 import { spread, vocabulariesOf } from "./vocabulary.ts";
@@ -19,7 +20,7 @@ export interface Conjecture {
 export interface MinerOptions {
   readonly language: SpecLanguage;
   readonly types: readonly StateType[];
-  /** Reachable states. The caller may add more, of the same types. */
+  /** Reachable states. The caller may add more, of the same types, unless the lemmas are advice. */
   readonly samples: readonly Row[];
   /** Formulas that compete with the mined clauses. */
   readonly given: readonly Conjecture[];
@@ -28,6 +29,8 @@ export interface MinerOptions {
 
 /** Longer clauses are searched only if no shorter one excludes the state. */
 const usualLiterals = 3;
+/** The instances with which a table starts if it is filled on demand. */
+const maxSeedRows = 300;
 
 /**
  * Finds lemmas: quantified clauses that hold in all sampled reachable states, and exclude a bad state such as a
@@ -46,15 +49,18 @@ export class LemmaMiner {
   readonly #admitted: Row[] = [];
   /** The states in the truth tables. */
   readonly #tabulated: Row[] = [];
+  /** The states with which a table is filled on demand, smallest first. */
+  readonly #seeds: readonly Row[];
   readonly #compiled: (e: Expr) => (state: Row) => unknown;
 
   constructor(options: MinerOptions) {
     const { language, types, samples } = options;
     const seeds = spread(samples, tuning.lemmas.seeds);
-    this.#options = options;
+    this.#options = language.isAdvice ? { ...options, samples: largestFirst(samples) } : options;
     this.#compiled = remember((e: Expr) => language.compile(e, { binders: [] }), new WeakMap());
     this.#prefixes = vocabulariesOf(types, seeds, language).map(prefixOf);
-    for (const state of seeds) this.#tabulate(state);
+    this.#seeds = language.isAdvice ? largestFirst(seeds).toReversed() : [];
+    for (const state of seeds) this.#tabulate(state, language.isAdvice ? [] : this.#prefixes);
   }
 
   /** Whether a closed formula is TRUE in a state. */
@@ -83,16 +89,28 @@ export class LemmaMiner {
   }
 
   /** Yields lemmas that exclude the first of the `bad` states, ranked by the number of bad states excluded per unit of
-   *  cost. `penalty` adds to the cost of an atom or a given formula. Precondition: the states have the miner's
-   *  types. */
-  *against(bad: readonly Row[], maxLiterals: number, penalty: Penalty = () => 0): Generator<Conjecture, void, void> {
+   *  cost. `penalty` adds to the cost of an atom or a given formula. Each lemma excludes at least `minExcluded`
+   *  states. Precondition: the states have the miner's types. */
+  *against(
+    bad: readonly Row[],
+    maxLiterals: number,
+    penalty: Penalty = () => 0,
+    minExcluded = 0,
+  ): Generator<Conjecture, void, void> {
     // by prefix and by bad state; a valuation that is in the table cannot be excluded
-    const badValuations = this.#prefixes.map(({ valuations, table }) =>
-      bad.map((state) => table.novel(valuations(state))),
-    );
+    const badValuations = this.#prefixes.map((prefix) => this.#novel(prefix, bad));
+    const isEnough = ({ excluded }: Scored): boolean => excluded >= minExcluded;
+    // by prefix and by size, until its table changes
+    const known = new Map<Prefix, (readonly Scored[])[]>();
     const clausesOfSize = (size: number): readonly Scored[] =>
-      this.#prefixes.flatMap((prefix, i) => clausesOf(prefix, badValuations[i], size, penalty));
-    const given = this.#givenAgainst(bad, penalty);
+      this.#prefixes.flatMap((prefix, i) => {
+        if (badValuations[i].filter((rows) => rows.length > 0).length < minExcluded) return [];
+        const bySize = known.get(prefix) ?? [];
+        known.set(prefix, bySize);
+        bySize[size] ??= clausesOf(prefix, badValuations[i], size, penalty).filter(isEnough);
+        return bySize[size];
+      });
+    const given = this.#givenAgainst(bad, penalty).filter(isEnough);
     const seen = new Set<string>();
     const isNew = ({ expr }: Scored): boolean => ![seen, this.#rejected].some((set) => set.has(expressionKey(expr())));
     /** Returns the candidates, best first. Clauses are added by size, as long as longer ones might score higher. */
@@ -114,12 +132,40 @@ export class LemmaMiner {
         const expr = candidate.expr();
         seen.add(expressionKey(expr));
         if (!this.fails(expr, bad[0]) || !this.#options.canPrint(expr)) continue;
-        isRefuted = this.refutation(expr) !== undefined;
-        if (isRefuted) break;
+        const prefixes = this.#options.language.isAdvice ? [candidate.prefix ?? []].flat() : this.#prefixes;
+        isRefuted = this.refutation(expr, prefixes) !== undefined;
+        if (isRefuted) {
+          for (const prefix of prefixes) known.delete(prefix);
+          break;
+        }
         yield { expr, cost: candidate.cost };
       }
     }
   }
+
+  /** Returns the valuations of each state that are not in the table of the prefix. */
+  #novel(prefix: Prefix, states: readonly Row[]): readonly (readonly Int32Array[])[] {
+    const { table, valuations } = prefix;
+    if (!this.#options.language.isAdvice) return states.map((state) => table.novel(valuations(state)));
+    const valuationsOf = this.#valuations(prefix);
+    if (valuationsOf(states[0]).length === 0) return [[]];
+    this.#seed(prefix);
+    return states.map((state) => table.novel(valuationsOf(state)));
+  }
+
+  readonly #valuations = remember(({ valuations }: Prefix) => remember(valuations));
+
+  /** Fills a table once, and returns the number of instances. */
+  readonly #seed = remember(({ table, valuations }: Prefix): number => {
+    let count = 0;
+    for (const state of this.#seeds) {
+      if (count > maxSeedRows) break;
+      const rows = valuations(state);
+      table.add(rows);
+      count += rows.length;
+    }
+    return count;
+  });
 
   /** Returns the given formulas that exclude the first bad state, and hold in all tabulated states. */
   #givenAgainst(bad: readonly Row[], penalty: Penalty): readonly Scored[] {
@@ -135,24 +181,34 @@ export class LemmaMiner {
 
   /**
    * Returns a sample or an admitted state in which the formula is not TRUE. If there is one, the formula is rejected
-   * and the state is tabulated.
+   * and the state is tabulated for the prefixes.
    */
-  refutation(e: Expr): Row | undefined {
+  refutation(e: Expr, prefixes = this.#prefixes): Row | undefined {
     const evaluate = this.#compiled(e);
     const fails = (state: Row): boolean => evaluate(state) !== true;
     // guided search finds the rare states last
     const state = this.#admitted.findLast(fails) ?? this.#options.samples.findLast(fails);
     if (state === undefined) return undefined;
     this.reject(e);
-    this.#tabulate(state);
+    this.#tabulate(state, prefixes);
     return state;
   }
 
-  #tabulate(state: Row): void {
+  #tabulate(state: Row, prefixes: readonly Prefix[]): void {
     this.#tabulated.push(state);
-    for (const { table, valuations } of this.#prefixes) table.add(valuations(state));
+    for (const { table, valuations } of prefixes) table.add(valuations(state));
   }
 }
+
+const sizeOf = (values: readonly Value[]): number =>
+  values.reduce((sum: number, v) => sum + 1 + (isFunction(v) ? sizeOf(rangeList(v)) : elementsIn(v).length), 0);
+
+/** Refutations are sought from the end, and a small state is the cheapest to evaluate and to tabulate. */
+const largestFirst = (states: readonly Row[]): readonly Row[] =>
+  states
+    .map((state) => ({ state, size: sizeOf(state) }))
+    .sort((a, b) => b.size - a.size)
+    .map(({ state }) => state);
 
 const scoreOf = ({ excluded, cost }: Scored): number => excluded / cost;
 

@@ -16,6 +16,8 @@ export type Penalty = (e: Expr) => number;
 export interface Scored {
   readonly cost: number;
   readonly excluded: number;
+  /** Absent for a given formula. */
+  readonly prefix?: Prefix;
   /** Builds the formula on demand, since most candidates are never used. */
   readonly expr: () => Expr;
 }
@@ -76,6 +78,7 @@ export function clausesOf(
     const agrees = (other: Int32Array): boolean => chosen.every((atom) => bitOf(other, atom) === bitOf(row, atom));
     let expr: Expr | undefined;
     return {
+      prefix,
       cost: costOf(prefix, chosen, row, penalty),
       excluded: bad.filter((rows) => rows.some(agrees)).length,
       expr: () => {

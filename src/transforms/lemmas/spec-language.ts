@@ -28,6 +28,9 @@ export interface SpecLanguage {
   readonly glossary: Glossary;
   /** Whether lemmas use only the most common atoms, and at most one quorum. Far fewer of those hold by accident. */
   readonly isBasic: boolean;
+  /** Whether the lemmas are for a user, who waits. They may then say more about messages, and since few states are to be
+   *  excluded, the truth tables are filled on demand. */
+  readonly isAdvice: boolean;
   readonly sorts: Sorts;
   readonly quorums: readonly Quorums[];
   /** The spec's own operators with one or two parameters. */
@@ -70,6 +73,7 @@ export function specLanguage(
   return {
     glossary,
     isBasic: false,
+    isAdvice: false,
     sorts: new Sorts(problem),
     quorums,
     operators: operators.slice(0, maxOperators),

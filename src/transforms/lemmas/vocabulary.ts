@@ -10,6 +10,7 @@ import { spend, ticks } from "../../runtime/index.ts";
 import type { Glossary } from "../integers/glossary.ts";
 import { type Binder, closure, elementsIn, type Row, type Scope, scopesOf } from "../integers/scopes.ts";
 import { type Atom, atomsOf } from "./atoms.ts";
+import { anyMessageScopes } from "./any-message-scopes.ts";
 import type { Quorums, SpecLanguage } from "./spec-language.ts";
 
 /** A quantifier prefix with the atoms that a lemma under it may use. */
@@ -44,7 +45,7 @@ const trialRows = 24;
 const quorumCost = 0.6;
 
 /**
- * Returns the vocabularies, smallest prefix first. Precondition: the `states`, a few reachable ones, have the types.
+ * Returns the vocabularies, each with one prefix. Precondition: the `states`, a few reachable ones, have the types.
  */
 export function vocabulariesOf(
   types: readonly StateType[],
@@ -52,7 +53,7 @@ export function vocabulariesOf(
   language: SpecLanguage,
 ): readonly Vocabulary[] {
   const scopes = scopesOf(types, states, language.glossary, isOverParts);
-  return scopes
+  return [...(language.isAdvice ? anyMessageScopes(types, states, language.glossary) : []), ...scopes]
     .filter((scope) => membershipsOf(scope) <= (language.isBasic ? 0 : 1))
     .map((scope) => vocabularyOf(scope, language));
 }
