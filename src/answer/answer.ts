@@ -223,6 +223,8 @@ export interface Induction {
   readonly empty: readonly Diagnostic[];
   /** The type conjuncts that the candidate lacks, as TLA+ text. */
   readonly missing: readonly string[];
+  /** The name under which `missing` was added to `candidate`; absent if it was not. */
+  readonly addedTypes?: string | undefined;
   /** For a proof, the conjuncts of the candidate that can be removed together. */
   readonly unneeded?: readonly string[];
   /** The names of the assumptions that could not be decided. The induction does not use them. */
@@ -253,6 +255,8 @@ export interface Learned {
 /** Conjectured lemmas. Each holds in all sampled reachable states, and is not proved. */
 export interface Suggestions {
   readonly sampledStates: number;
+  /** The search ran out of work, so it may have missed a lemma. */
+  readonly isCutShort?: true;
   readonly lemmas: readonly {
     /** A name that the spec does not use, and the lemma in TLA+. */
     readonly name: string;

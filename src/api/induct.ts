@@ -2,8 +2,10 @@
 import { tuning } from "../runtime/index.ts";
 import type { Checked, Induction } from "../answer/index.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { untypedVariables } from "../certificate/induction/candidate-states.ts";
 import { decideAssumptions } from "../certificate/induction/decide-assumptions.ts";
 import { type Obligation, type Share, undecided, unfinished } from "../certificate/induction/obligation.ts";
+import { withFiniteRanges } from "../certificate/induction/finite-ranges.ts";
 import { ResultCache } from "../certificate/induction/result-cache.ts";
 import { bareResult } from "../eval/verdict/result.ts";
 import type { Problem } from "../core/ir/ir.ts";
@@ -15,7 +17,7 @@ import { refused } from "../portfolio/run/refused.ts";
 import { workersFor } from "../portfolio/run/workers.ts";
 import type { OptionsOf } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
-import { adviceFor, unneededIn } from "../proof/workbench/advice.ts";
+import { adviceFor, missingTypes, unneededIn } from "../proof/workbench/advice.ts";
 import {
   concludeInduction,
   type Decided,
@@ -31,6 +33,7 @@ export interface InductOptions
     | "candidate"
     | "safety"
     | "length"
+    | "maxSize"
     | "maxErrors"
     | "view"
     | "solver"
@@ -55,41 +58,62 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
 }
 
 /** Implements `induct` within a run that has already begun. A proof never rests on the cache of earlier runs
- *  (`keptResults`): if all obligations hold with its help, they are decided again without it. */
-async function inductIn(run: Run, given: Model, options: InductOptions): Promise<Checked> {
-  const { model, task, diagnostics: taskDiagnostics } = posedInduction(given, options);
+ *  (`keptResults`): if all obligations hold with its help, they are decided again without it. If the candidate
+ *  leaves variables open, it is tried again with inferred `types`. */
+async function inductIn(
+  run: Run,
+  given: Model,
+  options: InductOptions,
+  types: readonly string[] = [],
+): Promise<Checked> {
+  const { model, task, diagnostics: taskDiagnostics } = posedInduction(given, { ...options, types });
   if (task === null) return refused("induct", model, taskDiagnostics, run);
   const { problem, candidate, safety } = task;
   const kept = options.keptResults;
   const cache = new ResultCache(problem, kept);
   const { wrong: assumptionFailure, unchecked } = await decideAssumptions(problem, run.budget, cache);
   const diagnostics = [...taskDiagnostics, ...unchecked.map(({ name, span }) => runDiagnostic("W777", { name }, span))];
-  const { candidate: parts, length = 1 } = options;
-  const stated = { candidate, parts, safety, length, uncheckedAssumptions: unchecked.map(({ name }) => name) };
+  const { length = 1 } = options;
+  const uncheckedAssumptions = unchecked.map(({ name }) => name);
+  const added = { parts: [...types, ...options.candidate], missing: types, addedTypes: task.inferred?.name };
+  const stated = { candidate, safety, length, uncheckedAssumptions, ...added };
   if (assumptionFailure !== null) {
     const report = { ...bareResult(assumptionFailure), depth: -1, engine: "induction", solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
-  const onDecided = draftListener(model, problem, stated, options, run);
+  const explained = withFiniteRanges(task);
+  const onDecided = draftListener(model, explained.problem, stated, options, run);
   const decided = options.decided ?? (await decide(task, options, run, cache, onDecided));
   if ("code" in decided) return refused("induct", model, [...diagnostics, decided], run);
   if (kept !== undefined && cache.isTrusted && decided.obligations.every((o) => o.answer === "holds")) {
     run.reporter.note("All obligations hold. Checking them again without the cache.");
-    return inductIn(run, model, { ...options, keptResults: { ...kept, entries: new Map() } });
+    return inductIn(run, model, { ...options, keptResults: { ...kept, entries: new Map() } }, types);
   }
+  const mayLackTypes =
+    types.length === 0 && options.share === undefined && decided.obligations.some((o) => o.answer === "unknown");
+  const missing = mayLackTypes ? await missingTypes(model, task, run, cache) : types;
+  if (mayLackTypes && canAdd(missing, model, options, decided) && run.budget.spent() === null)
+    return inductIn(run, model, options, missing);
   const obligations = withHypothesis(decided.obligations, stated);
   const tester: LemmaTester = {
     budget: run.budget,
     workSoFar: run.measured({}).workSeconds,
     test: async (lemmas, search) =>
-      (await import("../portfolio/lemma-portfolio.ts")).testLemmas(model, problem, lemmas, run, search),
+      (await import("../portfolio/lemma-portfolio.ts")).testLemmas(model, explained.problem, lemmas, run, search),
   };
-  const advice =
-    options.share === undefined ? await adviceFor(model, task, obligations, run, cache, tester) : { missing: [] };
+  const advice = options.share === undefined ? await adviceFor(model, explained, obligations, run, cache, tester) : {};
   const unneeded = unneededIn(task, length, obligations);
-  const induction: Induction = { ...stated, obligations, empty: decided.empty, ...advice, unneeded };
+  const induction: Induction = { ...stated, obligations, empty: decided.empty, missing, ...advice, unneeded };
   const { report, theorem } = await concludeInduction(model, task, induction, decided, run);
-  return checked("induct", model, problem, report, diagnostics, run, { induction, ...(theorem && { theorem }) });
+  const shown = obligations.some((o) => o.answer === "fails") ? explained.problem : problem;
+  return checked("induct", model, shown, report, diagnostics, run, { induction, ...(theorem && { theorem }) });
+}
+
+/** Whether the induction could not be encoded, and these conjuncts give each variable a type. */
+function canAdd(types: readonly string[], model: Model, options: InductOptions, { obligations }: Decided): boolean {
+  if (types.length === 0 || options.decided !== undefined || !obligations.some((o) => o.isPlaceholder)) return false;
+  const { task } = posedInduction(model, { ...options, types });
+  return task !== null && untypedVariables(task.problem.program, task.candidate).length === 0;
 }
 
 /** Returns the errors and warnings about the model and the options, without deciding any obligation. */
@@ -109,7 +133,7 @@ type OnDecided = (obligations: readonly Obligation[]) => void;
 function draftListener(
   model: Model,
   problem: Problem,
-  stated: Omit<Induction, "obligations" | "empty" | "missing">,
+  stated: Omit<Induction, "obligations" | "empty">,
   options: InductOptions,
   run: Run,
 ): OnDecided | undefined {
@@ -120,7 +144,7 @@ function draftListener(
   const rest: Obligation = { kind: "safety", conjunct, action: null, steps: 0, ...undecided, reason: unfinished };
   return (known) => {
     const obligations = [...withHypothesis(known, stated), rest];
-    const induction: Induction = { ...stated, obligations, empty: [], missing: [] };
+    const induction: Induction = { ...stated, obligations, empty: [] };
     const report = { ...resultOf(induction, problem), engine: "induction", solver };
     onDraft(checked("induct", model, problem, report, [], run, { induction }), run.budget.millisecondsLeft());
   };
@@ -137,6 +161,7 @@ async function decide(
   const { length = 1, maxErrors = 1, solver = "auto", encoding = "auto", share } = options;
   const settings = {
     length,
+    size: options.maxSize ?? tuning.integerProofs.size,
     maxErrors,
     solver,
     encoding,

@@ -1,4 +1,5 @@
 import { assumedBy } from "../certificate/induction/candidate-states.ts";
+import { withFiniteRanges } from "../certificate/induction/finite-ranges.ts";
 import { withGreatestWitness } from "../certificate/induction/greatest-witness.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
@@ -17,8 +18,9 @@ export function problemOfTrace(
   trace: Trace,
   { candidate, safety, conjunct }: Hypothesis,
 ): { readonly model: Model; readonly problem: Problem | null; readonly diagnostics: readonly Diagnostic[] } {
-  const { model, task, diagnostics } = posedInduction(given, { candidate, safety });
-  if (task === null) return { model, problem: null, diagnostics };
+  const { model, task: written, diagnostics } = posedInduction(given, { candidate, safety });
+  if (written === null) return { model, problem: null, diagnostics };
+  const task = withFiniteRanges(written);
   const { program } = task.problem;
   const conjuncts = [task.candidate, ...task.safety]
     .flatMap((predicate) => splitConjuncts(program, predicate))

@@ -153,6 +153,8 @@ export interface PlainOptions {
   readonly candidate?: readonly string[];
   /** The properties that the candidate must imply. Default: the invariants of the model. */
   readonly safety?: readonly string[];
+  /** The elements of each unbounded set or sequence in a counterexample to induction. Default: 3. */
+  readonly maxSize?: number;
   /** Path of a trace to replay or explain, in the Informal Trace Format or in TLC's JSON. */
   readonly trace?: string;
   /**

@@ -241,7 +241,7 @@ function detailFields({ details, model }: Checked): Partial<Report> {
     ...(isShortest === undefined ? {} : { shortest: isShortest }),
     ...(fair === undefined ? {} : { fairness: fairnessSentences(fair) }),
     ...(details.starvation === undefined ? {} : { starvation: starvationJson(details.starvation) }),
-    ...(induction === undefined ? {} : { obligations: obligationsJson(induction), missing: induction.missing }),
+    ...(induction === undefined ? {} : { obligations: obligationsJson(induction, model), missing: induction.missing }),
     ...(induction?.suggestions === undefined ? {} : { suggestions: induction.suggestions }),
     ...(induction?.unneeded?.length ? { unneeded: induction.unneeded } : {}),
     ...(explanation === undefined || "refused" in explanation
@@ -284,7 +284,7 @@ function engineJson({ engine, verdict, depth, seconds, states, walks, failure }:
   };
 }
 
-function obligationsJson({ candidate, obligations }: Induction): readonly unknown[] {
+function obligationsJson({ candidate, obligations }: Induction, { sources }: Checked["model"]): readonly unknown[] {
   return obligations
     .filter((obligation) => obligation.reason !== unfinished)
     .map((obligation) => ({
@@ -296,6 +296,7 @@ function obligationsJson({ candidate, obligations }: Induction): readonly unknow
       status: statusOf(obligation),
       ...(obligation.size === undefined ? {} : { size: obligation.size }),
       ...(obligation.support === undefined ? {} : { support: obligation.support }),
+      ...(obligation.obstacle === undefined ? {} : { obstacle: describePlace(obligation.obstacle, sources) }),
       ...(obligation.isCached === true ? { cached: true } : {}),
       seconds: roundToMilliseconds(obligation.seconds),
       counterexamples: obligation.counterexamples.length,

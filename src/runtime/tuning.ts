@@ -529,7 +529,7 @@ export const tuning = {
     /** One trial of a drafted configuration, while a person waits. */
     configure: 10,
     /** Types to suggest for variables that a candidate invariant leaves open. */
-    types: 20,
+    types: 1,
     /** Each part of the explanation in a trace page: a page without one is better than none. */
     pageExplanation: 4,
     /** Following the guards of a counterexample, from its end. */
@@ -561,7 +561,7 @@ export const tuning = {
     /** All queries for one counterexample together get the work of this many. */
     queries: 6,
     test: {
-      /** The searches get a third of the work of the induction, within these limits: a person waits for each round. */
+      /** The searches get a fifth of the work of the induction, within these limits: a person waits for each round. */
       minWork: 0.6,
       maxWork: 4,
       /** The bounded search waits this long: the concrete ones finish most small models before it has a formula. */
@@ -632,6 +632,8 @@ export const tuning = {
   support: {
     /** The search for the unsat cores of all quantifier-free obligations of `induct`, and one query of it. */
     total: 10,
+    /** The same if an obligation fails, and no later run can reuse the others. */
+    afterFailure: 0.3,
     query: 1,
   },
 
@@ -662,12 +664,17 @@ export const tuning = {
     progress: 1,
     /** The last attempt at a first-order obligation of `induct`. Quorum arguments take a few million steps of Z3. */
     longQuery: 20,
-    /** The search for larger counterexamples before those attempts. It is completed after them. */
+    /** The search with small integers before any first-order query. Every proof by `induct` pays for it. */
+    firstSearch: 2,
+    /** The conflicts of one of its queries, then and after the short attempts. A satisfiable query needs few. */
+    firstConflicts: 200,
+    earlyConflicts: 3000,
+    /** The search for larger counterexamples before the long attempts. It is completed after them. */
     earlySearch: 5,
     /** The search for larger counterexamples once an obligation has failed. Most of it proves that there are none. */
     furtherSearch: 5,
-    /** The same search if an earlier run has covered most obligations: enough for the encoding and a few queries. */
-    furtherSearchAgain: 1.5,
+    /** The same search after the one with small integers, to which it rarely adds a counterexample. */
+    furtherExactSearch: 0.5,
     /** The walk that tells growing integers from bounded ones: long enough for a small counter to reach its bound. */
     walk: 1200,
     /** Wide choices show up within this many steps. */
@@ -731,8 +738,9 @@ export const tuning = {
     /** Mined candidates are reported before Spacer only if they are this few: pruning them takes a query for each. */
     maxReported: 40,
     /** The suggestions of `induct`: the work and size of the sample, the total work, the obligations that get
-     *  suggestions, and the lemmas for each. */
-    suggest: { sample: 0.25, states: 4000, seconds: 1.5, obligations: 3, count: 2 },
+     *  suggestions, the lemmas for each, and the further work for lemmas that leave no counterexample,
+     *  with the conflicts of each query. */
+    suggest: { sample: 0.25, states: 4000, seconds: 1.5, obligations: 3, count: 2, sufficient: 1.5, conflicts: 1000 },
   },
 
   /** The test whether the invariants are inductive as written. Houdini repeats it later, with a large budget. */

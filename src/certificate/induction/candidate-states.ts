@@ -73,7 +73,8 @@ export function candidateStates(machine: Machine, candidate: NamedExpr, size = 0
   const tests = [...doubtful, ...dependent, ...others].flatMap((c) => {
     const { holds, fails, failures } = predicate(machine, withGreatestWitness(program, c.expr), step.state, null);
     if (isPickedExactly && doubtful.includes(c) && failures.every((f) => isInfinite(f) || isLimit(f))) return [];
-    const doubts = failures.filter(isInfinite);
+    // whether a quantifier meets an undefined operand depends on the order of the strings that fresh ones stand for
+    const doubts = machine.strings?.chosenAt == null ? failures.filter(isInfinite) : failures;
     const doubt = machine.m.terms.any(doubts.map(({ guard }) => guard));
     const role = c.assignment !== null ? "type" : isShape(c.expr) ? "shape" : "lemma";
     const conditions = [holds, not(fails)].map((t) => machine.m.terms.or(t, doubt));

@@ -2,8 +2,13 @@ import { type Budget, stopwatch, tuning } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
-import { createSolver, isProgram, isSolverName } from "../../solver/index.ts";
+import { createSolver, isProgram, isSolverName, type Solver } from "../../solver/index.ts";
 import { fewUnfoldings, isUnsupported, type Machine } from "../../eval/symbolic/index.ts";
+import type { TermTable } from "../../solver/term/term-table.ts";
+import { mentionedStrings, stringsIn } from "../../eval/problem/mentioned-strings.ts";
+import { assumedBy } from "./candidate-states.ts";
+import { SmallSearch } from "./small-search.ts";
+import { locationOf } from "../../eval/symbolic/context.ts";
 import { omit } from "../../eval/symbolic/omit.ts";
 import { createMachine } from "../../eval/unrolling/create-machine.ts";
 import { type Disagreement, Probe, type Sample, testInvariant } from "../cross-check/index.ts";
@@ -55,6 +60,8 @@ export interface InductOptions {
   /** See `RefuteOptions`. */
   readonly preferredState?: RefuteOptions["preferredState"];
   readonly solver: string;
+  /** Set by `SmallSearch`, in place of `solver`. */
+  readonly createSolver?: (terms: TermTable, isWitness: boolean) => Solver;
   /** "auto" is "mixed": bits, and integers of the solver where a range is wide. */
   readonly encoding: string;
   readonly budget: Budget;
@@ -137,11 +144,15 @@ async function checkOnce(problem: Problem, options: InductOptions, reporter: Rep
   // larger values are costly, and needed only for counterexamples
   const parts = await partsWith(options.size === undefined ? undefined : 1);
   const isUndecided = parts.some((part) => part.isTruncated || part.obligations.some((o) => o.answer === "unknown"));
+  const small =
+    isUndecided && options.triesAll === true && options.share === undefined
+      ? new SmallSearch(problem, options, parts, (...pass) => checkWithin(...pass, reporter, elapsed, Infinity))
+      : null;
   const { obligations, crossCheckedActions }: Decision =
     isUndecided && options.size !== undefined
-      ? await (await import("./unbounded-induction.ts")).decideUnbounded(problem, options, parts, partsWith)
+      ? await (await import("./unbounded-induction.ts")).decideUnbounded(problem, options, parts, partsWith, small)
       : { obligations: parts.flatMap((part) => part.obligations) };
-  const report = reportOf(problem, options, parts, await withSupport(obligations, supports, options.budget));
+  const report = reportOf(problem, options, parts, await withSupport(obligations, supports, options));
   return crossCheckedActions === undefined ? report : { ...report, stats: { ...report.stats, crossCheckedActions } };
 }
 
@@ -155,8 +166,6 @@ async function checkWithin(
   unfoldings: number,
   tooDeep: () => void = () => {},
 ): Promise<Parts> {
-  const solverName = options.solver;
-  invariant(isSolverName(solverName), "the solver is one of the known ones");
   const probe = options.sample === undefined ? null : new Probe(problem, tuning.crossCheck.randomTicksAtOnce);
   const finished: Obligation[] = [];
   const maxUnwinding = options.triesAll === true ? (options.size ?? 0) : 0;
@@ -167,11 +176,9 @@ async function checkWithin(
     unwinding = 0,
   ): Promise<Part<T>> => {
     const machine = machineFor(problem, options, unfoldings, unwinding);
-    const { terms } = machine.m;
-    const first = await createSolver(solverName, terms, { isProving: options.isProving });
-    const { solver, witness } = withWitness(first, () => createSolver(solverName, terms));
+    const { solver, witness } = await solversFor(machine.m.terms, options);
     const known = (): readonly Obligation[] =>
-      machine.omissions.length === 0 ? obligations : obligations.map((o) => upToSize(o, options.size));
+      machine.omissions.length === 0 ? obligations : obligations.map((o) => upToSize(o, options.size, machine));
     const onSettled = (): void => {
       const all = [...finished, ...known()];
       options.onDecided?.(unlessInfinite(all, all, hasInfiniteStep || induction.hasInfiniteStep));
@@ -199,7 +206,13 @@ async function checkWithin(
       if (unwinding < maxUnwinding && machine.exceeded.has("unwinding")) return run(kind, part, maxUnwinding);
       if (machine.isTooDeep) tooDeep();
       await induction.settle();
-      obligations.push({ ...whole, ...undecided, reason: error.message, isPlaceholder: true });
+      obligations.push({
+        ...whole,
+        ...undecided,
+        reason: error.message,
+        obstacle: locationOf(error).span,
+        isPlaceholder: true,
+      });
     } finally {
       solver.dispose();
     }
@@ -228,11 +241,28 @@ async function checkWithin(
   return withdrawInfinite([initiation, consecution, safety], hasInfiniteStep);
 }
 
+async function solversFor(terms: TermTable, options: InductOptions): Promise<ReturnType<typeof withWitness>> {
+  const { solver } = options;
+  invariant(isSolverName(solver), "the solver is one of the known ones");
+  const create = async (isWitness: boolean): Promise<Solver> =>
+    options.createSolver?.(terms, isWitness) ??
+    createSolver(solver, terms, isWitness ? {} : { isProving: options.isProving });
+  return withWitness(await create(false), () => create(true));
+}
+
 /** With `unwinding`, the machine only finds counterexamples: an omission keeps its obligations from holding. */
-function machineFor({ program }: Problem, options: InductOptions, unfoldings: number, unwinding: number): Machine {
+function machineFor(problem: Problem, options: InductOptions, unfoldings: number, unwinding: number): Machine {
+  const { program } = problem;
   const encoding = chooseEncoding(options.encoding, options.solver);
   const machine = createMachine(program, encoding, { unfoldings, unwinding }, options.profiler ?? null);
   if (unwinding > 0) omit(machine, `intervals were unwound to ${unwinding} elements`, options.candidate.span);
+  if (options.triesAll !== true || options.length > 1) return machine;
+  // NOTE(fresh strings) covers an assumed state too, since each of its strings is a choice
+  const own = [assumedBy(options), ...options.safety].map(({ expr }) => expr);
+  let all: ReadonlySet<string> | undefined;
+  const mentioned = (): ReadonlySet<string> =>
+    (all ??= new Set([...mentionedStrings(problem), ...stringsIn(program, own)]));
+  machine.strings = { mentioned, fresh: new Set(), numbered: new Map(), chosenAt: null, areInspected: false };
   return machine;
 }
 
@@ -254,9 +284,15 @@ function withdrawInfinite([initiation, consecution, safety]: Parts, hasInfiniteS
   return [revised(initiation), revised(consecution), safety];
 }
 
-function upToSize(o: Obligation, size: number | undefined): Obligation {
-  const reason = `it holds for sets and sequences of up to ${size} ${size === 1 ? "element" : "elements"}`;
-  return o.answer === "holds" ? { ...o, answer: "unknown", size, reason } : o;
+function upToSize(o: Obligation, size: number | undefined, { limits, strings }: Machine): Obligation {
+  if (o.answer !== "holds") return o;
+  if (strings?.areInspected === true && strings.chosenAt !== null) {
+    const reason = "it holds for the strings that were tried, but the spec computes or orders strings";
+    return { ...o, answer: "unknown", reason, obstacle: strings.chosenAt };
+  }
+  const what = limits.unwinding > 0 ? "intervals, sets and sequences" : "sets and sequences";
+  const reason = `it holds for ${what} of up to ${size} ${size === 1 ? "element" : "elements"}`;
+  return { ...o, answer: "unknown", size, reason };
 }
 
 /** Withdraws the results that depend on Init, Next or a constraint that enumerates an infinite set: its encoding then
@@ -269,11 +305,20 @@ function unlessInfinite(
   const names = all.filter((o) => o.reason === infiniteSet).map((o) => o.conjunct.name);
   const lacksInitial = names.includes(evaluable("Init"));
   const lacksSteps = mayLackSteps || names.some((name) => name.endsWith(evaluable("")) && name !== evaluable("Init"));
+  const obstacle = all.find((o) => o.reason === infiniteSet && o.conjunct.name.endsWith(evaluable("")))?.obstacle;
   const isLacking = ({ kind, steps }: Obligation): boolean =>
     (kind === "initiation" && lacksInitial) || ((kind === "consecution" || steps > 0) && lacksSteps);
   return obligations.map((o) =>
     isLacking(o) && (o.answer === "holds" || o.size !== undefined)
-      ? { ...o, answer: "unknown", size: undefined, support: undefined, isCached: undefined, reason: infiniteSet }
+      ? {
+          ...o,
+          answer: "unknown",
+          size: undefined,
+          support: undefined,
+          isCached: undefined,
+          reason: infiniteSet,
+          obstacle,
+        }
       : o,
   );
 }

@@ -187,9 +187,11 @@ export class FiniteSupport {
 export async function withSupport(
   obligations: readonly Obligation[],
   parts: readonly FiniteSupport[],
-  budget: Budget,
+  { budget, cache }: InductOptions,
 ): Promise<readonly Obligation[]> {
-  const share = budget.child({ workSeconds: tuning.support.total, timeShare: 1 / 2 });
+  const { total, afterFailure } = tuning.support;
+  const isNeeded = cache !== undefined || obligations.every((o) => o.answer !== "fails");
+  const share = budget.child({ workSeconds: isNeeded ? total : afterFailure, timeShare: 1 / 2 });
   let result = obligations;
   for (const part of parts.toReversed()) {
     const isWanted = (o: Obligation): boolean =>

@@ -35,7 +35,15 @@ export function joinProofs(parts: Parts, results: FirstOrderResults, length: num
     // a state in which Next cannot be evaluated is not counted as a deadlock
     ...joinSection(deadlock, results.deadlock, isPartial || rest.some(isOpen)),
   ];
-  return joined.toSorted((a, b) => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind));
+  return joined.toSorted(byKind);
+}
+
+/** Adds failures from another search, each in place of the obligation with its key. */
+export function withFailures(listed: readonly Obligation[], failed: readonly Obligation[]): readonly Obligation[] {
+  if (failed.length === 0) return listed;
+  const replaced = listed.map((o) => (o.answer === "fails" ? o : (failed.find((f) => keyOf(f) === keyOf(o)) ?? o)));
+  const keys = new Set(listed.map(keyOf));
+  return [...replaced, ...failed.filter((o) => !keys.has(keyOf(o)))].toSorted(byKind);
 }
 
 /** Whether a first-order proof of initiation is valid only together with a first-order proof of the steps. */
@@ -43,6 +51,7 @@ export const needsSteps = (parts: Parts, length: number): boolean =>
   length > 1 || parts.some((part) => part.assumesLimits);
 
 const kindOrder: readonly Obligation["kind"][] = ["initiation", "consecution", "safety"];
+const byKind = (a: Obligation, b: Obligation): number => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind);
 
 const isProved = (results: readonly Obligation[] | undefined): boolean =>
   results?.every((o) => o.answer === "holds") ?? false;
@@ -62,7 +71,8 @@ function joinSection(
   const updated = shown.map((o) => (isOpen(o) ? withFirstOrderResult(o, results) : o));
   const keys = new Set(shown.map(keyOf));
   const missing = isPartial && hasProgress ? results.filter((o) => !keys.has(keyOf(o)) && isWorthListing(o)) : [];
-  const joined = [...updated, ...missing];
+  const placeholder = listed.find((o) => o.isPlaceholder === true);
+  const joined = [...updated, ...missing.map((o) => (isOpen(o) ? { ...o, obstacle: placeholder?.obstacle } : o))];
   // If the quantifier-free check did not prove the section and the first-order proof is incomplete, some obligation
   // must stay undecided.
   const obstacle = results.find((o) => o.answer !== "holds");
@@ -80,7 +90,7 @@ function withFirstOrderResult(o: Obligation, results: readonly Obligation[]): Ob
   const needed = o.isPlaceholder === true ? results : narrowest;
   const seconds = sameKey.reduce((sum, result) => sum + result.seconds, o.seconds);
   if (isProved(needed)) {
-    const { size, ...rest } = o;
+    const { size, obstacle, ...rest } = o;
     const isCached = needed.some((result) => result.isCached) || undefined;
     return { ...rest, answer: "holds", seconds, reason: null, support: jointSupport(needed), isCached };
   }

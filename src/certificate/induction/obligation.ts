@@ -1,3 +1,4 @@
+import type { Span } from "../../base/span.ts";
 import type { NamedExpr } from "../../core/ir/ir.ts";
 import { asOperand } from "../../eval/problem/as-operand.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
@@ -17,6 +18,8 @@ export interface Obligation {
   /** Counterexamples (to induction): the state, and for consecution its successor; replayed. */
   readonly counterexamples: readonly Verdict[];
   readonly reason: string | null; // of "unknown"
+  /** Of "unknown": the expression that limits the search for a counterexample. */
+  readonly obstacle?: Span | undefined;
   /** Of "unknown": it holds for sets and sequences of up to so many elements. */
   readonly size?: number | undefined;
   /** Of a proved or bounded one: the conjuncts of the candidate that its proof assumes besides the types, by name. A step

@@ -1,4 +1,5 @@
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
+import type { Span } from "../../base/span.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
 import type { Value } from "../../core/value/index.ts";
@@ -10,7 +11,7 @@ import { confirm } from "../../eval/verdict/confirm.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import type { Answer, CheckLimits } from "../../solver/solver.ts";
-import { FALSE, not, type Term } from "../../solver/term/term-table.ts";
+import { FALSE, not, type Term, TRUE } from "../../solver/term/term-table.ts";
 import { minimizeModel } from "./minimize-model.ts";
 import { infiniteSet, type Obligation } from "./obligation.ts";
 import { stateCosts } from "./state-costs.ts";
@@ -47,7 +48,7 @@ export async function refute(
   { bad, claimOf, problem, doubts, expansion }: Refutable,
   { maxErrors, view, preferredState }: RefuteOptions,
   check: Check,
-): Promise<Pick<Obligation, "answer" | "counterexamples" | "reason">> {
+): Promise<Pick<Obligation, "answer" | "counterexamples" | "reason" | "obstacle">> {
   const { m, program } = machine;
   const doubt = m.terms.any(doubts.map(({ guard }) => guard));
   const blocked = doubt === FALSE ? [] : [not(doubt)];
@@ -58,7 +59,8 @@ export async function refute(
     const worked = workwatch();
     const answer = await check(query);
     if (answer.kind === "unknown") reason = answer.detail ?? answer.reason;
-    if (answer.kind === "unsat" && counterexamples.length === 0 && doubt !== FALSE) reason = reasonFor(doubts);
+    if (answer.kind === "unsat" && counterexamples.length === 0 && doubt !== FALSE)
+      return { answer: "unknown", counterexamples, reason: reasonFor(doubts), obstacle: obstacleIn(doubts) };
     if (answer.kind !== "sat") break;
     const checkMore: Check = (more, limits) => check([...query, ...more], limits);
     const model =
@@ -98,6 +100,13 @@ function minimized(
     const answer = await check(bounds, { workSeconds });
     return answer.kind === "sat" ? answer.model : null;
   });
+}
+
+/** Returns the location of the failure that most likely hides a counterexample. */
+function obstacleIn(doubts: readonly Failure[]): Span | undefined {
+  const possible = doubts.filter(({ guard }) => guard !== FALSE);
+  const infinite = possible.filter(({ kind }) => kind === "infinite");
+  return (infinite.find(({ guard }) => guard === TRUE) ?? infinite.at(0) ?? possible.at(0))?.span;
 }
 
 /** Returns the reason for `unknown` if every model of the query meets one of these failures. */

@@ -39,7 +39,24 @@ export function typedCandidate(program: Program, given: NamedExpr, annotations: 
   const conjuncts = [...kept, ...added];
   if (conjuncts.length === 0 || (added.length === 0 && kept.length === all.length))
     return { program, candidate: given, isEquivalent: true, annotations: new Map() };
-  const definitions = conjuncts.map(
+  const defined = withDefinitions(program, conjuncts);
+  const annotated = added.filter(({ isImplied }) => !isImplied).map(({ name }) => name);
+  const base = kept.length === all.length ? given.name : `${asOperand(given.name)} without Gen`;
+  const name = annotated.length === 0 ? base : [asOperand(base), ...annotated].join(" /\\ ");
+  return {
+    program: defined.program,
+    candidate: { ...given, name, expr: conjunction(defined.references, given) },
+    isEquivalent: name === given.name,
+    annotations: types,
+  };
+}
+
+/** Returns the program with a definition for each predicate, and a use of each. */
+export function withDefinitions(
+  program: Program,
+  predicates: readonly NamedExpr[],
+): { readonly program: Program; readonly references: readonly Expr[] } {
+  const definitions = predicates.map(
     ({ name, expr, span }, i): Definition => ({
       id: (program.definitions.length + i) as DefId, // the next unused ids
       name,
@@ -51,14 +68,9 @@ export function typedCandidate(program: Program, given: NamedExpr, annotations: 
       span,
     }),
   );
-  const annotated = added.filter(({ isImplied }) => !isImplied).map(({ name }) => name);
-  const base = kept.length === all.length ? given.name : `${asOperand(given.name)} without Gen`;
-  const name = annotated.length === 0 ? base : [asOperand(base), ...annotated].join(" /\\ ");
   return {
     program: { ...program, definitions: [...program.definitions, ...definitions] },
-    candidate: { ...given, name, expr: conjunction(definitions.map(reference), given) },
-    isEquivalent: name === given.name,
-    annotations: types,
+    references: definitions.map(reference),
   };
 }
 

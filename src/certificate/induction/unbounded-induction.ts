@@ -5,14 +5,15 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import { NotLifted } from "../../eval/first-order/lifted.ts";
 import { mentionsWideSet } from "../../eval/first-order/unenumerated.ts";
-import { type Budget, tuning } from "../../runtime/index.ts";
+import { type Budget, tuning, workwatch } from "../../runtime/index.ts";
 import { QuantifiedPool } from "../../solver/index.ts";
 import { assumedBy, untypedVariables } from "./candidate-states.ts";
 import type { InductOptions, Part, Parts } from "./check-inductive.ts";
 import { firstOrderObligations, type ObligationGroup } from "./first-order-obligations.ts";
 import { GoalProver } from "./goal-prover.ts";
-import { joinProofs, needsSteps } from "./join-proofs.ts";
+import { joinProofs, needsSteps, withFailures } from "./join-proofs.ts";
 import { isOpen, isSettled, isSpent, keyOf, noDeadlock, type Obligation } from "./obligation.ts";
+import type { SmallSearch } from "./small-search.ts";
 
 /** Decides the obligations up to a size. See `InductOptions` for `refuted` and `skipped`. */
 type Pass = (
@@ -31,7 +32,7 @@ export interface Decision {
 /**
  * Returns the obligations, given the quantifier-free results for the `smallest` size. Those that are undecided, or
  * decided only up to a size, are first tried in first-order logic with arithmetic. If no proof is found soon,
- * `partsWith` looks for larger counterexamples.
+ * `partsWith` looks for larger counterexamples. The faster search `small` precedes both.
  *
  * The first-order proof has its own list of obligations, because a truncated part omits the actions and errors that
  * need larger values.
@@ -41,6 +42,7 @@ export async function decideUnbounded(
   options: InductOptions,
   smallest: Parts,
   partsWith: Pass,
+  small: SmallSearch | null,
 ): Promise<Decision> {
   const { program, init, next } = problem;
   const { budget, length } = options;
@@ -49,10 +51,16 @@ export async function decideUnbounded(
   const formulas = [assumed.expr, init, next, ...options.safety.map(({ expr }) => expr)].filter((e) => e !== null);
   const isEncodable = (): boolean =>
     untypedVariables(program, assumed).length === 0 && formulas.some(mentionsWideSet(evaluator));
-  const search = new SizeSearch(options, smallest, partsWith);
+  const search = new SizeSearch(options, smallest, partsWith, small);
   if (!smallest.some((part) => part.isTruncated) && !isEncodable()) return { obligations: search.obligations() };
-  if (search.isRefuted()) await search.enlarge();
-  if (search.isRefuted()) return { obligations: search.withoutVacuous(search.obligations()) };
+  const worked = workwatch();
+  await search.withSmallIntegers(tuning.integerProofs.firstSearch, tuning.integerProofs.firstConflicts);
+  // without the first-order proof, the obligations behind an obstacle would have no status
+  if (hasFailure(smallest) || (search.isRefuted() && search.obligations().every((o) => o.obstacle === undefined))) {
+    // the exact search takes longer than that one, and tells nothing if it is cut short
+    if (2 * worked() < tuning.integerProofs.furtherExactSearch) await search.enlarge();
+    return { obligations: search.withoutVacuous(search.obligations()) };
+  }
   const unproved = (reason: string | null): Decision => ({
     obligations: search.obligations().map((o) => (isOpen(o) ? { ...o, reason } : o)),
   });
@@ -80,11 +88,14 @@ async function proveOrRefute(
   search: SizeSearch,
   { length, onDecided, triesAll }: InductOptions,
 ): Promise<readonly Obligation[]> {
-  const joined = (): readonly Obligation[] => joinProofs(search.parts, prover.results(), length);
+  const joined = (): readonly Obligation[] => search.withFailures(joinProofs(search.parts, prover.results(), length));
   if (triesAll === true) {
     const onProgress = (): void => onDecided?.(joined());
     await prover.round("short", onProgress);
-    if (!prover.isComplete()) await search.enlarge(tuning.integerProofs.earlySearch, provedSteps(joined()));
+    const { earlySearch, earlyConflicts } = tuning.integerProofs;
+    const isUndecided = (): boolean => !prover.isComplete() && !search.isRefuted();
+    if (isUndecided()) await search.withSmallIntegers(earlySearch, earlyConflicts, provedSteps(joined()));
+    if (isUndecided()) await search.enlarge(earlySearch, provedSteps(joined()));
     if (search.isRefuted()) return joined();
     await prover.round("usual", onProgress);
     await prover.round("long", onProgress);
@@ -106,8 +117,10 @@ class SizeSearch {
   readonly #maxSize: number;
   readonly #options: InductOptions;
   readonly #partsWith: Pass;
+  readonly #small: SmallSearch | null;
 
-  constructor(options: InductOptions, smallest: Parts, partsWith: Pass) {
+  constructor(options: InductOptions, smallest: Parts, partsWith: Pass, small: SmallSearch | null) {
+    this.#small = small;
     this.parts = smallest;
     this.#maxSize = options.size ?? 1;
     // if nothing was truncated, a larger size would give the same results
@@ -117,11 +130,34 @@ class SizeSearch {
   }
 
   obligations(): readonly Obligation[] {
-    return this.parts.flatMap((part) => part.obligations);
+    return this.withFailures(this.parts.flatMap((part) => part.obligations));
+  }
+
+  withFailures(obligations: readonly Obligation[]): readonly Obligation[] {
+    return withFailures(obligations, this.#small?.failed ?? []);
+  }
+
+  /** Continues the `SmallSearch`, without the obligations whose keys are in `proved`. */
+  async withSmallIntegers(
+    workSeconds: number,
+    conflicts: number,
+    proved: ReadonlySet<string> = new Set(),
+  ): Promise<void> {
+    if (this.#small === null) return;
+    const { budget, onDecided } = this.#options;
+    const known = this.obligations();
+    const failed = known.filter((o) => o.answer === "fails");
+    await this.#small.run(
+      budget.child({ workSeconds }),
+      conflicts,
+      failed,
+      new Set([...searchedBefore(known), ...proved]),
+    );
+    if (this.#small.failed.length > 0) onDecided?.(this.obligations());
   }
 
   isRefuted(): boolean {
-    return hasFailure(this.parts);
+    return this.obligations().some((o) => o.answer === "fails");
   }
 
   /** Returns the actions that no state of this size enables, although a larger one may. */
@@ -151,13 +187,13 @@ class SizeSearch {
     const budgetForFirst = limited(workSeconds);
     let budgetForFurther: Budget | undefined;
     let budgetForEnabling: Budget | undefined;
-    const { enablingSize, enablingSearch } = tuning.integerProofs;
+    const { enablingSize, enablingSearch, furtherSearch, furtherExactSearch } = tuning.integerProofs;
     const mayEnable = (): boolean =>
       triesAll && this.#size < enablingSize && !this.isRefuted() && this.#disabled().length > 0;
     while ((this.#size < this.#maxSize || mayEnable()) && budget.spent() === null) {
       const known = this.obligations();
       if (this.#size >= this.#maxSize) budgetForEnabling ??= budgetForFirst.child({ workSeconds: enablingSearch });
-      if (this.isRefuted()) budgetForFurther ??= limited(furtherWork(known));
+      if (this.isRefuted()) budgetForFurther ??= limited(this.#small === null ? furtherSearch : furtherExactSearch);
       const share = budgetForFurther ?? budgetForEnabling ?? budgetForFirst;
       // `induct` raises the size one step at a time: each size costs several times the previous one, and most
       // counterexamples are small
@@ -187,12 +223,6 @@ const hasFailure = (parts: Parts): boolean => parts.some((part) => part.obligati
 function searchedBefore(obligations: readonly Obligation[]): ReadonlySet<string> {
   const isRefuted = obligations.some((o) => o.answer === "fails");
   return new Set(obligations.filter((o) => isRefuted && o.isCached && isOpen(o)).map(keyOf));
-}
-
-/** Returns the work seconds for the search for larger counterexamples after an obligation has failed. */
-function furtherWork(obligations: readonly Obligation[]): number {
-  const { furtherSearch, furtherSearchAgain } = tuning.integerProofs;
-  return 2 * searchedBefore(obligations).size > obligations.length ? furtherSearchAgain : furtherSearch;
 }
 
 /** Returns the keys of the consecution obligations that hold at any size, and so have no larger counterexample. */

@@ -7,19 +7,20 @@ import type { ResultCache } from "../../certificate/induction/result-cache.ts";
 import { unneededLemmas } from "../../certificate/induction/unneeded-lemmas.ts";
 import { typeConjuncts } from "../../certificate/invariant/type-conjuncts.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
+import { createEvaluator } from "../../eval/explicit/index.ts";
+import { mentionsWideSet } from "../../eval/first-order/unenumerated.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { hasWideIntegers } from "../candidates/has-wide-integers.ts";
+import { startsWide } from "../candidates/has-wide-integers.ts";
 import { reachableSample } from "./reachable-sample.ts";
 import { suggestLemmas } from "./suggest-lemmas.ts";
 import { suggestTypes } from "./suggest-types.ts";
-import type { Value } from "../../core/value/index.ts";
 import { falseLemmas } from "../../answer/lemma-test.ts";
 import { testFailingLemmas } from "./test-failing-lemmas.ts";
 import type { ProofRun } from "../task.ts";
 import type { InductionTask } from "./pose-induction.ts";
 import type { LemmaTester } from "./test-new-lemmas.ts";
 
-/** Returns the help with an unfinished proof: missing types, the tests of failing lemmas, and new lemmas. */
+/** Returns the help with an unfinished proof: the tests of failing lemmas, and new lemmas. */
 export async function adviceFor(
   model: Model,
   task: InductionTask,
@@ -27,23 +28,22 @@ export async function adviceFor(
   run: ProofRun,
   cache: ResultCache,
   tester: LemmaTester,
-): Promise<Pick<Induction, "missing" | "lemmaTests" | "suggestions">> {
-  const { problem, candidate, safety } = task;
+): Promise<Pick<Induction, "lemmaTests" | "suggestions">> {
+  const { problem, safety } = task;
   const isFailed = obligations.some((o) => o.answer === "fails");
   const lemmaTests = isFailed ? await testFailingLemmas(problem, safety, obligations, tester, cache) : undefined;
   const sample = reachableSample(problem, cache, lemmaTests);
-  const missing = obligations.some((o) => o.answer === "unknown") ? await missingTypes(model, task, run, sample) : [];
   const weak = obligations.filter((o) => !falseLemmas(lemmaTests).some(({ lemma }) => lemma.name === o.conjunct.name));
-  const suggestions = await suggestLemmas(model, problem, candidate, weak, sample, run.budget, cache);
-  return { missing, lemmaTests, suggestions };
+  const suggestions = await suggestLemmas(model, task, weak, sample, run.budget, cache);
+  return { lemmaTests, suggestions };
 }
 
 /** Suggests type conjuncts for the variables that the candidate leaves untyped. */
-async function missingTypes(
+export async function missingTypes(
   model: Model,
   { problem, candidate }: InductionTask,
   run: ProofRun,
-  sample: () => readonly (readonly Value[])[],
+  cache: ResultCache,
 ): Promise<readonly string[]> {
   const { lowered } = model;
   const untyped = untypedVariables(problem.program, candidate).map((v) => v.id);
@@ -51,8 +51,11 @@ async function missingTypes(
   if (untyped.length === 0 || lowered === null || model.quint !== undefined) return [];
   const budget = run.budget.child({ workSeconds: tuning.budgets.types });
   const isOver = (): boolean => budget.spent() !== null;
-  const finite = hasWideIntegers(problem) ? [] : await typeConjuncts(problem, untyped, lowered.names, isOver);
-  return finite.length > 0 || run.budget.spent() !== null ? finite : suggestTypes(model, problem, untyped, sample());
+  const isWide = mentionsWideSet(createEvaluator(problem.program))(candidate.expr) || startsWide(problem);
+  const finite = isWide ? [] : await typeConjuncts(problem, untyped, lowered.names, isOver);
+  return finite.length > 0 || run.budget.spent() !== null
+    ? finite
+    : suggestTypes(model, problem, untyped, reachableSample(problem, cache)());
 }
 
 /** Returns the lemmas that neither the safety properties nor the invariants of the configuration need. */

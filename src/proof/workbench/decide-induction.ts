@@ -1,11 +1,11 @@
 // Decides the obligations of the user's invariant, and draws the verdict from them.
-import { tuning } from "../../runtime/index.ts";
 import type { Induction } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { withoutWellTyped } from "../../certificate/induction/typed-candidate.ts";
 import { isSampleWithin, type Sample, seededSampleOf } from "../../certificate/cross-check/index.ts";
 import { checkInductive, type InductOptions, type InductReport } from "../../certificate/induction/check-inductive.ts";
 import { type Obligation, omissionsOf } from "../../certificate/induction/obligation.ts";
+import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { noStates } from "../../eval/verdict/no-states.ts";
 import { constraintsOf } from "../../eval/verdict/restriction.ts";
 import { untakenFindings } from "../../eval/verdict/untaken.ts";
@@ -30,18 +30,22 @@ export type Decided = Pick<Induction, "obligations" | "empty"> & Pick<InductRepo
 /** The options of `checkInductive` that the command chooses. */
 export type Settings = Pick<
   InductOptions,
-  "length" | "maxErrors" | "solver" | "encoding" | "share" | "kept" | "onDecided" | "workers" | "secondsAlone"
+  "length" | "size" | "maxErrors" | "solver" | "encoding" | "share" | "kept" | "onDecided" | "workers" | "secondsAlone"
 >;
 
 /** Decides the obligations on this machine. Throws `SolverUnavailable`. */
 export async function decideInduction(
-  { problem, constantInit, candidate, safety, view, annotations }: InductionTask,
+  { problem, constantInit, candidate, safety, view, annotations, inferred }: InductionTask,
   { onDecided, ...settings }: Settings,
   { budget, profiler, reporter, crossCheck }: ProofRun,
 ): Promise<Decided> {
+  const guessed = inferred === null ? [] : splitConjuncts(problem.program, inferred);
   let initial: readonly Value[] | undefined;
   const revised = (obligations: readonly Obligation[]): readonly Obligation[] =>
-    obligations.map((o) => withoutWellTyped(o, problem.program, annotations));
+    unlessOnlyInferred(
+      obligations.map((o) => withoutWellTyped(o, problem.program, annotations)),
+      guessed,
+    );
   const walks = crossCheck ? await seededSampleOf(problem, budget) : undefined;
   const isUsable = (s: Sample): boolean => isSampleWithin(withOnlyInvariants(problem, safety), s, candidate);
   const options: InductOptions = {
@@ -54,7 +58,6 @@ export async function decideInduction(
     view,
     sample: walks === undefined || settings.share === undefined || isUsable(walks) ? walks : undefined,
     complete: false,
-    size: tuning.integerProofs.size,
     perAction: true,
     onDecided: onDecided && ((known) => onDecided(revised(known))),
     triesAll: true,
@@ -63,6 +66,18 @@ export async function decideInduction(
   };
   const report = await checkInductive(problem, options, reporter);
   return { ...report, obligations: revised(report.obligations), empty: vacuityWarningsOf(report, problem) };
+}
+
+/** Withdraws the failures if all are about inferred types: the user's candidate may be inductive with other types. */
+function unlessOnlyInferred(obligations: readonly Obligation[], types: readonly NamedExpr[]): readonly Obligation[] {
+  // a conjunct `type(x)` fails only together with those that imply it
+  const isInferred = ({ name }: NamedExpr): boolean => name.startsWith("type(") || types.some((t) => t.name === name);
+  if (types.length === 0 || obligations.some((o) => o.answer === "fails" && !isInferred(o.conjunct)))
+    return obligations;
+  return obligations.map((o) => {
+    const reason = `the inferred type ${o.conjunct.name} is not inductive: add it to the spec to see a counterexample`;
+    return o.answer === "fails" ? { ...o, answer: "unknown", counterexamples: [], reason } : o;
+  });
 }
 
 function vacuityWarningsOf({ hasInitialState, impossible }: InductReport, problem: Problem): readonly Diagnostic[] {
@@ -100,7 +115,7 @@ export function resultOf({ candidate, safety, obligations }: Induction, problem:
 /** Like `resultOf`, but a proof is generalized to other sizes of the constants if possible, and cross-checked. */
 export async function concludeInduction(
   model: Model,
-  { problem, constantInit, candidate, safety, isEquivalent }: InductionTask,
+  { problem, constantInit, candidate, safety, isEquivalent, inferred }: InductionTask,
   induction: Induction,
   { empty: vacuityWarnings, stats, solver }: Decided,
   run: ProofRun,
@@ -114,14 +129,17 @@ export async function concludeInduction(
   const sizes = mayGeneralize ? await provedSizes(withOnlyInvariants(problem, safety), candidate, run) : undefined;
   const anySize = sizes?.anySize;
   const withSizes = anySize === undefined ? verdict : { ...verdict, anySize };
-  const theorem = anySize === undefined ? null : theoremOf(model, problem, candidate.name, safety, anySize);
+  const theorem =
+    anySize === undefined || inferred !== null ? null : theoremOf(model, problem, candidate.name, safety, anySize);
   const warnings = isProved ? vacuityWarnings : [];
+  // W716 is due if either proof was not cross-checked
+  const counts = [stats, sizes?.stats].flatMap((own) => own?.crossCheckedActions ?? []);
   const report = {
     ...result,
     verdict: withSizes,
     engine: "induction",
     warnings,
-    stats: { ...stats, ...sizes?.stats },
+    stats: counts.length === 0 ? stats : { ...stats, crossCheckedActions: Math.min(...counts) },
     solver,
   };
   // The candidate need not hold after a step outside an ACTION_CONSTRAINT.

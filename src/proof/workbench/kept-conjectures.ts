@@ -18,6 +18,8 @@ export interface Conjectures {
   readonly found: readonly Expr[];
   /** The number of counterexamples after which a limit ended the search; null if it processed all. */
   readonly stoppedAfter: number | null;
+  /** The miner ran out of work. */
+  readonly isCutShort: boolean;
 }
 
 /** An expression that can be carried over to another program, with the names of the definitions that it applies. */
@@ -27,7 +29,7 @@ interface PortableExpr {
   readonly digest: string | null;
 }
 
-interface CachedConjectures extends Pick<Conjectures, "stoppedAfter"> {
+interface CachedConjectures extends Omit<Conjectures, "found"> {
   readonly found: readonly PortableExpr[];
   /** Identifies the counterexamples that the miner used. */
   readonly counterexamples: string;
@@ -46,7 +48,7 @@ export async function keptConjectures(
   failed: readonly Failed[],
   isPlausible: (conjecture: Expr) => boolean,
   mine: () => Promise<Conjectures | null>,
-): Promise<readonly Expr[]> {
+): Promise<Conjectures> {
   const counterexampleKey = ({ stoppedAfter }: Pick<Conjectures, "stoppedAfter">): string =>
     JSON.stringify(
       failed
@@ -57,16 +59,16 @@ export async function keptConjectures(
   const cached = entry.get();
   if (cached !== undefined && cached.counterexamples === counterexampleKey(cached)) {
     const found = cached.found.flatMap((portable) => fromPortable(program, portable, cache) ?? []);
-    if (found.length === cached.found.length && found.every(isPlausible)) return found;
+    if (found.length === cached.found.length && found.every(isPlausible)) return { ...cached, found };
   }
   const mined = await mine();
-  if (mined === null) return [];
+  if (mined === null) return { found: [], stoppedAfter: 0, isCutShort: false };
   entry.set({
     ...mined,
     found: mined.found.map((e) => toPortable(program, e, cache)),
     counterexamples: counterexampleKey(mined),
   });
-  return mined.found;
+  return mined;
 }
 
 function toPortable({ definitions }: Program, expr: Expr, cache: ResultCache): PortableExpr {

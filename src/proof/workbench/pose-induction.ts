@@ -2,13 +2,14 @@
 import { noSpan, type Span } from "../../base/span.ts";
 import { assemble } from "../../frontend/config/assemble.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
+import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { asOperand } from "../../eval/problem/as-operand.ts";
-import { typedCandidate } from "../../certificate/induction/typed-candidate.ts";
+import { typedCandidate, withDefinitions } from "../../certificate/induction/typed-candidate.ts";
 import { annotatedTypes } from "../../frontend/model/annotated-types.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
 import type { Types } from "../../core/trace/type.ts";
-import { type Model, overridesOf, pose, resolve } from "../../frontend/model/index.ts";
+import { type Model, overridesOf, pose, resolve, takenNames } from "../../frontend/model/index.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import { givenFor, including } from "../../frontend/model/read-model.ts";
 
@@ -17,6 +18,8 @@ export interface InductionRequest {
   readonly candidate: readonly string[];
   readonly safety?: readonly string[] | undefined;
   readonly view?: string | undefined;
+  /** Inferred type conjuncts, which precede the candidate. */
+  readonly types?: readonly string[];
 }
 
 /** The input of an induction: the problem, the candidate, and the safety properties that it has to imply. */
@@ -29,6 +32,8 @@ export interface InductionTask {
   readonly written: NamedExpr;
   /** Whether `candidate` is equivalent to `written`. */
   readonly isEquivalent: boolean;
+  /** The conjunction of the request's `types`, under a name that the spec does not use. It is part of `written`. */
+  readonly inferred: NamedExpr | null;
   /** The type annotations of the variables. */
   readonly annotations: Types;
   readonly safety: readonly NamedExpr[];
@@ -40,9 +45,9 @@ export function posedInduction(
   given: Model,
   options: InductionRequest,
 ): { readonly model: Model } & ReturnType<typeof taskOf> {
-  const { candidate, safety, view } = options;
+  const { candidate, safety, view, types = [] } = options;
   const model = including(given, [
-    givenFor("--inv", candidate),
+    givenFor("--inv", [...candidate, ...types]),
     givenFor("--safety", safety),
     givenFor("--view", view === undefined ? [] : [view]),
   ]);
@@ -54,7 +59,7 @@ function taskOf(
   model: Model,
   options: InductionRequest,
 ): { readonly task: InductionTask | null; readonly diagnostics: readonly Diagnostic[] } {
-  const more = [options.candidate, options.safety ?? [], options.view ?? []].flat();
+  const more = [options.candidate, options.types ?? [], options.safety ?? [], options.view ?? []].flat();
   const { problem, constantInit, diagnostics: found } = pose(model, {}, more);
   const { lowered } = model;
   if (lowered === null || problem === null) return { task: null, diagnostics: found };
@@ -76,19 +81,19 @@ function taskOf(
   const diagnostics = [...new Map(all.map((d) => [JSON.stringify(d), d])).values()]; // without duplicates
   const conjuncts = candidates.problem === null ? [] : namedIn(candidates.problem, options.candidate);
   if (conjuncts.length === 0 || hasErrors(diagnostics)) return { task: null, diagnostics };
-  const written = conjunctionOf(conjuncts);
+  const { types = [] } = options;
+  const ofTypes = types.length === 0 ? null : named(types).problem;
+  const { inferred, extended } = defineTypes(model, problem.program, ofTypes === null ? [] : namedIn(ofTypes, types));
+  const written = conjunctionOf(inferred === null ? conjuncts : [inferred, ...conjuncts]);
   // By default, the candidate has to imply the other invariants of the configuration.
   const goals =
     safety?.problem == null
       ? checksOf(problem, "required", "state").filter((p) => !options.candidate.includes(p.name))
       : namedIn(safety.problem, options.safety ?? []);
-  const { program, ...typed } = typedCandidate(
-    problem.program,
-    written,
-    () => annotatedTypes(lowered, model.sources).types,
-  );
+  const { program, ...typed } = typedCandidate(extended, written, () => annotatedTypes(lowered, model.sources).types);
   const task = {
     ...typed,
+    inferred,
     written,
     problem: program === problem.program ? problem : { ...problem, program },
     constantInit,
@@ -96,6 +101,21 @@ function taskOf(
     view: view.expr ?? problem.view,
   };
   return { task, diagnostics };
+}
+
+/** Adds a definition with these conjuncts, so that their obligations are named `Types.1`, and not by their text. */
+function defineTypes(
+  model: Model,
+  program: Program,
+  types: readonly NamedExpr[],
+): { readonly inferred: NamedExpr | null; readonly extended: Program } {
+  if (types.length === 0) return { inferred: null, extended: program };
+  const taken = new Set([...takenNames(model), ...[...program.variables, ...program.definitions].map((d) => d.name)]);
+  let name = "Types";
+  for (let i = 2; taken.has(name); i++) name = `Types${i}`;
+  const { expr, span } = conjunctionOf(types.flatMap((type) => splitConjuncts(program, type)));
+  const { program: extended, references } = withDefinitions(program, [{ name, expr, span }]);
+  return { inferred: { name, expr: references[0], span }, extended };
 }
 
 /** Returns the conjunction of one or more predicates, named like `TypeOK /\ Lemma`. */

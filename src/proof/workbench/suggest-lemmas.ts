@@ -6,16 +6,21 @@ import { Probe } from "../../certificate/cross-check/probe.ts";
 import type { Obligation } from "../../certificate/induction/obligation.ts";
 import type { ResultCache } from "../../certificate/induction/result-cache.ts";
 import type { Expr, NamedExpr, Problem, VariableId } from "../../core/ir/ir.ts";
+import { mapParts } from "../../core/ir/map-parts.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
-import { isUnsupported } from "../../eval/symbolic/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { type Budget, checkpoint, metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { type Budget, checkpoint, tuning } from "../../runtime/index.ts";
 import { mineCandidates } from "../../transforms/integers/mine-candidates.ts";
 import type { Row } from "../../transforms/integers/scopes.ts";
 import { badVariants } from "../../transforms/lemmas/bad-variants.ts";
 import type { Conjecture, LemmaMiner, Penalty } from "../../transforms/lemmas/lemma-miner.ts";
 import { spread } from "../../transforms/lemmas/vocabulary.ts";
 import { proofModule } from "../candidates/proof-module.ts";
+import { typeInvariant } from "../../transforms/integers/type-invariant.ts";
+import { withLengths } from "../candidates/search-types.ts";
+import { type Learner, sufficientLemmas } from "./sufficient-lemmas.ts";
+import type { InductionTask } from "./pose-induction.ts";
+import { WorkShare } from "./work-share.ts";
 import { type Conjectures, type Failed, keptConjectures } from "./kept-conjectures.ts";
 import { minerFor, namesFor, sampledTypes, specPrinter } from "../candidates/lemma-module.ts";
 
@@ -28,17 +33,26 @@ const maxLiterals = 4;
 /** An atom about a variable that the counterexample does not read costs as much as two other atoms. */
 const unreadCost = 1;
 
+/** Lemmas that demand further messages soon exclude all states with only a few, and then merely seem to suffice. */
+const witnessPenalty: Penalty = (e) => (e.kind === "exists" && e.body.kind !== "forall" ? 3 : 0);
+
+/** In a generated type, each UNION is a set of partial functions, which are too many to enumerate. */
+function withLazyUnions(type: Expr): Expr {
+  const e = mapParts(type, withLazyUnions);
+  return e.kind === "builtin" && e.operator === "UNION" ? { ...e, isLazy: true } : e;
+}
+
 /** Returns conjectures that exclude the first states of the counterexamples to induction, and hold in a sample of the
- *  reachable states; undefined if it finds none within `tuning.lemmas.suggest`. */
+ *  reachable states; undefined if a complete search finds none. */
 export async function suggestLemmas(
   model: Model,
-  problem: Problem,
-  candidate: NamedExpr,
+  task: InductionTask,
   obligations: readonly Obligation[],
   sample: () => readonly Row[],
   budget: Budget,
   cache: ResultCache,
 ): Promise<Suggestions | undefined> {
+  const { problem, candidate } = task;
   const failed = obligations.flatMap((obligation) => {
     const state = firstState(obligation, problem);
     return state === null ? [] : [{ obligation, state }];
@@ -50,8 +64,8 @@ export async function suggestLemmas(
   const probe = new Probe(problem, undefined, Infinity);
   const truth = (expr: Expr, state: Row): unknown => probe.truth({ ...candidate, expr }, 1, state);
   const isPlausible = (e: Expr): boolean => print(e) !== null && samples.every((state) => truth(e, state) === true);
-  const found = await keptConjectures(problem.program, cache, failed, isPlausible, () =>
-    mineLemmas(model, problem, candidate, failed, samples, budget),
+  const { found, isCutShort } = await keptConjectures(problem.program, cache, failed, isPlausible, () =>
+    mineLemmas(model, task, failed, samples, budget),
   );
   const names = namesFor(model, problem.program);
   let number = 0;
@@ -63,44 +77,41 @@ export async function suggestLemmas(
       .filter(({ state }) => truth(expr, state) === false)
       .map(({ obligation: { conjunct, action } }) => ({ conjunct: conjunct.name, action })),
   }));
+  if (isCutShort) return { sampledStates: samples.length, lemmas, isCutShort };
   return lemmas.length === 0 ? undefined : { sampledStates: samples.length, lemmas };
 }
 
 /** Mines lemmas against the counterexamples in turn. Returns null if the budget is spent. */
 async function mineLemmas(
   model: Model,
-  problem: Problem,
-  candidate: NamedExpr,
+  task: InductionTask,
   failed: readonly Failed[],
   samples: readonly Row[],
   budget: Budget,
 ): Promise<Conjectures | null> {
+  const { problem, candidate } = task;
   const limits = tuning.lemmas.suggest;
   const print = specPrinter(model, problem);
-  let ticksLeft = limits.seconds * ticksPerSecond;
-  /** Runs a part of the search on the remaining work; undefined if that runs out, or the spec is not supported. */
-  const limited = <T>(run: () => T): T | undefined => {
-    if (ticksLeft <= 0 || budget.spent() !== null) return undefined;
-    const { result, ticks } = metered(ticksLeft, () => unlessUnsupported(run));
-    ticksLeft -= ticks;
-    return result;
-  };
-  const miner = limited(() => {
+  const share = new WorkShare(budget, limits.seconds);
+  const prepared = share.run(() => {
     const module = proofModule(model, problem);
     const types = sampledTypes(module.glossary, [...samples, ...failed.map(({ state }) => state)]);
     const linear = mineCandidates(types, spread(samples, 2 * tuning.lemmas.seeds), [], module.glossary, 0);
     const more = linear.slice(0, tuning.integerProofs.candidates).map((expr) => ({ expr, cost: linearCost }));
-    return minerFor(module, types, samples, (e) => print(e) !== null, { more });
+    const miner = minerFor(module, types, samples, (e) => print(e) !== null, { more, isAdvice: true });
+    const unbounded = types.map((type) => withLengths(type, () => undefined));
+    return { miner, types: () => typeInvariant(unbounded, module.glossary).map(withLazyUnions) };
   });
-  if (miner === undefined)
-    return budget.spent() === null ? { found: [], stoppedAfter: ticksLeft <= 0 ? 0 : null } : null;
+  if (budget.spent() !== null) return null;
+  if (prepared === undefined) return { found: [], stoppedAfter: share.isSpent ? 0 : null, isCutShort: share.isSpent };
+  const { miner, types } = prepared;
   const probe = new Probe(problem);
   const found: Expr[] = [];
   let addressed = 0;
   let stoppedAfter: number | null = null;
   for (const [i, { obligation, state }] of failed.entries()) {
     await checkpoint(budget.signal);
-    limited(() => {
+    share.run(() => {
       if (addressed === limits.obligations || found.some((lemma) => !miner.holds(lemma, state))) return;
       // no lemma makes a false conjunct inductive
       if (samples.some((sample) => miner.fails(obligation.conjunct.expr, sample))) return;
@@ -110,9 +121,14 @@ async function mineLemmas(
       const conjectures = miner.against(bad, maxLiterals, unreadPenalty(model, problem, obligation));
       for (const lemma of diverseLemmas(problem, conjectures)) found.push(lemma);
     });
-    if (addressed === limits.obligations || ticksLeft <= 0) stoppedAfter ??= i + 1;
+    if (addressed === limits.obligations || share.isSpent) stoppedAfter ??= i + 1;
   }
-  return budget.spent() === null ? { found, stoppedAfter } : null;
+  const against: Learner["against"] = (bad, minExcluded) =>
+    miner.against(bad, maxLiterals, witnessPenalty, minExcluded);
+  const best = found.length === 0 ? [] : await sufficientLemmas(task, failed, { first: found, against, types }, budget);
+  if (budget.spent() !== null) return null;
+  const others = found.filter((lemma) => !best.map(print).includes(print(lemma)));
+  return { found: [...best, ...others], stoppedAfter, isCutShort: share.isSpent && best.length === 0 };
 }
 
 /**
@@ -130,17 +146,6 @@ function* diverseLemmas({ program }: Problem, conjectures: Iterable<Conjecture>)
       subjects.push(subject);
     }
     if (subjects.length === count || ++tried === 2 * count) return;
-  }
-}
-
-/** Returns undefined if `run` throws `Unsupported`. That can happen because a bound variable is named after the text of
- *  its set, which may be unprintable. */
-export function unlessUnsupported<T>(run: () => T): T | undefined {
-  try {
-    return run();
-  } catch (error) {
-    if (isUnsupported(error)) return undefined;
-    throw error;
   }
 }
 

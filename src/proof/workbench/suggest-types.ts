@@ -1,14 +1,18 @@
-import { call, literal } from "../../core/ir/build.ts";
+import { bind, call, literal, local, select } from "../../core/ir/build.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { mapParts } from "../../core/ir/map-parts.ts";
-import { isElement, makeSet } from "../../core/value/index.ts";
+import { isElement, isFunction, isInteger, makeSet, rangeList, type Value } from "../../core/value/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import type { Row } from "../../transforms/integers/scopes.ts";
+import type { StateType } from "../../frontend/types/state-type.ts";
+import { typeSet } from "../../frontend/types/type-set.ts";
+import type { Glossary } from "../../transforms/integers/glossary.ts";
+import { withLengths } from "../candidates/search-types.ts";
 import { typeInvariant } from "../../transforms/integers/type-invariant.ts";
-import { isSubset } from "../../transforms/integers/type-of.ts";
+import { isSubset, typeOf } from "../../transforms/integers/type-of.ts";
 import { sampledTypes, specPrinter } from "../candidates/lemma-module.ts";
 import { proofModule } from "../candidates/proof-module.ts";
-import { unlessUnsupported } from "./suggest-lemmas.ts";
+import { unlessUnsupported } from "./work-share.ts";
 
 /** Returns type conjuncts for these variables that hold in a sample of the reachable states, except those that cannot
  *  be written in the spec. Unlike finite domains, they exist for counters. */
@@ -35,9 +39,30 @@ export function suggestTypes(
     return call("\\union", literal(named), withUnions(literal(rest)));
   };
   return variables.flatMap((v) => {
-    const own = { ...glossary, variables: [glossary.variables[v]] };
-    const conjuncts = types[v].length === 0 ? [] : (unlessUnsupported(() => typeInvariant([types[v]], own)) ?? []);
+    const values = samples.map((state) => state[v]);
+    const conjuncts =
+      types[v].length === 0
+        ? []
+        : (unlessUnsupported(() => conjunctsFor(glossary.variables[v], types[v], values, glossary)) ?? []);
     const texts = conjuncts.map((conjunct) => print(withUnions(conjunct)));
     return texts.every((text) => text !== null) ? texts : [];
   });
+}
+
+function conjunctsFor(variable: Expr, type: StateType, values: readonly Value[], glossary: Glossary): readonly Expr[] {
+  const [only] = type;
+  // a sampled length is rarely inductive
+  if (type.length > 1 || only.kind !== "function" || only.isPartial !== true)
+    return typeInvariant([withLengths(type, () => undefined)], { ...glossary, variables: [variable] });
+  // the sample has only some keys of a bag
+  const domain = call("DOMAIN", variable);
+  const key = glossary.bound(variable, []);
+  const isBag = values.every((f) => isFunction(f) && rangeList(f).every((n) => isInteger(n) && n > 0));
+  const range = isBag
+    ? call("\\", glossary.standard("Nat"), literal(makeSet([0])))
+    : typeSet(only.range, glossary, [key]);
+  return [
+    call("\\subseteq", domain, typeSet(typeOf(only.keys.elements, glossary.sets), glossary)),
+    bind("forall", [{ variable: key, set: domain }], call("\\in", select(variable, local(key)), range)),
+  ];
 }

@@ -36,7 +36,7 @@ export async function testFailingLemmas(
   }
   const open = [...lemmas.values()].filter(({ name }) => !tests.has(name));
   const { minWork, maxWork } = tuning.counterexamplesToInduction.test;
-  const workSeconds = Math.min(maxWork, Math.max(minWork, tester.workSoFar / 3));
+  const workSeconds = Math.min(maxWork, Math.max(minWork, tester.workSoFar / 5));
   // As in the induction, only the safety properties must hold after a step outside an ACTION_CONSTRAINT. The other
   // lemmas are tested within it (`isWithin`).
   const safetyConjuncts = safety.flatMap((property) => splitConjuncts(problem.program, property));

@@ -1,4 +1,5 @@
 import type { Checked, Induction } from "../../answer/answer.ts";
+import type { Hypothesis } from "../../core/trace/index.ts";
 import { assumedSentence, headline } from "../../answer/headline.ts";
 import { falseLemmas, type LemmaTest } from "../../answer/lemma-test.ts";
 import { describe, type Obligation } from "../../certificate/induction/obligation.ts";
@@ -54,6 +55,15 @@ function obligationLines(answer: Checked, obligation: Obligation, candidate: str
   });
 }
 
+/** A saved trace spells out the inferred types. The text has shown them already. */
+function withNamedTypes(hypothesis: Hypothesis, induction: Induction | undefined): Hypothesis {
+  if (induction?.addedTypes === undefined) return hypothesis;
+  return {
+    ...hypothesis,
+    candidate: hypothesis.candidate.toSpliced(0, induction.missing.length, induction.addedTypes),
+  };
+}
+
 /** Shows one counterexample: the violated claim, the states, and the failing subformulas with their witnesses. */
 function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample, style: Style): readonly string[] {
   const { problem, model } = answer;
@@ -73,7 +83,7 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
       : headline(verdict, { isTitled: true });
   return [
     `  ${claim}`,
-    ...(hypothesis === undefined ? [] : [`  ${assumedSentence(hypothesis)}`]),
+    ...(hypothesis === undefined ? [] : [`  ${assumedSentence(withNamedTypes(hypothesis, answer.details.induction))}`]),
     "",
     traceText(withoutVariables(displayedTrace(answer, verdict.trace, style), hidden), style, model).trimEnd(),
     ...(hidden.length === 0 ? [] : ["", paint.faint(`Not read here: ${hidden.join(", ")} (--full shows them).`)]),

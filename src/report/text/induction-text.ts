@@ -1,4 +1,4 @@
-import { type Paint, paintFor } from "../../core/diagnostic/index.ts";
+import { fileAndLine, type Paint, paintFor } from "../../core/diagnostic/index.ts";
 import { firstOpen, isImplication, unfinished } from "../../certificate/induction/obligation.ts";
 import type { Checked, Induction } from "../../answer/answer.ts";
 import { within } from "../../answer/headline.ts";
@@ -19,6 +19,7 @@ export function inductionText(answer: Checked, induction: Induction, style: Styl
     ...trustLines(trustedProgram(answer.verdict, answer.solver)),
     "",
     ...proofLines(induction, style),
+    ...obstacleLines(answer, induction),
     ...missingLines(induction),
     ...counterexamplesLines(answer, induction, style),
     ...suggestionLines(induction.suggestions),
@@ -26,14 +27,31 @@ export function inductionText(answer: Checked, induction: Induction, style: Styl
   ].join("\n");
 }
 
+/** Quotes the expressions that have limited the search for counterexamples. Missing types are reported as such. */
+function obstacleLines(
+  { model: { sources } }: Checked,
+  { obligations, missing, addedTypes }: Induction,
+): readonly string[] {
+  const lines = obligations.flatMap(({ obstacle }) => {
+    const location = obstacle === undefined ? "" : fileAndLine(obstacle, sources);
+    if (obstacle === undefined || location === "") return [];
+    const [first, ...rest] = (sources.get(obstacle.file) ?? "").slice(obstacle.start, obstacle.end).split("\n");
+    return `  ${first.trim()}${rest.length > 0 ? " ..." : ""}  ${location}`;
+  });
+  if (lines.length === 0 || (missing.length > 0 && addedTypes === undefined)) return [];
+  return ["", "The search for counterexamples is incomplete because of:", ...new Set(lines)];
+}
+
 /** Returns a definition with the types that the candidate lacks, ready to paste. */
-function missingLines({ missing }: Induction): readonly string[] {
+function missingLines({ missing, addedTypes }: Induction): readonly string[] {
   if (missing.length === 0) return [];
   return [
     "",
-    "This definition gives the missing types. Add it to the spec, and its name to --inv:",
+    addedTypes !== undefined
+      ? "Talus has inferred the missing types, and checked them with the other conjuncts:"
+      : "This definition gives the missing types. Add it to the spec, and its name to --inv:",
     "",
-    "Types ==",
+    `${addedTypes ?? "Types"} ==`,
     ...missing.map((conjunct) => `  /\\ ${conjunct}`),
   ];
 }

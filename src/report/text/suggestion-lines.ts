@@ -5,8 +5,10 @@ import { formatCount } from "../../base/format-count.ts";
  *  that a lemma excludes; consecutive lemmas with the same comment share it. */
 export function suggestionLines(suggestions: Suggestions | undefined): readonly string[] {
   if (suggestions === undefined) return [];
-  const { sampledStates, lemmas } = suggestions;
+  const { sampledStates, lemmas, isCutShort } = suggestions;
+  if (lemmas.length === 0) return ["", "The search for conjectures ran out of work before it found one."];
   const comments = lemmas.map(({ excludes: [first, ...others] }) => {
+    if (first === undefined) return "\\* excludes other counterexamples to the same obligations";
     const more = others.length === 0 ? "" : `, and ${others.length} more`;
     const step = first.action === null ? "" : ` under ${first.action}`;
     return `\\* excludes the counterexample for ${first.conjunct}${step}${more}`;
@@ -19,5 +21,6 @@ export function suggestionLines(suggestions: Suggestions | undefined): readonly 
       ...(comments[i] === comments[i - 1] ? [] : ["", comments[i]]),
       `${name} == ${text}`,
     ]),
+    ...(isCutShort ? ["", "The search for further conjectures ran out of work."] : []),
   ];
 }

@@ -6,18 +6,23 @@ import { withTuning } from "../../override-tuning.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 
 const link = String.raw`---- MODULE Link ----
-EXTENDS Sequences
+EXTENDS Naturals, Sequences
 LOCAL Set(c, v) == c' = v
 Send(c, m) == Set(c, Append(c, m))
 Keep(v) == UNCHANGED v
+LOCAL UpTo(n) == 1..n
+Positive(s, n) == \A i \in UpTo(n) : s[i] > 0
+LOCAL Has(s, n) == <<"a", n>> \in s
+Below(s, top) == \A n \in Nat : Has(s, n) => n <= top
+Ping(n) == [type |-> "ping", n |-> n]
 ====`;
 
 /** The long attempts at a proof play no part here. */
 const quick = { "integerProofs.longQuery": 0.1 };
 
-async function inductOn(lines: readonly string[], config = "") {
+async function inductOn(lines: readonly string[], config = "", maxSize?: number) {
   const model = modelOfLines(lines, `INIT Init NEXT Next CHECK_DEADLOCK FALSE ${config}`, { "Link.tla": link });
-  const answer = await withTuning(quick, () => induct(model, { candidate: ["Inv"], workers: 1 }));
+  const answer = await withTuning(quick, () => induct(model, { candidate: ["Inv"], workers: 1, maxSize }));
   const { obligations = [], missing = [] } = answer.details.induction ?? {};
   const failed = obligations.filter((o) => o.answer === "fails").map((o) => o.action ?? o.conjunct.name);
   return {
@@ -26,6 +31,7 @@ async function inductOn(lines: readonly string[], config = "") {
     obligations,
     failed,
     missing,
+    lemmas: answer.details.induction?.suggestions?.lemmas.map(({ text }) => text) ?? [],
   };
 }
 
@@ -71,13 +77,15 @@ test.each([
   // the first counterexample is beyond the limit of the unwinding
   ["(log[commit + 1] > 0 \\/ commit > 70)", "unknown"],
 ])("a quantifier over 1..commit leaves the guard %s %s", async (guard, verdict) => {
-  const { kind } = await inductOn([
+  const { kind, text } = await inductOn([
     "VARIABLES log, commit",
+    "L == INSTANCE Link",
     "Init == log = <<>> /\\ commit = 0",
     "Write == \\E v \\in 0..1 : log' = Append(log, v) /\\ UNCHANGED commit",
     `Next == Write \\/ (commit < Len(log) /\\ ${guard} /\\ commit' = commit + 1 /\\ UNCHANGED log)`,
-    "Inv == log \\in Seq(0..1) /\\ commit \\in Nat /\\ commit <= Len(log) /\\ \\A i \\in 1..commit : log[i] > 0",
+    "Inv == log \\in Seq(0..1) /\\ commit \\in Nat /\\ commit <= Len(log) /\\ L!Positive(log, commit)",
   ]);
+  if (kind === "unknown") expect(text).toContain("it holds for intervals, sets and sequences of up to 3");
   expect(kind).toBe(verdict);
 });
 
@@ -114,4 +122,105 @@ test("the type of a node or Nil is suggested, even beside a type that cannot be 
     `CONSTANTS ${nodes(3)} Nil = Nil`,
   );
   expect(missing).toEqual(["term \\in Nat", "leader \\in Node \\union {Nil}"]);
+});
+
+test("maxSize finds a larger counterexample", async () => {
+  const lines = [
+    "VARIABLE q",
+    "Init == q = <<>>",
+    "Next == q' = Append(q, 0)",
+    "Inv == q \\in Seq({0}) /\\ Len(q) # 5",
+  ];
+  expect([(await inductOn(lines)).kind, (await inductOn(lines, "", 4)).kind]).toEqual(["unknown", "violated"]);
+});
+
+const stamps = (claim: string): readonly string[] => [
+  "VARIABLES s, top",
+  "L == INSTANCE Link",
+  "Small == 0..2",
+  "Init == s = {} /\\ top = 0",
+  'Next == s\' = s \\cup {<<"a", top + 1>>} /\\ UNCHANGED top',
+  `Inv == s \\subseteq {"a"} \\X Nat /\\ top \\in Nat /\\ ${claim}`,
+];
+
+test.each([
+  ["L!Below(s, top)", "", "violated"],
+  ["L!Below(s, top)", "CONSTANT Nat <- Small", "violated"],
+  ["L!Below(s, top + 1)", "", "proved"],
+  ['~\\E i \\in Nat \\ {0} : top + 1 >= i /\\ {<<"a", i>>} \\subseteq s', "", "violated"],
+  ['\\A i \\in Nat : i < top + 1 => <<"a", i>> \\notin s', "", "proved"],
+  ["\\A p \\in s : L!Ping(p[2]) \\in {L!Ping(n) : n \\in Nat \\ {1}}", "", "violated"],
+])("with the range-restricted %s %s, the candidate is %s", async (claim, config, verdict) => {
+  expect((await inductOn(stamps(claim), config)).kind).toBe(verdict);
+});
+
+test("the expression that prevents a counterexample is quoted", async () => {
+  const { text } = await inductOn(stamps('\\A n \\in Nat \\ {0} : <<"a", n + top>> \\notin s'));
+  expect(text).toMatch(/incomplete because of:\n {2}Nat \\ \{0\} {2}Spec.tla:8/);
+});
+
+test.each([
+  ["x <= y", "x' = x + 1 /\\ y' = y + 2", "Types /\\ Inv is an inductive invariant"],
+  ["x # y + 1", "x' = x + 1 /\\ y' = y + 2", "The first state satisfies Types /\\ Inv;"],
+  // the candidate is inductive, but `x \in Nat` is not
+  ["y \\in Nat", "x' = 2 * x - y + 1 /\\ y' = y + 1", "Unknown: the inferred type Types is not inductive"],
+])("%s is checked together with inferred types", async (claim, next, output) => {
+  const { text } = await inductOn(["VARIABLES x, y", "Init == x = 0 /\\ y = 0", `Next == ${next}`, `Inv == ${claim}`]);
+  expect(text).toContain(output);
+  expect(text).toContain("Types ==\n  /\\ x \\in Nat");
+});
+
+test.each([
+  ["y' = x", 'x = y \\/ x = ""', "proved"],
+  ["y' \\in STRING", 'y # "only here"', "violated"],
+  ["y' \\in STRING", "Len(y) < 9", "unknown"],
+])("over STRING, %s leaves %s %s", async (next, claim, verdict) => {
+  const inv = `Inv == x \\in STRING /\\ y \\in STRING /\\ (${claim})`;
+  const lines = ["VARIABLES x, y", 'Init == x = "" /\\ y = ""', `Next == x' = x /\\ ${next}`, inv];
+  expect((await inductOn(lines)).kind).toBe(verdict);
+});
+
+const bagType = 'B!IsABag(net) /\\ B!BagToSet(net) \\subseteq [type : {"ping"}, n : Nat]';
+
+test.each([
+  [bagType, "m.n < top /\\ B!CopiesIn(m, net) = 1", "proved"],
+  [bagType, "B!CopiesIn(m, net) = 1", "violated"],
+  ["TRUE", "m.n < top", "proved"],
+  // the counterexample has five elements, so only the first-order encoding can keep this from being proved
+  [bagType, "\\E k \\in 1..4 : ~B!BagIn(L!Ping(m.n + k), net)", "unknown"],
+])("a bag with the type %s and %s is %s", async (type, claim, verdict) => {
+  const { kind, text } = await inductOn([
+    "VARIABLES net, top",
+    "L == INSTANCE Link  B == INSTANCE Bags  INSTANCE Bags",
+    "Init == net = EmptyBag /\\ top = 0",
+    "Send == net' = net (+) SetToBag({L!Ping(top)}) /\\ top' = top + 1",
+    "Next == Send \\/ \\E m \\in BagToSet(net) : net' = net (-) SetToBag({m}) /\\ UNCHANGED top",
+    `Inv == top \\in Nat /\\ ${type} /\\ \\A m \\in DOMAIN net : ${claim}`,
+  ]);
+  expect(kind, text).toBe(verdict);
+});
+
+/** A node hears of epochs by two kinds of message. */
+const gossip = [
+  "CONSTANT Node",
+  "VARIABLES epoch, heard, msgs",
+  "Init == epoch = [n \\in Node |-> 0] /\\ heard = epoch /\\ msgs = {}",
+  "Tick(n) == epoch' = [epoch EXCEPT ![n] = @ + 1] /\\ UNCHANGED <<heard, msgs>>",
+  "Send(m) == msgs' = msgs \\cup {m} /\\ UNCHANGED <<epoch, heard>>",
+  'Tell(n) == Send([k |-> "beat", from |-> n, e |-> epoch[n]]) \\/ Send([k |-> "bye", from |-> n, e |-> epoch[n], ok |-> TRUE])',
+  "Hear(m) == heard' = [heard EXCEPT ![m.from] = m.e] /\\ UNCHANGED <<epoch, msgs>>",
+  "Next == (\\E n \\in Node : Tick(n) \\/ Tell(n)) \\/ \\E m \\in msgs : Hear(m)",
+  "Inv == epoch \\in [Node -> Nat] /\\ \\A n \\in Node : heard[n] <= epoch[n]",
+];
+
+test("one conjecture covers all kinds of message", async () => {
+  const { lemmas } = await inductOn(gossip, `CONSTANT ${nodes(2)}`);
+  expect(lemmas[0]).toBe("\\A m \\in msgs : epoch[m.from] >= m.e");
+});
+
+test("the miner says that it has run out of work", async () => {
+  const { text } = await withTuning({ "lemmas.suggest.seconds": 0.001 }, () =>
+    inductOn(gossip, `CONSTANT ${nodes(2)}`),
+  );
+  expect(text).toContain("The search for conjectures ran out of work");
 });

@@ -125,8 +125,8 @@ test("a proof up to a size is not reused for any size, and a first-order one is"
   };
   expect(await statusAfter(sets)).toEqual(["bounded", false]);
   expect(await statusAfter(sets)).toEqual(["bounded", true]);
-  // no counterexample has up to three elements
-  const open: readonly Edit[] = [...sets, ["Cardinality(z) = 1", "{3, 4, 5, 6} \\subseteq z"]];
+  // no counterexample has up to six elements
+  const open: readonly Edit[] = [...sets, ["Cardinality(z) = 1", "{3, 4, 5, 6, 7, 8, 9} \\subseteq z"]];
   expect(await statusAfter(open)).toEqual(["proved", false]);
   expect(await statusAfter(open)).toEqual(["proved", true]);
 });
@@ -189,7 +189,7 @@ test("a further lemma is tested on the kept sample and as deep as before, and a 
       ["x \\in 0..9 /\\ y \\in 0..10", "x \\in 0..Max /\\ y \\in 0..Max"],
       ["Lower /\\ Below /\\ Weak", `Weak /\\ ${lemma}`],
     ];
-    // the test gets a third of the work of the induction
+    // the test gets a fifth of the work of the induction
     const work = [spent];
     const onProgress = (): void => spendSeconds(work.pop() ?? 0);
     return (await check(store, edits, { onProgress })).details.induction?.lemmaTests?.at(-1);
@@ -204,7 +204,7 @@ test("a further lemma is tested on the kept sample and as deep as before, and a 
     expect.toSatisfy((n) => n >= 10),
   );
   // after a costly induction, the test has more work than the sample was worth, so it takes walks again
-  const longer = await after("y <= x + z * (2 - x)", 2.4);
+  const longer = await after("y <= x + z * (2 - x)", 4);
   expect(longer).toMatchObject({ status: "unrefuted", walks: expect.toSatisfy((n) => n > 0) });
   expect(await after("x # 20")).toMatchObject({ status: "false" });
 });

@@ -43,11 +43,11 @@ test.each([
 // In the initial state and after each step, Second is false, and Third is false or has no value.
 test.each([
   // Columns: the conjuncts First and Third.
-  ["\\E n \\in Nat : n > x", "\\E n \\in Nat : n < 2 * x"],
+  ["\\E n \\in Nat : n > x", "\\E n \\in Nat : n + 1 <= 2 * x"],
   ["\\E n \\in Nat : n > x", "6 \\div x > 0"],
-  ["x > 0", "\\E n \\in Nat : n < 2 * x"],
+  ["x > 0", "\\E n \\in Nat : n + 1 <= 2 * x"],
 ])("the conjuncts from %s to %s do not hide each other", async (first, third) => {
-  const definitions = [`First == ${first}`, "Second == \\E n \\in Nat : n < x", `Third == ${third}`];
+  const definitions = [`First == ${first}`, "Second == \\E n \\in Nat : n + 1 <= x", `Third == ${third}`];
   const inv = "Inv == x \\in 0..3 /\\ First /\\ Second /\\ Third";
   const spec = ["VARIABLE x", "Init == x = 0", "Next == x' = 0", ...definitions, inv];
   const { details } = await induct(modelOfLines(spec, "INIT Init NEXT Next"), { candidate: ["Inv"], workers: 1 });

@@ -69,7 +69,7 @@ test.each([
   ["<<Bool, { s: Str }>>", "x[1]", '<<TRUE, [s |-> "a" \\o "b"]>>', "x", "Inv /\\ @type(x): unknown"],
   ["Str", 'x # "c"', '"b"', '"p_OF_NODE"', "Inv /\\ @type(x): violated"],
   ["<<Bool, Str>>", "x[1]", '<<TRUE, "a", "a">>', "x", "Inv /\\ @type(x): violated"],
-  ["Int -> Bool", "x[1]", "<<TRUE, TRUE>>", "x", "Inv: unknown"],
+  ["Int -> Bool", "x[1]", "<<TRUE, TRUE>>", "x", "Types /\\ Inv: proved"],
   ["Bool", "x = Gen(1) /\\ x", "TRUE", "x", "Inv without Gen /\\ @type(x): proved"],
 ])("the annotation %s completes %s", async (type, inv, init, value, expected) => {
   const declarations = ["INSTANCE Apalache", "VARIABLE", `  \\* @type: ${type};`, "  x"];

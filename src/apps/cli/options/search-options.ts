@@ -89,6 +89,13 @@ export const searchOptions = {
     },
     read: (value) => ({ options: { maxErrors: value.count(1) } }),
   },
+  "max-size": {
+    value: "N",
+    text: "search for counterexamples with up to N elements in each unbounded set or sequence",
+    default: "3",
+    commands: ["induct"],
+    read: (value) => ({ options: { maxSize: value.count(1) } }),
+  },
   undefined: {
     value: "MODE",
     text: "at an undefined value such as f[x] outside the domain: stop with an error, or skip the steps that need it",
