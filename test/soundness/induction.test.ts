@@ -37,10 +37,10 @@ test.each([
 // Columns: a value of x from which y leaves its range, a type of x that includes it, and the verdict. No row may be
 // proved.
 test.each([
-  ['"a"', "x \\in STRING", "unknown"],
-  ['"a"', "x \\in IF y = 0 THEN STRING ELSE {}", "unknown"],
-  ['"a"', 'x \\in {"b"} \\union STRING', "unknown"],
-  ['"a"', 'IF y = 0 THEN x \\in STRING ELSE x = "b"', "unknown"],
+  ['"a"', "x \\in STRING", "violated"],
+  ['"a"', "x \\in IF y = 0 THEN STRING ELSE {}", "violated"],
+  ['"a"', 'x \\in {"b"} \\union STRING', "violated"],
+  ['"a"', 'IF y = 0 THEN x \\in STRING ELSE x = "b"', "violated"],
   ["{1}", "x \\subseteq Nat", "violated"],
   ["{1}", "x \\in {{}} \\union SUBSET Nat", "violated"],
   ["{[n |-> 1]}", "x \\subseteq [n : Nat]", "violated"],

@@ -156,13 +156,13 @@ test.each<Case>([
     name: "induct-untyped",
     args: ["induct", "Buffer.tla", "-q", "--inv", "Inv"],
     files: { "Buffer.tla": buffer, "Buffer.cfg": model() },
-    code: 20,
+    code: 0,
   },
   {
     name: "induct-missing-types",
     args: ["induct", "Lock.tla", "-q", "--inv", "Exclusion, holder \\in Procs \\union {Free}"],
     files: lockFiles(),
-    code: 20,
+    code: 12,
   },
   {
     name: "induct-unbounded-sequence",

@@ -118,6 +118,7 @@ test("a failure that needs two elements is listed once", async () => {
   const answer = await run(spec);
   expect(firstStateOf(answer)).toBe("s = {0, 1}, x = 0");
   expect(answer.details.induction?.obligations.map(statusOf).filter((status) => status !== "proved")).toEqual([
+    "bounded",
     "failed",
   ]);
 });

@@ -198,11 +198,12 @@ test("the search for larger counterexamples skips the steps that are proved", as
   const lines = [
     "Init == x = <<>> /\\ y = 0",
     "Push == x' = Append(x, y) /\\ y' = y + 1",
-    "Reset == Len(x) > 2 /\\ x' = x /\\ y' = 0",
+    "Reset == Len(x) > 2 /\\ y > 99 /\\ x' = x /\\ y' = 0",
     "Next == Push \\/ Reset",
     "Inv == x \\in Seq(Nat) /\\ y \\in Nat /\\ \\A i \\in DOMAIN x : x[i] < y",
   ];
-  const answer = await check(lines, { onProgress: ({ phase }) => phases.push(phase) });
+  // only Z3 finds a counterexample with such a large integer
+  const answer = await check(lines, { onProgress: ({ phase, solver }) => solver === "z3-wasm" && phases.push(phase) });
   expect(statuses(answer)).toMatchObject({ "Inv /\\ Push => Inv.3'": "proved", "Inv /\\ Reset => Inv.3'": "failed" });
   // it is queried at the smallest size only
   expect(phases.filter((phase) => phase === "Inv /\\ Push => Inv.3'")).toHaveLength(1);
