@@ -129,6 +129,7 @@ const rows: readonly (readonly [init: string, inv: string, ...expected: string[]
   ["LET g == Gen(1) IN x = Pair(g)", "x[1] - x[2] = 0", "holds 2", "Int"],
   ["x = \\A i \\in {1, 2} : i = Gen(1)", "~x", "violated 0", "Int"],
   ["x = IF TRUE THEN [i \\in 1..(1 + 1) |-> 1 + Gen(1)] ELSE <<>>", "x[1] = x[2]", "violated 0", "Int"],
+  ["x = [i \\in {1, 2} |-> [j \\in 1..i |-> 1 + Gen(1)]]", "x # <<<<5>>, <<6, 7>>>>", "violated 0", "Int"],
 ];
 
 test.each(rows)("%s, where %s", async (init, inv, ...expected) => {
@@ -140,11 +141,8 @@ test.each(rows)("%s, where %s", async (init, inv, ...expected) => {
   ).toStrictEqual(expected);
 });
 
-test.each([
-  ["its set depends on a bound variable", "x = [i \\in {1, 2} |-> [j \\in 1..i |-> 1 + Gen(1)]]", "TRUE"],
-  ["it is in an invariant", "x = 1", "x = 1 + Gen(1)"],
-])("Gen is not a choice if %s", async (_, init, inv) => {
-  const [verdict] = await check(`VARIABLE x\nInit == ${init}\nNext == UNCHANGED x\nInv == ${inv}`);
+test("Gen is not a choice if it is in an invariant", async () => {
+  const [verdict] = await check("VARIABLE x\nInit == x = 1\nNext == UNCHANGED x\nInv == x = 1 + Gen(1)");
   expect(verdict).toBe("unknown -1");
 });
 
