@@ -664,6 +664,8 @@ export const tuning = {
     progress: 1,
     /** The last attempt at a first-order obligation of `induct`. Quorum arguments take a few million steps of Z3. */
     longQuery: 20,
+    /** The replay of one counterexample with small integers. A finite range may be huge, as `0..MaxInt` is. */
+    smallReplay: 0.2,
     /** The search with small integers before any first-order query. Every proof by `induct` pays for it. */
     firstSearch: 2,
     /** The conflicts of one of its queries, then and after the short attempts. A satisfiable query needs few. */

@@ -59,6 +59,7 @@ export interface InductOptions {
   readonly skipped?: ReadonlySet<string> | undefined;
   /** See `RefuteOptions`. */
   readonly preferredState?: RefuteOptions["preferredState"];
+  readonly replaySeconds?: RefuteOptions["replaySeconds"];
   readonly solver: string;
   /** Set by `SmallSearch`, in place of `solver`. */
   readonly createSolver?: (terms: TermTable, isWitness: boolean) => Solver;
@@ -262,7 +263,14 @@ function machineFor(problem: Problem, options: InductOptions, unfoldings: number
   let all: ReadonlySet<string> | undefined;
   const mentioned = (): ReadonlySet<string> =>
     (all ??= new Set([...mentionedStrings(problem), ...stringsIn(program, own)]));
-  machine.strings = { mentioned, fresh: new Set(), numbered: new Map(), chosenAt: null, areInspected: false };
+  machine.strings = {
+    mentioned,
+    fresh: new Set(),
+    numbered: new Map(),
+    chosenAt: null,
+    areInspected: false,
+    isStrict: true,
+  };
   return machine;
 }
 

@@ -140,7 +140,7 @@ export class Induction {
       const before = this.#last();
       await this.#within(before, null);
       await this.#appendSuccessor(nextStep(machine, problem.next, before));
-      this.#checkStep(before, problem); // consecution covers only the steps from the k-th on
+      this.#checkStep(before, problem, k + 1); // consecution covers only the steps from the k-th on
       await this.#within(before, this.#last());
     }
     await this.settle();
@@ -260,8 +260,9 @@ export class Induction {
   }
 
   /** A state that is reached by a step outside of ACTION_CONSTRAINT is checked, but goes no further: P need not hold
-   *  there, Safety has to. Action properties have to hold of every step. `from`: the problem that replays the steps. */
-  #checkStep(before: StateSym, from: Problem): void {
+   *  there, Safety has to. Action properties have to hold of every step. `from`: the problem that replays the steps.
+   *  `steps`: their number if they start in Init. */
+  #checkStep(before: StateSym, from: Problem, steps = 0): void {
     const { problem, machine, options } = this.#cx;
     if (options.complete) this.#exclude(stepTargets(machine, problem, before, this.#last()), from);
     for (const constraint of checksOf(problem, "restriction", "step")) {
@@ -269,12 +270,8 @@ export class Induction {
       if (holds === TRUE) continue;
       for (const property of options.safety) {
         for (const broken of this.#broken(property)) {
-          const question: Question = {
-            kind: "consecution",
-            conjunct: broken.conjunct,
-            action: `~${constraint.name}`,
-            steps: 0,
-          };
+          const kind = steps > 0 ? "initiation" : "consecution";
+          const question: Question = { kind, conjunct: broken.conjunct, action: `~${constraint.name}`, steps };
           this.#ask(question, broken, [not(holds)], from);
         }
       }

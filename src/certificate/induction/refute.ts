@@ -9,7 +9,7 @@ import { decodeChosen, decodeState, endless, type Machine, type Step } from "../
 import { differs } from "../../eval/unrolling/differs.ts";
 import { confirm } from "../../eval/verdict/confirm.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { tuning, workwatch } from "../../runtime/index.ts";
+import { abandonAfter, tuning, workwatch } from "../../runtime/index.ts";
 import type { Answer, CheckLimits } from "../../solver/solver.ts";
 import { FALSE, not, type Term, TRUE } from "../../solver/term/term-table.ts";
 import { minimizeModel } from "./minimize-model.ts";
@@ -35,6 +35,8 @@ export interface RefuteOptions {
   readonly view: NamedExpr | null;
   /** If present, counterexamples are minimized towards the state that it returns. */
   readonly preferredState?: () => readonly Value[];
+  /** If present, a counterexample whose replay takes more work is dropped. */
+  readonly replaySeconds?: number;
 }
 
 type Check = (terms: readonly Term[], limits?: CheckLimits) => Promise<Answer>;
@@ -46,7 +48,7 @@ export async function refute(
   machine: Machine,
   steps: readonly Step[],
   { bad, claimOf, problem, doubts, expansion }: Refutable,
-  { maxErrors, view, preferredState }: RefuteOptions,
+  { maxErrors, view, preferredState, replaySeconds }: RefuteOptions,
   check: Check,
 ): Promise<Pick<Obligation, "answer" | "counterexamples" | "reason" | "obstacle">> {
   const { m, program } = machine;
@@ -70,8 +72,10 @@ export async function refute(
     const states = steps.map((s, i) => decodeState(m, s.state, i === 0 ? null : s.labels, model));
     const trace = { variables: program.variables.map((v) => v.name), states };
     const chosen = steps.concat(expansion ?? []).map((s) => decodeChosen(m, s.chosen, model));
-    const verdict = confirm(problem, trace, claimOf(model), chosen);
-    if (verdict.kind === "unknown") reason = verdict.detail;
+    const replayed = (): Verdict => confirm(problem, trace, claimOf(model), chosen);
+    const verdict = replaySeconds === undefined ? replayed() : abandonAfter(replaySeconds, replayed);
+    if (verdict === undefined) reason = "a counterexample is too costly to replay";
+    else if (verdict.kind === "unknown") reason = verdict.detail;
     else if (verdict.kind === "evaluation-error" && isInfiniteValue(verdict.diagnostic)) reason = infiniteSet;
     else counterexamples.push(verdict);
     if (reason !== null) break;

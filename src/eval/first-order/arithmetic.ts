@@ -31,7 +31,8 @@ import { concatenation, sequence, sequenceOf, sequences, withExactPick } from ".
 import { filtered, functions, union } from "./sets.ts";
 import type { Vocabulary } from "./sorts.ts";
 
-/** The value of an operator, which is exact wherever `fails` is false. */
+/** The value of an operator. It must be exact wherever the explicit evaluator has one, even if `fails` is true there:
+ *  a hypothesis assumes the value and ignores `fails`. */
 export interface Applied {
   readonly value: Lifted;
   readonly fails: Formula;
@@ -65,7 +66,7 @@ const onIntegers =
   };
 
 /** Builds the rule of an operator whose operands from the index `first` on are bags. It is taken to fail on any other
- *  function, which can only lose a proof. Concrete operands are left to the explicit evaluator. */
+ *  function, but see `Applied` for its value there. Concrete operands are left to the explicit evaluator. */
 const onBags =
   (first: number, apply: (operands: readonly Lifted[], vocabulary: Vocabulary) => Lifted): Rule =>
   (operands, vocabulary) =>
@@ -154,7 +155,7 @@ const rules: Readonly<Partial<Record<BuiltinName, Rule>>> = {
     at: () => ground(1),
   })),
   BagToSet: onBags(0, ([bag]) => bagToSet(bag)),
-  BagIn: onBags(1, ([key, bag]) => truth(setOf(bagToSet(bag)).has(key))),
+  BagIn: onBags(1, ([key, bag]) => truth(atMost("1", copiesIn(key, bag)))),
   CopiesIn: onBags(1, ([key, bag]) => integer(copiesIn(key, bag))),
   "\\oplus": onBags(0, ([a, b], vocabulary) => combinedBags("+", a, b, vocabulary)),
   "\\ominus": onBags(0, ([a, b], vocabulary) => combinedBags("-", a, b, vocabulary)),

@@ -34,14 +34,14 @@ export const isBag = (value: Lifted): Formula =>
 /** Returns `BagToSet(bag)`. */
 export const bagToSet = (bag: Lifted): Lifted => each(bag, (v) => (v === nothing ? nothing : bagOf(v).domain));
 
-/** Returns `CopiesIn(key, bag)` as a term. It is meaningless unless `isBag(bag)`. */
+/** Returns `CopiesIn(key, bag)` as a term. It is exact for any function to integers. */
 export const copiesIn = (key: Lifted, bag: Lifted): Formula =>
   termOf(bag, (v) => {
     const isIn = v === nothing ? no : bagOf(v).domain.has(key);
     return isIn === no ? "0" : choose(isIn, integerOf(bagOf(v).at(key)), "0");
   });
 
-/** Returns `a (+) b` or `a (-) b`. It is meaningless unless both are bags. */
+/** Returns `a (+) b` or `a (-) b`. It is exact for any functions to integers. */
 export function combinedBags(operator: "+" | "-", a: Lifted, b: Lifted, { declare }: Vocabulary): Lifted {
   const combined = (f: LiftedFunction, g: LiftedFunction): Lifted => {
     g.domain.sample((key) => f.domain.has(key)); // throws unless the keys can be compared

@@ -1,5 +1,5 @@
 // Encodes the condition under which the evaluation of an expression fails, for example by applying a function outside
-// its domain. `Lifter.value` is exact only where this condition is false, so every proof obligation includes it.
+// its domain. `Lifter.value` is exact only where the evaluation succeeds, so every claim includes this condition.
 //
 // An operand of the wrong kind is not part of the condition: `Lifter.value` throws NotLifted for it. But that encodes
 // functions and sets lazily, so this file encodes their parts too, whether or not the formula uses them.

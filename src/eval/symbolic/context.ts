@@ -10,7 +10,7 @@ import { type Path, assume } from "./path.ts";
 import type { Sym } from "./values/sym.ts";
 import type { SymTable } from "./values/sym-table.ts";
 import type { FreeChoices } from "./free-choice.ts";
-import type { FreshStrings } from "./actions/fresh-strings.ts";
+import { type FreshStrings, hasOpenOrder, inspectStrings } from "./actions/fresh-strings.ts";
 import type { Skolems } from "./operators/choose-in-interval.ts";
 import type { Omission } from "../../core/diagnostic/omission.ts";
 
@@ -267,11 +267,14 @@ export function onlyWhere(cx: Context, before: number, t: Term): void {
  *  change the order. */
 export function inOrder<T>(cx: Context, items: readonly T[], holds: (item: T) => Term, keyOf?: (item: T) => Sym): Term {
   const all: Term[] = [];
+  const keys = (): readonly { readonly value: Sym }[] => (keyOf ? items.map((x) => ({ value: keyOf(x) })) : []);
+  const isOpen = cx.machine.strings?.isStrict === true && hasOpenOrder(cx, keys());
   let mayReorder: boolean | undefined;
   for (const item of items) {
     const before = cx.failures.length;
     const t = holds(item);
     if (cx.failures.length > before) {
+      if (isOpen) inspectStrings(cx, cx.failures[before].span);
       const reached = cx.m.terms.all(all);
       for (let i = before; i < cx.failures.length; i++)
         doubt(cx, cx.machine.exchanges, cx.m.terms.and(cx.failures[i].guard, not(reached)));
@@ -280,12 +283,7 @@ export function inOrder<T>(cx: Context, items: readonly T[], holds: (item: T) =>
     if (t === FALSE) {
       // in a permuted state a later item comes first, and may fail
       mayReorder ??=
-        keyOf !== undefined &&
-        cx.machine.exchanges.length > 0 &&
-        reorders(
-          cx,
-          items.map((x) => ({ value: keyOf(x) })),
-        ).length > 0;
+        isOpen || (keyOf !== undefined && cx.machine.exchanges.length > 0 && reorders(cx, keys()).length > 0);
       if (!mayReorder) return FALSE;
     }
     all.push(t);

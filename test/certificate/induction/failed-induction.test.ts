@@ -224,3 +224,46 @@ test("the miner says that it has run out of work", async () => {
   );
   expect(text).toContain("The search for conjectures ran out of work");
 });
+
+test("a key with no copies is not in a bag, even in a hypothesis", async () => {
+  const { kind } = await inductOn([
+    "VARIABLES n, q",
+    "INSTANCE Bags",
+    "Init == n \\in Nat /\\ q = <<>>",
+    "Next == q' = Append(q, 0) /\\ UNCHANGED n",
+    "Inv == n \\in Nat /\\ q \\in Seq(Nat) /\\ (n = 7777 => ~BagIn(1, <<n - 7777>>)) /\\ (n = 7777 => Len(q) # 500)",
+  ]);
+  expect(kind).toBe("unknown");
+});
+
+test.each([
+  ['\\E s \\in {x, "k"} : s = "k" \\/ <<>>[1]', "unknown"],
+  ['~({x, "k"} \\subseteq {s \\in STRING : s # "k" /\\ <<>>[1]})', "unknown"],
+  ['ENABLED (\\E s \\in {x, "k"} : x\' = s /\\ IF s = "k" THEN TRUE ELSE <<>>[1])', "unknown"],
+  ['\\E s \\in {x, "k"} : s = "k"', "proved"],
+])("for a chosen string, %s is %s", async (claim, verdict) => {
+  const lines = ["VARIABLE x", "Init == x = ToString(1)", "Next == x' = x", "Inv == x \\in STRING"];
+  const { kind } = await inductOn([...lines, `Safe == ${claim}`], "INVARIANT Safe");
+  expect(kind).toBe(verdict);
+});
+
+test("a step from Init outside an ACTION_CONSTRAINT need not start in the candidate", async () => {
+  const lines = [
+    "VARIABLES s, x",
+    "Init == s = {1} /\\ x = 0",
+    "Next == x' = x + 1 /\\ UNCHANGED s",
+    "Stays == x' < 1",
+    "Inv == s \\subseteq Nat /\\ x \\in Nat /\\ \\A i \\in Nat : i \\in s => i < x",
+    "Safe == \\A i \\in Nat : i \\in s => i # x",
+  ];
+  const model = modelOfLines(lines, "INIT Init NEXT Next ACTION_CONSTRAINT Stays INVARIANT Safe");
+  const answer = await induct(model, { candidate: ["Inv"], length: 2, workers: 1 });
+  const failed = answer.details.induction?.obligations.find((o) => o.action === "~Stays" && o.answer === "fails");
+  expect(failed?.counterexamples).toMatchObject([{ kind: "violated" }]);
+  expect(failed?.counterexamples[0]).not.toHaveProperty("trace.hypothesis");
+});
+
+test("a huge finite range is not enumerated", async () => {
+  const inv = "Inv == x \\in Nat /\\ \\A i \\in Nat : i <= x + 1000000000 => i # 1000000001";
+  expect((await inductOn(["VARIABLE x", "Init == x = 0", "Next == x' = x + 1", inv])).kind).toBe("unknown");
+});

@@ -5,6 +5,7 @@ import type { Expr } from "../../../core/ir/ir.ts";
 import { type Term, not } from "../../../solver/term/term-table.ts";
 import { type ActionContext, at, explore, joins, named } from "./action.ts";
 import { bindVariable } from "../bindings.ts";
+import { hasOpenOrder } from "./fresh-strings.ts";
 import { inOrder } from "../operators/choose.ts";
 import { areOrdered } from "../operators/combinations.ts";
 import { type Context, type Failure, mayFail } from "../context.ts";
@@ -47,7 +48,8 @@ export function forEach(
     };
     const unsortedCells = elementsOf(at(ax, start), evaluate(at(ax, start), set), set.span);
     // sorting symbolic cells is costly, and the order matters only for which error comes first
-    const needsOrder = !areOrdered([unsortedCells]) && mayFail(at(ax, start), unsortedCells.flatMap(failuresAsFirst));
+    const isUnsorted = !areOrdered([unsortedCells]) || hasOpenOrder(ax.cx, unsortedCells);
+    const needsOrder = isUnsorted && mayFail(at(ax, start), unsortedCells.flatMap(failuresAsFirst));
     const cells = needsOrder ? inOrder(at(ax, start), unsortedCells, set.span) : unsortedCells;
     const { failures } = ax.cx;
     const failureCount = failures.length;

@@ -1,4 +1,5 @@
 import type { Span } from "../../../base/span.ts";
+import { hasOpenOrder, orderStrings } from "./fresh-strings.ts";
 import { inOrder } from "../operators/choose.ts";
 import { areOrdered } from "../operators/combinations.ts";
 import type { Context } from "../context.ts";
@@ -22,6 +23,7 @@ export function elementsIn(
   span: Span,
 ): readonly Guarded<Sym>[] {
   const cells = elementsOf(cx, set, span);
+  if (order !== undefined && hasOpenOrder(cx, cells)) orderStrings(cx, cells, span);
   if (order === undefined || areOrdered([cells])) return cells;
   if (order.sorts) return inOrder(cx, cells, span);
   order.isArbitrary = true;

@@ -22,6 +22,8 @@ export interface FreshStrings {
   chosenAt: Span | null;
   /** Whether an operator has computed or inspected a string, or ordered fresh strings. */
   areInspected: boolean;
+  /** Set for a proof: an evaluation error that depends on the order of fresh strings counts as inspecting them. */
+  readonly isStrict?: true;
 }
 
 /** Returns the candidates for one more choice from STRING. With a `suffix`, they are of that uninterpreted type of
@@ -61,6 +63,12 @@ export function orderStrings(cx: Context, cells: readonly Guarded<Sym>[], span: 
   const fresh = cx.machine.strings?.fresh;
   if (fresh !== undefined && fresh.size > 0 && cells.some(({ value }) => mayContain(value, fresh)))
     inspectStrings(cx, span);
+}
+
+/** Whether `isStrict` is set, and the strings that fresh ones stand for may put these elements in another order. */
+export function hasOpenOrder({ machine: { strings } }: Context, elements: readonly { readonly value: Sym }[]): boolean {
+  if (strings?.isStrict !== true || strings.fresh.size === 0) return false;
+  return elements.some(({ value }) => mayContain(value, strings.fresh));
 }
 
 /** Whether the symbolic value may contain a fresh string. A lazy set or function is assumed to. */

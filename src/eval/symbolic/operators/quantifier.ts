@@ -6,6 +6,7 @@ import { pickable } from "../actions/pick-element.ts";
 import { bindVariable } from "../bindings.ts";
 import { evaluate, evaluateBool } from "../evaluate.ts";
 import { type Exchange, doubt, reorders } from "../actions/first-choice.ts";
+import { hasOpenOrder, inspectStrings } from "../actions/fresh-strings.ts";
 import { Inputs } from "../actions/outcome.ts";
 import { someChoice } from "./some-choice.ts";
 import { subsetsInOrder } from "./subsets.ts";
@@ -134,17 +135,19 @@ function answersInOrder(
 ): { readonly answers: readonly Answer[]; readonly moving: readonly Exchange[] } {
   const many = sets.length === 1 ? subsetsInOrder(cx, sets[0], e.bindings[0].set.span) : null;
   if (many !== null) {
+    if (hasOpenOrder(cx, [{ value: sets[0] }])) inspectStrings(cx, e.span);
     const moving = cx.machine.exchanges;
     return { answers: answersOfSubsets(cx, e, many, stops && moving.length === 0, test), moving };
   }
   const domains = domainsOf(cx, e.bindings, sets);
   const moving = domains.flatMap((elements) => reorders(cx, elements));
   const isShort = stops && moving.length === 0;
-  if (areOrdered(domains)) return { answers: answersOf(cx, e, domains, isShort, test), moving };
+  const isOpen = domains.some((elements) => hasOpenOrder(cx, elements));
+  if (areOrdered(domains) && !isOpen) return { answers: answersOf(cx, e, domains, isShort, test), moving };
   const answers = answersOf(cx, e, domains, false, test);
-  return orderMatters(cx, answers)
-    ? { answers: answersOf(cx, e, ordered(cx, e.bindings, domains), isShort, test), moving }
-    : { answers, moving };
+  if (!orderMatters(cx, answers)) return { answers, moving };
+  if (isOpen) inspectStrings(cx, e.span);
+  return { answers: answersOf(cx, e, ordered(cx, e.bindings, domains), isShort, test), moving };
 }
 
 function answersOf(
