@@ -25,6 +25,7 @@ import {
   resultOf,
   withHypothesis,
 } from "../proof/workbench/decide-induction.ts";
+import { needsTypes } from "../proof/workbench/needs-types.ts";
 import { type InductionTask, posedInduction } from "../proof/workbench/pose-induction.ts";
 import type { LemmaTester } from "../proof/workbench/test-new-lemmas.ts";
 
@@ -59,7 +60,7 @@ export async function induct(given: Model, options: InductOptions): Promise<Chec
 
 /** Implements `induct` within a run that has already begun. A proof never rests on the cache of earlier runs
  *  (`keptResults`): if all obligations hold with its help, they are decided again without it. If the candidate
- *  leaves variables open, it is tried again with inferred `types`. */
+ *  leaves variables open, it is tried with inferred `types`. */
 async function inductIn(
   run: Run,
   given: Model,
@@ -81,6 +82,10 @@ async function inductIn(
     const report = { ...bareResult(assumptionFailure), depth: -1, engine: "induction", solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
+  const mayInfer = types.length === 0 && options.share === undefined;
+  const needed =
+    mayInfer && needsTypes(problem.program, candidate) ? await missingTypes(model, task, run, cache) : null;
+  if (needed !== null && canAdd(needed, model, options, run)) return inductIn(run, model, options, needed);
   const explained = withFiniteRanges(task);
   const onDecided = draftListener(model, explained.problem, stated, options, run);
   const decided = options.decided ?? (await decide(task, options, run, cache, onDecided));
@@ -89,10 +94,9 @@ async function inductIn(
     run.reporter.note("All obligations hold. Checking them again without the cache.");
     return inductIn(run, model, { ...options, keptResults: { ...kept, entries: new Map() } }, types);
   }
-  const mayLackTypes =
-    types.length === 0 && options.share === undefined && decided.obligations.some((o) => o.answer === "unknown");
-  const missing = mayLackTypes ? await missingTypes(model, task, run, cache) : types;
-  if (mayLackTypes && canAdd(missing, model, options, decided) && run.budget.spent() === null)
+  const mayLackTypes = mayInfer && decided.obligations.some((o) => o.answer === "unknown");
+  const missing = mayLackTypes ? (needed ?? (await missingTypes(model, task, run, cache))) : types;
+  if (mayLackTypes && decided.obligations.some((o) => o.isPlaceholder) && canAdd(missing, model, options, run))
     return inductIn(run, model, options, missing);
   const obligations = withHypothesis(decided.obligations, stated);
   const tester: LemmaTester = {
@@ -109,9 +113,9 @@ async function inductIn(
   return checked("induct", model, shown, report, diagnostics, run, { induction, ...(theorem && { theorem }) });
 }
 
-/** Whether the induction could not be encoded, and these conjuncts give each variable a type. */
-function canAdd(types: readonly string[], model: Model, options: InductOptions, { obligations }: Decided): boolean {
-  if (types.length === 0 || options.decided !== undefined || !obligations.some((o) => o.isPlaceholder)) return false;
+/** Whether the induction can still be run, and these conjuncts give each variable a type. */
+function canAdd(types: readonly string[], model: Model, options: InductOptions, { budget }: Run): boolean {
+  if (types.length === 0 || options.decided !== undefined || budget.spent() !== null) return false;
   const { task } = posedInduction(model, { ...options, types });
   return task !== null && untypedVariables(task.problem.program, task.candidate).length === 0;
 }

@@ -717,6 +717,8 @@ export const tuning = {
     sample: { first: 0.5, portion: 0.2, share: 0.3, states: 40_000 },
     /** The walks from a state that no lemma excludes. Each of their states can refute several false lemmas at once. */
     walks: { count: 4, length: 15 },
+    /** The walks for each variable that tell a counter from a process number: enough to count past five processes. */
+    restarts: { count: 8, length: 15 },
     /** Unbounded integers and sequences are searched up to these sizes: enough to order four terms and three
      *  entries. */
     maxInteger: 4,

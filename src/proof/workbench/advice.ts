@@ -55,7 +55,7 @@ export async function missingTypes(
   const finite = isWide ? [] : await typeConjuncts(problem, untyped, lowered.names, isOver);
   return finite.length > 0 || run.budget.spent() !== null
     ? finite
-    : suggestTypes(model, problem, untyped, reachableSample(problem, cache)());
+    : suggestTypes(model, problem, candidate, untyped, reachableSample(problem, cache)());
 }
 
 /** Returns the lemmas that neither the safety properties nor the invariants of the configuration need. */

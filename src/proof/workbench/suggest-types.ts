@@ -1,5 +1,5 @@
 import { bind, call, literal, local, select } from "../../core/ir/build.ts";
-import type { Expr, Problem } from "../../core/ir/ir.ts";
+import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { mapParts } from "../../core/ir/map-parts.ts";
 import { isElement, isFunction, isInteger, makeSet, rangeList, type Value } from "../../core/value/index.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -12,6 +12,7 @@ import { typeInvariant } from "../../transforms/integers/type-invariant.ts";
 import { isSubset, typeOf } from "../../transforms/integers/type-of.ts";
 import { sampledTypes, specPrinter } from "../candidates/lemma-module.ts";
 import { proofModule } from "../candidates/proof-module.ts";
+import { restartedWalks } from "./restarted-walks.ts";
 import { unlessUnsupported } from "./work-share.ts";
 
 /** Returns type conjuncts for these variables that hold in a sample of the reachable states, except those that cannot
@@ -19,12 +20,18 @@ import { unlessUnsupported } from "./work-share.ts";
 export function suggestTypes(
   model: Model,
   problem: Problem,
+  candidate: NamedExpr,
   variables: readonly number[],
   samples: readonly Row[],
 ): readonly string[] {
   if (samples.length === 0) return [];
   const { glossary } = proofModule(model, problem);
-  const types = sampledTypes(glossary, samples);
+  const sampled = sampledTypes(glossary, samples);
+  // a counter may stay within the process numbers in all reachable states
+  const widened = variables.some((v) => hasFiniteIntegers(sampled[v]))
+    ? sampledTypes(glossary, [...samples, ...restartedWalks(problem, candidate, samples[0])])
+    : sampled;
+  const types = sampled.map((type, v) => (hasFiniteIntegers(type) ? widened[v] : type));
   const print = specPrinter(model, problem);
   /** Writes a set that the spec cannot list as a named set and the rest, as in `Node \union {Nil}`. */
   const withUnions = (e: Expr): Expr => {
@@ -46,6 +53,15 @@ export function suggestTypes(
         : (unlessUnsupported(() => conjunctsFor(glossary.variables[v], types[v], values, glossary)) ?? []);
     const texts = conjuncts.map((conjunct) => print(withUnions(conjunct)));
     return texts.every((text) => text !== null) ? texts : [];
+  });
+}
+
+function hasFiniteIntegers(type: StateType): boolean {
+  return type.some((variant) => {
+    if (variant.kind === "integers") return false;
+    if (variant.kind === "finite") return variant.values.elements.some(isInteger);
+    if (variant.kind === "record") return variant.fields.some(hasFiniteIntegers);
+    return hasFiniteIntegers(variant.kind === "function" ? variant.range : variant.element);
   });
 }
 

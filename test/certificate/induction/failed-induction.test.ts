@@ -124,6 +124,33 @@ test("the type of a node or Nil is suggested, even beside a type that cannot be 
   expect(missing).toEqual(["term \\in Nat", "leader \\in Node \\union {Nil}"]);
 });
 
+test("a counter is not taken for the process numbers that cover its reachable values", async () => {
+  const { kind, missing } = await inductOn([
+    "VARIABLES up, epoch, log, clock",
+    "Node == 0..2",
+    "Init == up = [n \\in Node |-> n > 0] /\\ epoch = 0 /\\ log = {} /\\ clock = 0",
+    "Fail(n) == up[n] /\\ up' = [up EXCEPT ![n] = FALSE] /\\ epoch' = epoch + 1",
+    "Next == \\E n \\in Node : Fail(n) /\\ log' = log \\cup {[by |-> n, at |-> epoch]} /\\ UNCHANGED clock",
+    "Inv == up \\in [Node -> BOOLEAN] /\\ clock \\in Nat",
+  ]);
+  expect(missing).toEqual(["epoch \\in Nat", "log \\subseteq [at : Nat, by : Node]"]);
+  expect(kind).toBe("proved");
+});
+
+test.each([
+  ["x < 2", "Types /\\ Inv"],
+  ["x = 0 \\/ x = 1", "Inv"],
+])("the only candidate that is tried for %s is %s", async (claim, name) => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == x' = 1 - x", `Inv == ${claim}`];
+  const tried = new Set<string | undefined>();
+  await induct(modelOfLines(lines, "INIT Init NEXT Next"), {
+    candidate: ["Inv"],
+    workers: 1,
+    onDraft: (draft) => void tried.add(draft.details.induction?.candidate.name),
+  });
+  expect([...tried]).toEqual([name]);
+});
+
 test("maxSize finds a larger counterexample", async () => {
   const lines = [
     "VARIABLE q",
