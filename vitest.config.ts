@@ -13,7 +13,7 @@ const integration = [
   "test/{analysis,certificate,engines,eval/replay,portfolio,proof,transforms}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
   "test/released/formats.test.ts",
   "test/analysis/{export/other-checkers,mutation/mutate}.test.ts",
-  "test/certificate/induction/unbounded.test.ts",
+  "test/certificate/induction/{register,unbounded}.test.ts",
   "test/core/trace/pack-trace.test.ts",
   "test/engines/{bfs/learned/learned-steps,simulation/several-errors}.test.ts",
   "test/proof/inference/mutants.test.ts",
