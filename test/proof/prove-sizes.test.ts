@@ -92,7 +92,8 @@ test("the invariant quantifies over quorums instead of listing their members", a
   const constants = "CONSTANT Value = {v1, v2}\nCONSTANT Quorum = {{n1, n2}, {n1, n3}, {n2, n3}}";
   const right = await proofOf(filing("(\\A w \\in Value : <<n, w>> \\notin marks)"), 3, constants);
   expect(sizesOf(right)).toEqual({ sets: ["Node", "Value"], quorums: ["Quorum"] });
-  expect(right.details.certificate?.text).toContain("v \\in read => \\E Q \\in Quorum : <<Q, v>> \\in filed");
+  expect(right.details.certificate?.text).toContain("v \\in read => CanFile[v]");
+  expect(right.details.certificate?.text).toContain("\\A Q \\in Quorum, v \\in Value : <<Q, v>> \\in filed =>");
   const wrong = await proofOf(filing("<<n, v>> \\notin marks"), 3, constants);
   expect(sizesOf(wrong)).toBe("violated");
 });
