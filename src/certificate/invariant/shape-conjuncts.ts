@@ -34,8 +34,8 @@ interface ShapeNames extends Vocabulary {
   readonly domains: (f: FunctionShape) => readonly Cells[];
 }
 
-/** What the shapes say of a variable: a membership for the whole, and one for each part that is narrower than its like,
- *  where that part is there. */
+/** Returns the type conjuncts of a variable: its membership in its finite domain, and a guarded membership for each
+ *  component whose domain is narrower than the range of its function. */
 export function shapeConjuncts(system: TransitionSystem, variable: VariableId, own: ShapeNames): readonly Expr[] {
   const whole = placeOf(system, { variable, path: [] }, own);
   const apart = apartFromKeys(whole.expr, whole.shape, own);
