@@ -32,6 +32,7 @@ export const benchmarks = {
   lsp: { about: "latency of the language server", files: ["lsp/main.js"] },
   sat: { about: "the SAT solver against native ones", files: ["sat/compare.ts", "sat/solve.ts"] },
   long: { about: "the long checks: fresh seeds, the corpus, live TLC and Windows under Wine" },
+  "trusted-code": { about: "mutation testing of the trusted code: the random mutants that no test notices" },
   corpus: { about: "verdicts on the TLA+ Examples and the tests of TLC and Apalache" },
   conformance: { about: "explicit search beside TLC on 100 public models" },
   survey: { about: "talus tlc beside TLC on 300 public models" },
