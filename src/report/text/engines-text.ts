@@ -7,13 +7,56 @@ import { formatCount } from "../../base/format-count.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { coverageText } from "./walks-text.ts";
 
-const names: Readonly<Record<EngineName, string>> = {
-  bounded: "bounded search",
-  explore: "explicit search",
-  walks: "random walks",
-  proof: "proof",
-  chained: "chained layers",
+/** How an engine is presented. */
+interface Wording {
+  readonly name: string;
+  /** Says how far it got, given the details of the whole run. */
+  readonly result: (summary: EngineSummary, details: Checked["details"]) => string;
+  /** Whether it gets no line, unless it has failed. */
+  readonly isOmitted?: (summary: EngineSummary, all: readonly EngineSummary[]) => boolean;
+}
+
+const wordings: Readonly<Record<EngineName, Wording>> = {
+  bounded: {
+    name: "bounded search",
+    result: ({ verdict, depth }) =>
+      isComplete(verdict) ? `all behaviours end or repeat within ${steps(depth)}` : upTo(depth),
+    // it does not start if the explicit search has covered its bound
+    isOmitted: ({ verdict, depth }, all) =>
+      verdict === null && depth < 0 && all.some((summary) => summary.verdict?.kind === "holds"),
+  },
+  explore: {
+    name: "explicit search",
+    result: ({ verdict, depth, states }) => {
+      const count = formatCount(states?.distinct ?? 0);
+      if (verdict !== null && "sampled" in verdict) return `${count} states, not exhaustive`;
+      if (states === null) return upTo(depth);
+      return isComplete(verdict) ? `all ${count} reachable states` : `${count} states, ${upTo(depth)}`;
+    },
+  },
+  walks: {
+    name: "random walks",
+    result: ({ states, walks }, { beyond, coverage }) => {
+      const covered = coverage === undefined || beyond !== undefined ? "" : coverageText(coverage);
+      if (states === null) return `no walk finished${covered}`;
+      const count = walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `;
+      return `${count}${formatCount(states.generated)} states${beyond === undefined ? ", no error" : ""}${covered}`;
+    },
+  },
+  proof: {
+    name: "proof",
+    result: ({ verdict }) => {
+      if (verdict?.kind === "unknown" && verdict.otherwise === "no error") return "safety only";
+      if (verdict?.kind === "proved") return "an inductive invariant";
+      if (isComplete(verdict)) return "all reachable states";
+      return verdict === null ? "not finished" : "none found";
+    },
+  },
+  // they start late, and say nothing about the model unless they have found an error
+  chained: { name: "chained layers", result: () => "no error found", isOmitted: () => true },
 };
+
+const upTo = (depth: number): string => (depth < 0 ? "no depth completed" : `no error up to ${steps(depth)}`);
 
 const failureTexts = { memory: "out of memory", nesting: "the spec is nested too deeply", bug: "internal error" };
 
@@ -21,10 +64,10 @@ const failureTexts = { memory: "out of memory", nesting: "the spec is nested too
  *  engine that gave it. For a counterexample, the text only says whether a shorter one may exist. */
 export function enginesText(
   all: readonly EngineSummary[],
-  { verdict, others, details: { isShortest, beyond, coverage } }: Checked,
+  { verdict, others, details }: Checked,
   { color, brief = false }: Style & { readonly brief?: boolean },
 ): string {
-  const hasErrorBeyond = beyond !== undefined;
+  const { isShortest } = details;
   const decisive = others.find(isComplete) ?? verdict;
   const winner = all.find((summary) => summary.verdict?.kind === decisive.kind && isComplete(summary.verdict));
   const engines =
@@ -37,26 +80,17 @@ export function enginesText(
     return `${faint(`A shorter counterexample may exist${known}.`)}\n`;
   }
   if (brief) return "";
-  const width = Math.max(...engines.map(({ engine }) => names[engine].length));
+  const width = Math.max(...engines.map(({ engine }) => wordings[engine].name.length));
   const lineOf = (summary: EngineSummary): string => {
-    const showsCoverage = summary.engine === "walks" && coverage !== undefined && !hasErrorBeyond;
-    const result = engineResult(summary, hasErrorBeyond) + (showsCoverage ? coverageText(coverage) : "");
-    return `${faint(`  ${names[summary.engine].padEnd(width)}  ${result}`)}\n`;
+    const { name, result } = wordings[summary.engine];
+    const failure = summary.failure === null ? "" : `; ${failureTexts[summary.failure]}`;
+    return `${faint(`  ${name.padEnd(width)}  ${result(summary, details)}${failure}`)}\n`;
   };
   return engines.map(lineOf).join("");
 }
 
-/** Chained layers start late, and say nothing about the model unless they have found an error. */
 const isShown = (summary: EngineSummary, all: readonly EngineSummary[]): boolean =>
-  summary.engine === "chained" ? summary.failure !== null : !isSuperseded(summary, all);
-
-/** The bounded search does not start if the explicit one has covered its bound. */
-const isSuperseded = ({ engine, verdict, depth, failure }: EngineSummary, all: readonly EngineSummary[]): boolean =>
-  engine === "bounded" &&
-  verdict === null &&
-  failure === null &&
-  depth < 0 &&
-  all.some((summary) => summary.verdict?.kind === "holds");
+  summary.failure !== null || wordings[summary.engine].isOmitted?.(summary, all) !== true;
 
 const isComplete = (verdict: Verdict | null): boolean =>
   verdict?.kind === "proved" || (verdict?.kind === "holds" && verdict.complete);
@@ -65,32 +99,4 @@ const isComplete = (verdict: Verdict | null): boolean =>
 function isExhaustive({ verdict }: EngineSummary): boolean {
   if (verdict?.kind !== "holds" && verdict?.kind !== "unknown") return true;
   return verdict.sampled === undefined && verdict.within?.some(({ kind }) => kind === "VIEW") !== true;
-}
-
-/** Says how far one engine got. `hasErrorBeyond` means that the run has found an error beyond its bound. */
-function engineResult(summary: EngineSummary, hasErrorBeyond: boolean): string {
-  const { engine, verdict, depth, states, walks, failure } = summary;
-  const upTo = depth < 0 ? "no depth completed" : `no error up to ${steps(depth)}`;
-  const end = failure === null ? "" : `; ${failureTexts[failure]}`;
-  switch (engine) {
-    case "bounded":
-      return isComplete(verdict) ? `all behaviours end or repeat within ${steps(depth)}` : `${upTo}${end}`;
-    case "explore":
-      if (verdict !== null && "sampled" in verdict)
-        return `${formatCount(states?.distinct ?? 0)} states, not exhaustive${end}`;
-      if (isComplete(verdict) && states !== null) return `all ${formatCount(states.distinct)} reachable states`;
-      return states === null ? `${upTo}${end}` : `${formatCount(states.distinct)} states, ${upTo}${end}`;
-    case "walks": {
-      if (states === null) return `no walk finished${end}`;
-      const count = walks === null ? "" : `${formatCount(walks)} ${walks === 1 ? "walk" : "walks"}, `;
-      return `${count}${formatCount(states.generated)} states${hasErrorBeyond ? "" : ", no error"}${end}`;
-    }
-    case "chained":
-      return `no error found${end}`;
-    case "proof":
-      if (verdict?.kind === "unknown" && verdict.otherwise === "no error") return `safety only${end}`;
-      if (verdict?.kind === "proved") return "an inductive invariant";
-      if (isComplete(verdict)) return "all reachable states";
-      return `${verdict === null ? "not finished" : "none found"}${end}`;
-  }
 }
