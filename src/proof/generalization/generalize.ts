@@ -4,7 +4,7 @@ import { certificateText } from "../../certificate/validate/certificate-text.ts"
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/index.ts";
-import { freeSets } from "../../eval/first-order/free-sets.ts";
+import { choosesQuorums, freeSets } from "../../eval/first-order/free-sets.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
 import { allVerdicts, mapVerdicts } from "../../eval/verdict/result.ts";
 import { type AnySize, isCounterexample } from "../../eval/verdict/verdict.ts";
@@ -41,8 +41,10 @@ export async function generalize(task: ProofTask, report: ProofResult, isForAll:
   };
   // IC3's clauses usually list the quorums, and Z3 would spend the budget on them. So that search comes first.
   const isLong = clausesOf(report) > readableClauses;
-  const outlook = isLong || report.engine === "ic3" ? await sizesOf(task, report, { provesNothing: true }) : null;
-  if (outlook?.isOpen !== true || outlook.possible.length === 0) return generalizeFrom(task, report, searchWithGuards);
+  const { program, next } = task.problem;
+  const mayListQuorums = (isLong || report.engine === "ic3") && next !== null && choosesQuorums(program, next);
+  const outlook = mayListQuorums ? await sizesOf(task, report, { provesNothing: true }) : null;
+  if (outlook === null || outlook.possible.length === 0) return generalizeFrom(task, report, searchWithGuards);
   const guarded = await searchWithGuards();
   if (guarded !== null && isCounterexample(guarded.verdict)) return guarded;
   return guarded !== null && isProof(guarded) && clausesOf(guarded) <= Math.max(readableClauses, clausesOf(report))
