@@ -6,13 +6,11 @@
 //   --list                only prints the mutants
 //   --seconds 30          the time for the tests of one mutant
 //   --out DIR             holds the sandbox and the outcomes
-//   --pause-while FILE    waits between mutants while the file exists
 //
 // A further run skips the mutants that were noticed, and gives the survivors the tests that they have not yet passed.
-import { existsSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { type Coverage, coverageIn } from "./coverage.ts";
 import { draw } from "./draw.ts";
@@ -32,7 +30,6 @@ const options = {
   list: { type: "boolean", default: false },
   seconds: { type: "string", default: "30" },
   out: { type: "string", default: join(tmpdir(), "talus-trusted-code") },
-  "pause-while": { type: "string", default: "" },
 } as const;
 
 /** Returns 1 if a test that has noticed a mutant also fails without one. */
@@ -51,7 +48,6 @@ export async function main(args: string[], root: string): Promise<number> {
   for (const mutant of sample) {
     const known = outcomes[mutant.id] ?? { kind: "survived", passed: [] };
     if (known.kind !== "survived") continue;
-    while (existsSync(values["pause-while"])) await setTimeout(5000);
     const outcome = await runMutant(mutant, sandbox, coverage, known.passed, Number(values.seconds));
     outcomes[mutant.id] = outcome;
     writeFileSync(path, JSON.stringify(outcomes));

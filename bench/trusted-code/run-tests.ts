@@ -17,7 +17,6 @@ export type Event = { readonly hits: readonly number[] } & (
       readonly kind: "start" | "pass" | "fail";
       readonly file: string;
       readonly id: string;
-      readonly name: string;
       readonly seconds: number;
     }
 );
@@ -29,7 +28,7 @@ interface Run {
 }
 
 /** Runs tests in the sandbox. With a mutant, it stops at the first failure. A test hangs if it takes `maxSeconds` of
- *  processor time, which load does not change. */
+ *  processor time. Wall time adds a quarter, so that an idle wait ends too. */
 export async function runTests(
   folder: string,
   plan: readonly Selection[],
@@ -52,8 +51,8 @@ export async function runTests(
   const { exit, isStopped, stderr } = await runProcess([...command, ...(env.TALUS_MUTANT ? ["--bail=1"] : [])], {
     cwd: folder,
     env,
-    isOver({ cpuSeconds }) {
-      const now = { size: statSync(log).size, at: cpuSeconds ?? 0 };
+    isOver({ cpuSeconds, seconds }) {
+      const now = { size: statSync(log).size, at: (cpuSeconds ?? 0) + seconds / 4 };
       if (now.size > last.size) last = now;
       return now.at - last.at > maxSeconds;
     },

@@ -16,13 +16,14 @@ const configuration = `import base from "./vitest.config.ts";
 import { configure } from "./bench/trusted-code/configure.js";
 export default (environment) => configure(base(environment));`;
 
-/** Returns the sandbox under `out`, with the current tests. It is built once for each version of the trusted code. */
+/** Returns the sandbox under `out`, with the current tests. It is built once for each version of the trusted code;
+ *  delete it after a change to the other sources. */
 export async function sandboxIn(out: string, root: string): Promise<Sandbox> {
   const sources = trustedSources(root);
   const folder = join(out, hashOf(JSON.stringify(sources)));
   const known = stored<Sandbox>(join(folder, "mutants.json"));
   if (known !== null) {
-    cpSync(join(root, "test"), join(folder, "test"), { recursive: true });
+    for (const path of ["test", "bench"]) cpSync(join(root, path), join(folder, path), { recursive: true });
     return known;
   }
   rmSync(folder, { recursive: true, force: true });

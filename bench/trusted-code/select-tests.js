@@ -18,7 +18,7 @@ log({ kind: "file" });
 
 beforeEach(({ task, skip, onTestFinished }) => {
   if (ids !== undefined && !ids.includes(task.id)) skip();
-  const { id, name } = task;
-  log({ kind: "start", id, name });
-  onTestFinished(() => log({ kind: task.result.state === "fail" ? "fail" : "pass", id, name }));
+  const { id } = task;
+  log({ kind: "start", id });
+  onTestFinished(() => log({ kind: task.result.state === "fail" ? "fail" : "pass", id }));
 });
