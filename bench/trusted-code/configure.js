@@ -13,6 +13,9 @@ export function configure(base) {
   const test = {
     ...base.test,
     include,
+    alias: [{ find: /^(?:\.\.\/)+((?:src|encodings)\/.*)\.ts$/, replacement: resolve("lib/$1.js") }],
+    server: { deps: { external: [/\/lib\/(?:src|encodings)\//] } },
+    execArgv: base.test.execArgv.filter((flag) => flag.includes("budget")),
     globalSetup: [],
     provide: { dist },
     env: { ...base.test.env, TALUS_WORKERS_FOLDER: dist },

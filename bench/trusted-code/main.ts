@@ -12,6 +12,7 @@ import { writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { outputOf } from "../run-process.ts";
 import { type Coverage, coverageIn } from "./coverage.ts";
 import { draw } from "./draw.ts";
 import type { Mutant } from "./instrument.ts";
@@ -42,6 +43,7 @@ export async function main(args: string[], root: string): Promise<number> {
     for (const mutant of sample) console.log(describe(mutant));
     return 0;
   }
+  outputOf([process.execPath, "bench/trusted-code/precompile.js"], { cwd: folder });
   const coverage = await coverageIn(folder);
   const path = join(folder, "outcomes.json");
   const outcomes = stored<Record<number, Outcome>>(path) ?? {};
