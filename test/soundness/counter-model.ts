@@ -5,6 +5,7 @@ import type { Model, ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import type { Options } from "../../src/api/options.ts";
+import type { Combination } from "../../src/api/sweep.ts";
 
 /** A model with one variable `x` that starts at 0, and these definitions. */
 export function counterModel(definitions: string, config: string, request: Partial<ModelRequest> = {}): Model {
@@ -18,8 +19,9 @@ export async function splitAndMerge(
   wholeModel: Model,
   options: Options,
   edit: (files: Map<string, string>) => unknown = () => {},
+  combinations?: readonly Combination[],
 ): Promise<Checked> {
-  const files = new Map(splitRun(wholeModel, options).map(({ name, text }) => [name, text]));
+  const files = new Map(splitRun(wholeModel, options, combinations).map(({ name, text }) => [name, text]));
   const read = (name: string): string | null => files.get(name) ?? null;
   for (const name of [...files.keys()].filter((file) => file.startsWith("job-"))) {
     const found = readJob(name, read);

@@ -25,7 +25,8 @@ export function quint(words: readonly string[], cwd: string): void {
 }
 
 /** Loads a module of Quint's library. */
-const quintLibrary = (path: string) => createRequire(import.meta.url)(`@informalsystems/quint/dist/src/${path}.js`);
+export const quintLibrary = (path: string) =>
+  createRequire(import.meta.url)(`@informalsystems/quint/dist/src/${path}.js`);
 export type Untyped = ReturnType<typeof quintLibrary>;
 
 /** Parses modules and resolves their names, in this process. */

@@ -1,0 +1,121 @@
+// The cross-check refutes a bounded success and a first-order proof whose encoding is wrong.
+import { afterEach, expect, test, vi } from "vitest";
+import { isSampleWithin, sampleOf, sampleWith, testClaim } from "../../src/certificate/cross-check/index.ts";
+import { crossCheckAnySize } from "../../src/certificate/induction/cross-check-any-size.ts";
+import { crossCheckFirstOrder } from "../../src/certificate/induction/cross-check-first-order.ts";
+import { createEvaluator } from "../../src/eval/explicit/index.ts";
+import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
+import { predicates } from "../../src/eval/symbolic/operators/predicates.ts";
+import { bareResult } from "../../src/eval/verdict/result.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { check } from "../../src/index.ts";
+import { begin } from "../../src/portfolio/run/options.ts";
+import { crossChecked } from "../../src/proof/certification/cross-checked.ts";
+import { Budget } from "../../src/runtime/index.ts";
+import { FALSE } from "../../src/solver/term/term-table.ts";
+import { bounded, complete, proved, unknown } from "../tables/verdicts.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+const r = String.raw;
+afterEach(() => void vi.restoreAllMocks());
+
+function modelOf(next: string, formula: string, config: string, init = "x = 0") {
+  const lines = [
+    "VARIABLE x",
+    `Init == ${init}`,
+    `Next == ${next}`,
+    `P == ${formula}`,
+    r`Spec == Init /\ [][Next]_x /\ WF_x(Next)`,
+  ];
+  return modelOfLines(lines, `SPECIFICATION Spec ${config}`);
+}
+
+const problemOf = (...parts: Parameters<typeof modelOf>) =>
+  pose(modelOf(...parts)).problem ?? expect.unreachable("the model is valid");
+const free = r`x' \in 0..3`;
+
+test.each([
+  [free, "~(x > 1)", "INVARIANT P", "x = 0", "P is violated"],
+  [r`${free} /\ (x' = 0 \/ x' > 0)`, "x < 9", "INVARIANT P", "x = 0", "excludes real"],
+  [r`${free} /\ (x' = 0 \/ x' > 0)`, "x < 9", "INVARIANT P", r`x \in 0..3`, "excludes real"],
+  [free, r`[]<>(x < 9) \/ <>(x > -1)`, "PROPERTY P", "x = 0", "is encoded as FALSE"],
+  [free, r`[]<>(x < 9) \/ <><<x' + 9 > x>>_x`, "PROPERTY P", "x = 0", "is encoded as FALSE"],
+  ["x' = 1 - x", "<>[]~(x > 0)", "PROPERTY P", "x = 0", "a fair behaviour violates P"],
+])("if > is always FALSE, the bounded success of %s for %s is refuted", async (next, formula, config, init, reason) => {
+  vi.spyOn(predicates, ">").mockReturnValue(FALSE);
+  const model = modelOf(next, formula, config, init);
+  await expect(check(model, { engines: ["bounded"], length: 3, workers: 1 })).rejects.toThrow(reason);
+});
+
+test("only an unbounded success is tested against walks of any length", () => {
+  const problem = problemOf(free, "x < 3", "INVARIANT P");
+  for (const verdict of [proved(), complete(1)])
+    expect(() => crossChecked(problem, { ...bareResult(unknown(0)), others: [verdict] }, begin({}))).toThrow(
+      "P is violated",
+    );
+  for (const result of [bounded(0), unknown(0)].map(bareResult))
+    expect(crossChecked(problem, result, begin({}))).toBe(result);
+  const live = problemOf("x' = 1 - x", "<>(x = 2)", "PROPERTY P");
+  expect(() => crossChecked(live, bareResult(proved({ temporal: ["P"] })), begin({}))).toThrow("violates P");
+  expect(() => crossChecked(live, bareResult(proved()), begin({}))).not.toThrow();
+});
+
+test("walks give TLCGet the level of each state", () => {
+  const level = 'TLCGet("level")';
+  for (const [formula, role] of [
+    [`${level} = x + 1`, "INVARIANT"],
+    [`${level} = x + 1`, "CONSTRAINT"],
+    [`${level} = x'`, "ACTION_CONSTRAINT"],
+  ]) {
+    const problem = problemOf(`x' = ${level}`, formula, `${role} P`);
+    expect(testClaim(problem, sampleOf(problem), {})).toBe(sampleOf(problem).states);
+    expect(sampleOf(problem).walks[0].end).toBe("open");
+  }
+});
+
+test.each([
+  [free, "x < 4", true],
+  [free, "x < 3", false],
+  [r`x' = 1 \div x`, "x < 4", false],
+])("the walks of %s stay within %s: %s", (next, formula, expected) => {
+  const problem = problemOf(next, formula, "INVARIANT P");
+  expect(isSampleWithin({ ...problem, checks: [] }, sampleOf(problem), problem.checks[0])).toBe(expected);
+});
+
+test.each(["holdsAtFirst", "follows", "holdsAfter", "hasSuccessor"] as const)(
+  "a proof for any size is refuted if %s excludes a real state",
+  async (query) => {
+    const problem = problemOf(free, r`x \in 0..3`, "INVARIANT P");
+    const solver = {
+      refutes: async () => false,
+      unsatCore: async () => null,
+      solveHorn: async () => null,
+      dispose() {},
+    };
+    const run = () => crossCheckAnySize(problem, { ...problem.checks[0], name: "Ind" }, [], solver, new Budget());
+    expect(await run()).toBe(1);
+    vi.spyOn(SizeQuestions.prototype, query).mockResolvedValue(true);
+    await expect(run()).rejects.toThrow("excludes real states");
+  },
+);
+
+// Columns: Next, the candidate, a step that the solver proposes, and the refutation. Every lemma counts as proved.
+test.each([
+  ["x' = x + 1", "x < 3", [1, 2], null],
+  ["x' = x + 1", "x < 3", [2, 2], "does not preserve P"],
+  [r`x' \in 0..10^9`, "x # 77", [0, 77], "does not preserve P"],
+  [r`x' = 1 \div x`, "x < 3", [0, 0], "in Next"],
+  ["x' = x + 1", "x < 3", [5, 6], "proves a lemma in a state where it does not hold"],
+  ["x' = x", r`1 \div x = 1`, [0, 0], "proves a lemma in a state where it does not hold"],
+  ["x' = x + 1", r`x = 1 \/ \A v \in Nat : v + x >= 0`, [1, 2], null],
+])("a first-order proof of %s and %s is tested on the step %j", async (next, formula, step, reason) => {
+  const problem = problemOf(next, formula, "INVARIANT P");
+  const [candidate] = problem.checks;
+  const action = { ...candidate, name: "Next", expr: problem.next ?? candidate.expr };
+  const groups = [{ section: "steps", evaluable: { action }, together: async () => false }] as const;
+  const hypothesis = { types: [], lemmas: [{ ...candidate, variables: [] }] };
+  const queries = new SizeQuestions(problem, "arithmetic", createEvaluator(problem.program), async () => true);
+  const proof = { problem, candidate, groups, hypothesis, sample: sampleWith([]), models: [step.map((x) => [x])] };
+  const tested = crossCheckFirstOrder(proof, queries, new Budget());
+  await (reason === null ? expect(tested).resolves.toEqual(groups) : expect(tested).rejects.toThrow(reason));
+});
