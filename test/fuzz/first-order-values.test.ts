@@ -93,6 +93,7 @@ test.each([
   "\\E v \\in [s -> u] : v = f",
   "\\E v \\in Seq(u) : v = f",
   "ENABLED (y' = n)",
+  "\\E v : v = n",
   "RandomElement({1, 2})",
   "LET h[v \\in 0..2] == n + h[v] IN DOMAIN h",
 ])("%s has no encoding", async (text) => {
@@ -103,7 +104,7 @@ test.each([
 test("the type of a bag has the functions from each subset of its keys", async () => {
   const members = ["<<>>", "2 :> 1", "2 :> 1 @@ 3 :> 2"];
   const others = ["1 :> 1", "2 :> 3", "None"];
-  const type = String.raw`UNION {[d -> k..n] : d \in SUBSET u}`;
+  const type = String.raw`UNION {[d -> k..n] : d \in SUBSET (n..3)}`;
   const { formulas, proves, provesOfStep } = pinnedState("arithmetic", [type, "y'", ...members, ...others], solver);
   const [plain, next, ...values] = formulas;
   const lazy = { ...plain, isLazy: true } as const;

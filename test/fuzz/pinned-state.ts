@@ -51,6 +51,7 @@ Twice(F(_), v) == F(F(v))
 Assign(v, w) == v' = w
 Keep(v) == UNCHANGED v
 Alias == y
+Pairs == {1, 2} \X {1}
 RECURSIVE Down(_, _)
 Down(v, w) == IF v = 0 THEN w ELSE Down(v - 1, w) + 1`;
 
@@ -84,7 +85,7 @@ export function pinnedState(mode: Mode, texts: readonly string[], solver: Quanti
       { ...problem, next },
       mode === "arithmetic" ? mode : freeSets(program),
       evaluator,
-      async (query) => (seconds === 0 ? true : solver.refutes(query, seconds)),
+      async (query) => (seconds === 0 ? true : solver.refutes(wellFormed(query), seconds)),
     );
   return {
     formulas: texts.map((_, i) => bodyOf(`E${i}`)),
@@ -114,4 +115,10 @@ function unlessFailing<T>(evaluate: () => T): T | null {
 function unsupported(error: unknown): "unsupported" {
   if (error instanceof NotLifted) return "unsupported";
   throw error;
+}
+
+/** Returns the query. Z3 proves nothing from a malformed one, which would pass for a counterexample. */
+export function wellFormed(query: readonly string[]): readonly string[] {
+  expect(query.join("\n")).not.toMatch(/undefined|null|NaN|\[object|\( |\w \)/);
+  return query;
 }

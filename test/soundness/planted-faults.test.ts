@@ -38,6 +38,8 @@ test.each([
   [free, "~(x > 1)", "INVARIANT P", "x = 0", "P is violated"],
   [r`${free} /\ (x' = 0 \/ x' > 0)`, "x < 9", "INVARIANT P", "x = 0", "excludes real"],
   [r`${free} /\ (x' = 0 \/ x' > 0)`, "x < 9", "INVARIANT P", r`x \in 0..3`, "excludes real"],
+  [r`x' \in Nat /\ (x' = 0 \/ x' > 0)`, "x >= 0", "INVARIANT P", "x = 0", "excludes real"],
+  [r`\E v \in 0..3 : x' = v /\ (v = x \/ x + 1 > 0)`, "x < 9", "INVARIANT P", r`x \in 0..3`, "excludes real"],
   [free, r`[]<>(x < 9) \/ <>(x > -1)`, "PROPERTY P", "x = 0", "is encoded as FALSE"],
   [free, r`[]<>(x < 9) \/ <><<x' + 9 > x>>_x`, "PROPERTY P", "x = 0", "is encoded as FALSE"],
   ["x' = 1 - x", "<>[]~(x > 0)", "PROPERTY P", "x = 0", "a fair behaviour violates P"],
@@ -118,4 +120,11 @@ test.each([
   const proof = { problem, candidate, groups, hypothesis, sample: sampleWith([]), models: [step.map((x) => [x])] };
   const tested = crossCheckFirstOrder(proof, queries, new Budget());
   await (reason === null ? expect(tested).resolves.toEqual(groups) : expect(tested).rejects.toThrow(reason));
+});
+
+test("an undefined value refutes only a claim that does not allow it", () => {
+  for (const problem of [problemOf(free, "<<1>>[x] = 1", "INVARIANT P"), problemOf("x' = <<1>>[x]", "TRUE", "")]) {
+    expect(() => testClaim(problem, sampleOf(problem), {})).toThrow("not in its domain");
+    expect(() => testClaim(problem, sampleOf(problem), { allowsUndefined: true })).not.toThrow();
+  }
 });

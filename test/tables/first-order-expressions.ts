@@ -41,6 +41,7 @@ export const exact = {
     "wide integers": rows`
       7 \div (-n) ;; (-7) \div (-n) ;; n - 3 \in Nat ;; n - 2 \in Nat ;; -n \in Int ;; o + 1 ;; (IF b THEN None ELSE 1) \in Nat
       n \in 0..10^9 ;; 1..n = 1..k ;; 1..(-n) = 1..(-k) ;; 1..n = {1, 2} ;; 1..n = {2, 3} ;; 1..n = {1, 3} ;; 1..n = 2..n
+      1..n = DOMAIN [v \in {2, 3} |-> n] ;; 1..n = DOMAIN [v \in {1, 2} |-> n]
       Cardinality(n..5) ;; Cardinality(5..n) ;; Cardinality((1..n) \union {k, 7}) ;; Cardinality({k, 7} \union (1..n))
       Cardinality((1..n) \ {k, 7}) ;; Cardinality(IF b THEN 1..n ELSE 0..n) ;; Cardinality(IF ~b THEN 1..n ELSE 0..n)
       Cardinality(s) > 0 ;; Cardinality({v \in n..n : v > k}) ;; Cardinality({v \in n..n : v < k})
@@ -82,6 +83,9 @@ export const exact = {
       FoldSet(LAMBDA v, w : IF v = n THEN "a" ELSE w, "c", {3, n, k, n + 5})
       Seqs!FoldLeft(LAMBDA w, v : 10 * w + v, k, <<>> \o <<n, 3>> \o <<>>)
       Seqs!FoldLeft(LAMBDA w, v : w + w - v, n, [v \in 1..11 |-> k])`,
+    "bound variables": rows`
+      \A i \in k..n : FoldSet(LAMBDA v, w : w + w + v, 0, {i, n, 7}) > 7 ;; <<n, k>> \in Pairs ;; \E v \in {<<1>>, <<2>>} : v[1] = n
+      LET c == CHOOSE v \in {<<n>>, <<k>>} : v[1] = 1 IN (\A i \in k..n : c[1] <= i) /\ c[1] = k`,
     extremes: rows`
       FoldSet(LAMBDA v, w : IF v >= w THEN v ELSE w, 0, s) ;; FoldSet(LAMBDA v, w : IF v < w THEN v ELSE w, 9, s)
       FoldSet(LAMBDA v, w : IF v < w THEN w ELSE v, 9, s) ;; FoldSet(LAMBDA v, w : IF v >= w THEN w ELSE v, 9, n..k)`,
@@ -157,7 +161,8 @@ export const actions = {
     \E v \in u : LET F(w) == Assign(Alias, w) IN F(v) ;; Keep(<<Alias, n>>) ;; y' \in 0..2 /\ [y' = n]_y
     y' \in 0..2 /\ <<y' < n>>_y ;; y' \in 0..2 /\ UNCHANGED (y % 2) ;; (b \/ n = 1) /\ y' = n' ;; ~b /\ y' = f[n + 1]`,
   arithmetic: rows`
-    y' \in k..n ;; y' \subseteq {<<v, v + w>> : v \in k..n, w \in {1}} ;; y' \subseteq [a : {n}] \union [c : {"a", "b"}]
+    y' \in k..n ;; LET G == y' = n IN \E v \in BOOLEAN : v /\ G ;; y' \in [{1} -> {<<1>>, <<2>>}]
+    y' \subseteq {<<v, v + w>> : v \in k..n, w \in {1}} ;; y' \subseteq [a : {n}] \union [c : {"a", "b"}]
     y' \in [{"a", "b"} -> (k..n) \ {1}] ;; y' \in [{1} -> (k..n) \union {None}] ;; y' \in [SUBSET {1} -> {k, n}]
     y' \in [{1} -> (k..n) \intersect Nat] ;; \E v \in {1, 2} : y' = Tail(q)[v]
     y' \in {} \/ (y' \in u /\ y' < k) ;; y' = f[n + 1] ;; y' \in {f[n + 1]} ;; \E v \in {f[n + 1]} : y' = 1

@@ -40,6 +40,8 @@ test.each<[first: string, second: string, differsIn: string]>([
   ["E == LET f[n \\in x] == f[n] IN f", "E == LET g[m \\in x] == g[m] IN g", "same"],
   ["F(G(_)) == G(1) E == F(LAMBDA a : a + x)", "F(H(_)) == H(1) E == F(LAMBDA b : b + x)", "same"],
   ["E == [x EXCEPT ![1][2] = 3, ![4] = 5]", "E == [x EXCEPT ![1] = 2, ![3][4] = 5]", "E"],
+  ["E == (x /\\ y) /\\ x", "E == x /\\ (y /\\ x)", "same"],
+  ["E == (x \\/ y) \\/ x", "E == x \\/ (y \\/ x)", "same"],
   ["E == [a |-> x]", "E == [b |-> x]", "E"],
   ["E == WF_x(x' = 1)", "E == SF_x(x' = 1)", "E"],
   ["E == x \\/ y", "E == x \\/ y \\/ z", "E"],

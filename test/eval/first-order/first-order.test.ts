@@ -111,6 +111,11 @@ test.each([
     "\\A k \\in DOMAIN x : \\E i \\in DOMAIN x : x[i] = x[k] /\\ \\A j \\in 1..(i - 1) : x[j] # x[i]",
     "\\A i \\in DOMAIN x : \\A j \\in 1..(i - 1) : x[j] # x[i]",
   ],
+  [
+    '[{"a", "b"} -> Seq(Nat)]',
+    "\\A k \\in DOMAIN x.a : \\E i \\in DOMAIN x.a : x.a[i] = x.a[k] /\\ \\A j \\in 1..(i - 1) : x.a[j] # x.a[i]",
+    "\\A i \\in DOMAIN x.a : \\A j \\in 1..(i - 1) : x.a[j] # x.a[i]",
+  ],
   // SelectSeq, @@, and elements that carry sequences
   [
     "Seq(Nat)",

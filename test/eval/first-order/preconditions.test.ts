@@ -3,7 +3,7 @@ import { afterAll, expect, test } from "vitest";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
 import { hasFiniteStates, mapsSubsets } from "../../../src/eval/first-order/finite-states.ts";
 import { choosesQuorums, freeSets, listedQuorums } from "../../../src/eval/first-order/free-sets.ts";
-import { askableSets } from "../../../src/eval/first-order/hold-for-all.ts";
+import { askableSets, holdForAll } from "../../../src/eval/first-order/hold-for-all.ts";
 import { NotLifted } from "../../../src/eval/first-order/lifted.ts";
 import { partForAll } from "../../../src/eval/first-order/part-for-all.ts";
 import { SizeQuestions } from "../../../src/eval/first-order/size-questions.ts";
@@ -12,6 +12,7 @@ import { mentionsWideSet } from "../../../src/eval/first-order/unenumerated.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { quantifiedSolver } from "../../../src/solver/index.ts";
 import { definitionOf } from "../../core/ir/lowered-program.ts";
+import { wellFormed } from "../../fuzz/pinned-state.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { rows } from "../../tables/rows-of.ts";
 
@@ -141,7 +142,7 @@ test.each([
 function holdsForAnySize(claim: string): Promise<boolean | "unsupported"> {
   const texts = [r`x \subseteq Node`, claim.replaceAll(/\|([^|]+)\|/g, "Cardinality($1)")];
   const { problem, formulas, free, evaluator } = read(texts, "Meeting == {{A}, {A, B}} Apart == {{A}, {B}}");
-  return new SizeQuestions(problem, free, evaluator, (lines) => solver.refutes(lines, 0.05))
+  return new SizeQuestions(problem, free, evaluator, (lines) => solver.refutes(wellFormed(lines), 0.05))
     .follows(formulas[0].expr, formulas[1])
     .catch((error) => (error instanceof NotLifted ? "unsupported" : Promise.reject(error)));
 }
@@ -181,7 +182,18 @@ test.each([
   [r`2 * |x \union Key| > |Node|`, "unsupported"],
   [r`|x| + |Node \ x| >= |Node|`, "unsupported"],
   ["3 * |x| > |Node| + |Key|", "unsupported"],
+  [r`\A S \in Meeting : \A T \in ${majority} : S \intersect T # {}`, false],
+  ["LET RECURSIVE F(_) F(v) == IF TRUE THEN v ELSE F(v) IN F(x) = x", "unsupported"],
+  ["Loop(IF x = x THEN 0 ELSE 1) = {}", "unsupported"],
   ["|x| = |Node|", "unsupported"],
 ])("%s is proved for any size: %s", async (claim, expected) => {
   expect(await holdsForAnySize(claim)).toBe(expected);
+});
+
+test.each([
+  [r`x \subseteq x'`, "holds"],
+  [r`x' \subseteq x`, "unknown"],
+])("for any size, the action property %s: %s", async (action, expected) => {
+  const { problem, formulas, free, evaluator } = read([r`x \subseteq Node`], `P == [][${action}]_x`, "PROPERTY P");
+  expect((await holdForAll(problem, formulas[0], free, evaluator, solver.refutes)).kind).toBe(expected);
 });

@@ -1,10 +1,13 @@
 // The formulas, names and types of a spec that Quint has already compiled.
+import { resolve } from "node:path";
 import { expect, test } from "vitest";
+import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readCompiled } from "../../../src/frontend/quint/compile-spec.ts";
 import { app, named } from "../../../src/frontend/quint/make-expression.ts";
 import { globalNames } from "../../../src/frontend/quint/names.ts";
 import { parseOutput, type QuintExpr } from "../../../src/frontend/quint/quint-ir.ts";
 import { partsOfType, typeOf } from "../../../src/frontend/quint/quint-types.ts";
+import { sourcePlaces } from "../../../src/frontend/quint/source-places.ts";
 
 const definition = (name: string, expr: QuintExpr = app("and")) => ({
   id: 1,
@@ -87,3 +90,13 @@ test("every part of a type is read, through aliases and continued rows", () => {
     "tuple record function Str Seq Set Int variant a Bool",
   );
 });
+
+test.each(["m.qnt", "./m.qnt", "specs//m.qnt"])(
+  "the nodes of %s keep that spelling, by which its modules are found",
+  (path) => {
+    const map = { 1: [0, { index: 3 }, { index: 4 }], 2: [1, { index: 0 }, {}] } as const;
+    const sourceIndex = { 0: resolve(path), 1: resolve("absent.qnt") };
+    const { spans } = sourcePlaces({ sourceIndex, map }, path, memoryHost({ [path]: "a\r\nbc" }));
+    expect([...spans]).toEqual([[1, { file: path, start: 3, end: 5 }]]);
+  },
+);

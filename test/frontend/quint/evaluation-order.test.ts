@@ -105,6 +105,7 @@ const steps = pairs([
     any { move(at(0)), up } --> 3 5 ;; when(true, move(at(0))) --> 5 ;; action f(n) = up.then(move(n + x))  f(x) --> 5
     nondet v = Set(x).oneOf()  up.then(move(v)) --> 2 ;; up.then({ val v = x  move(applied(i => i + v, double)) }) --> 9
     action f(s) = up.then(move(s.size()))  f(1.to(x)) --> 2 ;; stuck.then(up) --> error ;; up.then(stuck) -->
+    all { up, false.orKeep(double) } --> ;; all { up, false.orKeep(x / 2) } --> 3 ;; all { up, false.orKeep(same(Set(x / 2, 1))) } --> 3
     up.orKeep(x) --> 2 3 ;; any { up, move(2) }.mustChange(Set(x)) --> 3 ;; up.orKeep((x, x)) --> 2 3`,
 ]);
 
@@ -119,6 +120,7 @@ const rejected = pairs(rows`
   val v = x  up.then(move(v)) --> step ;; action f(a) = up.then(a)  f(up) --> step ;; action a = move(1)  a.then(up) --> init
   action f(g) = up.then(move(g(1)))  f(inc) --> step ;; action f(v) = up.then(move(first(1, v)))  f(x) --> step
   move(1).then(when(true, up)) --> init ;; move(1).then(true and up) --> init ;; move(tuples(S).size()) --> step
+  up.orKeep(same(Set(x, x))) --> step ;; val v: int = x + 1  up.then(move(v)) --> step
   { nondet v = apalache::generate(1)  move(v) }.then(up) --> init`);
 
 const sampled = "{ nondet v = S.oneOf()  v == x }";
