@@ -43,7 +43,7 @@ export const excluded = /\/(?:catalogue|compiler-hook|[\w-]+\.node)\.ts$/;
 export const relatedTests: readonly string[] = `
   certificate/cross-check/ certificate/induction/ certificate/validate/ core/ir/ engines/bfs/explore engines/bfs/liveness/
   engines/bmc/bounded-lassos eval/first-order/ eval/lasso/ eval/temporal/ frontend/config/assemble frontend/pluscal/
-  frontend/quint/ fuzz/first-order-operators fuzz/random-formulas jobs/join jobs/stored-jobs portfolio/
+  frontend/quint/ fuzz/first-order-operators fuzz/random-formulas jobs/join jobs/parts jobs/split-run jobs/stored-jobs portfolio/
   proof/inference/mutants proof/prove-by-graph proof/prove-local-names proof/prove-posed-model proof/prove-sizes
   proof/proved-sizes proof/revalidate solver/proof-checker soundness/con soundness/cross-check soundness/fairness
   soundness/first-order soundness/induction soundness/liveness soundness/merged soundness/obligations soundness/partial
@@ -54,4 +54,4 @@ export const relatedTests: readonly string[] = `
 
 /** Those of them that take too long for what they add. */
 export const slowTests =
-  /\/(?:random|register|differential|failed-induction|growing-graph|command|proof-cache|support|suite|compiler-cache)\.test/;
+  /\/(?:random|register|failed-induction|growing-graph|command|proof-cache|support|suite|compiler-cache)\.test/;

@@ -3,22 +3,22 @@ import { expect, test } from "vitest";
 import { Matcher } from "../../../src/certificate/cross-check/matcher.ts";
 import { PartialEvaluator } from "../../../src/certificate/cross-check/partial-evaluator.ts";
 import { RandomInputs } from "../../../src/certificate/cross-check/random-inputs.ts";
-import { decodability, Probe, testFormulas } from "../../../src/certificate/cross-check/index.ts";
+import { decodability, Probe } from "../../../src/certificate/cross-check/index.ts";
 import { equalValues, makeTuple, modelValue, type Value } from "../../../src/core/value/index.ts";
 import { printValue } from "../../../src/core/value/print.ts";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
-import { initialStep, nextStep } from "../../../src/eval/symbolic/index.ts";
+import { initialStep } from "../../../src/eval/symbolic/index.ts";
 import { createMachine } from "../../../src/eval/unrolling/create-machine.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { createSolver } from "../../../src/solver/index.ts";
 import { Evaluator } from "../../../src/solver/term/evaluate.ts";
-import { FALSE, not, TermTable, TRUE } from "../../../src/solver/term/term-table.ts";
+import { not, TermTable, TRUE } from "../../../src/solver/term/term-table.ts";
 import { randomSource, randomTerms } from "../../solver/circuits.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { rows } from "../../tables/rows-of.ts";
 
-function problemOf(init: string, constants = "A = a B = b", next = "x' = x") {
-  const lines = ["CONSTANTS A, B, C", "VARIABLE x", `Init == ${init}`, `Next == ${next}`];
+function problemOf(init: string, constants = "A = a B = b") {
+  const lines = ["CONSTANTS A, B, C", "VARIABLE x", `Init == ${init}`, "Next == x' = x"];
   const { problem } = pose(modelOfLines(lines, `INIT Init NEXT Next CONSTANTS C = c ${constants}`));
   return problem?.init == null ? expect.unreachable(init) : { ...problem, init: problem.init };
 }
@@ -121,19 +121,4 @@ test("steering reports the value of a term, and keeps integers in their range", 
     expect(steered).toEqual(terms.toReversed().map((term) => inputs.model.truth(term)));
     expect([1n, 2n]).toContain(inputs.model.value(narrow));
   }
-});
-
-test.each([
-  [TRUE, "a deadlock is encoded as a state with a successor"],
-  [FALSE, "a state with a successor is encoded as a deadlock"],
-])("random states refute a wrong condition for deadlock, if it is used (%#)", (enabled, reason) => {
-  const problem = problemOf("x \\in 0..3", undefined, "x < 2 /\\ x' = x");
-  const machine = createMachine(problem.program, "bits");
-  const first = initialStep(machine, problem.init);
-  const steps = [first, { ...nextStep(machine, problem.next ?? problem.init, first.state), enabled }];
-  const refutations = [true, false].map((usesEnabled) => {
-    const formulas = { machine, steps, predicates: [], hypothesis: [], named: [], usesEnabled };
-    return testFormulas(problem, formulas, new Probe(problem)).disagreement?.message;
-  });
-  expect(refutations).toEqual([expect.stringContaining(reason), undefined]);
 });

@@ -148,3 +148,18 @@ test("a lemma without a first-order encoding is left out of the hypothesis", asy
   ).hypothesis();
   expect([types.length, lemmas.map(({ name }) => name)]).toEqual([1, ["Ind.3"]]);
 });
+
+test.each<[Change, isSampled: boolean, actions: number | undefined]>([
+  [{}, true, 1],
+  [{}, false, undefined],
+  [{ Next: stops }, true, 1],
+  [{ Safe: "x < 2" }, true, undefined],
+])("only the proved sections of %j are cross-checked, given a sample: %s", async (change, isSampled, expected) => {
+  const { problem, options: plain } = taskOf(change);
+  const options = { ...plain, sample: isSampled ? sampleOf(problem) : undefined };
+  const evaluator = createEvaluator(problem.program);
+  const proof = firstOrderObligations(problem, options, evaluator);
+  const prover = new GoalProver({ problem, options, evaluator, pool, proof, groups: proof.groups });
+  await prover.round(isSampled ? "usual" : "long", () => {});
+  expect([await prover.crossCheck([]), prover.isComplete()]).toEqual([expected, Object.keys(change).length === 0]);
+});

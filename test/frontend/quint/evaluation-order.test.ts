@@ -13,6 +13,7 @@ const prelude = `var x: int
   val double = 2 * x
   val guard = x == 2 or bad > 0
   pure def first(a, b) = a
+  pure def count(c) = if (c) 1 else 0
   pure def same(a) = a
   pure def inc(a) = a + 1
   pure def applied(f: Step, a: int): int = f(a)
@@ -63,6 +64,7 @@ const values = [
     val o = Some(x)  match o { | Some(v) => v | _ => 0 } ;; { IF: x, a: 1 }.IF ;; { ...{ IF: x }, IF: 3 }.IF
     val TRUE = false  val Len = 1  val SetsExt = 2  val INIT = 3  val WF_a = 4  if (TRUE) 0 else S.fold(Len + SetsExt + INIT + WF_a, (a, i) => a + i)
     val FALSE = 1  val Any = 2  val JavaTime = 3  val TLCEval = 4  val _1 = 5  FALSE + Any + JavaTime + TLCEval + _1
+    count(x <= 2) + 2 * count(x >= 3) + 4 * count(x != 2) ;; [1, 2].foldr(0, (i, a) => 10 * a + i)
     x - (1 - x) - -1 ;; (-x) ^ 2 ;; (if (x == 2) 1 else 0) + 1 ;; and { x == 2 } ;; Bool.size() ;; (true or false) and false
     [1, 2].replaceAt(x - 1, 7).slice(x - 1, x + 0).head() ;; range(x - 1, x + 1).foldl(0, (a, i) => 10 * a + i)
     tuples(S, Set(3)).map(((a, b)) => { f: b, g: a }).contains({ f: 3, g: 1 }) ;; tuples(S, S).map(p => { f: p._1, g: p._1 }).size()
@@ -94,6 +96,10 @@ const steps = pairs([
     all { guard, true } ;; q::debug("", guard) ;; enabled(all { guard, up }) ;; enabled(guard)`,
   ),
   ...rows`
+    move(count(guard)) --> 1 ;; action f(s) = move(s.size())  f(first(S, guard)) --> 2 ;; eitherOf(v => both(guard, up), move) --> 1 3
+    action f(p) = all { p(1), up }  f(v => guard) --> 3 ;; false or up --> 3 ;; all { guard, up }.then(both(true or bad > 0, up)) --> 4
+    all { up, guard.orKeep(x) } --> 3 ;; all { up, guard.mustChange(x) } --> 3 ;; all { up, next(x) > 0 or false } --> 3
+    all { { nondet i = S.oneOf()  at(i) > 0 }, up } --> error ;; all { any { true, bad > 0 }, up } --> error
     both(guard, up) --> 3 ;; action f(a) = all { guard, a }  f(up) --> 3 ;; either(up, stuck) --> 3
     action f(c) = all { c or bad > 0, up }  f(true) --> 3 ;; action f(c) = all { true and (c or bad > 0), up }  f(true) --> 3
     action f(c) = all { S.exists(i => c), up }  f(true) --> 3 ;; action f(c) = all { S.forall(i => c or c), up }  f(true) --> 3
@@ -120,6 +126,7 @@ const rejected = pairs(rows`
   val v = x  up.then(move(v)) --> step ;; action f(a) = up.then(a)  f(up) --> step ;; action a = move(1)  a.then(up) --> init
   action f(g) = up.then(move(g(1)))  f(inc) --> step ;; action f(v) = up.then(move(first(1, v)))  f(x) --> step
   move(1).then(when(true, up)) --> init ;; move(1).then(true and up) --> init ;; move(tuples(S).size()) --> step
+  move(applied(first(inc, inc), 1)) --> step ;; move(Set(inc, i => i).size()) --> step
   up.orKeep(same(Set(x, x))) --> step ;; val v: int = x + 1  up.then(move(v)) --> step
   { nondet v = apalache::generate(1)  move(v) }.then(up) --> init`);
 
