@@ -22,11 +22,18 @@ export interface Coverage {
   readonly loading: readonly number[];
 }
 
+/** Hashes a test file with the shared tables that it imports, whose rows are tests too. */
+function hashWithTables(path: string): string {
+  const text = readFileSync(path, "utf8");
+  const tables = text.match(/(?<=from ")[./]+tables\/[\w-]+\.ts/g) ?? [];
+  return hashOf([text, ...tables.map((table) => readFileSync(join(path, "..", table), "utf8"))].join(""));
+}
+
 /** Returns the coverage of the related tests. It runs those files that are new or have changed, without a mutant. */
 export async function coverageIn(folder: string): Promise<Coverage> {
   const path = join(folder, "coverage.json");
   const known = stored<Coverage>(path) ?? { files: {}, loading: [] };
-  const hashOfFile = (file: string): string => hashOf(readFileSync(join(folder, file), "utf8"));
+  const hashOfFile = (file: string): string => hashWithTables(join(folder, file));
   const plan = readdirSync(join(folder, "test"), { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".test.ts") && relatedTests.some((start) => name.startsWith(start)))
     .filter((name) => !slowTests.test(name))

@@ -105,6 +105,13 @@ test.each<[string, Verdict, ...Verdict[]]>([
   expect(decideObligations([obligation(unchecked)], { verdict, others, details: {} }).map(shown)).toEqual([expected]);
 });
 
+test("a false assumption violates only the obligation of its name, and only a search finds witnesses", () => {
+  const list = [{ ...obligation(unchecked, "assumption"), name: "Q" }, obligation(unchecked, "possible")];
+  const decided = (verdict: Verdict) =>
+    decideObligations(list, { ...bareResult(verdict), command: "prove" }).map(shown);
+  expect([decided(falseAt("E534")), decided(complete(1))].join(" ")).toBe("-,- all,-");
+});
+
 test("obligations merge to the strongest or the weakest result, and a violation always wins", () => {
   const depths = [0, 4].map((depth) => ({ status: "holds", depth, within: [] }) as const);
   const results: readonly ObligationResult[] = [

@@ -128,3 +128,16 @@ test("an undefined value refutes only a claim that does not allow it", () => {
     expect(() => testClaim(problem, sampleOf(problem), { allowsUndefined: true })).not.toThrow();
   }
 });
+
+test("a lasso that stutters refutes only a claim that allows stuttering", () => {
+  const problem = problemOf(r`x < 2 /\ x' = x + 1`, "<>(x = 3)", "PROPERTY P CHECK_DEADLOCK FALSE");
+  const claim = (stutters: boolean) => () =>
+    testClaim(problem, sampleOf(problem), { temporal: ["P"], maxSteps: 2, stutters });
+  expect(claim(true)).toThrow("violates P");
+  expect(claim(false)).not.toThrow();
+});
+
+test("a property without a meaning is not refuted", () => {
+  const problem = problemOf(free, r`\A v \in {x} : <>(x = 9)`, "PROPERTY P");
+  expect(() => testClaim(problem, sampleOf(problem), { temporal: ["P"] })).not.toThrow();
+});

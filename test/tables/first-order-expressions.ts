@@ -86,6 +86,15 @@ export const exact = {
     "bound variables": rows`
       \A i \in k..n : FoldSet(LAMBDA v, w : w + w + v, 0, {i, n, 7}) > 7 ;; <<n, k>> \in Pairs ;; \E v \in {<<1>>, <<2>>} : v[1] = n
       LET c == CHOOSE v \in {<<n>>, <<k>>} : v[1] = 1 IN (\A i \in k..n : c[1] <= i) /\ c[1] = k`,
+    "infinite operands": rows`
+      {<<n>>, <<0>>} \intersect Seq(u) ;; <<n>> \in Seq(u) \ {<<k>>} ;; {<<n>>, <<0>>} \ Seq(u) ;; Cardinality(Nat \intersect u)
+      <<n>> \in Seq(u) \intersect {<<n>>} ;; <<n>> \in {v \in Seq(u) : Len(v) = k} ;; -n \in Nat \union {-2}`,
+    "long and empty operands": rows`
+      12345678901234567890 + n ;; Len(SubSeq(<<n>>, 12, 10)) ;; Cardinality((-1)..n) ;; Len([v \in 1..(-n) |-> v])
+      \A w \in {10} : Cardinality({v \in w..12 : v > n + 9}) = 1 ;; \A w \in {3} : {v + n : v \in w..1} = {}
+      b \/ (CHOOSE v \in {<<w>> : w \in {n} \ {n}} : TRUE) = <<1>>
+      <<None>> \in {<<v>> : v \in 1..n} ;; <<n, 1>> \in {<<v, w>> : v \in 1..n, w \in {k}} ;; [v \in {"a"} |-> n] \in [a : Nat]
+      \E v \in {"b", "d"} \X {n} : v[1] = t ;; [v \in {"a", "b", "c"} |-> v][t] ;; <<b, ~b>>[n] ;; <<{1}, u>>[n] \union {0}`,
     extremes: rows`
       FoldSet(LAMBDA v, w : IF v >= w THEN v ELSE w, 0, s) ;; FoldSet(LAMBDA v, w : IF v < w THEN v ELSE w, 9, s)
       FoldSet(LAMBDA v, w : IF v < w THEN w ELSE v, 9, s) ;; FoldSet(LAMBDA v, w : IF v >= w THEN w ELSE v, 9, n..k)`,
@@ -165,6 +174,7 @@ export const actions = {
     y' \subseteq {<<v, v + w>> : v \in k..n, w \in {1}} ;; y' \subseteq [a : {n}] \union [c : {"a", "b"}]
     y' \in [{"a", "b"} -> (k..n) \ {1}] ;; y' \in [{1} -> (k..n) \union {None}] ;; y' \in [SUBSET {1} -> {k, n}]
     y' \in [{1} -> (k..n) \intersect Nat] ;; \E v \in {1, 2} : y' = Tail(q)[v]
+    \E h \in [{"a", "b", "c"} -> BOOLEAN] : y' = <<h[t], h["b"], h["c"]>> ;; \E h \in [{1, 2} -> BOOLEAN] : y' = <<h[n], h[2], h[k]>>
     y' \in {} \/ (y' \in u /\ y' < k) ;; y' = f[n + 1] ;; y' \in {f[n + 1]} ;; \E v \in {f[n + 1]} : y' = 1
     IF f[n + 1] = 0 THEN y' = 1 ELSE y' = 2 ;; CASE ~b -> y' = 1 ;; (b \/ f[n + 1] = 0) /\ y' = 1 ;; y' = 3 /\ (f[y] = f[y])'`,
   parameterized: rows`

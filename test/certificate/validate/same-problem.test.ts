@@ -118,3 +118,8 @@ test("a certificate that cannot be read is neither valid nor refuted", async () 
       obligations: [{ answer: "unknown", reason: expect.stringContaining("has an error") }],
     });
 });
+
+test("a certificate's property takes the place of its invariant", () => {
+  const written = certificateConfig({ constants: [], invariant: "Ind", property: "Always" }, null, {}, []);
+  expect(written).toBe("PROPERTIES\n  Always\n");
+});

@@ -1,6 +1,7 @@
 // The syntactic tests on which a first-order proof rests: finite states, parameter sets and quorums.
 import { afterAll, expect, test } from "vitest";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
+import { commonOffset, freeVariables, withCanonicalNames } from "../../../src/eval/first-order/bound-variables.ts";
 import { hasFiniteStates, mapsSubsets } from "../../../src/eval/first-order/finite-states.ts";
 import { choosesQuorums, freeSets, listedQuorums } from "../../../src/eval/first-order/free-sets.ts";
 import { askableSets, holdForAll } from "../../../src/eval/first-order/hold-for-all.ts";
@@ -196,4 +197,20 @@ test.each([
 ])("for any size, the action property %s: %s", async (action, expected) => {
   const { problem, formulas, free, evaluator } = read([r`x \subseteq Node`], `P == [][${action}]_x`, "PROPERTY P");
   expect((await holdForAll(problem, formulas[0], free, evaluator, solver.refutes)).kind).toBe(expected);
+});
+
+test.each([
+  ["(f1 x1 x12 ax3 x4a)", "x1,x12", "(f1 x0 x1 ax3 x4a)"],
+  ["(and (exists ((x12 Int)) (f1 x12 x3)) x12)", "x3,x12", "(and (exists ((x0 Int)) (f1 x0 x1)) x0)"],
+  ["(let ((x2 0)) (f1 x2 x11))", "x11", "(let ((x0 0)) (f1 x0 x1))"],
+])("%s has the free variables %s", (formula, ...expected) => {
+  expect([freeVariables(formula).join(), withCanonicalNames(formula)]).toEqual(expected);
+});
+
+test.each([
+  ["(f1 (+ x1 12))", "12"],
+  ["(= (f1 (+ x1 1)) (f1 (+ x1 2)))", null],
+  ["(= (f1 (+ x1 1)) (f12 x2 x1))", null],
+])("the trigger in %s is shifted by %s", (body, offset) => {
+  expect(commonOffset(body, "x1")).toBe(offset);
 });

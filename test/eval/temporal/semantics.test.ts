@@ -1,18 +1,18 @@
 // The normal form that the searches use and the evaluator that confirms their lassos agree on all short behaviours.
 import { expect, test } from "vitest";
-import { createEvaluator, EvaluationError } from "../../../src/eval/explicit/index.ts";
+import { createEvaluator, createLevelled, EvaluationError } from "../../../src/eval/explicit/index.ts";
 import { lassoEvaluator } from "../../../src/eval/lasso/evaluate-lasso.ts";
 import { confirmLasso, judgeLasso, type Lasso, NoMeaning } from "../../../src/eval/lasso/index.ts";
 import { alternativesOf } from "../../../src/eval/temporal/conditions.ts";
 import { atomsOf, type Formula } from "../../../src/eval/temporal/formula.ts";
 import { NotCheckable } from "../../../src/eval/temporal/quantifier-scopes.ts";
 import { Translator } from "../../../src/eval/temporal/translate.ts";
-import { definitionOf, programOf } from "../../core/ir/lowered-program.ts";
+import { definitionOf } from "../../core/ir/lowered-program.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { rows } from "../../tables/rows-of.ts";
 
 const moduleOf = (text: string): string => String.raw`---- MODULE Root ----
-EXTENDS Naturals
+EXTENDS Naturals, TLC
 VARIABLE x
 P == x = 0
 Q == x = 1
@@ -26,7 +26,7 @@ ${text}
 ====`;
 
 function read(texts: readonly string[]) {
-  const program = programOf(moduleOf(texts.map((text, i) => `E${i} == ${text}`).join("\n")));
+  const { program } = problemOf(moduleOf(texts.map((text, i) => `E${i} == ${text}`).join("\n")), "INIT P NEXT Next");
   const evaluator = createEvaluator(program);
   return {
     evaluator,
@@ -135,6 +135,12 @@ test.each([
   ["012", "x # 1", "CONSTRAINT", "rejected", null],
   ["02", "x # 1", "CONSTRAINT", "accepted", "violated"],
   ["02", "1 \\div x < 9", "CONSTRAINT", "rejected", null],
+  ["02", "\\E v \\in Nat : v = x' + 0 /\\ x' # x", "ACTION_CONSTRAINT", "accepted", "violated"],
+  ["02", "\\E v \\in Nat : v = x", "CONSTRAINT", "accepted", "violated"],
+  ["02", "[]<>(\\E v \\in Nat : v = x) /\\ <>[][\\E v \\in Nat : v = x']_x", "fairness", "accepted", "violated"],
+  ["012", 'TLCGet("level") % 3 = (x + 1) % 3', "CONSTRAINT", "accepted", "violated"],
+  ["012", `TLCGet("level") % 3 = x'`, "ACTION_CONSTRAINT", "accepted", "violated"],
+  ["012", `<>[](TLCGet("level") = x + 1) /\\ <>[][TLCGet("level") = x + 1]_x`, "fairness", "accepted", "violated"],
   ["002", "x' # x", "ACTION_CONSTRAINT", "accepted", "violated"],
   ["012", "x' > x", "ACTION_CONSTRAINT", "rejected", null],
   ["012", "<>Q", "PROPERTY", "accepted", null],
@@ -145,7 +151,8 @@ test.each([
   const text = moduleOf(`F == ${formula}\nL == <>(x = 9)\nSpec == P /\\ [][Next]_x ${isFairness ? "/\\ F" : ""}`);
   const problem = problemOf(text, `SPECIFICATION Spec ${isFairness ? "" : `${role} F`} PROPERTY L`);
   const trace = { variables: ["x"], states: [...path].map((x) => ({ values: [Number(x)], action: null })), loop: 0 };
-  expect(judgeLasso(problem, createEvaluator(problem.program), trace, () => {}).kind).toBe(judgement);
+  const { evaluator, atLevel } = createLevelled(problem.program, {});
+  expect(judgeLasso(problem, evaluator, trace, atLevel).kind).toBe(judgement);
   const confirm = () => confirmLasso(problem, problem.liveness[0], trace, 0);
   if (verdict === null) expect(confirm).toThrow("is wrong");
   else expect(confirm().kind).toBe(verdict);

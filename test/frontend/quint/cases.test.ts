@@ -1,12 +1,14 @@
 // Specs on which a plain translation, or Quint's own flattening, gives a wrong or a useless answer. The exit codes are 10
 // for a false assumption, 12 and 13 for a violated invariant and property, 20 for `unknown`, and 75 for an evaluation
 // error in an action.
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { readSpec } from "../../../src/api/read-spec.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { check, exitCodeOf, explore, induct, type ModelRequest, prove, readModel, toText } from "../../../src/index.ts";
 import { mutate } from "../../../src/api/mutate.ts";
+import { temporaryFolder } from "../../temporary-folder.ts";
 import { hasQuint, useOwnCache } from "./quint.ts";
 
 useOwnCache();
@@ -120,6 +122,17 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
     expect(diagnostics).toMatchObject([{ code: "E293", message: expect.stringContaining("no module 'cases'") }]);
   });
 
+  test("the only module of a file is the main one, and a formula need not be a name", async () => {
+    const folder = temporaryFolder({
+      "spec.qnt": `module only { import base.* from "./base"  action step = all { x' = y, y' = x } }`,
+      "base.qnt": `module base { var x: int  var y: int  action both(a, b) = all { a, b }
+        action init = all { x' = 0, y' = 1 }.then(all { x' = y, y' = x + 2 }) }`,
+    });
+    const request = { next: "any { step, both(x' = x, y' = y) }", invariants: ["true", "x + y == 3 and x != y"] };
+    const answer = await explore(await readModel({ spec: join(folder, "spec.qnt"), ...request }), { workers: 1 });
+    expect([exitCodeOf(answer), answer.stats.distinct], toText(answer, style)).toEqual([0, 2]);
+  });
+
   test("a guard does not multiply the successors", async () => {
     const { stats } = await explore(await modelOf("terms", inv("bounded")), { workers: 1 });
     // the initial state, 64 commits, and 6 * 64 steps of a node
@@ -137,7 +150,7 @@ describe.runIf(hasQuint)("Quint's meaning", () => {
     expect(toText(answer, style)).toContain("write `weakFair(step, done) implies` before the property");
   });
 
-  test.each([inv("absent"), inv("within"), { init: "safe" }])("%j is rejected", async (request) => {
+  test.each([inv("absent"), inv("within"), { init: "safe" }, { next: "safe" }])("%j is rejected", async (request) => {
     expect((await modelOf("queue", request)).diagnostics.map(({ code }) => code)).toEqual(["E292"]);
   });
 });

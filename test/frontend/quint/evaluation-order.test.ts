@@ -59,6 +59,13 @@ const values = [
     def f(g) = g(0, bad)  f(first) == 0 ;; def f(g) = first(0, g(x))  f(at) == 0 ;; via(applied, _ => 0, bad) == 0
     def f(a, b, c) = b  f(at(0), 1, at(1)) ;; def f(a, b) = a > 0  f(1, at(0)) ;; via(applied, inc, x) ;; viaVia(twice, x)
     via((f, a) => f(a) + a, v => v * x, 3) ;; def f(g: (Step, int) => int): int = g(inc, x)  f(twice)
+    def f(h: ((Step, int) => int, Step, int) => int): int = h(twice, inc, x)  f(via) ;; 100000000000000000000 + x
+    via((f, a) => twice(f, a), i => via(applied, j => i + j, 1), x) ;; val v = 5  via((f, a) => f(v), inc, applied(inc, v))
+    def f(g) = g(bad)  f(v => 0) ;; def f(g, h) = g(h(x))  f(v => 0, at) ;; def f(a, b) = a  f(0, 1) + f(0, bad)
+    def f(a) = first(0, same(a))  f(bad) ;; first(0, { val v = bad  v })
+    def f(a: Option, b: int): int = match a { | None => 0 | _ => b }  f(None, bad) ;; S.mapBy(at).keys().size() ;; S.filter(i => at(i) > 0).contains(1)
+    match Some(x) { | Some(v) => match Other(v + 1) { | Other(w) => v * w | _ => 0 } | _ => 0 }
+    Map(1 -> 1).set(x - 1, Map(1 -> 2).setBy(x - 1, inc).get(1)).get(1) ;; Set(S.union(Set(3)).size()).getOnlyElement()
     val p = (1, x)  Map(p, same((3, 4))).get(1) ;; Map(first((1, x), (3, 4))).get(1) ;; Map().put(x, 1).get(2)
     match Other(x) { | None => 0 | Some(v) => v | Other(v) => v + 1 } ;; match Some(at(0)) { | _ => 1 }
     val o = Some(x)  match o { | Some(v) => v | _ => 0 } ;; { IF: x, a: 1 }.IF ;; { ...{ IF: x }, IF: 3 }.IF
@@ -96,6 +103,11 @@ const steps = pairs([
     all { guard, true } ;; q::debug("", guard) ;; enabled(all { guard, up }) ;; enabled(guard)`,
   ),
   ...rows`
+    all { not(enabled(guard and false)), up } --> 3 ;; action f(a) = all { true, match None { | _ => any { a, a } } }  f(up) --> 3 3
+    action f(c) = all { c implies guard, up }  f(true) --> 3 ;; if (x == 2) { val v = 1  all { guard, up } } else up --> 3
+    action f(a) = all { true, { val v = 1  any { a, a } } }  f(up) --> 3 3 ;; up.then(up).then(up) --> 5
+    action f(n) = move(n + 1).then(up)  f(x) --> 4 ;; val v = x  move(v + 1).then(up) --> 4 ;; x' = first(1, range(x, 1)) --> error
+    x' = first(1, Set().chooseSome()) --> error ;; x' = first(1, Set((1, 1), (1, x)).setToMap()) --> error
     move(count(guard)) --> 1 ;; action f(s) = move(s.size())  f(first(S, guard)) --> 2 ;; eitherOf(v => both(guard, up), move) --> 1 3
     action f(p) = all { p(1), up }  f(v => guard) --> 3 ;; false or up --> 3 ;; all { guard, up }.then(both(true or bad > 0, up)) --> 4
     all { up, guard.orKeep(x) } --> 3 ;; all { up, guard.mustChange(x) } --> 3 ;; all { up, next(x) > 0 or false } --> 3
@@ -120,6 +132,7 @@ const inits = pairs(rows`
   move(1).then(any { stuck, all { x == 1, up, true } }) --> 2 ;; all { false, move(1) }.then(up) --> error
   { nondet v = S.oneOf()  move(v) }.then(if (x == 1) up else move(7)) --> 2 7 ;; val v = 3  move(v).then(move(x + v)) --> 6
   move(1).then(match Some(x) { | Some(v) => move(v + 5) | _ => up }) --> 6
+  move(1).then(up.then(up)) --> 3 ;; move(1).then({ nondet v = Set(x, double).oneOf()  move(inc(v)) }) --> 2 3
   move(1).then({ val v = x  action a = move(v + 1)  a }) --> 2 ;; nondet v = S.oneOf()  move(v).then(up) --> 2 3`);
 
 const rejected = pairs(rows`

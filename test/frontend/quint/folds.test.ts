@@ -17,6 +17,7 @@ const prelude = `var x: int
   pure def passOn(f) = over(f)
   pure def last(s) = s.fold(0, (_, i) => i)
   pure def lastBy(s, f, unused) = s.fold(0, (_, i) => f(i))
+  pure val picked = last(S)
   action move(n) = x' = n
   action moveLast(n) = x' = n + last(S)
   action pick = x' = last(S)`;
@@ -35,6 +36,10 @@ const commuting = rows`
   R | { ...a, ok: false } ;; R | { val b = { ...a, m: a.m + 1 }  { ...b, m: b.m + i, mm: b.mm * i } } ;; M | a.put(i, x)
   M | a.set(i, x) ;; M | a.setBy(i, v => v * v) ;; M | a.setBy(1, v => v + i) ;; M | a.set(i % 2, a.get(i % 2) + i)
   M | a.set(i, a.get(i) + 1) ;; M | a.keys().mapBy(k => a.get(k) + i) ;; R | { ...a, m: if (a.m < i) i else a.m }
+  0 | a + i * 100000000000000000000 ;; 0 | if (Set("a").contains("b")) a else a + Bool.size() ;; 1 | if (i > 1) a * i else a * 2
+  T | if (i > 1) a.union(S) else a.union(T) ;; true | if (i > 1) a else false ;; 0 | { def via(f) = f(a, i)  via((v, w) => v + w) }
+  Map(1 -> R) | a.setBy(1, r => { ...r, m: r.m + i }) ;; { f: M, n: 0 } | { ...a, f: a.f.put(i, 1), n: a.n + 1 }
+  0 | match Some(i) { | None => a | Some(v) => a + v | Other(v) => a - v } ;; 0 | { val v = i + 1  if (a < v) v else a }
   S.fold(0, iadd) ;; over(add) + over((a, i) => a - i) ;; passOn(add) ;; T.map(v => S.fold(0, (a, i) => a + v))
   0 | { def via(f, v) = f(v, i)  via(add, a) } ;; [1].foldl(0, (_, i) => i)
   S.fold(S.fold(0, (_, i) => i), (a, i) => if (a < i) i else a)
@@ -59,6 +64,10 @@ const ordered = rows`
   M | a.keys().exclude(Set(i)).mapBy(k => a.get(k) + 1) ;; 0 | { def f(v) = a * v  a + applied(f, i) + 1 }
   0 | { val v = a * a  a + v + i } ;; over(add) + over((_, i) => i) ;; passOn((a, i) => i - a)
   over(if (x > 0) ((_, i) => i) else add) ;; S.fold(S.fold(0, (_, i) => i), add)
+  M | a.set(x, a.get(T.size()) + i) ;; M | T.fold(a, (b, j) => b.put(j, i)) ;; M | M.put(i, a.get(1)) ;; M | a.put(1, a.get(1) + i)
+  M | a.keys().mapBy(k => T.fold(a.get(k), (b, j) => a.get(j) + i)) ;; 0 | T.fold(a, (b, j) => b + a + i) ;; 0 | T.fold(i, (b, j) => a)
+  Map("a" -> 0) | a.set("a", a.get("b") + i) ;; 0 | { def f(v) = a * v  applied(f, i) + a } ;; 0 | applied(v => v * a + i, a)
+  0 | if (a + 1 < a) a else a + 1 + i ;; 0 | { def f(v) = v + a  a + Set(i).map(f).size() } ;; 0 | match Some(i) { | Some(v) => v | _ => a }
   T.fold(S.fold(0, (_, i) => i), (a, i) => if (a < i) i else a)
   Set(0).fold(Set(1, 2).fold(0, (_, i) => i), (a, i) => if (a < i) i else a)
   S.fold(S.fold(0, (_, i) => i + 5), (a, i) => if (a < i) i else a)
@@ -68,6 +77,10 @@ const ordered = rows`
 const steps = rows`
   pick --> 1 2 ;; move(last(S)) --> 1 2 ;; moveLast(10 * last(S)) --> 11 12 21 22 ;; any { pick, pick, move(7) } --> 1 2 7
   all { last(S) == 1, move(7) } --> 7 ;; if (last(S) == 1) move(7) else pick --> 1 2 7 ;; x' = last(S) - last(S) --> -1 0 1
+  x' = picked --> 1 2 ;; val v = 5  move(v + picked) --> 6 7 ;; x' = last(S.map(v => { val w = v + 1  w })) --> 2 3
+  nondet v = S.oneOf()  x' = lastBy(S, i => 10 * v + i, 0) --> 11 12 21 22 ;; action a = move(7)  any { a, pick } --> 1 2 7
+  x' = if (x == 2 or last(Set(at(x))) == 1) 1 else 0 --> 1 ;; x' = if (x < 2 implies last(Set(at(x))) == 1) 1 else 0 --> 1
+  x' = match None { | None => 0 | _ => last(Set(at(x))) } --> 0 ;; x' = last(1.to(7)) --> error
   val v = last(S)  x' = v - v --> 0 ;; x' = { val v = last(S)  v + v } --> 2 4 ;; x' = add(last(S), 5) --> 6 7
   nondet v = Set(last(S)).oneOf()  moveLast(10 * v) --> 11 12 21 22 ;; x' = lastBy(S, v => v + x, 0) --> 3 4
   x' = lastBy(Set(0, 1), at, 0) --> 5 6 ;; x' = lastBy(S, v => v, at(x)) --> error
@@ -91,6 +104,7 @@ const invariants = rows`last(S) > 0 --> TRUE ;; last(S) == 2 --> FALSE ;; val v 
 /** Steps whose fold may run several times, or is only tested. */
 const unsupported = rows`
   x' = applied(v => last(S), 0) ;; x' = applied(last, S) ;; pick.then(pick) ;; all { enabled(pick), move(0) }
+  action a = pick  a ;; all { { nondet v = S.oneOf()  v == last(S) }, move(0) }
   def f(v) = last(S)  x' = applied(f, 0) ;; action f(v) = x' = last(S)  f(0)`;
 
 const texts = [...commuting, ...ordered, ...unsupported, ...[...steps, ...invariants].map(([text]) => text)];

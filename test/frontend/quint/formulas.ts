@@ -27,7 +27,10 @@ export function compileFormulas(prelude: string, texts: readonly string[]) {
   const table = Object.fromEntries([...parsed.table].map(([key, { id, type }]) => [key, { id, type }]));
   const json = { modules: parsed.modules, table, types: Object.fromEntries(types) };
   const output = parseOutput(
-    JSON.stringify(json, (_, value) => (typeof value === "bigint" ? Number(value) : value)),
+    JSON.stringify(json, (_, value) => (typeof value === "bigint" ? `${value}n` : value)).replaceAll(
+      /"(-?\d+)n"/g,
+      "$1",
+    ),
     "",
   );
   const nameOf = (text: string): string => `e${texts.indexOf(text)}`;
