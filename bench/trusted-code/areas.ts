@@ -41,17 +41,18 @@ export const excluded = /\/(?:catalogue|compiler-hook|[\w-]+\.node)\.ts$/;
 
 /** The tests that may notice a mutant, by the start of their paths under `test`. The whole suite may notice more. */
 export const relatedTests: readonly string[] = `
-  certificate/cross-check/ certificate/induction/ certificate/validate/ core/ir/ engines/bfs/explore engines/bfs/liveness/
-  engines/bmc/bounded-lassos eval/first-order/ eval/lasso/ eval/temporal/ frontend/config/assemble frontend/pluscal/
-  frontend/quint/ fuzz/first-order-operators fuzz/random-formulas jobs/join jobs/parts jobs/split-run jobs/stored-jobs portfolio/
-  proof/inference/mutants proof/prove-by-graph proof/prove-local-names proof/prove-posed-model proof/prove-sizes
-  proof/proved-sizes proof/revalidate solver/proof-checker soundness/con soundness/cross-check soundness/fairness
-  soundness/first-order soundness/induction soundness/liveness soundness/merged soundness/obligations soundness/partial
-  soundness/recursion soundness/temporal soundness/unreachable soundness/planted soundness/omissions
-  fuzz/first-order-values fuzz/first-order-types fuzz/random-inputs transforms/liveness-to-safety/`
+  certificate/cross-check/ certificate/induction/ certificate/validate/ core/ir/ engines/bfs/explore
+  engines/bfs/liveness/ engines/bmc/bounded-lassos eval/first-order/ eval/temporal/ frontend/config/assemble
+  frontend/generate/new-strings frontend/pluscal/ frontend/quint/ fuzz/first-order-operators fuzz/first-order-types
+  fuzz/first-order-values fuzz/random-formulas fuzz/random-inputs jobs/join jobs/parts jobs/split-run jobs/stored-jobs
+  portfolio/ proof/inference/mutants proof/prove-by-graph proof/prove-local-names proof/prove-posed-model
+  proof/prove-sizes proof/proved-sizes proof/revalidate solver/proof-checker soundness/con soundness/cross-check
+  soundness/fairness soundness/first-order soundness/induction soundness/liveness soundness/merged
+  soundness/obligations soundness/omissions soundness/partial soundness/planted soundness/recursion soundness/temporal
+  soundness/unreachable transforms/liveness-to-safety/`
   .trim()
   .split(/\s+/);
 
 /** Those of them that take too long for what they add. */
 export const slowTests =
-  /\/(?:random|register|failed-induction|growing-graph|command|proof-cache|support|suite|compiler-cache)\.test/;
+  /\/(?:random|register|failed-induction|growing-graph|command|support|suite|compiler-cache)\.test/;

@@ -5,7 +5,7 @@
 //   --only 17,230         runs these mutants instead
 //   --list                only prints the mutants
 //   --seconds 30          the time for the tests of one mutant
-//   --out DIR             holds the sandbox and the outcomes
+//   --out DIR             holds the sandbox and the outcomes, for one run at a time
 //
 // A further run skips the mutants that were noticed, and gives the survivors the tests that they have not yet passed.
 import { writeFileSync } from "node:fs";

@@ -61,6 +61,7 @@ test.each<[Verdict, Verdict, Verdict]>([
   [bounded(3, { temporal: ["L"] }), bounded(5, { sampled: "s" }), bounded(3, { temporal: ["L"], sampled: "s" })],
   [complete(3, { within }), complete(3, { within: [within[0]] }), complete(3, { within })],
   [complete(3, { within }), complete(3), complete(3, { within })],
+  [complete(3, { within: [{ kind: "ACTION_CONSTRAINT", name: "first steps: A" }] }), complete(3), complete(3)],
   [unknown(4, { reason: "memory" }), bounded(2), unknown(2, { reason: "memory" })],
   [unknown(4, { otherwise: "no error" }), unknown(0), unknown(0, { otherwise: "no error up to depth" })],
   [unknown(4, { otherwise: "no error" }), unknown(-1), unknown(-1)],

@@ -135,6 +135,7 @@ test.each([
 
 test("a subset of Nat is not taken to be finite", async () => {
   await expect(follows("SUBSET Nat", "IsFiniteSet(x)")).rejects.toThrow("a set may be infinite");
+  await expect(follows("SUBSET Nat", "Cardinality(x) >= 0")).rejects.toThrow("the cardinality of an unbounded set");
 });
 
 test("a recursion that depends on the state is not unfolded forever", async () => {

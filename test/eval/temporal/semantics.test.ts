@@ -46,7 +46,7 @@ test.each(rows`
   (<>P \/ []Q) /\ (Q \/ []<>P) ;; WF_x(Go(1)) ;; SF_x(Go(1)) ;; P \/ SF_x(Back) ;; SF_x(Go(1)) /\ SF_x(Go(2)) ;; <><<Back>>_x
   [][x' > x]_x ;; \A v \in 0..1 : <>(x = v) ;; \E v \in 0..1, w \in {1} : [](x = v + w) ;; \A v \in {}, w \in {1} : <>P
   \E <<v, w>> \in {<<0, 1>>, <<1, 2>>} : x = v /\ <>(x = w) ;; LET F(v) == <>(x = v) IN F(1) /\ ~F(2) ;; FALSE \/ (TRUE /\ <>P)
-  Often(<<Back>>_x)`)("%s has one meaning under each temporal operator", (text) => {
+  Often(<<Back>>_x) ;; Often(x' > x)`)("%s has one meaning under each temporal operator", (text) => {
   const prefixes = ["", "[]", "<>", "[]<>", "<>[]"];
   const { formulas, translator, evaluator, satisfies } = read(prefixes.map((prefix) => `${prefix}(${text})`));
   const holds = (f: Formula, lasso: Lasso, at = 0): boolean => {

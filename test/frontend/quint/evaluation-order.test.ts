@@ -82,6 +82,16 @@ const values = [
     tuples(S, S).map(p => { val v = 1  { f: p._1, g: v } }).size() ;; val P = tuples(S, S)  P.map(same).size()`,
 ];
 
+/** Invariants that an earlier element violates, so that the later ones do not matter. */
+const violated = [
+  ...fill(
+    rows`$ ;; all { $, true } ;; $ and true ;; false or $ ;; true implies $ ;; if (true) $ else true ;; S.forall(j => $)
+    val v = $  v ;; match None { | None => $ | _ => true }`,
+    [decided[1]],
+  ),
+  ...fill(rows`not($) ;; not($ or false) ;; not(true and $) ;; not(S.exists(j => $))`, [decided[0]]),
+];
+
 /** Invariants that hold, and which Quint's evaluator cannot evaluate. */
 const beyondSimulator = rows`
   Nat.filter(i => at(i) > 0).contains(0) ;; val N = Int  N.union(S).filter(i => at(i) > 0).contains(0)
@@ -186,6 +196,7 @@ const withResults = [...steps, ...inits, ...rejected, ...differences].map(([text
 const { evaluate, simulate, warnings } = compileFormulas(prelude, [
   ...values,
   ...quantified,
+  ...violated,
   ...beyondSimulator,
   ...withResults,
 ]);
@@ -197,6 +208,10 @@ test.each(values)("%s has the value or the error of Quint's evaluator", (text) =
 test.each(quantified)("the invariant %s does not hold", (text) => {
   expect(simulate(text)).not.toBe("TRUE");
   expect(evaluate(text, "invariant")).not.toBe("TRUE");
+});
+
+test.each(violated)("the invariant %s is violated", (text) => {
+  expect(evaluate(text, "invariant")).toBe("FALSE");
 });
 
 test.each(beyondSimulator)("%s holds", (text) => {

@@ -1,6 +1,7 @@
 // The three methods for temporal properties give the known verdict: components, bounded lassos and monitors.
 import { expect, test } from "vitest";
 import { explore } from "../../../src/engines/bfs/explore.ts";
+import { checkBounded } from "../../../src/engines/bmc/check-bounded.ts";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
@@ -90,4 +91,12 @@ test.each([
   const lines = [star, r`Spec == x = 0 /\ [][Next]_x /\ ${fairness}`, "L == <>(x > 0)"];
   const problem = pose(modelOfLines(lines, "SPECIFICATION Spec PROPERTY L")).problem ?? expect.unreachable();
   expect(monitorsOf(problem, problem.liveness[0], [], createEvaluator(problem.program))[0].isExact).toBe(isExact);
+});
+
+test.each([true, false])("a lasso through a choice from STRING needs fresh strings: %s", async (unwinds) => {
+  const lines = ["VARIABLE x", r`Spec == x = "a" /\ [][x' \in STRING]_x`, 'L == []<>(x = "a")'];
+  const problem = pose(modelOfLines(lines, "SPECIFICATION Spec PROPERTY L")).problem ?? expect.unreachable();
+  const options = { length: 1, maxErrors: 1, view: null, seed: 0, solver: "auto", encoding: "auto", unwinds };
+  const { verdict } = await checkBounded(problem, { ...options, budget: plainOptions.budget }, silentReporter);
+  expect(verdict.kind === "violated").toBe(unwinds);
 });
