@@ -55,7 +55,7 @@ describe.each(["arithmetic", "parameterized"] as const)("the %s encoding", (mode
     ),
   );
 
-  test("proves nothing about an undefined value", () => expectFailing(mode, own(failing)));
+  test("proves no claim about an undefined value", () => expectFailing(mode, own(failing)));
 
   test.each(own(actions))("has the steps of %s", async (text) => {
     const { formulas, successors, becomes, provesOfStep, provesEnabled } = pinnedState(mode, [text], solver);

@@ -117,7 +117,7 @@ function unsupported(error: unknown): "unsupported" {
   throw error;
 }
 
-/** Returns the query. Z3 proves nothing from a malformed one, which would pass for a counterexample. */
+/** Returns the query. Z3 refutes no malformed one, which would pass for a counterexample. */
 export function wellFormed(query: readonly string[]): readonly string[] {
   expect(query.join("\n")).not.toMatch(/undefined|null|NaN|\[object|\( |\w \)/);
   return query;

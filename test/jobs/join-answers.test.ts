@@ -28,7 +28,14 @@ import {
   violated,
 } from "../tables/verdicts.ts";
 
-const job: Job = { talus: "", build: buildId, bundle: "", request: { spec: "M.tla" }, engine: "bounded", options: {} };
+const job: Job = {
+  talus: "",
+  build: buildId,
+  bundle: "",
+  request: { spec: "M.tla" },
+  engine: "bounded",
+  options: { timeoutSeconds: 1 },
+};
 const answerOf = (verdict: Verdict, more: Partial<PlainAnswer> = {}): PlainAnswer => ({
   ...unanswered("incomplete", ""),
   verdict,
@@ -155,7 +162,7 @@ Reaches == <>(x = 2)
 Starts == <>(x = 0)
 View == x`;
 const modelOf = (config: string, more = "") => counterModel(`${definitions}\n${more}`, `INIT Init NEXT Next ${config}`);
-const inductionJob: Job = { ...job, engine: "induction", options: { candidate: ["P"] } };
+const inductionJob: Job = { ...job, engine: "induction", options: { ...job.options, candidate: ["P"] } };
 
 function replayed(...request: Parameters<typeof replayAnswer>): string {
   const [first] = replayAnswer(...request);
