@@ -39,11 +39,12 @@ export function mergeAttempts(model: Model, posed: Posed, attempts: readonly Att
   if (best.engine === null && bug != null) throw new InternalError(bug.message);
   // a depth may come from an engine's progress, which does not say whether a constraint has applied
   const isQualified = strengthOf(best.verdict) === "complete" || "within" in best.verdict;
+  const verdict = isQualified ? best.verdict : restricted(best.verdict, constraintsOf(problem));
   const merged = requireObligations({
     kind: "checked",
     ...best,
-    verdict: isQualified ? best.verdict : restricted(best.verdict, constraintsOf(problem)),
-    obligations: obligationsOf(listObligations("check", model, problem), best, attempts, problem),
+    verdict,
+    obligations: obligationsOf(listObligations("check", model, problem), { ...best, verdict }, attempts, problem),
     command: "check",
     model,
     problem,

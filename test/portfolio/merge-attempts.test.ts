@@ -193,6 +193,7 @@ test.each<[expected: string, config: string, attempts: readonly Attempt[]]>([
   ["holds 3 all", "", [said("bounded", bounded(3)), withProof(running("proof", 0))]],
   ["holds 7 7", "", [{ ...said("explore", bounded(3)), depth: 7 }]],
   ["unknown all -", "", [said("proof", proved())]],
+  ["unknown C 2/CONSTRAINT C 2/CONSTRAINT C", "CONSTRAINT C", [running("explore", 2)]],
   ["unknown C - -", "CONSTRAINT C", [running("explore", -1)]],
   ["holds all all", "CONSTRAINT C", [said("explore", complete(2))]],
   ["violated ! -", "", [said("walks", violated(0, 1, 2)), said("bounded", bounded(1))]],
@@ -205,7 +206,7 @@ test.each<[expected: string, config: string, attempts: readonly Attempt[]]>([
   expect([verdict.kind, ...restrictions.map(({ name }) => name), ...obligations.map(shown)].join(" ")).toBe(expected);
 });
 
-test("an engine that has crashed proves nothing, and is fatal if no other has answered", () => {
+test("an engine that has crashed loses its proofs, and is fatal if no other has answered", () => {
   const model = modelOf("INVARIANT Q CHECK_DEADLOCK FALSE");
   const merged = (...others: readonly Attempt[]) =>
     mergeAttempts(model, pose(model), [...others, failed(withProof(running("proof", 0)), "bug")], begin({}));
