@@ -27,7 +27,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     summary: "run all engines in parallel and report the strongest result",
     about: [
       "Checks invariants, temporal properties, deadlock, assertions and evaluation errors with a portfolio of",
-      "engines: symbolic bounded model checking, explicit-state search, guided simulation and invariant inference.",
+      "engines: bounded model checking, chained layers, explicit-state search, guided search and invariant inference.",
       "Every counterexample is replayed, and is a shortest one unless the result says otherwise. Without --timeout,",
       "the run continues after the bounded search while an engine makes progress: for about a minute, or until the",
       "explicit search ends if its forecast is under ten minutes. With --length, an error beyond the bound is only a",
@@ -55,7 +55,7 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     about: [
       "Checks Init => Inv, Inv /\\ Next => Inv' and Inv => Safety, for each conjunct and action. A failure is shown",
       "as a counterexample to induction: a state that satisfies the invariant, a step, and the violated conjunct.",
-      "The invariant must constrain every variable with x \\in S, x \\subseteq S or x = e; S may be Nat or Int.",
+      "Constrain a variable with x \\in S, x \\subseteq S or x = e; otherwise Talus tries to infer and prove its type.",
     ],
     examples: [
       "talus induct Spec.tla --inv Inductive --safety Agreement",

@@ -51,7 +51,7 @@ export const runCatalogue = {
     hint: "each line is a JSON object with an action, its arguments, the process, and values of variables; --field NAME=ROLE renames or ignores a field, and an operator FromLog(line) of the spec can translate anything else",
   },
   E770: {
-    text: (p: { option: string; problem: string }) => `${p.option}: ${p.problem}`,
+    text: (p: { option: string; problem: string }) => `invalid ${p.option} for trace validation: ${p.problem}`,
     hint: "--field names a field of the log, after FromLog; --actor names an action and one of its parameters",
   },
   E771: {
