@@ -49,3 +49,17 @@ export const exampleModels: readonly (readonly [spec: string, config: string])[]
   ["ewd687a/MCEWD687a.tla", "MCEWD687a.cfg"],
   ["transaction_commit/PaxosCommit.tla", "PaxosCommit.cfg"],
 ];
+
+const mongo = "will62794+logless-reconfig";
+const examples = "tlaplus+Examples/specifications";
+
+/** Models that declare a SYMMETRY, with options. Their groups have 144, 120, 24, 24 and 36 permutations, then 12 and 6. */
+export const symmetricModels: readonly string[] = [
+  `${examples}/SimplifiedFastPaxos/FastPaxos.tla`,
+  `${mongo}/MCMongoLoglessDynamicRaft.tla --config=models/MCMongoLoglessDynamicRaft-5Servers-T4-CV4.cfg --depth=7`,
+  `${mongo}/MCMongoRaftReconfig.tla --config=models/MCMongoRaftReconfig-4Servers-L2-T2-CV3.cfg --depth=8`,
+  "josehu07+summerset/tla+/bodega/Bodega_MC.tla --depth=11",
+  "code-artifacts+vanillacore-mit/tla/l1/VC_L1_SX.tla --config=VC_L1_SX_3x3.cfg --depth=13",
+  `${examples}/MultiPaxos-SMR/MultiPaxos_MC.tla --depth=13`,
+  `${examples}/KeyValueStore/MCKVS.tla --config=MCKVSSafetyLarge.cfg --depth=12`,
+];

@@ -2,7 +2,7 @@ import { basename, dirname, join } from "node:path";
 import type { Run } from "../case.ts";
 import { heldOut, type IndustryModel, messages, models } from "../industry/models.ts";
 import { apalacheLines } from "./apalache-lines.ts";
-import { apalacheBenchmarks, exampleModels } from "./models.ts";
+import { apalacheBenchmarks, exampleModels, symmetricModels } from "./models.ts";
 
 /** One question, as command lines of Talus and of the peer. */
 export interface Pair {
@@ -110,6 +110,9 @@ export const suites: Readonly<Record<string, Suite>> = {
       `--config=${config}`,
       `--depth=${heldOutDepths[i]}`,
     ]),
+  ),
+  symmetry: explicit("`explore` under SYMMETRY, cloned as OWNER+NAME", () =>
+    symmetricModels.map((line) => line.split(" ")),
   ),
   bundled: explicit("`explore` on two large specs of Talus; DIR is its checkout", () => [
     ["specs/cluster-membership/ClusterMembership.tla"],

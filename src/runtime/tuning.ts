@@ -210,6 +210,8 @@ export const tuning = {
 
   /** Symmetry reduction in explicit search. */
   symmetry: {
+    /** A state is hashed under all permutations of a group of up to this size; in a larger one, sorting is faster. */
+    maxEnumerated: 12,
     /** The combinations of choices for which one evaluation is repeated; with more, SYMMETRY is dropped. It admits all
      *  orders of 6 values, and any three choices among 8. */
     maxCombinations: 1024,

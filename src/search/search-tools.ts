@@ -4,7 +4,7 @@ import type { Problem, Program } from "../core/ir/ir.ts";
 import { type Facts, factValue, newFacts } from "./facts.ts";
 import { interchangeOf } from "../transforms/symmetry/group-interchange.ts";
 import type { SharedSearch } from "./shared-search.ts";
-import { StateIdentity } from "./state-identity.ts";
+import { type Fingerprints, StateIdentity } from "./state-identity.ts";
 import type { Permutation } from "../transforms/symmetry/symmetry.ts";
 
 /** The evaluator and related tools of an explicit search. `facts.level` must be up to date for every evaluation. */
@@ -34,13 +34,13 @@ export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | 
   readonly symmetry?: readonly Permutation[];
   /** Whether a choice among symmetric values may keep SYMMETRY; see NOTE(orders). Default: true. */
   readonly comparesOrders?: boolean;
-  /** Whether to use the fingerprint functions of checkpoint format 1, to resume such a search. */
-  readonly hasLegacyFingerprints?: boolean;
+  /** The fingerprint functions of the checkpoint that is being resumed. */
+  readonly fingerprints?: Fingerprints;
 }
 
 /** Creates the tools for one thread of a search. */
 export function searchTools(problem: Problem, settings: ToolSettings): SearchTools {
-  const { mode, shared, symmetry = [], comparesOrders = true, hasLegacyFingerprints, ...evaluatorOptions } = settings;
+  const { mode, shared, symmetry = [], comparesOrders = true, fingerprints, ...evaluatorOptions } = settings;
   const facts = newFacts(problem, { mode, shared, seed: settings.seed });
   let muteDepth = 0;
   const muted = <T>(evaluate: () => T): T => {
@@ -71,6 +71,6 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     facts,
     warn: (warning) => settings.warn?.(warning),
     muted,
-    identity: new StateIdentity(evaluator, problem.view, symmetry, hasLegacyFingerprints),
+    identity: new StateIdentity(evaluator, problem.view, symmetry, fingerprints),
   };
 }

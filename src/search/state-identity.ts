@@ -3,33 +3,42 @@ import type { NamedExpr } from "../core/ir/ir.ts";
 import { StateHasher } from "../core/value/hash.ts";
 import { legacyFingerprint } from "../core/value/legacy-hash.ts";
 import type { Value } from "../core/value/value.ts";
+import { tuning } from "../runtime/index.ts";
 import { LegacySymmetricHash } from "../transforms/symmetry/legacy-symmetric-hash.ts";
+import { SortedHash, sortableOrbits } from "../transforms/symmetry/sorted-hash.ts";
 import { SymmetricHash } from "../transforms/symmetry/symmetric-hash.ts";
 import type { Permutation } from "../transforms/symmetry/symmetry.ts";
 
+/** The fingerprint functions of a search. "legacy" is for checkpoints of format 1. The others differ only under
+ *  SYMMETRY: they are `SymmetricHash` and `SortedHash`. */
+export type Fingerprints = "legacy" | "enumerated" | "sorted";
+
 /** Says which states count as the same: those with one fingerprint, of all variables or of the VIEW, up to the
  *  permutations of SYMMETRY. The chance that two different states have one fingerprint is that of 64 random bits,
- *  unless `isLegacy`. */
+ *  except for legacy fingerprints. */
 export class StateIdentity {
   /** The fingerprint that `of` computed last. */
   readonly words = new Int32Array(2);
-  /** Whether the fingerprints are those of a checkpoint of format 1. */
-  readonly isLegacy: boolean;
+  readonly fingerprints: Fingerprints;
   /** Whether a fingerprint is that of the whole state, as in NOTE(hash). */
   readonly isPlain: boolean;
   readonly #hasher = new StateHasher();
   readonly #evaluator: Evaluator;
   readonly #view: NamedExpr | null;
-  readonly #symmetry: SymmetricHash | LegacySymmetricHash | null;
+  readonly #symmetry: SortedHash | SymmetricHash | LegacySymmetricHash | null;
 
-  /** `symmetry` is the group without the identity. */
-  constructor(evaluator: Evaluator, view: NamedExpr | null, symmetry: readonly Permutation[], isLegacy = false) {
-    this.isLegacy = isLegacy;
+  /** `symmetry` is the group without the identity. `saved` is given to resume a checkpoint. */
+  constructor(evaluator: Evaluator, view: NamedExpr | null, symmetry: readonly Permutation[], saved?: Fingerprints) {
+    const isLegacy = saved === "legacy";
+    const sorts = saved === undefined ? symmetry.length >= tuning.symmetry.maxEnumerated : saved === "sorted";
+    const orbits = sorts ? sortableOrbits(symmetry) : null;
+    this.fingerprints = saved ?? (orbits === null ? "enumerated" : "sorted");
     this.#evaluator = evaluator;
     this.#view = view;
     this.isPlain = view === null && symmetry.length === 0 && !isLegacy;
     const Hash = isLegacy ? LegacySymmetricHash : SymmetricHash;
-    this.#symmetry = symmetry.length === 0 ? null : new Hash([new Map(), ...symmetry]);
+    if (orbits !== null) this.#symmetry = new SortedHash(orbits);
+    else this.#symmetry = symmetry.length === 0 ? null : new Hash([new Map(), ...symmetry]);
   }
 
   /** Computes `words`. */
@@ -47,7 +56,7 @@ export class StateIdentity {
   }
 
   #fingerprint(values: readonly Value[], into: Int32Array): void {
-    if (this.isLegacy) legacyFingerprint(values, into);
+    if (this.fingerprints === "legacy") legacyFingerprint(values, into);
     else this.#hasher.fingerprint(values, into);
   }
 }

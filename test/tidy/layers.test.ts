@@ -43,12 +43,12 @@ const layers: readonly (string | readonly string[])[] = [
   "src/eval/first-order",
   "src/transforms/text",
   "src/transforms/finite-domains",
-  "src/transforms/symmetry",
   "src/transforms/predicates",
   "src/transforms/integers",
   "src/transforms/lemmas",
   "src/transforms/liveness-to-safety",
   "src/transforms/resize",
+  "src/transforms/symmetry",
   "src/transforms/random",
   "src/certificate/cross-check",
   "src/certificate/induction", // below the engines, since Houdini and certificate validation both use it

@@ -7,14 +7,19 @@ import type { FunctionValue, ModelValue, RecordValue, Value } from "./value.ts";
 export abstract class Hashed {
   #first = 0;
   #second = 0;
-  #permuted: readonly number[] | null = null;
+  #permuted: object | null = null;
 
   /** The hashes under symmetry, or the legacy hash, that were stored last; the first number tells whose they are. */
   static permuted(node: Hashed): readonly number[] | null {
+    return Array.isArray(node.#permuted) ? node.#permuted : null;
+  }
+
+  /** Returns whatever `storePermuted` has stored last. */
+  static cached(node: Hashed): object | null {
     return node.#permuted;
   }
 
-  static storePermuted(node: Hashed, lanes: readonly number[]): void {
+  static storePermuted(node: Hashed, lanes: object): void {
     node.#permuted = lanes;
   }
 

@@ -214,7 +214,7 @@ export class BreadthFirstSearch {
     const { checkpoints, aspect, warnings = [] } = this.#settings;
     checkpoints?.save({
       aspect,
-      hasLegacyFingerprints: this.#tools.identity.isLegacy,
+      fingerprints: this.#tools.identity.fingerprints,
       steps: this.#steps,
       diameter: this.#diameter,
       queue: this.#store.queued,

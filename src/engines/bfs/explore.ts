@@ -92,7 +92,7 @@ async function searchStates(
   const identity = {
     symmetry,
     comparesOrders,
-    hasLegacyFingerprints: options.checkpoints?.saved?.hasLegacyFingerprints,
+    fingerprints: options.checkpoints?.saved?.fingerprints,
   };
   const tools = searchTools(problem, { mode: "bfs", shared, ...identity, seed, now, profiler, print, warn });
   const { evaluator } = tools;

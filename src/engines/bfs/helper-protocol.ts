@@ -1,6 +1,7 @@
 import type { LearningOptions } from "./learned/learner.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Aspect } from "../../search/aspect.ts";
+import type { Fingerprints } from "../../search/state-identity.ts";
 import type { Counts } from "../../search/counters.ts";
 import type { Finding } from "../../search/finding.ts";
 import type { SharedMemory } from "../../search/shared-search.ts";
@@ -32,7 +33,7 @@ export interface HelperStart {
   readonly learning: LearningOptions | null;
   readonly recordsDataFiles: boolean;
   /** See `Checkpoint`. */
-  readonly hasLegacyFingerprints: boolean;
+  readonly fingerprints?: Fingerprints;
 }
 
 /** From the coordinator to a helper. */

@@ -45,13 +45,13 @@ class Helper {
   #limit: Extract<HelperReply, { kind: "level" }>["limit"] = null;
 
   constructor(given: Problem, start: HelperStart, port: MessagePort, now: () => number) {
-    const { thread, threads, seed, maxViolations, hasLegacyFingerprints } = start;
+    const { thread, threads, seed, maxViolations, fingerprints } = start;
     const problem = start.recordsDataFiles ? recordingDataFiles(given, this.#dataFiles) : given;
     const shared = new SharedSearch(threads, start.memory);
     const print = (text: string): void => port.postMessage({ kind: "note", text } satisfies HelperReply);
     const warn = (warning: Diagnostic): void => port.postMessage({ kind: "warning", warning } satisfies HelperReply);
     const symmetry = symmetryGroup(problem).elements;
-    const identity = { symmetry, hasLegacyFingerprints };
+    const identity = { symmetry, fingerprints };
     const tools = searchTools(problem, { mode: "bfs", shared, ...identity, seed, now, print, warn });
     tools.muted(() => tools.evaluator.assumption()); // its registers
     this.#port = port;

@@ -308,7 +308,7 @@ export class SearchThreads {
     const { set, maxOutputBytes, maxDictionarySize } = this.#store;
     const { memory } = this.#shared;
     const { eagerThreads } = this.#settings;
-    const hasLegacyFingerprints = checkpoints?.saved?.hasLegacyFingerprints === true;
+    const fingerprints = checkpoints?.saved?.fingerprints;
     const wanted = Math.min(workers, grant?.most ?? workers);
     for (let thread = this.helpers.size + 1; startHelper !== undefined && thread < wanted; thread++) {
       const common = {
@@ -323,10 +323,7 @@ export class SearchThreads {
         learning: learningOf(this.#settings),
       };
       const storage = { maxOutputBytes, maxDictionarySize, recordsDataFiles: checkpoints !== undefined };
-      this.helpers.start(
-        startHelper({ ...common, ...storage, hasLegacyFingerprints, grant: grant?.memory, thread }),
-        thread,
-      );
+      this.helpers.start(startHelper({ ...common, ...storage, fingerprints, grant: grant?.memory, thread }), thread);
     }
   }
 

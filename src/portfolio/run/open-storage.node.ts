@@ -157,14 +157,14 @@ function checkpointsIn(
  * missing.
  */
 const lacksGuesses = ({ search }: Manifest, { request }: Model, problem: Problem): boolean =>
-  search.hasLegacyFingerprints && guessesFreely(request, problem);
+  search.fingerprints === "legacy" && guessesFreely(request, problem);
 
 const missingGuessesReason = "the checkpoint has only one choice of each Guess; search again with an empty folder";
 
 function warningsAbout({ builds, search }: Manifest, folder: string): readonly Diagnostic[] {
   const others = builds.filter((build) => build !== buildId).join(", ");
   return [
-    ...(search.hasLegacyFingerprints ? [runDiagnostic("W782", { folder }, noSpan)] : []),
+    ...(search.fingerprints === "legacy" ? [runDiagnostic("W782", { folder }, noSpan)] : []),
     ...(others === "" ? [] : [runDiagnostic("W783", { folder, others, own: buildId }, noSpan)]),
   ];
 }

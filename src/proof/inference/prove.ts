@@ -38,7 +38,8 @@ import { untakenActions } from "../../engines/ic3/untaken-actions.ts";
 import { mostWidenings, type Widening } from "./widening.ts";
 import { withPredicates, type WithPredicates } from "../../transforms/predicates/with-predicates.ts";
 import { findMixture } from "../../certificate/invariant/writable.ts";
-import { type Symmetry, noSymmetry, symmetryOf } from "../../transforms/symmetry/symmetry-of.ts";
+import { integerGroups } from "../../transforms/symmetry/integer-groups.ts";
+import { type Symmetry, noSymmetry, guessedSymmetries } from "../../transforms/symmetry/symmetry-of.ts";
 import { type Assumed, assumeLemmas } from "./assumed-lemmas.ts";
 import { conclude } from "../../eval/verdict/conclude.ts";
 import { omissionsOf } from "../../certificate/induction/obligation.ts";
@@ -255,8 +256,8 @@ class Proof {
     if (mixture !== null) return decided(this.#unknown(mixture));
     const early = await this.#induct(system);
     if (early !== null) return decided(early);
-    const symmetry = symmetryOf(this.#spoken.program, system);
-    for (const attempt of symmetry.groups.length === 0 ? [noSymmetry] : [symmetry, noSymmetry]) {
+    const integers = integerGroups(this.#problem, this.#spoken.definitions, system.bits);
+    for (const attempt of guessedSymmetries(this.#spoken.program, system, integers)) {
       const result = await this.#search(strengthened, attempt);
       if (result.kind === "stopped") return decided(this.#stopped());
       if (result.kind === "asymmetric") continue;
@@ -270,7 +271,7 @@ class Proof {
       const symmetric = result.isSymmetric ? attempt : { ...attempt, images: noSymmetry.images };
       const report = await this.#write(strengthened(), result.cubes, symmetric);
       if (report !== null) return decided(report);
-      if (attempt !== noSymmetry) this.#reporter.note("The constants are not symmetric: symmetry reduction is off.");
+      if (attempt !== noSymmetry) this.#reporter.note("A guessed symmetry does not hold: restarting without it.");
     }
     return decided(this.#contradicted(`the text of an inductive invariant is inductive: ${this.#refused}`));
   }

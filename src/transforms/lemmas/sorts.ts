@@ -34,6 +34,11 @@ export class Sort {
     return part.root;
   }
 
+  /** Whether the spec selects this key by a literal, as in `f[1]`, or builds a tuple that has it. */
+  namesKey(key: number): boolean {
+    return this.root.#parts.has(`.${key}`);
+  }
+
   /** Merges the two sorts and their parts, and returns the result. */
   unify(other: Sort): Sort {
     const [kept, merged] = [this.root, other.root];

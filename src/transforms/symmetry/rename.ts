@@ -21,6 +21,14 @@ export interface Renaming {
   readonly roles: ReadonlySet<Role>;
 }
 
+/** Maps a value that occurs in a state bit, after `depth` keys of its path. */
+export type Image = (value: Value, role: Role, bit: StateBit, depth: number) => Value;
+
+export const imageUnder =
+  ({ values, roles }: Renaming): Image =>
+  (value, role) =>
+    roles.has(role) ? rename(values, value) : value;
+
 /** Finds the literal that says of other values what a given one says. */
 export class Renamer {
   readonly #bits: readonly StateBit[];
@@ -28,7 +36,7 @@ export class Renamer {
 
   constructor(system: TransitionSystem) {
     this.#bits = system.bits;
-    const nothing: Renaming = { values: new Map(), roles: new Set() };
+    const nothing: Image = (value) => value;
     system.bits.forEach((bit, i) => {
       this.#index.set(keyOf(bit, nothing), bitLiteral(i, true));
       const { fact } = bit;
@@ -40,7 +48,12 @@ export class Renamer {
 
   /** Null where no state bit says so. */
   literal(l: BitLiteral, renaming: Renaming): BitLiteral | null {
-    const found = this.#index.get(keyOf(this.#bits[bitOf(l)], renaming));
+    return this.mapped(l, imageUnder(renaming));
+  }
+
+  /** The same for any mapping of the values in the literal's bit. */
+  mapped(l: BitLiteral, image: Image): BitLiteral | null {
+    const found = this.#index.get(keyOf(this.#bits[bitOf(l)], image));
     if (found === undefined) return null;
     return isPositive(l) ? found : negated(found);
   }
@@ -63,9 +76,10 @@ export class Renamer {
   }
 }
 
-function keyOf(b: StateBit, { values, roles }: Renaming): string {
-  const text = (g: Ground, role: Role): string => printValue(roles.has(role) ? rename(values, g.value) : g.value);
-  const path = b.path.map((key) => text(key, "key")).join(" . ");
+/** Returns a text that identifies the image of a bit. */
+export function keyOf(b: StateBit, image: Image): string {
+  const text = (g: Ground, role: Role, depth = b.path.length): string => printValue(image(g.value, role, b, depth));
+  const path = b.path.map((key, depth) => text(key, "key", depth)).join(" . ");
   const { fact } = b;
   switch (fact.kind) {
     case "equals":

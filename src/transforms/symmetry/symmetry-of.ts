@@ -3,13 +3,22 @@ import type { TransitionSystem } from "../finite-domains/transition-system.ts";
 import type { ModelValue, Value } from "../../core/value/value.ts";
 import { type BitLiteral, bitLiteral, bitOf, type Cube, negated, sortCube } from "../finite-domains/cube.ts";
 import { stringSets } from "../../eval/problem/string-sets.ts";
-import { Renamer } from "./rename.ts";
+import { constantSets } from "./constant-sets.ts";
+import { type Image, imageUnder, Renamer } from "./rename.ts";
 import type { Role } from "../text/vocabulary.ts";
 
 /** Values that the spec may treat alike. */
 export type Group = readonly Value[];
 
+/** A group, with the places in the state bits where its values are exchanged. */
+export interface Candidate {
+  readonly group: Group;
+  readonly swap: (a: Value, b: Value) => Image;
+  readonly mentioned: (bit: number) => readonly Value[];
+}
+
 export interface Symmetry {
+  /** Only the groups whose values are exchanged wherever they occur, so no integers. */
   readonly groups: readonly Group[];
   /** The images of a cube under all permutations of the groups; the cube itself comes first. Null: too many. */
   readonly images: (cube: Cube) => readonly Cube[] | null;
@@ -20,7 +29,7 @@ interface Exchanges {
   /** For each exchange of two neighbours of a group, the literal that each literal becomes. */
   readonly swaps: readonly (readonly BitLiteral[])[];
   /** The elements of each group that a bit mentions, by bit and group. */
-  readonly mentioned: readonly (readonly (readonly number[])[])[];
+  readonly mentioned: readonly (readonly (readonly Value[])[])[];
   /** How many elements each group has. */
   readonly sizes: readonly number[];
 }
@@ -42,50 +51,56 @@ const mostImages = 150;
 export function interchangeable(program: Program): readonly (readonly ModelValue[])[] {
   const groups: (readonly ModelValue[])[] = [];
   const taken = new Set<Value>();
-  for (const { body } of program.definitions) {
-    if (body.kind !== "literal" || typeof body.value !== "object" || body.value.kind !== "set") continue;
-    const models = body.value.elements.filter((v): v is ModelValue => typeof v === "object" && v.kind === "model");
-    if (models.length < 2 || models.length < body.value.elements.length || models.some((v) => taken.has(v))) continue;
+  for (const { elements } of constantSets(program).values()) {
+    const models = elements.filter((v): v is ModelValue => typeof v === "object" && v.kind === "model");
+    if (models.length < 2 || models.length < elements.length || models.some((v) => taken.has(v))) continue;
     models.forEach((v) => taken.add(v));
     groups.push(models);
   }
   return groups;
 }
 
-/** The groups whose permutations map every state bit to a literal of another. `most`: more images are too many.
+/** The symmetries to try in turn: all groups whose permutations map every state bit to a literal of another, then those
+ *  without integers, then none. `most`: more images are too many.
  *  Precondition: none. IC3 uses the groups only to guess clauses, and the certificate is validated without symmetry. A
  *  search that skips behaviours needs `asymmetricConstant` instead. */
-export function symmetryOf(program: Program, system: TransitionSystem, most = mostImages): Symmetry {
+export function guessedSymmetries(
+  program: Program,
+  system: TransitionSystem,
+  integers: readonly Candidate[] = [],
+  most = mostImages,
+): readonly Symmetry[] {
   const renamer = new Renamer(system);
   const alike = [...interchangeable(program), ...stringSets(program).map(({ elements }) => elements)];
-  const symmetric = alike.flatMap((group) => {
-    const swaps = group.slice(1).map((v, i) => swapOf(renamer, system.bits.length, group[i], v));
-    return swaps.every((swap) => swap !== null) ? [{ group, swaps }] : [];
+  const named = alike.map(
+    (group): Candidate => ({
+      group,
+      swap: (a, b) => imageUnder({ values: new Map().set(a, b).set(b, a), roles: everywhere }),
+      mentioned: (bit) => renamer.mentioned([bitLiteral(bit, true)], group, everywhere),
+    }),
+  );
+  const symmetric = [...named, ...integers].flatMap(({ group, swap, mentioned }) => {
+    const swaps = group.slice(1).map((v, i) => swapOf(renamer, system.bits.length, swap(group[i], v)));
+    return swaps.every((swap) => swap !== null) ? [{ group, swaps, mentioned }] : [];
   });
-  if (symmetric.length === 0) return noSymmetry;
-  const groups = symmetric.map(({ group }) => group);
-  const exchanges: Exchanges = {
-    swaps: symmetric.flatMap(({ swaps }) => swaps),
-    mentioned: system.bits.map((_, bit) =>
-      groups.map((group) => {
-        const used = new Set(renamer.mentioned([bitLiteral(bit, true)], group, everywhere));
-        return group.flatMap((v, i) => (used.has(v) ? [i] : []));
-      }),
-    ),
-    sizes: groups.map((group) => group.length),
-  };
-  return { groups, images: (cube) => imagesOf(exchanges, cube, most) };
+  const groups = alike.filter((values) => symmetric.some(({ group }) => group === values));
+  return [...new Set([symmetric.length, groups.length, 0])].map((count): Symmetry => {
+    if (count === 0) return noSymmetry;
+    const used = symmetric.slice(0, count);
+    const exchanges: Exchanges = {
+      swaps: used.flatMap(({ swaps }) => swaps),
+      mentioned: system.bits.map((_, bit) => used.map(({ mentioned }) => mentioned(bit))),
+      sizes: used.map(({ group }) => group.length),
+    };
+    return { groups, images: (cube) => imagesOf(exchanges, cube, most) };
+  });
 }
 
 /** Null where there is no bit for what a literal says of the other value. */
-function swapOf(renamer: Renamer, bits: number, a: Value, b: Value): readonly BitLiteral[] | null {
-  const values = new Map([
-    [a, b],
-    [b, a],
-  ]);
+function swapOf(renamer: Renamer, bits: number, image: Image): readonly BitLiteral[] | null {
   const literals: BitLiteral[] = [];
   for (let bit = 0; bit < bits; bit++) {
-    const literal = renamer.literal(bitLiteral(bit, true), { values, roles: everywhere });
+    const literal = renamer.mapped(bitLiteral(bit, true), image);
     if (literal === null) return null;
     literals.push(literal, negated(literal));
   }
@@ -97,7 +112,7 @@ function swapOf(renamer: Renamer, bits: number, a: Value, b: Value): readonly Bi
 function imagesOf({ swaps, mentioned, sizes }: Exchanges, cube: Cube, most: number): readonly Cube[] | null {
   const ways = sizes.reduce((n, size, g) => {
     const used = new Set(cube.flatMap((l) => mentioned[bitOf(l)][g]));
-    return [...used].reduce((m, _, i) => m * (size - i), n);
+    return [...used].reduce<number>((m, _, i) => m * (size - i), n);
   }, 1);
   if (ways > most) return null;
   const found = new Map<string, Cube>([[cube.join(), cube]]);

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { certificate } from "../../../src/certificate/invariant/certificate.ts";
 import { Ic3 } from "../../../src/engines/ic3/ic3.ts";
 import { Minimizer } from "../../../src/certificate/invariant/minimize.ts";
-import { symmetryOf } from "../../../src/transforms/symmetry/symmetry-of.ts";
+import { guessedSymmetries } from "../../../src/transforms/symmetry/symmetry-of.ts";
 import { createMachine } from "../../../src/eval/symbolic/index.ts";
 import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
 import { provingOf } from "../../proof/inference/prove-text.ts";
@@ -44,7 +44,7 @@ describe("IC3 with symmetry", () => {
     const { problem } = provingOf(library, config);
     const built = await buildSystem(createMachine(problem.program, "bits", {}, null), problem, () => false);
     if (built.kind !== "system") return expect.unreachable("Next bounds the sets");
-    const { images } = symmetryOf(problem.program, built.system, limit);
+    const [{ images }] = guessedSymmetries(problem.program, built.system, [], limit);
     const result = await new Ic3(built.system, { images, stop: () => Promise.resolve(false) }).run();
     if (result.kind !== "proved") return expect.unreachable(`the invariant holds, and not: ${result.kind}`);
     const needed = new Minimizer(built.system, () => true).minimize(result.cubes.map((c) => [c]));
@@ -59,7 +59,7 @@ test.each([0, 3, 300])("a certificate is valid if time runs out after %i queries
   const built = await buildSystem(createMachine(program, "bits", {}, null), problem, () => false);
   if (built.kind !== "system") return expect.unreachable("Next bounds the sets");
   const { system } = built;
-  const symmetry = symmetryOf(program, system);
+  const [symmetry] = guessedSymmetries(program, system);
   const result = await new Ic3(system, { images: symmetry.images, stop: () => Promise.resolve(false) }).run();
   if (result.kind !== "proved") return expect.unreachable(`the invariant holds, and not: ${result.kind}`);
   let queries = 0;

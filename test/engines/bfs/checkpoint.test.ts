@@ -212,7 +212,7 @@ test("another order of the model values is a change", () => {
 
 // Columns: the end of the file's name, a part of the expected message, and the damage.
 test.each<[string, string, (text: string) => string]>([
-  [manifest, "has format 3, and this version reads up to 2", (text) => text.replace('"format":2', '"format":3')],
+  [manifest, "has format 4, and this version reads up to 3", (text) => text.replace('"format":3', '"format":4')],
   [manifest, `${manifest} is damaged`, (text) => text.replace('"steps":2', '"steps":3')],
   [manifest, `${manifest} is damaged`, (text) => text.slice(0, 50)],
   [".states", ".states is damaged", (text) => text.slice(14)],
@@ -260,6 +260,9 @@ test.each([
   [1, "symmetric", 21, "W782"],
   [2, "plain", 36, "W783"],
   [2, "symmetric", 21, "W783"],
+  [2, "four", 126, "W783"],
+  [2, "from-1", 21, "W782"],
+  [3, "four", 126, "W783"],
 ])("a stored checkpoint of format %i resumes, and its warning is saved: %s", async (format, name, distinct, code) => {
   const [model, folder] = stored(format, name);
   const first = await resume(model, folder, { continue: true, depth: 3 });
@@ -267,7 +270,7 @@ test.each([
   for (const { warnings } of [first, answer]) expect(warnings.map((warning) => warning.code)).toContain(code);
   expect(answer.stats.distinct).toBe(distinct);
   expect(answer.others.filter(({ kind }) => kind !== "violated")).toEqual([]);
-  const warnings = answer.warnings.filter((warning) => warning.code !== code);
+  const warnings = answer.warnings.filter((warning) => ![code, "W783"].includes(warning.code));
   expect(resultOf({ ...answer, warnings })).toEqual(resultOf(await explore(model, { continue: true })));
 });
 

@@ -15,14 +15,15 @@ import { BatchReader, BatchWriter, type QueuedBatch } from "../state-batches.ts"
 import { StateCodec } from "../state-codec.ts";
 import { batchesIn } from "../state-queue.ts";
 import type { StateStore } from "../state-store.ts";
+import type { Fingerprints } from "../../../search/state-identity.ts";
 import type { Violation } from "../violations.ts";
 import type { Disk, StoredFile } from "./disk.ts";
 
 /**
  * The version of the checkpoint format. It covers the manifest, the encoding of links, batches and values, and the
- * fingerprint functions. Format 1 has other fingerprint functions, and records no builds.
+ * fingerprint functions. Format 1 has other fingerprint functions, and records no builds. Format 2 lacks `SortedHash`.
  */
-export const checkpointFormat = 2;
+export const checkpointFormat = 3;
 
 /**
  * The state of a search between two rounds, as plain data. It depends on neither the memory budget nor the number of
@@ -31,9 +32,8 @@ export const checkpointFormat = 2;
 export interface Checkpoint {
   /** The part of the problem that is being searched. */
   readonly aspect: Aspect;
-  /** Whether the search began in format 1. Visited states are not stored, so it keeps the old fingerprint functions to
-   *  its end. */
-  readonly hasLegacyFingerprints: boolean;
+  /** Visited states are not stored, so a search keeps its fingerprint functions to its end. */
+  readonly fingerprints: Fingerprints;
   /** The depth of the current level, in steps. */
   readonly steps: number;
   /** The value of `TLCGet("diameter")`. */

@@ -41,10 +41,14 @@ export function readManifest(folder: string, model: Model): Manifest | null {
   const manifest: Manifest = JSON.parse(text, renamingFiles(portableNames(model).map(([file, name]) => [name, file])));
   if (digestOf(text) !== digest || !filesOf(manifest.search).every(({ name }) => dataFileName.test(name)))
     throw new CannotResume(`${manifestName} is damaged or was edited`);
-  // Format 1 is recognized by its content, since the digest does not cover the number.
-  return manifest.builds === undefined
-    ? { ...manifest, builds: [], search: { ...manifest.search, hasLegacyFingerprints: true } }
-    : manifest;
+  return migrated(manifest);
+}
+
+/** Earlier formats are recognized by their content, since the digest does not cover the number. */
+function migrated({ builds, model, search }: Manifest): Manifest {
+  const isLegacy = builds === undefined || ("hasLegacyFingerprints" in search && search.hasLegacyFingerprints === true);
+  const fingerprints = search.fingerprints ?? (isLegacy ? "legacy" : "enumerated");
+  return { builds: builds ?? [], model, search: { ...search, fingerprints } };
 }
 
 function parseOrEmpty(text: string): Readonly<Record<string, unknown>> {
