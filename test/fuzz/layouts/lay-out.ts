@@ -115,7 +115,9 @@ class Writer {
     // an unused alias keeps the definition from being LOCAL in Base
     const alias = `The${name}`;
     if (!this.#root.some((definition) => definition.name === alias)) this.define({ name: alias, body: name });
-    return this.#layout.link === "named instance" ? alias : name;
+    // TLC does not apply `Op <- [Base] Other` where the configuration itself names Op
+    const form = this.#layout.overridden[this.#base.findIndex((definition) => definition.name === name)] ?? "no";
+    return this.#layout.link === "named instance" || form !== "no" ? alias : name;
   }
 
   files(): Readonly<Record<string, string>> {

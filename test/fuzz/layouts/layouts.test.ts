@@ -120,3 +120,12 @@ testWithTlc("TLC and Talus give every layout the expected verdict", {
     expect([exit, errorOf(answer)], textOf(laidOut)).toEqual([tlcExitCodes[laidOut.error], laidOut.error]);
   },
 });
+
+test.each(["Low", "Alias"])("an override in an instance applies to INVARIANT %s", async (name) => {
+  const files = {
+    "Base.tla": "---- MODULE Base ----\nVARIABLE x\nInit == x = 0\nNext == x' = 1\nLow == x \\in {0, 1}\n====",
+    "Root.tla": "---- MODULE Root ----\nVARIABLE x\nINSTANCE Base\nAlias == Low\nZero == x = 0\n====",
+    "Root.cfg": `INIT Init NEXT Next INVARIANT ${name} CONSTANT Low <- [Base] Zero`,
+  };
+  expect(errorOf(await explore(readModel({ spec: "Root.tla" }, memoryHost(files)), { workers: 1 }))).toBe("invariant");
+});
