@@ -58,6 +58,15 @@ Inv == P0
 `,
   );
 
+const endless = `---- MODULE Spec ----
+EXTENDS Integers
+VARIABLE x
+Init == x = 0
+Next == x' = x + 1
+Types == x \\in Nat
+Inv == x # -1
+====`;
+
 test("a Houdini proof from the spec's own predicates agrees with enumeration", async () => {
   let proofs = 0;
   await fc.assert(
@@ -71,12 +80,13 @@ test("a Houdini proof from the spec's own predicates agrees with enumeration", a
       const found = await new Pipeline().houdini({ model, problem, options: {}, run: begin({ timeoutSeconds: 20 }) });
       const kind = found?.verdict.kind ?? "unknown";
       if (kind === "unknown") return;
-      const explored = await explore(model, { timeoutSeconds: 20 });
+      // x may grow forever, so the search need not end
+      const explored = await explore(model, { depth: 100, timeoutSeconds: 20 });
       if (kind === "proved") proofs++;
       const isSuccess = kind === "proved" || kind === "holds";
-      expect(isSuccess, `${text}\n${config}`).toBe(explored.verdict.kind === "holds");
+      expect(isSuccess, `${text}\n${config}`).toBe(["holds", "unknown"].includes(explored.verdict.kind));
     }),
-    { numRuns: runs },
+    { numRuns: runs, examples: [[endless, false, ""]] },
   );
   expect(proofs).toBeGreaterThan(runs / 10);
 }, 3_600_000);
