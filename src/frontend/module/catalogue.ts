@@ -24,6 +24,11 @@ export const moduleCatalogue = {
     text: (p: { path: string }) => `'${p.path}' contains no module`,
     hint: "a module starts with ---- MODULE Name ---- and ends with ====",
   },
+  E260: {
+    text: (p: { name: string; user: string }) =>
+      `this module declares variables, and hides the library module '${p.name}', which '${p.user}' extends`,
+    hint: "rename this module and its file",
+  },
   W206: {
     severity: "warning",
     text: () => "this PlusCal algorithm is not checked, because the module declares variables outside of it",

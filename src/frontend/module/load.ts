@@ -19,7 +19,7 @@ import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
  *  those of the same file, the files beside the root, those of `libraryPaths` in order, the working directory, the
  *  standard modules, and the library texts.
  *  `loaded` is null when there is an error; all files are read nevertheless, so that their syntax errors
- *  come together. Raises E1xx and E201 to E205, W213, N214. */
+ *  come together. Raises E1xx and E201 to E205, E260, W213, N214. */
 export function load(
   rootPath: string,
   host: FileHost,
@@ -29,6 +29,7 @@ export function load(
   const loader = new Loader(host, [directoryOf(rootPath), ...libraryPaths], (text, file) => parse(text, file, choice));
   const root = loader.loadRoot(rootPath);
   const { sources, modules, diagnostics, algorithms, divergences, renamings } = loader;
+  diagnostics.push(...hiddenLibraries(modules));
   const failed = diagnostics.some(({ severity }) => severity === "error");
   const { definitions, placeholders, diagnostics: overridden } = javaOverrides(modules.values(), host);
   const copies = [...modules.values()].filter((module) => module !== root);
@@ -44,6 +45,16 @@ export function load(
     renamings,
     diagnostics: [...diagnostics, ...overridden],
   };
+}
+
+/** Finds the specs that merely share their name with a library module, and would add their variables to its users. */
+function hiddenLibraries(modules: ReadonlyMap<string, ModuleNode>): readonly Diagnostic[] {
+  const builtIn = [...modules.values()].filter(({ span }) => span.file.startsWith("<"));
+  return [...modules.values()].flatMap(({ name, units }) => {
+    if (!units.some(({ kind }) => kind === "variables")) return [];
+    const user = builtIn.find((module) => module.extends.some(({ text }) => text === name.text));
+    return user === undefined ? [] : [moduleDiagnostic("E260", { name: name.text, user: user.name.text }, name.span)];
+  });
 }
 
 class Loader {

@@ -111,3 +111,13 @@ test("errors of all files come together, each with its text", () => {
   expect([...sources.keys()]).toEqual(["Root.tla", "M.tla"]);
   expect(new Set(diagnostics.map(({ span }) => span.file))).toEqual(new Set(["Root.tla", "M.tla"]));
 });
+
+test.each([
+  ["Functions", "VARIABLE crease", ["E260"]],
+  ["Folds, SequencesExt", "VARIABLE crease", ["E260"]],
+  ["Folds", "VARIABLE crease", []],
+  ["Functions", "Crease == 1", []],
+])("a library module takes no variables from a spec named Folds: EXTENDS %s, with %s", (bases, body, codes) => {
+  const files = { "dir/Root.tla": module("Root", `EXTENDS ${bases}`), "dir/Folds.tla": module("Folds", body) };
+  expect(loadFiles(files).findings.map((finding) => finding.slice(0, 4))).toEqual(codes);
+});
