@@ -181,7 +181,8 @@ test("both evaluators skip the same steps of models of all kinds", async () => {
     const text = spec.replace(/^ASSUME .*/m, "").replace(/^Inv == (.*)/m, "Inv == vars = vars /\\ ($1)");
     const problem = skipping(problemOf(text, config.replace(/^(ACTION_)?CONSTRAINT.*/gm, "")));
     const result = await search(problem);
-    if (result.verdict.kind !== "unknown") expect(findingOf(result), text).toBe(enumerated(problem));
-    return result.verdict.kind !== "unknown";
+    const isDecided = [result.verdict, ...result.others].every(({ kind }) => kind !== "unknown");
+    if (isDecided) expect(findingOf(result), text).toBe(enumerated(problem));
+    return isDecided;
   });
 }, 3_600_000);

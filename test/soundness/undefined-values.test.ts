@@ -108,3 +108,11 @@ test("a bounded search that cannot encode the spec says that it could not skip",
   const model = modelOf("x' = At(x) \\/ x' = TLCEval(RandomElement({1, 2}))");
   expect(summary(await check(model, { ...skip, engines: ["bounded", "explore"] }))).toBe("evaluation-error W735");
 });
+
+test.each([
+  ["Up", []],
+  ["TRUE \\cdot Up", ["unknown"]],
+])("a search that gives up after an undefined value says so: %s", async (next, kinds) => {
+  const { verdict, others } = await check(modelOf(next, "At(x) > 0"), skip);
+  expect([verdict, ...others].map(({ kind }) => kind)).toEqual(["evaluation-error", ...kinds]);
+});

@@ -18,17 +18,19 @@ const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "un
 export const isClearInPart = (verdict: Verdict): verdict is Extract<Verdict, { kind: "holds" | "unknown" }> =>
   verdict.kind === "holds" || (verdict.kind === "unknown" && verdict.otherwise !== undefined);
 
+const hasEnded = (verdict: Verdict): boolean =>
+  (verdict.kind === "unknown" && verdict.cause === "walks") || isClearInPart(verdict);
+
 /** Whether the checks hold but for skipped undefined values, or symbolic random runs have ended without an error. */
 const findsNoError = (result: Result): boolean =>
-  result.omissions.every(({ reason }) => reason === "undefined") &&
-  allVerdicts(result).every((one) => (one.kind === "unknown" && one.cause === "walks") || isClearInPart(one));
+  result.omissions.every(({ reason }) => reason === "undefined") && allVerdicts(result).every(hasEnded);
 
 /** Runs a search that may skip the behaviours with an undefined value. If it skips one, the result is:
  *  - a counterexample that it found anyway, with warning W609;
  *  - under `choosesUndefined`, success with warning W610, if a second search finds that the checks hold for every
  *    choice of the value. `search` gets `isFree` for that. It cannot decide deadlocks, lassos or _POSSIBLE, because the
  *    additional behaviours could change their results;
- *  - otherwise, the undefined value as an evaluation error. */
+ *  - otherwise, the undefined value as an evaluation error, and the reason if the search gave up before its bound. */
 export async function pastUndefined(
   problem: Problem,
   options: CheckOptions,
@@ -50,5 +52,6 @@ export async function pastUndefined(
     const { skipped: _, ...free } = await search({ ...problem, checkDeadlock: false }, true);
     if (findsNoError(free)) return warned(free, "W610");
   }
-  return { ...found, verdict: skipped, others: [], warnings: [], details: {} };
+  const others = allVerdicts(found).filter((one) => !hasEnded(one));
+  return { ...found, verdict: skipped, others, warnings: [], details: {} };
 }
