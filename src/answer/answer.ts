@@ -192,7 +192,12 @@ export interface EngineSummary {
   readonly depth: number;
   readonly seconds: number;
   /** States that it has generated, and how many of them are distinct. */
-  readonly states: { readonly generated: number; readonly distinct: number } | null;
+  readonly states: {
+    readonly generated: number;
+    readonly distinct: number;
+    /** The size of the detected symmetry group, if the counts are reduced by one. */
+    readonly detectedPermutations?: number;
+  } | null;
   readonly walks: number | null;
   /** Why it ended without an answer. */
   readonly failure: "memory" | "nesting" | "bug" | null;

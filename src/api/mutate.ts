@@ -47,8 +47,15 @@ export async function mutateWith(
   const signal = linkedSignal(run.budget.signal, timeoutSignal(run.budget.deadline.left()));
   const withoutListeners = { timeoutSeconds: undefined, onDraft: undefined, onProgress: undefined };
   run.reporter.note("Checking the original.");
-  // The effort of the original sets the budget of every mutant.
-  const limited: Options = { ...options, ...withoutListeners, signal, waitsForSearch: false, diskMegabytes: 0 };
+  // The effort of the original sets the budget of every mutant, and mutants are searched without symmetry detection.
+  const limited: Options = {
+    ...options,
+    ...withoutListeners,
+    signal,
+    waitsForSearch: false,
+    detectsSymmetry: false,
+    diskMegabytes: 0,
+  };
   const original = await check(inSortedOrder(model), limited);
   if (exitCodeOf(original) !== 0) {
     run.reporter.note("The original does not pass, so no mutant was checked.");

@@ -204,6 +204,8 @@ export interface PlainOptions {
    * Default false.
    */
   readonly besideOthers?: boolean;
+  /** The explicit search may use a symmetry that the model does not declare. Default: only in the portfolio of `check`. */
+  readonly detectsSymmetry?: boolean;
   /** Set by a portfolio: the walks run in parallel with a breadth-first search, so `TLCGet("config").mode` is "bfs".
    *  Default false. */
   readonly besideSearch?: boolean;

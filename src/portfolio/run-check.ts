@@ -95,7 +95,7 @@ function requestOf(
   const { name } = strategy;
   return {
     strategy,
-    options: optionsOf(name, options, workers),
+    options: { detectsSymmetry: true, ...optionsOf(name, options, workers) },
     threads: threadsOf(name, options, workers),
     megabytes: heapOfWorker(memoryMegabytes, 1 / strategies[name].heap),
     ...(strategies[name].shortens === true ? { start: "first" } : {}),

@@ -39,6 +39,8 @@ export interface SearchStatistics {
   readonly possible: Counts["possible"];
   /** Bytes of fingerprints, links and queues. */
   readonly bytes: number;
+  /** The size of the detected symmetry group, if the counts are reduced by one. */
+  readonly detectedPermutations?: number;
   /** Of a search that continues after violations: their number, including those without a trace. */
   readonly violations?: number;
   /** The peak of its files. This and the next three are present if the search has used the disk. */

@@ -18,6 +18,8 @@ export interface SearchTools {
   ) => Evaluator;
   /** Computes the fingerprint of a state, under VIEW and SYMMETRY. */
   readonly identity: StateIdentity;
+  /** Whether the symmetry is a detected one, so that evaluations follow NOTE(hidden-errors). */
+  readonly isDetected: boolean;
   /** The statistics that the spec can read with TLCGet. */
   readonly facts: Facts;
   /** Reports a warning of another thread like one of `evaluator`. */
@@ -32,6 +34,8 @@ export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | 
   readonly shared: SharedSearch;
   /** The symmetry group, without the identity. */
   readonly symmetry?: readonly Permutation[];
+  /** Whether the model does not declare that group. Default: false. */
+  readonly isDetected?: boolean;
   /** Whether a choice among symmetric values may keep SYMMETRY; see NOTE(orders). Default: true. */
   readonly comparesOrders?: boolean;
   /** The fingerprint functions of the checkpoint that is being resumed. */
@@ -40,7 +44,15 @@ export interface ToolSettings extends Pick<EvaluatorOptions, "print" | "warn" | 
 
 /** Creates the tools for one thread of a search. */
 export function searchTools(problem: Problem, settings: ToolSettings): SearchTools {
-  const { mode, shared, symmetry = [], comparesOrders = true, fingerprints, ...evaluatorOptions } = settings;
+  const {
+    mode,
+    shared,
+    symmetry = [],
+    comparesOrders = true,
+    fingerprints,
+    isDetected = false,
+    ...evaluatorOptions
+  } = settings;
   const facts = newFacts(problem, { mode, shared, seed: settings.seed });
   let muteDepth = 0;
   const muted = <T>(evaluate: () => T): T => {
@@ -60,7 +72,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
         if (muteDepth === 0) settings.print?.(text);
       },
       writesFiles: () => muteDepth === 0 && settings.print !== undefined,
-      interchange: interchangeOf(symmetry, comparesOrders && problem.liveness.length === 0),
+      interchange: interchangeOf(symmetry, comparesOrders && problem.liveness.length === 0, isDetected),
       statistic: (name, registers) => factValue(facts, name, registers),
     });
   const evaluator = evaluatorFor(problem.program, {});
@@ -69,6 +81,7 @@ export function searchTools(problem: Problem, settings: ToolSettings): SearchToo
     evaluator,
     evaluatorFor,
     facts,
+    isDetected,
     warn: (warning) => settings.warn?.(warning),
     muted,
     identity: new StateIdentity(evaluator, problem.view, symmetry, fingerprints),

@@ -3,7 +3,7 @@
 // are a count f for each node in P, a node `turn`, and a bit x.
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { searchWithAndWithout } from "../soundness/search-with-and-without.ts";
+import { searchWithAndWithout, searchWithDetection } from "../soundness/search-with-and-without.ts";
 import { problemOf } from "./problem-of.ts";
 import { isLong } from "../long-checks.ts";
 
@@ -114,12 +114,9 @@ const part = fc.oneof<fc.Arbitrary<Partial<typeof plain>>[]>(
 /** The full group, and one with two orbits of nodes. */
 const group = fc.constantFrom("Permutations(P)", "Permutations(P)", r`Permutations(P \ {Fixed})`);
 
-test("SYMMETRY changes no verdict of specs with CHOOSE, and loses no orbit", async () => {
-  const seen = new Set<string>();
-  await fc.assert(
-    fc.asyncProperty(part, part, group, async (one, other, symmetry) => {
-      const { init, guard, action, assumption, check, section } = { ...plain, ...one, ...other };
-      const spec = r`---- MODULE Spec ----
+function modelOf(parts: Partial<typeof plain>, symmetry: string): { spec: string; config: string } {
+  const { init, guard, action, assumption, check, section } = { ...plain, ...parts };
+  const spec = r`---- MODULE Spec ----
 EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt
 CONSTANTS P, Fixed
 VARIABLES f, turn, x
@@ -131,12 +128,54 @@ Next == Up \/ (${action})
 Check == ${check}
 Group == ${symmetry}
 ====`;
-      const checked = section === "" ? "" : `${section} Check`;
-      const config = `CONSTANTS P = {a, b, c} Fixed = c INIT Init NEXT Next SYMMETRY Group ${checked}`;
+  const checked = section === "" ? "" : `${section} Check`;
+  const config = `CONSTANTS P = {a, b, c} Fixed = c INIT Init NEXT Next SYMMETRY Group ${checked}`;
+  return { spec, config };
+}
+
+test("SYMMETRY changes no verdict of specs with CHOOSE, and loses no orbit", async () => {
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(part, part, group, async (one, other, symmetry) => {
+      const { spec, config } = modelOf({ ...one, ...other }, symmetry);
       const { verdict, culprit } = await searchWithAndWithout(problemOf(spec, config), `${spec}\n${config}`);
       seen.add(`${verdict === "holds" ? "holds" : "fails"}, ${culprit === null ? "kept" : "dropped"}`);
     }),
     { numRuns: runs },
   );
   expect([...seen]).toEqual(expect.arrayContaining(["holds, kept", "holds, dropped"]));
+});
+
+/** A value for the node n, whose kind may depend on its count. */
+const entry = fc
+  .array(fc.constantFrom("0", "1", "0", "1", '"s"', "{}", "n"), { minLength: 3, maxLength: 3 })
+  .map((values) => `<<${values.join(", ")}>>[f[n] + 1]`);
+
+/** Formulas that may fail for one node, unless an earlier node decides them. */
+const partial = fc.oneof(
+  text`(${fc.constantFrom(r`\A`, r`\E`)} n \in P : ${entry} = 1)`,
+  text`(\A n \in P : ${entry} = 1 \/ x = 1)`,
+  text`(ENABLED \E n \in P : ${entry} = 1 /\ x' = 0)`,
+  text`([n \in P |-> ${entry}] ${fc.constantFrom(r`= [n \in P |-> 1]`, r`\in [P -> {1}]`, r`\in {f}`)})`,
+  text`({<<n, ${entry}>> : n \in P} ${fc.constantFrom("=", r`\subseteq`)} P \X {1})`,
+  text`(P \subseteq {n \in P \union Nat : ${entry} = 1})`,
+);
+
+// Few states evaluate the formula, so that an error is less likely to occur in a representative too.
+const guarded = text`({f[n] : n \in P} = ${fc.constantFrom("{0, 1}", "{0, 2}", "{1, 2}", "0..2")} /\ ${partial})`;
+const failing = fc.oneof<fc.Arbitrary<Partial<typeof plain>>[]>(
+  fc.record({ action: text`(${guarded} \/ TRUE) /\ UNCHANGED <<f, turn, x>>` }),
+  fc.record({ check: text`${guarded} \/ TRUE`, section: fc.constantFrom("INVARIANT", "CONSTRAINT") }),
+);
+
+test("a detected symmetry changes no verdict, and hides no evaluation error", async () => {
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(fc.oneof(part, failing), async (parts) => {
+      const { spec, config } = modelOf(parts, "{}");
+      seen.add(await searchWithDetection(problemOf(spec, config), `${spec}\n${config}`));
+    }),
+    { numRuns: 2 * runs },
+  );
+  expect([...seen]).toEqual(expect.arrayContaining(["holds", "holds under 6", "evaluation-error"]));
 });

@@ -42,6 +42,26 @@ export async function searchWithAndWithout(problem: Problem, message?: string): 
   return { verdict: verdict.kind, culprit, isReduced: distinct < states.length };
 }
 
+/** Expects that symmetry detection changes neither the outcome nor the warnings, with and without learned steps.
+ *  Returns the verdict, and the size of the group if one was used. A declared SYMMETRY is ignored. */
+export async function searchWithDetection(given: Problem, message?: string): Promise<string> {
+  const problem = { ...given, symmetry: null };
+  const plain = await explore(problem, { ...plainOptions, learning: "off" }, silentReporter);
+  const outcomes = new Set<string>();
+  for (const learning of ["off", "eager"] as const) {
+    const options = { ...plainOptions, learning, detectsSymmetry: "eager" } as const;
+    const { verdict, warnings, details } = await explore(problem, options, silentReporter);
+    const { distinct, depth, detectedPermutations: size = 1 } = details.search;
+    expect([outcomeOf(verdict), warnings], message).toEqual([outcomeOf(plain.verdict), plain.warnings]);
+    if (verdict.kind === "holds") {
+      expect(distinct * size, message).toBeGreaterThanOrEqual(plain.details.search.distinct);
+      expect(depth, message).toBeLessThanOrEqual(plain.details.search.depth);
+    }
+    outcomes.add(size === 1 ? verdict.kind : `${verdict.kind} under ${size}`);
+  }
+  return [...outcomes].join(" or ");
+}
+
 const outcomeOf = (verdict: Verdict): unknown => [
   verdict.kind,
   "trace" in verdict ? verdict.trace.states.length : null,

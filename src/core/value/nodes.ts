@@ -8,6 +8,16 @@ export abstract class Hashed {
   #first = 0;
   #second = 0;
   #permuted: object | null = null;
+  #outline: object | null = null;
+
+  /** The cache of NOTE(every-order). */
+  static outline(node: Hashed): object | null {
+    return node.#outline;
+  }
+
+  static storeOutline(node: Hashed, outline: object): void {
+    node.#outline = outline;
+  }
 
   /** The hashes under symmetry, or the legacy hash, that were stored last; the first number tells whose they are. */
   static permuted(node: Hashed): readonly number[] | null {

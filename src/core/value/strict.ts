@@ -3,6 +3,7 @@ import { modelType } from "./construct.ts";
 import { rangeList, domainList } from "./apply.ts";
 import { anyIncomparable, anyUnlisted, equalUnlisted, isSame, isUnlisted, whenListed } from "./unlisted.ts";
 import type { FunctionValue, ModelValue, RecordValue, TupleValue, Value } from "./value.ts";
+import { everyOrder, mayMismatch } from "./every-order.ts";
 
 /** Thrown by the strict comparisons for two values that TLC refuses to compare. */
 export class KindMismatch {
@@ -38,6 +39,7 @@ function asModel(value: Value): ModelValue | null {
 
 /** `compareValues`, but throws `KindMismatch` when it meets values of different kinds, as the elements of one set. */
 export function strictCompare(a: Value, b: Value): number {
+  if (everyOrder.isOn && mayMismatch(a, b)) throw new KindMismatch(a, b);
   return compareValues(a, b, strictMismatch);
 }
 
@@ -47,6 +49,7 @@ export function strictEqual(a: Value, b: Value): boolean {
   if (isSame(a, b)) return true;
   if (typeof a === "object" && typeof b === "object") {
     if (a.kind === "model" || b.kind === "model") return equalModel(a, b);
+    if (everyOrder.isOn && mayMismatch(a, b)) throw new KindMismatch(a, b);
     if (a.kind === "tuple" && b.kind === "tuple") return strictEqualLists(a.elements, b.elements);
     if (anyUnlisted && isUnlisted(a, b)) return whenListed(a, b, strictEqual, equalUnlisted);
     if (a.kind === "set") {

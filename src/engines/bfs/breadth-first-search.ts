@@ -16,6 +16,7 @@ import { StateStore } from "./state-store.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { type Violation, violationFilter } from "./violations.ts";
 import { conclude } from "../../eval/verdict/conclude.ts";
+import { groupSize } from "../../transforms/symmetry/detected-orbits.ts";
 
 /** One run of breadth-first search, level by level: all threads expand the states of a level, and the next begins when
  *  the last is done. So the depth is exact, and a violation is a shortest one, however many threads there are. */
@@ -117,9 +118,15 @@ export class BreadthFirstSearch {
       actions,
       possible,
       bytes: this.#bytes,
+      ...this.#reduction,
       ...(this.#settings.maxViolations === undefined ? {} : { violations }),
       ...(diskBytes === 0 ? {} : { diskBytes, spilledStates, spilledFingerprints: set.spilled, resumedStates }),
     };
+  }
+
+  get #reduction(): Pick<SearchStatistics, "detectedPermutations"> {
+    const { orbits } = this.#settings;
+    return orbits === undefined ? {} : { detectedPermutations: groupSize(orbits) };
   }
 
   get #counts(): Counts {
@@ -268,7 +275,7 @@ export class BreadthFirstSearch {
       seconds: this.#tools.facts.duration(),
       terms: 0,
       done,
-      states: { generated, distinct, queue: distinct - expanded },
+      states: { generated, distinct, queue: distinct - expanded, ...this.#reduction },
       forecast: this.#forecast(done),
     });
   }

@@ -9,6 +9,7 @@ import type { StartHelper } from "./helpers.ts";
 import type { EngineDetails, Result } from "../../eval/verdict/result.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Aspect } from "../../search/aspect.ts";
+import type { Orbits } from "../../transforms/symmetry/detected-orbits.ts";
 
 /** What an explicit search is asked to do. */
 export interface ExploreOptions {
@@ -38,6 +39,8 @@ export interface ExploreOptions {
   readonly onInitialStates?: (count: number) => void;
   /** False: drop SYMMETRY at any choice among symmetric values, without comparing its results; only with one worker. */
   readonly comparesOrders?: boolean;
+  /** Use a symmetry that the model does not declare: in a long search, or for tests after the first level. */
+  readonly detectsSymmetry?: "late" | "eager";
   /** Called with each distinct state within the constraints, and the steps to it; only with one worker. The array is
    *  reused. It rules out every reduction other than VIEW and SYMMETRY, since `talus test` counts states by it. */
   readonly onState?: (values: readonly Value[], steps: number) => void;
@@ -80,6 +83,8 @@ interface ExploreDetails extends EngineDetails {
 export interface BreadthFirstSettings extends ExploreOptions {
   /** The aspect by which helper threads derive this search's problem from the one that they read. */
   readonly aspect: Aspect;
+  /** The detected symmetry, if one is used. */
+  readonly orbits?: Orbits;
   /** Whether all states and steps are to be kept. */
   readonly wantsGraph: boolean;
   /** The warnings so far, for checkpoints. */

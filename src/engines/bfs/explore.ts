@@ -28,6 +28,8 @@ import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
 import { vacuityOf } from "../../search/vacuity-of.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 import { conclude, noBehaviours } from "../../eval/verdict/conclude.ts";
+import { groupOfOrbits, type Orbits } from "../../transforms/symmetry/detected-orbits.ts";
+import { mayDetectSymmetry, withDetectedSymmetry } from "./with-detected-symmetry.ts";
 
 /** Checks every reachable state, in breadth-first order, as TLC does: so the first violation that is found is a
  *  shortest one. Ends with `holds` only when no state is left, or none within `depth`. Properties of whole behaviours are
@@ -36,6 +38,13 @@ import { conclude, noBehaviours } from "../../eval/verdict/conclude.ts";
 export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreResult> {
   const options = { ...withSafeWorkers(problem, wanted), budget: wanted.budget.child() };
   const { aspect = "all", warnings = [] } = options.checkpoints?.saved ?? {};
+  if (problem.symmetry === null && mayDetectSymmetry(options)) {
+    let searches = 0;
+    const kept: Diagnostic[] = [];
+    return withDetectedSymmetry(problem, options, reporter, (own, orbits) =>
+      searchStates(problem, aspect, { ...options, orbits, isRestart: searches++ > 0 }, own, kept),
+    );
+  }
   try {
     return await searchStates(problem, aspect, options, reporter, [...warnings]);
   } catch (error) {
@@ -69,18 +78,26 @@ function constructIn({ program }: Problem, { construct, span }: Asymmetry): stri
   return `${construct}${nearest === undefined ? "" : ` in '${nearest.name}'`}`;
 }
 
+interface SearchOptions extends ExploreOptions {
+  /** The detected symmetry, if one is used. */
+  readonly orbits?: Orbits;
+  /** An earlier search has checked the assumptions, and this one reads no register that they set. */
+  readonly isRestart?: boolean;
+}
+
 async function searchStates(
   given: Problem,
   aspect: Aspect,
-  options: ExploreOptions,
+  options: SearchOptions,
   reporter: Reporter,
   warnings: Diagnostic[],
 ): Promise<ExploreResult> {
   const problem = aspectOf(given, aspect);
   const warn = warnerOf(warnings);
+  const isDetected = options.orbits !== undefined;
   let group: PermutationGroup;
   try {
-    group = symmetryGroup(problem);
+    group = isDetected ? groupOfOrbits(options.orbits) : symmetryGroup(problem);
   } catch (error) {
     if (error instanceof EvaluationError) return report([limitOrError(error.diagnostic, -1)], warnings, nothing);
     throw error;
@@ -89,21 +106,19 @@ async function searchStates(
   const shared = new SharedSearch(workers);
   const print = (text: string): void => reporter.note(text);
   const { elements: symmetry, generators } = group;
-  const identity = {
-    symmetry,
-    comparesOrders,
-    fingerprints: options.checkpoints?.saved?.fingerprints,
-  };
+  const identity = { symmetry, isDetected, comparesOrders, fingerprints: options.checkpoints?.saved?.fingerprints };
   const tools = searchTools(problem, { mode: "bfs", shared, ...identity, seed, now, profiler, print, warn });
   const { evaluator } = tools;
-  const wrong = checkAssumptions(problem, evaluator);
+  const wrong = options.isRestart === true ? null : checkAssumptions(problem, evaluator);
   if (wrong !== null) return report([wrong], warnings, nothing);
   if (problem.init === null || problem.next === null) return report([noBehaviours().verdict], warnings, nothing);
   let violations: readonly Verdict[] = [];
   try {
     // temporal properties get a search of their own, without symmetry
     const apart =
-      symmetry.length === 0 ? null : asymmetricConstant({ ...problem, liveness: [] }, evaluator, generators);
+      symmetry.length === 0
+        ? null
+        : asymmetricConstant({ ...problem, liveness: [] }, evaluator, generators, isDetected);
     if (apart !== null) throw apart;
     // where a property is about the search, the states are those that this one tells apart
     const isWhole = symmetry.length === 0 && (problem.view === null || asksForQueue(problem));
@@ -269,7 +284,14 @@ const nothing: SearchStatistics = {
   bytes: 0,
 };
 
-const optionalCounts = ["violations", "diskBytes", "spilledStates", "spilledFingerprints", "resumedStates"] as const;
+const optionalCounts = [
+  "violations",
+  "diskBytes",
+  "spilledStates",
+  "spilledFingerprints",
+  "resumedStates",
+  "detectedPermutations",
+] as const;
 
 function report(
   verdicts: readonly Verdict[],

@@ -12,6 +12,7 @@ import type { Violation } from "./violations.ts";
 import type { QueuedBatch } from "./state-batches.ts";
 import type { Edges } from "./state-graph.ts";
 import type { LogPages } from "./value-log.ts";
+import type { Orbits } from "../../transforms/symmetry/detected-orbits.ts";
 
 /** What a helper thread begins with, besides the problem. */
 export interface HelperStart {
@@ -23,6 +24,7 @@ export interface HelperStart {
   readonly set: SetMemory;
   readonly seed: number;
   readonly aspect: Aspect;
+  readonly orbits?: Orbits;
   /** Whether steps are wanted. */
   readonly eagerThreads?: boolean;
   readonly wantsGraph: boolean;

@@ -17,6 +17,7 @@ import { SharedSearch } from "../../search/shared-search.ts";
 import { StateCodec } from "./state-codec.ts";
 import type { Edges } from "./state-graph.ts";
 import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
+import { groupOfOrbits } from "../../transforms/symmetry/detected-orbits.ts";
 
 /** Unwinds the evaluation of a helper when the search was stopped while it waited for room, or listed successors. */
 class Stopped {}
@@ -45,15 +46,16 @@ class Helper {
   #limit: Extract<HelperReply, { kind: "level" }>["limit"] = null;
 
   constructor(given: Problem, start: HelperStart, port: MessagePort, now: () => number) {
-    const { thread, threads, seed, maxViolations, fingerprints } = start;
+    const { thread, threads, seed, maxViolations, fingerprints, orbits } = start;
     const problem = start.recordsDataFiles ? recordingDataFiles(given, this.#dataFiles) : given;
     const shared = new SharedSearch(threads, start.memory);
     const print = (text: string): void => port.postMessage({ kind: "note", text } satisfies HelperReply);
     const warn = (warning: Diagnostic): void => port.postMessage({ kind: "warning", warning } satisfies HelperReply);
-    const symmetry = symmetryGroup(problem).elements;
-    const identity = { symmetry, fingerprints };
+    const isDetected = orbits !== undefined;
+    const symmetry = (isDetected ? groupOfOrbits(orbits) : symmetryGroup(problem)).elements;
+    const identity = { symmetry, fingerprints, isDetected };
     const tools = searchTools(problem, { mode: "bfs", shared, ...identity, seed, now, print, warn });
-    tools.muted(() => tools.evaluator.assumption()); // its registers
+    if (!isDetected) tools.muted(() => tools.evaluator.assumption()); // its registers
     this.#port = port;
     this.#shared = shared;
     this.#facts = tools.facts;

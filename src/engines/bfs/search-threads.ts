@@ -317,6 +317,7 @@ export class SearchThreads {
         set: set.memory,
         seed,
         aspect,
+        orbits: this.#settings.orbits,
         wantsGraph,
         maxViolations,
         eagerThreads,

@@ -22,6 +22,7 @@ import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { asCalled, Asymmetry, type Interchange } from "./runtime/asymmetry.ts";
 import { CacheGuards } from "./runtime/cache-guards.ts";
 import { type Observe, OrderComparison } from "./runtime/order-comparison.ts";
+import { everyOrder, inEveryOrder } from "../../core/value/every-order.ts";
 
 export interface EvaluatorOptions extends Partial<Surroundings> {
   /** Measures each expression that is evaluated; the code is slower then. */
@@ -115,6 +116,7 @@ class CompiledEvaluator implements Evaluator {
     });
     this.#machine.profiler = options.profiler ?? null;
     this.#machine.interchange = options.interchange ?? null;
+    this.#base.findsHiddenErrors = options.interchange?.findsHiddenErrors === true;
     const orders = options.interchange?.comparedOrders ?? null;
     this.#machine.reads = options.reads ?? null;
     this.#base.tracksReads = options.reads !== undefined;
@@ -267,6 +269,8 @@ class CompiledEvaluator implements Evaluator {
   /** Runs with these states in the machine. Within the visit of a search, its states are put back afterwards. */
   #over<T>(phase: Phase, values: readonly Value[] | null, next: readonly Value[] | null, run: () => T): T {
     const machine = this.#machine;
+    if (everyOrder.isOn !== this.#base.findsHiddenErrors)
+      return inEveryOrder(!everyOrder.isOn, () => this.#over(phase, values, next, run));
     if (!this.#searching) {
       this.#enter(phase, values, next);
       return run();
@@ -293,6 +297,7 @@ class CompiledEvaluator implements Evaluator {
     machine.phase = phase;
     demand.applied = false; // an evaluation before may have ended in an error
     machine.epoch.now++;
+    machine.iterations = 0;
     machine.random = null;
     if (values !== null) for (let i = 0; i < values.length; i++) machine.current[i] = values[i];
     for (let i = 0; i < machine.next.length; i++) machine.next[i] = next === null ? undefined : next[i];

@@ -106,6 +106,8 @@ export interface StateProgress {
   readonly generated: number;
   readonly distinct: number;
   readonly queue: number;
+  /** The size of the detected symmetry group, if the counts are reduced by one. */
+  readonly detectedPermutations?: number;
 }
 
 /** Where an engine tells how far it is. Calls are cheap and may be many; the receiver decides what to show. */

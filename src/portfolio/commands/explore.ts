@@ -85,6 +85,7 @@ async function searchWithStorage(
         ...resources,
         budget: run.budget.child({ memoryBytes: bytes(grant === undefined ? 1 : converging) }),
         eagerThreads: options.eagerThreads,
+        detectsSymmetry: options.detectsSymmetry === true ? "late" : undefined,
         startHelper,
         disk,
         checkpoints,

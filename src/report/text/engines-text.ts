@@ -31,6 +31,10 @@ const wordings: Readonly<Record<EngineName, Wording>> = {
       const count = formatCount(states?.distinct ?? 0);
       if (verdict !== null && "sampled" in verdict) return `${count} states, not exhaustive`;
       if (states === null) return upTo(depth);
+      if (states.detectedPermutations !== undefined) {
+        const reduced = `${count} states under symmetry reduction (${formatCount(states.detectedPermutations)} permutations)`;
+        return isComplete(verdict) ? `all ${reduced}` : `${reduced}, ${upTo(depth)}`;
+      }
       return isComplete(verdict) ? `all ${count} reachable states` : `${count} states, ${upTo(depth)}`;
     },
   },

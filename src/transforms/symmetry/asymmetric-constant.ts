@@ -15,11 +15,13 @@ import { type Permutation, permute } from "./symmetry.ts";
 /** The static analysis behind all symmetry reduction: returns the first part of the problem that is not invariant under
  *  `group`, or null. A search may skip permuted behaviours only if this returns null and no run-time guard fires (see
  *  `ir/equivariance.ts`). Constant expressions are compared by value where they have one, so `{a, b, c}` is invariant
- *  although it names values. */
+ *  although it names values. With `onlyEnumerations` no other expression is, since the errors of a lazy set
+ *  depend on how it is written. */
 export function asymmetricConstant(
   problem: Problem,
   evaluator: Evaluator,
   group: readonly Permutation[],
+  onlyEnumerations = false,
 ): Asymmetry | null {
   // Whether a comparison is an error depends on the type of a model value.
   if (group.some((p) => [...p].some(([from, to]) => modelType(from) !== modelType(to))))
@@ -30,7 +32,7 @@ export function asymmetricConstant(
   const visiting = new Set<DefId>();
   const isFixed = (value: Value): boolean => group.every((p) => equalValues(permute(value, p), value));
   const isFixedAsWhole = (e: Expr): boolean => {
-    if (!analysis.isConstant(e)) return false;
+    if (!analysis.isConstant(e) || (onlyEnumerations && e.kind !== "set")) return false;
     try {
       return isFixed(evaluator.constant(e));
     } catch (error) {

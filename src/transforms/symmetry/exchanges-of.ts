@@ -64,7 +64,8 @@ function expandsSymmetrically({ program, liveness, fairness }: Problem, group: I
 /** Larger sets are skipped, because comparing all pairs of their values costs too much. */
 const maxValues = 20;
 
-const swap = (a: ModelValue, b: ModelValue): Permutation =>
+/** Returns the transposition of two values. */
+export const swap = (a: ModelValue, b: ModelValue): Permutation =>
   new Map([
     [a, b],
     [b, a],

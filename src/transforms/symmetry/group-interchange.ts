@@ -15,13 +15,18 @@ import { type Permutation, permute } from "./symmetry.ts";
  * If `comparesOrders` is true, such an operation is accepted if the evaluation around it has the same result in all
  * orders. `group` must then be a whole group, and not only its generators.
  */
-export function interchangeOf(group: readonly Permutation[], comparesOrders = false): Interchange | undefined {
-  return group.length === 0 ? undefined : new GroupInterchange(group, comparesOrders);
+export function interchangeOf(
+  group: readonly Permutation[],
+  comparesOrders = false,
+  findsHiddenErrors = false,
+): Interchange | undefined {
+  return group.length === 0 ? undefined : new GroupInterchange(group, comparesOrders, findsHiddenErrors);
 }
 
 /** Implements `Interchange` for an explicit list of permutations. Results are cached per value. */
 class GroupInterchange implements Interchange {
   readonly comparedOrders: number | null;
+  readonly findsHiddenErrors: boolean;
   readonly #group: readonly Permutation[];
   readonly #moved = new Set<ModelValue>();
   readonly #moves = new WeakMap<object, boolean>();
@@ -30,7 +35,8 @@ class GroupInterchange implements Interchange {
   readonly #orders = new VariantCache<readonly number[]>();
 
   /** `group` leaves out the identity. */
-  constructor(group: readonly Permutation[], comparesOrders: boolean) {
+  constructor(group: readonly Permutation[], comparesOrders: boolean, findsHiddenErrors: boolean) {
+    this.findsHiddenErrors = findsHiddenErrors;
     this.comparedOrders = comparesOrders ? group.length + 1 : null;
     this.#group = group;
     for (const permutation of group) {

@@ -13,6 +13,7 @@ import { LearningPlan } from "./learning-plan.ts";
 import { Payoff } from "./payoff.ts";
 import { StepCursor } from "./step-cursor.ts";
 import { VectorCodec } from "./vector-codec.ts";
+import { inEveryOrder } from "../../../core/value/every-order.ts";
 
 export interface LearningOptions {
   /** The memory for the trees and the interned values of one thread; they are dropped when they exceed it. */
@@ -96,7 +97,7 @@ export class Learner {
 
   /** Changes the layout so that this state fits, which discards the cache. */
   #widen(state: State): void {
-    this.#variables?.forEach((part, i) => part.widen(state[i]));
+    inEveryOrder(this.#tools.isDetected, () => this.#variables?.forEach((part, i) => part.widen(state[i])));
     this.#cursor = null;
   }
 
@@ -118,7 +119,7 @@ export class Learner {
       .filter((part, i) => part.isSlot && part.maySplitSet && this.#plan?.reads.changedByElement[i] === 1)
       .map((part) => ({ part, sets: values.valuesOf(part) }))
       .filter(({ sets }) => sets.length >= minValues);
-    for (const { part, sets } of candidates) part.splitSet(sets);
+    for (const { part, sets } of candidates) inEveryOrder(this.#tools.isDetected, () => part.splitSet(sets));
     if (candidates.every(({ part }) => part.isSlot)) return false;
     this.#cursor = null;
     return true;

@@ -47,9 +47,14 @@ export class LearningPlan {
     const splitter = new InstanceSplitter(this.evaluator, variables);
     // the value FALSE of a constraint is used too, so its instances must keep the order of evaluation
     const inOrder = new InstanceSplitter(this.evaluator, []);
+    const instances = (role: Check["role"], expr: Expr): readonly Instance[] => {
+      if (role !== "restriction") return splitter.split(expr, "and");
+      // the instances after a false one are skipped, which NOTE(hidden-errors) forbids
+      return tools.isDetected ? [{ expr, within: null }] : inOrder.split(expr, "and");
+    };
     const conjuncts = (role: Check["role"], subject: "state" | "step"): readonly Unit[] =>
       checksOf(problem, role, subject)
-        .flatMap(({ expr }) => (role === "restriction" ? inOrder : splitter).split(expr, "and"))
+        .flatMap(({ expr }) => instances(role, expr))
         .map((instance) => ({ ...instance, subject }));
     const actions = splitter.split(next, "or").map((instance): Unit => ({ ...instance, subject: "action" }));
     const constraints = [...conjuncts("restriction", "state"), ...conjuncts("restriction", "step")];

@@ -18,15 +18,24 @@ export function forAllActions(e: ForAll, context: ActionContext, next: Continuat
   }
   const { base } = context.unit;
   const { list, elements } = combinations(e, context);
-  const [step, i] = ["q", "i"].map((p) => base.fresh(p));
+  const [step, i, alone] = ["q", "i", "o"].map((p) => base.fresh(p));
   const after = base.fresh("k");
   const rest = context.block.braced(`const ${after} = () =>`, "};");
-  const body = context.block.braced(`const ${step} = (${i}) =>`, "};");
+  const body = context.block.braced(`const ${step} = (${i}, ${alone}) =>`, "};");
   body.line(`if (${i} === ${list}.length) { ${after}(); return; }`);
   const start: ActionContext = { ...allMaybe(context), block: body };
   const inner = { ...start, ...elements(start, `${list}[${inTurn(i, `${list}.length`)}]`), known: start.known };
-  compileAction(e.body, inner, { tail: true, generate: (at) => at.block.line(`${step}(${i} + 1);`) });
-  context.block.line(`${step}(0);`);
+  compileAction(e.body, inner, {
+    tail: true,
+    generate: (at) => at.block.line(`if (!${alone}) ${step}(${i} + 1, false);`),
+  });
+  if (base.findsHiddenErrors) {
+    // any element may come first; without assignments, each can be evaluated alone
+    const reordered = context.block.braced(`if (${list}.length > 1 && !areScalars(${list}))`);
+    if (mayAssign(e.body, context)) reordered.line('rejectInEveryOrder("an assignment under a quantifier");');
+    else reordered.braced(`for (let ${i} = 1; ${i} < ${list}.length; ${i}++)`).line(`${step}(${i}, true);`);
+  }
+  context.block.line(`${step}(0, false);`);
   next.generate({ ...allMaybe(context), block: rest });
 }
 
@@ -43,22 +52,27 @@ function testAll(e: ForAll, context: CompileContext): string {
   const [result, i, label] = ["t", "i", "L"].map((p) => base.fresh(p));
   context.block.line(`let ${result} = true;`);
   const outer = { ...context, block: context.block.braced(`${label}:`) };
-  const { length, bind } = elementsOf(e, outer);
+  const { length, bind, list } = elementsOf(e, outer);
   const inner = bind(
     within(outer, outer.block.braced(`for (let ${i} = 0; ${i} < ${length}; ${i}++)`)),
     inTurn(i, length),
   );
   const test = e.body.kind === "forall" ? testAll(e.body, inner) : condition(e.body, inner, "\\A");
-  inner.block.line(`if (!${test}) { ${result} = false; break ${label}; }`);
+  const stop = `${base.findsHiddenErrors && list !== undefined ? `if (areScalars(${list})) ` : ""}break ${label};`;
+  inner.block.line(`if (!${test}) { ${result} = false; ${stop} }`);
   return result;
 }
 
 /** How many combinations there are, and the context in which the variables are bound to the one at a place; an interval
- *  is not made into a set. */
+ *  is not made into a `list`. */
 function elementsOf(
   e: ForAll,
   context: CompileContext,
-): { readonly length: string; readonly bind: (inner: CompileContext, place: string) => CompileContext } {
+): {
+  readonly length: string;
+  readonly list?: string;
+  readonly bind: (inner: CompileContext, place: string) => CompileContext;
+} {
   if (e.bindings.length === 1) {
     const [bound] = compileBounds(e.bindings, context, "\\A");
     if (bound.interval !== null) {
@@ -73,13 +87,14 @@ function elementsOf(
     }
     const list = keep(context, `${listed(bound, bound.set, context)}.elements`, "any").code;
     return {
+      list,
       length: `${list}.length`,
       bind: (inner, place) =>
         bindVariable(bound.variable, keep(inner, `${list}[${place}]`, "value").code, inner, "value"),
     };
   }
   const { list, elements } = combinations(e, context);
-  return { length: `${list}.length`, bind: (inner, place) => elements(inner, `${list}[${place}]`) };
+  return { list, length: `${list}.length`, bind: (inner, place) => elements(inner, `${list}[${place}]`) };
 }
 
 const listed = (bound: Pick<Bound, "listed" | "span">, set: string, { unit }: CompileContext): string =>

@@ -18,14 +18,20 @@ export function compileEnabled(e: Enabled, context: CompileContext): Piece {
 
 function ofThisState(e: Enabled, context: CompileContext): Piece {
   const search = context.unit.base.fresh("e");
+  // NOTE(hidden-errors): the search continues after a successor, which only sets this flag
+  const flag = context.unit.base.findsHiddenErrors ? context.unit.base.fresh("t") : null;
+  if (flag !== null) context.block.line(`let ${flag} = false;`);
   const block = context.block.braced(`const ${search} = () =>`, "};");
   block.returnsFound = true;
   const body = searchBlock({ ...context, block });
   const inner: ActionContext = { ...context, block: body, target: "enabled", known: new Map(), label: null };
-  const found: Continuation = { tail: true, generate: (at) => at.block.line(at.block.found) };
+  const found: Continuation = {
+    tail: true,
+    generate: (at) => at.block.line(flag === null ? at.block.found : `${flag} = true;`),
+  };
   if (e.body.kind === "angle-action") changingStep(e.body, inner, found);
   else compileAction(e.body, inner, found);
-  return keep(context, `R.enabled(${search})`, "bool");
+  return keep(context, `R.enabled(${search})${flag === null ? "" : ` || ${flag}`}`, "bool");
 }
 
 /** `<<A>>_v` with nothing after it: where A leaves a component of v open, that may change. */
@@ -39,12 +45,10 @@ function changingStep(
     tail: false,
     generate: (at) => {
       const open = slots.filter((id) => isAssigned(at, id) !== true);
-      if (open.length > 0)
-        found.generate({
-          ...at,
-          block: at.block.braced(`if (${open.map((id) => `N[${id}] === undefined`).join(" || ")})`),
-        });
-      changed(e.subscript, e, { ...at, environment: context.environment }, found);
+      const isOpen = open.map((id) => `N[${id}] === undefined`).join(" || ");
+      if (open.length > 0) found.generate({ ...at, block: at.block.braced(`if (${isOpen})`) });
+      const block = open.length > 0 ? at.block.braced("else") : at.block;
+      changed(e.subscript, e, { ...at, block, environment: context.environment }, found);
     },
   });
 }

@@ -93,7 +93,9 @@ export function compileQuantifier(e: Extract<Expr, { kind: "forall" | "exists" }
   for (const bound of bounds.toReversed()) inner = loopOver(bound, inner, isForall ? "infinite" : true);
   inner = operands.open(inner);
   const test = condition(e.body, inner, operator);
-  inner.block.line(`if (${isForall ? `!${test}` : test}) { ${result} = ${!isForall}; break ${label}; }`);
+  const isFixed = bounds.map(({ set }) => `hasFixedOrder(${set})`).join(" && ");
+  const stop = `${context.unit.base.findsHiddenErrors ? `if (${isFixed}) ` : ""}break ${label};`;
+  inner.block.line(`if (${isForall ? `!${test}` : test}) { ${result} = ${!isForall}; ${stop} }`);
   // witnesses can decide a quantifier over an infinite set, but cannot exhaust it
   const isAction = !isForall && mentionsPrime(context.unit.analysis.program, e.body);
   for (const { set, variable, span } of bounds.filter(({ listed }) => !listed)) {

@@ -119,8 +119,17 @@ export function openLoop(
   const outer = context.block.braced(`while (${list} !== null)`);
   const block = outer.braced(`for (let ${i} = 0; ${i} < ${list}.length; ${i}++)`);
   outer.line(`${list} = ${rest} === null ? null : ${rest}.next();`);
+  countIteration({ ...context, block });
   block.line(`const ${name} = ${list}[${i}];`);
   return { block, name };
+}
+
+/** An evaluation that no longer stops at a witness may never end, so it gives up the symmetry after so many iterations. */
+const maxIterations = 2 ** 20;
+
+/** Counts an iteration, in code for NOTE(hidden-errors). */
+export function countIteration({ unit: { base }, block }: CompileContext): void {
+  if (base.findsHiddenErrors) block.line(`if (++R.iterations > ${maxIterations}) rejectInEveryOrder("a long loop");`);
 }
 
 /** The context in which the JavaScript variable `name` is the bound variable; a tuple pattern also binds its parts. */
@@ -130,6 +139,7 @@ export function bindVariable(
   context: CompileContext,
   type: PieceType,
 ): CompileContext {
+  countIteration(context);
   const entries: [LocalId, Entry][] = [[variable.id, valueEntry(name, type)]];
   if (variable.tuple !== null) {
     const span = variable.tuple[0]?.span;

@@ -41,6 +41,8 @@ export class CodeBase {
   memoTable: MemoTable | null = null;
   /** Whether the code reports its reads; see NOTE(reads). */
   tracksReads = false;
+  /** Whether the code follows NOTE(hidden-errors). */
+  findsHiddenErrors = false;
   /** Present if evaluations are repeated in other orders. */
   guards: CacheGuards | null = null;
   readonly #constantIndex = new Map<number, number[]>();

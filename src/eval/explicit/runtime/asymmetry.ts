@@ -20,6 +20,8 @@ export interface Interchange {
   readonly comparedOrders: number | null;
   /** True: only the order of the values changes, so their text may be used. */
   readonly keepsValues?: true;
+  /** Whether an evaluation must fail if it might in any order; see NOTE(hidden-errors). */
+  readonly findsHiddenErrors?: boolean;
   /** Whether some permutation changes the value. */
   moves(value: Value): boolean;
   /** Returns, for each order, the position of the value that comes first. `values` is in the real order. */

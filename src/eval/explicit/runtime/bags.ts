@@ -9,6 +9,7 @@ import { functionOperand } from "./functions.ts";
 import type { Outcome } from "./lazy.ts";
 import { requireAlike } from "./members.ts";
 import { add, failOperand, integer, less, subtract } from "./scalars.ts";
+import { requireComparable } from "./hidden-errors.ts";
 
 // Bags are functions to integers above zero. As in TLC, only \oplus and BagCardinality insist on that; the others take
 // functions whose values are integers where they are looked at.
@@ -42,6 +43,7 @@ function copies(element: Outcome, bag: Outcome, operator: string, site: Site): V
   const value = force(element, site);
   const count = applyFunction(f, value);
   if (count !== undefined) return integer(count, operator, site);
+  requireComparable([value], domainList(f));
   requireAlike(value, domainList(f), site);
   return 0;
 }
@@ -59,6 +61,7 @@ export function bagCardinality(bag: Outcome, site: Site): Value {
 function inStep(a: Bag, b: Bag, site: Site, look: (element: Value, inA?: Value, inB?: Value) => void): void {
   const [left, right] = [domainList(a), domainList(b)];
   const [copies, others] = [rangeList(a), rangeList(b)];
+  requireComparable(left, right);
   comparing(site, () => {
     for (let i = 0, j = 0; i < left.length || j < right.length; ) {
       const order = i === left.length ? 1 : j === right.length ? -1 : strictCompare(left[i], right[j]);

@@ -1,5 +1,5 @@
 import { spend, ticks } from "../../../runtime/index.ts";
-import { applyFunction, domainOf, indexOfKey, isFunction, rangeList } from "../../../core/value/apply.ts";
+import { applyFunction, domainList, domainOf, indexOfKey, isFunction, rangeList } from "../../../core/value/apply.ts";
 import {
   functionOfSorted,
   makeFunction,
@@ -21,6 +21,8 @@ import { FunctionSet, PowerSet, ProductSet, RecordSet } from "./lazy-sets.ts";
 import { memberOf } from "./members.ts";
 import { isUnlistedFunction } from "./unlisted.ts";
 import { cachedOperation, keep, kept, slotOf } from "./operation-cache.ts";
+import { requireComparable } from "./hidden-errors.ts";
+import { everyOrder } from "../../../core/value/every-order.ts";
 
 type Concrete = FunctionValue | RecordValue | TupleValue;
 
@@ -223,6 +225,7 @@ export function functionOperand(f: Outcome, operator: string, site: Site): Concr
 export function overlay(f: Outcome, g: Outcome, site: Site): Value {
   const left = functionOperand(f, "@@", site);
   const right = functionOperand(g, "@@", site);
+  if (everyOrder.isOn) requireComparable(domainList(left), domainList(right));
   const pairs = [...pairsOf(left), ...pairsOf(right)];
   try {
     pairs.sort((a, b) => strictCompare(a[0], b[0]));

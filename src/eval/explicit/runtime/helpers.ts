@@ -29,6 +29,7 @@ import { evaluated, requireListed } from "./unlisted.ts";
 import { intervalSize } from "../../../core/value/sizes.ts";
 import { spend } from "../../../runtime/work.ts";
 import { excused } from "./branches.ts";
+import { areScalars, hasFixedOrder, rejectInEveryOrder } from "./hidden-errors.ts";
 
 /** An operation without a value, by the code of its message. */
 function failConstruct(code: "E507" | "E522" | "E523" | "E532", construct: string, site: Site): never {
@@ -132,6 +133,9 @@ export const helpers = {
   foldInAnyOrder,
   sequenceInAnyOrder,
   unmoved,
+  areScalars,
+  hasFixedOrder,
+  rejectInEveryOrder,
   cursor,
   candidates,
   evaluated,

@@ -13,10 +13,12 @@ import { evaluationDiagnostic } from "../catalogue.ts";
 import { strictCompare, strictEqual } from "../../../core/value/strict.ts";
 import { comparing, Failure, show, type Site } from "./failure.ts";
 import { LazySet } from "./lazy.ts";
-import { memberOf } from "./members.ts";
+import { areMembers, memberOf } from "./members.ts";
 import { intervalSize } from "../../../core/value/sizes.ts";
 import { demand } from "./demand.ts";
 import { leavesRange } from "./totals.ts";
+import { requireComparable } from "./hidden-errors.ts";
+import { everyOrder } from "../../../core/value/every-order.ts";
 
 export type AnySet = SetValue | LazySet;
 
@@ -146,8 +148,7 @@ export class PowerSet extends LazySet {
   }
   has(value: Value, site: Site): boolean {
     if (typeof value !== "object" || value.kind !== "set") return failMembership(value, this, site); // model values too
-    for (const element of value.elements) if (!memberOf(element, this.base, site)) return false;
-    return true;
+    return areMembers(value.elements, this.base, site);
   }
   protected *walk(site: Site): Iterable<Value> {
     const base = listOf(this.base, site);
@@ -228,14 +229,14 @@ export class FunctionSet extends LazySet {
     if (demand.keepsTotals && leavesRange(value, this.range, site)) return false;
     const domain = this.domain.kind === "set" || this.domain.finite ? listOf(this.domain, site) : null;
     const keys = domainList(value);
+    if (domain !== null && domain !== keys) requireComparable(domain, keys);
     if (
       domain === null ||
       domain.length !== keys.length ||
       !(domain === keys || comparing(site, () => domain.every((key, i) => strictEqual(key, keys[i]))))
     )
       return false;
-    for (const element of rangeList(value)) if (!memberOf(element, this.range, site)) return false;
-    return true;
+    return areMembers(rangeList(value), this.range, site);
   }
   protected *walk(site: Site): Iterable<Value> {
     const keys = listOf(this.domain, site);
@@ -395,6 +396,7 @@ export class UnionSet extends LazySet {
     return `UNION {${this.parts.map(textOf).join(", ")}}`;
   }
   has(value: Value, site: Site): boolean {
+    if (everyOrder.isOn) return this.parts.filter((part) => memberOf(value, part, site)).length > 0;
     return this.parts.some((part) => memberOf(value, part, site));
   }
   protected *walk(site: Site): Iterable<Value> {

@@ -8,6 +8,7 @@ import type { LazyFunction } from "./lazy-function.ts";
 import { UnlistedSet } from "./unlisted.ts";
 import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import { knownHash } from "../../../core/value/hash.ts";
+import { requireComparable } from "./hidden-errors.ts";
 
 /** What an expression of compiled code yields: a value, or something that becomes one only where it must. */
 export type Outcome = Value | LazySet | LazyFunction;
@@ -137,6 +138,7 @@ export function failSize(set: string, size: number, site: Site): never {
 }
 
 function sortDistinctStrict(list: Value[]): void {
+  requireComparable(list);
   const order = strictCompare;
   list.sort(order);
   sortDistinct(list);

@@ -87,6 +87,8 @@ export class Machine {
   between = 0;
   /** Calls of TLCSet and of the operators that write files. */
   writes = 0;
+  /** The iterations of this evaluation, in code for NOTE(hidden-errors). */
+  iterations = 0;
   /** The states before the compositions that are under way, innermost last. */
   readonly #befores: Value[][] = [];
   #inSubscript = false;
@@ -269,6 +271,7 @@ export class Machine {
     if (!isFunction(f))
       throw new Failure(site, (span) => evaluationDiagnostic("E529", { operator: "EXCEPT", value: show(f) }, span));
     this.reads?.discard();
+    if (this.interchange?.findsHiddenErrors === true) this.refuse("the EXCEPT", site); // the warning may be spurious
     if (this.#warned.has(site)) return;
     this.#warned.add(site);
     this.#surroundings.warn(exceptWarning(f, path, this.spans[site]));

@@ -4,6 +4,8 @@ import { anyUnlisted, listed } from "../../../core/value/unlisted.ts";
 import type { SetValue, Value } from "../../../core/value/value.ts";
 import { failKind, type Site } from "./failure.ts";
 import type { LazySet } from "./lazy.ts";
+import { everyOrder, mayMismatchElement } from "../../../core/value/every-order.ts";
+import { rejectInEveryOrder, requireComparable } from "./hidden-errors.ts";
 
 /** `value \in set`, with TLC's error where the comparison with an element is refused. */
 export function memberOf(value: Value, set: SetValue | LazySet, site: Site): boolean {
@@ -11,11 +13,20 @@ export function memberOf(value: Value, set: SetValue | LazySet, site: Site): boo
   return set.hasCached(anyUnlisted ? listed(value) : value, site);
 }
 
+/** Whether all values are in the set; see NOTE(hidden-errors). */
+export function areMembers(values: readonly Value[], set: SetValue | LazySet, site: Site): boolean {
+  let areAll = true;
+  for (let i = 0; i < values.length && (areAll || everyOrder.isOn); i++)
+    areAll = memberOf(values[i], set, site) && areAll;
+  return areAll;
+}
+
 /** Membership in a listed set. */
 export function memberOfListed(value: Value, set: SetValue, site: Site): boolean {
   const { elements } = set;
   const { length } = elements;
   if (length === 0) return false;
+  if (everyOrder.isOn && mayMismatchElement(value, set)) rejectInEveryOrder("a comparison of mixed kinds");
   if (typeof value !== "object" || value.kind === "model") {
     if (length <= 8) {
       for (let i = 0; i < length; i++) if (elements[i] === value) return true;
@@ -158,6 +169,7 @@ function remove(list: readonly Value[], value: Value, site: Site): readonly Valu
 /** Refuses two lists whose elements are plainly of different kinds; only the first ones are looked at. */
 export function checkKinds(left: readonly Value[], right: readonly Value[], site: Site): void {
   if (left.length === 0 || right.length === 0) return;
+  requireComparable(left, right);
   const [a, b] = [left[0], right[0]];
   if (typeof a === typeof b && typeof a !== "object") return;
   try {

@@ -6,7 +6,7 @@ import type { Site } from "./failure.ts";
 import { set } from "./force.ts";
 import { LazySet, type Outcome } from "./lazy.ts";
 import type { AnySet } from "./lazy-sets.ts";
-import { memberOf } from "./members.ts";
+import { areMembers, memberOf } from "./members.ts";
 
 /** The functions into `range` whose domain is in `domains`. It counts as infinite, so it only tests membership. */
 class PartialFunctionSet extends LazySet {
@@ -27,7 +27,7 @@ class PartialFunctionSet extends LazySet {
   has(value: Value, site: Site): boolean {
     if (typeof value !== "object" || !isFunction(value)) return false;
     const hasDomain = memberOf(setOfSorted(domainList(value)), this.#domains, site);
-    return hasDomain && rangeList(value).every((element) => memberOf(element, this.#range, site));
+    return hasDomain && areMembers(rangeList(value), this.#range, site);
   }
 
   protected walk(): Iterable<Value> {

@@ -19,16 +19,18 @@ import {
   SequenceSet,
   UnionSet,
 } from "./lazy-sets.ts";
-import { checkKinds, memberOf, memberOfListed, mergeLists, selectLists } from "./members.ts";
+import { areMembers, checkKinds, memberOf, memberOfListed, mergeLists, selectLists } from "./members.ts";
 import { cachedOperation, keep, kept, slotOf } from "./operation-cache.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import { integer } from "./scalars.ts";
+import { requireComparable } from "./hidden-errors.ts";
 
 /** The set of these values, in any order and with repetitions; the array now belongs to it. Refuses to mix kinds, as
  *  TLC does. */
 export function makeSetOf(list: Value[], site: Site): SetValue {
   if (list.length > maxSetSize) failSize("built here", list.length, site);
   if (list.length === 0) return emptySet;
+  requireComparable(list);
   if (list.length > 2) return sortedSet(list, site);
   const left = list[0];
   const right = list[list.length - 1]; // {x} is {x, x}
@@ -106,14 +108,14 @@ export function subset(left: Outcome, right: Outcome, site: Site): boolean {
   const small = finiteSet(left, "\\subseteq", site);
   if (small.elements.length === 0) return true;
   const large = set(right, "\\subseteq", site);
-  for (const element of small.elements) if (!memberOf(element, large, site)) return false;
-  return true;
+  return areMembers(small.elements, large, site);
 }
 
 export function union(a: Outcome, b: Outcome, site: Site): Outcome {
   const left = set(a, "\\union", site);
   const right = set(b, "\\union", site);
   if (left.kind === "set" && right.kind === "set") {
+    requireComparable(left.elements, right.elements);
     const slot = slotOf(cachedOperation.union, left, right);
     const known = kept(slot, cachedOperation.union, left, right);
     if (known !== undefined) return known;
@@ -154,6 +156,7 @@ function selected(
   right: SetValue,
   site: Site,
 ): Value {
+  requireComparable(left.elements, right.elements);
   const slot = slotOf(operation, left, right);
   const known = kept(slot, operation, left, right);
   if (known !== undefined) return known;

@@ -9,6 +9,7 @@ import { Failure, type Site } from "./failure.ts";
 import type { LazyFunction } from "./lazy-function.ts";
 import type { LazySet } from "./lazy.ts";
 import { strictEqual } from "../../../core/value/strict.ts";
+import { rejectInEveryOrder } from "./hidden-errors.ts";
 
 /** An infinite set as a part of a value. */
 export class UnlistedSet extends Unlisted implements SetValue {
@@ -19,6 +20,7 @@ export class UnlistedSet extends Unlisted implements SetValue {
     super();
     this.lazy = lazy;
     this.#site = site;
+    rejectInEveryOrder("an infinite set in a value");
     noteUnlisted(lazy.comparable);
   }
   get elements(): readonly Value[] {
@@ -50,6 +52,7 @@ export class UnlistedFunction extends Unlisted implements FunctionValue {
     super();
     this.lazy = lazy;
     this.#site = site;
+    rejectInEveryOrder("a lazy function in a value");
     noteUnlisted(false);
   }
   get keys(): readonly Value[] {
