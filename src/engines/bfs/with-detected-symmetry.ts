@@ -11,8 +11,8 @@ import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
 
 /** A search restarts with symmetry once it has spent this many work seconds, or is forecast to need as many more. */
 const minSeconds = 1;
-/** A smaller group saves less than its fingerprints and further evaluations cost. */
-const minGroupSize = 4;
+/** A reduced state costs 2 to 4 times as much, mostly for its fingerprint, so a smaller group gains too little. */
+const minGroupSize = 6;
 /** The reduced search may take this many times the work of the first one, plus `minSeconds`, to reach its depth. */
 const maxSlowdown = 2;
 /** Subgroups are tried until the failed searches have taken this many work seconds. */
