@@ -75,7 +75,7 @@ test.each([
   ["holds under 2", "TRUE", "D == x = 5", "_POSSIBLE D"],
   ["assumption under 2", "TRUE", "D == x = 6", "_POSSIBLE D"],
   ["assert", r`TRUE = \E p \in P : Assert(f[p] = 1, "no")`, "", ""],
-  ["evaluation-error", "TRUE", r`D == \A p \in P : x = 4 => ~One(p)`, "CONSTRAINT D"],
+  ["evaluation-error", "TRUE", r`D == \A p \in P : x = 5 => ~One(p)`, "CONSTRAINT D"],
   // only the further evaluations fail, warn or take long
   ["holds", r`ENABLED (x' = 0 \/ One(Other))`, "", ""],
   ["holds", r`ENABLED (x' = 0 \/ f' = [f EXCEPT ![x] = 1])`, "", ""],

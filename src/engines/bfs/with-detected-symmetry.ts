@@ -3,8 +3,6 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { Asymmetry } from "../../eval/explicit/index.ts";
 import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
-import { allVerdicts } from "../../eval/verdict/result.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import { detectedOrbits, groupSize, type Orbits } from "../../transforms/symmetry/detected-orbits.ts";
 import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
@@ -46,8 +44,8 @@ export async function withDetectedSymmetry(
   for (const orbits of candidates()) {
     options.disk?.clear();
     const reduced = await searchUntil(isSlow, reporter, (own) => search(own, orbits));
-    if (reduced !== null && allVerdicts(reduced).every(isReliable)) return reduced;
-    if (reduced !== null || spent() > retrySeconds) break;
+    if (reduced !== null) return reduced;
+    if (spent() > retrySeconds) break;
   }
   options.disk?.clear();
   return search(reporter);
@@ -86,12 +84,4 @@ async function searchUntil(
     if (error instanceof Restart || error instanceof Asymmetry) return null;
     throw error;
   }
-}
-
-/** False if a verdict of the reduced search may come from an evaluation error; see NOTE(hidden-errors). */
-function isReliable(verdict: Verdict): boolean {
-  if (verdict.kind === "unknown")
-    return verdict.reason !== "incomplete" || verdict.cause === "bound" || verdict.cause === "disk";
-  if (verdict.kind === "assumption") return verdict.diagnostic.code === "E538"; // _POSSIBLE has no witness
-  return verdict.kind === "holds" || verdict.kind === "violated" || verdict.kind === "deadlock";
 }

@@ -360,6 +360,10 @@ class CompiledEvaluator implements Evaluator {
   /** What to throw for what compiled code threw. It is run once more, in a form that keeps track of the operators on
    *  the way. */
   #explain(error: unknown, expr: Expr, rerun: () => void): unknown {
+    if (this.#base.findsHiddenErrors)
+      return error instanceof Failure || isStackOverflow(error)
+        ? new Asymmetry("an evaluation error", expr.span)
+        : error;
     if (isStackOverflow(error))
       // this text has no parameters
       return new EvaluationError(evaluationDiagnostic("E518", undefined as never, expr.span));

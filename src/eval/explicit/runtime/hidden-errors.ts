@@ -4,7 +4,7 @@
 // - comparisons follow NOTE(every-order);
 // - CHOOSE and folds follow NOTE(orders);
 // - a \A that assigns variables, and an infinite set or lazy function inside a value, are rejected.
-// The converse does not hold, so such an evaluator's errors must not be reported.
+// The converse does not hold, so such an evaluator throws `Asymmetry` in place of every error.
 import { noSpan } from "../../../base/span.ts";
 import { everyOrder, mayMismatchAmong } from "../../../core/value/every-order.ts";
 import type { SetValue, Value } from "../../../core/value/value.ts";
