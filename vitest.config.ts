@@ -22,7 +22,7 @@ const integration = [
   "test/proof/inference/mutants.test.ts",
   "test/proof/prove-{sizes,by-progress,by-lemmas,instances}.test.ts",
   "test/solver/{sat/families,term/project}.test.ts",
-  "test/soundness/{outside-witness,overlooked-models,unreachable-states}.test.ts",
+  "test/soundness/{detected-symmetry,outside-witness,overlooked-models,unreachable-states}.test.ts",
 ];
 
 /** Vitest starts the largest files first. These are small but slow, and would run alone at the end. */

@@ -127,6 +127,9 @@ function completionOf({ verdict }: Checked, attempts: readonly Attempt[], worker
   const forecast = attempts.find((a) => coversStates(a) && a.answer?.details.search?.whole !== true)?.forecast;
   const spent = attempts.find(coversStates)?.spent ?? 0;
   if (forecast != null && forecast.trend !== "growing" && forecast.seconds <= tuning.check.maxAdvisedSeconds) {
+    // the forecast does not apply to `explore`, which detects no symmetry
+    if (attempts.some(({ progress }) => progress?.states?.detectedPermutations !== undefined))
+      return { command: "check" };
     const seconds = (forecast.seconds + spent) / Math.min(workers, forecast.threads);
     return { command: "explore", forecast: { states: forecast.states, seconds } };
   }
