@@ -3,6 +3,7 @@
  *  marks an entry that calls the library, whose worker files must be in the same folder. */
 export const benchmarks = {
   targets: { about: "time and memory on the bundled specs (the default)", files: ["main.ts"] },
+  manual: { about: "the figures of docs/benchmarks.md that fit into an hour, or into --minutes" },
   industry: { about: "depth of the bounded search on industrial models" },
   speed: { about: "time beside an earlier release, Apalache and TLC" },
   deep: { about: "guided search and chained layers for deep bugs" },

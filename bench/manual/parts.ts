@@ -1,0 +1,83 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { readModels } from "../deep/models.ts";
+import { models as integerModels } from "../integers/models.ts";
+import { groups } from "../invariants/rows.ts";
+import { protocols } from "../quint/cases.ts";
+import { suites } from "../speed/suites.ts";
+
+/** One run of another benchmark. */
+export interface Part {
+  readonly name: string;
+  /** Estimated wall time on two cores, without Apalache. */
+  readonly minutes: number;
+  /** Arguments of `run.js`, separated by spaces. `$DIR` stands for the checkouts, `$APALACHE` for Apalache's launcher,
+   *  and `$TLC_CLASSPATH`, `$TLC_SERIAL` and `$TLC_PARALLEL` for TLC: its class path, and a script for each collector. */
+  readonly line: string;
+  /** The folders or files that it reads below `$DIR`. */
+  readonly folders: readonly string[];
+  /** Further arguments and time if Apalache is available. */
+  readonly apalache?: { readonly line: string; readonly minutes: number };
+}
+
+const part = (name: string, minutes: number, line: string, folders: readonly string[] = []): Part => ({
+  name,
+  minutes,
+  line,
+  folders,
+});
+const inCheckout = (name: string, minutes: number, line: string, folder: string): Part =>
+  part(name, minutes, `${line} $DIR/${folder}`, [folder]);
+const withApalache = (own: Part, minutes: number, options: string): Part => ({
+  ...own,
+  apalache: { line: `${options} $APALACHE`, minutes },
+});
+
+/** Returns the parts of docs/benchmarks.md by priority. The first five give the README's table. */
+export function partsOf(root: string): readonly Part[] {
+  const speed = (name: string, minutes: number, line: string): Part => {
+    const folders = suites[line.split(" ")[0]].pairs(root).map(({ folder }) => folder);
+    return part(name, minutes, `speed ${line} --checkouts $DIR`, folders);
+  };
+  const deep = (name: string, minutes: number, set: string, searches: string): Part => {
+    const models = readModels(join(root, "bench/deep/models.tsv")).filter((model) => model.set === set);
+    const folders = models.map(({ folder }) => folder);
+    return part(name, minutes, `deep --checkouts $DIR --only ^${set}$ ${searches}`, folders);
+  };
+  const reach = (name: string, minutes: number, set: string): Part => {
+    const lines = readFileSync(join(root, "bench/survey/models.tsv"), "utf8").split("\n");
+    const rows = lines.slice(1).filter((line) => line !== "");
+    // `reach` verifies the revisions of both sets
+    const folders = rows.map((row) => row.split("\t")[0].replace("/", "+"));
+    return part(name, minutes, `reach --checkouts $DIR --tlc $TLC_SERIAL --part ${set}`, folders);
+  };
+  const integers = integerModels.flatMap(({ folder }) => folder ?? []);
+  const invariants = Object.values(groups).flatMap((rows) => rows.map(({ folder }) => folder));
+  const quint = "informalsystems+quint";
+  const quintSpecs = protocols.map(({ args }) => join(quint, args[0]));
+  return [
+    // TLC is too fast or too slow for these three models to count
+    speed("tlc", 10, "tlc --peer $TLC_PARALLEL --only ^(?!.*(Slush|MCBoulanger))"),
+    withApalache(speed("apalache", 5, "apalache"), 15, "--peer"),
+    withApalache(speed("users", 4, "users"), 3, "--peer-below 40 --peer"),
+    deep("deep", 17, "development", "--tlc $TLC_SERIAL guided check tlc"),
+    inCheckout("endive", 3, "protocols --checkout", "will62794+endive"),
+    speed("industry", 3, "bounded"),
+    inCheckout("examples", 12, "prove --examples", "tlaplus+Examples"),
+    reach("reach-held-out", 5, "reserved"),
+    withApalache(part("quint", 1, `quint speed $DIR/${quint} --limit 40`, quintSpecs), 3, "--apalache"),
+    speed("industry-held-out", 1, "held-out"),
+    speed("industry-explicit", 1, "explicit"),
+    speed("industry-messages", 1, "messages"),
+    inCheckout("3sf", 2, "generate --checkout", "freespek+ssf-mc"),
+    speed("hard", 4, "hard"),
+    withApalache(part("integers", 5, "integers --checkouts $DIR --limit 150", integers), 6, "--apalache"),
+    inCheckout("recomp", 6, "protocols --checkout", "cmu-soda+recomp-verify"),
+    part("integer-proofs", 6, "integer-proofs --only induct|prove|broken --timeout 40"),
+    part("invariants", 8, "invariants --checkouts $DIR", invariants),
+    part("logs", 5, "logs --checkouts $DIR --tlc $TLC_CLASSPATH", ["specula-org+specula-case-studies"]),
+    deep("deep-held-out", 11, "held-out", "guided check"),
+    reach("reach", 12, "development"),
+    part("disk", 12, "disk --only spill-membership|large-shift"),
+  ];
+}
