@@ -27,7 +27,7 @@ const integration = [
 
 /** Vitest starts the largest files first. These are small but slow, and would run alone at the end. */
 const slow =
-  /\/(?:outside-witness|guide|specs\/(?:induct|expect|prove)|integers\/command|own-limits|fuzz\/(?:rows|tuning)|released\/interface)\.test\.ts$/;
+  /\/(?:outside-witness|guide|bfs\/our-specs|specs\/(?:induct|expect|prove)|integers\/command|own-limits|fuzz\/(?:rows|tuning)|released\/interface)\.test\.ts$/;
 
 class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

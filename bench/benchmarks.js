@@ -6,6 +6,7 @@ export const benchmarks = {
   manual: { about: "the figures of docs/benchmarks.md that fit into an hour, or into --minutes" },
   industry: { about: "depth of the bounded search on industrial models" },
   speed: { about: "time beside an earlier release, Apalache and TLC" },
+  large: { about: "plain check on large finite models, with decision diagrams and detected symmetry" },
   deep: { about: "guided search and chained layers for deep bugs" },
   integers: { about: "bounded search over wide integers, beside Apalache" },
   quint: { about: "verdicts on Quint's examples and on public projects, and wall time beside Apalache" },

@@ -1,9 +1,9 @@
 /**
  * The engines that `check` runs in parallel: bounded model checking, explicit breadth-first search, random walks, the
- * search for an inductive invariant, and the bounded search in chained layers. "explore", "walks" and "proof" have a
- * command of their own: `explore`, `simulate` and `prove`.
+ * search for an inductive invariant, the bounded search in chained layers, and decision diagrams. "explore", "walks"
+ * and "proof" have a command of their own: `explore`, `simulate` and `prove`.
  */
-export const engineNames = ["bounded", "explore", "walks", "proof", "chained"] as const;
+export const engineNames = ["bounded", "explore", "walks", "proof", "chained", "diagrams"] as const;
 
 export type EngineName = (typeof engineNames)[number];
 

@@ -10,6 +10,7 @@ import type { Forecast, StepProgress } from "../eval/verdict/report.ts";
 import type { Counterexample } from "../eval/verdict/verdict.ts";
 import type { Result } from "../eval/verdict/result.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
+import { tuning } from "../runtime/index.ts";
 import type { Failure, StrategyEvent } from "./strategy.ts";
 import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";
 import { coversBehaviours, strategies } from "./strategies.ts";
@@ -162,6 +163,12 @@ const isViolated = ({ answer }: Attempt<string>): boolean =>
 /** Whether the strategy is a guided search whose coverage still grows. */
 export const isGrowing = ({ isRunning, progress }: Attempt): boolean =>
   isRunning && progress?.coverage?.guided?.isGrowing === true;
+
+/** Whether the strategy is building a decision diagram that is far smaller than its set of states. */
+export function isCompact({ isRunning, progress }: Attempt): boolean {
+  const diagram = isRunning ? progress?.diagram : undefined;
+  return diagram !== undefined && diagram.states >= tuning.diagrams.minStatesPerNode * diagram.nodes;
+}
 
 /** Returns the depth up to which some strategy has checked all behaviours, or -1. */
 export const depthOf = (attempts: readonly Attempt[]): number =>

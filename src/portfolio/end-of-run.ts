@@ -6,6 +6,7 @@ import {
   type Attempt,
   depthOf,
   isBounded,
+  isCompact,
   isGrowing,
   isInexact,
   isShortest,
@@ -117,9 +118,10 @@ export const findsMoreErrors = (attempt: Pick<Attempt, "engine">, { maxErrors }:
  * Returns the second up to which a strategy's progress extends an undecided run. `end` is the end of the plain budget.
  */
 function extensionFor(attempt: Attempt, end: number): number {
-  const { maxGuided, proof, uncertain } = tuning.check.extensions;
+  const { maxGuided, maxDiagrams, proof, uncertain } = tuning.check.extensions;
   if (!attempt.isRunning) return 0;
   if (isGrowing(attempt)) return maxGuided;
+  if (isCompact(attempt)) return maxDiagrams;
   if (isProver(attempt)) {
     const { progress, spent, refutedAt = 0 } = attempt;
     if (spent >= proof.work) return 0;

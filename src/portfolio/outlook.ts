@@ -1,7 +1,7 @@
 // Divides the processors among the strategies of `check`. Each has one weight, which its outlook scales. An outlook
 // follows from what the strategy reports: the forecast of a search, the growth of coverage, a counterexample.
 import { tuning } from "../runtime/index.ts";
-import { type Attempt, isBounded, lengthOf, violationsIn } from "./attempt.ts";
+import { type Attempt, isBounded, isCompact, lengthOf, violationsIn } from "./attempt.ts";
 import { type Goal, isMinimizing } from "./end-of-run.ts";
 import {
   coversBehaviours,
@@ -34,7 +34,9 @@ export function outlookOf(attempt: Attempt, { attempts, seconds }: Moment, goal:
     const outlook = outlookOfSearch(attempt, seconds);
     return isBoundNear && outlook !== "leading" ? "promising" : outlook;
   }
-  if (isAuxiliary(attempt)) return attempt.spent > tuning.check.auxiliary.work ? "poor" : "open";
+  const isLate = attempt.spent > tuning.check.auxiliary.work;
+  if (isCompact(attempt)) return isLate ? "promising" : "leading";
+  if (isAuxiliary(attempt)) return isLate ? "poor" : "open";
   if (!onlyFindsViolations(attempt) || violations.length > 0) return "open";
   // walks add little beside a search that will see every state
   const isSearchEnding = attempts.some(

@@ -17,8 +17,9 @@ import { boundOf, goalOf, optionsOf, threadsOf } from "./plan-check.ts";
 import { type Strength, strengthOf } from "./rank.ts";
 import { afterTurn, alsoRemote } from "./remote-executor.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
+import { refusalsOf } from "./run/judge.ts";
 import { workersFor } from "./run/workers.ts";
-import { checkStrategies, coversStates, isProver, strategies } from "./strategies.ts";
+import { checkStrategies, coversSets, coversStates, isProver, strategies } from "./strategies.ts";
 import type { Strategy, StrategyEvent } from "./strategy.ts";
 
 /** The model of `check`, with its problem and a copy for workers. */
@@ -37,8 +38,12 @@ export async function runCheck(
   const { memoryMegabytes = defaultMegabytes(), elsewhere, turn } = options;
   const workers = workersFor(options.workers, memoryMegabytes);
   const goal = goalOf(options);
+  const isSafety = (): boolean => refusalsOf(problem).names.length === 0;
   const requests = checkStrategies
-    .filter(({ name }) => names.includes(name))
+    .filter(
+      ({ name }) =>
+        names.includes(name) && (isSafety() || !coversSets({ engine: name }) || goal.hasListedEngines === true),
+    )
     .map((strategy) => requestOf(strategy, options, workers, memoryMegabytes));
   // `elsewhere` also runs each engine on a cluster, and `turn` delays the local start; either rules out the trial
   const tried = elsewhere === undefined && turn === undefined ? await tryExplicitSearch(subject, requests) : null;

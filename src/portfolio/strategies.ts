@@ -18,9 +18,10 @@ export interface Row {
    * - "behaviours": step by step, including lassos, regardless of VIEW, and without enumerating every choice.
    * - "states": step by step, except those that a VIEW or a hidden input merges.
    * - "everything": all reachable states at once, by a proof.
+   * - "sets": all reachable states at once, for safety only. Unless the user lists it, it skips other models.
    * - "samples": it only finds violations.
    */
-  readonly covers: "behaviours" | "states" | "everything" | "samples";
+  readonly covers: "behaviours" | "states" | "everything" | "sets" | "samples";
   readonly honours: readonly SpecialOption[];
   /** How its work divides into jobs. */
   readonly splitsBy: readonly ("invariant" | "action" | "seed")[];
@@ -33,7 +34,7 @@ export interface Row {
   /** It can be restarted with a bound below the length of a trace, to look for a shorter one. */
   readonly shortens?: true;
   /** It decides few models that the others do not. So it starts late even if there are threads for all, and keeps a
-   *  run going only if the user has listed it. Mutants, lemma tests and jobs do without it. */
+   *  run going only if the user has listed it or it is promising. Mutants, lemma tests and jobs do without it. */
   readonly isAuxiliary?: true;
   /** Loads its code and runs it. Only the bounded search stops at the user's `--length` by itself. For the others,
    *  `withinBound` takes two ways to run: first without a limit, and then limited to the bound. */
@@ -117,6 +118,23 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
       );
     },
   },
+  diagrams: {
+    covers: "sets",
+    honours: [],
+    splitsBy: [],
+    threads: 0,
+    heap: 1 / 4,
+    isAuxiliary: true,
+    run: async (model, options) => {
+      const { diagrams } = await import("./commands/diagrams.ts");
+      if (options.bound === undefined) return diagrams(model, { ...options, onFound: options.onBound });
+      return withinBound(
+        { ...options, looksBeyond: true },
+        (own) => diagrams(model, { ...own, minimize: own.minimize ?? "quick" }),
+        (own) => strategies.bounded.run(model, { ...own, length: own.bound }),
+      );
+    },
+  },
 };
 
 interface Named {
@@ -130,6 +148,9 @@ export const coversBehaviours = ({ engine }: Named): boolean => strategies[engin
 export const coversStates = ({ engine }: Named): boolean => strategies[engine].covers === "states";
 
 export const isProver = ({ engine }: Named): boolean => strategies[engine].covers === "everything";
+
+/** Whether it is the search with decision diagrams. */
+export const coversSets = ({ engine }: Named): boolean => strategies[engine].covers === "sets";
 
 export const onlyFindsViolations = ({ engine }: Named): boolean => strategies[engine].covers === "samples";
 

@@ -56,6 +56,10 @@ export const ticks = {
   /** One expression in the symbolic evaluator, and one operation on a symbolic value or a finite domain. */
   symbolicExpr: 150,
   symbolicValue: 25,
+  /** Decision diagrams: one node of an operation, one image that is added to it, and one new part of a relation. */
+  diagramEdge: 3,
+  diagramNode: 10,
+  diagramMove: 30,
   /** One link of a path condition in which a literal is looked up. */
   pathLink: 2,
   /** One expression in the first-order encoding. */
@@ -217,6 +221,17 @@ export const tuning = {
     maxCombinations: 1024,
     /** The cache of the orders of candidates, in permutations times lists: some megabytes. */
     cacheSize: 2 ** 21,
+    /** A symmetry that the model does not declare. */
+    detected: {
+      /** A search restarts under it once it has spent this much, or is forecast to need as much more. */
+      delay: 1,
+      /** A reduced state costs 2 to 4 times as much, mostly for its fingerprint, so a smaller group gains too little. */
+      minGroupSize: 6,
+      /** The reduced search may take this many times the work of the first one, plus `delay`, to reach its depth. */
+      maxSlowdown: 2,
+      /** Subgroups are tried until the failed searches have taken this long. */
+      retrySeconds: 2,
+    },
   },
   /** Memoization of expressions in the explicit evaluator. */
   memo: {
@@ -422,6 +437,38 @@ export const tuning = {
     expansion: 0.1,
   },
 
+  /** The search with decision diagrams. */
+  diagrams: {
+    /** Domains beyond these sizes are probably unbounded. Operations recurse once for each slot. */
+    maxLabels: 128,
+    maxSlots: 2000,
+    /** The initial states, and the successors of a sampled state, are enumerated. */
+    maxEnumerated: 100_000,
+    /** Walks that collect values are cheaper than a domain overflow, which encodes Next again. `length` is a mean. */
+    walks: { min: 0.05, max: 0.25, length: 100, starts: 100 },
+    /** A gate whose diagram takes more steps than this is deferred. */
+    maxGateSteps: 500,
+    /** The orders come from this many groupings, each shortened for a while. They start until translating them has
+     *  cost `translation`, and each round divides their number by `thinning`. */
+    orders: { groupings: 3, shortening: 0.05, translation: 0.25, thinning: 2.5 },
+    /** Each round starts without caches, but with wider domains. */
+    rounds: { first: 0.015, growth: 1.6 },
+    /** An unfinished diagram is searched for errors after this much work, and whenever the work has tripled. */
+    firstCheck: 2.5,
+    /** Encoding or translating Next once. */
+    maxEncoding: 2.5,
+    /** Unless it runs alone with a time limit, the search gives up at `maxWork`, or after `trial` if a node stands for
+     *  so few states that enumeration is as good. */
+    maxWork: 300,
+    trial: 4,
+    minStatesPerNode: 20,
+    /** The states that the explicit evaluator checks before a success: at least `min`, and more while `work` lasts. */
+    samples: { min: 20, max: 2000, work: 0.15 },
+    /** Its part of the memory budget. Offsets of nodes are 31-bit integers. */
+    memoryShare: { alone: 0.6, inPortfolio: 0.125 },
+    maxMegabytes: 4000,
+  },
+
   /** The search for actions that are never taken. */
   vacuity: {
     /** Queries for actions that are never taken only add warnings: they get this much, or this share of the search. */
@@ -570,7 +617,7 @@ export const tuning = {
       headStart: 0.2,
       length: 10,
       /** A lemma that survives a few steps is usually refuted by a long walk, or not at all. */
-      weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0, chained: 0 },
+      weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0, chained: 0, diagrams: 0 },
       /** A search is abandoned after this multiple of the work. The schedule gives it at most so much. */
       overrun: 1.5,
       /** The shares that these weights and the head start give. The sample of `lemmas.suggest` is worth the walks of
@@ -775,12 +822,13 @@ export const tuning = {
       walks: { delay: 0.05, weight: 1 },
       proof: { delay: 0.15, weight: 1.4 },
       chained: { delay: 2, weight: 0.25 },
+      diagrams: { delay: 1.5, weight: 0.6 },
     },
     /** The factor by which an outlook scales a weight. A leading search gets four fifths of the processors. */
     outlooks: { poor: 0.25, promising: 4, leading: 24 },
     /** The further delay of the strategies that the trial has shown to be unlikely winners. */
     yieldDelay: 0.6,
-    /** An auxiliary strategy finds most of its errors within `work`. It needs a worker of its own, which a smaller
+    /** An auxiliary strategy gives most of its answers within `work`. It needs a worker of its own, which a smaller
      *  memory budget cannot spare. */
     auxiliary: { work: 3, minMegabytes: 1500 },
     /** By then both searches have shown how their steps grow. */
@@ -811,6 +859,8 @@ export const tuning = {
     extensions: {
       /** Guided search, while its coverage grows. */
       maxGuided: 55,
+      /** Decision diagrams, while they are compact. */
+      maxDiagrams: 55,
       /**
        * The explicit search, by the trend of its levels. It gets `until` if it is forecast to need at most `maxLeft`.
        */
@@ -878,7 +928,7 @@ export const tuning = {
     concreteHeadStart: 0.2,
     /** The weights of the engines other than the one that decided the original. A mutant may have infinitely many
      *  states, or a deep bug. */
-    otherWeights: { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1, chained: 0 },
+    otherWeights: { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1, chained: 0, diagrams: 0 },
     /** Comparing a survivor's steps with the original's gets the effort of its check again, and at least this. */
     minComparison: 1,
     /** Partial reports in a run, in case it is killed. Each holds all traces so far. */

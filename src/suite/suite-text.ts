@@ -98,6 +98,7 @@ function hintsFor({ config, spec, engine, expected, found, status }: Tested): re
     explore: commandLine("explore", [spec], options),
     bounded: commandLine("check", [spec], [...options, ["engine", "bounded"]]),
     chained: commandLine("check", [spec], [...options, ["engine", "chained"]]),
+    diagrams: commandLine("check", [spec], [...options, ["engine", "diagrams"]]),
     walks: commandLine("simulate", [spec], options),
     proof: commandLine("prove", [spec], options),
   }[engine];

@@ -7,11 +7,8 @@ import { printValue, type Value } from "../../src/core/value/index.ts";
 import { createEvaluator, EvaluationError } from "../../src/eval/explicit/index.ts";
 import { Judge } from "../../src/eval/explicit/judge.ts";
 import { isCounterexample } from "../../src/eval/verdict/verdict.ts";
-import { memoryHost } from "../../src/frontend/model/memory-host.ts";
-import { readModel } from "../../src/frontend/model/read-model.ts";
 import { chained } from "../../src/portfolio/commands/chained.ts";
-import { messageSpecArbitrary } from "./message-spec-arbitrary.ts";
-import { edgeCases, specArbitrary } from "./spec-arbitrary.ts";
+import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";
 import { isLong } from "../long-checks.ts";
 
 const runs = isLong ? 1000 : 40;
@@ -60,35 +57,6 @@ function errorsWithin(problem: Problem, bound: number): ReadonlySet<string> {
   return errors;
 }
 
-/** Random bodies for an invariant, an action property, a constraint and an action constraint. */
-const checkDefinitions = fc.record({
-  Inv: fc.constantFrom(
-    "TRUE",
-    "x < 2",
-    "Len(q) < 2",
-    "s # P",
-    "f[q2] + x < 4",
-    "x = 1 => s = {}",
-    "Cardinality(s) <= x + 1",
-    "x = 0 \\/ h.n >= 0",
-  ),
-  Step: fc
-    .constantFrom("TRUE", "TRUE", "x' # x + 2", "s \\subseteq s'", "h # N => h'.o = h.o")
-    .map((action) => `[][${action}]_vars`),
-  Within: fc.constantFrom("TRUE", "x # 1", "s # P"),
-  Allowed: fc.constantFrom("TRUE", "x' >= x", "s' = s \\/ x' = x"),
-});
-
-const specsWithChecks = fc
-  .tuple(fc.oneof(specArbitrary(), specArbitrary(edgeCases)), checkDefinitions)
-  .map(([spec, definitions]) => {
-    const lines = Object.entries(definitions).map(([name, body]) => `${name} == ${body}\n`);
-    const config = "INVARIANT Inv PROPERTY Step CONSTRAINT Within ACTION_CONSTRAINT Allowed";
-    return { spec: spec.replace(/====$/, `${lines.join("")}====`), config };
-  });
-
-const messageSpecs = messageSpecArbitrary().map((spec) => ({ spec, config: "" }));
-
 test.each([
   ["", specsWithChecks, runs],
   [" of messages", messageSpecs, runs / 4],
@@ -97,9 +65,7 @@ test.each([
     specs,
     fc.record({ bound: fc.constantFrom(3, 4, 2, 1), deadlock: fc.boolean(), isMinimized: fc.boolean() }),
     async ({ spec, config }, { bound, deadlock, isMinimized }) => {
-      const common = `INIT Init NEXT Next CONSTRAINT Bound CHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}`;
-      const files = { "Spec.tla": spec, "Spec.cfg": `${common} ${config} CONSTANTS P = {p1, p2} N = N` };
-      const model = readModel({ spec: "Spec.tla" }, memoryHost(files));
+      const model = modelOf(spec, config, deadlock);
       const { verdict, problem } = await chained(model, { minimize: isMinimized ? "quick" : "none" }, bound);
       if (problem === null) throw new Error(`this model has errors:\n${spec}`);
       const errors = [...errorsWithin(problem, bound)];

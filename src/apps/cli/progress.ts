@@ -1,7 +1,7 @@
 import { paintFor } from "../../core/diagnostic/index.ts";
 import { epochMilliseconds, repeatEvery } from "../../runtime/clock.ts";
 import { forecastText } from "./forecast-text.ts";
-import { formatCount } from "../../base/format-count.ts";
+import { formatCount, formatLargeCount } from "../../base/format-count.ts";
 import type { Reporter, StateProgress, StepProgress } from "../../api/options.ts";
 
 /** A reporter that writes to a person; `end` leaves the terminal clean and must be called before anything else is
@@ -114,15 +114,21 @@ function statusLine(running: readonly StepProgress[], { now, startedAt, length }
   if (leader !== undefined) return named(leader, describe({ ...leader, seconds }, length));
   if (running.length === 1) return named(running[0], describe({ ...running[0], seconds }, length));
   const compact = new Intl.NumberFormat("en", { notation: "compact" }).format;
-  const brief = ({ states, phase, unit = "step", depth }: StepProgress): string =>
+  const brief = ({ states, phase, unit = "step", depth, diagram }: StepProgress): string =>
     states === undefined
-      ? `${unit} ${depth}`
+      ? diagram === undefined
+        ? `${unit} ${depth}`
+        : `${compact(diagram.nodes)} nodes`
       : `${compact(phase === undefined ? states.distinct : states.generated)} states`;
   return [...running.slice(0, 4).map((one) => named(one, brief(one))), `${seconds.toFixed(0)} s`].join(" · ");
 }
 
 function describe(progress: StepProgress, length: number | null): string {
   if (progress.states !== undefined) return describeStates(progress, progress.states);
+  if (progress.diagram !== undefined) {
+    const { states, nodes } = progress.diagram;
+    return `${formatLargeCount(states)} states · ${formatCount(nodes)} nodes · ${progress.seconds.toFixed(1)} s`;
+  }
   if (progress.unit === "mutant") return `${progress.phase} · ${progress.seconds.toFixed(1)} s`;
   if (progress.unit === "line") return `line ${progress.depth} · ${progress.seconds.toFixed(1)} s`;
   const { unit = "step", depth } = progress;

@@ -7,15 +7,6 @@ import { tuning, workwatch } from "../../runtime/index.ts";
 import { detectedOrbits, groupSize, type Orbits } from "../../transforms/symmetry/detected-orbits.ts";
 import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
 
-/** A search restarts with symmetry once it has spent this many work seconds, or is forecast to need as many more. */
-const minSeconds = 1;
-/** A reduced state costs 2 to 4 times as much, mostly for its fingerprint, so a smaller group gains too little. */
-const minGroupSize = 6;
-/** The reduced search may take this many times the work of the first one, plus `minSeconds`, to reach its depth. */
-const maxSlowdown = 2;
-/** Subgroups are tried until the failed searches have taken this many work seconds. */
-const retrySeconds = 2;
-
 /** Runs a search from the initial states, reduced by `orbits` if they are given. */
 type Search = (reporter: Reporter, orbits?: Orbits) => Promise<ExploreResult>;
 
@@ -26,6 +17,7 @@ export async function withDetectedSymmetry(
   reporter: Reporter,
   search: Search,
 ): Promise<ExploreResult> {
+  const { delay, minGroupSize, maxSlowdown, retrySeconds } = tuning.symmetry.detected;
   const isEager = options.detectsSymmetry === "eager";
   let groups: readonly Orbits[] | undefined;
   const candidates = (): readonly Orbits[] =>
@@ -33,13 +25,13 @@ export async function withDetectedSymmetry(
   const first = { depth: -1, seconds: 0 };
   const isLong = ({ depth, forecast }: StepProgress, seconds: number): boolean => {
     Object.assign(first, { depth, seconds });
-    const isDue = seconds > tuning.check.trial && (forecast?.seconds ?? seconds) > minSeconds;
+    const isDue = seconds > tuning.check.trial && (forecast?.seconds ?? seconds) > delay;
     return (isEager || (isDue && depth + 1 !== options.depth)) && candidates().length > 0;
   };
   const whole = await searchUntil(isLong, reporter, search);
   if (whole !== null) return whole;
   const isSlow = ({ depth }: StepProgress, seconds: number): boolean =>
-    depth <= first.depth && seconds > maxSlowdown * first.seconds + minSeconds;
+    depth <= first.depth && seconds > maxSlowdown * first.seconds + delay;
   const spent = workwatch();
   for (const orbits of candidates()) {
     options.disk?.clear();

@@ -72,6 +72,8 @@ export interface StepProgress {
   readonly states?: StateProgress;
   /** Of an explicit search, at points that do not depend on timing. Null: it has none now. */
   readonly forecast?: Forecast | null;
+  /** The size of the decision diagram so far. */
+  readonly diagram?: { readonly states: number; readonly nodes: number };
   /** Of walks: how much they have seen. */
   readonly coverage?: Coverage;
   /** True when the step is finished: no violation up to and including `depth`. */

@@ -110,7 +110,7 @@ function roundAll(stats: Readonly<Record<string, number>>): Readonly<Record<stri
   return Object.fromEntries(Object.entries(stats).map(([name, value]) => [name, round(value)]));
 }
 
-const round = (value: number): number => Math.round(value * 1000) / 1000;
+const round = (value: number): number => (Number.isInteger(value) ? value : Math.round(value * 1000) / 1000);
 
 /** Returns the peak memory of the whole process, if the platform reports it. */
 function memory(): { readonly peakMegabytes?: number } {

@@ -30,7 +30,7 @@ import { kInduction } from "../../engines/k-induction/k-induction.ts";
 import { hasOperators } from "../../transforms/text/vocabulary.ts";
 import { defaultTurns, type ProveOptions, type ProofResult } from "../prove-options.ts";
 import { contentOf, inductionCertificate, nameableInvariants, type SharedContent } from "./proof-certificate.ts";
-import { proofMachine } from "./proof-machine.ts";
+import { proofMachine } from "../../transforms/finite-domains/proof-machine.ts";
 import { provedNames } from "../../certificate/invariant/proved-names.ts";
 import { shapesNearby } from "./shapes-nearby.ts";
 import { settledAtFirst } from "../settled-at-first.ts";
@@ -120,7 +120,7 @@ class Proof {
     this.#reporter = reporter;
     this.#clocks = clocks;
     this.#spoken = { program: this.#problem.program, definitions: [] };
-    this.#machine = proofMachine(this.#problem.program, options, unfoldings);
+    this.#machine = proofMachine(this.#problem.program, { unfoldings }, options.profiler);
   }
 
   /** Whether operators are nested too deep in some state that was looked at. */

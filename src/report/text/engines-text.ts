@@ -3,7 +3,7 @@ import type { Checked, EngineSummary } from "../../answer/answer.ts";
 import type { EngineName } from "../../answer/engine-names.ts";
 import { steps } from "../../answer/headline.ts";
 import type { Style } from "./style.ts";
-import { formatCount } from "../../base/format-count.ts";
+import { formatCount, formatLargeCount } from "../../base/format-count.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { coverageText } from "./walks-text.ts";
 
@@ -11,7 +11,7 @@ import { coverageText } from "./walks-text.ts";
 interface Wording {
   readonly name: string;
   /** Says how far it got, given the details of the whole run. */
-  readonly result: (summary: EngineSummary, details: Checked["details"]) => string;
+  readonly result: (summary: EngineSummary, details: Checked["details"], stats: Checked["stats"]) => string;
   /** Whether it gets no line, unless it has failed. */
   readonly isOmitted?: (summary: EngineSummary, all: readonly EngineSummary[]) => boolean;
 }
@@ -58,6 +58,15 @@ const wordings: Readonly<Record<EngineName, Wording>> = {
   },
   // they start late, and say nothing about the model unless they have found an error
   chained: { name: "chained layers", result: () => "no error found", isOmitted: () => true },
+  diagrams: {
+    name: "decision diagrams",
+    result: ({ verdict }, _, { diagramStates }) =>
+      verdict === null
+        ? "not finished"
+        : `all ${diagramStates === undefined ? "" : `${formatLargeCount(diagramStates)} `}reachable states`,
+    isOmitted: ({ verdict }) =>
+      !isComplete(verdict) && (verdict?.kind !== "unknown" || verdict.otherwise !== "no error"),
+  },
 };
 
 const upTo = (depth: number): string => (depth < 0 ? "no depth completed" : `no error up to ${steps(depth)}`);
@@ -68,7 +77,7 @@ const failureTexts = { memory: "out of memory", nesting: "the spec is nested too
  *  engine that gave it. For a counterexample, the text only says whether a shorter one may exist. */
 export function enginesText(
   all: readonly EngineSummary[],
-  { verdict, others, details }: Checked,
+  { verdict, others, details, stats }: Checked,
   { color, brief = false }: Style & { readonly brief?: boolean },
 ): string {
   const { isShortest } = details;
@@ -88,7 +97,7 @@ export function enginesText(
   const lineOf = (summary: EngineSummary): string => {
     const { name, result } = wordings[summary.engine];
     const failure = summary.failure === null ? "" : `; ${failureTexts[summary.failure]}`;
-    return `${faint(`  ${name.padEnd(width)}  ${result(summary, details)}${failure}`)}\n`;
+    return `${faint(`  ${name.padEnd(width)}  ${result(summary, details, stats)}${failure}`)}\n`;
   };
   return engines.map(lineOf).join("");
 }

@@ -1,4 +1,5 @@
 // Chooses the text of each kind of answer, and assembles it from the other files of this folder.
+import { formatLargeCount, plural } from "../../base/format-count.ts";
 import { absurd } from "../../base/invariant.ts";
 import { countErrors, paintFor } from "../../core/diagnostic/index.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
@@ -149,6 +150,9 @@ function searchSummary(answer: Checked, options: TextOptions): string {
     return `\n${stateReport(search, reportOptions).join("\n")}\n`;
   }
   if (walks !== undefined) return `\n${walksText(walks, coverage, isCounterexample(verdict))}\n`;
+  const { diagramStates, diagramNodes } = answer.stats;
+  if (diagramStates !== undefined)
+    return `Reachable states: ${formatLargeCount(diagramStates)}, in a decision diagram of ${plural(diagramNodes, "node")}.\n`;
   const proof = [verdict, ...others].find((v) => v.kind === "proved");
   return proof === undefined ? learnedText(learned, answer) : proofText(proof, liveness, options);
 }

@@ -91,11 +91,35 @@ export function nextStep(machine: Machine, next: Expr, state: StateSym, chosen: 
   return whileEncoding(machine, next, () => makeStep(machine, next, state, chosen));
 }
 
+/** One branch through Next: when it is taken, and its successor. */
+export interface Branch extends Pick<Step, "state" | "labels"> {
+  readonly guard: Term;
+}
+
+/** Like `nextStep`, but the branches are not merged. All terms range over free inputs; `fails` says when Next cannot be
+ *  evaluated. Throws `Unsupported` if the inputs need side conditions. */
+export function nextBranches(
+  machine: Machine,
+  next: Expr,
+  state: StateSym,
+): { readonly branches: readonly Branch[]; readonly fails: Term } {
+  const { cx, inputs, found } = waysThrough(machine, next, state, undefined);
+  if (inputs.cut || inputs.constraints.length > 0)
+    throw new Unsupported("a step chooses from an infinite or very large set", next.span);
+  const branches = found.filter(isComplete).map((outcome) => {
+    const { path, values, labels } = listedOutcome(cx, outcome, next.span);
+    return { guard: path.term, state: values, labels };
+  });
+  const incomplete = found.filter((outcome) => !isComplete(outcome)).map(({ path }) => path.term);
+  return { branches, fails: machine.m.terms.any([...cx.failures.map(({ guard }) => guard), ...incomplete]) };
+}
+
+const isComplete = (o: Outcome): boolean => o.values.every((v) => v !== null);
+
 function makeStep(machine: Machine, e: Expr, state: StateSym | null, before: Chosen): Step {
   const { program } = machine;
   const ways = waysThrough(machine, e, state, before);
   const { cx, inputs, found } = ways;
-  const isComplete = (o: Outcome): boolean => o.values.every((v) => v !== null);
   const complete = found.filter(isComplete).flatMap((o) => {
     const listed = (): readonly Outcome[] => [listedOutcome(cx, o, e.span)];
     return program.skipsUndefined === true ? withoutFailing(cx, listed) : listed();

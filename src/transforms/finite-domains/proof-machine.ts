@@ -1,15 +1,15 @@
 import type { Program } from "../../core/ir/ir.ts";
-import type { Machine } from "../../eval/symbolic/index.ts";
+import type { Limits, Machine } from "../../eval/symbolic/index.ts";
 import { Feasibility } from "../../eval/unrolling/feasibility.ts";
 import { createMachine } from "../../eval/unrolling/create-machine.ts";
-import type { ProveOptions } from "../prove-options.ts";
+import type { Profiler } from "../../core/profile/index.ts";
 
 /** Returns the symbolic evaluator for a proof over finite domains. It always encodes integers as bits, which IC3 needs.
  *
  *  It prunes the values that are infeasible under the facts passed to `Machine.suppose`, so its results are valid only
- *  together with those facts. `unfoldings` limits the depth of recursion. */
-export function proofMachine(program: Program, options: Pick<ProveOptions, "profiler">, unfoldings: number): Machine {
-  const machine = createMachine(program, "bits", { unfoldings }, options.profiler ?? null);
+ *  together with those facts. */
+export function proofMachine(program: Program, limits: Partial<Limits>, profiler?: Profiler): Machine {
+  const machine = createMachine(program, "bits", limits, profiler);
   const feasibility = new Feasibility(machine.m.terms);
   machine.feasible = (conditions) => feasibility.feasible(conditions);
   machine.suppose = (facts) => {

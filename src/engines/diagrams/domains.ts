@@ -1,0 +1,146 @@
+// Splits states into slots, the variables of the diagrams, and collects the values of each from concrete states.
+import { domainList, isFunction, makeFunction, makeSet, rangeList, type Value } from "../../core/value/index.ts";
+import type { Variable } from "../../core/ir/ir.ts";
+import { StateMap } from "../../core/value/state-map.ts";
+import { Unsupported } from "../../eval/symbolic/index.ts";
+import { spend, ticks, tuning } from "../../runtime/index.ts";
+import type { State } from "../../search/expander.ts";
+
+export const absent = Symbol("absent");
+export const aSet = Symbol("set");
+export const aFunction = Symbol("function");
+
+/** The content of a slot: a scalar, or one of the three symbols. The slot of a set's element holds TRUE. */
+export type Label = Value | symbol;
+
+/** A variable, the value of a function at one key, or one possible element of a set. */
+export interface Slot {
+  readonly id: number;
+  readonly variable: Variable;
+  /** The keys from the variable down to the slot. An element is its own key. */
+  readonly path: readonly Value[];
+  /** New labels are appended, and a slot that earlier states lack starts with `absent`. So label 0 is right for every
+   *  state of a diagram that has no level for the slot. */
+  readonly labels: Label[];
+  /** By `aSet` and `aFunction`. */
+  readonly composites: Map<symbol, Composite>;
+}
+
+export interface Composite {
+  readonly members: Slot[];
+  readonly byKey: StateMap<Slot>;
+  /** The members of every such set or function, like the fields of a record. */
+  sure: ReadonlySet<Slot>;
+  /** Whether every such function is a sequence. Its members are then in order. */
+  isSequence: boolean;
+}
+
+export const keyOf = ({ path }: Slot): Value => path[path.length - 1];
+
+/** Returns the label of a value, and the keys and values of its members. */
+export function split(value: Value): { label: Label; keys: readonly Value[]; values: readonly Value[] } {
+  if (isFunction(value)) return { label: aFunction, keys: domainList(value), values: rangeList(value) };
+  if (typeof value !== "object" || value.kind !== "set") return { label: value, keys: [], values: [] };
+  return { label: aSet, keys: value.elements, values: value.elements.map(() => true) };
+}
+
+/** The smallest domains that cover the added states. A vector holds the index of a label for each slot, by its id. */
+export class Domains {
+  readonly slots: Slot[] = [];
+  readonly roots: readonly Slot[];
+  /** Increases whenever the domains grow. */
+  version = 0;
+  #hasStates = false;
+  /** The value that was last added to each slot: successive states share most of theirs. */
+  readonly #latest: Value[] = [];
+
+  constructor(variables: readonly Variable[]) {
+    this.roots = variables.map((variable) => this.#newSlot(variable, []));
+  }
+
+  /** The slots that need a level. */
+  get varying(): readonly Slot[] {
+    return this.slots.filter(({ labels }) => labels.length > 1);
+  }
+
+  /** Returns whether the domains grew. Throws `Unsupported` if they become too large. */
+  add(state: State): boolean {
+    // a work limit may throw from `spend`, which must not leave a state half added
+    spend(ticks.slot * this.roots.length + this.slots.length);
+    const before = this.version;
+    for (const [i, root] of this.roots.entries()) this.#add(root, state[i]);
+    this.#hasStates = true;
+    return this.version !== before;
+  }
+
+  /** Returns null for a state with an unknown slot or label. */
+  encode(state: State): readonly number[] | null {
+    spend(ticks.slot * this.slots.length);
+    const vector = this.slots.map(({ labels }) => labels.indexOf(absent));
+    const write = (slot: Slot | undefined, value: Value): boolean => {
+      if (slot === undefined) return false;
+      const { label, keys, values } = split(value);
+      vector[slot.id] = slot.labels.indexOf(label);
+      const byKey = typeof label === "symbol" ? slot.composites.get(label)?.byKey : undefined;
+      return keys.every((key, i) => write(byKey?.get([key]), values[i]));
+    };
+    return this.roots.every((root, i) => write(root, state[i])) && !vector.includes(-1) ? vector : null;
+  }
+
+  /** Missing entries of the vector count as 0. */
+  decode(vector: readonly (number | undefined)[]): State {
+    const labelOf = ({ id, labels }: Slot): Label => labels[vector[id] ?? 0];
+    const read = (slot: Slot): Value => {
+      const label = labelOf(slot);
+      if (typeof label !== "symbol") return label;
+      const members = slot.composites.get(label)?.members.filter((member) => labelOf(member) !== absent) ?? [];
+      if (label === aSet) return makeSet(members.map(keyOf));
+      return makeFunction(members.map((member) => [keyOf(member), read(member)] as const));
+    };
+    return this.roots.map(read);
+  }
+
+  #add(slot: Slot, value: Value): void {
+    if (this.#latest[slot.id] === value) return;
+    this.#latest[slot.id] = value;
+    const { label, keys, values } = split(value);
+    this.#addLabel(slot, label);
+    if (typeof label !== "symbol") return;
+    const known = slot.composites.get(label);
+    const isSequence = typeof value === "object" && value.kind === "tuple";
+    const composite: Composite = known ?? { members: [], byKey: new StateMap(), sure: new Set(), isSequence };
+    slot.composites.set(label, composite);
+    const members = keys.map((key) => composite.byKey.get([key]) ?? this.#newMember(slot, composite, key));
+    for (const [i, member] of members.entries()) this.#add(member, values[i]);
+    const sure = known === undefined ? members : members.filter((member) => known.sure.has(member));
+    if (sure.length === composite.sure.size && (isSequence || !composite.isSequence)) return;
+    this.version++;
+    composite.isSequence &&= isSequence;
+    composite.sure = new Set(sure);
+    for (const member of composite.members) if (!composite.sure.has(member)) this.#addLabel(member, absent);
+  }
+
+  #addLabel(slot: Slot, label: Label): void {
+    if (slot.labels.includes(label)) return;
+    if (slot.labels.push(label) > tuning.diagrams.maxLabels) throw tooLarge(slot.variable);
+    this.version++;
+    for (const { members } of slot.composites.values()) for (const member of members) this.#addLabel(member, absent);
+  }
+
+  #newMember(parent: Slot, { members, byKey }: Composite, key: Value): Slot {
+    const slot = this.#newSlot(parent.variable, [...parent.path, key]);
+    members.push(slot);
+    byKey.set([key], slot);
+    return slot;
+  }
+
+  #newSlot(variable: Variable, path: readonly Value[]): Slot {
+    const labels = this.#hasStates ? [absent] : [];
+    const slot = { id: this.slots.length, variable, path, labels, composites: new Map() };
+    if (this.slots.push(slot) > tuning.diagrams.maxSlots) throw tooLarge(variable);
+    return slot;
+  }
+}
+
+const tooLarge = ({ name, span }: Variable): Unsupported =>
+  new Unsupported(`${name} has too many values for decision diagrams`, span);
