@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { readModels } from "../deep/models.ts";
 import { models as integerModels } from "../integers/models.ts";
 import { groups } from "../invariants/rows.ts";
+import { heldOut } from "../large/models.ts";
 import { protocols } from "../quint/cases.ts";
 import { suites } from "../speed/suites.ts";
 
@@ -78,6 +79,8 @@ export function partsOf(root: string): readonly Part[] {
     part("logs", 5, "logs --checkouts $DIR --tlc $TLC_CLASSPATH", ["specula-org+specula-case-studies"]),
     deep("deep-held-out", 11, "held-out", "guided check"),
     reach("reach", 12, "development"),
+    part("large", 2, "large --checkouts $DIR", ["tlaplus+Examples"]),
+    part("large-held-out", 36, "large --checkouts $DIR --held-out", heldOut.map((line) => line.split(" ")[0])),
     part("disk", 12, "disk --only spill-membership|large-shift"),
   ];
 }

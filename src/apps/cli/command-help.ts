@@ -27,7 +27,8 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     summary: "run all engines in parallel and report the strongest result",
     about: [
       "Checks invariants, temporal properties, deadlock, assertions and evaluation errors with a portfolio of",
-      "engines: bounded model checking, chained layers, explicit-state search, guided search and invariant inference.",
+      "engines: bounded model checking, chained layers, explicit-state search, guided search, decision diagrams",
+      "and invariant inference.",
       "Every counterexample is replayed, and is a shortest one unless the result says otherwise. Without --timeout,",
       "the run continues after the bounded search while an engine makes progress: for about a minute, or until the",
       "explicit search ends if its forecast is under ten minutes. With --length, an error beyond the bound is only a",

@@ -26,7 +26,7 @@ export interface DiagramOptions {
   readonly givesUp: boolean;
 }
 
-const unfinished = "the decision diagrams gave up; --timeout lets them go on";
+const unfinished = "the decision diagrams gave up; with a time limit, they go on until it ends";
 
 const hasEffect = mayHaveOther(["print", "assert", "outside", "composition"]);
 

@@ -32,7 +32,7 @@ export const searchOptions = {
   },
   engine: {
     value: "NAME,...",
-    text: "engines to run in parallel: bounded, explore, walks, proof, chained (default: all; with --solver or --profile, bounded)",
+    text: "engines to run in parallel: bounded, explore, walks, proof, chained, diagrams (default: all; with --solver or --profile, bounded)",
     default: null,
     repeatable: true,
     commands: ["check", "explain", "split"],
