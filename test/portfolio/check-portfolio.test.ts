@@ -184,6 +184,14 @@ test("chained layers can end a run with a violation, and are not restarted for a
   expect(await run(script)).toMatchObject({ verdict: "violated 30 or fewer", restarts: ["bounded 29"] });
 });
 
+test.each([
+  [1000, "holds 0"],
+  [2, "holds 10"],
+])("only a compact diagram extends a run: %i states per node", async (states, verdict) => {
+  const diagrams = [`3s: diagram ${states}`, "30s: complete 0"];
+  expect(await run({ ...slow, bounded: ["1s: holds 10"], proof: ["1s: unknown"], diagrams })).toMatchObject({ verdict });
+});
+
 describe("growing coverage of the walks", () => {
   const growing: Script = { ...slow, bounded: ["1s: holds 10"], walks: ["1s: coverage-grows"], proof: ["1s: unknown"] };
 

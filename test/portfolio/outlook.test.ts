@@ -73,8 +73,8 @@ test.each([
 });
 
 test.each([
-  ["converging", 1, ["explore", "walks", "proof", "bounded", "chained"]],
-  ["growing", 1e6, ["bounded", "walks", "proof", "explore", "chained"]],
+  ["converging", 1, ["explore", "walks", "proof", "bounded", "diagrams", "chained"]],
+  ["growing", 1e6, ["bounded", "walks", "proof", "explore", "diagrams", "chained"]],
 ] as const)("after a trial with %s levels and %d work seconds left, the order is %j", (trend, left, order) => {
   const attempts = engineNames.map((name) => (name === "explore" ? forecasting(trend, left) : newAttempt(name)));
   const sorted = attempts.toSorted((a, b) => delayOf(a, attempts, true) - delayOf(b, attempts, true));

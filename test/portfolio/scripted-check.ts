@@ -40,6 +40,8 @@ function progressOf(name: string, argument: number, trendText: string | undefine
       return { ...progress, depth: argument, done: true };
     case "frame": // IC3 has reached this frame
       return { ...progress, depth: argument, unit: "frame" };
+    case "diagram": // the decision diagram has this many states per node
+      return { ...progress, diagram: { states: argument, nodes: 1 } };
     case "error-reachable": // IC3 knows of an error, but has no trace yet
       return { ...progress, isErrorReachable: true };
     case "candidates-refuted": // a round of Houdini has made progress
@@ -199,8 +201,8 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
   return {
     verdict: verdictText(bestOf(attempts, abort.signal.aborted ? "interrupted" : "timeout")),
     seconds: Math.round(seconds),
-    // skip the first start of each engine; that of "chained" may come after a restart
-    restarts: starts.filter((start) => start !== "chained").slice(mainEngines.length),
+    // skip the first start of each engine; that of an auxiliary one may come after a restart
+    restarts: starts.filter((start) => start !== "chained" && start !== "diagrams").slice(mainEngines.length),
   };
 }
 

@@ -163,7 +163,7 @@ test.each<[name: string, input: Parameters<typeof check>, diagnostics: readonly 
     [
       "talus.json:3: E742 'states' must be a non-negative integer",
       "talus.json:3: E742 'steps' must be a non-negative integer or \"all\"",
-      "talus.json:3: E742 'engine' must be one of bounded, explore, walks, proof, chained",
+      "talus.json:3: E742 'engine' must be one of bounded, explore, walks, proof, chained, diagrams",
     ],
   ],
   [

@@ -90,6 +90,14 @@ test.each([
   expect(outcomeOf(await diagrams(model, {}))).toBe("all 3 states");
 });
 
+test("a function with a gap is not taken for a sequence", async () => {
+  withoutWalks();
+  const lines = ["VARIABLE x", "Init == x \\in {<<>>, <<1, 1>>}", "Next == x' = IF x = <<>> THEN <<1>> ELSE x"];
+  const gap = ["Step == Next \\/ (x = <<1>> /\\ x' = 2 :> 1)", "P == Len(x) < 9"];
+  const model = modelOfLines([...lines, ...gap], "INIT Init NEXT Step INVARIANT P");
+  expect(outcomeOf(await diagrams(model, {}))).toBe("evaluation-error after 2");
+});
+
 const dials = (count: number, invariant: string) => {
   const body = "CONSTANT N VARIABLE d LOCAL Turn(i) == d' = [d EXCEPT ![i] = (@ + 1) % 10]";
   const module = `---- MODULE Dials ----\nEXTENDS Naturals\n${body}\nStep == \\E i \\in 1..N : Turn(i)\n====`;
