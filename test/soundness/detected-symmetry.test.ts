@@ -16,8 +16,8 @@ const r = String.raw;
 /** `formula` is a guard that is evaluated when one node has a 1. `rest` ends the module, and `config` the configuration. */
 function problemWith(formula: string, rest = "", config = ""): Problem {
   const spec = r`---- MODULE Spec ----
-EXTENDS Integers, FiniteSets, TLC, Bags
-CONSTANTS P, Q, A
+EXTENDS Integers, FiniteSets, TLC, Bags, SequencesExt, FiniteSetsExt
+CONSTANTS P, Q, A, B
 VARIABLES f, x
 I == INSTANCE Inner WITH Leader <- A
 Hook == TRUE
@@ -33,7 +33,7 @@ Next == Wait \/ Set \/ Test
 ${rest}
 ====`;
   const inner = "---- MODULE Inner ----\nCONSTANT Leader\nLOCAL Own == Leader\nAt(g) == g[Own]\n====";
-  const constants = `CONSTANTS P = {a, b} A = a Q = ${formula.includes("Q") ? "{c, d, e}" : "{}"}`;
+  const constants = `CONSTANTS P = {a, b} A = a B = b Q = ${formula.includes("Q") ? "{c, d, e}" : "{}"}`;
   return problemOf(spec, `${constants} INIT Init NEXT Next CHECK_DEADLOCK FALSE ${config}`, {}, { "Inner.tla": inner });
 }
 
@@ -58,11 +58,29 @@ test.each([
   r`P \subseteq {p \in P \union Nat : ~One(p)}`,
   r`P \in SUBSET {p \in P \union Nat : ~One(p)}`,
   r`1 \in UNION {{n \in Nat : One(p)} : p \in P}`,
+  r`<<Chosen, "s", 1>> \in UNION {{B} \X {1} \X {}}`,
+  r`<<Chosen, Other>> \in UNION {{B} \X SUBSET {}, {<<A, {}>>}}`,
+  r`Chosen \in (LET c == CHOOSE p \in P : TRUE IN IF f[c] = 1 THEN {{}} ELSE SUBSET {})`,
+  r`TRUE = \E p \in {A, B} : One(p)`,
+  r`One(SetToSeq(P)[1])`,
+  r`FoldSet(LAMBDA p, s : s \/ One(p), FALSE, P)`,
+  r`ENABLED <<f' = [Mixed EXCEPT ![Chosen] = 2]>>_f`,
 ])("finds the error that only an image has: %s", async (formula) => {
   expect(await searchWithDetection(problemWith(formula))).toBe("evaluation-error");
 });
 
 test.each([
+  r`Chosen \in (LET c == CHOOSE p \in P : TRUE IN SUBSET P)`,
+  r`Chosen \in DOMAIN (LET c == CHOOSE p \in P : TRUE g[s \in SUBSET P] == IF s = {} THEN 0 ELSE g[{}] IN g)`,
+  r`x' = 5 /\ TRUE = (LET c == CHOOSE n \in 0..9 : n = x' IN ENABLED (x' = 0 /\ 1 \div c = 0))`,
+  r`x' = 5 /\ TRUE = (LET E(v) == ENABLED (x' = 0 /\ 1 \div v = 0) c == CHOOSE n \in 0..9 : n = x' IN E(c))`,
+])("keeps the error of a LET around a CHOOSE: %s", async (formula) => {
+  expect(await searchWithDetection(problemWith(formula))).toBe("evaluation-error");
+});
+
+test.each([
+  ["holds under 2", r`<<Chosen, 1>> \in {<<A, 1>>, <<B, 1>>}`, "", ""],
+  ["holds under 2", r`{Chosen} \in (LET c == CHOOSE p \in P : TRUE IN SUBSET P)`, "", ""],
   ["holds under 2", r`\E p \in P : f[p] = 1`, "", ""],
   ["holds under 2", "FALSE", "", ""],
   ["holds under 2", r`Chosen # Other /\ ENABLED <<x' = 0>>_<<x, f>> /\ ~ENABLED Set`, "", ""],

@@ -3,9 +3,10 @@ import { noSpan } from "../../base/span.ts";
 import { Analysis } from "../../eval/explicit/compile/analysis.ts";
 import { Asymmetry, EvaluationError, type Evaluator } from "../../eval/explicit/index.ts";
 import { children } from "../../core/ir/children.ts";
-import type { Argument, DefId, Expr, Problem } from "../../core/ir/ir.ts";
+import type { Argument, DefId, Expr, Problem, Program } from "../../core/ir/ir.ts";
 import { equivariance } from "../../core/ir/equivariance.ts";
 import { reaches } from "../../core/ir/reaches.ts";
+import { throughNames } from "../../core/ir/through-names.ts";
 import { returnsPlainData } from "../../core/outside/index.ts";
 import { modelType } from "../../core/value/construct.ts";
 import { equalValues } from "../../core/value/compare.ts";
@@ -32,7 +33,7 @@ export function asymmetricConstant(
   const visiting = new Set<DefId>();
   const isFixed = (value: Value): boolean => group.every((p) => equalValues(permute(value, p), value));
   const isFixedAsWhole = (e: Expr): boolean => {
-    if (!analysis.isConstant(e) || (onlyEnumerations && e.kind !== "set")) return false;
+    if (!analysis.isConstant(e) || (onlyEnumerations && !isEnumeration(problem.program, e))) return false;
     try {
       return isFixed(evaluator.constant(e));
     } catch (error) {
@@ -66,6 +67,15 @@ export function asymmetricConstant(
     if (found !== null) return found;
   }
   return null;
+}
+
+/** Whether the expression only lists literals, at every depth: `UNION {S, T}` keeps a lazy S lazy. */
+function isEnumeration(program: Program, given: Argument): boolean {
+  if (given.kind === "lambda") return false;
+  const e = throughNames(program, given);
+  return (
+    ["literal", "set", "tuple", "record"].includes(e.kind) && children(e).every((part) => isEnumeration(program, part))
+  );
 }
 
 const usesRegisters = reaches((e) => e.kind === "builtin" && equivariance[e.operator] === "register");

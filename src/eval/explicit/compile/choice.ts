@@ -2,7 +2,8 @@
 // a permutation may change. So the generated code passes all candidates to runtime/interchange.ts, which tests whether
 // the result depends on that order.
 import { freeLocals } from "../../../core/ir/free-locals.ts";
-import type { Expr, LocalId } from "../../../core/ir/ir.ts";
+import type { Expr, LocalId, Program } from "../../../core/ir/ir.ts";
+import { reaches } from "../../../core/ir/reaches.ts";
 import { type Access, bind, call, type CompileContext, type Entry, keep, type Piece, within } from "./context.ts";
 import { asBoolean, compile } from "./expr.ts";
 import { closureOver } from "./logic.ts";
@@ -32,7 +33,8 @@ export function compileLetOfChoice(e: Let, context: CompileContext): Piece | nul
   const { id, body: choice } = e.definitions[index];
   const later = e.definitions.slice(index + 1);
   const rest: Expr = later.length === 0 ? e.body : { ...e, definitions: later };
-  if (!isChoice(choice) || (analysis.usedUnderPrime(rest).has(id) && !isRigid(choice, context))) return null;
+  const mayChangeStates = analysis.usedUnderPrime(rest).has(id) || mayEnterEnabled(analysis.program, rest);
+  if (!isChoice(choice) || (mayChangeStates && !isRigid(choice, context))) return null;
   // the earlier definitions become an outer LET
   if (index > 0)
     return compile(
@@ -53,6 +55,15 @@ export function compileSelectOfChoice(e: Select, context: CompileContext): Piece
 function isChoice(e: Expr): e is Choose & { readonly set: Expr } {
   return e.kind === "choose" && e.set !== null;
 }
+
+const hasEnabled = reaches((e) => e.kind === "enabled");
+const appliesLocal = reaches((e) => e.kind === "apply-local");
+
+/** Whether a part of `e` may be evaluated under ENABLED, which has its own next state. A local operator may be defined
+ *  outside `e`. */
+const mayEnterEnabled = (program: Program, e: Expr): boolean =>
+  hasEnabled(program, e) ||
+  (appliesLocal(program, e) && program.definitions.some(({ body }) => hasEnabled(program, body)));
 
 /** Whether the choice has the same value under a prime. */
 function isRigid(choice: Choose, { unit: { analysis }, environment }: CompileContext): boolean {

@@ -126,9 +126,11 @@ function resolveResult<T>(
   );
   if (!(outcome instanceof Failure)) {
     const commonValue = (): Value | null => {
+      if (mustStayLazy(machine, outcome)) return null;
       const value = force(outcome, site);
-      const agrees = (other: T): boolean =>
-        machine.orders?.choices === choices && equalValues(value, force(evaluate(other), site));
+      const isSame = (other: Outcome): boolean =>
+        !mustStayLazy(machine, other) && equalValues(value, force(other, site));
+      const agrees = (other: T): boolean => machine.orders?.choices === choices && isSame(evaluate(other));
       return variants.all.every((other) => other === current || agrees(other)) ? value : null;
     };
     const common = speculate(machine, construct, site, () => attempt(commonValue, () => null));
@@ -138,6 +140,13 @@ function resolveResult<T>(
   if (outcome instanceof Failure) throw outcome;
   return outcome;
 }
+
+/** A membership test may fail for a lazy set and succeed for its value; see NOTE(hidden-errors). A lazy function may
+ *  have such a set as its domain. */
+const mustStayLazy = ({ interchange }: SymmetricMachine, outcome: Outcome): boolean =>
+  interchange.findsHiddenErrors === true &&
+  typeof outcome === "object" &&
+  (outcome.kind === "lazy-set" || (outcome.kind === "lazy-function" && outcome.domain.kind === "lazy-set"));
 
 /**
  * Runs evaluations that a search without symmetry would not perform here. Their errors and effects are not the spec's,
