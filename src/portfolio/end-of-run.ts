@@ -72,7 +72,7 @@ function isSettled(attempts: readonly Attempt[]): boolean {
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (attempts.some((s) => s.beyond !== undefined) && attempts.some((s) => isBounded(s) && !isInexact(s))) return true;
   // all states are checked; the open property is not about single states, so random walks cannot decide it
-  return attempts.some(hasSeenAll) && attempts.every((s) => !s.isRunning || onlyFindsViolations(s));
+  return attempts.some(hasSeenAll) && attempts.every((s) => !s.isRunning || onlyFindsViolations(s) || isAuxiliary(s));
 }
 
 /** Returns when a run ends that may still get a stronger answer: some time after the bound is covered. */

@@ -189,7 +189,9 @@ test.each([
   [2, "holds 10"],
 ])("only a compact diagram extends a run: %i states per node", async (states, verdict) => {
   const diagrams = [`3s: diagram ${states}`, "30s: complete 0"];
-  expect(await run({ ...slow, bounded: ["1s: holds 10"], proof: ["1s: unknown"], diagrams })).toMatchObject({ verdict });
+  expect(await run({ ...slow, bounded: ["1s: holds 10"], proof: ["1s: unknown"], diagrams })).toMatchObject({
+    verdict,
+  });
 });
 
 describe("growing coverage of the walks", () => {

@@ -92,10 +92,12 @@ test.each([
 test("a hopeless explicit search yields, until the others end", async () => {
   const forecast = { seconds: 1e9, trend: "growing", threads: 2 } as const;
   expect((await simulate(2, forecast)).explicit).toBeLessThan(0.2);
-  expect((await simulate(2, forecast, ["bounded", "walks", "proof", "chained", "diagrams"])).explicit).toBeGreaterThan(1.9);
+  expect((await simulate(2, forecast, ["bounded", "walks", "proof", "chained", "diagrams"])).explicit).toBeGreaterThan(
+    1.9,
+  );
 });
 
 test("chained layers do not inherit the share of strategies that have ended", async () => {
   const forecast = { seconds: 1e9, trend: "growing", threads: 2 } as const;
-  expect((await simulate(2, forecast, ["bounded", "walks", "proof"])).explicit).toBeGreaterThan(1.7);
+  expect((await simulate(2, forecast, ["bounded", "walks", "proof", "diagrams"])).explicit).toBeGreaterThan(1.7);
 });

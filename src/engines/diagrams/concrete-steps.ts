@@ -24,6 +24,8 @@ export interface Expansion {
 export class ConcreteSteps implements Visitor {
   readonly tools: SearchTools;
   readonly random: () => number;
+  /** Whether a walk has met an error, which the diagram will reach too. */
+  hasMetError = false;
   readonly #expander: Expander;
   #states: State[] = [];
   #checksInvariants = true;
@@ -78,13 +80,18 @@ export class ConcreteSteps implements Visitor {
     let state: State | undefined;
     for (let end: number = min; worked() < end; ) {
       state = unexpanded.pop() ?? (random() * length < 1 ? undefined : state) ?? oneOf(starts) ?? from[0];
-      const { states } = this.expand(state, false);
+      const { states, error } = this.expand(state, false);
+      const known = starts.length;
       for (const successor of states) {
         if (!domains.add(successor)) continue;
         starts.push(successor);
         unexpanded.push(successor);
         end = Math.min(max, min + 2 * worked());
       }
+      // beyond an error, values often grow without bound
+      const isWrong = error !== null || (starts.length > known && this.expand(state).error !== null);
+      this.hasMetError ||= isWrong;
+      if (isWrong && starts.length > from.length) return;
       state = oneOf(states);
     }
   }

@@ -128,6 +128,7 @@ export class Domains {
   }
 
   #newMember(parent: Slot, { members, byKey }: Composite, key: Value): Slot {
+    if (roomAfter(key, tuning.diagrams.maxSlots) < 0) throw tooLarge(parent.variable);
     const slot = this.#newSlot(parent.variable, [...parent.path, key]);
     members.push(slot);
     byKey.set([key], slot);
@@ -140,6 +141,12 @@ export class Domains {
     if (this.slots.push(slot) > tuning.diagrams.maxSlots) throw tooLarge(variable);
     return slot;
   }
+}
+
+/** Subtracts the size of a value as a tree, which sharing can make exponential, until no room is left. */
+function roomAfter(value: Value, room: number): number {
+  const { keys, values } = split(value);
+  return [...keys, ...values].reduce<number>((left, part) => (left < 0 ? left : roomAfter(part, left)), room - 1);
 }
 
 const tooLarge = ({ name, span }: Variable): Unsupported =>

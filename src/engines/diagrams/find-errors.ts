@@ -71,11 +71,10 @@ function predecessor({ nodes, order, relations }: StateSets, root: number, step:
     visited.set(node, relation.formula, ONE);
     const position = nodes.level(node);
     const { id, labels } = order[position];
-    source[id] = labels.findIndex((_, from) => {
-      const moves = relations.moves(relation, position, from);
-      return moves.some(({ value, rest }) => value === target[id] && search(nodes.child(node, from), rest));
-    });
-    return source[id] >= 0;
+    for (source[id] = 0; source[id] < labels.length; source[id]++)
+      for (const { value, rest } of relations.moves(relation, position, source[id]))
+        if (value === target[id] && search(nodes.child(node, source[id]), rest)) return true;
+    return false;
   };
   invariant(search(root, step), "a state of an image has a predecessor");
   return source;

@@ -67,6 +67,8 @@ export async function searchDiagrams(problem: Problem, options: DiagramOptions, 
     }
   } catch (error) {
     if (isUnsupported(error)) return unknown(error.message);
+    if (error instanceof RangeError && /call stack/.test(error.message))
+      return unknown("the diagram is too deep for the call stack");
     if (!(error instanceof LimitReached)) throw error;
     const isOutOfWork = error.limit === "interrupted" && options.budget.spent() === null;
     return isOutOfWork ? unknown(unfinished) : resultOf(error.verdict(-1));
@@ -98,9 +100,9 @@ function* search(steps: ConcreteSteps, memoryBytes: number): Generator<Reachabil
     if (!reachability.hasOrder) continue;
     const domains = reachability.widen();
     const { sets, root, isClosed } = reachability.best;
-    const isLast = isClosed || domains === "stuck";
-    if (!isLast && worked() < checkAt) continue;
-    const errorsIn = findError(sets, root, problem.checkDeadlock && isLast);
+    const isDue = isClosed || domains === "stuck" || steps.hasMetError;
+    if (!isDue && worked() < checkAt) continue;
+    const errorsIn = findError(sets, root, problem.checkDeadlock && isDue);
     if (errorsIn !== null) {
       const path = pathToError(sets, sets.of(reachability.initial), errorsIn);
       const verdict = steps.replay(path.map((vector) => reachability.domains.decode(vector)));

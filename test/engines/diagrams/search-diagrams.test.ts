@@ -55,6 +55,13 @@ test.each([
   ["no state beyond a constraint", "Up", "P == x # 3 C == x # 2", `${safety} CONSTRAINT C`, "all 2 states"],
   ["a step outside a constraint", "Up", "P == x # 2 C == x' # 2", `${safety} ACTION_CONSTRAINT C`, "P after 2"],
   ["a failing constraint", "Up", "C == 2 \\div (2 - x) > 0", `${plain} CONSTRAINT C`, "error after 2"],
+  [
+    "a constraint after a false one",
+    "Up",
+    "C == x < 2 D == 2 \\div (2 - x) > 0",
+    `${plain} CONSTRAINTS C D`,
+    "all 2 states",
+  ],
   ["a failing invariant", "Up", "P == 1 \\div (2 - x) < 9", safety, "error after 2"],
   ["a failing action", "Up \\/ x' = 0 \\div (2 - x)", "", plain, "error after 2"],
   ["an assertion", 'Up /\\ Assert(x < 2, "no")', "", plain, "assert after 2"],
@@ -69,6 +76,15 @@ test.each([
 ])("diagrams on %s", async (_, next, definitions, config, expected) => {
   withoutWalks();
   expect(outcomeOf(await diagrams(counter(next, definitions, config), {}))).toContain(expected);
+});
+
+test.each([
+  ["{Cardinality(x)}", "Cardinality(x) < 3", /P after 3/],
+  ["{x}", "TRUE", /x has too many values/],
+  ["1..1900", "1 \\notin x", /P after 1|too deep/],
+])("walks that add %s to a set end", async (added, invariant, expected) => {
+  const lines = ["VARIABLE x", "Init == x = {}", `Next == x' = x \\cup (${added})`, `P == ${invariant}`];
+  expect(outcomeOf(await diagrams(modelOfLines(lines, safety), {}))).toMatch(expected);
 });
 
 // The third value lies outside the domains of the first two.
