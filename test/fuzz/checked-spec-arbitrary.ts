@@ -19,8 +19,8 @@ const checkDefinitions = fc.record({
   Step: fc
     .constantFrom("TRUE", "TRUE", "x' # x + 2", "s \\subseteq s'", "h # N => h'.o = h.o")
     .map((action) => `[][${action}]_vars`),
-  Within: fc.constantFrom("TRUE", "x # 1", "s # P"),
-  Allowed: fc.constantFrom("TRUE", "x' >= x", "s' = s \\/ x' = x"),
+  Within: fc.constantFrom("TRUE", "x # 1", "s # P", "2 \\div (2 - x) # 2"),
+  Allowed: fc.constantFrom("TRUE", "x' >= x", "1 \\div (1 - x') < 9", "s' = s \\/ x' = x"),
 });
 
 export const specsWithChecks = fc

@@ -2,7 +2,7 @@
 // `SizeQuestions` encodes a goal and queries Z3; it throws `NotLifted` for a construct that has no encoding.
 // `goal-prover.ts` decides which goals are tried, and with which lemmas.
 import { invariant } from "../../base/invariant.ts";
-import { call, literal } from "../../core/ir/build.ts";
+import { call, implication, literal, prime } from "../../core/ir/build.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, NamedExpr, Problem, Program, VariableId } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
@@ -95,11 +95,14 @@ export function firstOrderObligations(
     expr: withGreatestWitness(program, c.expr),
   }));
   const stepChecks = [
-    ...checksOf(problem, "restriction", "step").map(evaluable),
+    ...evaluable(
+      checksOf(problem, "restriction", "step"),
+      constraints.map(({ expr }) => prime(expr)),
+    ),
     ...(complete ? checksOf(problem, "required", "step") : []),
   ];
   const successor = [{ ...candidate, name: noDeadlock, expr: { kind: "enabled", body: next, span } } as const];
-  const stateClaims = [...safety.map((p) => splitConjuncts(program, p)), ...constraints.map((c) => [evaluable(c)])];
+  const stateClaims = [...safety.map((p) => splitConjuncts(program, p)), ...evaluable(constraints, []).map((c) => [c])];
   const groups = [
     stateGroup("initiation", conjuncts, (queries, _, claim) => queries.holdsAtFirst(claim)),
     ...(complete && problem.checkDeadlock
@@ -115,12 +118,14 @@ export function firstOrderObligations(
   return { groups, hypothesis };
 }
 
-/** Returns the claim `c => TRUE`, which holds exactly where `c` can be evaluated. */
-const evaluable = (c: NamedExpr): NamedExpr => ({
-  ...c,
-  name: `${c.name} can be evaluated`,
-  expr: call("=>", c.expr, truth),
-});
+/** Returns for each constraint the claim `c => TRUE`, which holds exactly where `c` can be evaluated. It applies only
+ *  if `guards` and the earlier constraints hold. */
+const evaluable = (constraints: readonly NamedExpr[], guards: readonly Expr[]): readonly NamedExpr[] =>
+  constraints.map((c, i) => ({
+    ...c,
+    name: `${c.name} can be evaluated`,
+    expr: implication([...guards, ...constraints.slice(0, i + 1).map(({ expr }) => expr)], truth),
+  }));
 
 /** Returns the goals for claims about a single state. */
 function stateGroup(

@@ -174,10 +174,8 @@ function propertyLines(
   invariantName: string,
   { variables, within }: CertificateFrame,
 ): readonly string[] {
-  const allowed = within
-    .filter((r) => r.kind === "ACTION_CONSTRAINT")
-    .map((r) => r.name)
-    .join(" /\\ ");
+  // CONSTRAINT comes first, and may guard an ACTION_CONSTRAINT that is undefined without it
+  const allowed = within.map((r) => (r.kind === "CONSTRAINT" ? `${r.name}'` : r.name)).join(" /\\ ");
   return [
     "",
     `${name} ==`,

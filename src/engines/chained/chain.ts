@@ -19,6 +19,7 @@ import {
   type Machine,
   nextStep,
   predicate,
+  restrictions,
   type StateSym,
   type Step,
   stateTargets,
@@ -144,8 +145,12 @@ export class Chain {
     const ofState = this.#encodeEachCheck((single) => stateTargets(this.#machine, single, this.#state, isInitial));
     // if no action was enabled in its turn, all turns had the same state
     const deadlock: Target = { claim: { kind: "deadlock" }, term: terms.and(this.#isStuck, this.#isExpanded) };
-    const all = [...this.#constraints.flatMap(({ fails }) => fails), ...ofState, ...(isWhole ? [deadlock] : [])];
-    return [...all.map((target) => this.#atEnd(target, TRUE)), ...this.#targets];
+    const all = [...ofState, ...(isWhole ? [deadlock] : [])];
+    const ofConstraints = this.#constraints.flatMap(({ fails }, i) => {
+      const isReached = terms.all(this.#constraints.slice(0, i).map(({ holds }) => holds));
+      return fails.map((target) => this.#atEnd(target, isReached));
+    });
+    return [...ofConstraints, ...all.map((target) => this.#atEnd(target, TRUE)), ...this.#targets];
   }
 
   /** Decodes the behaviour to a target from a model in which the target holds. */
@@ -210,14 +215,11 @@ export class Chain {
   /** Evaluates the action constraints and the action properties on the last link. */
   #checkStep(before: StateSym, { isTaken, state }: Link): void {
     const { terms } = this.#machine.m;
-    const targets: Target[] = [];
-    for (const check of checksOf(this.#problem, "restriction", "step")) {
-      const { holds, ...failure } = predicate(this.#machine, check.expr, before, state);
-      const isWithin = terms.implies(isTaken, terms.and(holds, not(failure.fails)));
-      this.#isWithinSteps = terms.and(this.#isWithinSteps, isWithin);
-      targets.push(failing(check, failure));
-    }
-    targets.push(...this.#encodeEachCheck((single) => stepTargets(this.#machine, single, before, state)));
+    const { holds, targets: failures } = restrictions(this.#machine, this.#problem, before, state);
+    const isWithin = terms.all([...holds, ...failures.map(({ term }) => not(term))]);
+    this.#isWithinSteps = terms.and(this.#isWithinSteps, terms.implies(isTaken, isWithin));
+    const properties = this.#encodeEachCheck((single) => stepTargets(this.#machine, single, before, state));
+    const targets = [...failures, ...properties];
     this.#targets.push(...targets.map((target) => this.#atEnd(target, isTaken)));
   }
 

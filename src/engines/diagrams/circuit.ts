@@ -1,12 +1,10 @@
 import { invariant } from "../../base/invariant.ts";
 import { noSpan } from "../../base/span.ts";
-import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Branch, nextBranches } from "../../eval/symbolic/actions/step.ts";
 import {
   listSets,
   type Machine,
-  predicate,
   restrictions,
   type StateSym,
   stateTargets,
@@ -29,7 +27,7 @@ export interface Transition extends Branch, Pick<Update, "writes"> {
   readonly isKept: Term;
   /** The successor is outside the domains. */
   readonly overflow: Term;
-  readonly constraintErrors: readonly Term[];
+  readonly constraintErrors: readonly Target[];
 }
 
 /** Holds in a state if some inputs satisfy the term, together with the guard of the transition if there is one. */
@@ -73,7 +71,11 @@ export class Circuit {
     this.transitions = branches.map((branch) => {
       const state = listSets(machine, branch.state);
       const { writes, overflows } = this.state.updateTo(state.filter((value) => value !== null));
-      return { ...branch, state, writes, overflow: terms.any(overflows), ...this.#constrain(state, known) };
+      const limits = [restrictions(machine, problem, state, null), restrictions(machine, problem, values, state)];
+      const required = limits.flatMap(({ holds }) => holds).flatMap((term) => this.conjuncts(term));
+      const isKept = terms.all(required.filter((term) => !known.has(term)));
+      const constraintErrors = limits.flatMap(({ targets }) => targets);
+      return { ...branch, state, writes, isKept, overflow: terms.any(overflows), constraintErrors };
     });
   }
 
@@ -101,23 +103,6 @@ export class Circuit {
     return selected(this.#inputs, this.#support(terms) >> BigInt(this.#slots.length));
   }
 
-  /** As in TLC, CONSTRAINT precedes ACTION_CONSTRAINT, and the first false one ends the evaluation. */
-  #constrain(successor: StateSym, known: ReadonlySet<Term>): Pick<Transition, "isKept" | "constraintErrors"> {
-    const { terms } = this;
-    let isKept = TRUE;
-    const constraintErrors: Term[] = [];
-    for (const [about, state, next] of [
-      ["state", successor, null],
-      ["step", this.state.values, successor],
-    ] as const)
-      for (const { expr } of checksOf(this.#problem, "restriction", about)) {
-        const { holds, fails } = predicate(this.#machine, expr, state, next);
-        constraintErrors.push(terms.and(isKept, fails));
-        isKept = terms.all([isKept, ...this.conjuncts(holds).filter((term) => !known.has(term))]);
-      }
-    return { isKept, constraintErrors };
-  }
-
   #encodeErrors(): readonly Condition[] {
     const [machine, problem, { terms }] = [this.#machine, this.#problem, this];
     const casesOf = (targets: readonly Target[]): readonly Term[] =>
@@ -129,8 +114,7 @@ export class Circuit {
       // as in TLC, the invariants also apply to a successor that the constraints exclude
       const outside = isKept === TRUE ? [] : errorsIn(state).filter((term) => !ofState.has(term));
       return [
-        ...constraintErrors,
-        ...casesOf(stepTargets(machine, problem, this.state.values, state)),
+        ...casesOf([...constraintErrors, ...stepTargets(machine, problem, this.state.values, state)]),
         ...outside.map((term) => terms.and(not(isKept), term)),
       ].map((term) => ({ term, transition }));
     });

@@ -2,6 +2,7 @@ import { UnboundedInteger } from "../../../encodings/unsupported.ts";
 import { checkpoint, every, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { plural } from "../../base/format-count.ts";
 import { InternalError, invariant } from "../../base/invariant.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { type Machine, endless, fewUnfoldings, isUnsupported } from "../../eval/symbolic/index.ts";
 import { type Held, holdCounters, mayHideDeadlock } from "../../core/ir/hold-counters.ts";
@@ -404,9 +405,11 @@ class Proof {
   async #counterexample(depth: number, isErrorReachable = true): Promise<ProofResult> {
     this.#reporter.note(`An error is reachable within ${plural(depth + 1, "step")}: looking for a shortest trace.`);
     this.#step(depth, "looking for a trace", { isErrorReachable });
+    // the bounded search evaluates the constraints of a step only when it expands the successor
+    const length = depth + (checksOf(this.#given, "restriction", "step").length > 0 ? 2 : 1);
     const report = await checkBounded(
       this.#given,
-      { ...this.#options, length: depth + 1, maxErrors: 1, crossCheck: false, unwinds: false },
+      { ...this.#options, length, maxErrors: 1, crossCheck: false, unwinds: false },
       this.#reporter,
     );
     if (report.verdict.kind !== "holds") return report;

@@ -107,11 +107,20 @@ export function restrictions(
   next: StateSym | null,
 ): { readonly holds: readonly Term[]; readonly targets: readonly Target[] } {
   const checks = checksOf(problem, "restriction", next === null ? "state" : "step");
-  const judged = checks.map((check) => ({ check, ...predicate(machine, check.expr, state, next) }));
-  return {
-    holds: judged.map(({ holds }) => holds),
-    targets: live(judged.map(({ check, ...fails }) => failing(check, fails))),
-  };
+  const { terms } = machine.m;
+  const own = checks.map((check) => ({ check, ...predicate(machine, check.expr, state, next) }));
+  // As in TLC, the successor's CONSTRAINT comes first, so it can fail even if ACTION_CONSTRAINT excludes the step.
+  const earlier = next === null || own.length === 0 ? null : restrictions(machine, problem, next, null);
+  const targets = [...(earlier?.targets ?? [])];
+  const holds = own.map((one) => one.holds);
+  for (const [i, { check, failures }] of own.entries()) {
+    if (failures.length === 0) continue;
+    // a false restriction ends the evaluation; one that fails is a target itself
+    const isReached = terms.all([...(earlier?.holds ?? []), ...holds.slice(0, i)]);
+    const reached = failures.map((failure) => ({ ...failure, guard: terms.and(isReached, failure.guard) }));
+    targets.push(failing(check, failsBy(machine, reached)));
+  }
+  return { holds, targets: live(targets) };
 }
 
 /** What may be bad in a state: invariants, and in an initial state also the properties of initial states. */
