@@ -5,24 +5,23 @@ import { fileURLToPath } from "node:url";
 
 /** Tests that start processes, browsers or servers, or that search for long. */
 const integration = [
-  "test/{editors,fuzz,specs}/**/*.test.ts",
+  "test/{editors,fuzz,proof,soundness,specs}/**/*.test.ts",
   "test/apps/{apalache,cli,lsp,mcp,tlc,web}/*.test.ts",
   "test/{jobs,suite}/*.test.ts",
   "test/api/{browser,documented-examples,licenses}.test.ts",
-  "test/frontend/quint/*.test.ts",
-  "test/{analysis,certificate,engines,eval/replay,portfolio,proof,transforms}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
+  "test/frontend/{generate,quint}/*.test.ts",
+  "test/{analysis,certificate,engines,eval/replay,portfolio,transforms}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
   "test/released/*.test.ts",
   "test/analysis/{export/other-checkers,mutation/mutate}.test.ts",
-  "test/certificate/induction/{check-inductive,failed-induction,proof-cache,register,unbounded}.test.ts",
+  "test/{certificate/induction,transforms/liveness-to-safety}/*.test.ts",
   "test/engines/bmc/{cliffs,rich-records,unbounded-data}.test.ts",
   "test/transforms/lemmas/suggest-lemmas.test.ts",
   "test/core/trace/pack-trace.test.ts",
-  "test/engines/{bfs/learned/learned-steps,simulation/several-errors}.test.ts",
+  "test/engines/{bfs/learned/learned-steps,diagrams/search-diagrams,simulation/several-errors}.test.ts",
   "test/eval/first-order/preconditions.test.ts",
-  "test/proof/inference/mutants.test.ts",
-  "test/proof/prove-{sizes,by-progress,by-lemmas,instances}.test.ts",
-  "test/solver/{sat/families,term/project}.test.ts",
-  "test/soundness/{detected-symmetry,outside-witness,overlooked-models,unreachable-states}.test.ts",
+  "test/engines/bfs/{checkpoint,symmetry,speculation/ordered-commit}.test.ts",
+  "test/solver/{solvers,sat/families,term/project}.test.ts",
+  "test/{encodings/laws,eval/problem/constant-values,frontend/model/hints,runtime/counted-engines}.test.ts",
 ];
 
 /** Vitest starts the largest files first. These are small but slow, and would run alone at the end. */
