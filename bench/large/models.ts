@@ -13,7 +13,7 @@ export const development: readonly string[] = [
   `${examples}/aba-asyn-byz/aba_asyn_byz.tla --config=aba_asyn_byz.cfg --temporal=TRUE --const N=8 --const T=2 --const F=2`,
 ];
 
-/** Public models that release f9803c4d leaves incomplete after 120 s with one worker. */
+/** Public models that release f9803c4d leaves incomplete after 120 s with one worker, on a busy machine. */
 export const heldOut: readonly string[] = [
   `${examples}/SlushProtocol/Slush.tla --config=SlushLarge.cfg`,
   `${examples}/MultiCarElevator/Elevator.tla --config=ElevatorSafetyLarge.cfg`,

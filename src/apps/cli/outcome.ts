@@ -97,7 +97,8 @@ function summaryOf(answer: Answer): string {
     return `${time}, ${memory}`;
   if (answer.kind === "compared") return `${time} (${solverSeconds} s in the solver), ${memory}`;
   const { search, walks, engines } = answer.details;
-  if (engines !== undefined || answer.details.mutation !== undefined) return `${time}, ${memory}`;
+  if (engines !== undefined || answer.details.mutation !== undefined || answer.engine === "diagrams")
+    return `${time}, ${memory}`;
   if ((search !== undefined || walks !== undefined) && answer.problem?.init === null) return "";
   if (search !== undefined) return `${time}, ${rate(distinct)} distinct states per second, ${memory}`;
   if (walks !== undefined) return `${time}, ${rate(walks.generated)} states generated per second`;

@@ -116,7 +116,7 @@ function copied(diagram: Diagram, relations: Relations, isClosed: boolean): Reac
   return { sets, root: sets.copy(diagram), isClosed };
 }
 
-/** Runs a stage that each widening or reordering repeats, and gives up if it is too costly for that. */
+/** Runs a stage that each widening repeats, and gives up if it is too costly for that. */
 function affordable<T>(run: () => T): T {
   const result = abandonAfter(tuning.diagrams.maxEncoding, run);
   if (result === undefined) throw new Unsupported("the next-state relation is too large for decision diagrams", noSpan);
