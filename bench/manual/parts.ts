@@ -80,7 +80,12 @@ export function partsOf(root: string): readonly Part[] {
     deep("deep-held-out", 11, "held-out", "guided check"),
     reach("reach", 12, "development"),
     part("large", 2, "large --checkouts $DIR", ["tlaplus+Examples"]),
-    part("large-held-out", 36, "large --checkouts $DIR --held-out", heldOut.map((line) => line.split(" ")[0])),
+    part(
+      "large-held-out",
+      36,
+      "large --checkouts $DIR --held-out",
+      heldOut.map((line) => line.split(" ")[0]),
+    ),
     part("disk", 12, "disk --only spill-membership|large-shift"),
   ];
 }
