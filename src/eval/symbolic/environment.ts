@@ -33,8 +33,8 @@ export interface ThunkMemo {
   readonly next: StateSym | null;
   readonly path: Path;
   readonly computed: Computed;
-  /** When its value was asked for so far as the function of an application. */
-  applied: Term;
+  /** The condition under which the thunk's first use took this form, lazy or eager; see NOTE(applied). */
+  usedFirst: Term;
 }
 
 /** A function by its expression. Its values are computed one key at a time, when they are asked for, each once. */

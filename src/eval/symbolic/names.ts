@@ -71,33 +71,38 @@ export function readLocal(cx: Context, e: Extract<Expr, { kind: "local" }>): Sym
  *  instead, because that path may end the recursion.
  *
  *  TLC caches the result of the first use. So a thunk that was first used as the function of an application keeps that
- *  lazier form, and its deferred errors are not raised later; see NOTE(applied). */
+ *  lazier form, and its deferred errors are not raised later; see NOTE(applied). Only the first use counts, since a
+ *  guard may be evaluated twice with the same thunks: as one test, and then branch by branch. */
 function force(use: Context, thunk: Thunk, span: Span): Sym {
   // Under a limit, recursion counts from where the thunk was made, which no memo can change: NOTE(recursion limit).
   const cx = use.machine.limits.unfoldings === Infinity ? use : { ...use, unfoldings: thunk.unfoldings };
   const recursive = reachesRecursion(cx.machine.program, thunk.expr);
   const path = recursive ? cx.path : thunk.path;
   let usable: ThunkMemo | null = null;
-  let appliedEarlier: ThunkMemo | null = null;
+  let otherForm: ThunkMemo | null = null;
   for (const memo of thunk.memo) {
     if (memo.state !== cx.state || memo.next !== cx.next || (recursive && memo.path !== path)) continue;
     if (!cutsAlike(cx, memo.computed)) continue;
     if (serves(cx, memo.computed)) usable = memo;
-    else if (!cx.applied) appliedEarlier = memo;
+    else otherForm = memo;
   }
   if (usable === null) {
     const caller = { path: cx.path, caller: cx.caller };
     const inside = { ...cx, env: thunk.env, path, depth: cx.depth + 1, caller };
-    usable = { state: cx.state, next: cx.next, path, computed: compute(inside, thunk.expr, span), applied: FALSE };
+    usable = { state: cx.state, next: cx.next, path, computed: compute(inside, thunk.expr, span), usedFirst: FALSE };
     thunk.memo.push(usable);
   }
   const { computed } = usable;
-  if (cx.applied && !computed.anywhere) usable.applied = cx.m.terms.or(usable.applied, conditionOf(cx));
-  if (appliedEarlier === null) return used(cx, computed);
+  // where undefined branches are skipped, evaluation continues after an eager use has failed and cached nothing
+  if (!computed.anywhere && (cx.applied || cx.machine.program.skipsUndefined !== true)) {
+    const isFirst = cx.m.terms.and(conditionOf(cx), not(otherForm?.usedFirst ?? FALSE));
+    usable.usedFirst = cx.m.terms.or(usable.usedFirst, isFirst);
+  }
+  if (cx.applied || otherForm === null) return used(cx, computed);
   const failureCount = cx.failures.length;
   used(cx, computed);
-  onlyWhere(cx, failureCount, not(appliedEarlier.applied));
-  return appliedEarlier.computed.value;
+  onlyWhere(cx, failureCount, not(otherForm.usedFirst));
+  return otherForm.computed.value;
 }
 
 /** Returns the condition under which `cx` is evaluated: its own path and those of all its callers. */
