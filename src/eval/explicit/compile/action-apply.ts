@@ -3,7 +3,7 @@ import type { Definition, Expr } from "../../../core/ir/ir.ts";
 import type { ActionContext, Continuation, OpenLabel } from "./action-context.ts";
 import { compileAction, guard } from "./action.ts";
 import { primesParameter, requireValues } from "./apply.ts";
-import { argumentCode, changesMeanwhile, inlineArguments, isHarmless, namedBy } from "./arguments.ts";
+import { argumentCode, argumentEntry, changesMeanwhile, emitArguments, isHarmless, namedBy } from "./arguments.ts";
 import { bind, emptyEnvironment, type Entry, type Environment, valueEntry } from "./context.ts";
 import { compile } from "./expr.ts";
 import { mayAssign } from "./may-assign.ts";
@@ -85,7 +85,7 @@ function bindArguments(e: Apply, definition: Definition, context: ActionContext)
         changesMeanwhile(argument, context) ||
         mayAssign(argument, context, true)
       ) {
-        return [p.id, { kind: "inlined", argument, environment: context.environment }];
+        return [p.id, argumentEntry(p, argument, context)];
       }
       if (analysis.isStrict(p.id) || isHarmless(argument, context))
         return [p.id, { kind: "value", piece: compile(argument, context) }];
@@ -168,12 +168,12 @@ export function applyLocalAction(e: ApplyLocal, context: ActionContext, next: Co
   invariant(entry !== undefined, `the operator ${e.name} is bound`, e.span);
   if (entry.kind === "let" && !entry.definition.recursive) {
     const { definition } = entry;
-    const environment = inlineArguments(definition.parameters, e.arguments, context, entry.context().environment);
+    const environment = emitArguments(definition.parameters, e.arguments, context, entry.context().environment);
     return compileAction(definition.body, { ...context, environment }, restore(next, context.environment));
   }
   if (entry.kind === "inlined") {
     if (entry.argument.kind === "lambda") {
-      const environment = inlineArguments(entry.argument.parameters, e.arguments, context, entry.environment);
+      const environment = emitArguments(entry.argument.parameters, e.arguments, context, entry.environment);
       return compileAction(entry.argument.body, { ...context, environment }, restore(next, context.environment));
     }
     invariant(entry.argument.kind === "local", "an operator argument is a lambda or another operator", e.span);

@@ -2,7 +2,7 @@ import { invariant } from "../../../base/invariant.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Definition, Expr, Lambda, LocalDefinition, Parameter } from "../../../core/ir/ir.ts";
 import type { Analysis } from "./analysis.ts";
-import { argumentCode, computedAnew, dependsOnNextState, inlineArguments } from "./arguments.ts";
+import { argumentCode, computedAnew, dependsOnNextState, emitArguments } from "./arguments.ts";
 import {
   bind,
   type Access,
@@ -177,7 +177,7 @@ function compileInlinedOperator(
     invariant(operator.kind === "local", "an operator argument is a lambda or another operator", e.span);
     return compileApplyLocal({ ...e, id: operator.id }, { ...context, environment: entry.environment });
   }
-  const environment = inlineArguments(operator.parameters, e.arguments, context, entry.environment);
+  const environment = emitArguments(operator.parameters, e.arguments, context, entry.environment);
   return compile(operator.body, { ...context, environment });
 }
 
@@ -207,7 +207,7 @@ export function compileApply(e: Extract<Expr, { kind: "apply" }>, context: Compi
   ) {
     return compile(body, {
       ...context,
-      environment: inlineArguments(definition.parameters, e.arguments, context, emptyEnvironment),
+      environment: emitArguments(definition.parameters, e.arguments, context, emptyEnvironment),
     });
   }
   if (mode === 0) requireValues(definition, e, context);

@@ -5,6 +5,7 @@ import type { ActionContext } from "./action-context.ts";
 import { accessOf, compileClosure } from "./apply.ts";
 import { bind, type CompileContext, type Entry, type Environment } from "./context.ts";
 import { compile } from "./expr.ts";
+import { heldFunctions } from "./held-functions.ts";
 
 /** The JavaScript argument for a parameter: a function for an operator, a value where that is safe or `strict`, else a
  *  thunk. */
@@ -110,6 +111,30 @@ export function inlineArguments(
     { kind: "inlined", argument: args[i], environment: context.environment },
   ]);
   return bind(environment, entries);
+}
+
+/** Like `inlineArguments`, for a body whose code is emitted next. */
+export function emitArguments(
+  parameters: readonly Parameter[],
+  args: readonly Argument[],
+  context: CompileContext,
+  environment: Environment,
+): Environment {
+  return bind(
+    environment,
+    parameters.map((p, i) => [p.id, argumentEntry(p, args[i], context)]),
+  );
+}
+
+/** An argument that builds a function is cached like a LET definition, because its first use decides which of the
+ *  function's errors are raised; see NOTE(demand). Other arguments are inlined. */
+export function argumentEntry({ id, name }: Parameter, argument: Argument, context: CompileContext): Entry {
+  const { mayHoldFunction } = heldFunctions(context.unit.analysis.program);
+  if (argument.kind === "lambda" || argument.kind === "local" || !mayHoldFunction(argument))
+    return { kind: "inlined", argument, environment: context.environment };
+  const definition = { id, name, parameters: [], body: argument, recursive: false, span: argument.span };
+  const home = context.block.child();
+  return { kind: "let", definition, context: () => context, home, made: new Map(), volatile: true };
 }
 
 /** The expression that a parameter or a LET definition stands for here; null for a value, and for an operator. */

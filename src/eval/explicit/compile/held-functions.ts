@@ -3,14 +3,21 @@
 // affected.
 import { children } from "../../../core/ir/children.ts";
 import type { Argument, DefId, LocalId, Parameter, Program } from "../../../core/ir/ir.ts";
+import { perProgram } from "../../../core/ir/per-program.ts";
 import { reachable } from "../../../core/ir/reachable.ts";
 
+export interface HeldFunctions {
+  /** The parameters and LET definitions that may hold a function. */
+  readonly locals: ReadonlySet<LocalId>;
+  readonly mayHoldFunction: (e: Argument) => boolean;
+}
+
 /**
- * Returns the parameters and LET definitions whose value may be, or contain, a function written `[x \in S |-> e]`. Such
+ * Finds the names and expressions whose value may be, or contain, a function written `[x \in S |-> e]`. Such
  * a value depends on the context that first evaluates it: see NOTE(demand). This is a least fixed point, because
  * definitions pass their parameters on to each other.
  */
-export function heldFunctions(program: Program): ReadonlySet<LocalId> {
+export const heldFunctions = perProgram((program): HeldFunctions => {
   const locals = new Set<LocalId>();
   const definitions = new Set<DefId>();
   const mayHoldFunction = (e: Argument): boolean => {
@@ -40,25 +47,32 @@ export function heldFunctions(program: Program): ReadonlySet<LocalId> {
       changed = true;
     }
   }
-  return locals;
-}
+  return { locals, mayHoldFunction };
+});
 
 /** Pairs each parameter and LET definition with the expressions that it may be bound to. */
 function boundExpressions(program: Program): readonly (readonly [LocalId, Argument])[] {
   const pairs: (readonly [LocalId, Argument])[] = [];
   const operators = new Map<LocalId, readonly Parameter[]>();
+  const calls = new Map<LocalId, (readonly Argument[])[]>();
   const bindArguments = (parameters: readonly Parameter[], args: readonly Argument[]): void =>
     parameters.forEach((parameter, i) => void (args[i] !== undefined && pairs.push([parameter.id, args[i]])));
   for (const definition of program.definitions)
     for (const e of reachable(definition.body)) {
       if (e.kind === "apply") bindArguments(program.definitions[e.definition].parameters, e.arguments);
-      if (e.kind === "apply-local") bindArguments(operators.get(e.id) ?? [], e.arguments);
+      if (e.kind === "apply-local") {
+        bindArguments(operators.get(e.id) ?? [], e.arguments);
+        calls.set(e.id, [...(calls.get(e.id) ?? []), e.arguments]);
+      }
       if (e.kind !== "let") continue;
       for (const inner of e.definitions) {
         operators.set(inner.id, inner.parameters);
         pairs.push([inner.id, inner.body]);
       }
     }
+  // a lambda receives the arguments of each call of the operator parameter that it is passed to
+  for (const [id, bound] of [...pairs])
+    if (bound.kind === "lambda") for (const args of calls.get(id) ?? []) bindArguments(bound.parameters, args);
   return pairs;
 }
 

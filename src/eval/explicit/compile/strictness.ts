@@ -9,7 +9,7 @@ import { heldFunctions } from "./held-functions.ts";
 export function strictParameters(program: Program): ReadonlySet<LocalId> {
   const owners = collectOwners(program);
   const strict = new Set<LocalId>(owners.flatMap((o) => o.ids));
-  for (const id of heldFunctions(program)) strict.delete(id);
+  for (const id of heldFunctions(program).locals) strict.delete(id);
   const sure = sureLocals(program, strict, new Map(owners.flatMap((o) => o.lets)));
   for (let changed = true; changed; ) {
     changed = false;

@@ -1,0 +1,73 @@
+// TLC caches the first use of a name. If that use applies a function, the function stays lazy and hides its errors.
+import { expect, test } from "vitest";
+import { check } from "../../src/api/check.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+const record = "[a |-> [i \\in 0..2 |-> 1 \\div (2 - i) > 5], z |-> x]";
+const uses = [
+  { use: "IF r.z = 7 THEN FALSE ELSE r.a[1]", fails: true },
+  { use: "r.z = 7 \\/ r.a[1]", fails: true },
+  { use: "r.z < 7 /\\ r.a[1]", fails: true },
+  { use: "(x = 1 /\\ r.z = 7) \\/ r.a[1]", fails: true },
+  { use: "(x = 2 /\\ r.z = 7) \\/ r.a[1]", fails: false },
+  { use: "r.a[1] \\/ r.z = 7", fails: false },
+];
+const guards = uses.flatMap(({ use, fails }) => [
+  { guard: `LET r == ${record} IN ${use}`, fails },
+  { guard: `LET Op(r) == ${use} IN Op(${record})`, fails },
+]);
+
+test.each(guards)("ENABLED of $guard", async ({ guard, fails }) => {
+  const model = modelOfLines(
+    ["VARIABLE x", "Init == x \\in 0..1", "Next == x' = 1 - x", `Inv == ~ENABLED ((${guard}) /\\ x' = x)`],
+    "INIT Init NEXT Next INVARIANT Inv",
+  );
+  for (const engine of ["explore", "bounded", "proof", "diagrams"] as const) {
+    const { verdict } = await check(model, { engines: [engine], workers: 1 });
+    expect(verdict.kind, engine).toMatch(fails ? /evaluation-error/ : /holds|proved/);
+  }
+});
+
+const lazyUse = "~r.a[1] /\\ r.z < 7";
+const calls = [`LET O(r) == ${lazyUse} IN O(${record})`, "Apply(Op)", `Apply(LAMBDA r : ${lazyUse})`, `Can(${record})`];
+
+test.each(calls)("an argument stays lazy after its first use in %s", async (call) => {
+  const model = modelOfLines(
+    [
+      "VARIABLE x",
+      `Op(r) == ${lazyUse}`,
+      `Apply(F(_)) == F(${record})`,
+      `Can(r) == ENABLED (${lazyUse} /\\ x' = x)`,
+      `Init == x \\in 0..1 /\\ ${call}`,
+      `Next == (${call}) /\\ x' = 1 - x`,
+      `Inv == ENABLED (${call})`,
+    ],
+    "INIT Init NEXT Next INVARIANT Inv",
+  );
+  for (const engine of ["explore", "bounded"] as const)
+    expect((await check(model, { engines: [engine], workers: 1 })).verdict.kind, engine).toMatch(/holds|proved/);
+});
+
+test.each([
+  ["Op(Id(x))", "UNCHANGED <<x, y>>"],
+  ["x = 0 /\\ y = 0", "Step(Id(x'))"],
+  ["x = 0 /\\ y = 0", "Primed(Id(x))"],
+  ["x = 0 /\\ y = 0", "LET Outer(v) == Step([i \\in {1} |-> v]) IN Outer(x')"],
+  ["x = 0 /\\ y = 0", "x' \\in 0..2 /\\ y' = x' /\\ Can(Id(x'))"],
+])("a function argument follows the assignments of %s and %s", async (init, next) => {
+  const model = modelOfLines(
+    [
+      "VARIABLES x, y",
+      "Id(v) == [i \\in {1} |-> v]",
+      "Op(f) == x \\in 0..2 /\\ y = f[1]",
+      "Step(f) == x' \\in 0..2 /\\ y' = f[1]",
+      "Primed(f) == f[1] = x /\\ x' \\in 0..2 /\\ y' = f'[1]",
+      "Can(f) == f[1] < 3 /\\ ENABLED (x' \\in 4..5 /\\ f[1] = 5)",
+      `Init == ${init}`,
+      `Next == ${next}`,
+      "Inv == x = y",
+    ],
+    "INIT Init NEXT Next INVARIANT Inv",
+  );
+  expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toMatch(/holds|proved/);
+});
