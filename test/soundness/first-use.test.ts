@@ -49,25 +49,20 @@ test.each(calls)("an argument stays lazy after its first use in %s", async (call
 });
 
 test.each([
-  ["Op(Id(x))", "UNCHANGED <<x, y>>"],
-  ["x = 0 /\\ y = 0", "Step(Id(x'))"],
-  ["x = 0 /\\ y = 0", "Primed(Id(x))"],
-  ["x = 0 /\\ y = 0", "LET Outer(v) == Step([i \\in {1} |-> v]) IN Outer(x')"],
-  ["x = 0 /\\ y = 0", "x' \\in 0..2 /\\ y' = x' /\\ Can(Id(x'))"],
-])("a function argument follows the assignments of %s and %s", async (init, next) => {
+  ["x' = 0 /\\ Op(Rec(x'))", /holds/],
+  ["x' = 0 /\\ LET r == Rec(x') IN r.a[1] = 1 /\\ r.z = 1", /holds/],
+  ["LET S(r) == r.a[1] = 1 /\\ x' = x /\\ r.z = 1 IN S(Rec(x))", /holds|unknown/],
+])("an unused error is not reported in %s", async (next, bounded) => {
   const model = modelOfLines(
     [
-      "VARIABLES x, y",
-      "Id(v) == [i \\in {1} |-> v]",
-      "Op(f) == x \\in 0..2 /\\ y = f[1]",
-      "Step(f) == x' \\in 0..2 /\\ y' = f[1]",
-      "Primed(f) == f[1] = x /\\ x' \\in 0..2 /\\ y' = f'[1]",
-      "Can(f) == f[1] < 3 /\\ ENABLED (x' \\in 4..5 /\\ f[1] = 5)",
-      `Init == ${init}`,
+      "VARIABLE x",
+      "Rec(v) == [a |-> [i \\in 0..1 |-> 1 \\div (i + v)], z |-> 1]",
+      "Op(r) == r.a[1] = 1 /\\ r.z = 1 /\\ x' = 0",
+      "Init == x = 0",
       `Next == ${next}`,
-      "Inv == x = y",
     ],
-    "INIT Init NEXT Next INVARIANT Inv",
+    "INIT Init NEXT Next",
   );
   expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toMatch(/holds|proved/);
+  expect((await check(model, { engines: ["bounded"], workers: 1 })).verdict.kind).toMatch(bounded);
 });

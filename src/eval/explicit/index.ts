@@ -20,7 +20,7 @@ export { Judge, type Tell, truthOf } from "./judge.ts";
 export { replay, type Replayed } from "./replay.ts";
 export { witnessesIn } from "./witnesses.ts";
 export { type Choices, StepSampler } from "./runtime/step-sampler.ts";
-export { attempt } from "./runtime/demand.ts";
+export { attempt, demand } from "./runtime/demand.ts";
 export type { ReadObserver } from "./runtime/read-observer.ts";
 export { Sampler } from "./runtime/sampler.ts";
 export { type Interchange, type Variants, Asymmetry } from "./runtime/asymmetry.ts";

@@ -1,5 +1,5 @@
 import { InternalError } from "../../base/invariant.ts";
-import { createLevelled, type Levelled, replay } from "../explicit/index.ts";
+import { createLevelled, demand, type Levelled, replay } from "../explicit/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
@@ -40,11 +40,14 @@ export function confirm(
 ): Verdict {
   const { evaluator, atLevel } = levelled;
   const isDoubtful = claim.kind === "deadlock" && claim.doubtful === true;
+  const { unmade } = demand;
   const replayed = replay(problem, evaluator, found, claim, atLevel, chosen);
   const trace = replayed.ok ? (replayed.witnessed ?? found) : found;
   if (!replayed.ok && isDoubtful && replay(problem, evaluator, trace, null, atLevel, chosen).ok)
     return { kind: "unknown", depth: trace.states.length - 2, reason: "incomplete", detail: undecidedDeadlock };
-  if (!replayed.ok && replayed.undecided)
+  // After an assignment, the encoding builds a lazy function again, with the errors of its unused values: NOTE(demand).
+  const mayBeUnused = claim.kind === "evaluation-error" && demand.unmade !== unmade;
+  if (!replayed.ok && (replayed.undecided || mayBeUnused))
     return {
       kind: "unknown",
       depth: trace.states.length - 2,

@@ -14,6 +14,8 @@ import {
   within,
 } from "./context.ts";
 import { compile, fail } from "./expr.ts";
+import { compileUse, declareAppliedFirst } from "./first-use.ts";
+import { reboundByEnabled } from "./rebound-by-enabled.ts";
 import { newOperator } from "../runtime/operation-cache.ts";
 import { typeOf } from "./static-type.ts";
 import type { Block } from "./block.ts";
@@ -46,7 +48,7 @@ export function compileLocal(e: Extract<Expr, { kind: "local" }>, context: Compi
   if (entry.kind === "value") return { code: entry.piece.code, type: entry.piece.type }; // it has many consumers
   if (entry.kind === "inlined") {
     invariant(entry.argument.kind !== "lambda", "an operator is applied", e.span);
-    return compile(entry.argument, { ...context, environment: entry.environment });
+    return compileUse(entry.argument, entry.appliedFirst, { ...context, environment: entry.environment });
   }
   const access = accessOf(entry, context);
   return access === null
@@ -72,22 +74,23 @@ function letAccess(entry: Extract<Entry, { kind: "let" }>, mode: Mode): Access {
   }
   const here = entry.context();
   const changes =
-    entry.volatile || mode !== here.mode
-      ? mode === 1
+    reboundByEnabled(analysis.program).locals.has(definition.id) ||
+    ((entry.volatile || mode !== here.mode) &&
+      (mode === 1
         ? analysis.mentionsVariable(definition.body) || freeLocals(definition.body).size > 0
-        : dependsOnNextState(definition.body, here.environment, here)
-      : false;
+        : dependsOnNextState(definition.body, here.environment, here)));
   const access: Access = {
     name,
     form: changes || definition.recursive ? "call" : "thunk",
     type: typeOf(definition.body, analysis),
   };
   entry.made.set(key, access);
+  const appliedFirst = changes ? declareAppliedFirst(definition.body, origin) : undefined;
   const body = entry.home.braced(
     access.form === "call" ? `const ${name} = () =>` : `const ${name} = new Thunk(() =>`,
     access.form === "call" ? "};" : "});",
   );
-  const piece = compile(definition.body, { ...origin, block: body });
+  const piece = compileUse(definition.body, appliedFirst, { ...origin, block: body });
   body.line(`return ${piece.code};`);
   return access;
 }
@@ -153,7 +156,7 @@ function isEager(definition: LocalDefinition, e: Extract<Expr, { kind: "let" }>,
   if (definition.parameters.length > 0 || definition.recursive || !analysis.isStrict(definition.id)) return false;
   const later = e.definitions.slice(e.definitions.indexOf(definition));
   const free = freeLocals(definition.body);
-  return later.every((d) => !free.has(d.id)) && !analysis.usedUnderPrime(e.body).has(definition.id);
+  return later.every((d) => !free.has(d.id)) && !analysis.usedUnderPrime(e).has(definition.id);
 }
 
 export function compileApplyLocal(e: Extract<Expr, { kind: "apply-local" }>, context: CompileContext): Piece {

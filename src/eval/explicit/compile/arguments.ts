@@ -5,7 +5,8 @@ import type { ActionContext } from "./action-context.ts";
 import { accessOf, compileClosure } from "./apply.ts";
 import { bind, type CompileContext, type Entry, type Environment } from "./context.ts";
 import { compile } from "./expr.ts";
-import { heldFunctions } from "./held-functions.ts";
+import { compileUse, declareAppliedFirst } from "./first-use.ts";
+import { reboundByEnabled } from "./rebound-by-enabled.ts";
 
 /** The JavaScript argument for a parameter: a function for an operator, a value where that is safe or `strict`, else a
  *  thunk. */
@@ -20,7 +21,8 @@ export function argumentCode(argument: Argument, context: CompileContext, strict
     }
   }
   const name = context.unit.base.fresh("h");
-  const body = context.block.braced(`const ${name} = new Thunk(() =>`, "});");
+  const thunk = reboundByEnabled(context.unit.analysis.program).expressions.has(argument) ? "UncachedThunk" : "Thunk";
+  const body = context.block.braced(`const ${name} = new ${thunk}(() =>`, "});");
   body.line(`return ${compile(argument, { ...context, block: body }).code};`);
   return name;
 }
@@ -50,8 +52,9 @@ export function passedOn({ parameters, body }: Lambda): LocalId | null {
  *  be under construction. */
 export function computedAnew(argument: Expr, context: CompileContext): string {
   const name = context.unit.base.fresh("n");
+  const appliedFirst = declareAppliedFirst(argument, context);
   const body = context.block.braced(`const ${name} = () =>`, "};");
-  body.line(`return ${compile(argument, { ...context, block: body }).code};`);
+  body.line(`return ${compileUse(argument, appliedFirst, { ...context, block: body }).code};`);
   return name;
 }
 
@@ -122,19 +125,14 @@ export function emitArguments(
 ): Environment {
   return bind(
     environment,
-    parameters.map((p, i) => [p.id, argumentEntry(p, args[i], context)]),
+    parameters.map((p, i) => [p.id, argumentEntry(args[i], context)]),
   );
 }
 
-/** An argument that builds a function is cached like a LET definition, because its first use decides which of the
- *  function's errors are raised; see NOTE(demand). Other arguments are inlined. */
-export function argumentEntry({ id, name }: Parameter, argument: Argument, context: CompileContext): Entry {
-  const { mayHoldFunction } = heldFunctions(context.unit.analysis.program);
-  if (argument.kind === "lambda" || argument.kind === "local" || !mayHoldFunction(argument))
-    return { kind: "inlined", argument, environment: context.environment };
-  const definition = { id, name, parameters: [], body: argument, recursive: false, span: argument.span };
-  const home = context.block.child();
-  return { kind: "let", definition, context: () => context, home, made: new Map(), volatile: true };
+/** The entry of an argument that is generated at each use. */
+export function argumentEntry(argument: Argument, context: CompileContext): Entry {
+  const appliedFirst = declareAppliedFirst(argument, context);
+  return { kind: "inlined", argument, environment: context.environment, appliedFirst };
 }
 
 /** The expression that a parameter or a LET definition stands for here; null for a value, and for an operator. */
@@ -150,15 +148,13 @@ export function namedBy(
 }
 
 /** Whether the value depends on the next state, also through what its locals stand for. */
-export function dependsOnNextState(e: Expr, environment: Environment, context: CompileContext): boolean {
+export function dependsOnNextState(e: Argument, environment: Environment, context: CompileContext): boolean {
   const { analysis } = context.unit;
   if (analysis.mentionsPrime(e)) return true;
   return [...freeLocals(e).keys()].some((id) => {
     const entry = environment.get(id);
-    if (entry?.kind === "inlined")
-      return entry.argument.kind === "lambda"
-        ? analysis.mentionsPrime(entry.argument)
-        : dependsOnNextState(entry.argument, entry.environment, context);
+    if (entry?.kind === "parameter") return entry.current?.form === "call";
+    if (entry?.kind === "inlined") return dependsOnNextState(entry.argument, entry.environment, context);
     return (
       entry?.kind === "let" &&
       dependsOnNextState(entry.definition.body, without(entry.context().environment, id), context)
@@ -171,12 +167,10 @@ export function changesMeanwhile(e: Argument, context: ActionContext): boolean {
   const { analysis } = context.unit;
   const isInit = context.target === "init";
   if (isInit && analysis.mentionsVariable(e)) return true;
-  if (e.kind !== "lambda" && dependsOnNextState(e, context.environment, context)) return true;
+  if (dependsOnNextState(e, context.environment, context)) return true;
   return [...freeLocals(e).keys()].some((id) => {
     const entry = context.environment.get(id);
-    return entry?.kind === "parameter"
-      ? entry.current?.form === "call"
-      : isInit && (entry?.kind === "inlined" || entry?.kind === "let");
+    return isInit && (entry?.kind === "inlined" || entry?.kind === "let");
   });
 }
 

@@ -48,8 +48,13 @@ export type Entry =
       readonly made: Map<string, Access>;
       readonly volatile: boolean;
     }
-  /** An argument that is generated again wherever it is used. */
-  | { readonly kind: "inlined"; readonly argument: Argument; readonly environment: Environment };
+  /** An argument that is generated again wherever it is used. For `appliedFirst`, see first-use.ts. */
+  | {
+      readonly kind: "inlined";
+      readonly argument: Argument;
+      readonly environment: Environment;
+      readonly appliedFirst?: string;
+    };
 
 export type Environment = ReadonlyMap<LocalId, Entry>;
 

@@ -162,8 +162,10 @@ function compileApplied(e: Expr, context: CompileContext): Piece {
     return keep(context, `lazyFunction(${domain}, ${compute})`, "any");
   }
   const entry = e.kind === "local" ? context.environment.get(e.id) : undefined;
-  if (entry?.kind === "inlined" && entry.argument.kind !== "lambda")
+  if (entry?.kind === "inlined" && entry.argument.kind !== "lambda") {
+    if (entry.appliedFirst !== undefined) context.block.line(`${entry.appliedFirst} ??= true;`);
     return compileApplied(entry.argument, { ...context, environment: entry.environment });
+  }
   const access = entry?.kind === "parameter" || entry?.kind === "let" ? accessOf(entry, context) : null;
   if (access !== null && access.form !== "call") return read(access, context, "getApplied");
   if (!mayMakeFunction(e, context)) return compile(e, context);

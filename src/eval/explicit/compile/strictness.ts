@@ -2,6 +2,7 @@ import { builtin } from "../../../core/ir/builtins.ts";
 import type { Argument, Expr, Lambda, LocalId, Parameter, Program } from "../../../core/ir/ir.ts";
 import { reachable } from "../../../core/ir/reachable.ts";
 import { heldFunctions } from "./held-functions.ts";
+import { reboundByEnabled } from "./rebound-by-enabled.ts";
 
 /** Finds the value parameters (of definitions, LET operators and lambdas) and the LET definitions without parameters
  *  that are evaluated, in the mode of the body, whenever that body is. The greatest such set: starts from all and
@@ -10,6 +11,7 @@ export function strictParameters(program: Program): ReadonlySet<LocalId> {
   const owners = collectOwners(program);
   const strict = new Set<LocalId>(owners.flatMap((o) => o.ids));
   for (const id of heldFunctions(program).locals) strict.delete(id);
+  for (const id of reboundByEnabled(program).locals) strict.delete(id);
   const sure = sureLocals(program, strict, new Map(owners.flatMap((o) => o.lets)));
   for (let changed = true; changed; ) {
     changed = false;

@@ -24,7 +24,7 @@ import * as sequences from "./sequences.ts";
 import { partialFunctionSet } from "./partial-function-set.ts";
 import * as sets from "./sets.ts";
 import { chosen, foldInAnyOrder, sequenceInAnyOrder, unmoved, withChosen } from "./interchange.ts";
-import { Thunk } from "./thunk.ts";
+import { Thunk, UncachedThunk } from "./thunk.ts";
 import { evaluated, requireListed } from "./unlisted.ts";
 import { intervalSize } from "../../../core/value/sizes.ts";
 import { spend } from "../../../runtime/work.ts";
@@ -113,6 +113,7 @@ export const helpers = {
   remembered,
   slotOf,
   Thunk,
+  UncachedThunk,
   demand,
   spend,
   found,

@@ -28,3 +28,11 @@ export class Thunk {
     return value;
   }
 }
+
+/** An argument that is evaluated at each use; see `reboundByEnabled`. */
+export class UncachedThunk extends Thunk {
+  constructor(compute: () => Outcome) {
+    super(compute);
+    this.get = compute;
+  }
+}

@@ -1,0 +1,58 @@
+// An action may receive `x'` before it chooses a value for it. No route by which it arrives may cache the first choice.
+import { expect, test } from "vitest";
+import { check } from "../../src/api/check.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+/** Bodies of an operator of `v` that pass its value on to `Op`. */
+const routes = [
+  "Op(v + 0)",
+  "LET w == v + 0 IN Op(w)",
+  "LET w == v + 0 u == Op(w) IN u",
+  "LET O(u) == Op(u) IN O(v + 0)",
+  "LET A(F(_)) == F(v + 0) IN A(Op)",
+  "LET W(k) == v + k IN Op(W(0))",
+  "LET A(F(_)) == Op(F(0)) IN A(LAMBDA k : v + k)",
+  "LET A(F(_)) == LET w == F(0) IN Op(w) W(k) == v + k IN A(W)",
+  "LET RECURSIVE R(_, _) R(n, u) == IF n = 0 THEN LET w == u IN Op(w) ELSE R(n - 1, u) IN R(1, v + 0)",
+  "LET f == [i \\in {1} |-> v] IN Op(f[1])",
+  "LET f[i \\in 0..1] == IF i = 0 THEN v ELSE f[i - 1] IN Op(f[1])",
+  "LET s == {i \\in 0..5 : i = v} IN Op(CHOOSE i \\in s : TRUE)",
+];
+const places = {
+  Init: ["x \\in 0..2 /\\ y = v", "Init == Outer(x) Next == UNCHANGED <<x, y>> Inv == y < 2"],
+  Next: ["x' \\in 0..2 /\\ y' = v", "Init == x = 0 /\\ y = 0 Next == Outer(x') Inv == y < 2"],
+  ENABLED: ["x' \\in 0..2 /\\ v = 2", "Init == x = 0 /\\ y = 0 Next == UNCHANGED <<x, y>> Inv == ~ENABLED Outer(x')"],
+  "ENABLED after an assignment": [
+    "v < 3 /\\ ENABLED (x' \\in 4..5 /\\ v = 5)",
+    "Init == x = 0 /\\ y = 0 Next == x' = 1 /\\ y' = (IF Outer(x') THEN 2 ELSE 0) Inv == y < 2",
+  ],
+  "a prime": [
+    "v = 0 /\\ v' = 1",
+    "Init == x = 0 /\\ y = 0 Next == x' = 1 /\\ y' = (IF Outer(x) THEN 2 ELSE 0) Inv == y < 2",
+  ],
+};
+
+test.each(Object.entries(places).flatMap(([place, texts]) => routes.map((outer) => [place, outer, texts] as const)))(
+  "in %s, through %s and each other route",
+  async (place, outer, [choice, rest]) => {
+    for (const inner of routes) {
+      if (place === "a prime" && (outer + inner).includes("RECURSIVE")) continue; // TLA+ forbids that prime
+      const model = modelOfLines(
+        [
+          "VARIABLES x, y",
+          `Op(v) == ${choice}`,
+          `Inner(v) == ${inner}`,
+          `Outer(v) == ${outer.replace("Op", "Inner")}`,
+          rest,
+        ],
+        "INIT Init NEXT Next INVARIANT Inv",
+      );
+      // the explicit evaluator does not prime the parameters of a LET operator (E532)
+      const expected = place === "a prime" && /LET [AO]\(/.test(outer + inner) ? /violated|unknown/ : /violated/;
+      for (const engine of ["explore", "bounded"] as const) {
+        const { verdict } = await check(model, { engines: [engine], workers: 1 });
+        expect.soft(verdict.kind, `${engine}: ${outer} and ${inner}`).toMatch(expected);
+      }
+    }
+  },
+);
