@@ -56,3 +56,30 @@ test.each(Object.entries(places).flatMap(([place, texts]) => routes.map((outer) 
     }
   },
 );
+
+const inside = routes.flatMap((route) => [
+  `LET P(v) == ENABLED (${route}) IN P(x')`,
+  `LET RECURSIVE P(_, _) P(m, v) == IF m = 0 THEN ENABLED (${route}) ELSE P(m - 1, v) IN P(1, x')`,
+]);
+
+test.each([
+  ...inside,
+  "LET O(A) == ~A /\\ ENABLED A IN O(x' = 2)",
+  "LET O(F(_)) == F(x' = 2) IN O(LAMBDA A : ~A /\\ ENABLED A)",
+  "LET O(r) == ENABLED (x' = 1 /\\ r.a[1] = 1 /\\ r.z = 1) IN O([a |-> [i \\in 0..1 |-> x' \\div i], z |-> 1])",
+  // these would take 2^40 evaluations without a cache
+  "LET RECURSIVE R(_, _) R(n, s) == IF n = 0 THEN s ELSE R(n - 1, IF ENABLED (x' = n /\\ s < 50) THEN s + 1 ELSE s) IN R(40, x) = 40",
+  "LET RECURSIVE R(_, _) R(n, s) == IF n = 0 THEN ENABLED (x' = 1 /\\ y' = s) ELSE R(n - 1, IF s > n THEN s ELSE s + 1) IN R(40, x')",
+])("after an assignment, %s is true", async (condition) => {
+  const model = modelOfLines(
+    [
+      "VARIABLES x, y",
+      "Op(v) == x' \\in 4..5 /\\ v = 5",
+      "Init == x = 0 /\\ y = 0",
+      `Next == x' = 1 /\\ y' = (IF ${condition} THEN 2 ELSE 0)`,
+      "Inv == y < 2",
+    ],
+    "INIT Init NEXT Next INVARIANT Inv",
+  );
+  expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toBe("violated");
+});

@@ -14,7 +14,7 @@ import {
   within,
 } from "./context.ts";
 import { compile, fail } from "./expr.ts";
-import { compileUse, declareAppliedFirst } from "./first-use.ts";
+import { compileUse } from "./first-use.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 import { newOperator } from "../runtime/operation-cache.ts";
 import { typeOf } from "./static-type.ts";
@@ -57,7 +57,7 @@ export function compileLocal(e: Extract<Expr, { kind: "local" }>, context: Compi
 }
 
 /** Generates a LET definition for a mode, where it was defined; once. Values that depend on a state that is still being
- *  built are not kept. */
+ *  built are kept only until it changes. */
 function letAccess(entry: Extract<Entry, { kind: "let" }>, mode: Mode): Access {
   const { definition } = entry;
   const key = String(mode);
@@ -85,12 +85,15 @@ function letAccess(entry: Extract<Entry, { kind: "let" }>, mode: Mode): Access {
     type: typeOf(definition.body, analysis),
   };
   entry.made.set(key, access);
-  const appliedFirst = changes ? declareAppliedFirst(definition.body, origin) : undefined;
+  if (changes) {
+    computedAnew(definition.body, origin, name);
+    return access;
+  }
   const body = entry.home.braced(
     access.form === "call" ? `const ${name} = () =>` : `const ${name} = new Thunk(() =>`,
     access.form === "call" ? "};" : "});",
   );
-  const piece = compileUse(definition.body, appliedFirst, { ...origin, block: body });
+  const piece = compile(definition.body, { ...origin, block: body });
   body.line(`return ${piece.code};`);
   return access;
 }
@@ -163,6 +166,15 @@ export function compileApplyLocal(e: Extract<Expr, { kind: "apply-local" }>, con
   const entry = context.environment.get(e.id);
   invariant(entry !== undefined && entry.kind !== "value", `the operator ${e.name} is bound`, e.span);
   if (entry.kind === "inlined") return compileInlinedOperator(entry, e, context);
+  if (
+    entry.kind === "let" &&
+    !entry.definition.recursive &&
+    passesToEnabled(e.arguments, entry.definition.parameters, context)
+  ) {
+    const { parameters, body } = entry.definition;
+    const environment = emitArguments(parameters, e.arguments, context, entry.context().environment);
+    return compile(body, { ...context, environment });
+  }
   const access = accessOf(entry, context);
   if (access === null)
     return fail(context, "failConstruct", ['"E532"', JSON.stringify(`${e.name} under a prime or \\cdot`)], e);
@@ -236,7 +248,19 @@ function needsInlining(definition: Definition, args: readonly Argument[], contex
     args.some((a) => analysis.mentionsVariable(a) || analysis.mentionsPrime(a) || freeLocals(a).size > 0)
   )
     return true;
-  return args.some((argument) => primesParameter(argument, analysis));
+  return passesToEnabled(args, [], context) || args.some((argument) => primesParameter(argument, analysis));
+}
+
+/** Whether ENABLED may search an action that is passed to one of `parameters`, or to a lambda among `args`. */
+function passesToEnabled(
+  args: readonly Argument[],
+  parameters: readonly Parameter[],
+  { unit }: CompileContext,
+): boolean {
+  const { locals } = reboundByEnabled(unit.analysis.program);
+  return [...parameters, ...args.flatMap((a) => (a.kind === "lambda" ? a.parameters : []))].some((p) =>
+    locals.has(p.id),
+  );
 }
 
 /** Whether it is an operator that uses a parameter of its own under a prime. */

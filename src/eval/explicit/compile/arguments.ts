@@ -21,8 +21,11 @@ export function argumentCode(argument: Argument, context: CompileContext, strict
     }
   }
   const name = context.unit.base.fresh("h");
-  const thunk = reboundByEnabled(context.unit.analysis.program).expressions.has(argument) ? "UncachedThunk" : "Thunk";
-  const body = context.block.braced(`const ${name} = new ${thunk}(() =>`, "});");
+  if (reboundByEnabled(context.unit.analysis.program).expressions.has(argument)) {
+    context.block.line(`const ${name} = new UncachedThunk(${computedAnew(argument, context)});`);
+    return name;
+  }
+  const body = context.block.braced(`const ${name} = new Thunk(() =>`, "});");
   body.line(`return ${compile(argument, { ...context, block: body }).code};`);
   return name;
 }
@@ -48,13 +51,13 @@ export function passedOn({ parameters, body }: Lambda): LocalId | null {
   return isPassedOn ? body.id : null;
 }
 
-/** A JavaScript function for a value that is evaluated whenever it is asked for: the state that it depends on may still
- *  be under construction. */
-export function computedAnew(argument: Expr, context: CompileContext): string {
-  const name = context.unit.base.fresh("n");
-  const appliedFirst = declareAppliedFirst(argument, context);
-  const body = context.block.braced(`const ${name} = () =>`, "};");
-  body.line(`return ${compileUse(argument, appliedFirst, { ...context, block: body }).code};`);
+/** A JavaScript function for a value that depends on a state that may still be under construction. It is evaluated
+ *  again after each change of that state, or at each use if it is impure. */
+export function computedAnew(e: Expr, context: CompileContext, name = context.unit.base.fresh("n")): string {
+  const appliedFirst = declareAppliedFirst(e, context);
+  const cache = context.unit.analysis.isImpure(e) ? "" : "R.perStates";
+  const body = context.block.braced(`const ${name} = ${cache}(() =>`, "});");
+  body.line(`return ${compileUse(e, appliedFirst, { ...context, block: body }).code};`);
   return name;
 }
 
@@ -153,7 +156,8 @@ export function dependsOnNextState(e: Argument, environment: Environment, contex
   if (analysis.mentionsPrime(e)) return true;
   return [...freeLocals(e).keys()].some((id) => {
     const entry = environment.get(id);
-    if (entry?.kind === "parameter") return entry.current?.form === "call";
+    if (entry?.kind === "parameter")
+      return entry.current?.form === "call" || reboundByEnabled(analysis.program).locals.has(id);
     if (entry?.kind === "inlined") return dependsOnNextState(entry.argument, entry.environment, context);
     return (
       entry?.kind === "let" &&

@@ -50,6 +50,13 @@ export interface Surroundings {
 /** Thrown by generated code when ENABLED has found a successor, where it cannot return. */
 export const found = { found: true };
 
+type Slots = readonly (Value | undefined)[];
+
+function isSame(a: Slots, b: Slots): boolean {
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
+  return a.length === b.length;
+}
+
 /** The state that generated code works on, and the operators that need more than their operands. */
 export class Machine {
   readonly program: Program;
@@ -154,6 +161,16 @@ export class Machine {
         this.next.splice(0, Infinity, ...saved);
         this.#enterState(here);
       }
+    };
+  }
+
+  /** Returns `compute` with a cache that lasts until a variable of the current or the next state changes. */
+  perStates<T>(compute: () => T): () => T {
+    let last: { readonly value: T; readonly current: Slots; readonly next: Slots } | null = null;
+    return () => {
+      if (last === null || !isSame(last.next, this.next) || !isSame(last.current, this.current))
+        last = { value: compute(), current: this.current.slice(), next: this.next.slice() };
+      return last.value;
     };
   }
 
