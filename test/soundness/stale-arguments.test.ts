@@ -83,3 +83,51 @@ test.each([
   );
   expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toBe("violated");
 });
+
+const withNext = (next: string) =>
+  modelOfLines(
+    ["INSTANCE TLC", "VARIABLES x, y", "Init == x = 0 /\\ y = 0", `Next == ${next}`, "Inv == y < 2"],
+    "INIT Init NEXT Next INVARIANT Inv",
+  );
+const verdictOf = async (next: string, engine: "explore" | "bounded" = "explore") =>
+  (await check(withNext(next), { engines: [engine], workers: 1 })).verdict;
+const chain = (link: (i: number) => string) => Array.from({ length: 20 }, (_, i) => link(i + 1)).join(" ");
+const readsTwice = "x' = 0 /\\ TLCSet(1, 1) /\\ w = 1 /\\ TLCSet(1, 2) /\\ y' = w";
+const mutual = "RECURSIVE E(_), O(_) E(n) == IF n = 0 THEN 2 ELSE O(n - 1) O(n) == IF n = 0 THEN 0 ELSE E(n - 1)";
+
+test.each([
+  ["a register behind a LET", `LET g == TLCGet(1) + x' w == g + 0 IN ${readsTwice}`],
+  ["a register behind a parameter", `LET O(g) == LET w == g + 0 IN ${readsTwice} IN O(TLCGet(1) + x')`],
+  ["mutual recursion", `LET ${mutual} w == E(2) IN x' = 1 /\\ y' = w`],
+  ["mutual recursion in an argument", `LET ${mutual} A(F(_)) == LET w == F(2) IN x' = 1 /\\ y' = w IN A(E)`],
+  [
+    "a named action in a recursion",
+    "LET RECURSIVE R(_, _) R(n, A) == IF n = 0 THEN A ELSE R(n - 1, A) a == x' = 1 /\\ y' = 2 IN R(1, a)",
+  ],
+  [
+    "a chain of actions",
+    `LET A0(s) == x' = s /\\ y' = 2 ${chain((i) => `A${i}(s) == A${i - 1}(s + s - s)`)} IN A20(x)`,
+  ],
+  [
+    "a chain of operators above ENABLED",
+    `LET A0(a, s) == ENABLED (a = 3) /\\ s = 0 ${chain((i) => `A${i}(a, s) == A${i - 1}(a, s + s - s)`)} IN x' = 1 /\\ y' = IF A20(x', x) THEN 2 ELSE 0`,
+  ],
+])("the violation is found through %s", async (_, next) => {
+  expect((await verdictOf(next)).kind).toBe("violated");
+});
+
+test.each([
+  "LET O(r) == x' = 0 /\\ y' = (IF r = r THEN 0 ELSE 2) IN O(RandomElement(1..1000))",
+  "LET O(r) == x' = 0 /\\ y' = (IF r = r THEN 0 ELSE 2) IN O([i \\in 1..3 |-> RandomElement(1..1000)])",
+  "LET O(A, r) == ENABLED A /\\ r # r IN x' = 1 /\\ y' = IF O(x' = 3, RandomElement(1..1000)) THEN 2 ELSE 0",
+])("a random argument is drawn once in %s", async (next) => {
+  expect((await verdictOf(next)).kind).toBe("holds");
+});
+
+test.each([
+  ["a", "x' = 3"],
+  ["(a = 3)", "x'"],
+])("ENABLED %s is undecided if a recursion passes it %s", async (action, argument) => {
+  const next = `LET RECURSIVE R(_, _) R(n, a) == IF n = 0 THEN ENABLED ${action} ELSE R(n - 1, a) IN x' = 1 /\\ y' = IF R(1, ${argument}) THEN 2 ELSE 0`;
+  for (const engine of ["explore", "bounded"] as const) expect((await verdictOf(next, engine)).kind).toBe("unknown");
+});

@@ -85,7 +85,7 @@ function bindArguments(e: Apply, definition: Definition, context: ActionContext)
         changesMeanwhile(argument, context) ||
         mayAssign(argument, context, true)
       ) {
-        return [p.id, argumentEntry(argument, context)];
+        return [p.id, argumentEntry(p, argument, context)];
       }
       if (analysis.isStrict(p.id) || isHarmless(argument, context))
         return [p.id, { kind: "value", piece: compile(argument, context) }];

@@ -1,8 +1,10 @@
 import { invariant } from "../../../base/invariant.ts";
+import { mayDraw, mayHaveOther } from "../../../core/ir/effects.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Expr, Lambda, LocalId, Parameter } from "../../../core/ir/ir.ts";
 import type { ActionContext } from "./action-context.ts";
 import { accessOf, compileClosure } from "./apply.ts";
+import { throughLocals } from "./bound-expressions.ts";
 import { bind, type CompileContext, type Entry, type Environment } from "./context.ts";
 import { compile } from "./expr.ts";
 import { compileUse, declareAppliedFirst } from "./first-use.ts";
@@ -22,7 +24,7 @@ export function argumentCode(argument: Argument, context: CompileContext, strict
   }
   const name = context.unit.base.fresh("h");
   if (reboundByEnabled(context.unit.analysis.program).expressions.has(argument)) {
-    context.block.line(`const ${name} = new UncachedThunk(${computedAnew(argument, context)});`);
+    context.block.line(`const ${name} = new UncachedThunk(R.unassignable(${computedAnew(argument, context)}));`);
     return name;
   }
   const body = context.block.braced(`const ${name} = new Thunk(() =>`, "});");
@@ -55,7 +57,8 @@ export function passedOn({ parameters, body }: Lambda): LocalId | null {
  *  again after each change of that state, or at each use if it is impure. */
 export function computedAnew(e: Expr, context: CompileContext, name = context.unit.base.fresh("n")): string {
   const appliedFirst = declareAppliedFirst(e, context);
-  const cache = context.unit.analysis.isImpure(e) ? "" : "R.perStates";
+  const { analysis } = context.unit;
+  const cache = throughLocals(analysis.program, e).some((part) => analysis.isImpure(part)) ? "" : "R.perStates";
   const body = context.block.braced(`const ${name} = ${cache}(() =>`, "});");
   body.line(`return ${compileUse(e, appliedFirst, { ...context, block: body }).code};`);
   return name;
@@ -128,12 +131,34 @@ export function emitArguments(
 ): Environment {
   return bind(
     environment,
-    parameters.map((p, i) => [p.id, argumentEntry(args[i], context)]),
+    parameters.map((p, i) => [p.id, argumentEntry(p, args[i], context)]),
   );
 }
 
-/** The entry of an argument that is generated at each use. */
-export function argumentEntry(argument: Argument, context: CompileContext): Entry {
+const mayChangeBetweenUses = mayHaveOther(["outside", "print", "assert", "random"]);
+
+/** Whether inlining would repeat a random draw, or multiply the copies of an enclosing call's argument. The value must
+ *  not depend on the next state or on a register. */
+function isShared(e: Expr, context: CompileContext): boolean {
+  const { environment } = context;
+  const { program } = context.unit.analysis;
+  if (e.kind === "local" || dependsOnNextState(e, environment, context)) return false;
+  const multiplies = [...freeLocals(e).values()].some(
+    (use) => use.kind === "local" && environment.get(use.id)?.kind === "inlined" && !isHarmless(use, context),
+  );
+  return (
+    (multiplies || mayDraw(program, e)) &&
+    !throughLocals(program, e).some((part) => mayChangeBetweenUses(program, part))
+  );
+}
+
+/** The entry of an argument that is generated at each use, or like a LET definition if it `isShared`. */
+export function argumentEntry({ id, name }: Parameter, argument: Argument, context: CompileContext): Entry {
+  if (argument.kind !== "lambda" && isShared(argument, context)) {
+    const definition = { id, name, parameters: [], body: argument, recursive: false, span: argument.span };
+    const home = context.block.child();
+    return { kind: "let", definition, context: () => context, home, made: new Map(), volatile: true };
+  }
   const appliedFirst = declareAppliedFirst(argument, context);
   return { kind: "inlined", argument, environment: context.environment, appliedFirst };
 }
@@ -151,17 +176,23 @@ export function namedBy(
 }
 
 /** Whether the value depends on the next state, also through what its locals stand for. */
-export function dependsOnNextState(e: Argument, environment: Environment, context: CompileContext): boolean {
+export function dependsOnNextState(
+  e: Argument,
+  environment: Environment,
+  context: CompileContext,
+  seen: Set<Entry> = new Set(),
+): boolean {
   const { analysis } = context.unit;
   if (analysis.mentionsPrime(e)) return true;
   return [...freeLocals(e).keys()].some((id) => {
     const entry = environment.get(id);
-    if (entry?.kind === "parameter")
+    if (entry === undefined || seen.has(entry)) return false;
+    seen.add(entry);
+    if (entry.kind === "parameter")
       return entry.current?.form === "call" || reboundByEnabled(analysis.program).locals.has(id);
-    if (entry?.kind === "inlined") return dependsOnNextState(entry.argument, entry.environment, context);
+    if (entry.kind === "inlined") return dependsOnNextState(entry.argument, entry.environment, context, seen);
     return (
-      entry?.kind === "let" &&
-      dependsOnNextState(entry.definition.body, without(entry.context().environment, id), context)
+      entry.kind === "let" && dependsOnNextState(entry.definition.body, entry.context().environment, context, seen)
     );
   });
 }
@@ -176,11 +207,4 @@ export function changesMeanwhile(e: Argument, context: ActionContext): boolean {
     const entry = context.environment.get(id);
     return isInit && (entry?.kind === "inlined" || entry?.kind === "let");
   });
-}
-
-/** An environment without one local, which may be defined by itself. */
-function without(environment: Environment, id: LocalId): Environment {
-  const rest = new Map(environment);
-  rest.delete(id);
-  return rest;
 }

@@ -1,4 +1,5 @@
-import type { Argument, LocalId, Parameter } from "../../../core/ir/ir.ts";
+import { freeLocals } from "../../../core/ir/free-locals.ts";
+import type { Argument, LocalId, Parameter, Program } from "../../../core/ir/ir.ts";
 import { perProgram } from "../../../core/ir/per-program.ts";
 import { reachable } from "../../../core/ir/reachable.ts";
 
@@ -27,3 +28,15 @@ export const boundExpressions = perProgram((program): readonly (readonly [LocalI
     if (bound.kind === "lambda") for (const args of calls.get(id) ?? []) bindArguments(bound.parameters, args);
   return pairs;
 });
+
+const boundByLocal = perProgram((program): ReadonlyMap<LocalId, readonly Argument[]> => {
+  const bound = new Map<LocalId, readonly Argument[]>();
+  for (const [id, e] of boundExpressions(program)) bound.set(id, [...(bound.get(id) ?? []), e]);
+  return bound;
+});
+
+/** Returns `e` and all expressions that its free locals may stand for, in any call. */
+export function throughLocals(program: Program, e: Argument): readonly Argument[] {
+  const bound = boundByLocal(program);
+  return [...reachable(e, (part) => [...freeLocals(part).keys()].flatMap((id) => bound.get(id) ?? []))];
+}

@@ -1,11 +1,12 @@
 // Generates the JavaScript for recursive actions. Other actions are inlined into nested loops, with the rest of the
 // action (the continuation) at the innermost point. Recursion cannot be inlined, so it becomes a function that calls
 // its continuation once for each branch.
+import { mayDraw } from "../../../core/ir/effects.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Expr, LocalId, Parameter } from "../../../core/ir/ir.ts";
 import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
 import { compileAction } from "./action.ts";
-import { argumentCode, changesMeanwhile, computedAnew, passedOn } from "./arguments.ts";
+import { argumentCode, changesMeanwhile, computedAnew, namedBy, passedOn } from "./arguments.ts";
 import { targetOf, variableOf } from "./assign.ts";
 import type { Block } from "./block.ts";
 import { bind, type CompileContext, emptyEnvironment, type Entry } from "./context.ts";
@@ -141,5 +142,8 @@ function closedForm(
   const id = argument.kind === "local" ? argument.id : argument.kind === "lambda" ? passedOn(argument) : null;
   const entry = id === null ? undefined : context.environment.get(id);
   if (entry?.kind === "inlined") return closedForm(entry.argument, { ...context, environment: entry.environment });
+  const named = argument.kind === "local" ? namedBy(argument, context.environment) : null;
+  if (named !== null && !mayDraw(analysis.program, named.expr))
+    return closedForm(named.expr, { ...context, environment: named.environment });
   return freeLocals(argument).size === 0 ? { argument, key: `t${base.shared(argument)}` } : null;
 }

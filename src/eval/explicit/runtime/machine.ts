@@ -174,6 +174,20 @@ export class Machine {
     };
   }
 
+  /** Wraps a compiled argument that is used under ENABLED. TLC could assign a variable through it and we cannot, so an
+   *  unassigned variable is our limit, and no error of the spec. */
+  unassignable<T>(compute: () => T): () => T {
+    return () => {
+      try {
+        return compute();
+      } catch (thrown) {
+        if (!(thrown instanceof Failure) || thrown.diagnose(this.spans[thrown.site]).code !== "E519") throw thrown;
+        const construct = "an assignment under ENABLED through the parameter of a recursive operator";
+        throw new Failure(thrown.site, (span) => evaluationDiagnostic("E532", { construct }, span));
+      }
+    };
+  }
+
   /** In the state between two actions: anything at all, which is not a choice that can be tried. */
   open(variable: VariableId, site: Site): never {
     if (this.#befores.length === 0) this.unassigned(variable, site);
