@@ -84,9 +84,9 @@ test.each([
   expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toBe("violated");
 });
 
-const withNext = (next: string) =>
+const withNext = (next: string, init = "x = 0 /\\ y = 0") =>
   modelOfLines(
-    ["INSTANCE TLC", "VARIABLES x, y", "Init == x = 0 /\\ y = 0", `Next == ${next}`, "Inv == y < 2"],
+    ["INSTANCE TLC", "VARIABLES x, y", `Init == ${init}`, `Next == ${next}`, "Inv == y < 2"],
     "INIT Init NEXT Next INVARIANT Inv",
   );
 const verdictOf = async (next: string, engine: "explore" | "bounded" = "explore") =>
@@ -112,6 +112,10 @@ test.each([
     "a chain of operators above ENABLED",
     `LET A0(a, s) == ENABLED (a = 3) /\\ s = 0 ${chain((i) => `A${i}(a, s) == A${i - 1}(a, s + s - s)`)} IN x' = 1 /\\ y' = IF A20(x', x) THEN 2 ELSE 0`,
   ],
+  [
+    "a chain of definitions above an assertion",
+    `LET w0 == IF Assert(x' > 0, "") THEN x' ELSE 0 ${chain((i) => `w${i} == w${i - 1} + w${i - 1} - w${i - 1}`)} IN x' = 2 /\\ y' = w20`,
+  ],
 ])("the violation is found through %s", async (_, next) => {
   expect((await verdictOf(next)).kind).toBe("violated");
 });
@@ -130,4 +134,15 @@ test.each([
 ])("ENABLED %s is undecided if a recursion passes it %s", async (action, argument) => {
   const next = `LET RECURSIVE R(_, _) R(n, a) == IF n = 0 THEN ENABLED ${action} ELSE R(n - 1, a) IN x' = 1 /\\ y' = IF R(1, ${argument}) THEN 2 ELSE 0`;
   for (const engine of ["explore", "bounded"] as const) expect((await verdictOf(next, engine)).kind).toBe("unknown");
+});
+
+test("outside ENABLED, such a parameter must have a value", async () => {
+  const recursion = "RECURSIVE R(_, _) R(n, a) == IF n = 0 THEN a = 1 /\\ ENABLED (a = 1) ELSE R(n - 1, a)";
+  expect((await verdictOf(`LET ${recursion} IN y' = R(1, x') /\\ x' = 1`)).kind).toBe("evaluation-error");
+});
+
+test("a random assignment in Init may pass through a recursion", async () => {
+  const operators = "RECURSIVE R(_, _) R(n, A) == IF n = 0 THEN A ELSE R(n - 1, A) O(A) == R(1, A)";
+  const model = withNext("UNCHANGED <<x, y>>", `LET ${operators} IN x = 0 /\\ O(y = RandomElement({2}))`);
+  expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toBe("violated");
 });

@@ -1,5 +1,5 @@
 import { invariant } from "../../../base/invariant.ts";
-import { mayDraw, mayHaveOther } from "../../../core/ir/effects.ts";
+import { mayDraw, mayHaveOther, readsOnlyState } from "../../../core/ir/effects.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Expr, Lambda, LocalId, Parameter } from "../../../core/ir/ir.ts";
 import type { ActionContext } from "./action-context.ts";
@@ -58,7 +58,9 @@ export function passedOn({ parameters, body }: Lambda): LocalId | null {
 export function computedAnew(e: Expr, context: CompileContext, name = context.unit.base.fresh("n")): string {
   const appliedFirst = declareAppliedFirst(e, context);
   const { analysis } = context.unit;
-  const cache = throughLocals(analysis.program, e).some((part) => analysis.isImpure(part)) ? "" : "R.perStates";
+  const { program } = analysis;
+  const isPure = !analysis.isImpure(e) && throughLocals(program, e).every((part) => readsOnlyState(program, part));
+  const cache = isPure ? "R.perStates" : "";
   const body = context.block.braced(`const ${name} = ${cache}(() =>`, "});");
   body.line(`return ${compileUse(e, appliedFirst, { ...context, block: body }).code};`);
   return name;

@@ -142,8 +142,11 @@ function closedForm(
   const id = argument.kind === "local" ? argument.id : argument.kind === "lambda" ? passedOn(argument) : null;
   const entry = id === null ? undefined : context.environment.get(id);
   if (entry?.kind === "inlined") return closedForm(entry.argument, { ...context, environment: entry.environment });
-  const named = argument.kind === "local" ? namedBy(argument, context.environment) : null;
-  if (named !== null && !mayDraw(analysis.program, named.expr))
-    return closedForm(named.expr, { ...context, environment: named.environment });
+  if (argument.kind === "local") {
+    const named = namedBy(argument, context.environment);
+    // an inlined value would be drawn again at each use
+    if (named !== null && (!mayDraw(analysis.program, named.expr) || mayAssign(argument, context)))
+      return closedForm(named.expr, { ...context, environment: named.environment });
+  }
   return freeLocals(argument).size === 0 ? { argument, key: `t${base.shared(argument)}` } : null;
 }

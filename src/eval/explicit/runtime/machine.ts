@@ -99,6 +99,7 @@ export class Machine {
   /** The states before the compositions that are under way, innermost last. */
   readonly #befores: Value[][] = [];
   #inSubscript = false;
+  #enabledDepth = 0;
   readonly #surroundings: Surroundings;
   readonly #warned = new Set<Site>();
 
@@ -178,6 +179,7 @@ export class Machine {
    *  unassigned variable is our limit, and no error of the spec. */
   unassignable<T>(compute: () => T): () => T {
     return () => {
+      if (this.#enabledDepth === 0) return compute();
       try {
         return compute();
       } catch (thrown) {
@@ -216,6 +218,7 @@ export class Machine {
     const saved = this.next.slice();
     const { applied } = demand;
     for (let i = 0; i < saved.length; i++) this.next[i] = undefined;
+    this.#enabledDepth++;
     try {
       if (search() === undefined) return false;
       demand.applied = applied;
@@ -225,6 +228,7 @@ export class Machine {
       if (thrown === found) return true;
       throw thrown;
     } finally {
+      this.#enabledDepth--;
       for (let i = 0; i < saved.length; i++) this.next[i] = saved[i];
       if (this.next.length > saved.length) this.next.length = saved.length; // without the unknowns of this search
     }
