@@ -92,10 +92,13 @@ describe.each<[Change, expected: string, Partial<InductOptions>?]>([
     await byGoal.round("short", () => {});
     expect([await whole.untilFailure(), byGoal.isComplete()]).toEqual([expected === "", expected === ""]);
     const found = unproved(Object.values(byGoal.results()).flat());
-    // the goals of an action that cannot be evaluated do not count
-    expect(found).toBe(
-      expected.includes("Next") ? `consecution Ind,safety Move can be evaluated,${expected}` : expected,
-    );
+    const withDependents: Record<string, string> = {
+      // the goals of an action that cannot be evaluated do not count
+      "safety Next can be evaluated": `consecution Ind,safety Move can be evaluated,${expected}`,
+      // the goal of an action constraint evaluates the state constraints first
+      "safety Bound can be evaluated": `${expected},safety Move can be evaluated`,
+    };
+    expect(found).toBe(withDependents[expected] ?? expected);
   });
 });
 
