@@ -101,7 +101,7 @@ const action = fc
   .tuple(
     predicate(names, 2),
     update("a", "a \\union {$X}", "a \\ {$X}", "{z \\in a : $P}", "g[$X]", "(IF $P THEN {} ELSE a)").map((t) =>
-      t.includes("IF") ? t.replaceAll("z", "x") : t,
+      t.startsWith("a' = (IF") ? t.replaceAll("z", "x") : t,
     ),
     update("m", "m \\union {<<$X, $Y>>}", "m \\ {<<$X, $Y>>}", "{<<z, x>> : z \\in a}", "{p \\in m : p[1] # $X}"),
     update("f", "[f EXCEPT ![$X] = 1]", "[f EXCEPT ![$X] = 0]", "[z \\in Node |-> IF $P THEN 1 ELSE f[z]]"),
