@@ -97,7 +97,6 @@ const mutual = "RECURSIVE E(_), O(_) E(n) == IF n = 0 THEN 2 ELSE O(n - 1) O(n) 
 
 test.each([
   ["a register behind a LET", `LET g == TLCGet(1) + x' w == g + 0 IN ${readsTwice}`],
-  ["a register behind a parameter", `LET O(g) == LET w == g + 0 IN ${readsTwice} IN O(TLCGet(1) + x')`],
   ["mutual recursion", `LET ${mutual} w == E(2) IN x' = 1 /\\ y' = w`],
   ["mutual recursion in an argument", `LET ${mutual} A(F(_)) == LET w == F(2) IN x' = 1 /\\ y' = w IN A(E)`],
   [
@@ -145,4 +144,58 @@ test("a random assignment in Init may pass through a recursion", async () => {
   const operators = "RECURSIVE R(_, _) R(n, A) == IF n = 0 THEN A ELSE R(n - 1, A) O(A) == R(1, A)";
   const model = withNext("UNCHANGED <<x, y>>", `LET ${operators} IN x = 0 /\\ O(y = RandomElement({2}))`);
   expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toBe("violated");
+});
+
+const recursiveFunction = (base: string, step: string) => `LET f[i \\in 0..1] == IF i = 0 THEN ${base} ELSE ${step} IN`;
+
+test.each(routes)("a recursive function that is an action sees each choice through %s", async (route) => {
+  const action = (prime: string) =>
+    `LET Op(v) == x${prime} \\in 0..2 /\\ y${prime} = v Outer(v) == ${route} IN ` +
+    `LET g[j \\in 0..1] == IF j = 0 THEN x${prime} ELSE Outer(g[j - 1]) IN g[1]`;
+  for (const model of [withNext(action("'")), withNext("UNCHANGED <<x, y>>", action(""))])
+    expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toBe("violated");
+});
+
+test.each([
+  `${recursiveFunction("x' = 2", "ENABLED f[0]")} x' = 1 /\\ y' = IF f[1] THEN 2 ELSE 0`,
+  `${recursiveFunction("x' = 2", "ENABLED (x' \\in 1..2 /\\ f[0])")} y' = (IF f[1] THEN 2 ELSE 0) /\\ x' = 1`,
+  `${recursiveFunction("x' = 2", "LET E(A) == ENABLED A IN E(f[0])")} x' = 1 /\\ y' = IF f[1] THEN 2 ELSE 0`,
+  `${recursiveFunction("x' = 2", "x' = 1 /\\ y' = IF ENABLED f[0] THEN 2 ELSE 0")} f[1]`,
+  `${recursiveFunction("x' > 1", "x' \\in 0..2 /\\ y' = IF f[0] THEN 2 ELSE 0")} f[1]`,
+])("no engine misses the violation in %s", async (next) => {
+  for (const engine of ["explore", "bounded"] as const)
+    expect((await verdictOf(next, engine)).kind, engine).toMatch(/violated|unknown/);
+});
+
+const recursion = (body: string) => `RECURSIVE R(_, _) R(n, w) == IF n = 0 THEN ${body} ELSE R(n - 1, w)`;
+const agree = (a: string, b: string) => `(IF ${a} = ${b} THEN 0 ELSE 2)`;
+const draw = "RandomElement(1..1000)";
+const usesTwice = `x' = 0 /\\ y' = ${agree("w", "w")}`;
+
+test.each([
+  [`LET ${recursion(usesTwice)} IN R(1, ${draw})`],
+  [`LET O(w) == ${usesTwice} W(F(_)) == O(F(1..1000)) IN W(LAMBDA S : RandomElement(S))`],
+  [`LET O(w) == ${usesTwice} IN O(RandomElement(x'..1000))`],
+  [`LET O(w) == ${usesTwice} IN O(${draw} + TLCGet("level"))`],
+  [`LET O(w) == x' = 0 /\\ y' = ${agree("w'", "w")} IN O(${draw})`],
+  [`LET O(b) == (b /\\ y' = ${agree("b", "TRUE")}) \\/ y' = 0 IN x' = (x + 1) % 99 /\\ O(RandomElement(BOOLEAN))`],
+  ["UNCHANGED <<x, y>>", `LET A(w) == x = w /\\ y = ${agree("x", "w")} B(n) == A(RandomElement(1..n)) IN B(1000)`],
+])("all uses of an argument see one draw in %s", async (next, init = undefined) => {
+  expect((await check(withNext(next, init), { engines: ["explore"], workers: 1 })).verdict.kind).toBe("holds");
+});
+
+test.each(routes)("a draw from a primed value is repeated after each choice, through %s", async (route) => {
+  const operators = `Op(v) == x' \\in 0..2 /\\ y' = v Outer(v) == ${route}`;
+  expect((await verdictOf(`LET ${operators} IN Outer(RandomElement({x'}))`)).kind).toBe("violated");
+});
+
+test.each([
+  [`LET w == TLCGet(1) IN ${readsTwice}`, "violated"],
+  [`LET O(w) == ${readsTwice} IN O(TLCGet(1))`, "holds"],
+  [`LET O(g) == LET w == g + 0 IN ${readsTwice} IN O(TLCGet(1) + x')`, "holds"],
+  [`LET k == 1 w == TLCGet(k) IN ${readsTwice}`, "violated"],
+  [`LET O(w) == ${readsTwice} IN O(TLCGet(x' + 1))`, "holds"],
+  [`LET g == TLCGet(1) ${recursion(readsTwice)} IN R(1, g)`, "holds"],
+])("as in TLC, a LET reads a register at each use, and an argument once: %s", async (next, verdict) => {
+  expect((await verdictOf(next)).kind).toBe(verdict);
 });

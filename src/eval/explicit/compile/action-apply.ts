@@ -6,6 +6,7 @@ import { primesParameter, requireValues } from "./apply.ts";
 import { argumentCode, argumentEntry, changesMeanwhile, emitArguments, isHarmless, namedBy } from "./arguments.ts";
 import { bind, emptyEnvironment, type Entry, type Environment, valueEntry } from "./context.ts";
 import { compile } from "./expr.ts";
+import { draws } from "./inputs.ts";
 import { mayAssign } from "./may-assign.ts";
 import { recursiveAction } from "./recursive-action.ts";
 import { FunctionCode } from "./unit.ts";
@@ -195,5 +196,7 @@ export function applyLocalAction(e: ApplyLocal, context: ActionContext, next: Co
 export function localAction(e: Extract<Expr, { kind: "local" }>, context: ActionContext, next: Continuation): void {
   const named = namedBy(e, context.environment);
   if (named === null) return guard(e, context, next);
+  // a random test has the value that its other uses see
+  if (draws(context.unit.analysis.program, e) && !mayAssign(e, context, true)) return guard(e, context, next);
   compileAction(named.expr, { ...context, environment: named.environment }, restore(next, context.environment));
 }

@@ -1,8 +1,8 @@
 import type { Expr } from "../../../core/ir/ir.ts";
 import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
 import { compileAction, guard } from "./action.ts";
-import { namedBy } from "./arguments.ts";
-import { bind, emptyEnvironment, type Environment, forced, keep, within } from "./context.ts";
+import { changesMeanwhile, computedAnew, namedBy } from "./arguments.ts";
+import { type Access, bind, emptyEnvironment, type Entry, type Environment, forced, keep, within } from "./context.ts";
 import { compile } from "./expr.ts";
 import { bindVariable, compileBounds } from "./loops.ts";
 
@@ -13,7 +13,7 @@ type FunctionExpr = Extract<Expr, { kind: "function" }>;
  *  assign, and each way to make it true is a path of its own. Any other application is a test. */
 export function selectedAction(e: Select, context: ActionContext, next: Continuation): void {
   const entry = e.function.kind === "local" ? context.environment.get(e.function.id) : undefined;
-  if (entry?.kind === "value" && entry.action !== undefined) return callAction(entry.action, e, context, next);
+  if (entry?.kind === "parameter" && entry.action !== undefined) return callAction(entry.action, e, context, next);
   const found = functionBehind(e.function, context.environment, context);
   if (found === null) return guard(e, context, next);
   callAction(functionAction(found.expr, found.environment, e.function, context), e, context, next);
@@ -55,8 +55,11 @@ function functionAction(e: FunctionExpr, environment: Environment, fn: Expr, con
   body.line(`if (!member(${argument}, ${domain}, ${site})) failDomain(${domain}, ${argument}, ${site});`);
   let inner = within(context, body, environment);
   if (e.self !== null) {
-    const value = compile(fn, within(context, context.block));
-    inner = within(inner, body, bind(environment, [[e.self, { kind: "value", piece: value, action: name }]]));
+    const current: Access = changesMeanwhile(fn, context)
+      ? { name: computedAnew(fn, context), form: "call", type: "any" }
+      : { name: compile(fn, context).code, form: "value", type: "any" };
+    const itself: Entry = { kind: "parameter", mode: context.mode, current, next: null, action: name };
+    inner = within(inner, body, bind(environment, [[e.self, itself]]));
   }
   bounds.forEach((bound, i) => {
     inner = bindVariable(

@@ -15,6 +15,7 @@ import {
 } from "./context.ts";
 import { compile, fail } from "./expr.ts";
 import { compileUse } from "./first-use.ts";
+import { isConstantDraw, usesRegister } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 import { newOperator } from "../runtime/operation-cache.ts";
 import { typeOf } from "./static-type.ts";
@@ -73,7 +74,10 @@ function letAccess(entry: Extract<Entry, { kind: "let" }>, mode: Mode): Access {
     return access;
   }
   const here = entry.context();
+  if (mode !== here.mode && isConstantDraw(analysis.program, definition.body)) return letAccess(entry, here.mode);
   const changes =
+    // TLC evaluates the LET of an action at each use
+    (entry.volatile && entry.isArgument !== true && usesRegister(analysis.program, definition.body)) ||
     reboundByEnabled(analysis.program).locals.has(definition.id) ||
     ((entry.volatile || mode !== here.mode) &&
       (mode === 1
@@ -86,7 +90,7 @@ function letAccess(entry: Extract<Entry, { kind: "let" }>, mode: Mode): Access {
   };
   entry.made.set(key, access);
   if (changes) {
-    computedAnew(definition.body, origin, name);
+    computedAnew(definition.body, origin, name, entry.isArgument === true);
     return access;
   }
   const body = entry.home.braced(

@@ -1,13 +1,13 @@
 import { invariant } from "../../../base/invariant.ts";
-import { mayDraw, mayHaveOther, readsOnlyState } from "../../../core/ir/effects.ts";
+import { mayHave } from "../../../core/ir/effects.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Expr, Lambda, LocalId, Parameter } from "../../../core/ir/ir.ts";
 import type { ActionContext } from "./action-context.ts";
 import { accessOf, compileClosure } from "./apply.ts";
-import { throughLocals } from "./bound-expressions.ts";
 import { bind, type CompileContext, type Entry, type Environment } from "./context.ts";
 import { compile } from "./expr.ts";
 import { compileUse, declareAppliedFirst } from "./first-use.ts";
+import { draws, observesSearch, readsBeyondState, usesRegister, variablesBehind } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 
 /** The JavaScript argument for a parameter: a function for an operator, a value where that is safe or `strict`, else a
@@ -53,15 +53,28 @@ export function passedOn({ parameters, body }: Lambda): LocalId | null {
   return isPassedOn ? body.id : null;
 }
 
+const prints = mayHave(["print"]);
+
 /** A JavaScript function for a value that depends on a state that may still be under construction. It is evaluated
- *  again after each change of that state, or at each use if it is impure. */
-export function computedAnew(e: Expr, context: CompileContext, name = context.unit.base.fresh("n")): string {
+ *  again after each change of that state. It is evaluated at each use if it only prints, if it observes the search, or
+ *  if it uses a register and is not an argument. */
+export function computedAnew(
+  e: Expr,
+  context: CompileContext,
+  name = context.unit.base.fresh("n"),
+  isArgument = true,
+): string {
   const appliedFirst = declareAppliedFirst(e, context);
-  const { analysis } = context.unit;
-  const { program } = analysis;
-  const isPure = !analysis.isImpure(e) && throughLocals(program, e).every((part) => readsOnlyState(program, part));
-  const cache = isPure ? "R.perStates" : "";
-  const body = context.block.braced(`const ${name} = ${cache}(() =>`, "});");
+  const { program } = context.unit.analysis;
+  const isUnrepeatable = draws(program, e) || usesRegister(program, e);
+  const isCached =
+    !observesSearch(program, e) && (usesRegister(program, e) ? isArgument : isUnrepeatable || !prints(program, e));
+  // assigning a variable that it does not read must not change its value
+  const variables = isCached && isUnrepeatable ? variablesBehind(program, e) : null;
+  const body = context.block.braced(
+    `const ${name} = ${isCached ? "R.perStates" : ""}(() =>`,
+    variables === null ? "});" : `}, [${variables.join(", ")}]);`,
+  );
   body.line(`return ${compileUse(e, appliedFirst, { ...context, block: body }).code};`);
   return name;
 }
@@ -137,20 +150,18 @@ export function emitArguments(
   );
 }
 
-const mayChangeBetweenUses = mayHaveOther(["outside", "print", "assert", "random"]);
-
-/** Whether inlining would repeat a random draw, or multiply the copies of an enclosing call's argument. The value must
- *  not depend on the next state or on a register. */
+/** Whether inlining would repeat a random draw or the reading of a register, or multiply the copies of an enclosing
+ *  call's argument. */
 function isShared(e: Expr, context: CompileContext): boolean {
   const { environment } = context;
   const { program } = context.unit.analysis;
-  if (e.kind === "local" || dependsOnNextState(e, environment, context)) return false;
-  const multiplies = [...freeLocals(e).values()].some(
-    (use) => use.kind === "local" && environment.get(use.id)?.kind === "inlined" && !isHarmless(use, context),
-  );
+  if (e.kind === "local") return usesRegister(program, e);
+  if (readsBeyondState(program, e)) return !isHarmless(e, context);
   return (
-    (multiplies || mayDraw(program, e)) &&
-    !throughLocals(program, e).some((part) => mayChangeBetweenUses(program, part))
+    !dependsOnNextState(e, environment, context) &&
+    [...freeLocals(e).values()].some(
+      (use) => use.kind === "local" && environment.get(use.id)?.kind === "inlined" && !isHarmless(use, context),
+    )
   );
 }
 
@@ -159,7 +170,7 @@ export function argumentEntry({ id, name }: Parameter, argument: Argument, conte
   if (argument.kind !== "lambda" && isShared(argument, context)) {
     const definition = { id, name, parameters: [], body: argument, recursive: false, span: argument.span };
     const home = context.block.child();
-    return { kind: "let", definition, context: () => context, home, made: new Map(), volatile: true };
+    return { kind: "let", definition, context: () => context, home, made: new Map(), volatile: true, isArgument: true };
   }
   const appliedFirst = declareAppliedFirst(argument, context);
   return { kind: "inlined", argument, environment: context.environment, appliedFirst };

@@ -3,7 +3,7 @@ import type { Argument, LocalId, Parameter, Program } from "../../../core/ir/ir.
 import { perProgram } from "../../../core/ir/per-program.ts";
 import { reachable } from "../../../core/ir/reachable.ts";
 
-/** Pairs each parameter and LET definition with the expressions that it may be bound to. */
+/** Pairs each parameter, LET definition and recursive function with the expressions that it may be bound to. */
 export const boundExpressions = perProgram((program): readonly (readonly [LocalId, Argument])[] => {
   const pairs: (readonly [LocalId, Argument])[] = [];
   const operators = new Map<LocalId, readonly Parameter[]>();
@@ -17,6 +17,7 @@ export const boundExpressions = perProgram((program): readonly (readonly [LocalI
         bindArguments(operators.get(e.id) ?? [], e.arguments);
         calls.set(e.id, [...(calls.get(e.id) ?? []), e.arguments]);
       }
+      if (e.kind === "function" && e.self !== null) pairs.push([e.self, e]);
       if (e.kind !== "let") continue;
       for (const inner of e.definitions) {
         operators.set(inner.id, inner.parameters);

@@ -27,9 +27,8 @@ export interface Access {
 
 /** What a local stands for where code is being generated. */
 export type Entry =
-  /** A bound variable: the same in both states. `action` is a function that tries the values of a recursive function as
-   *  actions. A LET definition that was evaluated at once has its `body`. */
-  | { readonly kind: "value"; readonly piece: Piece; readonly action?: string; readonly body?: Expr }
+  /** A bound variable: the same in both states. A LET definition that was evaluated at once has its `body`. */
+  | { readonly kind: "value"; readonly piece: Piece; readonly body?: Expr }
   /** A parameter of a function that was generated for `mode`; `next` where it is used under a prime. `fixed`: it is the
    *  same in all states. */
   | {
@@ -38,6 +37,8 @@ export type Entry =
       readonly current: Access | null;
       readonly next: Access | null;
       readonly fixed?: boolean;
+      /** For a recursive function in its own body: the JavaScript function that tries its values as actions. */
+      readonly action?: string;
     }
   /** A LET definition; it is generated where it is first needed, in the block `home`. Parameters make it a function. */
   | {
@@ -47,6 +48,8 @@ export type Entry =
       readonly home: Block;
       readonly made: Map<string, Access>;
       readonly volatile: boolean;
+      /** It is an argument that all uses of its parameter share. */
+      readonly isArgument?: boolean;
     }
   /** An argument that is generated again wherever it is used. For `appliedFirst`, see first-use.ts. */
   | {

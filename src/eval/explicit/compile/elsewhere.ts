@@ -31,11 +31,11 @@ export function elsewhere(environment: Environment, block: Block, frame: Functio
   const moveEntry = (entry: Entry): Entry => {
     switch (entry.kind) {
       case "value":
-        return entry.action === undefined ? entry : { kind: "parameter", mode: 0, current: null, next: null };
+        return entry;
       case "parameter":
         return entry.fixed
           ? { ...entry, mode: 0, current: entry.current ?? entry.next, next: entry.current ?? entry.next }
-          : { ...entry, current: null, next: null };
+          : { kind: "parameter", mode: entry.mode, current: null, next: null };
       case "inlined":
         return { ...entry, environment: move(entry.environment) };
       case "let": {

@@ -13,7 +13,8 @@ import {
   valueEntry,
   within,
 } from "./context.ts";
-import { compile, compileValues } from "./expr.ts";
+import { compile, compileValues, fail } from "./expr.ts";
+import { reboundByEnabled } from "./rebound-by-enabled.ts";
 import { bindVariable, compileBounds } from "./loops.ts";
 import { anchored } from "./elsewhere.ts";
 import { readElement, readReplaced, wholeOrigin } from "./track-reads.ts";
@@ -23,6 +24,9 @@ type FunctionExpr = Extract<Expr, { kind: "function" }>;
 /** [x \in S |-> e]: computed at once for a finite set, on demand for a recursive function or an infinite set. */
 export function compileFunction(e: FunctionExpr, context: CompileContext): Piece {
   const { base } = context.unit;
+  // its values are memoized for one next state, and ENABLED has another
+  if (e.self !== null && reboundByEnabled(context.unit.analysis.program).locals.has(e.self))
+    return fail(context, "failConstruct", ['"E532"', '"a function with primes that recurs under ENABLED"'], e);
   const self = base.fresh("f");
   if (e.self !== null) context.block.line(`let ${self};`);
   const itself: Entry = {

@@ -90,7 +90,7 @@ class AssignmentSearch {
   /** `f[x]` is an action if the body of the function f is one. */
   #selection(e: Extract<Expr, { kind: "select" }>, context: ActionContext): boolean {
     const entry = e.function.kind === "local" ? context.environment.get(e.function.id) : undefined;
-    if (entry?.kind === "value" && entry.action !== undefined) return true;
+    if (entry?.kind === "parameter" && entry.action !== undefined) return true;
     const found = functionBehind(e.function, context.environment, context);
     return found !== null && this.#body({ parameters: [], body: found.expr.body }, [], context, found.environment);
   }

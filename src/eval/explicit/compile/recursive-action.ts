@@ -1,7 +1,7 @@
 // Generates the JavaScript for recursive actions. Other actions are inlined into nested loops, with the rest of the
 // action (the continuation) at the innermost point. Recursion cannot be inlined, so it becomes a function that calls
 // its continuation once for each branch.
-import { mayDraw } from "../../../core/ir/effects.ts";
+import { readsOnlyState } from "../../../core/ir/effects.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Expr, LocalId, Parameter } from "../../../core/ir/ir.ts";
 import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
@@ -142,11 +142,10 @@ function closedForm(
   const id = argument.kind === "local" ? argument.id : argument.kind === "lambda" ? passedOn(argument) : null;
   const entry = id === null ? undefined : context.environment.get(id);
   if (entry?.kind === "inlined") return closedForm(entry.argument, { ...context, environment: entry.environment });
-  if (argument.kind === "local") {
-    const named = namedBy(argument, context.environment);
-    // an inlined value would be drawn again at each use
-    if (named !== null && (!mayDraw(analysis.program, named.expr) || mayAssign(argument, context)))
-      return closedForm(named.expr, { ...context, environment: named.environment });
-  }
+  const named = argument.kind === "local" ? namedBy(argument, context.environment) : null;
+  if (named !== null) return closedForm(named.expr, { ...context, environment: named.environment });
+  // an inlined value would be drawn or read again at each use
+  if (argument.kind !== "lambda" && !readsOnlyState(analysis.program, argument) && !mayAssign(argument, context))
+    return null;
   return freeLocals(argument).size === 0 ? { argument, key: `t${base.shared(argument)}` } : null;
 }

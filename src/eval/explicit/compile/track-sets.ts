@@ -72,7 +72,6 @@ function isSimple(e: Expr, context: CompileContext): boolean {
       return true;
     case "local": {
       const entry = context.environment.get(e.id);
-      if (entry?.kind === "value") return entry.action === undefined;
       if (entry?.kind !== "inlined") return isHarmless(e, context);
       const { argument, environment } = entry;
       return argument.kind !== "lambda" && isSimple(argument, { ...context, environment });

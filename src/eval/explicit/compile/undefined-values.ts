@@ -104,6 +104,6 @@ function* expansionsOf(e: Argument, environment: Environment, seen: Set<Entry>):
     seen.add(entry);
     if (entry.kind === "inlined") yield* expansionsOf(entry.argument, entry.environment, seen);
     else if (entry.kind === "let") yield* expansionsOf(entry.definition.body, entry.context().environment, seen);
-    else if (entry.kind === "value" ? entry.action !== undefined : entry.current?.form === "call") yield null;
+    else if (entry.kind === "parameter" && entry.current?.form === "call") yield null;
   }
 }

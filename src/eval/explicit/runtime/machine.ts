@@ -165,11 +165,14 @@ export class Machine {
     };
   }
 
-  /** Returns `compute` with a cache that lasts until a variable of the current or the next state changes. */
-  perStates<T>(compute: () => T): () => T {
+  /** Returns `compute` with a cache that lasts until a variable of the current or the next state changes, or one of
+   *  `variables` if they are given. */
+  perStates<T>(compute: () => T, variables?: readonly VariableId[]): () => T {
+    const agree =
+      variables === undefined ? isSame : (a: Slots, b: Slots): boolean => variables.every((v) => a[v] === b[v]);
     let last: { readonly value: T; readonly current: Slots; readonly next: Slots } | null = null;
     return () => {
-      if (last === null || !isSame(last.next, this.next) || !isSame(last.current, this.current))
+      if (last === null || !agree(last.next, this.next) || !agree(last.current, this.current))
         last = { value: compute(), current: this.current.slice(), next: this.next.slice() };
       return last.value;
     };
