@@ -1,5 +1,4 @@
 // Independent tools confirm Talus's results: cvc5 the queries that Z3 has refuted, and TLC the certificates.
-import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -8,13 +7,12 @@ import { models } from "../../bench/integer-proofs/models.ts";
 import { confirmCertificates } from "../../bench/witness/confirm-certificates.ts";
 import { confirmUnsat } from "../../bench/witness/confirm-unsat.ts";
 import { module, talus } from "../apps/cli/talus.ts";
-import { installed } from "../installed.ts";
+import { expectConfirmed, hasCvc5 } from "../with-cvc5.ts";
 import { temporaryFolder } from "../temporary-folder.ts";
 import { testWithTlc } from "../with-tlc.ts";
 import { isLong } from "../long-checks.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
-const hasCvc5 = installed(spawnSync("cvc5", ["--version"]).status === 0, "cvc5 (Debian: apt-get install cvc5)");
 
 test.runIf(hasCvc5)("cvc5 confirms a recorded answer, and refutes a wrong one", async () => {
   const folder = temporaryFolder();
@@ -46,14 +44,10 @@ test.runIf(hasCvc5)("cvc5 contradicts no unsat answer in the proofs of our specs
       ...(constantInit === undefined ? [] : ["--cinit", constantInit]),
     ]),
     ...["integers/Lease", "integers/Ledger", "classics/TwoPhaseCommit"].map((s) => ["prove", `${root}specs/${s}.tla`]),
-    ...["SynodProof", "RaftProof"].map((s) => ["induct", `${root}specs/consensus/${s}.tla`, "--inv", "Inv"]),
   ];
   for (const words of runs)
     await talus.run([...words, "--timeout", "60"], {}, { environment: { TALUS_UNSAT_FOLDER: folder } });
-  const { confirmed, open, refuted, unread } = confirmUnsat(folder, "cvc5", isLong ? 5 : 0.25);
-  process.stderr.write(`\ncvc5 confirmed ${confirmed} of Z3's unsat answers, and left ${open} open.\n`);
-  expect([...refuted, ...unread].map((path) => readFileSync(path, "utf8"))).toEqual([]);
-  expect(confirmed).toBeGreaterThan(0);
+  expectConfirmed(folder, isLong);
 });
 
 const classics = join(root, "specs/classics");

@@ -2,12 +2,15 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { falseLemmas } from "../../src/answer/lemma-test.ts";
 import { induct } from "../../src/api/induct.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { renewPage } from "../apps/cli/guide-page.ts";
+import { isLong } from "../long-checks.ts";
+import { temporaryFolder } from "../temporary-folder.ts";
+import { expectConfirmed, hasCvc5 } from "../with-cvc5.ts";
 
 /** The answer of `induct --inv Inv` for one model, and about how many seconds of processor time it takes. */
 interface Expectation {
@@ -22,10 +25,14 @@ const folder = join(import.meta.dirname, "../../specs/consensus");
 const rows: readonly Expectation[] = JSON.parse(readFileSync(join(folder, "induct.json"), "utf8"));
 
 test.each(rows)("$config", async (row) => {
+  const unsat = temporaryFolder();
+  vi.stubEnv("TALUS_UNSAT_FOLDER", unsat);
+  onTestFinished(() => void vi.unstubAllEnvs());
   const model = readModel({ spec: join(folder, row.spec), config: join(folder, row.config) }, diskHost());
   const { verdict, details } = await induct(model, { candidate: ["Inv"], workers: 1 });
   expect(verdict.kind).toBe(row.verdict);
   expect(falseLemmas(details.induction?.lemmaTests).map(({ lemma }) => lemma.name)).toEqual(row.falseLemmas);
+  if (hasCvc5 && row.config.endsWith("Proof.cfg")) expectConfirmed(unsat, isLong);
 });
 
 const page = readFileSync(join(folder, "../../docs/guide/find-an-invariant.md"), "utf8");

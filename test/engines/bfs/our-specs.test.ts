@@ -39,9 +39,11 @@ const rows = readdirSync(specs, { recursive: true })
   })
   .filter((row) => row.distinct !== null);
 
-async function search(row: (typeof rows)[number], workers: number, eagerThreads = false): Promise<ExploreResult> {
+type Row = (typeof rows)[number];
+
+async function search(row: Row, workers: number, eagerThreads = false, request = {}): Promise<ExploreResult> {
   const files = { spec: join(row.folder, row.spec), config: join(row.folder, row.config) };
-  const model = readModel({ ...files, ...(row.checkDeadlock ? {} : { deadlock: false }) }, diskHost());
+  const model = readModel({ ...files, ...request, ...(row.checkDeadlock ? {} : { deadlock: false }) }, diskHost());
   const { problem } = pose(model);
   if (problem === null) throw new Error(`${row.name} is read without errors`);
   return explore(
@@ -59,13 +61,33 @@ async function search(row: (typeof rows)[number], workers: number, eagerThreads 
   );
 }
 
+/** Splits a model into the invariants at the end of its configuration, and everything else. */
+function partsOf({ folder, spec, config, checkDeadlock }: Row) {
+  const text = readFileSync(join(folder, config), "utf8").replace(/^\\\*.*\n/gm, "");
+  const [rest, names = ""] = text.split(/^INVARIANTS\n((?: {2}\w+\n)+)(?![^])/m);
+  return { rest: [folder, spec, checkDeadlock, rest].join(), invariants: names.match(/\w+/g) ?? [] };
+}
+
+const sharedSearches = new Map<string, Promise<ExploreResult>>();
+
+/** Correct models that differ only in their invariants share one search, which checks the invariants of all. */
+function searchOnce(row: Row): Promise<ExploreResult> {
+  const { rest } = partsOf(row);
+  const group = rows.filter((other) => other.verdict === "holds" && partsOf(other).rest === rest);
+  if (row.verdict !== "holds" || group.length === 1) return search(row, 1);
+  const invariants = group.flatMap((other) => partsOf(other).invariants);
+  const result = sharedSearches.get(rest) ?? search(row, 1, false, { invariants });
+  sharedSearches.set(rest, result);
+  return result;
+}
+
 test.each(rows)(
   "$name",
   async (row) => {
     const {
       verdict,
       details: { search: found },
-    } = await search(row, 1);
+    } = await searchOnce(row);
     expect({
       verdict: verdict.kind,
       property: verdict.kind === "violated" ? verdict.property : null,
