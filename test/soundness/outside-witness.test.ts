@@ -47,7 +47,7 @@ test.runIf(hasCvc5)("cvc5 contradicts no unsat answer in the proofs of our specs
   ];
   for (const words of runs)
     await talus.run([...words, "--timeout", "60"], {}, { environment: { TALUS_UNSAT_FOLDER: folder } });
-  expectConfirmed(folder, isLong);
+  expectConfirmed(folder, isLong ? 5 : 0.25);
 });
 
 const classics = join(root, "specs/classics");

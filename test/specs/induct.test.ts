@@ -32,7 +32,7 @@ test.each(rows)("$config", async (row) => {
   const { verdict, details } = await induct(model, { candidate: ["Inv"], workers: 1 });
   expect(verdict.kind).toBe(row.verdict);
   expect(falseLemmas(details.induction?.lemmaTests).map(({ lemma }) => lemma.name)).toEqual(row.falseLemmas);
-  if (hasCvc5 && row.config.endsWith("Proof.cfg")) expectConfirmed(unsat, isLong);
+  if (hasCvc5 && row.config.endsWith("Proof.cfg")) expectConfirmed(unsat, isLong ? 5 : 0.25);
 });
 
 const page = readFileSync(join(folder, "../../docs/guide/find-an-invariant.md"), "utf8");
