@@ -97,6 +97,14 @@ const mutual = "RECURSIVE E(_), O(_) E(n) == IF n = 0 THEN 2 ELSE O(n - 1) O(n) 
 
 test.each([
   ["a register behind a LET", `LET g == TLCGet(1) + x' w == g + 0 IN ${readsTwice}`],
+  [
+    "a chain of definitions above a register",
+    `LET w0 == TLCGet(1) ${chain((i) => `w${i} == w${i - 1} + w${i - 1} - w${i - 1}`)} IN TLCSet(1, 2) /\\ x' = 0 /\\ y' = w20`,
+  ],
+  [
+    "a chain of definitions that are always needed",
+    `x' = 0 /\\ y' = LET w0 == x + 2 ${chain((i) => `w${i} == w${i - 1} + w${i - 1} - w${i - 1}`)} IN w20`,
+  ],
   ["mutual recursion", `LET ${mutual} w == E(2) IN x' = 1 /\\ y' = w`],
   ["mutual recursion in an argument", `LET ${mutual} A(F(_)) == LET w == F(2) IN x' = 1 /\\ y' = w IN A(E)`],
   [
@@ -195,7 +203,14 @@ test.each([
   [`LET O(g) == LET w == g + 0 IN ${readsTwice} IN O(TLCGet(1) + x')`, "holds"],
   [`LET k == 1 w == TLCGet(k) IN ${readsTwice}`, "violated"],
   [`LET O(w) == ${readsTwice} IN O(TLCGet(x' + 1))`, "holds"],
+  ["LET O(w) == \\E i \\in 0..2 : x' = i /\\ TLCSet(1, i) /\\ y' = w IN x >= 0 /\\ O(TLCGet(1))", "violated"],
+  [`LET O(w) == ${readsTwice.replace("y' = w", "y' = IF ENABLED (w = 2) THEN 2 ELSE 0")} IN O(TLCGet(1))`, "violated"],
+  [`x' = 0 /\\ y' = IF ENABLED (LET w == TLCGet(1) IN ${readsTwice} /\\ w = 1) THEN 2 ELSE 0`, "violated"],
+  [
+    `LET ${recursion("w /\\ w /\\ x' = 0 /\\ y' = TLCGet(1)")} IN TLCSet(1, 0) /\\ R(1, \\A i \\in {1} : TLCSet(i, TLCGet(i) + 1))`,
+    "violated",
+  ],
   [`LET g == TLCGet(1) ${recursion(readsTwice)} IN R(1, g)`, "holds"],
-])("as in TLC, a LET reads a register at each use, and an argument once: %s", async (next, verdict) => {
+])("a register is read when TLC reads it in %s", async (next, verdict) => {
   expect((await verdictOf(next)).kind).toBe(verdict);
 });

@@ -56,7 +56,7 @@ function functionAction(e: FunctionExpr, environment: Environment, fn: Expr, con
   let inner = within(context, body, environment);
   if (e.self !== null) {
     const current: Access = changesMeanwhile(fn, context)
-      ? { name: computedAnew(fn, context), form: "call", type: "any" }
+      ? { name: computedAnew(fn, context, "definition"), form: "call", type: "any" }
       : { name: compile(fn, context).code, form: "value", type: "any" };
     const itself: Entry = { kind: "parameter", mode: context.mode, current, next: null, action: name };
     inner = within(inner, body, bind(environment, [[e.self, itself]]));

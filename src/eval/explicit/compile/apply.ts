@@ -76,8 +76,7 @@ function letAccess(entry: Extract<Entry, { kind: "let" }>, mode: Mode): Access {
   const here = entry.context();
   if (mode !== here.mode && isConstantDraw(analysis.program, definition.body)) return letAccess(entry, here.mode);
   const changes =
-    // TLC evaluates the LET of an action at each use
-    (entry.volatile && entry.isArgument !== true && usesRegister(analysis.program, definition.body)) ||
+    (entry.volatile && usesRegister(analysis.program, definition.body)) ||
     reboundByEnabled(analysis.program).locals.has(definition.id) ||
     ((entry.volatile || mode !== here.mode) &&
       (mode === 1
@@ -90,7 +89,12 @@ function letAccess(entry: Extract<Entry, { kind: "let" }>, mode: Mode): Access {
   };
   entry.made.set(key, access);
   if (changes) {
-    computedAnew(definition.body, origin, name, entry.isArgument === true);
+    computedAnew(
+      definition.body,
+      origin,
+      mode !== here.mode ? "primed" : entry.isArgument ? "argument" : "definition",
+      name,
+    );
     return access;
   }
   const body = entry.home.braced(
@@ -277,7 +281,7 @@ export function primesParameter(argument: Argument, analysis: Analysis): boolean
 /** The argument in the next state. */
 function nextArgument(argument: Argument, context: CompileContext): string {
   const next: CompileContext = { ...context, mode: 1 };
-  return argument.kind === "lambda" ? argumentCode(argument, next, false) : computedAnew(argument, next);
+  return argument.kind === "lambda" ? argumentCode(argument, next, false) : computedAnew(argument, next, "primed");
 }
 
 /** The function of a definition for one mode. */

@@ -1,13 +1,14 @@
 import { invariant } from "../../../base/invariant.ts";
 import { mayHave } from "../../../core/ir/effects.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
-import type { Argument, Expr, Lambda, LocalId, Parameter } from "../../../core/ir/ir.ts";
+import type { Argument, Expr, Lambda, LocalId, Parameter, Program } from "../../../core/ir/ir.ts";
+import type { CachedRole } from "../runtime/machine.ts";
 import type { ActionContext } from "./action-context.ts";
 import { accessOf, compileClosure } from "./apply.ts";
 import { bind, type CompileContext, type Entry, type Environment } from "./context.ts";
 import { compile } from "./expr.ts";
 import { compileUse, declareAppliedFirst } from "./first-use.ts";
-import { draws, observesSearch, readsBeyondState, usesRegister, variablesBehind } from "./inputs.ts";
+import { isUnrepeatable, observesSearch, usesRegister, variablesBehind } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 
 /** The JavaScript argument for a parameter: a function for an operator, a value where that is safe or `strict`, else a
@@ -24,7 +25,9 @@ export function argumentCode(argument: Argument, context: CompileContext, strict
   }
   const name = context.unit.base.fresh("h");
   if (reboundByEnabled(context.unit.analysis.program).expressions.has(argument)) {
-    context.block.line(`const ${name} = new UncachedThunk(R.unassignable(${computedAnew(argument, context)}));`);
+    context.block.line(
+      `const ${name} = new UncachedThunk(R.unassignable(${computedAnew(argument, context, "argument")}));`,
+    );
     return name;
   }
   const body = context.block.braced(`const ${name} = new Thunk(() =>`, "});");
@@ -55,26 +58,26 @@ export function passedOn({ parameters, body }: Lambda): LocalId | null {
 
 const prints = mayHave(["print"]);
 
-/** A JavaScript function for a value that depends on a state that may still be under construction. It is evaluated
- *  again after each change of that state. It is evaluated at each use if it only prints, if it observes the search, or
- *  if it uses a register and is not an argument. */
+/** The code before and after a function that computes `e`, which caches its value. */
+function cacheFor(program: Program, e: Expr, role: CachedRole): readonly [before: string, after: string] {
+  if (observesSearch(program, e)) return ["", ""];
+  if (!isUnrepeatable(program, e)) return [prints(program, e) ? "" : "R.perStates", ""];
+  // assigning a variable that it does not read must not change its value
+  const variables = JSON.stringify(variablesBehind(program, e));
+  return usesRegister(program, e) ? ["R.perRegisters", `, ${variables}, "${role}"`] : ["R.perStates", `, ${variables}`];
+}
+
+/** A JavaScript function for a value that depends on a state that may still be under construction, or on registers. It
+ *  is evaluated again after they change. */
 export function computedAnew(
   e: Expr,
   context: CompileContext,
+  role: CachedRole,
   name = context.unit.base.fresh("n"),
-  isArgument = true,
 ): string {
   const appliedFirst = declareAppliedFirst(e, context);
-  const { program } = context.unit.analysis;
-  const isUnrepeatable = draws(program, e) || usesRegister(program, e);
-  const isCached =
-    !observesSearch(program, e) && (usesRegister(program, e) ? isArgument : isUnrepeatable || !prints(program, e));
-  // assigning a variable that it does not read must not change its value
-  const variables = isCached && isUnrepeatable ? variablesBehind(program, e) : null;
-  const body = context.block.braced(
-    `const ${name} = ${isCached ? "R.perStates" : ""}(() =>`,
-    variables === null ? "});" : `}, [${variables.join(", ")}]);`,
-  );
+  const [before, after] = cacheFor(context.unit.analysis.program, e, role);
+  const body = context.block.braced(`const ${name} = ${before}(() =>`, `}${after});`);
   body.line(`return ${compileUse(e, appliedFirst, { ...context, block: body }).code};`);
   return name;
 }
@@ -155,9 +158,10 @@ export function emitArguments(
 function isShared(e: Expr, context: CompileContext): boolean {
   const { environment } = context;
   const { program } = context.unit.analysis;
-  if (e.kind === "local") return usesRegister(program, e);
-  if (readsBeyondState(program, e)) return !isHarmless(e, context);
+  if (e.kind === "local") return usesRegister(program, e) && !isHarmless(e, context);
+  if (isUnrepeatable(program, e)) return !isHarmless(e, context);
   return (
+    !observesSearch(program, e) &&
     !dependsOnNextState(e, environment, context) &&
     [...freeLocals(e).values()].some(
       (use) => use.kind === "local" && environment.get(use.id)?.kind === "inlined" && !isHarmless(use, context),
@@ -215,7 +219,7 @@ export function changesMeanwhile(e: Argument, context: ActionContext): boolean {
   const { analysis } = context.unit;
   const isInit = context.target === "init";
   if (isInit && analysis.mentionsVariable(e)) return true;
-  if (dependsOnNextState(e, context.environment, context)) return true;
+  if (dependsOnNextState(e, context.environment, context) || usesRegister(analysis.program, e)) return true;
   return [...freeLocals(e).keys()].some((id) => {
     const entry = context.environment.get(id);
     return isInit && (entry?.kind === "inlined" || entry?.kind === "let");

@@ -1,6 +1,7 @@
 // What the value of an expression may depend on, also through its free locals. This decides how long it is cached.
-import { type Effect, effectOf, mayDraw, mayHaveOther, readsOnlyState } from "../../../core/ir/effects.ts";
+import { type Effect, effectOf, mayDraw, mayHaveOther, writesRegister } from "../../../core/ir/effects.ts";
 import type { Argument, Program, VariableId } from "../../../core/ir/ir.ts";
+import { perProgram } from "../../../core/ir/per-program.ts";
 import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
 import { reaches } from "../../../core/ir/reaches.ts";
 import { throughLocals } from "./bound-expressions.ts";
@@ -21,12 +22,16 @@ function isRegisterAccess(e: Argument): boolean {
   return hasComputedKey || effectOf(e) === "register" || effectOf(e) === "write-register";
 }
 
-export const usesRegister = inAnyPart(reaches(isRegisterAccess));
+const accessesRegister = inAnyPart(reaches(isRegisterAccess));
+const writers = perProgram((program) => program.definitions.filter(({ body }) => writesRegister(program, body)));
+
+/** Whether it may read or write a register, in a program whose steps may write one. */
+export const usesRegister: Test = (program, e) => writers(program).length > 0 && accessesRegister(program, e);
+
+/** Whether a second evaluation in the same states may give another value. */
+export const isUnrepeatable: Test = (program, e) => draws(program, e) || usesRegister(program, e);
 
 const cacheable: readonly (Effect | null)[] = [null, "print", "assert", "outside", "random", "level", "config"];
-
-/** Whether it may read a file, a register, the clock or a random value. */
-export const readsBeyondState = inAnyPart((program, e) => !readsOnlyState(program, e));
 
 /** Whether it may read statistics, the clock or the trace, or has an effect that is not classified. */
 export const observesSearch = inAnyPart(reaches((e) => !cacheable.includes(effectOf(e)) && !isRegisterAccess(e)));

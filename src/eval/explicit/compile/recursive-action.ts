@@ -1,7 +1,6 @@
 // Generates the JavaScript for recursive actions. Other actions are inlined into nested loops, with the rest of the
 // action (the continuation) at the innermost point. Recursion cannot be inlined, so it becomes a function that calls
 // its continuation once for each branch.
-import { readsOnlyState } from "../../../core/ir/effects.ts";
 import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Expr, LocalId, Parameter } from "../../../core/ir/ir.ts";
 import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
@@ -11,6 +10,7 @@ import { targetOf, variableOf } from "./assign.ts";
 import type { Block } from "./block.ts";
 import { bind, type CompileContext, emptyEnvironment, type Entry } from "./context.ts";
 import { fail } from "./expr.ts";
+import { isUnrepeatable } from "./inputs.ts";
 import { mayAssign } from "./may-assign.ts";
 
 /** A recursive definition, at the top level or in a LET. */
@@ -118,8 +118,8 @@ function passArgument(argument: Argument, isPrimed: boolean, context: ActionCont
     },
     names: isPrimed ? [current, next] : [current],
     codes: () => [
-      changes ? computedAnew(argument, context) : argumentCode(argument, context, false),
-      ...(isPrimed ? [computedAnew(argument, { ...context, mode: 1 })] : []),
+      changes ? computedAnew(argument, context, "argument") : argumentCode(argument, context, false),
+      ...(isPrimed ? [computedAnew(argument, { ...context, mode: 1 }, "primed")] : []),
     ],
   };
 }
@@ -145,7 +145,7 @@ function closedForm(
   const named = argument.kind === "local" ? namedBy(argument, context.environment) : null;
   if (named !== null) return closedForm(named.expr, { ...context, environment: named.environment });
   // an inlined value would be drawn or read again at each use
-  if (argument.kind !== "lambda" && !readsOnlyState(analysis.program, argument) && !mayAssign(argument, context))
+  if (argument.kind !== "lambda" && isUnrepeatable(analysis.program, argument) && !mayAssign(argument, context, true))
     return null;
   return freeLocals(argument).size === 0 ? { argument, key: `t${base.shared(argument)}` } : null;
 }

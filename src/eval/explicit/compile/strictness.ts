@@ -12,13 +12,13 @@ export function strictParameters(program: Program): ReadonlySet<LocalId> {
   const strict = new Set<LocalId>(owners.flatMap((o) => o.ids));
   for (const id of heldFunctions(program).locals) strict.delete(id);
   for (const id of reboundByEnabled(program).locals) strict.delete(id);
-  const sure = sureLocals(program, strict, new Map(owners.flatMap((o) => o.lets)));
+  const lets = new Map(owners.flatMap((o) => o.lets));
   for (let changed = true; changed; ) {
     changed = false;
     for (const { ids, body } of owners) {
       const left = ids.filter((id) => strict.has(id));
       if (left.length === 0) continue;
-      const found = sure(body);
+      const found = sureLocals(program, strict, lets)(body);
       for (const id of left) if (!found.has(id)) changed = strict.delete(id);
     }
   }
@@ -69,12 +69,16 @@ function sureLocals(program: Program, strict: ReadonlySet<LocalId>, lets: Readon
   const mayBeExcused = (e: Expr): boolean =>
     program.skipsUndefined === true &&
     (e.kind === "and" || e.kind === "or" || (e.kind === "builtin" && e.operator === "=>"));
+  // valid while `strict` stays the same
+  const byLet = new Map<LocalId, ReadonlySet<LocalId>>();
   const sure: Sure = (e) => {
     if (mayBeExcused(e)) return none;
     switch (e.kind) {
       case "local": {
         const body = strict.has(e.id) ? lets.get(e.id) : undefined;
-        return body === undefined ? new Set([e.id]) : new Set([e.id, ...sure(body)]);
+        const found = byLet.get(e.id) ?? new Set([e.id, ...(body === undefined ? none : sure(body))]);
+        byLet.set(e.id, found);
+        return found;
       }
       case "apply":
         return all(strictArguments(program.definitions[e.definition].parameters, e.arguments));

@@ -28,6 +28,9 @@ import { type Interchange, Asymmetry } from "./asymmetry.ts";
 /** What is being evaluated: decides how an unassigned variable is reported. */
 export type Phase = "constant" | "state" | "init" | "next";
 
+/** How a cached expression is used: as an argument, as a LET definition, or as either of them under a prime. */
+export type CachedRole = "argument" | "definition" | "primed";
+
 /** What TLCSet has kept, by the text of its key. */
 export type Registers = Map<string, { readonly key: Value; readonly value: Value }>;
 
@@ -167,13 +170,32 @@ export class Machine {
 
   /** Returns `compute` with a cache that lasts until a variable of the current or the next state changes, or one of
    *  `variables` if they are given. */
-  perStates<T>(compute: () => T, variables?: readonly VariableId[]): () => T {
-    const agree =
-      variables === undefined ? isSame : (a: Slots, b: Slots): boolean => variables.every((v) => a[v] === b[v]);
+  perStates<T>(compute: () => T, variables: readonly VariableId[] | null = null): () => T {
+    const agree = agreementOn(variables);
     let last: { readonly value: T; readonly current: Slots; readonly next: Slots } | null = null;
     return () => {
       if (last === null || !agree(last.next, this.next) || !agree(last.current, this.current))
         last = { value: compute(), current: this.current.slice(), next: this.next.slice() };
+      return last.value;
+    };
+  }
+
+  /** Like `perStates`, for a value that uses registers. TLA+ does not say when those are read, so this follows TLC: an
+   *  argument, and a definition inside ENABLED, outlast a TLCSet until the search retracts an assignment. */
+  perRegisters<T>(compute: () => T, variables: readonly VariableId[] | null, role: CachedRole): () => T {
+    const agree = agreementOn(variables);
+    const outlastsWrites = role === "argument" || (role === "definition" && this.#enabledDepth > 0);
+    let last: { readonly value: T; readonly isValid: () => boolean } | null = null;
+    return () => {
+      if (last?.isValid()) return last.value;
+      const [current, next, writes, depth] = [this.current.slice(), this.next.slice(), this.writes, this.#enabledDepth];
+      const isOnPath = (): boolean =>
+        depth === this.#enabledDepth && next.every((v, i) => v === undefined || v === this.next[i]);
+      const isValid = (): boolean =>
+        agree(current, this.current) &&
+        agree(next, this.next) &&
+        (writes === this.writes || (outlastsWrites && isOnPath()));
+      last = { value: compute(), isValid };
       return last.value;
     };
   }
@@ -423,3 +445,7 @@ export class Machine {
     return this.current.reduce<number>((hash, value) => Math.imul(hash, 31) ^ legacyHash(value), start);
   }
 }
+
+/** Returns a comparison of two states on these variables, or on all. */
+const agreementOn = (variables: readonly VariableId[] | null): typeof isSame =>
+  variables === null ? isSame : (a, b) => variables.every((v) => a[v] === b[v]);
