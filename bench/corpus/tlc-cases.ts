@@ -135,8 +135,7 @@ function exclusion(row: Readonly<Record<string, string>>, file: string): string 
     return "redefinitions that use what they redefine, behind a Java property of TLC";
   if (/^(ETest1[23]|FingerprintExceptionNextTest)$/.test(row.test))
     return "TLC's limit of 32 bits for the size of a set";
-  if (/^(TLCSetTest|TLCGetLevelTest|TLCGetNonDeterminismTest)$/.test(row.test))
-    return "facts about TLC's own run (TLCGet)";
+  if (/^(TLCSetTest|TLCGetNonDeterminismTest)$/.test(row.test)) return "facts about TLC's own run (TLCGet)";
   if (row.extra_args.includes("-continue")) return "TLC's -continue";
   if (row.extra_args.includes("-maxSetSize")) return "TLC's limit of the size of a set";
   if (row.extra_args.includes("-messagesAsErrors")) return "TLC's -messagesAsErrors";

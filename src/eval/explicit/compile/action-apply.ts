@@ -3,10 +3,19 @@ import type { Definition, Expr } from "../../../core/ir/ir.ts";
 import type { ActionContext, Continuation, OpenLabel } from "./action-context.ts";
 import { compileAction, guard } from "./action.ts";
 import { primesParameter, requireValues } from "./apply.ts";
-import { argumentCode, argumentEntry, changesMeanwhile, emitArguments, isHarmless, namedBy } from "./arguments.ts";
+import {
+  argumentCode,
+  argumentEntry,
+  changesMeanwhile,
+  emitArguments,
+  isHarmless,
+  namedBy,
+  registerCacheOf,
+} from "./arguments.ts";
 import { bind, emptyEnvironment, type Entry, type Environment, valueEntry } from "./context.ts";
 import { compile } from "./expr.ts";
 import { draws } from "./inputs.ts";
+import { joined } from "./join-paths.ts";
 import { mayAssign } from "./may-assign.ts";
 import { recursiveAction } from "./recursive-action.ts";
 import { FunctionCode } from "./unit.ts";
@@ -195,8 +204,22 @@ export function applyLocalAction(e: ApplyLocal, context: ActionContext, next: Co
 /** A parameter or LET definition that may stand for an action. */
 export function localAction(e: Extract<Expr, { kind: "local" }>, context: ActionContext, next: Continuation): void {
   const named = namedBy(e, context.environment);
-  if (named === null) return guard(e, context, next);
+  const cache = registerCacheOf(e, context);
+  const test = (code: string, at: ActionContext, then: Continuation): void =>
+    guard(
+      e,
+      { ...at, environment: bind(at.environment, [[e.id, valueEntry(code, "any")]]) },
+      restore(then, at.environment),
+    );
+  if (named === null)
+    return cache === null ? guard(e, context, next) : test(`(${cache}.asConjunct ?? ${cache})()`, context, next);
   // a random test has the value that its other uses see
   if (draws(context.unit.analysis.program, e) && !mayAssign(e, context, true)) return guard(e, context, next);
-  compileAction(named.expr, { ...context, environment: named.environment }, restore(next, context.environment));
+  const expand = (at: ActionContext, then: Continuation): void =>
+    compileAction(named.expr, { ...at, environment: named.environment }, restore(then, at.environment));
+  if (cache === null || mayAssign(e, context)) return expand(context, next);
+  joined(context, next, (each) => {
+    test(`${cache}()`, { ...context, block: context.block.braced(`if (${cache}.peek?.() !== undefined)`) }, each);
+    expand({ ...context, block: context.block.braced("else") }, each);
+  });
 }

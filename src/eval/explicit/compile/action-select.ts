@@ -12,11 +12,20 @@ type FunctionExpr = Extract<Expr, { kind: "function" }>;
 /** f[x] as an action. As in TLC, the body of a function that is given as an expression is an action as well: it may
  *  assign, and each way to make it true is a path of its own. Any other application is a test. */
 export function selectedAction(e: Select, context: ActionContext, next: Continuation): void {
-  const entry = e.function.kind === "local" ? context.environment.get(e.function.id) : undefined;
-  if (entry?.kind === "parameter" && entry.action !== undefined) return callAction(entry.action, e, context, next);
+  const enclosing = enclosingAction(e.function, context.environment);
+  if (enclosing !== null) return callAction(enclosing, e, context, next);
   const found = functionBehind(e.function, context.environment, context);
   if (found === null) return guard(e, context, next);
   callAction(functionAction(found.expr, found.environment, e.function, context), e, context, next);
+}
+
+/** If `e` names a recursive function within that function's own action, returns the action's JavaScript name. */
+export function enclosingAction(e: Expr, environment: Environment): string | null {
+  if (e.kind !== "local") return null;
+  const entry = environment.get(e.id);
+  if (entry?.kind === "parameter") return entry.action ?? null;
+  const named = namedBy(e, environment);
+  return named === null ? null : enclosingAction(named.expr, named.environment);
 }
 
 function callAction(action: string, e: Select, context: ActionContext, next: Continuation): void {

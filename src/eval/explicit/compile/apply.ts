@@ -15,7 +15,7 @@ import {
 } from "./context.ts";
 import { compile, fail } from "./expr.ts";
 import { compileUse } from "./first-use.ts";
-import { isConstantDraw, usesRegister } from "./inputs.ts";
+import { isConstantDraw, readsRun, usesRegister } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 import { newOperator } from "../runtime/operation-cache.ts";
 import { typeOf } from "./static-type.ts";
@@ -253,7 +253,13 @@ function needsInlining(definition: Definition, args: readonly Argument[], contex
   if (
     args.length > 0 &&
     analysis.mentionsSearch(definition.body) &&
-    args.some((a) => analysis.mentionsVariable(a) || analysis.mentionsPrime(a) || freeLocals(a).size > 0)
+    args.some(
+      (a) =>
+        analysis.mentionsVariable(a) ||
+        analysis.mentionsPrime(a) ||
+        freeLocals(a).size > 0 ||
+        readsRun(analysis.program, a),
+    )
   )
     return true;
   return passesToEnabled(args, [], context) || args.some((argument) => primesParameter(argument, analysis));

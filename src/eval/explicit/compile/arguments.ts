@@ -60,11 +60,12 @@ const prints = mayHave(["print"]);
 
 /** The code before and after a function that computes `e`, which caches its value. */
 function cacheFor(program: Program, e: Expr, role: CachedRole): readonly [before: string, after: string] {
+  if (usesRegister(program, e) && (role === "argument" || !observesSearch(program, e)))
+    return ["R.perRegisters", `, "${role}"`];
   if (observesSearch(program, e)) return ["", ""];
   if (!isUnrepeatable(program, e)) return [prints(program, e) ? "" : "R.perStates", ""];
   // assigning a variable that it does not read must not change its value
-  const variables = JSON.stringify(variablesBehind(program, e));
-  return usesRegister(program, e) ? ["R.perRegisters", `, ${variables}, "${role}"`] : ["R.perStates", `, ${variables}`];
+  return ["R.perStates", `, ${JSON.stringify(variablesBehind(program, e))}`];
 }
 
 /** A JavaScript function for a value that depends on a state that may still be under construction, or on registers. It
@@ -224,4 +225,12 @@ export function changesMeanwhile(e: Argument, context: ActionContext): boolean {
     const entry = context.environment.get(id);
     return isInit && (entry?.kind === "inlined" || entry?.kind === "let");
   });
+}
+
+/** The function that may cache an argument that uses registers. As in TLC, a conjunct reads that cache without filling it. */
+export function registerCacheOf(e: Argument, context: ActionContext): string | null {
+  const entry = e.kind === "local" ? context.environment.get(e.id) : undefined;
+  const isArgument = entry?.kind === "parameter" || (entry?.kind === "let" && entry.isArgument);
+  const access = isArgument && usesRegister(context.unit.analysis.program, e) ? accessOf(entry, context) : null;
+  return access?.form === "call" ? access.name : null;
 }

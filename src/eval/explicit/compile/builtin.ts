@@ -8,6 +8,7 @@ import { call, type CompileContext, forced, keep, type Piece } from "./context.t
 import { compileComposition } from "./compose.ts";
 import { compileEquality } from "./equality.ts";
 import { compile, condition } from "./expr.ts";
+import { usesRegister } from "./inputs.ts";
 import { compileBounds, loopOver } from "./loops.ts";
 import { compileMember } from "./member.ts";
 import { typeOfBuiltin } from "./static-type.ts";
@@ -73,7 +74,8 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   WriteFile: machine("writeFile"),
   Assert: compileAssert,
   JavaTime: machine("time"),
-  TLCGet: machine("tlcGet"),
+  TLCGet: (e, context) =>
+    call(context, "R.tlcGet", [value(e, 0, context), String(context.mode === 1)], e.span, "value"),
   TLCSet: machine("tlcSet"),
   ":>": "single",
   "@@": "overlay",
@@ -82,7 +84,15 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   RandomElement: machine("randomElement"),
   Any: "anything",
   ToString: (e, context) => keep(context, `exactText(${unmoved(e, 0, context)})`, "string"),
-  TLCEval: (e, context) => keep(context, `evaluated(${value(e, 0, context)})`, "value"),
+  TLCEval: (e, context) => {
+    const { analysis } = context.unit;
+    const result = keep(context, `evaluated(${value(e, 0, context)})`, "value");
+    const mayBeKept =
+      usesRegister(analysis.program, e) &&
+      !analysis.mentionsVariable(e) &&
+      [...context.environment.values()].every((entry) => entry.kind === "let" && !entry.isArgument);
+    return mayBeKept ? call(context, "R.requireSameValue", [result.code], e.span, "value") : result;
+  },
   IsABag: "isBag",
   BagToSet: "bagToSet",
   SetToBag: "setToBag",

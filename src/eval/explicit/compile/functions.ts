@@ -14,6 +14,7 @@ import {
   within,
 } from "./context.ts";
 import { compile, compileValues, fail } from "./expr.ts";
+import { usesRegister } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 import { bindVariable, compileBounds } from "./loops.ts";
 import { anchored } from "./elsewhere.ts";
@@ -39,9 +40,9 @@ export function compileFunction(e: FunctionExpr, context: CompileContext): Piece
   const arms = compileArms(e, context, outer);
   if (e.self === null) return tabulated(arms, e, context);
   const { domain, compute } = arms;
-  context.block.line(
-    `${self} = lazyFunction(${domain}, ${anchored(compute, e, context)}, ${compilePartial(e, e.self, outer)});`,
-  );
+  const parts = `${domain}, ${anchored(compute, e, context)}, ${compilePartial(e, e.self, outer)}`;
+  const hasRegisters = usesRegister(context.unit.analysis.program, e);
+  context.block.line(`${self} = ${hasRegisters ? `registerFunction(R, ${parts})` : `lazyFunction(${parts})`};`);
   return { code: self, type: "any" };
 }
 
@@ -98,7 +99,11 @@ function tabulated({ domain, compute, lazy }: Arms, e: Expr, context: CompileCon
   const [result, keys, values, i] = ["t", "a", "r", "i"].map((p) => unit.base.fresh(p));
   const isRule = ["demand.applied", ...lazy.map((s) => `isDomainOfRules(${s})`)].join(" || ");
   block.line(`let ${result};`);
-  block.line(`if (${isRule}) ${result} = functionOnDemand(${domain}, ${anchored(compute, e, context)}, ${site});`);
+  const parts = `${domain}, ${anchored(compute, e, context)}`;
+  const rule = usesRegister(unit.analysis.program, e)
+    ? `registerFunction(R, ${parts})`
+    : `functionOnDemand(${parts}, ${site})`;
+  block.line(`if (${isRule}) ${result} = ${rule};`);
   const all = block.braced("else");
   all.line(`const ${keys} = (${domain}.kind === "set" ? ${domain} : ${domain}.expand(${site})).elements;`);
   all.line(`const ${values} = ${keys}.slice();`); // a first push would reserve 17 elements

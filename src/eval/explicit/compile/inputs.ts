@@ -36,7 +36,8 @@ const cacheable: readonly (Effect | null)[] = [null, "print", "assert", "outside
 /** Whether it may read statistics, the clock or the trace, or has an effect that is not classified. */
 export const observesSearch = inAnyPart(reaches((e) => !cacheable.includes(effectOf(e)) && !isRegisterAccess(e)));
 
-const readsRun = inAnyPart(mayHaveOther(["print", "assert", "outside", "random"]));
+/** Whether it may depend on the run: on registers, the level, statistics or the like. */
+export const readsRun = inAnyPart(mayHaveOther(["print", "assert", "outside", "random"]));
 
 /** The variables that it may read, primed or not; null if it may read those of an instance. */
 export function variablesBehind(program: Program, e: Argument): readonly VariableId[] | null {

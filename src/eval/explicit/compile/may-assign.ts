@@ -2,7 +2,7 @@
 // test, so the analysis must answer "may assign" whenever it is unsure.
 import type { Argument, Expr, Parameter } from "../../../core/ir/ir.ts";
 import type { ActionContext } from "./action-context.ts";
-import { functionBehind } from "./action-select.ts";
+import { enclosingAction, functionBehind } from "./action-select.ts";
 import { letContext } from "./apply.ts";
 import { inlineArguments, namedBy } from "./arguments.ts";
 import { targetOf, variableOf } from "./assign.ts";
@@ -89,8 +89,7 @@ class AssignmentSearch {
 
   /** `f[x]` is an action if the body of the function f is one. */
   #selection(e: Extract<Expr, { kind: "select" }>, context: ActionContext): boolean {
-    const entry = e.function.kind === "local" ? context.environment.get(e.function.id) : undefined;
-    if (entry?.kind === "parameter" && entry.action !== undefined) return true;
+    if (enclosingAction(e.function, context.environment) !== null) return true;
     const found = functionBehind(e.function, context.environment, context);
     return found !== null && this.#body({ parameters: [], body: found.expr.body }, [], context, found.environment);
   }

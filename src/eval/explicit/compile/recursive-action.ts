@@ -5,7 +5,7 @@ import { freeLocals } from "../../../core/ir/free-locals.ts";
 import type { Argument, Expr, LocalId, Parameter } from "../../../core/ir/ir.ts";
 import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
 import { compileAction } from "./action.ts";
-import { argumentCode, changesMeanwhile, computedAnew, namedBy, passedOn } from "./arguments.ts";
+import { argumentCode, changesMeanwhile, computedAnew, namedBy, passedOn, registerCacheOf } from "./arguments.ts";
 import { targetOf, variableOf } from "./assign.ts";
 import type { Block } from "./block.ts";
 import { bind, type CompileContext, emptyEnvironment, type Entry } from "./context.ts";
@@ -118,7 +118,9 @@ function passArgument(argument: Argument, isPrimed: boolean, context: ActionCont
     },
     names: isPrimed ? [current, next] : [current],
     codes: () => [
-      changes ? computedAnew(argument, context, "argument") : argumentCode(argument, context, false),
+      changes
+        ? (registerCacheOf(argument, context) ?? computedAnew(argument, context, "argument"))
+        : argumentCode(argument, context, false),
       ...(isPrimed ? [computedAnew(argument, { ...context, mode: 1 }, "primed")] : []),
     ],
   };

@@ -1,7 +1,9 @@
 import { builtin } from "../../../core/ir/builtins.ts";
 import type { Argument, Expr, Lambda, LocalId, Parameter, Program } from "../../../core/ir/ir.ts";
 import { reachable } from "../../../core/ir/reachable.ts";
+import { boundExpressions } from "./bound-expressions.ts";
 import { heldFunctions } from "./held-functions.ts";
+import { usesRegister } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 
 /** Finds the value parameters (of definitions, LET operators and lambdas) and the LET definitions without parameters
@@ -12,6 +14,8 @@ export function strictParameters(program: Program): ReadonlySet<LocalId> {
   const strict = new Set<LocalId>(owners.flatMap((o) => o.ids));
   for (const id of heldFunctions(program).locals) strict.delete(id);
   for (const id of reboundByEnabled(program).locals) strict.delete(id);
+  // evaluating it early could move it across a TLCSet
+  for (const [id, e] of boundExpressions(program)) if (strict.has(id) && usesRegister(program, e)) strict.delete(id);
   const lets = new Map(owners.flatMap((o) => o.lets));
   for (let changed = true; changed; ) {
     changed = false;

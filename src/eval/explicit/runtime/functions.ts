@@ -15,7 +15,7 @@ import { evaluationDiagnostic } from "../catalogue.ts";
 import { attempt, demand } from "./demand.ts";
 import { Failure, failKind, show, type Site } from "./failure.ts";
 import { force, showOutcome } from "./force.ts";
-import { isEnumerated, LazyFunction } from "./lazy-function.ts";
+import { isEnumerated, LazyFunction, RegisterFunction } from "./lazy-function.ts";
 import type { LazySet, Outcome } from "./lazy.ts";
 import { FunctionSet, PowerSet, ProductSet, RecordSet } from "./lazy-sets.ts";
 import { memberOf } from "./members.ts";
@@ -208,6 +208,9 @@ export function lazyFunction(
 ): LazyFunction {
   return new LazyFunction(domainSet, compute, partial);
 }
+
+export const registerFunction = (...parts: ConstructorParameters<typeof RegisterFunction>): LazyFunction =>
+  new RegisterFunction(...parts);
 
 /** key :> value. */
 export function single(key: Outcome, value: Outcome, site: Site): Value {

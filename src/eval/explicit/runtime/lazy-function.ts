@@ -68,6 +68,11 @@ export class LazyFunction {
     return value;
   }
 
+  protected forget(): void {
+    this.#scalars.clear();
+    this.#composites.clear();
+  }
+
   #applyToComposite(argument: Value, site: Site): Value {
     const hash = hashValue(argument);
     const bucket = this.#composites.get(hash);
@@ -138,5 +143,25 @@ export class LazyFunction {
       keys.map((key) => this.apply(key, site)),
     );
     return this.#expanded;
+  }
+}
+
+/** A lazy function that uses registers. Its values are memoized only until the next write. */
+export class RegisterFunction extends LazyFunction {
+  readonly #machine: { readonly writes: number };
+  #writes = -1;
+
+  constructor(machine: { readonly writes: number }, ...parts: ConstructorParameters<typeof LazyFunction>) {
+    super(...parts);
+    this.#machine = machine;
+  }
+
+  override apply(argument: Value, site: Site): Value {
+    const { writes } = this.#machine;
+    if (writes !== this.#writes) this.forget();
+    this.#writes = writes;
+    const value = super.apply(argument, site);
+    if (writes !== this.#machine.writes) this.forget();
+    return value;
   }
 }

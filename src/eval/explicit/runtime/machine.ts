@@ -6,6 +6,7 @@ import type { LocalId, Expr, Program, VariableId } from "../../../core/ir/ir.ts"
 import { callOutside, fileWriteOf, Refusal } from "../../../core/outside/index.ts";
 import type { Profiler } from "../../../core/profile/index.ts";
 import { isFunction } from "../../../core/value/apply.ts";
+import { equalValues } from "../../../core/value/compare.ts";
 import { printString, printValue } from "../../../core/value/print.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
@@ -30,6 +31,13 @@ export type Phase = "constant" | "state" | "init" | "next";
 
 /** How a cached expression is used: as an argument, as a LET definition, or as either of them under a prime. */
 export type CachedRole = "argument" | "definition" | "primed";
+
+/** Returns a value and caches it. The two methods leave the cache as it is. */
+interface RegisterCache<T> {
+  (): T;
+  readonly peek: () => T | undefined;
+  readonly asConjunct: () => T;
+}
 
 /** What TLCSet has kept, by the text of its key. */
 export type Registers = Map<string, { readonly key: Value; readonly value: Value }>;
@@ -103,6 +111,9 @@ export class Machine {
   readonly #befores: Value[][] = [];
   #inSubscript = false;
   #enabledDepth = 0;
+  /** The number of primes around the code that runs by `inNext`. */
+  #primes = 0;
+  readonly #evaluated = new Map<Site, Value>();
   readonly #surroundings: Surroundings;
   readonly #warned = new Set<Site>();
 
@@ -144,9 +155,11 @@ export class Machine {
   inNext<T>(run: () => T): T {
     this.reads?.discard(); // its reads are reported as those of the current state
     const here = this.current.slice();
+    this.#primes++;
     try {
       return this.#inState(this.next.slice(0, here.length), run);
     } finally {
+      this.#primes--;
       this.#enterState(here);
     }
   }
@@ -182,22 +195,31 @@ export class Machine {
 
   /** Like `perStates`, for a value that uses registers. TLA+ does not say when those are read, so this follows TLC: an
    *  argument, and a definition inside ENABLED, outlast a TLCSet until the search retracts an assignment. */
-  perRegisters<T>(compute: () => T, variables: readonly VariableId[] | null, role: CachedRole): () => T {
-    const agree = agreementOn(variables);
+  perRegisters<T>(compute: () => T, role: CachedRole): RegisterCache<T> {
     const outlastsWrites = role === "argument" || (role === "definition" && this.#enabledDepth > 0);
-    let last: { readonly value: T; readonly isValid: () => boolean } | null = null;
-    return () => {
-      if (last?.isValid()) return last.value;
+    let cached = (): T | undefined => undefined;
+    const fill = (): T => {
       const [current, next, writes, depth] = [this.current.slice(), this.next.slice(), this.writes, this.#enabledDepth];
-      const isOnPath = (): boolean =>
-        depth === this.#enabledDepth && next.every((v, i) => v === undefined || v === this.next[i]);
       const isValid = (): boolean =>
-        agree(current, this.current) &&
-        agree(next, this.next) &&
-        (writes === this.writes || (outlastsWrites && isOnPath()));
-      last = { value: compute(), isValid };
-      return last.value;
+        (outlastsWrites || writes === this.writes) &&
+        depth === this.#enabledDepth &&
+        isSame(current, this.current) &&
+        next.every((v, i) => v === undefined || v === this.next[i]);
+      const value = compute();
+      cached = () => (isValid() ? value : undefined);
+      return value;
     };
+    return Object.assign(() => cached() ?? fill(), { peek: () => cached(), asConjunct: () => cached() ?? compute() });
+  }
+
+  /** TLC may keep the first value of a TLCEval without variables for the whole run, so a second value is rejected. */
+  requireSameValue(value: Value, site: Site): Value {
+    if (!equalValues(this.#evaluated.get(site) ?? value, value))
+      throw new Failure(site, (span) =>
+        evaluationDiagnostic("E532", { construct: "TLCEval of a register that has changed" }, span),
+      );
+    this.#evaluated.set(site, value);
+    return value;
   }
 
   /** Wraps a compiled argument that is used under ENABLED. TLC could assign a variable through it and we cannot, so an
@@ -353,7 +375,16 @@ export class Machine {
     );
   }
 
-  tlcGet(key: Value, site: Site): Value {
+  tlcGet(key: Value, isPrimed: boolean, site: Site): Value {
+    // Init and constants are compiled as if they were primed
+    const primes = this.#primes + Number(isPrimed && this.phase !== "init" && this.phase !== "constant");
+    // TLC does not compute the level of the successors that ENABLED tries
+    if (isPrimed && key === "level" && this.#enabledDepth > 0)
+      throw new Failure(site, (span) =>
+        evaluationDiagnostic("E532", { construct: "a primed level under ENABLED" }, span),
+      );
+    if (primes > 0 && key === behaviourName)
+      throw new Failure(site, (span) => evaluationDiagnostic("E532", { construct: "Trace under a prime" }, span));
     if (key === compositionProperty) return "true";
     const value =
       typeof key === "string" && !key.startsWith("s:")
@@ -368,7 +399,7 @@ export class Machine {
     }
     if (value === undefined)
       throw new Failure(site, (span) => evaluationDiagnostic("E527", { argument: show(key) }, span));
-    return value;
+    return key === "level" && typeof value === "number" ? value + primes : value;
   }
 
   tlcGetOrDefault(key: Value, otherwise: Value, _site: Site): Value {

@@ -1,0 +1,67 @@
+// TLA+ does not define when TLCGet and TLCSet are evaluated. The expected values are those of TLC.
+import { expect, test } from "vitest";
+import { check } from "../../src/api/check.ts";
+import { modelOfLines } from "./model-of-lines.ts";
+
+async function verdictOf(definitions: string, step: string, invariant: string) {
+  const model = modelOfLines(
+    [
+      "INSTANCE TLC",
+      "VARIABLES x, y",
+      definitions,
+      "Init == x = 9 /\\ y = 9",
+      `Next == x = 9 /\\ TLCSet(1, 0) /\\ (${step})`,
+      `Inv == ${invariant}`,
+    ],
+    "INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE",
+  );
+  return (await check(model, { engines: ["explore"], workers: 1 })).verdict.kind;
+}
+
+const level = 'TLCGet("level")';
+const increment = "TLCSet(1, TLCGet(1) + 1)";
+const twice = "O(w) == x' = w /\\ TLCSet(1, 2) /\\ y' = w";
+const retest = "O(A) == A = TRUE /\\ TLCSet(1, 2) /\\ A /\\ x' = 0 /\\ y' = 0";
+const setsY = (value: string) => `x' = 0 /\\ y' = ${value}`;
+
+test.each([
+  ["", setsY(`${level}'`), 2],
+  [`ASSUME ${level} = 0`, setsY(`${level}'`), 2],
+  [`L == ${level}`, setsY("10 * L + L'"), 12],
+  ["O(w) == 10 * w + w'", setsY(`O(${level})`), 12],
+  ["", `LET w == ${level} IN ${setsY("10 * w + w'")}`, 12],
+  ["", setsY(`IF UNCHANGED ${level} THEN 1 ELSE 2`), 2],
+  ["", setsY(`IF (ENABLED (${level} = 2))' THEN 2 ELSE 1`), 2],
+  ["O(w) == w = 1 /\\ (ENABLED (w = 2))'", setsY(`IF O(${level}) THEN 2 ELSE 1`), 2],
+  [twice, "O(TLCGet(1) + x - 9)", 0],
+  [`${twice} Q(k) == O(TLCGet(1) + k) Unused == Q(x)`, "Q(0)", 0],
+  [twice, 'O(TLCGet(1) + 0 * TLCGet("distinct"))', 0],
+  ["O(w) == x' = w /\\ y' = w", `O(IF ${increment} THEN TLCGet(1) + x ELSE 0)`, 10],
+  [retest, "O(TLCGet(1) = 0)", 0],
+  [retest, "O(TLCGet(1) = 0 \\/ TLCGet(1) = 1)", 0],
+  [`RECURSIVE R(_, _) R(n, A) == IF n = 0 THEN ${setsY("TLCGet(1)")} ELSE A /\\ R(n - 1, A)`, `R(3, ${increment})`, 3],
+  ["O(w) == IF TLCSet(1, 2) THEN w ELSE w", setsY("O(TLCGet(1))"), 2],
+  ["", setsY("LET w == TLCGet(1) IN IF TLCSet(1, 2) THEN w ELSE w"), 2],
+  ["E(w) == ENABLED (\\E i \\in 0..2 : x' = i /\\ TLCSet(1, i) /\\ w = 2)", setsY("IF E(TLCGet(1)) THEN 1 ELSE 2"), 1],
+  ["O(w) == x' = w /\\ (ENABLED (w = 0)) /\\ TLCSet(1, 2) /\\ y' = w", "O(TLCGet(1))", 2],
+  ["O(f) == x' = f[0] /\\ TLCSet(1, 2) /\\ y' = f[0]", "O([i \\in 0..1 |-> TLCGet(1)])", 2],
+  [
+    "",
+    setsY("LET f[i \\in 0..1] == IF i = 0 THEN TLCGet(1) ELSE f[0] IN IF f[1] = 0 /\\ TLCSet(1, 2) THEN f[1] ELSE 7"),
+    2,
+  ],
+  ["O(g) == g[0] /\\ y' = 1 f[i \\in 0..1] == IF i = 0 THEN x' \\in 0..2 ELSE O(f)", "f[1]", 1],
+])("%s: the step %s sets y to %i", async (definitions, step, y) => {
+  expect(await verdictOf(definitions, step, `y # ${y}`)).toBe("violated");
+  expect(await verdictOf(definitions, step, `y \\in {9, ${y}}`)).toBe("holds");
+});
+
+test("TLCEval of a register is undecided only if the register changes", async () => {
+  const step = (value: number) => `LET w == TLCEval(TLCGet(1)) IN x' = w /\\ TLCSet(1, ${value}) /\\ y' = w`;
+  expect(await verdictOf("", step(0), "y # 0")).toBe("violated");
+  expect(await verdictOf("", step(2), "y # 0")).toBe("unknown");
+});
+
+test("a primed level under ENABLED is undecided", async () => {
+  expect(await verdictOf("", setsY(`IF ENABLED (${level}' = 1) THEN 1 ELSE 2`), "y # 1")).toBe("unknown");
+});
