@@ -8,7 +8,7 @@ import { accessOf, compileClosure } from "./apply.ts";
 import { bind, type CompileContext, type Entry, type Environment } from "./context.ts";
 import { compile } from "./expr.ts";
 import { compileUse, declareAppliedFirst } from "./first-use.ts";
-import { isUnrepeatable, observesSearch, usesRegister, variablesBehind } from "./inputs.ts";
+import { draws, isUnrepeatable, observesSearch, usesRegister, variablesBehind } from "./inputs.ts";
 import { reboundByEnabled } from "./rebound-by-enabled.ts";
 
 /** The JavaScript argument for a parameter: a function for an operator, a value where that is safe or `strict`, else a
@@ -63,7 +63,7 @@ function cacheFor(program: Program, e: Expr, role: CachedRole): readonly [before
   if (usesRegister(program, e) && (role === "argument" || !observesSearch(program, e)))
     return ["R.perRegisters", `, "${role}"`];
   if (observesSearch(program, e)) return ["", ""];
-  if (!isUnrepeatable(program, e)) return [prints(program, e) ? "" : "R.perStates", ""];
+  if (!draws(program, e)) return [prints(program, e) ? "" : "R.perStates", ""];
   // assigning a variable that it does not read must not change its value
   return ["R.perStates", `, ${JSON.stringify(variablesBehind(program, e))}`];
 }

@@ -84,15 +84,7 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   RandomElement: machine("randomElement"),
   Any: "anything",
   ToString: (e, context) => keep(context, `exactText(${unmoved(e, 0, context)})`, "string"),
-  TLCEval: (e, context) => {
-    const { analysis } = context.unit;
-    const result = keep(context, `evaluated(${value(e, 0, context)})`, "value");
-    const mayBeKept =
-      usesRegister(analysis.program, e) &&
-      !analysis.mentionsVariable(e) &&
-      [...context.environment.values()].every((entry) => entry.kind === "let" && !entry.isArgument);
-    return mayBeKept ? call(context, "R.requireSameValue", [result.code], e.span, "value") : result;
-  },
+  TLCEval: compileTlcEval,
   IsABag: "isBag",
   BagToSet: "bagToSet",
   SetToBag: "setToBag",
@@ -248,4 +240,15 @@ function compileAssert(e: Builtin, context: CompileContext): Piece {
   const failed = { ...context, block: context.block.braced(`if (${test.code} !== true)`) };
   call(failed, "R.failAssert", [early ?? value(e, 1, failed)], e.span, "value");
   return { code: "true", type: "bool" };
+}
+
+/** TLC keeps the value for the whole run if it has no variables, and no parameter or bound variable is in scope. */
+function compileTlcEval(e: Builtin, context: CompileContext): Piece {
+  const { analysis } = context.unit;
+  const result = keep(context, `evaluated(${value(e, 0, context)})`, "value");
+  const mayBeKept =
+    usesRegister(analysis.program, e) &&
+    !analysis.mentionsVariable(e) &&
+    [...context.environment.values()].every((entry) => entry.kind === "let" && !entry.isArgument);
+  return mayBeKept ? call(context, "R.requireSameValue", [result.code], e.span, "value") : result;
 }

@@ -50,3 +50,17 @@ export function comparing<T>(site: Site, compare: () => T): T {
     throw error;
   }
 }
+
+/** An operation without a value, by the code of its message. */
+export function failConstruct(code: "E507" | "E522" | "E523" | "E532", construct: string, site: Site): never {
+  throw new Failure(site, (span) => {
+    switch (code) {
+      case "E507":
+        return evaluationDiagnostic("E507", undefined as never, span); // this text has no parameters
+      case "E523":
+        return evaluationDiagnostic("E523", { operator: construct }, span);
+      default:
+        return evaluationDiagnostic(code, { construct }, span);
+    }
+  });
+}

@@ -10,7 +10,7 @@ import { exactText } from "../../../core/value/print.ts";
 import { listed } from "../../../core/value/unlisted.ts";
 import type { SetValue, Value } from "../../../core/value/value.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
-import { Failure, show, type Site } from "./failure.ts";
+import { failConstruct, Failure, show, type Site } from "./failure.ts";
 import { cursor, finiteSet, force, maxWithoutWitnesses, set, showOutcome } from "./force.ts";
 import * as functions from "./functions.ts";
 import type { LazySet, Outcome } from "./lazy.ts";
@@ -30,20 +30,6 @@ import { intervalSize } from "../../../core/value/sizes.ts";
 import { spend } from "../../../runtime/work.ts";
 import { excused } from "./branches.ts";
 import { areScalars, hasFixedOrder, rejectInEveryOrder } from "./hidden-errors.ts";
-
-/** An operation without a value, by the code of its message. */
-function failConstruct(code: "E507" | "E522" | "E523" | "E532", construct: string, site: Site): never {
-  throw new Failure(site, (span) => {
-    switch (code) {
-      case "E507":
-        return evaluationDiagnostic("E507", undefined as never, span); // this text has no parameters
-      case "E523":
-        return evaluationDiagnostic("E523", { operator: construct }, span);
-      default:
-        return evaluationDiagnostic(code, { construct }, span);
-    }
-  });
-}
 
 function failChoose(from: Outcome, site: Site): never {
   throw new Failure(site, (span) => evaluationDiagnostic("E506", { set: showOutcome(from) }, span));

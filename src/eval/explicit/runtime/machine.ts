@@ -14,7 +14,7 @@ import { evaluationDiagnostic } from "../catalogue.ts";
 import { legacyHash } from "../../../core/value/legacy-hash.ts";
 import { demand } from "./demand.ts";
 import { exceptWarning } from "./except-warning.ts";
-import { Failure, show, type Site } from "./failure.ts";
+import { Failure, failConstruct, show, type Site } from "./failure.ts";
 import type { Outcome } from "./lazy.ts";
 import { randomElement, randomSetOfSubsets, randomSubset } from "./random-choice.ts";
 import { randomFrom } from "./random.ts";
@@ -215,9 +215,7 @@ export class Machine {
   /** TLC may keep the first value of a TLCEval without variables for the whole run, so a second value is rejected. */
   requireSameValue(value: Value, site: Site): Value {
     if (!equalValues(this.#evaluated.get(site) ?? value, value))
-      throw new Failure(site, (span) =>
-        evaluationDiagnostic("E532", { construct: "TLCEval of a register that has changed" }, span),
-      );
+      failConstruct("E532", "TLCEval of a register that has changed", site);
     this.#evaluated.set(site, value);
     return value;
   }
@@ -232,7 +230,7 @@ export class Machine {
       } catch (thrown) {
         if (!(thrown instanceof Failure) || thrown.diagnose(this.spans[thrown.site]).code !== "E519") throw thrown;
         const construct = "an assignment under ENABLED through the parameter of a recursive operator";
-        throw new Failure(thrown.site, (span) => evaluationDiagnostic("E532", { construct }, span));
+        failConstruct("E532", construct, thrown.site);
       }
     };
   }
@@ -241,7 +239,7 @@ export class Machine {
   open(variable: VariableId, site: Site): never {
     if (this.#befores.length === 0) this.unassigned(variable, site);
     const construct = `a second action of \\cdot that depends on ${this.program.variables[variable].name}, which the first one leaves unassigned,`;
-    throw new Failure(site, (span) => evaluationDiagnostic("E532", { construct }, span));
+    failConstruct("E532", construct, site);
   }
 
   /** A complete path through an action that leaves variables without a value. */
@@ -380,20 +378,15 @@ export class Machine {
     const primes = this.#primes + Number(isPrimed && this.phase !== "init" && this.phase !== "constant");
     // TLC does not compute the level of the successors that ENABLED tries
     if (isPrimed && key === "level" && this.#enabledDepth > 0)
-      throw new Failure(site, (span) =>
-        evaluationDiagnostic("E532", { construct: "a primed level under ENABLED" }, span),
-      );
-    if (primes > 0 && key === behaviourName)
-      throw new Failure(site, (span) => evaluationDiagnostic("E532", { construct: "Trace under a prime" }, span));
+      failConstruct("E532", "a primed level under ENABLED", site);
+    if (primes > 0 && key === behaviourName) failConstruct("E532", "Trace under a prime", site);
     if (key === compositionProperty) return "true";
     const value =
       typeof key === "string" && !key.startsWith("s:")
         ? this.#surroundings.statistic(key, this.registers)
         : this.registers.get(printValue(key))?.value;
     if (value === undefined && key === behaviourName)
-      throw new Failure(site, (span) =>
-        evaluationDiagnostic("E532", { construct: "Trace, which is the behaviour so far," }, span),
-      );
+      failConstruct("E532", "Trace, which is the behaviour so far,", site);
     if (value === undefined && typeof key === "string") {
       throw new Failure(site, (span) => evaluationDiagnostic("E541", { name: printString(key) }, span));
     }
