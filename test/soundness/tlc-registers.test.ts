@@ -65,3 +65,8 @@ test("TLCEval of a register is undecided only if the register changes", async ()
 test("a primed level under ENABLED is undecided", async () => {
   expect(await verdictOf("", setsY(`IF ENABLED (${level}' = 1) THEN 1 ELSE 2`), "y # 1")).toBe("unknown");
 });
+
+test("TLCEval of a changed register is undecided in a definition that is inlined twice", async () => {
+  const step = `A /\\ TLCSet(1, 2) /\\ A /\\ ${setsY("0")}`;
+  expect(await verdictOf("A == TLCEval(TLCGet(1)) = 0", step, "y # 0")).toBe("unknown");
+});

@@ -113,7 +113,7 @@ export class Machine {
   #enabledDepth = 0;
   /** The number of primes around the code that runs by `inNext`. */
   #primes = 0;
-  readonly #evaluated = new Map<Site, Value>();
+  readonly #evaluated = new Map<Span, Value>();
   readonly #surroundings: Surroundings;
   readonly #warned = new Set<Site>();
 
@@ -214,9 +214,10 @@ export class Machine {
 
   /** TLC may keep the first value of a TLCEval without variables for the whole run, so a second value is rejected. */
   requireSameValue(value: Value, site: Site): Value {
-    if (!equalValues(this.#evaluated.get(site) ?? value, value))
+    const span = this.spans[site]; // each inlined copy has its own site
+    if (!equalValues(this.#evaluated.get(span) ?? value, value))
       failConstruct("E532", "TLCEval of a register that has changed", site);
-    this.#evaluated.set(site, value);
+    this.#evaluated.set(span, value);
     return value;
   }
 
