@@ -11,8 +11,7 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "certificate/validate",
     ...["check-inductive", "induction", "goal-prover"].map((name) => `certificate/induction/${name}.ts`),
     ...["problem-difference", "program-comparison", "same-node"].map((name) => `core/ir/${name}.ts`),
-    "proof/certification/certify.ts",
-    "proof/certification/revalidate.ts",
+    "proof/certify.ts",
   ],
   "proof checker": ["solver/proof-checker.ts"],
   "cross-check": [
@@ -20,7 +19,6 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "certificate/induction/cross-check-any-size.ts",
     "certificate/induction/cross-check-first-order.ts",
     "engines/bmc/bounded-cross-check.ts",
-    "proof/certification/cross-checked.ts",
   ],
   "first-order": ["eval/first-order", "certificate/induction/first-order-obligations.ts"],
   fairness: [
@@ -45,8 +43,8 @@ export const relatedTests: readonly string[] = `
   engines/bfs/liveness/ engines/bmc/bounded-lassos eval/first-order/ eval/temporal/ frontend/config/assemble
   frontend/generate/new-strings frontend/pluscal/ frontend/quint/ fuzz/first-order-operators fuzz/first-order-types
   fuzz/first-order-values fuzz/random-formulas fuzz/random-inputs jobs/join jobs/parts jobs/split-run jobs/stored-jobs
-  portfolio/ proof/inference/mutants proof/prove-by-graph proof/prove-local-names proof/prove-posed-model
-  proof/prove-sizes proof/proved-sizes proof/revalidate solver/proof-checker soundness/con soundness/cross-check
+  portfolio/ proof/ic3/mutants proof/prove-by-graph proof/prove-local-names proof/prove-posed-model
+  proof/prove-sizes proof/proved-sizes solver/proof-checker soundness/con soundness/cross-check
   soundness/fairness soundness/first-order soundness/induction soundness/liveness soundness/merged
   soundness/obligations soundness/omissions soundness/partial soundness/planted soundness/recursion soundness/temporal
   soundness/unreachable transforms/liveness-to-safety/`

@@ -1,7 +1,7 @@
 import type { Checked } from "../answer/index.ts";
 import { copyOf, type Model, pose, resolve } from "../frontend/model/index.ts";
 import { strategies } from "../portfolio/strategies.ts";
-import { reportBound } from "../portfolio/commands/length-bound.ts";
+import { reportBound } from "../portfolio/strategies/length-bound.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
 import { boundOf, chooseEngines, givenOptions } from "../portfolio/plan-check.ts";
 import { runCheck } from "../portfolio/run-check.ts";
@@ -10,7 +10,7 @@ import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import type { Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
-import { pastUndefined } from "../portfolio/commands/past-undefined.ts";
+import { pastUndefined } from "../portfolio/strategies/past-undefined.ts";
 import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { withEveryOrder } from "./with-every-order.ts";
@@ -45,7 +45,7 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
   const run = begin(options);
   const { view } = options;
   const model =
-    view === undefined ? given : await (await import("../portfolio/commands/bounded.ts")).withView(given, options);
+    view === undefined ? given : await (await import("../portfolio/strategies/bounded.ts")).withView(given, options);
   const posed = pose(model, checkAbilities, view === undefined ? [] : [view]);
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
@@ -61,7 +61,7 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
   const explained = async (answer: Checked): Promise<Checked> => {
     // The bounded search explains its own counterexample.
     if (options.explain !== true || answer.details.explanation !== undefined) return answer;
-    const { withExplanation } = await import("../portfolio/commands/bounded.ts");
+    const { withExplanation } = await import("../portfolio/strategies/bounded.ts");
     return withExplanation(answer, problem, options, run);
   };
   const isSingleLocalEngine = names.length === 1 && options.elsewhere === undefined;

@@ -1,7 +1,7 @@
 import type { Checked, Details } from "../answer/index.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
-import { withExplanation } from "../portfolio/commands/bounded.ts";
+import { withExplanation } from "../portfolio/strategies/bounded.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { explainCounterexample } from "../analysis/explain/index.ts";
 import { inLanguageOf } from "../core/trace/quint-notation.ts";

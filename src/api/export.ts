@@ -2,7 +2,7 @@ import { stopwatch } from "../runtime/index.ts";
 import type { Checked, Details } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { Problem } from "../core/ir/ir.ts";
-import { hasWideIntegers } from "../proof/candidates/has-wide-integers.ts";
+import { hasWideIntegers } from "../proof/has-wide-integers.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { settledAtFirst } from "../proof/settled-at-first.ts";
 import { circuitOf } from "../analysis/export/index.ts";
@@ -86,5 +86,5 @@ async function hornClausesOf(
   run: Run,
 ): Promise<NonNullable<Details["horn"]> | string | null> {
   if (!hasWideIntegers(problem)) return null;
-  return (await import("../proof/candidates/export-integers.ts")).exportIntegers(model, problem, run.budget);
+  return (await import("../proof/export-integers.ts")).exportIntegers(model, problem, run.budget);
 }

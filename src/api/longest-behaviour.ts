@@ -3,9 +3,9 @@ import type { Trace } from "../core/trace/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
-import { bounded } from "../portfolio/commands/bounded.ts";
+import { bounded } from "../portfolio/strategies/bounded.ts";
 import type { Options } from "./options.ts";
-import { pastUndefined } from "../portfolio/commands/past-undefined.ts";
+import { pastUndefined } from "../portfolio/strategies/past-undefined.ts";
 
 /** `TLCGet("level")` in the scope of any module. */
 export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("level"))';

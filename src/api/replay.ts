@@ -7,7 +7,7 @@ import { type Model, type Posed, pose } from "../frontend/model/index.ts";
 import { annotatedTypes } from "../frontend/model/annotated-types.ts";
 import { withoutTypes } from "../core/trace/typed-itf.ts";
 import { fromItf, type Trace } from "../core/trace/index.ts";
-import { confirmReplay } from "../portfolio/commands/confirm-generated.ts";
+import { confirmReplay } from "../portfolio/strategies/confirm-generated.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";

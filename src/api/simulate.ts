@@ -1,6 +1,6 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { simulate as runSimulate } from "../portfolio/commands/simulate.ts";
+import { simulate as runSimulate } from "../portfolio/strategies/simulate.ts";
 import type { OptionsOf } from "./options.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
 import { withBothTexts } from "./with-both-texts.ts";

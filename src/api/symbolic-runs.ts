@@ -1,6 +1,6 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { bounded } from "../portfolio/commands/bounded.ts";
+import { bounded } from "../portfolio/strategies/bounded.ts";
 import type { Options } from "./options.ts";
 
 /**

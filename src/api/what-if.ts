@@ -11,7 +11,7 @@ import { memoryHost } from "../frontend/model/memory-host.ts";
 import { givenFor, readModel } from "../frontend/model/read-model.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import { mapVerdicts } from "../eval/verdict/result.ts";
-import { confirmGenerated } from "../portfolio/commands/confirm-generated.ts";
+import { confirmGenerated } from "../portfolio/strategies/confirm-generated.ts";
 import { actionText, type Trace, type TraceState, undeclaredModelValues } from "../core/trace/index.ts";
 import { StateMap } from "../core/value/state-map.ts";
 import type { Value } from "../core/value/value.ts";

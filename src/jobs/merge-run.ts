@@ -24,7 +24,7 @@ import { type Answered, hasTimedOut, joinAnswers, strongerOf } from "./join-answ
 import { disagreementIn } from "./disagreement-in.ts";
 import { unanswered } from "./run-job.ts";
 import type { Job } from "./job.ts";
-import { reportBound } from "../portfolio/commands/length-bound.ts";
+import { reportBound } from "../portfolio/strategies/length-bound.ts";
 import { markSampled } from "../portfolio/run/mark-sampled.ts";
 import { decideObligations } from "../portfolio/obligations/decide-obligations.ts";
 import { listObligations } from "../portfolio/obligations/list-obligations.ts";

@@ -2,7 +2,7 @@
 import { proofEngineNames } from "../answer/engine-names.ts";
 import { freeSets } from "../eval/first-order/free-sets.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
-import { hasWideIntegers, startsWide } from "../proof/candidates/has-wide-integers.ts";
+import { hasWideIntegers, startsWide } from "../proof/has-wide-integers.ts";
 import { proofModule } from "../proof/candidates/proof-module.ts";
 import { anySizeOf, generalize } from "../proof/generalization/generalize.ts";
 import type { LivenessTask } from "../proof/liveness/prove-liveness.ts";

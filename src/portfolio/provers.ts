@@ -3,10 +3,10 @@ import type { ProofEngineName } from "../answer/engine-names.ts";
 import { invariant } from "../base/invariant.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
-import { hasWideIntegers } from "../proof/candidates/has-wide-integers.ts";
+import { hasWideIntegers } from "../proof/has-wide-integers.ts";
 import type { Templates } from "../proof/candidates/invariant-search.ts";
-import { proveSmaller } from "../proof/generalization/smaller.ts";
-import { Pipeline } from "../proof/pipeline.ts";
+import { proveSmaller } from "../proof/provers/smaller.ts";
+import { Pipeline } from "../proof/provers/pipeline.ts";
 import type { ProofListeners, ProofResult } from "../proof/prove-options.ts";
 import type { ProofTask } from "../proof/task.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
@@ -103,7 +103,7 @@ export const provers: Readonly<Record<ProofEngineName, Prover>> = {
     delay: ({ isWide }) => (isWide ? 0 : 0.5),
     weight: 30,
     candidates: "invariants",
-    run: async (task) => (await import("../proof/candidates/inductive.ts")).proveInductive(task), // loads the parser
+    run: async (task) => (await import("../proof/provers/inductive.ts")).proveInductive(task), // loads the parser
   },
   /** Quantified lemmas that exclude one counterexample to induction after another. It starts once the others have found
    *  nearly all of their proofs, and its weight is relative to all of them together. */
@@ -111,7 +111,7 @@ export const provers: Readonly<Record<ProofEngineName, Prover>> = {
     delay: ({ hasWideQuorums }) => (hasWideQuorums ? 6 : 30),
     weight: 1,
     candidates: "searched",
-    run: async (task) => (await import("../proof/candidates/lemmas.ts")).proveByLemmas(task),
+    run: async (task) => (await import("../proof/provers/lemmas.ts")).proveByLemmas(task),
   },
 };
 
@@ -119,7 +119,7 @@ export const provers: Readonly<Record<ProofEngineName, Prover>> = {
 async function overIntegers(task: ProverTask, stages: readonly Templates[]): Promise<ProofResult | null> {
   const { problem, options } = task;
   if (problem.program.variables.length === 0 || (options.isChosen !== true && !hasWideIntegers(problem))) return null;
-  return (await import("../proof/candidates/mining.ts")).proveOverIntegers(task, stages);
+  return (await import("../proof/provers/mining.ts")).proveOverIntegers(task, stages);
 }
 
 /** The progress report that tells `check` that Houdini is still refuting candidates, so that it waits longer. */

@@ -8,7 +8,7 @@ import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
 import { replayTrial, type Trial, trial } from "../runtime/trial.ts";
 import { type Attempt, violationsIn } from "./attempt.ts";
 import { runCheckPortfolio } from "./check-portfolio.ts";
-import { reportBound } from "./commands/length-bound.ts";
+import { reportBound } from "./strategies/length-bound.ts";
 import { mergeAttempts, hidesStates } from "./merge-attempts.ts";
 import { findsMoreErrors } from "./end-of-run.ts";
 import { bodyOf, type Request, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";

@@ -3,7 +3,7 @@ import { type EngineName, engineNames } from "../answer/engine-names.ts";
 import type { Checked } from "../answer/index.ts";
 import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { withinBound } from "./commands/length-bound.ts";
+import { withinBound } from "./strategies/length-bound.ts";
 import type { Options } from "./options.ts";
 import { withoutModel } from "./result.ts";
 import type { Strategy } from "./strategy.ts";
@@ -49,7 +49,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     threads: 0,
     heap: 1 / 4,
     shortens: true,
-    run: async (model, options) => (await import("./commands/bounded.ts")).bounded(model, options),
+    run: async (model, options) => (await import("./strategies/bounded.ts")).bounded(model, options),
   },
   explore: {
     covers: "states",
@@ -59,7 +59,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     heap: 1 / 2,
     isConcrete: true,
     run: async (model, options) => {
-      const { explore } = await import("./commands/explore.ts");
+      const { explore } = await import("./strategies/explore.ts");
       return withinBound(
         options,
         (own) => explore(model, own),
@@ -76,7 +76,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     isConcrete: true,
     shortens: true,
     run: async (model, options) => {
-      const { simulate } = await import("./commands/simulate.ts");
+      const { simulate } = await import("./strategies/simulate.ts");
       const { walkLength, bound } = options;
       if (bound === undefined) return simulate(model, { ...options, length: walkLength, onFound: options.onBound });
       return withinBound(
@@ -93,7 +93,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     threads: 3 / 8,
     heap: 1 / 4,
     run: async (model, options) => {
-      const { prove } = await import("./commands/prove.ts");
+      const { prove } = await import("./strategies/prove.ts");
       return withinBound(
         { ...options, looksBeyond: true },
         (own) => prove(model, own),
@@ -109,7 +109,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     heap: 1 / 4,
     isAuxiliary: true,
     run: async (model, options) => {
-      const { chained } = await import("./commands/chained.ts");
+      const { chained } = await import("./strategies/chained.ts");
       if (options.bound === undefined) return chained(model, { ...options, onFound: options.onBound });
       return withinBound(
         options,
@@ -126,7 +126,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     heap: 1 / 4,
     isAuxiliary: true,
     run: async (model, options) => {
-      const { diagrams } = await import("./commands/diagrams.ts");
+      const { diagrams } = await import("./strategies/diagrams.ts");
       if (options.bound === undefined) return diagrams(model, { ...options, onFound: options.onBound });
       return withinBound(
         { ...options, looksBeyond: true },

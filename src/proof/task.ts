@@ -1,17 +1,17 @@
-// The input of all provers. A proof passes through these stages, each a folder:
-//   candidates      conjectures from the spec, the user and sampled states; Houdini keeps the inductive ones
-//   inference       IC3 over finite domains, which assumes those lemmas (`pipeline.ts` passes them on)
-//   certification   the invariant is printed, parsed again and validated, so no search has to be trusted
+// The input of all provers. The folders are:
+//   candidates      conjectures from the spec, the user and sampled states
+//   provers         each searches for an inductive invariant, and ends in `certify.ts`, so no search has to be trusted
 //   generalization  the same proof for constant sets of any size
 //   liveness        temporal properties, as safety properties of a monitor
-// `workbench` checks the user's own invariant. `portfolio/provers.ts` schedules the provers.
+//   workbench       checks the user's own invariant
+// `portfolio/provers.ts` schedules the provers.
 import type { Problem } from "../core/ir/ir.ts";
 import type { Profiler } from "../core/profile/index.ts";
 import { recheckInModel } from "../certificate/validate/recheck-in-model.ts";
 import { type Reporter, silentReporter } from "../eval/verdict/report.ts";
 import { type Model, takenNames, writtenExpressions } from "../frontend/model/index.ts";
 import type { Budget } from "../runtime/index.ts";
-import { announced } from "./certification/certify.ts";
+import { announced } from "./certify.ts";
 import type { ProofListeners, ProveOptions } from "./prove-options.ts";
 
 /** The resources of a prover. */

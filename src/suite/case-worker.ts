@@ -6,7 +6,7 @@ import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { strategies } from "../portfolio/strategies.ts";
-import { revalidate } from "../proof/certification/revalidate.ts";
+import { revalidate } from "../certificate/validate/revalidate.ts";
 import type { CaseRequest, CaseResult, CaseRun } from "./case-messages.ts";
 import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";

@@ -7,7 +7,7 @@ import { printValue, type Value } from "../../src/core/value/index.ts";
 import { createEvaluator, EvaluationError } from "../../src/eval/explicit/index.ts";
 import { Judge } from "../../src/eval/explicit/judge.ts";
 import { isCounterexample } from "../../src/eval/verdict/verdict.ts";
-import { chained } from "../../src/portfolio/commands/chained.ts";
+import { chained } from "../../src/portfolio/strategies/chained.ts";
 import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";
 import { isLong } from "../long-checks.ts";
 

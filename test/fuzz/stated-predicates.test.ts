@@ -6,7 +6,7 @@ import { explore } from "../../src/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
-import { Pipeline } from "../../src/proof/pipeline.ts";
+import { Pipeline } from "../../src/proof/provers/pipeline.ts";
 import { isLong } from "../long-checks.ts";
 
 const runs = isLong ? 1000 : 40;

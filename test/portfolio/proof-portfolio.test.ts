@@ -6,7 +6,7 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type ProofRequest as Request, runProofPortfolio, walks } from "../../src/portfolio/proof-portfolio.ts";
-import { prove } from "../../src/portfolio/commands/prove.ts";
+import { prove } from "../../src/portfolio/strategies/prove.ts";
 import { type Prover, provers } from "../../src/portfolio/provers.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { checkpoint, spendSeconds, workwatch } from "../../src/runtime/index.ts";

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { pose, type Model } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
-import { runHoudini } from "../../src/proof/candidates/houdini.ts";
+import { runHoudini } from "../../src/proof/provers/houdini.ts";
 
 const host = (body: readonly string[], more: string): { readonly read: (path: string) => string | null } => {
   const texts: Readonly<Record<string, string>> = {

@@ -5,7 +5,7 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { proveModel } from "../../src/portfolio/prove-model.ts";
-import { proveSmaller } from "../../src/proof/generalization/smaller.ts";
+import { proveSmaller } from "../../src/proof/provers/smaller.ts";
 
 /** Runs `prove` on a spec with `size` elements in Node. With 0, the spec defines Node itself. */
 async function proofOf(body: readonly string[], size: number, more = ""): Promise<Checked> {

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { type Checked, dfs, exitCodeOf, explore } from "../../src/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { stateGraph } from "../../src/portfolio/commands/state-graph.ts";
+import { stateGraph } from "../../src/portfolio/strategies/state-graph.ts";
 import { searchedGraph } from "../../src/api/searched-graph.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 

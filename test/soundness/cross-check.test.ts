@@ -15,7 +15,7 @@ import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { check, induct, memoryHost, prove } from "../../src/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { crossChecked } from "../../src/proof/certification/cross-checked.ts";
+import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import { initialStep, predicate } from "../../src/eval/symbolic/index.ts";

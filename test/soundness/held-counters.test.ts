@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { holdCounters, mayHideDeadlock } from "../../src/core/ir/hold-counters.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
-import { prove } from "../../src/proof/inference/prove.ts";
+import { prove } from "../../src/proof/provers/ic3/prove.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { crossChecked } from "../../src/proof/certification/cross-checked.ts";
+import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { engineOptions } from "../../src/proof/task.ts";
 import { defaultSystemLimits } from "../../src/transforms/finite-domains/build-system.ts";

@@ -10,7 +10,7 @@ import { bareResult } from "../../src/eval/verdict/result.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { check } from "../../src/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
-import { crossChecked } from "../../src/proof/certification/cross-checked.ts";
+import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { FALSE } from "../../src/solver/term/term-table.ts";
 import { bounded, complete, proved, unknown } from "../tables/verdicts.ts";

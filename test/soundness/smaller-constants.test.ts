@@ -4,7 +4,7 @@ import type { ProofResult } from "../../src/proof/prove-options.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { proveModel } from "../../src/portfolio/prove-model.ts";
-import { proveSmaller } from "../../src/proof/generalization/smaller.ts";
+import { proveSmaller } from "../../src/proof/provers/smaller.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 
 /** Proves a model of six nodes through smaller ones, without the direct search that `prove` runs in parallel. Returns

@@ -9,7 +9,7 @@ import { silentReporter } from "../../eval/verdict/report.ts";
 import { allVerdicts, mapVerdicts } from "../../eval/verdict/result.ts";
 import { type AnySize, isCounterexample } from "../../eval/verdict/verdict.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
-import { Pipeline } from "../pipeline.ts";
+import { Pipeline } from "../provers/pipeline.ts";
 import type { ProofResult } from "../prove-options.ts";
 import type { ProofTask } from "../task.ts";
 import { generalCertificate } from "./general-certificate.ts";

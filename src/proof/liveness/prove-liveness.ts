@@ -10,8 +10,8 @@ import { type Monitor, monitorsOf, NoMonitor } from "../../transforms/liveness-t
 import { withProgress } from "../../transforms/liveness-to-safety/with-progress.ts";
 import { finiteTypes } from "../../transforms/predicates/finite-types.ts";
 import type { ProveOptions as EngineOptions, ProofResult } from "../prove-options.ts";
-import { prove } from "../inference/prove.ts";
-import { runHoudiniOn } from "../candidates/houdini.ts";
+import { prove } from "../provers/ic3/prove.ts";
+import { runHoudiniOn } from "../provers/houdini.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
@@ -20,7 +20,7 @@ import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { takenNames } from "../../frontend/model/index.ts";
 import { type MonitorModule, monitorModule } from "./monitor-module.ts";
 import { sampleOf } from "../../certificate/cross-check/index.ts";
-import { announced } from "../certification/certify.ts";
+import { announced } from "../certify.ts";
 import type { ProofRun, ProofTask } from "../task.ts";
 
 /** The certificate of a temporal property, or of a part of it. */

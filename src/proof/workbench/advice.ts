@@ -10,7 +10,7 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import { mentionsWideSet } from "../../eval/first-order/unenumerated.ts";
 import type { Model } from "../../frontend/model/index.ts";
-import { startsWide } from "../candidates/has-wide-integers.ts";
+import { startsWide } from "../has-wide-integers.ts";
 import { reachableSample } from "./reachable-sample.ts";
 import { suggestLemmas } from "./suggest-lemmas.ts";
 import { suggestTypes } from "./suggest-types.ts";

@@ -4,7 +4,7 @@ import { EarlyVerdict } from "../../../src/apps/cli/early-verdict.ts";
 import { type Outcome, outcomeOf as outcomeOfAnswer } from "../../../src/apps/cli/outcome.ts";
 import type { RunOrder } from "../../../src/apps/cli/run-messages.ts";
 import type { Checked } from "../../../src/answer/index.ts";
-import { prove } from "../../../src/portfolio/commands/prove.ts";
+import { prove } from "../../../src/portfolio/strategies/prove.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import type { Terminal } from "../../../src/apps/cli/terminal.ts";
 

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import type { InductReport } from "../../../src/certificate/induction/check-inductive.ts";
 import type { Certificate } from "../../../src/certificate/invariant/certificate-module.ts";
-import { type Proving, provingOf } from "../../proof/inference/prove-text.ts";
+import { type Proving, provingOf } from "../../proof/ic3/prove-text.ts";
 
 const file = (path: string): string =>
   readFileSync(fileURLToPath(new URL(`../../../specs/${path}`, import.meta.url)), "utf8");

@@ -6,7 +6,7 @@ import { Minimizer } from "../../../src/certificate/invariant/minimize.ts";
 import { guessedSymmetries } from "../../../src/transforms/symmetry/symmetry-of.ts";
 import { createMachine } from "../../../src/eval/symbolic/index.ts";
 import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
-import { provingOf } from "../../proof/inference/prove-text.ts";
+import { provingOf } from "../../proof/ic3/prove-text.ts";
 
 /** Readers request books, and a slip links a reader to a book. The clauses mention values of all three sets. */
 const library = `---- MODULE Library ----

@@ -1,7 +1,7 @@
 // Certificates for specs in which the usual operators and names are missing, or mean something else.
 import { expect, test } from "vitest";
 import { module } from "../../apps/cli/talus.ts";
-import { provingOf } from "../../proof/inference/prove-text.ts";
+import { provingOf } from "../../proof/ic3/prove-text.ts";
 
 interface Row {
   readonly head?: readonly string[];

@@ -1,6 +1,6 @@
 // Validation checks invariants, deadlock and action properties. One certificate is offered to models that ask for more.
 import { expect, test } from "vitest";
-import { provingOf } from "../../proof/inference/prove-text.ts";
+import { provingOf } from "../../proof/ic3/prove-text.ts";
 
 const spec = String.raw`---- MODULE Spec ----
 EXTENDS Naturals

@@ -8,7 +8,7 @@ import { parseConfig } from "../../../src/frontend/config/parse-config.ts";
 import { prove } from "../../../src/index.ts";
 import { definitionOf, programOf } from "../../core/ir/lowered-program.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
-import { provingOf } from "../../proof/inference/prove-text.ts";
+import { provingOf } from "../../proof/ic3/prove-text.ts";
 import { counterModel } from "../../soundness/counter-model.ts";
 import { rows } from "../../tables/rows-of.ts";
 

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/api/check.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
-import { bounded } from "../../../src/portfolio/commands/bounded.ts";
+import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
 import { optionsOf } from "../../../src/portfolio/plan-check.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { check } from "../../../src/api/check.ts";
 import type { Checked } from "../../../src/answer/index.ts";
 import { printValue } from "../../../src/core/value/index.ts";
-import { chained } from "../../../src/portfolio/commands/chained.ts";
+import { chained } from "../../../src/portfolio/strategies/chained.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 /** Summarizes the verdict: the violated property or the kind of error, with the number of steps to it. */

@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { bounded } from "../../../src/portfolio/commands/bounded.ts";
+import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
 import { dfs } from "../../../src/api/dfs.ts";
-import { explore } from "../../../src/portfolio/commands/explore.ts";
+import { explore } from "../../../src/portfolio/strategies/explore.ts";
 import { induct } from "../../../src/api/induct.ts";
-import { prove } from "../../../src/portfolio/commands/prove.ts";
-import { simulate } from "../../../src/portfolio/commands/simulate.ts";
+import { prove } from "../../../src/portfolio/strategies/prove.ts";
+import { simulate } from "../../../src/portfolio/strategies/simulate.ts";
 
 /**
  * Runs a bounded search with `--cinit CInit` on a spec without a configuration. Returns the kind of verdict, the values

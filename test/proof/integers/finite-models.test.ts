@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { check, induct, type Model, prove } from "../../../src/index.ts";
-import { hasWideIntegers } from "../../../src/proof/candidates/has-wide-integers.ts";
+import { hasWideIntegers } from "../../../src/proof/has-wide-integers.ts";
 import { residentLimit } from "../../../src/runtime/memory.node.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 

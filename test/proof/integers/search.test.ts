@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { sampleOf } from "../../../src/certificate/cross-check/index.ts";
 import { solutionConjuncts } from "../../../src/engines/spacer/solution-conjuncts.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
-import { hasWideIntegers } from "../../../src/proof/candidates/has-wide-integers.ts";
+import { hasWideIntegers } from "../../../src/proof/has-wide-integers.ts";
 import { type ProofModule, proofModule } from "../../../src/proof/candidates/proof-module.ts";
 import { cellsOf } from "../../../src/transforms/integers/cells.ts";
 import { mineCandidates } from "../../../src/transforms/integers/mine-candidates.ts";

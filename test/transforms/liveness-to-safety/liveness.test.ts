@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { explore } from "../../../src/portfolio/commands/explore.ts";
-import { prove } from "../../../src/portfolio/commands/prove.ts";
+import { explore } from "../../../src/portfolio/strategies/explore.ts";
+import { prove } from "../../../src/portfolio/strategies/prove.ts";
 
 /** Two lamps that can be switched on and off, and a counter modulo 3. */
 const spec = `---- MODULE Lamps ----

@@ -7,7 +7,7 @@ import { buildSystem } from "../../../src/transforms/finite-domains/build-system
 import { exchangesOf } from "../../../src/transforms/symmetry/exchanges-of.ts";
 import { integerGroups } from "../../../src/transforms/symmetry/integer-groups.ts";
 import { noSymmetry, guessedSymmetries } from "../../../src/transforms/symmetry/symmetry-of.ts";
-import { provingOf } from "../../proof/inference/prove-text.ts";
+import { provingOf } from "../../proof/ic3/prove-text.ts";
 
 /** Nodes and rounds are both 1, 2 and 3, and occur in the same messages. */
 const lock = ({

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { explore as search } from "../../../../src/engines/bfs/explore.ts";
 import { FingerprintSet } from "../../../../src/engines/bfs/fingerprint-set.ts";
 import { silentReporter } from "../../../../src/eval/verdict/report.ts";
-import { explore } from "../../../../src/portfolio/commands/explore.ts";
+import { explore } from "../../../../src/portfolio/strategies/explore.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { modelOfLines, nodes } from "../../../soundness/model-of-lines.ts";
 import { localHelpers } from "../local-helpers.ts";

@@ -1,0 +1,47 @@
+import type { Certificate } from "../invariant/certificate-module.ts";
+import { type TheoremModule, theoremModule } from "./theorem-module.ts";
+import type { AnySize } from "../../eval/verdict/verdict.ts";
+import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { createEvaluator } from "../../eval/explicit/index.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { certificateText } from "../validate/certificate-text.ts";
+
+/**
+ * Returns a TLAPS proof that `invariant` is inductive and implies the invariants in `implied`. Returns null if that is
+ * known only for the configured sizes, or if the proof cannot be printed.
+ */
+export function theoremOf(
+  model: Model,
+  { program, init, next }: Problem,
+  invariant: string,
+  implied: readonly NamedExpr[],
+  { sets }: AnySize,
+): TheoremModule | null {
+  if (init === null || next === null || sets.length === 0) return null;
+  const names = implied.flatMap(({ name }) => (name === invariant ? [] : [name]));
+  return theoremModule(model, { init, next, invariant, implied: names, sets }, createEvaluator(program));
+}
+
+/** Returns the TLAPS proof, as `theoremOf` does, for the invariant of a certificate that `prove` found. */
+export async function theoremOfCertificate(
+  certificate: Certificate,
+  problem: Problem,
+  model: Model,
+  report: Result,
+): Promise<TheoremModule | null> {
+  const anySize = allVerdicts(report).flatMap((v) => (v.kind === "proved" ? (v.anySize ?? []) : []))[0];
+  if (anySize === undefined || anySize.sets.length === 0) return null;
+  const { readCertificate } = await import("../validate/read-certificate.ts"); // loads the parser
+  const read = readCertificate(certificateText(certificate, problem, model), model.host);
+  if (read.kind === "rejected") return null;
+  const { again: parsedProblem, model: parsedModel } = read;
+  return theoremOf(
+    parsedModel,
+    parsedProblem,
+    certificate.invariant,
+    checksOf(parsedProblem, "required", "state"),
+    anySize,
+  );
+}

@@ -1,0 +1,48 @@
+import type { Checked } from "../../answer/index.ts";
+import { withoutChecks } from "../../core/ir/checks-of.ts";
+import { searchDiagrams } from "../../engines/diagrams/search-diagrams.ts";
+import { minimizeVerdict } from "../../engines/simulation/minimize-verdict.ts";
+import type { Result } from "../../eval/verdict/result.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { type Model, pose } from "../../frontend/model/index.ts";
+import { crossChecked } from "../../certificate/cross-check/cross-checked.ts";
+import { tuning } from "../../runtime/index.ts";
+import type { Options } from "../options.ts";
+import { checked } from "../run/checked.ts";
+import { judge, refusalsOf } from "../run/judge.ts";
+import { defaultMegabytes } from "../run/machine.node.ts";
+import { begin } from "../run/options.ts";
+import { refused } from "../run/refused.ts";
+
+/** Checks the safety properties on a decision diagram of all reachable states. Any other check makes a success
+ *  `unknown`. `onFound` gets a counterexample before it is minimized. */
+export async function diagrams(model: Model, options: Options): Promise<Checked> {
+  const run = begin(options);
+  const { problem, diagnostics } = pose(model);
+  if (problem === null) return refused("check", model, diagnostics, run);
+  const { minimize = "full", seed = 1, memoryMegabytes = defaultMegabytes(), besideOthers = false } = options;
+  const share = besideOthers ? tuning.diagrams.memoryShare.inPortfolio : tuning.diagrams.memoryShare.alone;
+  const budget = run.budget.child({
+    memoryBytes: Math.min(share * memoryMegabytes, tuning.diagrams.maxMegabytes) * 2 ** 20,
+  });
+  const safety = {
+    ...withoutChecks(problem, "possible"),
+    liveness: [],
+    symmetry: null,
+    view: null,
+    postcondition: null,
+  };
+  const answerOf = (result: Result): Checked => {
+    const { verdict } = result;
+    const judged = judge(result, { ...refusalsOf(problem), diagnostics: [] });
+    if (!isCounterexample(verdict)) return checked("check", model, problem, judged, diagnostics, run);
+    const depth = verdict.trace.states.length - 1;
+    return checked("check", model, problem, { ...judged, depth }, diagnostics, run, { isShortest: depth === 0 });
+  };
+  const givesUp = options.timeoutSeconds === undefined;
+  const result = crossChecked(safety, await searchDiagrams(safety, { budget, seed, givesUp }, run.reporter), run);
+  if (minimize === "none" || !isCounterexample(result.verdict)) return answerOf(result);
+  options.onFound?.(answerOf(result));
+  const verdict = await minimizeVerdict(safety, result.verdict, run.budget.child(), { mode: "bfs", seed }, minimize);
+  return answerOf({ ...result, verdict });
+}

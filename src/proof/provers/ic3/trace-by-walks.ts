@@ -1,0 +1,16 @@
+import { silentReporter } from "../../../eval/verdict/report.ts";
+import { isCounterexample } from "../../../eval/verdict/verdict.ts";
+import { tuning } from "../../../runtime/index.ts";
+import type { ProofResult } from "../../prove-options.ts";
+import type { ProofTask } from "../../task.ts";
+
+/** Guided search for an error that is known to be reachable. The bounded search must refute every shorter trace first,
+ *  which can take far longer than finding one. */
+export async function traceByWalks({ problem, options: { seed = 1 }, run }: ProofTask): Promise<ProofResult | null> {
+  const { simulate } = await import("../../../engines/simulation/simulate.ts");
+  const limits = { length: tuning.simulate.length, seed, budget: run.budget, now: run.now };
+  const report = await simulate({ ...problem, liveness: [] }, limits, silentReporter);
+  if (!isCounterexample(report.verdict)) return null;
+  run.reporter.note("Guided search found a trace first. It may not be a shortest one.");
+  return report;
+}

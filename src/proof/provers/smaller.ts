@@ -1,0 +1,123 @@
+import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
+import type { ProofResult } from "../prove-options.ts";
+import { settledAtFirst } from "../settled-at-first.ts";
+import { silentReporter } from "../../eval/verdict/report.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { allVerdicts, mapVerdicts } from "../../eval/verdict/result.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
+import { largeConstants } from "../../transforms/resize/large-constants.ts";
+import { smallerProblem, type Smaller } from "../../transforms/resize/smaller-problem.ts";
+import type { ProofTask } from "../task.ts";
+import { sizesOf, withSize } from "../generalization/generalize.ts";
+import { invariant } from "../../base/invariant.ts";
+import { noSpan as span } from "../../base/span.ts";
+import type { Definition } from "../../core/ir/ir.ts";
+import { printValue, type Value } from "../../core/value/index.ts";
+import type { Config } from "../../frontend/config/config.ts";
+import { parseConfig } from "../../frontend/config/parse-config.ts";
+import type { Model } from "../../frontend/model/index.ts";
+import { withValues } from "../../transforms/resize/with-values.ts";
+
+/** The set sizes to try, in this order. */
+const smallSizes = [3, 4];
+
+/**
+ * Proves a model with large constant sets by proving a smaller instance. That proof counts if it holds for sets of any
+ * size, or if its certificate is also valid at the configured size. Returns null if there is no such proof.
+ *
+ * The strategy applies only if `smallerProblem` can shrink the model, and the assumptions hold for the configured
+ * constants. Only the certificate carries over; see `transferred`.
+ */
+export async function proveSmaller<T extends ProofTask>(
+  task: T,
+  proveInstance: (task: T, goal: { readonly isForAll: true }) => Promise<ProofResult>,
+): Promise<ProofResult | null> {
+  const { model, problem, run } = task;
+  const large = largeConstants(problem.program);
+  if (large.length === 0) return null;
+  if (checkAssumptions(problem) !== null) return null;
+  const names = large.map((c) => c.name);
+  let smallerReport: ProofResult | null = null;
+  for (const size of smallSizes) {
+    const smaller = smallerProblem(problem, large, size);
+    if (smaller === null) return null;
+    run.reporter.note(`Trying a smaller instance with ${size} elements in ${names.join(" and ")}.`);
+    // an error of the smaller instance need not be one of the model, so its progress and listeners are dropped
+    const reporter = { ...silentReporter, note: (text: string) => run.reporter.note(`Smaller instance: ${text}`) };
+    const instance = { model: smallerModel(model, smaller), problem: smaller.problem, run: { ...run, reporter } };
+    smallerReport = await proveInstance({ ...task, ...instance, listeners: {} }, { isForAll: true });
+    const proof = allVerdicts(smallerReport).find((v) => v.kind === "proved");
+    if (proof === undefined) return null;
+    // The certificate's configuration calls the set `I!S` just S. That is unambiguous, since sets that share a name are
+    // never given any size.
+    const sets = proof.anySize?.sets.map((set) => names.find((name) => name.endsWith(`!${set}`)) ?? set) ?? [];
+    if (proof.anySize !== undefined && names.every((name) => sets.includes(name)))
+      return transferred(smallerReport, { anySize: { ...proof.anySize, sets }, restsOn: "first-order-encoding" });
+  }
+  return smallerReport === null ? null : validateAtConfiguredSize(task, smallerReport);
+}
+
+/** Returns the smaller instance's proof if its certificate is also valid for the configured model; otherwise null. */
+async function validateAtConfiguredSize(task: ProofTask, smallerReport: ProofResult): Promise<ProofResult | null> {
+  const { model, problem, options, run } = task;
+  if (smallerReport.details.certificate === undefined) return null;
+  run.reporter.note("Checking the invariant at the configured size.");
+  const limits = { budget: run.budget, crossCheck: run.crossCheck };
+  const { proved } = await recheckInModel(smallerReport.details.certificate, problem, model, limits, silentReporter);
+  if (!proved) return null;
+  if (checksOf(problem, "required", "initial state").length > 0) {
+    // a certificate does not cover properties of the initial states
+    const search = { ...limits, view: null, seed: options.seed ?? 1, solver: "auto", encoding: "auto" };
+    if ((await settledAtFirst(problem, search, silentReporter)) !== null) return null;
+  }
+  const report = transferred(smallerReport, {});
+  // other sets were generalized with the large ones fixed at the smaller size
+  const wasGeneral = allVerdicts(smallerReport).some((v) => v.kind === "proved" && (v.anySize?.sets.length ?? 0) > 0);
+  const sizes = wasGeneral ? await sizesOf(task, report) : null;
+  return sizes === null ? report : withSize(report, sizes);
+}
+
+/** Strips the smaller model's report of the facts that hold only at its size. For example, an action that is dead there
+ *  may be enabled in the configured model. */
+function transferred(
+  report: ProofResult,
+  scope: Pick<Extract<Verdict, { kind: "proved" }>, "anySize" | "restsOn">,
+): ProofResult {
+  const scoped = (v: Verdict): Verdict =>
+    v.kind === "proved" ? { ...v, anySize: { sets: [], quorums: [] }, ...scope } : v;
+  return { ...mapVerdicts(report, scoped), warnings: [], details: { certificate: report.details.certificate } };
+}
+
+/** Returns a copy of `model` in which constants have the smaller `values`, such as two nodes for five. A problem alone
+ *  is not enough: workers and certificates need the matching configuration. If the two disagreed, the validation of the
+ *  certificate would fail. */
+function smallerModel(model: Model, { problem, values }: Smaller): Model {
+  const { lowered } = model;
+  invariant(lowered !== null, "a model with a problem has a program");
+  const program = { ...withValues(lowered.program, values), modelValues: problem.program.modelValues };
+  const find = (name: string): Definition | null => program.definitions[lowered.find(name)?.id ?? -1] ?? null;
+  let config = model.config ?? parseConfig("", "").config;
+  for (const [id, value] of values) config = withConstant(config, lowered.program.definitions[id], value);
+  return { ...model, config, lowered: { ...lowered, program, find } };
+}
+
+/**
+ * Returns the configuration in which the definition has this value. An existing entry is changed in place, because the
+ * order of the entries determines the order of the model values.
+ */
+function withConstant(config: Config, { name, body, instance }: Definition, value: Value): Config {
+  // the name without its instance prefix: S for `I!S`
+  const text = name.slice(name.lastIndexOf("!") + 1);
+  // several instances may have a constant of this name, so the old value must match too
+  const oldValue = body.kind === "literal" ? printValue(body.value) : null;
+  const index = config.constants.findIndex(
+    (c) => c.name.text.split("!").at(-1) === text && printValue(c.value) === oldValue,
+  );
+  if (index >= 0) return { ...config, constants: config.constants.with(index, { ...config.constants[index], value }) };
+  const module = instance === undefined ? null : { text: instance.module, span };
+  return {
+    ...config,
+    constants: [...config.constants, { name: { text, span }, module, arguments: null, value, span }],
+  };
+}
