@@ -160,6 +160,17 @@ export function memoryLimit(system: System = thisSystem): number {
   return Math.min(...limits.filter((bytes) => bytes > 0));
 }
 
+/** Returns how many processes the kernel's OOM killer has ended in this process's control group, or else on the
+ *  machine; 0 if the system does not count them. */
+export function outOfMemoryKills(system: System = thisSystem): number {
+  const ofGroups = controlGroups("memory", system).map(({ version, read }) =>
+    read(version === 2 ? "memory.events" : "memory.oom_control"),
+  );
+  const countIn = (text: string | null): string | undefined => /^oom_kill (\d+)$/m.exec(text ?? "")?.[1];
+  const ofInnermost = ofGroups.map(countIn).findLast((count) => count !== undefined);
+  return Number(ofInnermost ?? countIn(attempt(() => system.read("/proc/vmstat"))) ?? 0);
+}
+
 interface ControlGroup {
   readonly version: 1 | 2;
   /** Returns the text of one of the group's files; empty if it cannot be read. */

@@ -4,18 +4,10 @@ import type { PlainAnswer } from "../portfolio/result.ts";
 import type { Bundle } from "./bundle.ts";
 import type { Job } from "./job.ts";
 import { supervise } from "../runtime/supervise.node.ts";
-import type { CutReason } from "../runtime/supervised-messages.ts";
+import { cutCauses } from "../runtime/cut-causes.ts";
 
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 10;
-
-/** The detail of the `unknown` verdict, for each reason why the process was ended early. */
-const cutDetails: Readonly<Record<CutReason, string>> = {
-  timeout: "",
-  interrupted: "",
-  memory: "the checker's memory",
-  incomplete: "an expression or value is nested too deeply",
-};
 
 /** Runs a job in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus. */
 export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Promise<PlainAnswer> {
@@ -24,7 +16,9 @@ export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Pro
   const limits = { megabytes, timeoutSeconds: timeoutSeconds + graceSeconds, soon: signal, now: signal };
   try {
     const ending = await supervise<never, PlainAnswer>("job-worker", { job, bundle }, { ...limits, onEvent: () => {} });
-    return ending.kind === "done" ? ending.result : unanswered(ending.reason, cutDetails[ending.reason]);
+    if (ending.kind === "done") return ending.result;
+    const { reason, detail } = cutCauses[ending.reason];
+    return unanswered(reason, detail);
   } catch (error) {
     return unanswered("incomplete", `a bug in Talus: ${error instanceof Error ? error.message : String(error)}`);
   }

@@ -6,6 +6,7 @@ import type { EventEmitter } from "node:events";
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { InternalError } from "../base/invariant.ts";
+import { outOfMemoryKills } from "../base/platform.node.ts";
 import { deadlineIn } from "./clock.ts";
 import { frameReader } from "./frames.node.ts";
 import { Leftovers } from "./leftovers.node.ts";
@@ -49,6 +50,7 @@ export async function supervise<Event, Result>(
   const idle = warm?.take(key);
   const { child, pipe } = idle ?? (await takeChild());
   const leftovers = new Leftovers();
+  const earlierKills = outOfMemoryKills();
   const deadline = deadlineIn(timeoutSeconds);
   const ended = new AbortController(); // aborted once the child is gone or idle
   let last: Ending<Result> | Crash | undefined; // how the work ended
@@ -85,7 +87,7 @@ export async function supervise<Event, Result>(
   if (last !== undefined && isReusable(last)) warm?.keep({ child, pipe }, key);
   else child.kill("SIGKILL");
   leftovers.remove();
-  const ending = last ?? causeOfDeath(child, errors);
+  const ending = last ?? causeOfDeath(child, errors, earlierKills);
   if (ending.kind === "crash")
     throw Object.assign(new InternalError(ending.message, ending.span), { stack: ending.stack });
   if (ending.kind === "done" && errors !== "") process.stderr.write(errors);
@@ -174,10 +176,16 @@ function enforceLimits(
   return () => cancellations.forEach((cancel) => cancel());
 }
 
-/** Classifies the end of a child that sent no result. SIGKILL comes from the watchdog or the kernel's OOM killer. */
-function causeOfDeath({ signalCode, exitCode }: ChildProcess, errors: string): Ending<never> | Crash {
+/** Classifies the end of a child that sent no result. The watchdog says so if it kills the child for its memory, and
+ *  the kernel counts its own kills. */
+function causeOfDeath(
+  { signalCode, exitCode }: ChildProcess,
+  errors: string,
+  earlierKills: number,
+): Ending<never> | Crash {
   const outOfMemory = /out of memory|\bOOM\b|allocation failed|invalid (array|size|table)|bad_alloc|failed to reserve/i;
-  if (signalCode === "SIGKILL" || outOfMemory.test(errors)) return { kind: "cut", reason: "memory" };
+  if (outOfMemory.test(errors)) return { kind: "cut", reason: "memory" };
+  if (signalCode === "SIGKILL") return { kind: "cut", reason: outOfMemoryKills() > earlierKills ? "memory" : "killed" };
   // a signal to the whole process group, before the child could ignore it
   if (signalCode === "SIGINT" || signalCode === "SIGTERM" || signalCode === "SIGHUP")
     return { kind: "cut", reason: "interrupted" };

@@ -3,8 +3,9 @@
 import type { Leftover } from "../base/leftover.ts";
 import type { Span } from "../base/span.ts";
 
-/** Why supervised work ended without a result; "incomplete": its call stack overflowed. */
-export type CutReason = "timeout" | "interrupted" | "memory" | "incomplete";
+/** Why supervised work ended without a result; "incomplete": its call stack overflowed; "killed": a SIGKILL that neither
+ *  Talus nor the kernel's OOM killer is known to have sent. */
+export type CutReason = "timeout" | "interrupted" | "memory" | "incomplete" | "killed";
 
 /** How supervised work ended. */
 export type Ending<Result> =

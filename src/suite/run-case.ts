@@ -13,6 +13,7 @@ const causes: Readonly<Record<CutReason, string>> = {
   interrupted: "Interrupted.",
   memory: "Memory ran out.",
   incomplete: "An expression or value is nested too deeply.",
+  killed: "Another process or a system limit killed the checker (SIGKILL).",
 };
 
 /** Checks one model in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that

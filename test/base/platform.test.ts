@@ -8,6 +8,7 @@ import {
   findProgram,
   killTree,
   memoryLimit,
+  outOfMemoryKills,
   processors,
   replaceFile,
   startTimeOf,
@@ -155,6 +156,17 @@ test.each<[cgroup: string, files: Record<string, string>, bytes: number]>([
     path === "/proc/self/cgroup" ? group : (files[path.replace("/sys/fs/cgroup/", "")] ?? fail("ENOENT"));
   expect(memoryLimit(simulated("linux", { read }))).toBe(bytes);
   expect(memoryLimit(simulated("darwin", { read }))).toBe(Infinity);
+});
+
+test.each<[group: string, files: Record<string, string>, kills: number]>([
+  ["0::/a/b", { "a/memory.events": "oom 9\noom_kill 5", "a/b/memory.events": "oom_kill 2\noom_group_kill 7" }, 2],
+  ["4:memory:/a", { "memory/a/memory.oom_control": "oom_kill_disable 0\noom_kill 3" }, 3],
+  ["0::/", { "/proc/vmstat": "pgfault 8\noom_kill 4\n" }, 4],
+  ["0::/", {}, 0],
+])("in the control group %j with %j, the kernel has killed %d processes for memory", (group, files, kills) => {
+  const read = (path: string): string =>
+    path === "/proc/self/cgroup" ? group : (files[path.replace("/sys/fs/cgroup/", "")] ?? fail("ENOENT"));
+  expect(outOfMemoryKills(simulated("linux", { read }))).toBe(kills);
 });
 
 describe("the checkout", () => {

@@ -2,6 +2,7 @@
 // This process reads the arguments and prints; `run-apalache.ts` does the rest in a supervised one.
 import { headline } from "../../answer/headline.ts";
 import { version } from "../../report/version.ts";
+import { cutCauses } from "../../runtime/cut-causes.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { DropInMain } from "../cli/drop-ins.ts";
 import { UsageError } from "../cli/usage-error.ts";
@@ -19,8 +20,7 @@ export const main: DropInMain = async (args, terminal, signals) => {
     const supervision = { ...signals, megabytes: null, timeoutSeconds: null, onEvent: terminal.print };
     const ending = await supervise<string, number>("apalache-worker", request, supervision);
     if (ending.kind === "done") return ending.result;
-    // the child was killed; `detail` is shown only if the reason is a stack overflow
-    const text = headline({ kind: "unknown", depth: -1, reason: ending.reason, detail: "the call stack overflowed" });
+    const text = headline({ kind: "unknown", depth: -1, ...cutCauses[ending.reason] });
     terminal.print(`${text}\nThe outcome is: Unknown\n`);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

@@ -1,5 +1,5 @@
 // Builds the outcome of a run that a time limit, a memory limit or Ctrl-C has killed.
-import type { CommandName, Verdict } from "../../answer/index.ts";
+import type { CommandName } from "../../answer/index.ts";
 import type { Outcome } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
 import type { RunOrder } from "./run-messages.ts";
@@ -12,8 +12,8 @@ import { exitCodes } from "../../answer/exit-code.ts";
 import { memoryAdvice } from "./unknown-advice.ts";
 import type { StateProgress } from "../../api/options.ts";
 import { killedWithin, type Scope } from "../../api/scope.ts";
-
-export type LimitReason = Extract<Verdict, { kind: "unknown" }>["reason"];
+import { cutCauses } from "../../runtime/cut-causes.ts";
+import type { CutReason } from "../../runtime/supervised-messages.ts";
 
 /** The supervisor's record of what the child process reported before it was killed. */
 export interface KnownSoFar {
@@ -33,23 +33,18 @@ export interface KnownSoFar {
 }
 
 /** Returns the outcome of a run that was cut short, with its profile so far. */
-export function outcomeOfCutShort(reason: LimitReason, known: KnownSoFar, order: RunOrder): Outcome {
+export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: RunOrder): Outcome {
   if (known.draft !== undefined) return outcomeOfPartial(reason, withoutEarlySuccess(reason, known.draft), order);
   const phase = known.isCompiling === true ? "Quint's compiler had not finished" : "";
-  const detail = {
-    timeout: phase,
-    interrupted: phase,
-    memory: "the checker's memory",
-    incomplete: causes.incomplete,
-  }[reason];
+  const cause = cutCauses[reason];
   const { command, settings } = order;
   // the steps of an induction, or of one model in a sweep, are not a depth of the whole run
   const depth = command === "induct" || settings.sweep.length > 0 ? -1 : known.depth;
   const { verdict, obligations } = killedWithin(command, known.scope ?? null, {
     kind: "unknown",
     depth,
-    reason,
-    detail,
+    reason: cause.reason,
+    detail: cause.detail || phase,
   });
   const outcome = unanswered(order, verdict, {
     depth,
@@ -76,17 +71,17 @@ function stateCounts({ generated, distinct }: StateProgress): string {
   return `${generated.toLocaleString("en")} states generated, ${distinct.toLocaleString("en")} distinct`;
 }
 
-/** The reason `incomplete` stands for a stack overflow here. */
-const causes: Readonly<Record<LimitReason, string>> = {
+const causes: Readonly<Record<CutReason, string>> = {
   timeout: "the time limit was reached",
   interrupted: "the run was interrupted",
   memory: "memory ran out",
-  incomplete: "an expression or value is nested too deeply",
+  incomplete: cutCauses.incomplete.detail,
+  killed: cutCauses.killed.detail,
 };
 
-/** A bounded success stands if the user ended the run. After an overflow it is `unknown`: the engines that were killed
+/** A bounded success stands if the user ended the run. Otherwise it is `unknown`: the engines that were killed
  *  might still have found an error. */
-function withoutEarlySuccess(reason: LimitReason, partial: Outcome): Outcome {
+function withoutEarlySuccess(reason: CutReason, partial: Outcome): Outcome {
   const { json, text } = partial;
   if (reason === "timeout" || reason === "interrupted" || json.verdict !== "holds" || json.complete) return partial;
   return {
@@ -98,19 +93,19 @@ function withoutEarlySuccess(reason: LimitReason, partial: Outcome): Outcome {
 }
 
 /** Turns a partial result into the outcome, with a warning that says what ended the run. */
-function outcomeOfPartial(reason: LimitReason, partial: Outcome, { color, width, startedAt }: RunOrder): Outcome {
+function outcomeOfPartial(reason: CutReason, partial: Outcome, { color, width, startedAt }: RunOrder): Outcome {
   const warning = cliDiagnostic("W705", { cause: causes[reason] }, noSpan);
   const wallSeconds = (epochMilliseconds() - startedAt) / 1000;
   const { json } = partial;
   const isUnknown = json.verdict === "unknown";
-  const advice = { timeout: partial.next, memory: memoryAdvice, interrupted: "", incomplete: "" };
+  const advice = { timeout: partial.next, memory: memoryAdvice, interrupted: "", incomplete: "", killed: "" };
   return {
     ...partial,
     messages: `${partial.messages}${renderDiagnostics([warning], new Map(), { color, width })}\n\n`,
     json: {
       ...json,
       // the first word of the JSON field names the limit
-      reason: isUnknown ? (json.reason ?? "").replace(/^\w*/, reason) : json.reason,
+      reason: isUnknown ? (json.reason ?? "").replace(/^\w*/, cutCauses[reason].reason) : json.reason,
       warnings: [...json.warnings, diagnosticToJson(warning, new Map())],
       stats: { ...json.stats, wallSeconds },
     },

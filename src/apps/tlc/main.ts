@@ -5,6 +5,7 @@ import { headline } from "../../answer/headline.ts";
 import { version } from "../../report/version.ts";
 import { finishedMessage, type TlcMessage, tlcText } from "../../core/trace/tlc-message.ts";
 import { processStart } from "../../runtime/clock.ts";
+import { cutCauses } from "../../runtime/cut-causes.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import { tuning } from "../../runtime/tuning.ts";
 import type { DropInMain } from "../cli/drop-ins.ts";
@@ -42,8 +43,7 @@ export const main: DropInMain = async (args, terminal, signals, talus) => {
       onEvent: terminal.print,
     });
     if (ending.kind === "done") return ending.result;
-    // the child was killed; `detail` is shown only if the reason is a stack overflow
-    const text = headline({ kind: "unknown", depth: -1, reason: ending.reason, detail: "the call stack overflowed" });
+    const text = headline({ kind: "unknown", depth: -1, ...cutCauses[ending.reason] });
     print({ code: messageCodes.general, kind: "error", text });
     print(finishedMessage(new Date(processStart()), new Date()));
     return exitCodes.unknown.code;

@@ -3,6 +3,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
+import { text } from "node:stream/consumers";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, inject, test } from "vitest";
@@ -117,10 +118,12 @@ describe.skipIf(!existsSync(`/proc/self/task/${process.pid}/children`))("the chi
     await expect.poll(() => peakOf(child), { timeout: 60_000 }).toBe(0);
   });
 
-  test("is unknown when the OOM killer takes it", async () => {
+  test("is unknown when another process kills it, and memory is not blamed", async () => {
     const { parent, child } = await start("explore M.tla", busy);
+    const output = text(parent.stdout);
     process.kill(child, "SIGKILL");
     expect(await once(parent, "exit")).toEqual([20, null]);
+    expect(await output).toContain("Unknown: another process or a system limit killed the checker (SIGKILL).");
   });
 
   test("and its parent together use at most the memory budget plus 300 MB", async () => {
