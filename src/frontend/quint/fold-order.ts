@@ -31,6 +31,13 @@ const onFirst = new Map(Object.entries({ isub: "+", exclude: "∩", filter: "∩
 const element: Abstract = { kind: "free", text: "#element" };
 const accumulator: Part = { kind: "part", place: "", path: "", updates: new Map() };
 
+/** The results of a step that is exactly the maximum or minimum of the accumulator and the element. They are compared by
+ *  identity, which any further update or choice loses. */
+const ofElement = {
+  max: { ...accumulator, updates: new Map([["", "max"]]) },
+  min: { ...accumulator, updates: new Map([["", "min"]]) },
+} as const satisfies Record<string, Part>;
+
 /** Returns the reached folds over sets whose steps are not known to commute. `partial` has the expressions that may be
  *  undefined. */
 export function orderedFolds(
@@ -44,11 +51,12 @@ export function orderedFolds(
     (e): e is Application => e.kind === "app" && e.opcode === "fold" && e.args.length === 3,
   );
   const results = new Map(folds.map((e) => [e, steps.apply(e.args[2], new Map(), [accumulator, element])]));
-  /** Whether `start` is the start of a maximum or minimum of `set`, which is the same from any of its elements. */
+  /** Whether `start` is the start of a maximum or minimum of `set`, which is the same from any of its elements. That of a
+   *  selection or of a function of the elements is not, since the start may exceed all that it compares. */
   const startsExtremum = (start: QuintExpr, set: QuintExpr): boolean =>
     [...results].some(([{ args }, result]) => {
       const isSameSet = [set, args[0]].every((e) => e.kind === "name" && binders.get(e) === binders.get(set));
-      return args[1] === start && isSameSet && isPart(result) && ["max", "min"].includes(result.updates.get("") ?? "");
+      return args[1] === start && isSameSet && (result === ofElement.max || result === ofElement.min);
     });
   const picksStart = (fold: Application): boolean => {
     const names = expressions.filter((e) => definedAs(binders.get(e)) === fold);
@@ -225,7 +233,10 @@ class Steps {
       );
     const isStraight = textOf(branches) === textOf(operands);
     if (!isStraight && textOf(branches.toReversed()) !== textOf(operands)) return null;
-    return updated(part, [[part.path, isStraight === condition.opcode.startsWith("igt") ? "max" : "min"]]);
+    const family = isStraight === condition.opcode.startsWith("igt") ? "max" : "min";
+    return part === accumulator && operands.includes(element)
+      ? ofElement[family]
+      : updated(part, [[part.path, family]]);
   }
 }
 

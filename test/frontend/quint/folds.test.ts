@@ -43,6 +43,8 @@ const commuting = rows`
   S.fold(0, iadd) ;; over(add) + over((a, i) => a - i) ;; passOn(add) ;; T.map(v => S.fold(0, (a, i) => a + v))
   0 | { def via(f, v) = f(v, i)  via(add, a) } ;; [1].foldl(0, (_, i) => i)
   S.fold(S.fold(0, (_, i) => i), (a, i) => if (a < i) i else a)
+  def larger(v, w) = if (v > w) v else w  S.fold(S.fold(0, (_, i) => i), larger)
+  S.fold(S.fold(0, (_, i) => i), (a, i) => { val v = i  if (v <= a) v else a })
   val v = S.fold(0, (_, i) => i)  S.fold(v, (a, i) => if (a > i) i else a)`.map(folded);
 
 const ordered = rows`
@@ -71,6 +73,12 @@ const ordered = rows`
   T.fold(S.fold(0, (_, i) => i), (a, i) => if (a < i) i else a)
   Set(0).fold(Set(1, 2).fold(0, (_, i) => i), (a, i) => if (a < i) i else a)
   S.fold(S.fold(0, (_, i) => i + 5), (a, i) => if (a < i) i else a)
+  S.fold(S.fold(0, (_, i) => i), (a, i) => if (a < i / 10) i / 10 else a)
+  S.fold(S.fold(0, (_, i) => i), (a, i) => if (a > x) x else a)
+  S.fold(S.fold(0, (_, i) => i), (a, i) => if (i == 1) (if (a < i) i else a) else a)
+  S.fold(S.fold(0, (_, i) => i), (a, i) => match Some(i - 5) {| Some(v) => (if (a < v) v else a) | _ => a })
+  S.fold(S.fold(0, (_, i) => i), (a, i) => Set(i).exclude(Set(2)).fold(a, (b, j) => if (b < i) i else b))
+  def larger(v, w) = if (v > w) v else w  S.fold(S.fold(0, (_, i) => i), (a, i) => larger(a, -i))
   val v = S.fold(0, (_, i) => i)  v + S.fold(v, (a, i) => if (a > i) i else a)`.map(folded);
 
 /** Steps, with the values of x that some order gives. */
