@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
 import { withBothTexts } from "../../src/api/with-both-texts.ts";
 import { checksumOf } from "../../src/base/checksum.ts";
+import { findAlgorithm, translate } from "../../src/frontend/pluscal/index.ts";
 import * as talus from "../../src/index.ts";
 import { modelOf, run } from "../frontend/model/project.ts";
 import { translated, withoutChecksums } from "../frontend/pluscal/translated.ts";
@@ -113,6 +114,42 @@ test("options that a --fair algorithm's checksum cannot show make no translation
   // the 1.8 line records the same checksum for all of them
   const text = translated(fair, { fairness: "weak" }).replace(/(?<=pcal\) = ")\w+/, checksumOf("fair"));
   expect(await check(text, "Inv")).toBe("0 W216 W218");
+});
+
+describe("a translation whose checksum changed with its blanks does not hide an edit of the algorithm", () => {
+  const shelf = module("variable x = 2; process (p \\in 1..2) { a: x := x - 1 }", "Inv == x >= 0");
+  const fair = translated(shelf.replace("--alg", "--fair alg"));
+  const spaced = (text: string): string => text.replace("\nNext ==", " \nNext ==");
+  const takesTwo = (text: string): string => text.replace(":= x - 1", ":= x - 2");
+
+  test.each([
+    ["--fair, unedited", spaced(fair), "0"],
+    ["--fair", takesTwo(spaced(fair)), "12 W216 W218"],
+    ["--fair, with a custom Next", takesTwo(fair.replace("Next == ", "Next == FALSE \\/ ")), "12 W216 W218"],
+    ["--fair, with a definition added", takesTwo(fair.replace("\nNext ==", "\nOwn == 1\nNext ==")), "12 W216 W218"],
+    ["--fair, with the edit in the translation", fair.replace("' = x - 1", "' = x - 2"), "12 W216 W218"],
+    ["only chksum(tla)", takesTwo(spaced(translated(shelf))).replace(/chksum\(pcal\).{16}/, ""), "12 W216 W218"],
+  ])("%s", async (_, text, expected) => expect(await check(text, "Inv")).toBe(expected));
+
+  test("an option, which chksum(pcal) leaves out", async () => {
+    const text = spaced(translated(shelf.replace("process", "fair process")));
+    const ends = async (spec: string): Promise<string> =>
+      (await run({ "M.tla": spec, "M.cfg": "SPECIFICATION Spec PROPERTY Termination" })).summary;
+    expect(await ends(text)).toBe("0");
+    expect(await ends(text.replace("EXTENDS", "(* PlusCal options (-nof) *) EXTENDS"))).toMatch(/^13 .*W216/);
+  });
+
+  test("the columns of bullets, which the chksum(pcal) of 1.7 leaves out", async () => {
+    const text = module("variable x = FALSE; { a: x :=\n  /\\ FALSE\n  /\\ TRUE\n     \\/ TRUE }", "Inv == ~x");
+    const found = findAlgorithm(text);
+    const sum = (found && translate(text, "M.tla", found).translation?.checksums()[1]) ?? "";
+    const old = spaced(translated(text)).replace(/(?<=pcal\) = ")\w+/, sum);
+    expect(await check(old, "Inv")).toBe("0");
+    expect(await check(old.replace("     \\/ TRUE }", " \\/ TRUE }"), "Inv")).toBe("12 W216 W218");
+  });
+
+  test("the option of the command line is still recognized", async () =>
+    expect(await check(spaced(translated(shelf, { fairness: "weak" })), "Inv")).toBe("0 W210"));
 });
 
 describe("in doubt", () => {

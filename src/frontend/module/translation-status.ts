@@ -43,7 +43,7 @@ export function translationStatus(
   const text = textEvidence(written);
   const algorithm = algorithmEvidence(found, fresh, written.head);
   if (algorithm === "exempt") return { kind: text === "changed" ? "edited" : "exempt" };
-  if (text === "changed") return { kind: algorithm === "changed" ? "differs" : "edited" };
+  if (text === "changed" && algorithm === "changed") return { kind: "differs" };
 
   const compare = ({ definitions }: Translation): Comparison =>
     compareDefinitions(parseUnits(linesOf(definitions).join("\n"), "").units, written.units);
@@ -60,26 +60,47 @@ export function translationStatus(
     const other = translateWith({ ...options, unsimplified }) ?? fresh;
     const { different, isExact } = compare(other);
     if (different.length === 0 && algorithmEvidence(found, other, written.head) !== "changed")
-      return { kind: "option", option, isExact };
+      return { kind: "option", option, isExact: isExact && text !== "changed" };
   }
 
-  if (text === "unchanged") {
-    // the standard translator has a fault of its own, and takes the first algorithm even above the module
-    const mayBeCurrent = algorithm === "unchanged" || fresh.deviates || found.others.some((at) => at < found.start);
-    // no checksum tells an edit of a `--fair` algorithm from options that have the same effect
-    const explains = (options: Partial<Options>): boolean =>
-      compare(translateWith(options) ?? fresh).different.length === 0;
-    const mayBeOptions = algorithm === "unknown" && sameSteps && combinedOptions.some(explains);
-    return { kind: mayBeCurrent || mayBeOptions ? "differs" : "stale" };
-  }
-  if (algorithm === "unchanged") return { kind: text === "exempt" ? "exempt" : "edited" };
-  if (algorithm === "changed") return { kind: "differs" };
-  const hasCustomNext =
+  // the standard translator has a fault of its own, and takes the first algorithm even above the module
+  const mayDeviate = fresh.deviates || found.others.some((at) => at < found.start);
+  const explains = (options: Partial<Options>): boolean =>
+    compare(translateWith(options) ?? fresh).different.length === 0;
+  const mayBeOptions = (): boolean => sameSteps && combinedOptions.some(explains);
+  const hasCustomNext = (): boolean =>
     sameSteps &&
     [true, false].every((stutterWhenDone) =>
       compare(translateWith({ stutterWhenDone }) ?? fresh).different.includes("Next"),
     );
-  return { kind: hasCustomNext || showsEdit(written) ? "edited" : "differs" };
+  if (text === "unchanged") {
+    // no checksum tells an edit of a `--fair` algorithm from options that have the same effect
+    const mayBeCurrent = algorithm === "unchanged" || mayDeviate || (algorithm === "unknown" && mayBeOptions());
+    return { kind: mayBeCurrent ? "differs" : "stale" };
+  }
+  if (text === "changed") {
+    // Only blanks may have changed. So this is an edit only if the algorithm cannot be the cause of the difference.
+    const isEdit =
+      algorithm === "unchanged"
+        ? !mayDeviate && !mayBeOptions() && !differsInLayout(fresh, written)
+        : sameSteps && (showsEdit(written) || (hasCustomNext() && !written.different.includes("Spec")));
+    return { kind: isEdit ? "edited" : "differs" };
+  }
+  if (algorithm === "unchanged") return { kind: text === "exempt" ? "exempt" : "edited" };
+  if (algorithm === "changed") return { kind: "differs" };
+  return { kind: hasCustomNext() || showsEdit(written) ? "edited" : "differs" };
+}
+
+/** Whether one of the differing definitions has the same text in both, apart from blanks: its bullets have moved. */
+function differsInLayout({ definitions }: Translation, written: WrittenTranslation): boolean {
+  const differing = (text: string): readonly string[] =>
+    parseUnits(text, "").units.flatMap((unit) =>
+      unit.kind === "operator" && written.different.includes(unit.name.text)
+        ? [text.slice(unit.span.start, unit.span.end).replace(/\s+/g, "")]
+        : [],
+    );
+  const fresh = differing(linesOf(definitions).join("\n"));
+  return differing(written.text).some((definition) => fresh.includes(definition));
 }
 
 /** Compares a translation with its `chksum(tla)`. */
