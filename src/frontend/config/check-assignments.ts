@@ -2,7 +2,8 @@ import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Expr, Program, VariableId } from "../../core/ir/ir.ts";
 import { configDiagnostic } from "./catalogue.ts";
-import { ActionReader, type Scope, TooLarge } from "./read-action.ts";
+import { ActionReader, type Scope, type Scoped, TooLarge } from "./read-action.ts";
+import { readsLog } from "./reads-log.ts";
 
 /** What stands beside an expression in the conjunctions around it: the variables that may be assigned there, and those
  *  that are certainly changed or kept there, with the place. */
@@ -12,16 +13,16 @@ interface Beside {
 }
 
 interface Certain {
-  readonly changed: ReadonlyMap<VariableId, Span>;
+  readonly changed: ReadonlyMap<VariableId, Scoped>;
   readonly kept: ReadonlyMap<VariableId, Span>;
 }
 
 const nothing: Certain = { changed: new Map(), kept: new Map() };
 
 /** Warnings about what the next-state relation `next` does with the variables, read from its text: W308 where every way
- *  through a branch leaves a variable unassigned, W309 where one conjunction says `x' = e` and UNCHANGED x. A branch
- *  that a constant rules out is not looked at. Nothing is warned of that depends on which branches go together, so a
- *  relation without a warning may still be incomplete. */
+ *  through a branch leaves a variable unassigned, W309 where one conjunction says `x' = e` and UNCHANGED x, unless
+ *  `e` comes from a log. A branch that a constant rules out is not looked at. Nothing is warned of that depends on which
+ *  branches go together, so a relation without a warning may still be incomplete. */
 export function checkAssignments(program: Program, next: Expr): readonly Diagnostic[] {
   const checker = new Checker(program);
   try {
@@ -75,13 +76,15 @@ class Checker {
   }
 
   #contradictions(here: Certain, around: Certain): void {
-    const report = (variable: VariableId, changed: Span, kept: Span): void => {
+    const report = (variable: VariableId, changed: Scoped, kept: Span): void => {
+      if (readsLog(this.#program, this.#reader, changed, variable)) return;
       const { name } = this.#program.variables[variable];
-      this.#add(configDiagnostic("W309", { name }, changed, [{ message: `'${name}' is UNCHANGED here`, span: kept }]));
+      const related = [{ message: `'${name}' is UNCHANGED here`, span: kept }];
+      this.#add(configDiagnostic("W309", { name }, changed.expr.span, related));
     };
-    for (const [variable, span] of here.changed) {
+    for (const [variable, changed] of here.changed) {
       const kept = around.kept.get(variable);
-      if (kept !== undefined) report(variable, span, kept);
+      if (kept !== undefined) report(variable, changed, kept);
     }
     for (const [variable, span] of here.kept) {
       const changed = around.changed.get(variable);
@@ -98,7 +101,7 @@ class Checker {
         kept: new Map(this.#reader.namedIn(e.body, scope).map((variable) => [variable, e.span])),
       };
     const changed = this.#reader.changed(e, scope);
-    if (changed !== null) return { changed: new Map([[changed, e.span]]), kept: new Map() };
+    if (changed !== null) return { changed: new Map([[changed, { expr: e, scope }]]), kept: new Map() };
     const right = this.#reader.consequence(e, scope);
     if (right !== null) return this.#certain(right, scope);
     const body = e.kind === "forall" ? null : this.#reader.unfold(e, scope); // a set that is empty leaves nothing of it

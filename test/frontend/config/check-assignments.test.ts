@@ -84,6 +84,30 @@ test.each<[string, readonly string[]]>([
   ["Next == y' = 1 /\\ (IF y = 0 THEN x' = 1 ELSE UNCHANGED x)", []],
 ])("%s", (body, expected) => expect(warnings(body)).toEqual(expected));
 
+const log = "Log == <<[x |-> 1], [x |-> 2]>>\nEntry == Log[y]\nAt(k) == Log[k]\n";
+
+test.each([
+  "x' = Log[y].x",
+  'IF "x" \\in DOMAIN Entry THEN x\' = Entry.x ELSE TRUE',
+  "x' = At(y' - 1).x",
+  'x\' = Log[TLCGet("level")].x',
+  "LET Is(v, e) == v' = e.x IN Is(x, Entry)",
+  "x' = [x EXCEPT ![1] = Entry.x]",
+  "LET RECURSIVE Add(_, _) Add(v, n) == IF n = 0 THEN v ELSE Add(v + 1, n - 1) IN x' = Add(x, Entry.x)",
+  "x' = Sum(x, Entry.x)",
+])("a logged value beside UNCHANGED is a comparison: %s", (logged) => {
+  const sum = "RECURSIVE Sum(_, _)\nSum(v, n) == IF n = 0 THEN v ELSE Sum(v + 1, n - 1)\n";
+  // the second action shows that the analysis ran to its end
+  const next = `Next == (y' = y + 1 /\\ (${logged}) /\\ UNCHANGED x) \\/ y' = 0`;
+  expect(warnings(log + sum + next)).toEqual([`${branch} 'x' unassigned @ y' = 0`]);
+});
+
+test.each(["x' = Log[1].x", "x' = Log[x].x", "x' = x[y]", "x' = y + Log[1].x"])("%s reads no log", (changed) => {
+  expect(warnings(`${log}Next == y' = y + 1 /\\ ${changed} /\\ UNCHANGED x`)).toEqual([
+    `W309 'x' is changed here and UNCHANGED in the same conjunction @ ${changed}`,
+  ]);
+});
+
 test("a constant decides which branch is looked at", () => {
   const body = 'Next == (C = "defect" /\\ x\' = 1) \\/ UNCHANGED vars';
   expect(warnings(body, '"none"')).toEqual([]);
