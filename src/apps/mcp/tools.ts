@@ -110,10 +110,10 @@ export const tools: Readonly<Record<string, Tool>> = {
   },
 };
 
-/** Returns MCP's hints about the effects of a tool. Only `init` writes outside `.talus`, and never over a file. */
+/** Returns MCP's hints about the effects of a tool. None is read-only, since each writes a long answer to `.talus`. Only
+ *  `init` writes elsewhere, and never over a file. */
 export function annotationsOf({ command }: Tool): Readonly<Record<string, boolean>> {
-  if (command !== "init") return { readOnlyHint: true, openWorldHint: false };
-  return { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false };
+  return { readOnlyHint: false, destructiveHint: false, idempotentHint: command === "init", openWorldHint: false };
 }
 
 /** The arguments of a tool, as a JSON schema. */

@@ -63,13 +63,15 @@ test("by default, a spec reads only the working directory, its own folder and th
   expect(await evaluate("IOEnv.MADE_UP")).toContain("--allow-env");
 });
 
-test("only init is declared to write, and its long answer overwrites no file of the user", async () => {
+test("every tool is declared to write, and a long answer overwrites no file of the user", async () => {
   const { folder, client } = await start([], "legacy");
   await client.callTool({ name: "init", arguments: { spec: "Many.tla" } });
   expect(readFileSync(join(folder, "cwd/answer.txt"), "utf8")).toBe("mine");
   expect(readdirSync(join(folder, "cwd/.talus"), { recursive: true }).join()).toContain("answer.txt");
   const { tools } = await client.listTools();
-  expect(tools.filter(({ annotations }) => !annotations?.readOnlyHint).map(({ name }) => name)).toEqual(["init"]);
+  expect(tools).not.toEqual([]);
+  for (const { annotations } of tools)
+    expect(annotations).toMatchObject({ readOnlyHint: false, destructiveHint: false });
 });
 
 test("the restriction holds in the threads of the engines", async () => {
