@@ -26,7 +26,7 @@ runs:
       with:
         node-version: 22
         package-manager-cache: false
-    - uses: actions/cache@v5
+    - uses: actions/cache/restore@v5
       with:
         path: .talus
         key: talus-${{ runner.os }}-${{ github.run_id }}-${{ github.run_attempt }}
@@ -45,3 +45,9 @@ runs:
         TALUS_OPTIONS: ${{ inputs.options }}
         TALUS_NODE: ${{ steps.node.outputs.prefix }}
       run: PATH="$TALUS_NODE$PATH" node "$TALUS" test $TALUS_PATHS $TALUS_OPTIONS
+    # actions/cache itself saves only after a success, and a failed run has results too.
+    - uses: actions/cache/save@v5
+      if: always() && hashFiles('.talus/results.json') != ''
+      with:
+        path: .talus
+        key: talus-${{ runner.os }}-${{ github.run_id }}-${{ github.run_attempt }}

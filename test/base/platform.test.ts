@@ -182,12 +182,19 @@ describe("the checkout", () => {
   test("has an action that builds under NODE_ENV=production", () =>
     expect(read("action.yml")).toContain("npm ci --include=dev"));
 
+  test("has an action that saves its cache last, after a failure too, under the key that it restores", () => {
+    const steps = read("action.yml").split(/^ {4}- /m);
+    const restore = steps.find((step) => step.startsWith("uses: actions/cache/restore@")) ?? "";
+    expect(steps.at(-1)).toMatch(/^uses: actions\/cache\/save@v\d+\s+if: always\(\)/);
+    expect(steps.at(-1)).toContain(/path: .*\s+key: .*/.exec(restore)?.[0]);
+  });
+
   test("names no action that runs on Node 20", () => {
     // the first major version of each action that runs on a later Node
     const oldest: Record<string, number> = { checkout: 5, "setup-node": 5, cache: 5, upload: 6, download: 7 };
     const workflows = ["platforms", "long-checks"].map((name) => `.github/workflows/${name}.yml`);
     const texts = ["action.yml", ...workflows, "docs/guide/ci.md", "docs/guide/cluster.md"].map(read);
-    const uses = [...texts.join("").matchAll(/actions\/([\w-]+?)(?:-artifact)?@v(\d+)/g)];
+    const uses = [...texts.join("").matchAll(/actions\/([\w-]+?)(?:-artifact|\/restore|\/save)?@v(\d+)/g)];
     expect(uses).not.toEqual([]);
     expect(uses.filter(([, name, version]) => !(Number(version) >= oldest[name])).map(([use]) => use)).toEqual([]);
   });

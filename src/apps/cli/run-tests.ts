@@ -80,8 +80,8 @@ function reportInvalidSuite(suite: Suite, { json }: Settings, terminal: Terminal
 
 /** Writes the reports for CI. Returns a diagnostic if one could not be written. */
 function writeReports(suite: Suite, { junit, json }: Settings, terminal: Terminal): readonly Diagnostic[] {
-  const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY } = process.env;
-  if (GITHUB_ACTIONS === "true" && !json) terminal.printCommands(githubAnnotations(suite));
+  const { GITHUB_ACTIONS, GITHUB_STEP_SUMMARY, GITHUB_WORKSPACE } = process.env;
+  if (GITHUB_ACTIONS === "true" && !json) terminal.printCommands(githubAnnotations(suite, GITHUB_WORKSPACE));
   if (GITHUB_STEP_SUMMARY !== undefined && GITHUB_STEP_SUMMARY !== "")
     append(GITHUB_STEP_SUMMARY, markdownSummary(suite));
   if (junit === null) return [];
