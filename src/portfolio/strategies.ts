@@ -76,7 +76,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     isConcrete: true,
     shortens: true,
     run: async (model, options) => {
-      const { simulate } = await import("./strategies/simulate.ts");
+      const { simulateForCheck: simulate } = await import("./strategies/simulate.ts");
       const { walkLength, bound } = options;
       if (bound === undefined) return simulate(model, { ...options, length: walkLength, onFound: options.onBound });
       return withinBound(

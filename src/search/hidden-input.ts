@@ -1,7 +1,7 @@
 // Syntactic tests for what a spec reads besides its variables: random values, the level, registers, the clock or
 // statistics.
-import { type Effect, effectOf, mayDraw, writesRegister } from "../core/ir/effects.ts";
-import { checksOf } from "../core/ir/checks-of.ts";
+import { type Effect, effectOf, mayDraw, mayHave, writesRegister } from "../core/ir/effects.ts";
+import { checksOf, withoutChecks } from "../core/ir/checks-of.ts";
 import type { Argument, Check, Expr, Problem, Program } from "../core/ir/ir.ts";
 import { evaluatedParts } from "../core/ir/reachable.ts";
 import { reaches } from "../core/ir/reaches.ts";
@@ -27,6 +27,18 @@ export function hiddenInput(problem: Problem, isTree = false): string | null {
   // a temporal property that reads the queue is about the search itself
   return uses(readsOther) || uses(readsQueue, perState) ? "the clock or the statistics of the search" : null;
 }
+
+/** Whether Init, Next or a check reads something that depends on the order in which states are visited: the statistics,
+ *  or a register that the search writes. Constraints do not count, since they only remove behaviours. */
+export function dependsOnOrder(problem: Problem): boolean {
+  const { program } = problem;
+  const changesRegisters = searchedExpressions(problem).some((e) => setsRegister(program, e));
+  const tests = [readsQueue, readsOther, ...(changesRegisters ? [readsRegister] : [])];
+  const deciding = searchedExpressions({ ...withoutChecks(problem, "restriction"), view: null });
+  return deciding.some((e) => tests.some((reads) => reads(program, e)));
+}
+
+const setsRegister = mayHave(["write-register"]);
 
 /**
  * Returns the conjuncts of the constraints that have the same value whenever a path is evaluated again. The others read

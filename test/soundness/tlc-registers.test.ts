@@ -1,6 +1,7 @@
 // TLA+ does not define when TLCGet and TLCSet are evaluated. The expected values are those of TLC.
 import { expect, test } from "vitest";
 import { check } from "../../src/api/check.ts";
+import type { Model } from "../../src/frontend/model/index.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 
 async function verdictOf(definitions: string, step: string, invariant: string) {
@@ -69,4 +70,62 @@ test("a primed level under ENABLED is undecided", async () => {
 test("TLCEval of a changed register is undecided in a definition that is inlined twice", async () => {
   const step = `A /\\ TLCSet(1, 2) /\\ A /\\ ${setsY("0")}`;
   expect(await verdictOf("A == TLCEval(TLCGet(1)) = 0", step, "y # 0")).toBe("unknown");
+});
+
+/** A counter from 2 down to -2, whose steps also evaluate `effect`. */
+const countdown = (effect: string, ...more: readonly string[]): Model =>
+  modelOfLines(
+    ["VARIABLE x", ...more, "Init == x = 2", `Next == x > -2 /\\ x' = x - 1 /\\ ${effect}`],
+    `INIT Init NEXT Next CHECK_DEADLOCK FALSE ${more.some((line) => line.includes("Inv ==")) ? "INVARIANT Inv" : ""}`,
+    { "Lib.tla": "---- MODULE Lib ----\nEXTENDS TLCExt\nLOCAL Own == TLCGetOrDefault(1, 0)\nSeen == Own\n====" },
+  );
+
+test.each<[key: string, verdict: string]>([
+  ["x'", "evaluation-error"],
+  ['"level"', "evaluation-error"],
+  ["TRUE", "evaluation-error"],
+  ["<<x>>", "evaluation-error"],
+  ['IF x = 0 THEN "count" ELSE 1', "evaluation-error"],
+  ["x' + 2", "holds"],
+  ['IF x = 0 THEN "s:count" ELSE 1', "holds"],
+  ['"pause"', "holds"],
+  ['"-Dname"', "holds"],
+])("TLCSet with the key %s: %s", async (key, verdict) => {
+  for (const engine of ["explore", "bounded"] as const) {
+    const answer = await check(countdown(`TLCSet(${key}, FALSE)`), { engines: [engine], workers: 1 });
+    expect([engine, answer.verdict.kind]).toEqual([engine, verdict]);
+  }
+});
+
+test.each<[invariant: string, verdict: string]>([
+  ["Inv == TLCGetOrDefault(1, 0) < 2", "unknown"],
+  ["Get(k) == TLCGetOrDefault(k, 0) Count == Get(1) Inv == x + Count < 4 /\\ Count < 2", "unknown"],
+  ["I == INSTANCE Lib Inv == x = x /\\ I!Seen < 2", "unknown"],
+  ["Inv == TLCGetOrDefault(1, 0) < 100", "holds"],
+  ["Inv == x = x /\\ TLCGetOrDefault(1, 0) < 2", "violated"],
+  ["Inv == (IF TRUE THEN TLCGetOrDefault(1, 0) ELSE TLCGet(1)) < 2", "violated"],
+  ["Inv == TLCSet(2, 0) /\\ TLCGetOrDefault(1, 0) < 2", "violated"],
+  ["Inv == x = x /\\ TLCGetOrDefault(-1, TRUE)", "evaluation-error"],
+])("a register that grows, and %s: %s", async (invariant, verdict) => {
+  const answer = await check(countdown("TLCSet(1, 2 - x')", invariant), { engines: ["explore"], workers: 1 });
+  expect(answer.verdict.kind).toBe(verdict);
+});
+
+test("a constant guard whose value changes with a register is undecided", async () => {
+  const model = countdown("Open /\\ TLCSet(1, 1)", "Open == TLCGetOrDefault(1, 0) = 0 \\/ FALSE");
+  expect((await check(model, { engines: ["explore"], workers: 1 })).verdict.kind).toBe("unknown");
+});
+
+test.each<[effect: string, invariant: string]>([
+  ["TLCSet(1, TLCGet(1) + 1)", "Inv == TLCGet(1) = 2 - x"],
+  ["TRUE", 'Inv == x = x /\\ TLCGet("generated") <= 5'],
+])("the walks of check find no violation that a search would not: %s, %s", async (effect, invariant) => {
+  const model = countdown(effect, "ASSUME TLCSet(1, 0)", invariant);
+  expect((await check(model, { engines: ["walks"], workers: 1 })).verdict.kind).toBe("unknown");
+  expect((await check(model, { engines: ["walks", "explore"], workers: 1 })).verdict.kind).toBe("holds");
+});
+
+test("the walks of check still apply to a spec that only counts in a register", async () => {
+  const model = countdown("TLCSet(1, TLCGet(1) + 1)", "ASSUME TLCSet(1, 0)", "Inv == x > -2");
+  expect((await check(model, { engines: ["walks"], workers: 1 })).verdict.kind).toBe("violated");
 });

@@ -9,6 +9,7 @@ import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, type Limit, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
+import { dependsOnOrder } from "../../search/hidden-input.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
@@ -33,6 +34,8 @@ export interface SimulateOptions {
   readonly length: number;
   /** What TLCGet("config").mode is; default "generate". */
   readonly mode?: "bfs" | "generate";
+  /** An error must be one that a breadth-first search would find too. Default false. */
+  readonly replacesSearch?: boolean;
   /** Everything random follows from it: the same seed gives the same walks. */
   readonly seed: number;
   readonly budget: Budget;
@@ -41,6 +44,14 @@ export interface SimulateOptions {
   /** Measures what is evaluated. */
   readonly profiler?: Profiler;
 }
+
+/** An error of such walks need not be one of the breadth-first search that they stand in for. */
+const otherOrder: Verdict = {
+  kind: "unknown",
+  depth: -1,
+  reason: "incomplete",
+  detail: "the spec reads registers or statistics that depend on the order of the search, so walks do not apply",
+};
 
 /** Takes walks until they have found `maxErrors` errors, and minimizes each trace. When they find none, the verdict is
  *  `unknown`: walks are not a proof. */
@@ -57,6 +68,7 @@ export async function simulate(
   const wrong = checkAssumptions(problem, tools.evaluator);
   if (wrong !== null || problem.init === null || problem.next === null)
     return reportOf(wrong ?? noBehaviours().verdict, noCoverage, warnings);
+  if (options.replacesSearch === true && dependsOnOrder(problem)) return reportOf(otherOrder, noCoverage, warnings);
   const coverage = (): Coverage => ({ ...simulation.coverage(), ...count });
   const [errors, known]: [Verdict[], Set<Cause>] = [[], new Set()];
   const report = (last: readonly Verdict[], taken = count.walks + 1): SimulateResult =>

@@ -15,7 +15,7 @@ import type { Options } from "../options.ts";
  * Searches for a violation with guided random walks, and minimizes its trace. If it finds none, the verdict is
  * `unknown`, since walks are not a proof, and `details.coverage` says how much they covered.
  */
-export async function simulate(model: Model, options: Options = {}): Promise<Checked> {
+export async function simulate(model: Model, options: Options = {}, replacesSearch = false): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("simulate", model, diagnostics, run);
@@ -36,7 +36,7 @@ export async function simulate(model: Model, options: Options = {}): Promise<Che
   const copy = threads > 1 ? copyOf(model) : null;
   const report = await run.engine(problem.program, async (common) => {
     const walkOptions = { ...common, walks, length, seed, mode, uniform, minimize, maxErrors, onFound } as const;
-    if (copy === null) return simulateProblem(problem, walkOptions, run.reporter);
+    if (copy === null) return simulateProblem(problem, { ...walkOptions, replacesSearch }, run.reporter);
     const { simulateInParallel } = await import("./simulate-in-parallel.ts");
     return simulateInParallel(problem, walkOptions, run.reporter, {
       copy,
@@ -46,6 +46,9 @@ export async function simulate(model: Model, options: Options = {}): Promise<Che
   });
   return answerOf(report);
 }
+
+/** Like `simulate`, for `check`, whose errors are those of a breadth-first search. */
+export const simulateForCheck = (model: Model, options: Options): Promise<Checked> => simulate(model, options, true);
 
 /** Returns the number of threads. Unless the user sets it, each thread must have enough walks to repay its start. */
 function threadsFor({ workers, memoryMegabytes, walks, uniform, profile }: Options): number {

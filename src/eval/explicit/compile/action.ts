@@ -11,6 +11,7 @@ import { call, emptyEnvironment, keep, type Piece } from "./context.ts";
 import { compile, condition, fail } from "./expr.ts";
 import { disjunctBlocks, openChoices } from "./action-choice.ts";
 import { joined } from "./join-paths.ts";
+import { isPrecomputed } from "./precomputed.ts";
 import { selectedAction } from "./action-select.ts";
 import { forAllActions } from "./action-forall.ts";
 import { skippingAction, skipsUndefined } from "./undefined-values.ts";
@@ -23,6 +24,7 @@ export function compileAction(e: Expr, context: ActionContext, next: Continuatio
 }
 
 function compileBranches(e: Expr, context: ActionContext, next: Continuation): void {
+  if (isPrecomputed(context.unit.analysis.program, e)) return guard(e, closeLabel(context), next);
   switch (e.kind) {
     case "and":
       return conjunction(e.items, closeLabel(context), next);

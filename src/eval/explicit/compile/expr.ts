@@ -9,6 +9,7 @@ import { compileEnabled } from "./enabled.ts";
 import { call, type CompileContext, currentValue, forced, keep, type Piece, slotOf } from "./context.ts";
 import { compileCase, compileChoose, compileIf, compileJunction, compileQuantifier } from "./logic.ts";
 import { compileExcept, compileFunction, compileRecord, compileRecordSet, compileSelect } from "./functions.ts";
+import { compilePrecomputed, isPrecomputed } from "./precomputed.ts";
 import { compileFilter, compileMap } from "./sets.ts";
 import { readVariable } from "./track-reads.ts";
 import type { Unit } from "./unit.ts";
@@ -32,6 +33,8 @@ export function compile(e: Expr, context: CompileContext): Piece {
 const isAtom = (e: Expr): boolean => e.kind === "literal" || e.kind === "variable" || e.kind === "local";
 
 function compileUnmeasured(e: Expr, context: CompileContext): Piece {
+  if (isPrecomputed(context.unit.analysis.program, e))
+    return compilePrecomputed(e, context, (inner) => compileNow(e, inner));
   if (isWorthKeeping(e) && context.unit.analysis.isConstant(e)) return compileConstant(e, context);
   if (isMemoizable(e, context)) return compileMemoized(e, context, (inner) => compileNow(e, inner));
   return compileNow(e, context);

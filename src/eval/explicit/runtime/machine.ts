@@ -3,10 +3,11 @@ import type { Span } from "../../../base/span.ts";
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
 import { behaviourName, compositionProperty } from "../../../core/ir/builtins.ts";
 import type { LocalId, Expr, Program, VariableId } from "../../../core/ir/ir.ts";
+import { isRegisterKey, isSettableKey } from "../../../core/ir/register-key.ts";
 import { callOutside, fileWriteOf, Refusal } from "../../../core/outside/index.ts";
 import type { Profiler } from "../../../core/profile/index.ts";
 import { isFunction } from "../../../core/value/apply.ts";
-import { equalValues } from "../../../core/value/compare.ts";
+import { equalValues, isInteger } from "../../../core/value/compare.ts";
 import { printString, printValue } from "../../../core/value/print.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
@@ -15,12 +16,13 @@ import { legacyHash } from "../../../core/value/legacy-hash.ts";
 import { demand } from "./demand.ts";
 import { exceptWarning } from "./except-warning.ts";
 import { Failure, failConstruct, show, type Site } from "./failure.ts";
+import { force } from "./force.ts";
 import type { Outcome } from "./lazy.ts";
 import { randomElement, randomSetOfSubsets, randomSubset } from "./random-choice.ts";
 import { randomFrom } from "./random.ts";
 import type { ReadObserver } from "./read-observer.ts";
 import type { Sampler } from "./sampler.ts";
-import { requireListed } from "./unlisted.ts";
+import { evaluated, requireListed } from "./unlisted.ts";
 import type { OrderComparison } from "./order-comparison.ts";
 import type { Pins } from "./pins.ts";
 import { Branches } from "./branches.ts";
@@ -110,6 +112,8 @@ export class Machine {
   /** The states before the compositions that are under way, innermost last. */
   readonly #befores: Value[][] = [];
   #inSubscript = false;
+  /** Whether `requireStartUpValue` is repeating an evaluation without registers, and without output. */
+  #isAtStartUp = false;
   #enabledDepth = 0;
   /** The number of primes around the code that runs by `inNext`. */
   #primes = 0;
@@ -219,6 +223,25 @@ export class Machine {
       failConstruct("E532", "TLCEval of a register that has changed", site);
     this.#evaluated.set(span, value);
     return value;
+  }
+
+  /** Computes a definition that TLC may have evaluated once, at start-up, when no register had a value; see
+   *  `isPrecomputed`. It is rejected if that makes a difference. */
+  requireStartUpValue(compute: () => Outcome, name: string, site: Site): Outcome {
+    const now = compute();
+    if (this.#isAtStartUp || this.registers.size === 0) return now;
+    let first: Value;
+    this.#isAtStartUp = true;
+    try {
+      first = evaluated(force(compute(), site));
+    } catch (thrown) {
+      if (thrown instanceof Failure) return now; // TLC then evaluates it at each use
+      throw thrown;
+    } finally {
+      this.#isAtStartUp = false;
+    }
+    if (equalValues(first, evaluated(force(now, site)))) return now;
+    failConstruct("E532", `${name}, a constant definition whose value changes with a register,`, site);
   }
 
   /** Wraps a compiled argument that is used under ENABLED. TLC could assign a variable through it and we cannot, so an
@@ -359,12 +382,12 @@ export class Machine {
   }
 
   print(shown: Value, result: Value): boolean {
-    this.#surroundings.print(`${printValue(shown)}  ${printValue(result)}`);
+    if (!this.#isAtStartUp) this.#surroundings.print(`${printValue(shown)}  ${printValue(result)}`);
     return true;
   }
 
   printT(shown: Value, _site: Site): boolean {
-    this.#surroundings.print(printValue(shown));
+    if (!this.#isAtStartUp) this.#surroundings.print(printValue(shown));
     return true;
   }
 
@@ -396,7 +419,9 @@ export class Machine {
     return key === "level" && typeof value === "number" ? value + primes : value;
   }
 
-  tlcGetOrDefault(key: Value, otherwise: Value, _site: Site): Value {
+  tlcGetOrDefault(key: Value, otherwise: Value, site: Site): Value {
+    if (isInteger(key) && key < 0) failKey("TLCGetOrDefault", key, site);
+    if (key === "exit" || this.#isAtStartUp) return otherwise;
     return this.registers.get(printValue(key))?.value ?? otherwise;
   }
 
@@ -419,14 +444,17 @@ export class Machine {
     );
     this.writes++;
     const file = fileWriteOf(name, args.elements);
-    const reason =
-      file instanceof Refusal ? file.reason : this.program.outside.write?.(file, !this.#surroundings.writesFiles());
+    const isRepeated = this.#isAtStartUp || !this.#surroundings.writesFiles();
+    const reason = file instanceof Refusal ? file.reason : this.program.outside.write?.(file, isRepeated);
     if (typeof reason !== "string") return true;
     throw new Failure(site, (span) => evaluationDiagnostic("E536", { operator: name, reason }, span));
   }
 
-  tlcSet(key: Value, value: Value, _site: Site): boolean {
-    if (key === "exit" && value !== true) return true; // only TRUE asks to stop, and FALSE does not take that back
+  tlcSet(key: Value, value: Value, site: Site): boolean {
+    if (!isSettableKey(key)) failKey("TLCSet", key, site);
+    const isExit = key === "exit" && value === true; // FALSE does not take that back
+    if (!isExit && !isRegisterKey(key)) return true;
+    if (this.#isAtStartUp) failConstruct("E532", "TLCSet", site); // TLC has no registers yet
     this.writes++;
     this.registers.set(printValue(key), { key, value: requireListed(value) });
     return true;
@@ -469,6 +497,11 @@ export class Machine {
     // Checkpoints and recorded results depend on the draws, and a collision only makes two states draw alike.
     return this.current.reduce<number>((hash, value) => Math.imul(hash, 31) ^ legacyHash(value), start);
   }
+}
+
+function failKey(operator: string, key: Value, site: Site): never {
+  const wanted = 'a natural number or "s:NAME" as its first argument';
+  throw new Failure(site, (span) => evaluationDiagnostic("E521", { operator, wanted, argument: show(key) }, span));
 }
 
 /** Returns a comparison of two states on these variables, or on all. */

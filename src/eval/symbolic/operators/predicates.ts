@@ -3,6 +3,7 @@
 import type { Span } from "../../../base/span.ts";
 import type { PredicateName } from "../../../core/ir/builtins.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
+import { isSettableKey } from "../../../core/ir/register-key.ts";
 import { FALSE, TRUE, type Term, not } from "../../../solver/term/term-table.ts";
 import { bagIn, isBag, isSubBag } from "./bags.ts";
 import { bindVariable } from "../bindings.ts";
@@ -53,7 +54,8 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
     return holds;
   },
   TLCSet: (cx, e) => {
-    for (const i of [0, 1]) evaluateForErrors(cx, operand(e, i));
+    const [key] = [0, 1].map((i) => evaluateForErrors(cx, operand(e, i)));
+    if (key !== null) fail(cx, not(isSettable(cx, key, e.span)), "kind", e.span);
     return TRUE;
   },
   IsABag: unary(isBag),
@@ -61,13 +63,31 @@ export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
   "\\sqsubseteq": binary(isSubBag),
 };
 
-/** Records the failures of an operand whose value is not needed. An unsupported one, such as TLCGet(1) + 1, is skipped. */
-function evaluateForErrors(cx: Context, e: Expr): void {
+/** Records the failures of an operand whose value is not needed. An unsupported one, such as TLCGet(1) + 1, is skipped,
+ *  and gives null. */
+function evaluateForErrors(cx: Context, e: Expr): Sym | null {
   try {
-    evaluate(cx, e);
+    return evaluate(cx, e);
   } catch (error) {
     if (!isUnsupported(error)) throw error;
     cx.machine.omitsErrors = true;
+    return null;
+  }
+}
+
+/** The condition under which TLCSet accepts the key. */
+function isSettable(cx: Context, key: Sym, span: Span): Term {
+  const { terms } = cx.m;
+  switch (key.kind) {
+    case "ground":
+      return isSettableKey(key.value) ? TRUE : FALSE;
+    case "integer":
+      return lessOrEqual(cx, cx.m.ground(0), key, span);
+    case "choice":
+    case "union":
+      return terms.any(key.alternatives.map(({ guard, value }) => terms.and(guard, isSettable(cx, value, span))));
+    default:
+      return FALSE;
   }
 }
 
