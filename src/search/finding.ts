@@ -1,4 +1,5 @@
 import type { Span } from "../base/span.ts";
+import type { Diagnostic } from "../core/diagnostic/diagnostic.ts";
 import type { Wrong } from "../core/ir/wrong.ts";
 
 /** What is wrong with a state or step that a search has come by. Plain data, so that it can be told to another thread;
@@ -17,4 +18,12 @@ export interface Apart {
 }
 
 /** Checks by their number in the Problem; or VIEW has no value. */
-export type Claim = Wrong<number> | { readonly kind: "view" };
+export type Claim = Wrong<number> | { readonly kind: "view" } | TooDeep;
+
+/** An evaluation has overflowed the call stack. That takes seconds and gives no trace, so it is not repeated. */
+export interface TooDeep {
+  readonly kind: "too-deep";
+  readonly diagnostic: Diagnostic;
+  /** It was in a check of a successor, and not in Init or Next. */
+  readonly isInCheck: boolean;
+}

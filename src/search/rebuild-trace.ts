@@ -5,6 +5,7 @@ import { equalValues } from "../core/value/compare.ts";
 import { StateMap } from "../core/value/state-map.ts";
 import type { Value } from "../core/value/value.ts";
 import { errorVerdict } from "../eval/verdict/error-verdict.ts";
+import { limitVerdict } from "../eval/verdict/limit-verdict.ts";
 import { falseConjunct } from "../eval/problem/false-conjunct.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { kindOfProperty } from "../eval/verdict/verdict-words.ts";
@@ -191,6 +192,8 @@ function concluded(states: readonly TraceState[], claim: Claim, tools: SearchToo
       return tools.evaluator.successors(nextOf(tools.problem), valuesOf(states)).length === 0
         ? { kind: "deadlock", trace: traceOf(tools, states) }
         : null;
+    case "too-deep":
+      return limitVerdict(claim.diagnostic, states.length - (claim.isInCheck ? 1 : 2));
     case "view": {
       const { view } = tools.problem;
       const check: Check | null = view && { ...view, role: "restriction", about: "state" };

@@ -45,7 +45,7 @@ export const evaluationCatalogue = {
   },
   E518: {
     limit: true,
-    text: () => "the recursion is too deep",
+    text: (p: { where: string }) => `the recursion is too deep${p.where}`,
     hint: "does every recursive operator or function reach a base case?",
   },
   E519: {

@@ -49,6 +49,9 @@ export function isAssertion(error: Pick<EvaluationError, "diagnostic">): boolean
   return error.diagnostic.code === "E516";
 }
 
+/** Whether the evaluation has overflowed the call stack. */
+export const isTooDeep = ({ code }: Diagnostic): boolean => code === "E518";
+
 const undefinedValues = /^E5(0[1-9]|1[0-35]|2[1459]|30)$/;
 
 /** Whether the error only says that TLA+ leaves a value unspecified: an operator is applied outside its domain. */

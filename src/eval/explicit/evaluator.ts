@@ -15,6 +15,7 @@ import { shown } from "./runtime/unlisted.ts";
 import { Machine, type Phase, type Registers, type Surroundings } from "./runtime/machine.ts";
 import { maxSetSize, type Outcome } from "./runtime/lazy.ts";
 import type { ReadObserver } from "./runtime/read-observer.ts";
+import { overflowDiagnostic } from "./runtime/recursions.ts";
 import type { Sampler } from "./runtime/sampler.ts";
 import { positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
@@ -272,6 +273,7 @@ class CompiledEvaluator implements Evaluator {
     if (everyOrder.isOn !== this.#base.findsHiddenErrors)
       return inEveryOrder(!everyOrder.isOn, () => this.#over(phase, values, next, run));
     if (!this.#searching) {
+      for (const call of this.#base.recursiveCalls) call.depth = 0;
       this.#enter(phase, values, next);
       return run();
     }
@@ -357,6 +359,13 @@ class CompiledEvaluator implements Evaluator {
     }
   }
 
+  #overflow({ span }: Expr): EvaluationError {
+    const { phase, current } = this.#machine;
+    const variables = phase === "state" || phase === "next" ? this.program.variables : [];
+    const state = variables.map(({ name }, i) => [name, current[i]] as const);
+    return new EvaluationError(overflowDiagnostic(this.#base.recursiveCalls, span, state));
+  }
+
   /** What to throw for what compiled code threw. It is run once more, in a form that keeps track of the operators on
    *  the way. */
   #explain(error: unknown, expr: Expr, rerun: () => void): unknown {
@@ -364,9 +373,7 @@ class CompiledEvaluator implements Evaluator {
       return error instanceof Failure || isStackOverflow(error)
         ? new Asymmetry("an evaluation error", expr.span)
         : error;
-    if (isStackOverflow(error))
-      // this text has no parameters
-      return new EvaluationError(evaluationDiagnostic("E518", undefined as never, expr.span));
+    if (isStackOverflow(error)) return this.#overflow(expr);
     if (error instanceof Asymmetry) return asCalled(thrownBy(rerun, Asymmetry) ?? error);
     if (!(error instanceof Failure)) return error;
     const failure = thrownBy(rerun, Failure) ?? error;

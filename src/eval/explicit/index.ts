@@ -12,7 +12,14 @@ export {
   type Successor,
   type Visit,
 } from "./evaluator.ts";
-export { EvaluationError, type OperatorCall, isAssertion, isUndefinedValue, isUnlistable } from "./evaluation-error.ts";
+export {
+  EvaluationError,
+  type OperatorCall,
+  isAssertion,
+  isTooDeep,
+  isUndefinedValue,
+  isUnlistable,
+} from "./evaluation-error.ts";
 export { evaluationCatalogue, evaluationDiagnostic } from "./catalogue.ts";
 export { createLevelled, type Levelled, type Moment } from "./levelled.ts";
 export { searchConfig } from "./search-config.ts";

@@ -2,7 +2,17 @@ import type { Expr } from "../../../core/ir/ir.ts";
 import { type ActionContext, allMaybe, type Continuation } from "./action-context.ts";
 import { compileAction, guard } from "./action.ts";
 import { changesMeanwhile, computedAnew, namedBy } from "./arguments.ts";
-import { type Access, bind, emptyEnvironment, type Entry, type Environment, forced, keep, within } from "./context.ts";
+import {
+  type Access,
+  bind,
+  emptyEnvironment,
+  type Entry,
+  type Environment,
+  forced,
+  keep,
+  within,
+  recursiveCall,
+} from "./context.ts";
 import { compile } from "./expr.ts";
 import { bindVariable, compileBounds } from "./loops.ts";
 
@@ -33,7 +43,9 @@ function callAction(action: string, e: Select, context: ActionContext, next: Con
   const after = context.unit.base.fresh("k");
   const rest = context.block.braced(`const ${after} = () =>`, "};");
   next.generate({ ...allMaybe(context), block: rest });
-  context.block.line(`${action}(${argument}, ${after});`);
+  const generate = (): void => context.block.line(`${action}(${argument}, ${after});`);
+  if (e.function.kind === "local") recursiveCall(e.function.name, e.span, context, generate);
+  else generate();
 }
 
 /** The function constructor that an expression denotes, through definitions; null for all else, also for a constant

@@ -12,6 +12,7 @@ import {
   keep,
   type Piece,
   within,
+  recursiveCall,
 } from "./context.ts";
 import { compile, fail } from "./expr.ts";
 import { compileUse } from "./first-use.ts";
@@ -187,7 +188,11 @@ export function compileApplyLocal(e: Extract<Expr, { kind: "apply-local" }>, con
   if (access === null)
     return fail(context, "failConstruct", ['"E532"', JSON.stringify(`${e.name} under a prime or \\cdot`)], e);
   const args = e.arguments.map((a) => argumentCode(a, context, false));
-  return calling(`${read(access, context).code}(${args.join(", ")})`, e.name, e, context, "any");
+  const code = `${read(access, context).code}(${args.join(", ")})`;
+  const generate = (): Piece => calling(code, e.name, e, context, "any");
+  return entry.kind === "let" && entry.definition.recursive
+    ? recursiveCall(e.name, e.span, context, generate)
+    : generate();
 }
 
 function compileInlinedOperator(
@@ -240,7 +245,9 @@ export function compileApply(e: Extract<Expr, { kind: "apply" }>, context: Compi
     const current = argumentCode(e.arguments[i], context, unit.analysis.isStrict(p.id));
     return primed.has(p.id) ? [current, nextArgument(e.arguments[i], context)] : [current];
   });
-  return calling(`${name}(${args.join(", ")})`, definition.name, e, context, typeOf(e, unit.analysis));
+  const code = `${name}(${args.join(", ")})`;
+  const generate = (): Piece => calling(code, definition.name, e, context, typeOf(e, unit.analysis));
+  return definition.recursive ? recursiveCall(definition.name, e.span, context, generate) : generate();
 }
 
 /** An operator argument whose own parameters are used under a prime cannot be passed as a function; nor can a variable

@@ -37,6 +37,8 @@ export type Entry =
       readonly current: Access | null;
       readonly next: Access | null;
       readonly fixed?: boolean;
+      /** It is a recursive function in its own body. */
+      readonly isSelf?: true;
       /** For a recursive function in its own body: the JavaScript function that tries its values as actions. */
       readonly action?: string;
     }
@@ -122,4 +124,15 @@ export function call(
 /** The piece as a value: lazy sets and functions are listed. */
 export function forced(context: CompileContext, piece: Piece, span: Span): Piece {
   return piece.type === "any" ? call(context, "force", [piece.code], span, "value") : piece;
+}
+
+/** Generates a call of the recursive operator or function `name`, and counts it as a `RecursiveCall`. */
+export function recursiveCall<T>(name: string, span: Span, { unit, block }: CompileContext, generate: () => T): T {
+  const counter = { name, span, depth: 0 };
+  unit.base.recursiveCalls.push(counter);
+  const code = unit.constantName(unit.base.object(counter));
+  block.line(`${code}.depth++;`);
+  const result = generate();
+  block.line(`${code}.depth--;`);
+  return result;
 }

@@ -12,6 +12,7 @@ import {
   type Piece,
   valueEntry,
   within,
+  recursiveCall,
 } from "./context.ts";
 import { compile, compileValues, fail } from "./expr.ts";
 import { usesRegister } from "./inputs.ts";
@@ -35,6 +36,7 @@ export function compileFunction(e: FunctionExpr, context: CompileContext): Piece
     mode: context.mode,
     current: { name: self, form: "value", type: "any" },
     next: null,
+    isSelf: true,
   }; // of this state
   const outer = e.self === null ? context : { ...context, environment: bind(context.environment, [[e.self, itself]]) };
   const arms = compileArms(e, context, outer);
@@ -161,7 +163,11 @@ export function compileSelect(e: Extract<Expr, { kind: "select" }>, context: Com
   }
   const key = compile(e.argument, context).code;
   const origin = readElement(f, key, context);
-  return { ...call(context, "select", [f.code, key], e.span, "value"), origin };
+  const select = (): Piece => ({ ...call(context, "select", [f.code, key], e.span, "value"), origin });
+  if (e.function.kind !== "local") return select();
+  const entry = context.environment.get(e.function.id);
+  const isRecursive = entry?.kind === "parameter" && entry.isSelf === true;
+  return isRecursive ? recursiveCall(e.function.name, e.span, context, select) : select();
 }
 
 /** The function of an application, see NOTE(demand). One that is written there and no constant is applied only once. */

@@ -8,7 +8,7 @@ import { compileAction } from "./action.ts";
 import { argumentCode, changesMeanwhile, computedAnew, namedBy, passedOn, registerCacheOf } from "./arguments.ts";
 import { targetOf, variableOf } from "./assign.ts";
 import type { Block } from "./block.ts";
-import { bind, type CompileContext, emptyEnvironment, type Entry } from "./context.ts";
+import { bind, type CompileContext, emptyEnvironment, type Entry, recursiveCall } from "./context.ts";
 import { fail } from "./expr.ts";
 import { isUnrepeatable } from "./inputs.ts";
 import { mayAssign } from "./may-assign.ts";
@@ -75,7 +75,8 @@ export function recursiveAction(
   const restName = base.fresh("k");
   const restBlock = context.block.braced(`const ${restName} = () =>`, "};");
   next.generate({ ...allMaybe(context), block: restBlock });
-  context.block.line(`${name}(${[restName, ...passed.flatMap((p) => p.codes())].join(", ")});`);
+  const args = [restName, ...passed.flatMap((p) => p.codes())];
+  recursiveCall(operator.name, e.span, context, () => context.block.line(`${name}(${args.join(", ")});`));
 }
 
 /** How an argument is passed: inlined into the specialized function, or as JavaScript arguments. */

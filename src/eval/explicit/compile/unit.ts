@@ -6,6 +6,7 @@ import type { Value } from "../../../core/value/value.ts";
 import type { CacheGuards } from "../runtime/cache-guards.ts";
 import type { Site } from "../runtime/failure.ts";
 import type { Analysis } from "./analysis.ts";
+import type { RecursiveCall } from "../runtime/recursions.ts";
 import { Block } from "./block.ts";
 import type { MemoTable } from "../runtime/memo.ts";
 
@@ -29,6 +30,7 @@ export class CodeBase {
   readonly constants: unknown[] = [];
   readonly spans: Span[] = [];
   readonly labels: StaticLabel[] = [];
+  readonly recursiveCalls: RecursiveCall[] = [];
   readonly functions = new Map<string, unknown>();
   /** Expressions whose evaluation the code measures; null where nothing is measured. */
   readonly profiled: Expr[] | null;
