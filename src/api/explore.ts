@@ -7,6 +7,7 @@ import { withEveryOrder } from "./with-every-order.ts";
 
 export type ExploreOptions = OptionsOf<
   | "depth"
+  | "depthFirst"
   | "length"
   | "workers"
   | "eagerThreads"

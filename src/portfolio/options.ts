@@ -204,6 +204,9 @@ export interface PlainOptions {
    * Default false.
    */
   readonly besideOthers?: boolean;
+  /** `explore` expands the newest state first, in one thread, as TLC does with the queue StateDeque. Traces are then not
+   *  the shortest. It has no effect with `depth`, `onBound` or checkpoints. Default false. */
+  readonly depthFirst?: boolean;
   /** The explicit search may use a symmetry that the model does not declare. Default: only in the portfolio of `check`. */
   readonly detectsSymmetry?: boolean;
   /** Set by a portfolio: the walks run in parallel with a breadth-first search, so `TLCGet("config").mode` is "bfs".

@@ -2,6 +2,7 @@
 import { javaArguments } from "../cli/java-arguments.ts";
 import { UsageError } from "../cli/usage-error.ts";
 import { type Flag, supportedFlags, ignoredFlags, rejectedFlags } from "./flags.ts";
+import { ignoredProperties, isDepthFirst } from "./system-properties.ts";
 
 export const traceFormats = ["json", "tla", "tlcplain", "dot"] as const;
 export type TraceFormat = (typeof traceFormats)[number];
@@ -22,6 +23,10 @@ export interface TlcRequest {
   readonly workers: number | undefined;
   readonly seed: number | undefined;
   readonly timeoutSeconds: number | undefined;
+  /** The seconds between two progress messages. */
+  readonly progressSeconds: number | undefined;
+  /** The newest state is expanded first. */
+  readonly isDepthFirst: boolean;
   readonly simulation: Simulation | null;
   /** `dot` has the options of a graph, and is null for a plain list of states. */
   readonly dump: { readonly path: string; readonly dot: readonly string[] | null } | null;
@@ -30,7 +35,7 @@ export interface TlcRequest {
   readonly checkpointMinutes: number | undefined;
   readonly metadir: string | undefined;
   readonly recover: string | undefined;
-  /** One sentence for each requested output that is not produced. */
+  /** One sentence for each requested output that is not produced, and each ignored property. */
   readonly skipped: readonly string[];
 }
 
@@ -59,6 +64,11 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
   if (specs.length > 1) throw new UsageError(`more than one input files: ${specs.join(" and ")}`);
   parseInteger("-coverage", last("coverage"), 0); // validated only, since coverage is printed once at the end
   const stopAfter = parseInteger("-Dtlc2.TLC.stopAfter", properties.get("tlc2.TLC.stopAfter"), -1) ?? -1;
+  const interval = Number.parseInt(properties.get("tlc2.TLC.progressInterval") ?? "", 10);
+  const simulation = simulationOf(given);
+  const hasStack = simulation === null && isDepthFirst(properties);
+  if (hasStack && flags.has("recover")) throw new UsageError("-recover is not supported with the queue StateDeque");
+  const lacksCheckpoints = hasStack && Number(last("checkpoint") ?? 0) > 0;
   return {
     spec: specs[0],
     config: last("config"),
@@ -70,14 +80,20 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
     workers: workersOf(last("workers")),
     seed: seedOf(last("seed")),
     timeoutSeconds: stopAfter < 0 ? undefined : stopAfter,
-    simulation: simulationOf(given),
+    progressSeconds: Number.isNaN(interval) ? undefined : Math.max(1, Math.abs(interval)),
+    isDepthFirst: hasStack,
+    simulation,
     dump: dumpOf(given("dump").at(-1)),
     traces: given("dumpTrace").flatMap(traceOf),
     userFile: last("userFile"),
     checkpointMinutes: parseInteger("-checkpoint", last("checkpoint"), 0),
     metadir: last("metadir"),
     recover: last("recover"),
-    skipped: skippedOutputs(given),
+    skipped: [
+      ...skippedOutputs(given),
+      ...(lacksCheckpoints ? ["-checkpoint: a search with the queue StateDeque is not saved."] : []),
+      ...ignoredProperties(properties),
+    ],
   };
 }
 

@@ -44,7 +44,8 @@ export const main: DropInMain = async (args, terminal, signals, talus) => {
     });
     if (ending.kind === "done") return ending.result;
     const text = headline({ kind: "unknown", depth: -1, ...cutCauses[ending.reason] });
-    print({ code: messageCodes.general, kind: "error", text });
+    const isStopped = ending.reason === "timeout" || ending.reason === "interrupted"; // no error, as in TLC
+    print({ code: messageCodes.general, ...(isStopped ? {} : { kind: "error" }), text });
     print(finishedMessage(new Date(processStart()), new Date()));
     return exitCodes.unknown.code;
   } catch (error) {

@@ -20,7 +20,8 @@ import { endingOf, generalError } from "./ending.ts";
 import { messageCodes } from "./message-codes.ts";
 import { readTlcModel } from "./read-tlc-model.ts";
 import { traceText, walkText } from "./trace-formats.ts";
-import { withCodeFrame } from "./verdict-messages.ts";
+import { sanyReport, toolMessages } from "./tool-locations.ts";
+import { spansOf, withCodeFrame } from "./verdict-messages.ts";
 import type { Options } from "../../api/options.ts";
 
 const defaultCheckpointMinutes = 30;
@@ -67,7 +68,7 @@ function start(run: Run): Model {
   if (request.simulation === null)
     print({
       code: messageCodes.modeModelChecking,
-      text: `Running breadth-first search Model-Checking with seed ${seed}.`,
+      text: `Running breadth-first search Model-Checking with seed ${seed}${request.isDepthFirst ? " (StateDeque: newest state first)" : ""}.`,
     });
   else print({ code: messageCodes.modeSimulation, text: `Running Random Simulation with seed ${seed}.` });
   for (const text of request.skipped) print({ code: messageCodes.general, text: `Note: ${text}` });
@@ -79,6 +80,7 @@ function start(run: Run): Model {
   const modules = model.modules.filter(({ file }) => !file.startsWith("<"));
   for (const { file } of modules) emit(`Parsing file ${resolve(file)}\n`);
   for (const { name } of modules) emit(`Semantic processing of module ${name}\n`);
+  if (isTool) emit(sanyReport(model));
   if (isTool) print({ code: messageCodes.sanyEnd, text: "SANY finished." });
   print({ code: messageCodes.starting, text: `Starting... (${timeText(new Date())})` });
   if (!hasErrors(model.diagnostics))
@@ -90,8 +92,9 @@ function start(run: Run): Model {
 const inFolder = (path: string, { folder }: Run): string => path.replace(/^\$\{metadir\}/, () => folder);
 
 /** Returns the options that search and simulation share: the limits, the output of Print, and progress messages. */
-function runOptions({ request: { timeoutSeconds, userFile, simulation }, signal, poll, emit, print }: Run): Options {
-  let nextProgressAt: number = tuning.tlcProgress.first;
+function runOptions({ request, signal, poll, emit, print }: Run): Options {
+  const { timeoutSeconds, userFile, simulation, progressSeconds = tuning.tlcProgress.interval } = request;
+  let nextProgressAt = Math.min(tuning.tlcProgress.first, progressSeconds);
   return {
     timeoutSeconds,
     signal,
@@ -99,19 +102,20 @@ function runOptions({ request: { timeoutSeconds, userFile, simulation }, signal,
     onNote: (text) => (userFile === undefined ? emit(`${text}\n`) : appendFileSync(userFile, `${text}\n`)),
     onProgress: ({ depth, states, seconds }) => {
       if (states === undefined || seconds < nextProgressAt) return;
-      nextProgressAt = seconds + tuning.tlcProgress.interval;
+      nextProgressAt = seconds + progressSeconds;
       print(progressMessage(depth + 1, states, simulation !== null));
     },
   };
 }
 
 async function search(model: Model, run: Run): Promise<Sampled> {
-  const { flags, dump, workers } = run.request;
+  const { flags, dump, workers, isDepthFirst } = run.request;
   const answer = await explore(model, {
     ...runOptions(run),
     ...checkpointOptions(run),
     ...(flags.has("continue") ? { continue: true, maxErrors: Infinity } : {}),
     workers: dump === null ? workers : 1, // the dump repeats the order of one thread
+    depthFirst: isDepthFirst,
     seed: run.seed,
     onInitialStates: (count) => run.print(initialMessage(count)),
   });
@@ -124,7 +128,7 @@ function checkpointOptions({ request, folder, print }: Run): Options {
   const namesDirectory = metadir !== undefined || recover !== undefined;
   const minutes = checkpointMinutes ?? (namesDirectory ? defaultCheckpointMinutes : 0);
   if (metadir !== undefined && recover === undefined) prepareOutput(folder);
-  if (minutes === 0 && recover === undefined) return { spillFolder: metadir };
+  if (request.isDepthFirst || (minutes === 0 && recover === undefined)) return { spillFolder: metadir };
   return {
     checkpointFolder: folder,
     checkpointSeconds: minutes === 0 ? Infinity : 60 * minutes,
@@ -164,11 +168,15 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
 
 /** Prints the warnings, verdicts and statistics, and returns the exit code. */
 function report({ answer, actions }: Sampled, { request: { flags }, print }: Run): number {
-  for (const warning of answer.warnings)
-    if (warning.severity === "warning")
-      print({ code: messageCodes.general, kind: "warning", text: withCodeFrame(warning, answer) });
+  const warnings = answer.warnings
+    .filter(({ severity }) => severity === "warning")
+    .map((warning): TlcMessage => {
+      const text = withCodeFrame(warning, answer);
+      return { code: messageCodes.general, kind: "warning", text, spans: spansOf(warning) };
+    });
   const { messages, code } = endingOf(answer, flags.has("difftrace"));
-  messages.forEach(print);
+  const all = [...warnings, ...messages];
+  (flags.has("tool") ? toolMessages(all, answer.model) : all).forEach(print);
   if (flags.has("coverage")) coverageMessages(answer, actions).forEach(print);
   closingMessages(answer, flags.has("tool")).forEach(print);
   return code;
@@ -186,5 +194,10 @@ function writeResults(answer: Checked, run: Run): void {
   if (dump === null || answer.details.search === undefined) return;
   if (verdict.kind === "unknown" && verdict.reason !== "incomplete")
     run.print({ code: messageCodes.general, text: "Note: -dump: nothing is written for a search that was stopped." });
+  else if (run.request.isDepthFirst && !answer.details.search.whole)
+    run.print({
+      code: messageCodes.general,
+      text: "Note: -dump: nothing is written for a partial depth-first search.",
+    });
   else writeOutput(inFolder(dump.path, run), dumpText(answer, dump.dot, run.seed));
 }

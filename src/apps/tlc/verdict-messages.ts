@@ -4,9 +4,11 @@ import {
   exitCodeOf,
   headline,
   type Success,
+  type Unknown,
   type Verdict,
 } from "../../answer/index.ts";
 import { exitCodes } from "../../answer/exit-code.ts";
+import type { Span } from "../../base/span.ts";
 import { tlcMessage } from "../../report/trace-files.ts";
 import { type Diagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { actionPlace } from "../../core/trace/index.ts";
@@ -22,10 +24,10 @@ export function verdictMessages(
 ): readonly TlcMessage[] {
   switch (verdict.kind) {
     case "unknown":
-      return [error(messageCodes.general, headline(verdict))];
+      return [unknownMessage(verdict, answer)];
     case "error": {
       const errors = verdict.diagnostics.filter(({ severity }) => severity === "error");
-      const messages = errors.map((item) => error(messageCodes.general, withCodeFrame(item, answer)));
+      const messages = errors.map((item) => error(messageCodes.general, withCodeFrame(item, answer), spansOf(item)));
       if (exitCodeOf(answer) !== exitCodes.spec.code) return messages;
       return [...messages, error(messageCodes.parsingFailed, "Parsing or semantic analysis failed.")];
     }
@@ -36,21 +38,36 @@ export function verdictMessages(
   }
 }
 
+/** TLC prints no error if its time limit or a signal stops it, and scripts that limit its time look for "Error:". */
+function isStopped(verdict: Verdict): boolean {
+  return verdict.kind === "unknown" && (verdict.reason === "timeout" || verdict.reason === "interrupted");
+}
+
+function unknownMessage(verdict: Unknown, { verdict: first, others, model }: Checked): TlcMessage {
+  const text = headline(verdict);
+  if ([first, ...others].some(isStopped)) return { code: messageCodes.general, text };
+  const { span } = verdict;
+  const location = span === undefined ? "" : actionPlace({ span }, model.sources);
+  if (span === undefined || location === "") return error(messageCodes.general, text);
+  return error(messageCodes.general, `${text}\n  at ${location}`, [span]);
+}
+
 /** The verdict `assumption` covers all checks that have no trace. Its diagnostic says which one failed. */
 function assumptionMessage(verdict: Extract<Verdict, { kind: "assumption" }>, answer: Checked): TlcMessage {
   const { diagnostic, name } = verdict;
   const assumption = answer.problem?.program.assumptions.find((item) => item.name === name);
   const location = actionPlace(assumption?.expr ?? diagnostic, answer.model.sources);
+  const spans = spansOf(diagnostic);
   switch (diagnostic.code) {
     case "E534":
-      return error(messageCodes.assumptionFalse, `Assumption ${location} is false.`);
+      return error(messageCodes.assumptionFalse, `Assumption ${location} is false.`, spans);
     case "E535":
-      return error(messageCodes.postconditionFalse, `Postcondition ${name} at ${location} is false.`);
+      return error(messageCodes.postconditionFalse, `Postcondition ${name} at ${location} is false.`, spans);
     case "E538": // a _POSSIBLE condition is never true
-      return error(messageCodes.general, headline(verdict));
+      return error(messageCodes.general, headline(verdict), spans);
     default: {
       const text = `Evaluating assumption ${location} failed.\n${withCodeFrame(diagnostic, answer)}`;
-      return error(messageCodes.assumptionEvaluationError, text);
+      return error(messageCodes.assumptionEvaluationError, text, spans);
     }
   }
 }
@@ -60,7 +77,14 @@ export function withCodeFrame(diagnostic: Diagnostic, { model }: Pick<Checked, "
   return renderDiagnostics([diagnostic], model.sources, { color: false }).replace(/^(error|warning) /, "");
 }
 
-const error = (code: number, text: string): TlcMessage => ({ code, kind: "error", text });
+/** Returns the locations of a diagnostic: its own, and then those of the operators around it. */
+export function spansOf({ span, related = [] }: Diagnostic): readonly Span[] {
+  return [span, ...related.map((other) => other.span)];
+}
+
+function error(code: number, text: string, spans: readonly Span[] = []): TlcMessage {
+  return { code, kind: "error", text, spans };
+}
 
 function counterexampleMessages(verdict: Counterexample, answer: Checked, isDiff: boolean): readonly TlcMessage[] {
   const trace = answer.shown(verdict.trace);
@@ -70,7 +94,8 @@ function counterexampleMessages(verdict: Counterexample, answer: Checked, isDiff
     return [error(messageCodes.propertyViolatedInitially, `Property ${rest}`)];
   }
   const states = trace.states.length === 0 ? [] : traceMessages(trace, answer.model.sources, isDiff);
-  return [error(tlcMessage(verdict).code, counterexampleSentence(verdict, answer)), ...states];
+  const spans = "diagnostic" in verdict ? spansOf(verdict.diagnostic) : [];
+  return [error(tlcMessage(verdict).code, counterexampleSentence(verdict, answer), spans), ...states];
 }
 
 function counterexampleSentence(verdict: Counterexample, answer: Checked): string {

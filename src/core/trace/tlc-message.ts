@@ -1,9 +1,13 @@
+import type { Span } from "../../base/span.ts";
+
 /** A message of TLC; `code` is one of `tlc2.output.EC`. */
 export interface TlcMessage {
   readonly code: number;
   /** Absent for an informational message. */
   readonly kind?: "error" | "warning" | "state";
   readonly text: string;
+  /** The expressions that it is about, innermost first. */
+  readonly spans?: readonly Span[];
 }
 
 /** The code of the line that closes a lasso. Without `-tool`, TLC prints "3: Back to state" as "Back to state 3". */

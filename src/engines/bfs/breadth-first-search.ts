@@ -12,6 +12,7 @@ import { rebuildTrace } from "../../search/rebuild-trace.ts";
 import { LevelSizes } from "./level-sizes.ts";
 import { SearchThreads } from "./search-threads.ts";
 import { type Edges, StateGraph } from "./state-graph.ts";
+import { StateStack } from "./state-stack.ts";
 import { StateStore } from "./state-store.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { type Violation, violationFilter } from "./violations.ts";
@@ -19,7 +20,8 @@ import { conclude } from "../../eval/verdict/conclude.ts";
 import { groupSize } from "../../transforms/symmetry/detected-orbits.ts";
 
 /** One run of breadth-first search, level by level: all threads expand the states of a level, and the next begins when
- *  the last is done. So the depth is exact, and a violation is a shortest one, however many threads there are. */
+ *  the last is done. So the depth is exact, and a violation is a shortest one, however many threads there are.
+ *  With `depthFirst`, a stack replaces the levels, and no depth is complete before the end. */
 export class BreadthFirstSearch {
   /** The states and steps so far, level by level, where they are wanted. */
   readonly graph: StateGraph;
@@ -31,6 +33,7 @@ export class BreadthFirstSearch {
   readonly #settings: BreadthFirstSettings;
   readonly #reporter: Reporter;
   readonly #store: StateStore;
+  readonly #stack: StateStack;
   readonly #threads: SearchThreads;
   readonly #saved: Checkpoint | null;
   readonly #reported: Violation[] = [];
@@ -53,6 +56,7 @@ export class BreadthFirstSearch {
       { ...settings, memoryBytes: settings.budget.memoryBytes, keepsLog: settings.checkpoints !== undefined },
       note,
     );
+    this.#stack = new StateStack(settings.wantsGraph);
     this.graph = new StateGraph(this.#store.codec, settings.workers, tools.problem.program.variables.length);
     this.#threads = new SearchThreads(tools, this.#store, settings, {
       bytes: () => this.#bytes,
@@ -85,8 +89,14 @@ export class BreadthFirstSearch {
   holds(): Extract<Verdict, { kind: "holds" }> {
     const isEmpty = this.#counts.generated === 0;
     const depth = isEmpty ? -1 : this.#diameter - 1;
-    const claim = { kind: "holds", depth, complete: this.#store.queued === 0 } as const;
+    const claim = { kind: "holds", depth, complete: this.#store.queued + this.#stack.size === 0 } as const;
     return conclude({ verdicts: [claim], omissions: [] }).verdict;
+  }
+
+  /** An `unknown` claims that there is no error within fewer steps than its trace, which needs levels. */
+  withoutFalseDepth(verdict: Verdict): Verdict {
+    const isFalse = this.#settings.depthFirst === true && verdict.kind === "unknown";
+    return isFalse ? { ...verdict, depth: -1 } : verdict;
   }
 
   /** The greatest number of steps after which all states are expanded; -1 at first. */
@@ -141,7 +151,8 @@ export class BreadthFirstSearch {
 
   get #bytes(): number {
     const { explorer, helpers, ordered } = this.#threads;
-    return this.#store.bytes + explorer.bytes + helpers.bytes + (ordered?.bytes ?? 0) + this.graph.bytes;
+    const stored = this.#store.bytes + this.#stack.bytes + this.graph.bytes;
+    return stored + explorer.bytes + helpers.bytes + (ordered?.bytes ?? 0);
   }
 
   async #search(observe: () => Promise<Verdict | null>): Promise<Verdict | null> {
@@ -153,6 +164,7 @@ export class BreadthFirstSearch {
       this.#beginLevel([]);
       this.#settings.onInitialStates?.(this.#store.queued);
     }
+    if (this.#settings.depthFirst === true) return this.#searchStack();
     while (this.#store.queued > 0 && this.#steps !== depth) {
       const total = this.#tools.facts.shared.expanded + this.#store.current.size;
       const found = await this.#expandLevel();
@@ -169,6 +181,27 @@ export class BreadthFirstSearch {
     if (this.#store.queued > 0) this.#save();
     this.isDone = true;
     return null;
+  }
+
+  /** Expands one state a round, always the newest. */
+  async #searchStack(): Promise<Verdict | null> {
+    const [store, stack, { disk }] = [this.#store, this.#stack, this.#settings];
+    this.#steps = -1;
+    stack.push(store.current.take(Infinity, disk), 0);
+    while (!isExitRequested(this.#tools.evaluator)) {
+      const state = stack.pop();
+      if (state === undefined) break;
+      const edges: Edges[] = [];
+      store.trim();
+      store.current.push(state);
+      const findings = await this.#threads.expandRound(state.steps, edges);
+      if (findings.length > 0) return this.#conclude(findings[0]);
+      stack.push(store.next.take(Infinity, disk), state.steps + 1);
+      stack.connect(state, edges[0]);
+    }
+    stack.fill(this.graph);
+    this.isDone = stack.size === 0;
+    return this.isDone ? null : exitVerdict(-1);
   }
 
   /** `edges`: those of each batch of the level before. */
@@ -270,8 +303,9 @@ export class BreadthFirstSearch {
   #tell(done: boolean): void {
     if (!done && !this.#isReportDue()) return;
     const { generated, distinct, expanded } = this.#tools.facts.shared;
+    const steps = this.#settings.depthFirst === true ? this.#diameter - 1 : this.#steps;
     this.#reporter.step({
-      depth: done ? this.#steps - 1 : this.#steps,
+      depth: done ? steps - 1 : steps,
       seconds: this.#tools.facts.duration(),
       terms: 0,
       done,

@@ -18,6 +18,8 @@ export interface ExploreOptions {
   /** Threads that expand states, at least 1. With one, everything that is counted is exact, and so is the order of the
    *  search. */
   readonly workers: number;
+  /** Expand the newest state first. It needs one thread, and is ignored with `depth`, `bound` or `checkpoints`. */
+  readonly depthFirst?: boolean;
   /** Until then the first thread searches alone; absent: 0. */
   readonly secondsAlone?: number;
   /** Share every level, from the first on and in small batches. It is slower, and tests the threads on small models. */

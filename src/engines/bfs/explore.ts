@@ -61,6 +61,11 @@ export async function explore(problem: Problem, wanted: ExploreOptions, reporter
 }
 
 function withSafeWorkers(problem: Problem, options: ExploreOptions): ExploreOptions {
+  if (options.depthFirst === true) {
+    const needsLevels = options.depth !== null || options.bound !== undefined || options.checkpoints !== undefined;
+    if (!needsLevels) return { ...options, workers: 1, detectsSymmetry: undefined };
+    return withSafeWorkers(problem, { ...options, depthFirst: false });
+  }
   return options.workers > 1 && needsOneThread(problem) ? { ...options, workers: 1 } : options;
 }
 
@@ -175,7 +180,7 @@ function finalReport(
   const seen = isClean ? vacuityOf(problem, search.holds(), search.statistics()) : null;
   warnings.push(...(seen?.findings ?? []));
   const within = restrictionsOf(problem, search.isCut);
-  const said = all.map((verdict) => restricted(verdict, within));
+  const said = all.map((verdict) => restricted(search.withoutFalseDepth(verdict), within));
   const result = report(said, warnings, search.statistics(), seen?.untaken);
   return { ...result, details: { ...result.details, isDone } };
 }

@@ -17,7 +17,8 @@ export class Moments {
   /** Returns the statistics after the node was expanded. The queue holds the discovered states that are not expanded
    *  yet. */
   of(node: number): Required<Moment> {
-    const { expanded } = this.#graph;
+    const { expanded, moments } = this.#graph;
+    if (moments !== null) return moments[node];
     return { level: this.#graph.levelOf(node), queue: this.#discoveredAfter(node) - Math.min(node + 1, expanded) };
   }
 

@@ -1,5 +1,6 @@
 // The state graph that the liveness check searches for fair cycles, in compressed sparse row form.
 import type { Value } from "../../core/value/value.ts";
+import type { Moment } from "../../eval/explicit/index.ts";
 import { IntList } from "../../base/int-list.ts";
 import { LimitReached } from "../../runtime/index.ts";
 import { BytePages } from "./byte-pages.ts";
@@ -9,6 +10,9 @@ import type { StateCodec } from "./state-codec.ts";
 /** The successors of a batch within the constraints: for each state, their count and then their state numbers. */
 export type Edges = Int32Array;
 
+/** The edge list of one state that was not expanded, although a later one was. */
+export const unexpanded: Edges = Int32Array.of(-1);
+
 /** The numbers of states and edges are 32-bit integers. */
 export const maxGraphIndex = 2 ** 31 - 1;
 
@@ -16,6 +20,8 @@ export const maxGraphIndex = 2 ** 31 - 1;
  *  node's edges are contiguous. The last edge of every expanded node is its stuttering step; other nodes have no edges.
  *  Cost: 16 bytes a state (20 with several threads) besides its packed values, and 4 bytes an edge. */
 export class StateGraph {
+  /** The moment of each node, if the nodes were not expanded in their order; see `Moments`. */
+  moments: readonly Required<Moment>[] | null = null;
   readonly #codec: StateCodec;
   readonly #variables: number;
   readonly #reader = new BatchReader();
@@ -146,6 +152,7 @@ export class StateGraph {
     for (let at = 0; at < words.length; ) {
       const node = this.#firstEdge.length;
       this.#firstEdge.push(target.length);
+      if (words === unexpanded) return;
       const end = at + 1 + words[at];
       for (at++; at < end; at++) {
         const to = this.#nodeOf(words[at]);

@@ -82,6 +82,7 @@ async function searchWithStorage(
         ...common,
         depth: options.depth ?? null,
         workers: common.profiler === undefined && startHelper !== undefined ? workers : 1,
+        depthFirst: options.depthFirst,
         ...resources,
         budget: run.budget.child({ memoryBytes: bytes(grant === undefined ? 1 : converging) }),
         eagerThreads: options.eagerThreads,

@@ -5,18 +5,11 @@ import { explore } from "../../../src/api/explore.ts";
 import { readTlcArguments } from "../../../src/apps/tlc/arguments.ts";
 import { endingOf } from "../../../src/apps/tlc/ending.ts";
 import { replaceTool } from "../../../src/apps/tlc/other-tools.ts";
-import { runTlc } from "../../../src/apps/tlc/run-tlc.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { module, talus } from "../cli/talus.ts";
-import { enterFolder, type Files, inSession, type Ran, read } from "../in-folder.ts";
-
-/** Runs a command line in this process, and interrupts it when it prints `stopAt`. */
-function tlc(line: string, stopAt?: string): Promise<Ran> {
-  const request = readTlcArguments(line.split(" "), {});
-  if (typeof request === "string") throw new Error(request);
-  return inSession((session) => runTlc(request, session), stopAt);
-}
+import { enterFolder, type Files, read } from "../in-folder.ts";
+import { tlc } from "./run-line.ts";
 
 /** A model in which `x` climbs from 0 to 2 and is reset. `more` adds definitions. Unless `config` has INIT and NEXT, it
  *  is added to `SPECIFICATION Spec`. */
@@ -174,10 +167,18 @@ test("a walk chooses an action first, then one of its successors", async () => {
 test("an interrupted search is unknown, and -recover finishes it", async () => {
   enterFolder(ring("INIT Init NEXT Grow", "Grow == \\E d \\in 0..9 : x' = (10 * x + d) % 100000 /\\ y' = y"));
   const stopped = await tlc("-metadir meta Ring", "Finished computing initial states");
-  expect(stopped).toEqual({ code: 20, output: expect.stringContaining("Error: Unknown: interrupted") });
+  expect(stopped).toEqual({ code: 20, output: expect.stringContaining("\nUnknown: interrupted") });
+  expect(stopped.output).not.toMatch(/^Error:/m);
   const resumed = await tlc(`-recover ${/Checkpointing of run (meta.*)/.exec(stopped.output)?.[1]} Ring`);
   expect(resumed.output).toMatch(/Recovery completed.*1000001 states generated, 100000 distinct/s);
   expect((await tlc("-recover nowhere Ring")).code).not.toBe(0);
+});
+
+test.each(["", "PROPERTY P POSTCONDITION Q", "_PERIODIC Q"])("stopAfter prints no error, with %j", async (config) => {
+  const more = ["Grow == x' = x + 1 /\\ y' = y", "P == <>(x >= 0)", 'Q == TLCGet("distinct") > 0'];
+  enterFolder(ring(`INIT Init NEXT Grow ${config}`, ...more));
+  const { code, output } = await tlc("-Dtlc2.TLC.stopAfter=0 Ring");
+  expect([code, output.match(/^(Error|Unknown: the time limit)/gm)]).toEqual([20, ["Unknown: the time limit"]]);
 });
 
 const appending = '[format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"WRITE", "CREATE", "APPEND">>]';

@@ -1,0 +1,67 @@
+// The system properties of `talus tlc`. The expected exit codes and counts are those of TLC.
+import { expect, test } from "vitest";
+import { readTlcArguments } from "../../../src/apps/tlc/arguments.ts";
+import { module } from "../cli/talus.ts";
+import { enterFolder, type Files } from "../in-folder.ts";
+import { tlc } from "./run-line.ts";
+
+const deque = "-Dtlc2.tool.queue.IStateQueue=StateDeque";
+
+/** A log of `lines` arrivals that does not say who has arrived, among `guests` guests. */
+const arrivals = (guests: number, lines: number, config: string): Files => ({
+  "Door.cfg": `SPECIFICATION ${/Ends|Full/.test(config) ? "Fair" : "Spec"} CHECK_DEADLOCK FALSE ${config}`,
+  "Door.tla": module(
+    "Door",
+    "EXTENDS Naturals, TLC",
+    "VARIABLES inside, line",
+    `Next == line < ${lines} /\\ line' = line + 1 /\\ \\E g \\in (1..${guests}) \\ inside : inside' = inside \\cup {g}`,
+    "Spec == inside = {} /\\ line = 0 /\\ [][Next]_<<inside, line>>",
+    "Fair == Spec /\\ WF_line(Next)",
+    `Stop == line = ${lines} => TLCSet("exit", TRUE)`,
+    `Accepted == TLCGet("stats").diameter > ${lines}`,
+    `Matched == [](line < ${lines} => [](TLCGet("queue") > 0 \\/ line = ${lines}))`,
+    "Few == line < 3",
+    "Ends == <>(line = 3)",
+    "Full == <>(4 \\in inside)",
+    "Count == line",
+  ),
+});
+
+test.each<[guests: number, lines: number, config: string, exitCode: number, output: string | RegExp]>([
+  [30, 30, "CONSTRAINT Stop POSTCONDITION Accepted", 0, "466 states generated, 466 distinct states found, 436 states"],
+  [4, 5, "CONSTRAINT Stop POSTCONDITION Accepted", 10, "33 states generated, 16 distinct states found, 0 states"],
+  [4, 3, "", 0, /No error has been found.\n29 states generated, 15 distinct.*\n.*search is 4/],
+  [4, 3, "VIEW Count", 0, "10 states generated, 4 distinct"],
+  [30, 30, "INVARIANT Few", 12, /inside = \{30\}.*inside = \{29, 30\}.*inside = \{1, 29, 30\}/s],
+  [4, 3, "PROPERTY Ends", 0, "29 states generated, 15 distinct"],
+  [4, 3, "PROPERTY Full", 13, "Temporal properties were violated"],
+  [4, 3, "PROPERTY Matched", 12, "inside = {1}\n"],
+])("StateDeque: %i guests, %i lines, %s", async (guests, lines, config, exitCode, text) => {
+  enterFolder(arrivals(guests, lines, config));
+  const { code, output } = await tlc(`${deque} -workers 2 Door`);
+  expect(output).toMatch(text);
+  expect(code).toBe(exitCode);
+});
+
+test("a depth-first search that is stopped claims no depth, and saves no checkpoint", async () => {
+  enterFolder(arrivals(30, 31, ""));
+  const { code, output } = await tlc(`${deque} -checkpoint 1 Door`, "Finished computing initial states");
+  expect([code, output]).toEqual([20, expect.stringMatching(/is not saved.*\nUnknown: interrupted/s)]);
+  expect(output).not.toMatch(/no error up to|Checkpointing/);
+});
+
+test.each<[options: string, isDepthFirst: boolean, note: string | null]>([
+  [deque, true, null],
+  [`${deque} -Dtlc2.tool.ModelChecker.BAQueue=true`, false, null],
+  [`${deque} -simulate`, false, null],
+  ["-Dtlc2.tool.queue.IStateQueue=MemStateQueue", false, null],
+  ["-Dtlc2.tool.queue.IStateQueue=Stack", false, "Stack is not a known queue"],
+  ["-Dtlc2.tool.fp.FPSet.impl=tlc2.tool.fp.OffHeapDiskFPSet -Dtlc2.tool.impl.Tool.cdot=true", false, null],
+  ["-Djava.io.tmpdir=t -Dtlc2.TLC.progressInterval=5 -Dtlc2.output.MP.warning2error=false", false, null],
+  ["-Dtlc2.output.MP.warning2error=true", false, "is ignored: a warning does not fail the run."],
+  ["-Dtlc2.tool.impl.Tool.probabilistic=true", false, "is ignored: all successors"],
+  ["-Dtlc2.Future.option=1", false, "-Dtlc2.Future.option is ignored."],
+])("%s", (options, isDepthFirst, note) => {
+  const skipped = note === null ? [] : [expect.stringContaining(note)];
+  expect(readTlcArguments([...options.split(" "), "A"], {})).toMatchObject({ isDepthFirst, skipped });
+});
