@@ -4,7 +4,7 @@ import { type Catalogue, diagnosticsOf } from "../core/diagnostic/diagnostic.ts"
 export const suiteCatalogue = {
   E740: {
     text: (p: { paths: readonly string[] }) => `there is no model in ${p.paths.join(", ")}`,
-    hint: "a model is a configuration, X.cfg or X_Small.cfg, beside a module X.tla, or a .qnt file that talus.json or the command names",
+    hint: "a model is a configuration beside a module, or a .qnt file that talus.json or the command names",
   },
   E741: { text: (p: { reason: string }) => `this file is not JSON: ${p.reason}` },
   E742: { text: (p: { field: string; words: string }) => `'${p.field}' must be ${p.words}` },
@@ -41,6 +41,18 @@ export const suiteCatalogue = {
     text: (p: { model: string }) =>
       `the states of ${p.model} were counted twice: its entry is from a release with weaker reductions`,
     hint: "`talus test --update` records the current count",
+  },
+  W745: {
+    severity: "warning",
+    text: (p: { model: string; checks: readonly string[] }) =>
+      `${p.model} stops at its recorded error, and leaves unchecked: ${p.checks.join(", ")}`,
+    hint: "check them in another configuration",
+  },
+  W746: {
+    severity: "warning",
+    text: (p: { model: string; checks: readonly string[] }) =>
+      `${p.model} records only its deadlock, so it passes regardless of: ${p.checks.join(", ")}`,
+    hint: "`talus test --update` records the other results",
   },
 } as const satisfies Catalogue;
 

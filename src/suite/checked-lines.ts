@@ -9,6 +9,8 @@ import type { Model } from "../frontend/model/index.ts";
 import type { Name } from "../frontend/syntax/tree.ts";
 import { printValue, type Value } from "../core/value/index.ts";
 import { legacyHash } from "../core/value/legacy-hash.ts";
+import type { Obligation } from "../eval/verdict/obligation.ts";
+import { deadlockLine } from "./found.ts";
 import { constantTruth } from "./constant-truth.ts";
 
 /** One entry of a model's `checked` list, in configuration syntax, with its location. */
@@ -52,8 +54,24 @@ export function checkedLines({ config, lowered, request }: Model): readonly Chec
     ...required("PROPERTY", config?.properties),
     ...required("POSTCONDITION", config?.postconditions),
     ...required("_POSSIBLE", config?.possible),
-    ...(checksDeadlock ? [{ text: "CHECK_DEADLOCK TRUE", span: null }] : []),
+    ...(checksDeadlock ? [{ text: deadlockLine, span: null }] : []),
   ];
+}
+
+/** Returns the lines whose checks a run has neither refuted nor proved. `property` is the violated one. */
+export function uncheckedLines(
+  lines: readonly CheckedLine[],
+  checks: readonly Obligation[],
+  property: string | null,
+): readonly string[] {
+  const isUnchecked = (line: string): boolean => {
+    const [, name = null] = /^(?:INVARIANT|PROPERTY|POSTCONDITION|_POSSIBLE) (\S+)$/.exec(line) ?? [];
+    if (name === null ? line !== deadlockLine : name === property) return false;
+    const own = checks.filter((check) => (name === null ? check.kind === "deadlock" : check.name === name));
+    const statuses = own.map(({ result }) => result.status);
+    return !statuses.includes("violated") && (own.length === 0 || statuses.some((status) => status !== "proved"));
+  };
+  return lines.map(({ text }) => text).filter(isUnchecked);
 }
 
 /** Returns a function that evaluates a constant definition by name; null if it has parameters or is not constant. */

@@ -4,15 +4,16 @@ import { type FoundVerdict, foundVerdicts } from "./found.ts";
 /** A model's entry in `talus.json`: how to run it, and the expected result. An omitted field is not compared, except
  *  `verdict`, which defaults to "holds". */
 export interface Expectation {
-  /** The root module, relative to `talus.json`. Default: the module that the configuration is named after. */
+  /** The root module, relative to `talus.json`. Default: that of `moduleOf`, else that of `inferModule`. */
   readonly spec?: string;
-  /** For a Quint model: `--main`, `--init`, `--next`, `--inv`, `--temporal`, `--const` and `--check-deadlock`. */
+  /** For a Quint model: `--main`, `--init`, `--next`, `--inv`, `--temporal` and `--const`. */
   readonly main?: string;
   readonly init?: string;
   readonly next?: string;
   readonly invariants?: readonly string[];
   readonly properties?: readonly string[];
   readonly constants?: readonly string[];
+  /** Whether to check for deadlock. Default: as the configuration says; false for a Quint model. */
   readonly deadlock?: boolean;
   /** Default "explore". */
   readonly engine?: EngineName;
@@ -47,6 +48,32 @@ export interface Expectation {
   readonly bounds?: readonly string[];
   /** Accepted reasons for holding vacuously. */
   readonly vacuous?: readonly string[];
+  /** For the verdict "deadlock": the result of a second run without that check. Releases up to 0.4.0 do not record it. */
+  readonly withoutDeadlock?: SecondResult;
+}
+
+/** The fields of `withoutDeadlock`. The second run takes its other settings from the entry. */
+export const secondFields = [
+  "engine",
+  "verdict",
+  "property",
+  "steps",
+  "states",
+  "symmetric",
+  "actions",
+  "reachable",
+  "bounds",
+  "vacuous",
+] as const;
+
+export type SecondResult = Pick<Expectation, (typeof secondFields)[number]>;
+
+/** Returns the fields of an entry that say how to run the model, which `--update` keeps. */
+export function settingsOf(expected: Expectation | null): Expectation {
+  const { spec, main, init, next, invariants, properties, constants, deadlock } = expected ?? {};
+  const { engine, length, walks, timeout, partial, skip, note } = expected ?? {};
+  const model = { spec, main, init, next, invariants, properties, constants, deadlock };
+  return { ...model, engine, length, walks, timeout, partial, skip, note };
 }
 
 /** The type of a field: its description for error messages, and a validator. */
@@ -105,10 +132,12 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   },
   bounds: texts,
   vacuous: texts,
+  withoutDeadlock: { words: "an object", accepts: (v) => v instanceof Object && !Array.isArray(v) },
 };
 
 /** Returns the reason why no run could meet the expectation; null if it is consistent. */
-export function contradictionIn({ verdict = "holds", property, steps, states, actions }: Expectation): string | null {
+export function contradictionIn(expected: Expectation): string | null {
+  const { verdict = "holds", property, steps, states, actions, withoutDeadlock } = expected;
   const holds = verdict === "holds";
   if (holds && property !== undefined)
     return `the verdict is "holds", but the property ${property} is expected to be violated`;
@@ -117,5 +146,8 @@ export function contradictionIn({ verdict = "holds", property, steps, states, ac
   if (!holds && actions !== undefined)
     return `the verdict is "${verdict}", but action coverage is only recorded for passing models`;
   if (!holds && steps === "all") return `the verdict is "${verdict}", but all steps are expected to be error-free`;
-  return null;
+  if (withoutDeadlock === undefined) return null;
+  if (verdict !== "deadlock") return `the verdict is "${verdict}", but 'withoutDeadlock' is only for a deadlock`;
+  if (withoutDeadlock.verdict === "deadlock") return "'withoutDeadlock' expects a deadlock";
+  return contradictionIn(withoutDeadlock);
 }

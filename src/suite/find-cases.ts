@@ -7,6 +7,7 @@ import type { FileHost } from "../frontend/module/loaded.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
 import type { Expectation } from "./expectation.ts";
 import { canonical, contains, filesBelow, folderOf, foldersAround, kindOf } from "./find-files.ts";
+import { type Inferred, inferModule, type Reading } from "./infer-module.ts";
 import { leftOut, leftOutFolders, originalOf } from "./left-out.ts";
 import { expectationFile, type Expectations, readExpectations } from "./read-expectations.ts";
 import { readManifest } from "./read-manifest.ts";
@@ -16,8 +17,12 @@ import { fileOf, quintSpecOf } from "./quint-model.ts";
 export interface Case {
   /** Path of its configuration, or the name of a Quint model. */
   readonly config: string;
-  /** Path of its root module; null if no module fits the name of the configuration. */
+  /** Path of its root module; null if no module fits the configuration. */
   readonly spec: string | null;
+  /** Whether `spec` comes from `inferModule`. */
+  readonly isInferred?: boolean;
+  /** If there is no `spec`: the likeliest module, and why it does not fit. */
+  readonly misfit?: Inferred;
   /** Null if neither `talus.json` nor a manifest has an entry for it. */
   readonly expected: Expectation | null;
   /** The location of its entry in a `talus.json`; null if it has no such entry. */
@@ -39,7 +44,7 @@ export interface FoundCases {
 
 /** Finds the models in the given folders, modules and configurations. In a folder with a manifest, only the listed
  *  configurations are models; elsewhere, all are. Raises E740 to E746. */
-export function findCases(paths: readonly string[], host: FileHost): FoundCases {
+export function findCases(paths: readonly string[], host: FileHost, reading: Reading = {}): FoundCases {
   const given = paths.map((path) => canonical(path.replaceAll("\\", "/"), !paths.every(isAbsolute)));
   const missing = given.filter((path) => kindOf(fileOf(path)) === null);
   const sources = new Map<string, string>();
@@ -59,7 +64,7 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
     return [...new Set([...files, ...above])].filter((path) => posix.basename(path) === name).sort();
   };
   const readings = named(expectationFile).map((path) => readExpectations(path, read(path)));
-  const expectations = readings.map((reading) => reading.expectations);
+  const expectations = readings.map((one) => one.expectations);
   const { cases, diagnostics } = mergeCases(expectations, files, named("manifest.json"), read);
   const isSelected = ({ config, spec }: Pick<Case, "config" | "spec">): boolean =>
     given.some((path) => path === spec || contains(path, config));
@@ -68,10 +73,28 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
     .filter((path) => quintSpecOf(path) === path && !cases.some(({ spec }) => spec === path))
     .map((path): Case => ({ config: path, spec: path, expected: null, span: null, seconds: null }));
   const selected = [...cases, ...unlisted].filter(isSelected).sort((a, b) => (a.config < b.config ? -1 : 1));
-  const found = [...readings.flatMap((reading) => reading.diagnostics), ...diagnostics];
+  const found = [...readings.flatMap((one) => one.diagnostics), ...diagnostics];
   const unknownLabels = given.filter((path) => fileOf(path) !== path && !cases.some(({ config }) => config === path));
   if (unknownLabels.length > 0) found.push(suiteDiagnostic("E740", { paths: unknownLabels }, noSpan));
   if (selected.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
+  const { kept, warnings } = completeCases({ selected, cases, given, files }, host, reading);
+  return { cases: kept, expectations, sources, diagnostics: found, warnings };
+}
+
+/** The models that the command line selects, among all `cases`. */
+interface Selection {
+  readonly selected: readonly Case[];
+  readonly cases: readonly Case[];
+  readonly given: readonly string[];
+  readonly files: ReadonlySet<string>;
+}
+
+/** Infers the missing modules of the selected models, and drops copies. Returns W740 for everything that is left out. */
+function completeCases(
+  { selected, cases, given, files }: Selection,
+  host: FileHost,
+  reading: Reading,
+): { readonly kept: readonly Case[]; readonly warnings: readonly Diagnostic[] } {
   const configs = selected.map(({ config }) => config);
   const copies = new Map(
     selected.flatMap(({ config, expected }) => {
@@ -79,23 +102,47 @@ export function findCases(paths: readonly string[], host: FileHost): FoundCases 
       return original === null ? [] : [[config, leftOut(config, `it is a copy of ${original}`)] as const];
     }),
   );
-  const configsWithoutModel = [...files].filter(
-    (config) => config.endsWith(".cfg") && !configs.includes(config) && isSelected({ config, spec: null }),
-  );
-  const orphans = configsWithoutModel.filter((config) => !hasModules(config, files) && isTlaConfig(config, host));
-  const warnings = [
-    ...given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : [])),
-    ...orphans.map((config) => leftOut(config, 'its folder has no module; name one as "spec" in talus.json')),
-    ...copies.values(),
-  ];
+  const filesIn = (folder: string): readonly string[] => filesBelow(folder, { deep: false });
+  const infer = (config: string, among = filesIn(folderOf(config))): Inferred | null =>
+    kindOf(config) === "file" ? inferModule(config, among, host, reading) : null;
+  const fitting = (inferred: Inferred | null): string | null => (inferred?.reason === null ? inferred.spec : null);
+  // An inferred module starts no run that was skipped without it, so these only get a note.
+  const skipped = cases.flatMap(({ config, spec, expected }) => {
+    const isSkipped = configs.includes(config) ? expected?.skip !== undefined : files.has(config);
+    const module = spec === null && isSkipped ? fitting(infer(config)) : null;
+    if (module === null) return [];
+    if (configs.includes(config)) return [leftOut(config, `its entry has "skip"; it would run with ${module}`)];
+    return given.includes(module)
+      ? [leftOut(config, `it fits ${module}, but is not named after it; ${howToAssign}`)]
+      : [];
+  });
+  const orphans = [...files]
+    .filter((config) => config.endsWith(".cfg") && !configs.includes(config))
+    .filter((config) => given.some((path) => contains(path, config)) && !hasModules(config, files))
+    .filter((config) => isTlaConfig(config, host))
+    .map((config) => {
+      const above = filesIn(canonical(posix.join(folderOf(config), "..")));
+      const module = fitting(infer(config, above)) ?? fitting(infer(config, [...files]));
+      return leftOut(
+        config,
+        `its folder has no module${module === null ? "" : `, but it fits ${module}`}; ${howToAssign}`,
+      );
+    });
+  const withModule = (model: Case): Case => {
+    const inferred = model.spec === null && model.expected?.skip === undefined ? infer(model.config) : null;
+    if (inferred === null) return model;
+    return inferred.reason === null
+      ? { ...model, spec: inferred.spec, isInferred: true }
+      : { ...model, misfit: inferred };
+  };
+  const folders = given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : []));
   return {
-    cases: selected.filter(({ config }) => !copies.has(config)),
-    expectations,
-    sources,
-    diagnostics: found,
-    warnings,
+    kept: selected.filter(({ config }) => !copies.has(config)).map(withModule),
+    warnings: [...folders, ...orphans, ...skipped, ...copies.values()],
   };
 }
+
+const howToAssign = 'name its module as "spec" in talus.json';
 
 /** Returns the modules, configurations and JSON files below the given folders, and next to the given files. */
 function relevantFiles(given: readonly string[]): ReadonlySet<string> {

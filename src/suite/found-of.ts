@@ -5,7 +5,7 @@ import { type Diagnostic, positionOf, renderDiagnostics } from "../core/diagnost
 import { namedActions } from "../eval/problem/named-actions.ts";
 import { boundLines } from "./bound-lines.ts";
 import { valueFlowCatalogue } from "../frontend/value-flow/catalogue.ts";
-import { checkedLines } from "./checked-lines.ts";
+import { checkedLines, uncheckedLines } from "./checked-lines.ts";
 import { countReachable } from "./count-reachable.ts";
 import { type Found, foundVerdicts, type Place, vacuities } from "./found.ts";
 import { quintCatalogue } from "../frontend/quint/catalogue.ts";
@@ -39,6 +39,9 @@ export function foundOf(answer: Checked): Found {
     symmetric: answer.problem?.symmetry != null && !answer.warnings.some(({ code }) => code === "W607"),
     actions: isHolding && takenNames !== undefined ? [...new Set(takenNames)].sort() : null,
     checked: lines.map(({ text }) => text),
+    ...(isHolding || verdictName === "unknown"
+      ? {}
+      : { unchecked: uncheckedLines(lines, answer.obligations ?? [], report.property) }),
     vacuous: vacuitiesIn(answer.warnings),
     impossibleTests: answer.warnings.filter(({ code }) => code in valueFlowCatalogue),
     plusCalWarnings: answer.warnings.filter(({ code }) => plusCalCodes.has(code)),

@@ -17,6 +17,8 @@ export interface Found {
   readonly actions: readonly string[] | null;
   /** The checks of the model, as lines of `checkedLines`. */
   readonly checked: readonly string[];
+  /** After an error: the lines of `checked` whose checks it has kept from finishing. */
+  readonly unchecked?: readonly string[];
   /** Reasons why the model holds vacuously. */
   readonly vacuous?: readonly string[];
   /** Warnings about comparisons that are never true. */
@@ -64,6 +66,9 @@ export const vacuities = {
   W602: "no initial state within the constraints",
   W606: "no fair behaviour",
 } as const;
+
+/** The line of `checked` for the deadlock check. */
+export const deadlockLine = "CHECK_DEADLOCK TRUE";
 
 export const foundVerdicts = [
   "holds",

@@ -2,7 +2,7 @@ import { realpathSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { contains, foldersAround, kindOf } from "./find-files.ts";
 import type { Suite } from "./suite.ts";
-import { countsText, failsRun, resultWords } from "./suite-text.ts";
+import { countsText, failsRun, outcomeWords } from "./suite-text.ts";
 import { escapeGithubCommand, escapeMarkdown } from "../base/escape.ts";
 import { fileOf } from "./quint-model.ts";
 
@@ -37,9 +37,10 @@ function inRepository(file: string, workspace: string): string {
 /** Returns the job summary in Markdown: the counts, and a table of the failed and undecided models. */
 export function markdownSummary({ models }: Suite): string {
   const failing = models.filter(failsRun);
-  const rows = failing.map(({ config, status, found, differences }) => {
+  const rows = failing.map((model) => {
+    const { config, status, differences } = model;
     const why = differences.map(({ message }) => message).join("\n");
-    return `| ${[config, status, resultWords(found), why].map(escapeMarkdown).join(" | ")} |`;
+    return `| ${[config, status, outcomeWords(model), why].map(escapeMarkdown).join(" | ")} |`;
   });
   const table = ["| model | | found | difference |", "|---|---|---|---|", ...rows, ""];
   return ["## TLA+ models", "", countsText(models), "", ...(failing.length === 0 ? [] : table)].join("\n");

@@ -4,8 +4,9 @@
 export { filesBelow, kindOf } from "./find-files.ts";
 export { githubAnnotations, markdownSummary } from "./github.ts";
 export { junitXml } from "./junit-xml.ts";
-export { isRecordable, type RecordedFile, recordedFiles } from "./record.ts";
+export { type RecordedFile, recordedFiles } from "./record.ts";
 export { allWarnings, type Suite, type Tested } from "./suite.ts";
 export { exitCodeOfSuite, suiteJson } from "./suite-json.ts";
 export { suiteText } from "./suite-text.ts";
 export { testModels, type TestOptions } from "./test-models.ts";
+export { afterUpdate } from "./without-deadlock.ts";

@@ -1,5 +1,6 @@
 import { version } from "../report/index.ts";
 import type { Suite, Tested } from "./suite.ts";
+import { failingRun } from "./suite-text.ts";
 import { escapeXml } from "../base/escape.ts";
 import { fileOf } from "./quint-model.ts";
 
@@ -38,7 +39,7 @@ function testCase(model: Tested): string {
   const identity = `classname="${escapeXml(folderName(model))}" name="${escapeXml(name)}" file="${escapeXml(fileOf(config))}"`;
   const head = `    <testcase ${identity} time="${seconds.toFixed(3)}"`;
   const messages = differences.map(({ message }) => message);
-  const body = escapeXml([...messages, found.text].filter((text) => text !== "").join("\n"));
+  const body = escapeXml([...messages, failingRun(model).found.text].filter((text) => text !== "").join("\n"));
   switch (status) {
     case "passed":
       return `${head}/>`;

@@ -3,7 +3,7 @@ import type { ModelRequest } from "../frontend/model/index.ts";
 import type { Expectation } from "./expectation.ts";
 
 /** The fields of an entry that only a Quint model has. */
-export const quintFields = ["main", "init", "next", "invariants", "properties", "constants", "deadlock"] as const;
+export const quintFields = ["main", "init", "next", "invariants", "properties", "constants"] as const;
 
 /** Returns the spec of the model `lease.qnt` or `lease.qnt#label`; null for the name of any other model. */
 export const quintSpecOf = (model: string): string | null => /^(.*\.qnt)(?:#[^/]*)?$/.exec(model)?.[1] ?? null;
@@ -13,7 +13,7 @@ export const fileOf = (model: string): string => quintSpecOf(model) ?? model;
 
 /** Returns the request for a model. */
 export function requestOf(spec: string, config: string, expected: Expectation | null): ModelRequest {
-  if (quintSpecOf(config) === null) return { spec, config };
   const { main, init, next, invariants, properties, constants, deadlock } = expected ?? {};
+  if (quintSpecOf(config) === null) return { spec, config, deadlock };
   return { spec, main, init, next, invariants, properties, constants, deadlock };
 }

@@ -1,9 +1,10 @@
 import { posix } from "node:path";
 import { parse } from "@humanwhocodes/momoa";
+import { ownValue } from "../base/own-value.ts";
 import type { Span } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
-import { contradictionIn, type Expectation, fields } from "./expectation.ts";
+import { contradictionIn, type Expectation, fields, secondFields } from "./expectation.ts";
 import { canonical, folderOf } from "./find-files.ts";
 import { unsupportedFormat } from "../base/stored-formats.ts";
 import { quintFields, quintSpecOf } from "./quint-model.ts";
@@ -72,12 +73,14 @@ function syntaxError(file: string, text: string, original: unknown): Diagnostic 
 
 function validateEntry(name: string, entry: unknown, span: Span): readonly Diagnostic[] {
   if (!isObject(entry)) return [suiteDiagnostic("E742", { field: name, words: "an object" }, span)];
-  const kinds = new Map(Object.entries(fields));
-  const errors = Object.entries(entry).flatMap(([field, value]) => {
-    const kind = kinds.get(field);
-    if (kind === undefined) return [suiteDiagnostic("E743", { field, known: [...kinds.keys()] }, span)];
-    return kind.accepts(value) ? [] : [suiteDiagnostic("E742", { field, words: kind.words }, span)];
-  });
+  const errorsIn = (object: object, known: readonly string[], prefix: string): readonly Diagnostic[] =>
+    Object.entries(object).flatMap(([key, value]) => {
+      const [field, kind] = [prefix + key, ownValue(fields, key)];
+      if (kind === undefined || !known.includes(key)) return [suiteDiagnostic("E743", { field, known }, span)];
+      if (!kind.accepts(value)) return [suiteDiagnostic("E742", { field, words: kind.words }, span)];
+      return key === "withoutDeadlock" ? errorsIn(value, secondFields, `${key}.`) : [];
+    });
+  const errors = errorsIn(entry, Object.keys(fields), "");
   if (errors.length > 0) return errors;
   const reason = misplacedField(name, entry) ?? contradictionIn(entry as Expectation); // validated above
   return reason === null ? errors : [suiteDiagnostic("E744", { reason }, span)];

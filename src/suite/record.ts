@@ -1,12 +1,12 @@
 // `talus test --update`: writes the results of a run into `talus.json`, as the expectations of later runs.
 import { posix } from "node:path";
-import { type Expectation, fields } from "./expectation.ts";
+import { isUndecided } from "./differences.ts";
+import { type Expectation, fields, settingsOf } from "./expectation.ts";
 import { contains, folderOf } from "./find-files.ts";
 import type { Found } from "./found.ts";
 import { expectationFile, isObject } from "./read-expectations.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { formatVersions } from "../base/stored-formats.ts";
-import { quintFields } from "./quint-model.ts";
 
 /** A `talus.json`, updated with the results of a run. */
 export interface RecordedFile {
@@ -16,10 +16,20 @@ export interface RecordedFile {
   readonly changed: readonly string[];
 }
 
-/** Whether `--update` may record this run. Undecided runs and invalid models are not recorded. */
-export function isRecordable({ status, found: { verdict, checked } }: Tested): boolean {
+/** Whether `--update` may record this run. Undecided runs and invalid models are not recorded. Nor is a deadlock
+ *  without the result of its second run, unless the entry already has it so. */
+export function isRecordable(model: Tested): boolean {
+  const { status, found, expected } = model;
+  const { verdict, checked } = found;
   const isRun = status === "passed" || status === "failed";
+  const isAcceptedAlone = expected?.verdict === "deadlock" && expected.withoutDeadlock === undefined;
+  if (model.withoutDeadlock !== undefined && !isSecondRecordable(model) && !isAcceptedAlone) return false;
   return isRun && verdict !== "error" && (verdict !== "unknown" || checked.length > 0);
+}
+
+/** Whether the run without the deadlock check may be recorded. Only the entry's own `partial` accepts a partial one. */
+export function isSecondRecordable({ expected, withoutDeadlock: second }: Tested): boolean {
+  return second !== undefined && isRecordable(second) && !isUndecided({ partial: expected?.partial }, second.found);
 }
 
 /** Returns the `talus.json` files that change when the run's results are recorded. A model goes into the file that
@@ -57,17 +67,29 @@ function recordedFile(path: string, before: string | null, recordable: readonly 
   return { path, text: `${JSON.stringify(updated, null, 2)}\n`, changed };
 }
 
-/** Returns the entry that records this run, with its fields in their canonical order. */
-function recordOf({ spec, span, expected, engine, found }: Tested, path: string): Expectation {
-  const isFromManifest = spec !== null && span === null && expected !== null;
-  const { partial, timeout, skip, note, length, walks } = expected ?? {};
-  const entry: Expectation = {
-    spec: isFromManifest ? posix.relative(folderOf(path), spec) : expected?.spec,
+/** Returns the entry that records this run. */
+function recordOf(model: Tested, path: string): Expectation {
+  const { spec, span, expected, engine, found, isInferred, withoutDeadlock: second } = model;
+  // an inferred module is pinned, since a new file in the folder could change it
+  const needsSpec = spec !== null && (isInferred === true || (span === null && expected !== null));
+  return inOrder({
+    ...settingsOf(expected),
+    ...(needsSpec ? { spec: posix.relative(folderOf(path), spec) } : {}),
     engine: engine === "explore" ? undefined : engine,
-    ...Object.fromEntries(quintFields.map((field) => [field, expected?.[field]])),
-    ...{ length, walks, timeout, partial, skip, note },
     ...expectationOf(found),
-  };
+    withoutDeadlock:
+      second !== undefined && isSecondRecordable(model)
+        ? inOrder({
+            ...expectationOf(second.found),
+            engine: second.engine === engine ? undefined : second.engine,
+            checked: undefined, // the entry has these lines
+          })
+        : undefined,
+  });
+}
+
+/** Returns the fields that have a value, in their canonical order. */
+function inOrder(entry: Expectation): Expectation {
   const order = Object.keys(fields);
   return Object.fromEntries(
     Object.entries(entry)

@@ -3,6 +3,7 @@ import type { Report } from "../report/index.ts";
 import { exitCodeOfErrors } from "../answer/exit-code.ts";
 import { errorReport, reportOf } from "../report/report.ts";
 import { diagnosticToJson } from "../core/diagnostic/index.ts";
+import type { Found } from "./found.ts";
 import { allWarnings, type Suite } from "./suite.ts";
 import { countsText, failsRun } from "./suite-text.ts";
 
@@ -26,18 +27,25 @@ export function suiteJson(suite: Suite): Report {
     verdict: code === 0 ? "accepted" : failureVerdict,
     reason: code === 0 ? null : countsText(models),
     warnings,
-    models: models.map(({ config, spec, status, engine, found, differences, seconds, isKnown }) => ({
+    models: models.map(({ config, spec, status, engine, found, differences, seconds, isKnown, withoutDeadlock }) => ({
       config,
       spec,
       status,
       engine,
-      verdict: found.verdict,
-      property: found.property,
-      steps: found.steps,
-      states: found.states,
+      ...resultJson(found),
+      ...(withoutDeadlock === undefined ? {} : { withoutDeadlock: resultJson(withoutDeadlock.found) }),
       differences,
       seconds: Math.round(seconds * 1000) / 1000,
       known: isKnown,
     })),
   };
+}
+
+function resultJson({
+  verdict,
+  property,
+  steps,
+  states,
+}: Found): Pick<Found, "verdict" | "property" | "steps" | "states"> {
+  return { verdict, property, steps, states };
 }

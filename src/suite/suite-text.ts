@@ -2,6 +2,7 @@ import { plural } from "../base/format-count.ts";
 import { commandLine, type GivenOption, optionsOfRequest } from "../report/index.ts";
 import { type Paint, paintFor } from "../core/diagnostic/index.ts";
 import type { Found } from "./found.ts";
+import { isRecordable } from "./record.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { requestOf } from "./quint-model.ts";
 
@@ -18,10 +19,10 @@ export function suiteText({ models }: Suite, { color, brief }: SuiteTextOptions)
   const width = (textOf: (model: Tested) => string): number =>
     Math.max(0, ...shown.map((model) => textOf(model).length));
   const nameWidth = width(({ config }) => config);
-  const resultWidth = width(({ found }) => resultWords(found));
+  const resultWidth = width(outcomeWords);
   const rows = shown.map((model) => {
-    const { status, config, found } = model;
-    const result = resultWords(found).padEnd(resultWidth);
+    const { status, config } = model;
+    const result = outcomeWords(model).padEnd(resultWidth);
     const row = `${config.padEnd(nameWidth)}  ${result}  ${timeText(model).padStart(7)}`;
     return `${marks(paint)[status](status.padEnd(7))}  ${row}`.trimEnd();
   });
@@ -47,8 +48,14 @@ const marks = (paint: Paint): Readonly<Record<Tested["status"], (text: string) =
   skipped: paint.faint,
 });
 
+/** Summarizes the runs of a model, and names its module if that was inferred. */
+export function outcomeWords({ found, withoutDeadlock, spec, isInferred }: Tested): string {
+  const second = withoutDeadlock === undefined ? "" : `; without that check, ${resultWords(withoutDeadlock.found)}`;
+  return resultWords(found) + second + (isInferred === true ? ` (${spec})` : "");
+}
+
 /** Summarizes a result in a few words. */
-export function resultWords({ verdict, property, steps, states, headline, text }: Found): string {
+function resultWords({ verdict, property, steps, states, headline, text }: Found): string {
   const after = steps === 0 ? "in the initial state" : `after ${steps} ${steps === 1 ? "step" : "steps"}`;
   switch (verdict) {
     case "holds":
@@ -72,25 +79,43 @@ export function resultWords({ verdict, property, steps, states, headline, text }
 
 /** Describes a failure: its differences, the counterexample if the verdict is unexpected, and hints. */
 function detailsOf(model: Tested, paint: Paint): string {
-  const { status, config, differences, found } = model;
+  const { status, config, differences } = model;
+  const { found, expected } = failingRun(model);
   const lines = differences.map(({ message, place }) => {
     const where = place === null ? "" : `${place.file}:${place.line}: `;
     return `  ${paint.note(where)}${message}`;
   });
-  const hasOtherVerdict = found.verdict !== (model.expected?.verdict ?? "holds");
+  const hasOtherVerdict = found.verdict !== (expected?.verdict ?? "holds");
   const text = hasOtherVerdict && found.text !== "" ? [found.text.replace(/^(?=.)/gm, "    ")] : [];
   return [`${marks(paint)[status](status)} ${paint.strong(config)}`, ...lines, ...text, ...hintsFor(model)].join("\n");
 }
 
+/** Returns the run that explains a failure: the one without the deadlock check if its recorded result has changed. */
+export function failingRun(model: Tested): Tested {
+  const { expected, withoutDeadlock: second } = model;
+  return expected?.withoutDeadlock !== undefined && second !== undefined && failsRun(second) ? second : model;
+}
+
+/** Says how to switch off the check after an unexpected deadlock. Many specs are meant to stop. */
+function deadlockHint({ config, expected, found }: Tested): readonly string[] {
+  if (found.verdict !== "deadlock" || expected?.verdict === "deadlock") return [];
+  const repair =
+    expected?.deadlock === true
+      ? 'set "deadlock": false in talus.json'
+      : `add CHECK_DEADLOCK FALSE to ${config}, or "deadlock": false to its entry in talus.json`;
+  return [`  If the spec may stop, as with TLC's -deadlock: ${repair}`];
+}
+
 /** Suggests commands to reproduce a failure, and to accept the new result. */
-function hintsFor({ config, spec, engine, expected, found, status }: Tested): readonly string[] {
+function hintsFor(model: Tested): readonly string[] {
+  const { config, spec, engine, expected } = failingRun(model);
   if (spec === null) return [];
   const length: readonly GivenOption[] =
     expected?.length === undefined || engine === "explore" ? [] : [["length", String(expected.length)]];
   const { main, deadlock, ...request } = requestOf(spec, config, expected);
   const options: readonly GivenOption[] = [
     ...(main === undefined ? [] : [["main", main] as const]),
-    ...optionsOfRequest(request),
+    ...optionsOfRequest({ ...request, deadlock }),
     ...(deadlock === true ? [["check-deadlock", null] as const] : []),
     ...length,
   ];
@@ -103,8 +128,9 @@ function hintsFor({ config, spec, engine, expected, found, status }: Tested): re
     proof: commandLine("prove", [spec], options),
   }[engine];
   return [
+    ...deadlockHint(model),
     `  To run it alone: ${rerun}`,
-    ...(status === "failed" && found.verdict !== "error"
+    ...(model.status === "failed" && isRecordable(model)
       ? [`  To accept this result: ${commandLine("test", [config], [["update", null]])}`]
       : []),
   ];

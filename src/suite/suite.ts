@@ -20,6 +20,8 @@ export interface Tested extends Case {
   readonly seconds: number;
   /** Whether the result comes from the cache. */
   readonly isKnown: boolean;
+  /** After a deadlock: the second run, without that check. It counts for `status` if the entry records its result. */
+  readonly withoutDeadlock?: Tested;
 }
 
 /** The answer of `testModels`. */

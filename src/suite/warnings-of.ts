@@ -3,13 +3,13 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
 import { newlyVacuous, statesWithin } from "./differences.ts";
 import type { Case } from "./find-cases.ts";
-import type { Found } from "./found.ts";
+import { deadlockLine, type Found } from "./found.ts";
 import { expectationOf } from "./record.ts";
 import { recordedCount, recountOf } from "./recorded-count.ts";
 
 /** Returns the warnings about a model that has passed `talus test`: it is vacuous (W741), its entry in `talus.json`
- *  lacks its size (W742), a part of that entry could not be compared (W743), or it needed a recount (W744). The
- *  warnings about comparisons in the spec that are never true come first. */
+ *  lacks its size (W742), a part of that entry could not be compared (W743), it needed a recount (W744), or its
+ *  error ends other checks (W745). The warnings about comparisons in the spec that are never true come first. */
 export function warningsOf({ config: model, expected, span }: Case, found: Found): readonly Diagnostic[] {
   const { checked, states, reachable, bounds, actions } = expected ?? {};
   const at = span ?? noSpan;
@@ -37,5 +37,19 @@ export function warningsOf({ config: model, expected, span }: Case, found: Found
     ...Object.entries(uncompared).flatMap(([field, isMissing]) =>
       isMissing ? [suiteDiagnostic("W743", { model, field }, at)] : [],
     ),
+    ...uncheckedWarnings({ config: model, span }, found),
   ];
+}
+
+/** Returns W745 if an expected error other than a deadlock keeps checks from finishing. A model that exists to show the
+ *  violation of its only property gets none for the deadlock check, which is merely the default. */
+export function uncheckedWarnings(
+  { config: model, span }: Pick<Case, "config" | "span">,
+  found: Found,
+): readonly Diagnostic[] {
+  const { verdict, property, unchecked: checks = [] } = found;
+  const isNotable = (line: string): boolean => line !== deadlockLine || verdict !== "violated" || property === null;
+  return verdict !== "deadlock" && checks.some(isNotable)
+    ? [suiteDiagnostic("W745", { model, checks }, span ?? noSpan)]
+    : [];
 }

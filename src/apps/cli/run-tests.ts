@@ -3,10 +3,10 @@ import { basename, dirname } from "node:path";
 import { type Diagnostic, hasErrors, renderDiagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { exitCodes } from "../../answer/index.ts";
 import {
+  afterUpdate,
   allWarnings,
   exitCodeOfSuite,
   githubAnnotations,
-  isRecordable,
   junitXml,
   markdownSummary,
   recordedFiles,
@@ -110,11 +110,8 @@ function record(suite: Suite): {
   const lines = files.map(
     ({ path, changed }) => `Updated ${path}: ${changed.length} ${changed.length === 1 ? "model" : "models"}\n`,
   );
-  const models = suite.models.map((model) =>
-    isRecordable(model) ? { ...model, status: "passed" as const, differences: [], warnings: [] } : model,
-  );
   return {
-    suite: { ...suite, models },
+    suite: { ...suite, models: suite.models.map(afterUpdate) },
     text: lines.length === 0 ? "Nothing to update: all results are as expected.\n" : lines.join(""),
     errors: files.flatMap(
       ({ path, text }) => writeInto(dirname(path), [{ name: basename(path), text, isUserFile: true }]) ?? [],
