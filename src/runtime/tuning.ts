@@ -1,4 +1,4 @@
-// All tuning constants, grouped by the code that reads them, each with the reason for its value. To find that code,
+// The overridable tuning constants, grouped by the code that reads them, each with its reason. To find that code,
 // search for `tuning.GROUP`; docs/internals describes the algorithms.
 //
 // Effort is counted, not timed (`work.ts`). A tick is the unit of counted work, and a work second is 40 million ticks.
