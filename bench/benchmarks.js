@@ -4,7 +4,6 @@
 export const benchmarks = {
   targets: { about: "time and memory on the bundled specs (the default)", files: ["main.ts"] },
   manual: { about: "the figures of docs/benchmarks.md that fit into an hour, or into --minutes" },
-  industry: { about: "depth of the bounded search on industrial models" },
   speed: { about: "time beside an earlier release, Apalache and TLC" },
   large: { about: "plain check on large finite models, with decision diagrams and detected symmetry" },
   deep: { about: "guided search and chained layers for deep bugs" },
@@ -14,12 +13,9 @@ export const benchmarks = {
   prove: { about: "proofs of the TLA+ Examples" },
   protocols: { about: "proofs of the protocols of Endive or Recomp-Verify" },
   "integer-proofs": { about: "proofs over unbounded integers" },
-  provers: { about: "the work of plain prove beside that of its best strategy" },
   invariants: { about: "induct on published inductive invariants, and on mutants" },
-  "lemma-cache": { about: "induct after one more lemma, with and without its cache" },
   witness: { about: "cvc5 on Z3's unsat answers, and TLC on certificates" },
   load: { about: "the portfolio's answers and times, idle and under load" },
-  engines: { about: "plain check beside the best of its engines" },
   workers: { about: "speed-up from threads" },
   jobs: { about: "queue overhead and worker utilization" },
   explore: {

@@ -1,6 +1,6 @@
 import { basename, dirname, join } from "node:path";
 import type { Run } from "../case.ts";
-import { heldOut, type IndustryModel, messages, models } from "../industry/models.ts";
+import { heldOut, type IndustryModel, messages, models } from "./industry-models.ts";
 import { apalacheLines } from "./apalache-lines.ts";
 import { apalacheBenchmarks, exampleModels, symmetricModels } from "./models.ts";
 
