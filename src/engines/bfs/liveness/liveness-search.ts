@@ -17,7 +17,7 @@ import { type Acceptance, FairComponents } from "./fair-components.ts";
 import { findLasso, type NodeLasso } from "./find-lasso.ts";
 import { atomsOf, type Formula } from "../../../eval/temporal/formula.ts";
 import { buildProduct, initialNodes, plainProduct, type Product } from "./product.ts";
-import { Tableau } from "./tableau.ts";
+import { Tableau } from "../../../eval/temporal/tableau.ts";
 import { NotCheckable } from "../../../eval/temporal/quantifier-scopes.ts";
 import { Translator } from "../../../eval/temporal/translate.ts";
 import { AtomFails, Valuation } from "./valuation.ts";

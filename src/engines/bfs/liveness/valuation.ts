@@ -5,7 +5,7 @@ import { printValue } from "../../../core/value/print.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { atomsOf, type Formula } from "../../../eval/temporal/formula.ts";
 import type { StateGraph } from "../state-graph.ts";
-import { holds, type Truth } from "./tableau.ts";
+import { holds, type Truth } from "../../../eval/temporal/tableau.ts";
 import type { Atom } from "../../../eval/temporal/translate.ts";
 
 /** Thrown where an atom has no value: where it was looked at. */

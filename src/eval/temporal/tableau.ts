@@ -1,6 +1,6 @@
-import { spend, ticks } from "../../../runtime/index.ts";
-import { InternalError } from "../../../base/invariant.ts";
-import { atomsOf, type Formula, subformulasOf } from "../../../eval/temporal/formula.ts";
+import { spend, ticks } from "../../runtime/index.ts";
+import { InternalError } from "../../base/invariant.ts";
+import { atomsOf, type Formula, subformulasOf } from "./formula.ts";
 
 /** Whether an atom is true at the place in question. */
 export type Truth = (atom: number) => boolean;
