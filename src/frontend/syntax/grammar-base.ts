@@ -7,6 +7,7 @@ import {
 } from "chevrotain";
 import type { Span } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
+import { lazyLookahead } from "./lazy-lookahead.ts";
 import { canonicalOperator } from "./operators.ts";
 import { ProofLevels } from "./proof-levels.ts";
 import { grammarTokens } from "./tokens.ts";
@@ -43,6 +44,7 @@ export abstract class GrammarBase extends EmbeddedActionsParser {
   constructor(validate: boolean) {
     super([...grammarTokens], {
       maxLookahead: 1,
+      lookaheadStrategy: lazyLookahead(),
       skipValidations: !validate,
       recoveryEnabled: false,
       errorMessageProvider,
