@@ -1,55 +1,25 @@
-// Bundles the command and its worker threads with esbuild: one file to load keeps `talus --version` fast.
+// Bundles the command, the library and their worker threads with esbuild.
 // `node build.js` puts them into dist/, in one step, so that a `talus` that starts meanwhile finds either all old or all new files;
 // with `--types` it writes the declarations into types/, too. `npm ci` runs that as `preprepare`: npm warns of a `prepare`
 // where the package is installed.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { licenseComment, licensesOf } from "./licenses.js";
 
 const root = fileURLToPath(new URL(".", import.meta.url));
 const z3 = "node_modules/z3-solver/build";
-const definesRequire =
-  "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);";
+
+/** These start faster from a file of their own than from the common bundle. */
+const smallWorkers = /\/(?:watchdog|z3|sat-helper)-worker\.ts$/;
 
 /** Writes main.js, index.js (the library), browser.js, a file for each worker thread, and what they share into `outdir`,
- *  which has to be somewhere in the project. The code has no layout, so that it loads faster, but keeps all names, which
- *  bug reports and profiles show. */
+ *  which has to be somewhere in the project. */
 export async function bundle(outdir) {
-  const watchdog = "src/runtime/watchdog-worker.ts";
-  const workers = readdirSync(`${root}src`, { recursive: true })
-    .map((path) => `src/${String(path).replaceAll("\\", "/")}`)
-    .filter((path) => path.endsWith("-worker.ts") && path !== watchdog);
-  const forNode = {
-    absWorkingDir: root,
-    entryNames: "[name]",
-    outdir,
-    bundle: true,
-    format: "esm",
-    platform: "node",
-    target: "node20",
-    sourcemap: true,
-    minifyWhitespace: true,
-    minifySyntax: true,
-    logLevel: "warning",
-  };
-  // Every check waits for the watchdog to start its worker, so the watchdog shares no chunks.
-  await build({ ...forNode, entryPoints: [watchdog] });
-  const { metafile } = await build({
-    ...forNode,
-    entryPoints: ["src/apps/cli/main.ts", "src/index.ts", ...workers],
-    splitting: true,
-    metafile: true,
-    define: { TALUS_BUILD: JSON.stringify(buildId()) },
-    external: ["z3-solver", "@modelcontextprotocol/server", "bullmq", "ioredis"],
-    loader: { ".tla": "text" },
-    plugins: [withoutYargsShim],
-    banner: { js: definesRequire },
-  });
-  for (const file of Object.keys(metafile.outputs)) if (file.endsWith(".js")) dropIdleImports(resolve(root, file));
+  const nodeInputs = await bundleForNode(resolve(root, outdir));
   const engine = await build({
     absWorkingDir: root,
     entryPoints: { browser: "src/apps/web/engine.ts" },
@@ -73,22 +43,81 @@ export async function bundle(outdir) {
     code.replace(/^(?=\/\/# sourceMappingURL=)/m, () => licenseComment(engineInputs)),
   );
   const pageInputs = await writeTracePage(resolve(root, outdir), engineInputs);
-  writeFileSync(
-    resolve(root, outdir, "licenses.txt"),
-    licensesOf([...Object.keys(metafile.inputs), ...pageInputs, z3]),
-  );
+  writeFileSync(resolve(root, outdir, "licenses.txt"), licensesOf([...nodeInputs, ...pageInputs, z3]));
 }
 
-/** esbuild imports every reachable chunk into each entry, and resolving thousands of imports slows the start. No module is
- *  imported for its side effects (`sideEffects` in package.json). Only the file with esbuild's `__require` needs the
- *  banner. Blanks keep the source map valid. */
-function dropIdleImports(file) {
-  const whole = readFileSync(file, "utf8");
-  const text = /\btypeof require\b/.test(whole) ? whole : whole.replace(definesRequire, "");
-  writeFileSync(
-    file,
-    text.replace(/import ?"\.\/chunk-\w+\.js";/g, (statement) => " ".repeat(statement.length)),
-  );
+/** The code has little layout, so that it loads faster, but keeps all names, which bug reports and profiles show. */
+const forNode = {
+  absWorkingDir: root,
+  bundle: true,
+  format: "cjs",
+  platform: "node",
+  target: "node20",
+  minifyWhitespace: true,
+  minifySyntax: true,
+  lineLimit: 5000,
+  metafile: true,
+  external: ["z3-solver", "@modelcontextprotocol/server", "bullmq", "ioredis"],
+  loader: { ".tla": "text" },
+  logLevel: "warning",
+};
+
+/** Writes talus.bundle, its loader (`src/runtime/load-entry.node.ts`) and the entries. Returns the inputs. */
+async function bundleForNode(outdir) {
+  const workers = readdirSync(`${root}src`, { recursive: true })
+    .map((path) => `./src/${String(path).replaceAll("\\", "/")}`)
+    .filter((path) => path.endsWith("-worker.ts") && !path.endsWith("/web-worker.ts"));
+  const largeWorkers = workers.filter((path) => !smallWorkers.test(path));
+  const modules = ["./src/apps/cli/main.ts", "./src/index.ts"];
+  const nameOf = (path) => basename(path, ".ts");
+  const entries = [...modules, ...largeWorkers].map((path) => `"${nameOf(path)}": () => require("${path}")`);
+  const define = { "import.meta.url": "TALUS_URL", TALUS_BUILD: JSON.stringify(buildId()) };
+  const common = await build({
+    ...forNode,
+    stdin: { contents: `module.exports = { ${entries} };`, resolveDir: root },
+    write: false,
+    define,
+    // a script from a code cache has no `import()`
+    supported: { "dynamic-import": false },
+    plugins: [withoutYargsShim],
+    banner: { js: '(function (require, TALUS_URL, TALUS_SAVE_CODE) { "use strict"; const module = {};' },
+    footer: { js: "return module.exports; })" },
+  });
+  const [{ contents }] = common.outputFiles;
+  const hash = createHash("sha256").update(contents).digest("hex").slice(0, 16);
+  const small = await build({
+    ...forNode,
+    entryPoints: [
+      ...workers.filter((path) => smallWorkers.test(path)).map((path) => ({ in: path, out: nameOf(path) })),
+      { in: "src/runtime/load-entry.node.ts", out: "load-entry" },
+    ],
+    outdir,
+    outExtension: { ".js": ".cjs" },
+    define: { ...define, TALUS_BUNDLE_HASH: JSON.stringify(hash) },
+    banner: { js: '"use strict"; const TALUS_URL = require("node:url").pathToFileURL(__filename).href;' },
+  });
+  writeFileSync(join(outdir, "talus.bundle"), contents);
+  for (const name of largeWorkers.map(nameOf))
+    writeFileSync(join(outdir, `${name}.cjs`), `require("./load-entry.cjs").loadEntry("${name}");\n`);
+  const loader = 'import { createRequire } from "node:module";';
+  for (const path of modules) {
+    const exports = `createRequire(import.meta.url)("./load-entry.cjs").loadEntry("${nameOf(path)}")`;
+    const names = (await exportsOf(path)).join(", ");
+    writeFileSync(join(outdir, `${nameOf(path)}.js`), `${loader}\nexport const { ${names} } = ${exports};\n`);
+  }
+  return [common, small].flatMap(({ metafile }) => Object.keys(metafile.inputs));
+}
+
+/** Returns the names of the values that a module exports. It must not use `export *`. */
+async function exportsOf(path) {
+  const { metafile } = await build({
+    absWorkingDir: root,
+    entryPoints: [path],
+    format: "esm",
+    write: false,
+    metafile: true,
+  });
+  return Object.values(metafile.outputs)[0].exports;
 }
 
 /** Returns the version with a hash of the sources and the pinned dependencies, whatever the checkout's line ends. */

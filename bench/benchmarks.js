@@ -20,7 +20,8 @@ export const benchmarks = {
   jobs: { about: "queue overhead and worker utilization" },
   explore: {
     about: "throughput and memory of one explicit search",
-    files: ["explore/measure.ts", "../src/engines/bfs/explore-worker.ts"],
+    files: ["explore/measure.ts"],
+    library: true,
   },
   "explore-tlc": { about: "explicit search against TLC", files: ["explore/against-tlc.js"] },
   disk: { about: "spilling to disk, and resuming after SIGKILL" },

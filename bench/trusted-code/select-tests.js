@@ -1,6 +1,7 @@
 // A setup file: skips the tests that plan.json does not list, and logs the others.
 import { appendFileSync, readFileSync } from "node:fs";
 import { beforeEach, expect } from "vitest";
+import { keepNoWorkers } from "../../src/runtime/worker-pool.node.ts";
 import { state } from "./switch.js";
 
 const { file, ids } = JSON.parse(readFileSync("plan.json", "utf8")).find(({ file }) =>
@@ -13,6 +14,7 @@ function log(event) {
   state.hits.clear();
 }
 
+keepNoWorkers(); // a thread logs each site only once
 state.isBuffered = true;
 log({ kind: "file" });
 

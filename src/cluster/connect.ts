@@ -34,7 +34,7 @@ async function packages() {
     const [bullmq, { Redis }] = await Promise.all([import("bullmq"), import("ioredis")]);
     return { ...bullmq, Redis };
   } catch (error) {
-    if (!(error instanceof Error && "code" in error && error.code === "ERR_MODULE_NOT_FOUND")) throw error;
+    if (!(error instanceof Error && "code" in error && /MODULE_NOT_FOUND$/.test(String(error.code)))) throw error;
     throw new NoQueue(
       "the packages bullmq and ioredis are not installed (npm install bullmq ioredis; add -g for a global Talus)",
     );

@@ -44,5 +44,5 @@ export function serveTask<Data, Event>(body: WorkerBody<Data, Event>): void {
       (emit) => body(data, emit),
       (message) => self.postMessage(message),
       () => {}, // never waits
-    );
+    ).then(() => self.postMessage({ kind: "ended" }));
 }

@@ -1,11 +1,13 @@
-import { setFlagsFromString } from "node:v8";
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import { InternalError, invariant } from "../base/invariant.ts";
 import { watchLeftovers } from "../base/leftover.ts";
 import { writeFrame } from "./frames.node.ts";
 import { isOutOfMemory } from "./is-out-of-memory.ts";
+import { saveCode } from "./save-code.ts";
 import type { ChildMessage, Crash, Ending, LeftoverMessage, WorkerOrder, WorkerStart } from "./supervised-messages.ts";
 import { dedicateThread } from "./trial.ts";
+import { Account, switchTo } from "./work.ts";
+import { keepNoWorkers } from "./worker-pool.node.ts";
 
 /** The connection from supervised work to the parent process that called `supervise`. */
 export interface Supervisor<Event> {
@@ -23,10 +25,10 @@ export function serveSupervisor<Request, Event, Result>(
 ): void {
   const port = parentPort;
   invariant(port !== null, "supervised work runs in a worker");
-  const { request, pipe }: WorkerStart<Request> = workerData;
+  const { request, pipe, isWarm }: WorkerStart<Request> = workerData;
   const send = (message: ChildMessage<Event, Result>): void => writeFrame(pipe, message);
   dedicateThread();
-  delayOptimization();
+  if (!isWarm) keepNoWorkers();
   let interruption = new AbortController();
   // a message is either the next request or an interruption
   port.on("message", (order: WorkerOrder<Request>) =>
@@ -43,8 +45,12 @@ export function serveSupervisor<Request, Event, Result>(
   });
   const serve = (next: Request): void => {
     interruption = new AbortController();
+    switchTo(new Account(null));
     work(next, { emit: (event) => send({ kind: "event", event }), signal: interruption.signal, poll })
-      .then((result) => send({ kind: "done", result, residentMegabytes: residentMegabytes() }))
+      .then((result) => {
+        saveCode(); // the parent kills this process as soon as it has the result
+        send({ kind: "done", result, residentMegabytes: residentMegabytes() });
+      })
       .catch((error: unknown) => send(endingOf(error instanceof Error ? error : new Error(String(error)))));
   };
   serve(request);
@@ -57,16 +63,6 @@ function residentMegabytes(): number {
   } catch {
     return Infinity;
   }
-}
-
-/**
- * Makes V8 optimize later. Most runs last a second or two, and V8 would spend a third of that optimizing code that is
- * hardly used, including Z3's. Changing a flag invalidates Node's built-in code cache, so this runs after the worker
- * has booted. Versions after Node 20 have different budgets.
- */
-function delayOptimization(): void {
-  if (process.versions.node.startsWith("20."))
-    setFlagsFromString("--interrupt-budget=500000 --wasm-tiering-budget=50000000");
 }
 
 /** Classifies an exception: running out of memory or stack is a limit, and anything else is a crash. */

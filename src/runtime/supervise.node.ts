@@ -13,7 +13,7 @@ import { Leftovers } from "./leftovers.node.ts";
 import { defaultMegabytes } from "./memory.node.ts";
 import type { ChildMessage, Crash, CutReason, Ending, ParentMessage } from "./supervised-messages.ts";
 import { tuning } from "./tuning.ts";
-import type { Child, WarmChild } from "./warm-child.node.ts";
+import { type Child, WarmChild } from "./warm-child.node.ts";
 import { workerFile } from "./worker-file.ts";
 
 /** The limits of supervised work, and the receiver of its events. */
@@ -44,9 +44,9 @@ export async function supervise<Event, Result>(
   options: Supervision<Event>,
 ): Promise<Ending<Result>> {
   if (options.soon.aborted) return { kind: "cut", reason: "interrupted" };
-  const { warm, megabytes: given, timeoutSeconds, soon } = options;
+  const { warm = sharedChildren, megabytes: given, timeoutSeconds, soon } = options;
   const megabytes = given ?? defaultMegabytes();
-  const key = `${name} ${megabytes}`;
+  const key = JSON.stringify([name, megabytes, process.env]);
   const idle = warm?.take(key);
   const { child, pipe } = idle ?? (await takeChild());
   const leftovers = new Leftovers();
@@ -79,8 +79,9 @@ export async function supervise<Event, Result>(
     errors = `${errors}${chunk}`.slice(-maxErrorCharacters);
   });
   const extraCertificates = process.env.NODE_EXTRA_CA_CERTS;
-  const start = { kind: "start", name, extraCertificates, megabytes, data: { request, pipe } } as const;
-  send(child, idle == null ? start : { kind: "again", request });
+  const data = { request, pipe, isWarm: warm !== undefined };
+  if (idle == null) send(child, { kind: "start", name, extraCertificates, megabytes, data });
+  else send(child, { kind: "again", request, directory: process.cwd() });
   const release = enforceLimits(child, options, (reason) => receive({ kind: "cut", reason }));
   await new Promise((resolve) => ended.signal.addEventListener("abort", resolve));
   release();
@@ -100,12 +101,21 @@ const maxErrorCharacters = 100_000;
 /** The file descriptor of standard error. */
 const stderr = 2;
 
+/** The default of `Supervision.warm`. */
+let sharedChildren: WarmChild | undefined;
+
+/** Lets all later runs reuse up to `count` idle children. For a process that runs many command lines. */
+export function reuseChildren(count: number): void {
+  sharedChildren = new WarmChild(count);
+}
+
 /** The child that `prestartChild` has started. */
 let spare: Promise<Child | null> | null = null;
 
 /** Starts the child of the next `supervise` now, so that it boots while this process loads its own code. The work
  *  must not use TLS: the child skips any extra CA certificates, which take Node longer to load than all the rest. */
 export function prestartChild(): void {
+  if (sharedChildren !== undefined) return;
   // after a failure `supervise` tries again, and reports the cause
   spare = startChild({ NODE_EXTRA_CA_CERTS: undefined }).catch(() => null);
 }

@@ -36,6 +36,8 @@ export interface WorkerStart<Request> {
   readonly request: Request;
   /** The file descriptor of the pipe for its messages. */
   readonly pipe: number;
+  /** Whether further requests may follow. */
+  readonly isWarm: boolean;
 }
 
 /** From the parent process to the watchdog. */
@@ -53,4 +55,4 @@ export type ParentMessage =
 
 /** From the parent process to the running worker; "again" only after it has sent a result. */
 export type WorkerOrder<Request> =
-  { readonly kind: "interrupt" } | { readonly kind: "again"; readonly request: Request };
+  { readonly kind: "interrupt" } | { readonly kind: "again"; readonly request: Request; readonly directory: string };

@@ -1,6 +1,9 @@
 /** Indices into the shared memory: the current number of granted threads, and its maximum so far. */
 const word = { now: 0, max: 1 } as const;
 
+/** The grant of a cancelled task, which lets all its threads run to their end. */
+const cancelled = 2 ** 30;
+
 /** The threads that a scheduler lets one task use. All threads of the task can read it. It changes with the load, so it
  *  may decide the speed of the task, but never its counted work. */
 export class ThreadGrant {
@@ -14,6 +17,16 @@ export class ThreadGrant {
   set(threads: number): void {
     if (threads > this.most) Atomics.store(this.memory, word.max, threads);
     if (Atomics.exchange(this.memory, word.now, threads) < threads) Atomics.notify(this.memory, word.now);
+  }
+
+  /** Asks the task to end. */
+  cancel(): void {
+    Atomics.store(this.memory, word.now, cancelled);
+    Atomics.notify(this.memory, word.now);
+  }
+
+  get isCancelled(): boolean {
+    return Atomics.load(this.memory, word.now) === cancelled;
   }
 
   /** The largest grant so far, which is the number of threads that are worth starting. */
@@ -36,7 +49,7 @@ let grantOfWorker: ThreadGrant | undefined;
 /** Returns the grant of the task that this worker runs; undefined in any other thread. */
 export const threadGrant = (): ThreadGrant | undefined => grantOfWorker;
 
-/** Sets the grant that `threadGrant` returns. A task's worker calls it when it starts. */
+/** Sets the grant that `threadGrant` returns. A worker calls it at the start of each task. */
 export function adoptGrant(grant: ThreadGrant): void {
   grantOfWorker = grant;
 }

@@ -143,6 +143,17 @@ export const tuning = {
     warm: { megabytes: 800, idleSeconds: 900 },
   },
 
+  /** Idle worker threads, in a program that runs several checks. */
+  pool: {
+    /** Each holds about 30 MB. */
+    workers: 16,
+    idleSeconds: 10,
+    /** The wait for a cancelled task to end: less than the start of a new worker. */
+    graceSeconds: 0.1,
+    /** A worker is kept only after a task of at most this work. After a longer one, a new start hardly matters. */
+    maxWorkSeconds: 2,
+  },
+
   /** The cross-check, which tests symbolic formulas against the explicit evaluator on sampled states. */
   crossCheck: {
     /** States in all walks together: about as costly as compiling a small spec. */

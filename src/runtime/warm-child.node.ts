@@ -1,5 +1,6 @@
 import type { ChildProcess } from "node:child_process";
 import { Socket } from "node:net";
+import { IdlePool } from "./idle-pool.ts";
 import { tuning } from "./tuning.ts";
 
 /** A supervised process. */
@@ -9,37 +10,32 @@ export interface Child {
   readonly pipe: number;
 }
 
-/** Holds one idle child of `supervise` for the next run, which then finds its code loaded and optimized. The child
- *  does not keep this process alive, and is killed after `tuning.supervisor.warm.idleSeconds`. */
+/** Holds idle children of `supervise` for the next run, which then finds its code loaded and optimized. They do not
+ *  keep this process alive, and are killed after `tuning.supervisor.warm.idleSeconds`. */
 export class WarmChild {
-  #idle: { readonly child: Child; readonly key: string; readonly timer: NodeJS.Timeout } | null = null;
+  readonly #pool: IdlePool<Child>;
 
-  /** Replaces the idle child. `key` stands for the settings with which it was started. */
+  constructor(capacity = 1) {
+    this.#pool = new IdlePool(capacity, tuning.supervisor.warm.idleSeconds, ({ child }) => child.kill("SIGKILL"));
+  }
+
+  /** Adds an idle child. `key` stands for the settings with which it was started. */
   keep(child: Child, key: string): void {
-    this.end();
-    const timer = setTimeout(() => this.end(), tuning.supervisor.warm.idleSeconds * 1000).unref();
     for (const handle of handlesOf(child)) handle.unref();
-    this.#idle = { child, key, timer };
+    this.#pool.keep(child, key);
   }
 
-  /** Hands over the idle child if it is alive and has this key. Otherwise kills it and returns null. */
+  /** Hands over an idle child that is alive and has this key, or returns null. */
   take(key: string): Child | null {
-    const idle = this.#idle;
-    if (idle?.key !== key || !idle.child.child.connected) {
-      this.end();
-      return null;
-    }
-    this.#idle = null;
-    clearTimeout(idle.timer);
-    for (const handle of handlesOf(idle.child)) handle.ref();
-    return idle.child;
+    const idle = this.#pool.take(key);
+    if (idle === undefined || !idle.child.connected) return null;
+    for (const handle of handlesOf(idle)) handle.ref();
+    return idle;
   }
 
-  /** Kills the idle child. */
+  /** Kills the idle children. */
   end(): void {
-    clearTimeout(this.#idle?.timer);
-    this.#idle?.child.child.kill("SIGKILL");
-    this.#idle = null;
+    this.#pool.clear();
   }
 }
 

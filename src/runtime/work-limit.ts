@@ -11,7 +11,8 @@ interface WorkLimit {
   readonly lift: () => void;
 }
 
-function abandon(): never {
+/** Abandons the running computation. */
+export function abandon(): never {
   throw new OutOfWork();
 }
 

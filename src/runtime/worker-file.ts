@@ -4,6 +4,6 @@ import { pathToFileURL } from "node:url";
  *  `test/build-talus.ts` puts it. */
 export function workerFile(name: string): URL {
   return import.meta.url.endsWith(".ts")
-    ? pathToFileURL(`${process.env.TALUS_WORKERS_FOLDER}/${name}.js`)
-    : new URL(`./${name}.js`, import.meta.url);
+    ? pathToFileURL(`${process.env.TALUS_WORKERS_FOLDER}/${name}.cjs`)
+    : new URL(`./${name}.cjs`, import.meta.url);
 }

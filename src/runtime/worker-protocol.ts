@@ -26,15 +26,16 @@ export interface WorkerTask<Event> {
   readonly onDeath: (cause: "memory" | "bug", message: string) => Event;
 }
 
-/** The code of such a task. It reports failures as events, and never rejects. */
-export type WorkerBody<Data, Event> = (data: Data, emit: (event: Event) => void) => Promise<void>;
+/** The code of such a task. It reports failures as events, and never rejects. `signal` asks it to end, so that its
+ *  worker can be reused. */
+export type WorkerBody<Data, Event> = (data: Data, emit: (event: Event) => void, signal?: AbortSignal) => Promise<void>;
 
-/** Runs a task in its worker. `wait` is called after each slice of work, and may block. */
-export function reportTask<Event>(
+/** Runs a task in its worker; the caller reports its end. `wait` is called after each slice of work, and may block. */
+export async function reportTask<Event>(
   run: (emit: (event: Event) => void) => Promise<void>,
   send: (message: WorkerMessage<Event>) => void,
   wait: () => void,
-): void {
+): Promise<void> {
   const worked = workwatch();
   const isDue = every();
   const { observers } = currentAccount();
@@ -45,10 +46,8 @@ export function reportTask<Event>(
   };
   observers.add(report);
   watchLeftovers((leftover, exists) => send({ kind: "leftover", leftover, exists }));
-  void run((event) => send({ kind: "event", event, at: worked() })).then(() => {
-    observers.delete(report);
-    send({ kind: "ended" });
-  });
+  await run((event) => send({ kind: "event", event, at: worked() }));
+  observers.delete(report);
 }
 
 /** The scheduler's side of a worker. Nothing reaches the listener after the task has ended, or `close` was called. */

@@ -1,6 +1,7 @@
 // The entry point of the worker process that checks one model of `talus test`. It emits intermediate results, which the
 // supervisor uses if time or memory runs out later.
 import type { Checked, EngineName } from "../answer/index.ts";
+import { withNewTables } from "../core/value/model-value-table.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
@@ -13,7 +14,7 @@ import { inputsOf, WatchedEnvironment } from "./inputs.ts";
 import { needsRecount } from "./recorded-count.ts";
 import { recount } from "./recount.ts";
 import { Budget } from "../runtime/index.ts";
-import { serveSupervisor } from "../runtime/serve-supervisor.node.ts";
+import { serveSupervisor, type Supervisor } from "../runtime/serve-supervisor.node.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
 import { withEveryOrder } from "../api/with-every-order.ts";
 import { isInDoubt } from "../frontend/model/in-doubt.ts";
@@ -22,7 +23,9 @@ import { readSpec } from "../api/read-spec.ts";
 import { isQuintSpec } from "../base/path.ts";
 import { begin } from "../portfolio/run/options.ts";
 
-serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) => {
+serveSupervisor(withNewTables(checkCase));
+
+async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseRun>): Promise<CaseResult> {
   const host = diskHost();
   const environment = new WatchedEnvironment();
   for (const [name, value] of host.environment ?? []) environment.set(name, value);
@@ -61,7 +64,7 @@ serveSupervisor<CaseRequest, CaseRun, CaseResult>(async (caseRequest, { emit }) 
     found,
     inputs: isQuint || found.recount?.result === "unfinished" ? null : inputsOf(model.texts, environment),
   };
-});
+}
 
 function runOneEngine(
   engine: EngineName,

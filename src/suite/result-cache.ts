@@ -1,5 +1,4 @@
 import type { EngineName } from "../answer/index.ts";
-import { version } from "../report/index.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import type { CaseRequest, CaseRun } from "./case-messages.ts";
 import { areUnchanged, hashOf } from "./inputs.ts";
@@ -21,10 +20,9 @@ export class ResultCache {
   readonly #build: string;
 
   /** `text` is the output of `toText`, or null for an empty cache; a malformed text counts as empty. If another build
-   *  wrote it or someone edited it, only the times are used. `code` is the source of the worker, and identifies the
-   *  build. */
-  constructor(text: string | null, code: string) {
-    this.#build = `${version} ${hashOf(code)}`;
+   *  wrote it or someone edited it, only the times are used. */
+  constructor(text: string | null, build: string) {
+    this.#build = build;
     const parsed = text === null ? null : jsonIn(text);
     const stored = unsupportedFormat("results", parsed) === null && isObject(parsed) ? parsed : {};
     const results = isObject(stored["results"]) ? Object.entries(stored["results"]) : [];

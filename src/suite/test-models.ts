@@ -1,10 +1,9 @@
-import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { processors } from "../base/platform.node.ts";
 import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
-import { workerFile } from "../runtime/worker-file.ts";
+import { buildId } from "../base/build-id.ts";
 import type { CaseRequest, CaseRun } from "./case-messages.ts";
 import { type Difference, differences, isUndecided } from "./differences.ts";
 import { type Case, findCases } from "./find-cases.ts";
@@ -46,7 +45,7 @@ export async function testModels(options: TestOptions = {}): Promise<Suite> {
   const host = diskHost();
   const { cases, ...files } = findCases(paths, host, { libraries, pluscal });
   if (hasErrors(files.diagnostics)) return { ...files, models: [] };
-  const cache = new ResultCache(options.results ?? null, readFileSync(workerFile("case-worker"), "utf8"));
+  const cache = new ResultCache(options.results ?? null, buildId);
   const plan = (testCase: Case, isSecond: boolean): Plan =>
     planOf(testCase, isSecond, { options, workers, cache, host });
   const tested: Tested[] = [];

@@ -1,16 +1,23 @@
 import { exitCodes } from "../../answer/exit-code.ts";
 import { errorReport } from "../../report/report.ts";
 import { version } from "../../report/version.ts";
+import { prestartChild, reuseChildren } from "../../runtime/supervise.node.ts";
 import { listenForSignals, type Signals } from "./signals.ts";
 import { systemRefusal } from "./system-refusal.ts";
 import { processTerminal, type Terminal } from "./terminal.ts";
 import { UsageError } from "./usage-error.ts";
 import { dropIns } from "./drop-ins.ts";
 
-/** The `talus` command: runs `argv` and ends the process with the exit code of DESIGN. The one place where exceptions
- *  are caught: everything that is not a wrong command line is a bug of Talus. What is heavy is loaded by the command
- *  that needs it. */
+export { reuseChildren };
+
+/** The `talus` command: runs `argv` and ends the process with its exit code. */
 export async function main(argv: readonly string[]): Promise<void> {
+  process.exit(await runCommandLine(argv));
+}
+
+/** Runs `argv`, and returns its exit code. The one place where exceptions are caught: everything that is not a wrong
+ *  command line is a bug of Talus. What is heavy is loaded by the command that needs it. */
+export async function runCommandLine(argv: readonly string[]): Promise<number> {
   const terminal = processTerminal();
   const signals = listenForSignals();
   let code: number;
@@ -22,14 +29,14 @@ export async function main(argv: readonly string[]): Promise<void> {
   await flushed();
   const failure = terminal.failure();
   if (failure !== null) terminal.tell(`talus: cannot write the result: ${failure}\n`);
-  process.exit(failure === null ? code : exitCodes.usage.code);
+  return failure === null ? code : exitCodes.usage.code;
 }
 
 async function run(argv: readonly string[], terminal: Terminal, signals: Signals): Promise<number> {
   if (argv.length === 1 && (argv[0] === "--version" || argv[0] === "-V")) return tellVersion(terminal);
   const isLocal = !argv.some((word) => word.startsWith("--cluster"));
   if (isLocal && ["check", "prove", "induct", "explore", "explain", "tlc", "apalache"].includes(argv[0]))
-    (await import("../../runtime/supervise.node.ts")).prestartChild();
+    prestartChild();
   const dropIn = dropIns.find(({ name }) => name === argv[argv[0] === "help" ? 1 : 0]);
   if (dropIn !== undefined)
     return (await dropIn.load()).main(argv[0] === "help" ? ["--help"] : argv.slice(1), terminal, signals, (args) =>

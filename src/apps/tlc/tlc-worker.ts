@@ -1,5 +1,6 @@
 // The entry point of the supervised process that runs `talus tlc`.
+import { withNewTables } from "../../core/value/model-value-table.ts";
 import { serveSupervisor } from "../../runtime/serve-supervisor.node.ts";
 import { runTlc } from "./run-tlc.ts";
 
-serveSupervisor(runTlc);
+serveSupervisor(withNewTables(runTlc));

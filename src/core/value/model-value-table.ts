@@ -47,6 +47,15 @@ export function currentTable(): ModelValueTable {
   return tableOfRun.getStore() ?? lastEntered;
 }
 
+/** Returns `serve` with a new table for each call, so that a reused thread does not order model values as an earlier task
+ *  did. Precondition: the thread serves one task at a time. */
+export function withNewTables<Args extends readonly unknown[], T>(serve: (...args: Args) => T): (...args: Args) => T {
+  return (...args) => {
+    lastEntered = new ModelValueTable();
+    return serve(...args);
+  };
+}
+
 /** Runs `work`, and all asynchronous work that it starts, with this table. */
 export function withTable<T>(table: ModelValueTable, work: () => T): T {
   lastEntered = table;

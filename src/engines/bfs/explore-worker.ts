@@ -1,5 +1,8 @@
 import { epochSeconds } from "../../runtime/index.ts";
-import { type MessagePort, parentPort, workerData } from "node:worker_threads";
+import { saveCode } from "../../runtime/save-code.ts";
+import { serveTasks } from "../../runtime/worker-pool.node.ts";
+import { withNewTables } from "../../core/value/model-value-table.ts";
+import type { MessagePort } from "node:worker_threads";
 import { invariant } from "../../base/invariant.ts";
 import { runHelper } from "./helper.ts";
 import type { HelperStart } from "./helper-protocol.ts";
@@ -14,8 +17,12 @@ export interface ExploreWorkerData {
   readonly port: MessagePort;
 }
 
-invariant(parentPort !== null, "this is the entry of a thread");
-const { model, start, port } = workerData as ExploreWorkerData; // written by start-explore-helper.ts
-const { problem } = pose(reviveModel(model, diskHost()));
-invariant(problem !== null, "a helper reads the same model as the first thread");
-runHelper(problem, start, port, epochSeconds);
+serveTasks<ExploreWorkerData>(
+  withNewTables(({ model, start, port }) => {
+    const { problem } = pose(reviveModel(model, diskHost()));
+    invariant(problem !== null, "a helper reads the same model as the first thread");
+    const served = runHelper(problem, start, port, epochSeconds);
+    saveCode();
+    return served;
+  }),
+);

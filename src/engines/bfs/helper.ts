@@ -25,12 +25,12 @@ class Stopped {}
 /** Milliseconds between two looks at the round by a helper that has no processor. */
 const pollMilliseconds = 2;
 
-/** Serves the coordinator of a search on `port`, for as long as the thread lives: expands batches of states, level by
- *  level. */
-export function runHelper(problem: Problem, start: HelperStart, port: MessagePort, now: () => number): void {
+/** Serves the coordinator of a search on `port`, until that is closed: expands batches of states, level by level. */
+export function runHelper(problem: Problem, start: HelperStart, port: MessagePort, now: () => number): Promise<void> {
   const helper = new Helper(aspectOf(problem, start.aspect), start, port, now);
   port.on("message", (request: HelperRequest) => helper.answer(request));
   port.postMessage({ kind: "ready" } satisfies HelperReply);
+  return new Promise<void>((resolve) => port.once("close", resolve)).then(() => helper.close());
 }
 
 class Helper {
@@ -110,6 +110,10 @@ class Helper {
         });
       }
     }
+  }
+
+  close(): void {
+    this.#set.close();
   }
 
   #reply(reply: HelperReply): void {

@@ -2,7 +2,7 @@ import { MessageChannel } from "node:worker_threads";
 import { InternalError } from "../../base/invariant.ts";
 import type { HelperThread, StartHelper } from "./helpers.ts";
 import { copyOf, type Model } from "../../frontend/model/index.ts";
-import { startWorker } from "../../runtime/start-worker.node.ts";
+import { leaseWorker } from "../../runtime/worker-pool.node.ts";
 import type { ExploreWorkerData } from "./explore-worker.ts";
 
 /** Starts helper threads of a search that get a copy of the model; undefined where only this thread can read its
@@ -13,7 +13,8 @@ export function startExploreHelper(model: Model, megabytes: number): StartHelper
   return (start): HelperThread => {
     const { port1, port2 } = new MessageChannel();
     const data: ExploreWorkerData = { model: copy, start, port: port2 };
-    const worker = startWorker("explore-worker", data, { megabytes, ports: [port2] });
+    const { worker, send, release } = leaseWorker("explore-worker", megabytes);
+    send(data, [port2]);
     let ended = false;
     const failure = new Promise<never>((_, reject) => {
       worker.on("error", reject);
@@ -29,7 +30,7 @@ export function startExploreHelper(model: Model, megabytes: number): StartHelper
       async end() {
         ended = true;
         port1.close();
-        await worker.terminate();
+        await release();
       },
     };
   };

@@ -1,11 +1,10 @@
 // Keeps the output of Quint's compiler in the user's cache directory. An entry is valid for one installation of Quint,
 // one command line and the exact contents of all source files. A cache that cannot be read or written is not used.
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync, statSync } from "node:fs";
-import { existsSync, writeFileSync } from "node:fs";
-import { homedir } from "node:os";
-import { delimiter, dirname, join } from "node:path";
+import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { delimiter, join } from "node:path";
 import { findProgram, thisSystem } from "../../base/platform.node.ts";
+import { cacheFolder, storeInCache } from "../../base/user-cache.node.ts";
 import type { SourceMap } from "./source-places.ts";
 
 /** The result of the compiler: the text of its IR, and the locations of the nodes. */
@@ -20,9 +19,6 @@ export interface CacheEntry {
    *  older text. */
   write(output: CompilerOutput, startedAt: number): void;
 }
-
-/** Older entries are removed. */
-const maxEntries = 32;
 
 const hashOf = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
 const sourcesOf = ({ sourceMap }: CompilerOutput): readonly string[] => Object.values(sourceMap.sourceIndex);
@@ -39,10 +35,9 @@ function attempt<T>(work: () => T): T | null {
 /** Returns the entry for a command line of Quint; null if Quint's version cannot be told without starting it. */
 export function cacheEntry(words: readonly string[]): CacheEntry | null {
   const compiler = attempt(installation);
-  const { XDG_CACHE_HOME, LOCALAPPDATA } = thisSystem.environment;
-  const folder = attempt(() => XDG_CACHE_HOME || LOCALAPPDATA || join(homedir(), ".cache"));
+  const folder = attempt(() => cacheFolder("quint"));
   if (compiler === null || folder === null) return null;
-  const path = join(folder, "talus", "quint", `${hashOf(JSON.stringify([compiler, words]))}.json`);
+  const path = join(folder, `${hashOf(JSON.stringify([compiler, words]))}.json`);
   // the checksum covers the output too, so that a damaged entry is compiled again
   const checksumOf = (output: CompilerOutput): string =>
     hashOf(JSON.stringify([sourcesOf(output).map((file) => hashOf(readFileSync(file))), output]));
@@ -56,18 +51,9 @@ export function cacheEntry(words: readonly string[]): CacheEntry | null {
       void attempt(() => {
         const checksum = checksumOf(output);
         if (sourcesOf(output).every((file) => statSync(file).ctimeMs <= startedAt))
-          store(path, JSON.stringify({ checksum, output }));
+          storeInCache(path, JSON.stringify({ checksum, output }));
       }),
   };
-}
-
-function store(path: string, text: string): void {
-  const folder = dirname(path);
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  writeFileSync(`${path}.${process.pid}`, text);
-  renameSync(`${path}.${process.pid}`, path);
-  const entries = readdirSync(folder).map((name) => ({ name, time: statSync(join(folder, name)).mtimeMs }));
-  for (const { name } of entries.sort((a, b) => b.time - a.time).slice(maxEntries)) rmSync(join(folder, name));
 }
 
 /** Identifies the npm package that `quint` on the PATH starts, by its manifest. Null for any other program, which may

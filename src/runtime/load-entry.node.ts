@@ -1,0 +1,27 @@
+// The loader of `dist/talus.bundle`, which holds the command, the library and the larger workers (`build.js`). Each of
+// them is a file of one line that calls `loadEntry`.
+import { createRequire } from "node:module";
+import { fileURLToPath } from "node:url";
+import { setFlagsFromString } from "node:v8";
+import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
+import { compileCached } from "./code-cache.node.ts";
+import { v8FlagsKey } from "./v8-flags.ts";
+
+/** Defined by `build.js`. */
+declare const TALUS_BUNDLE_HASH: string;
+
+/** The value of the bundle's text. It returns a function for each entry, which initializes that entry's modules. */
+type Bundle = (require: NodeJS.Require, url: string, saveCode: () => void) => Record<string, () => unknown>;
+
+/** Runs an entry of the bundle, and returns its exports. */
+export function loadEntry(name: string): unknown {
+  const flags = getEnvironmentData(v8FlagsKey);
+  // a code cache is valid only under the flags that it was written with, so they must not change later
+  if (typeof flags === "string") setFlagsFromString(flags);
+  setEnvironmentData(v8FlagsKey, false); // the flags hold for the whole process
+  const url = new URL("./talus.bundle", import.meta.url);
+  const { script, save } = compileCached(fileURLToPath(url), `${name}-${TALUS_BUNDLE_HASH}`);
+  process.once("exit", save);
+  const bundle: Bundle = script.runInThisContext();
+  return bundle(createRequire(url), url.href, save)[name]();
+}
