@@ -2,6 +2,7 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { fileTimes } from "./test/file-times.ts";
 
 /** Tests that start processes, browsers or servers, or that search for long. */
 const integration = [
@@ -68,6 +69,7 @@ export default defineConfig(({ mode }) => ({
   ],
   test: {
     ...(modes[mode] ?? { include: all }),
+    ...(mode in modes ? { reporters: ["default", fileTimes(`out/test-times-${mode}.tsv`)] } : {}),
     env: { TALUS_FAIL_ON_CONTRADICTION: "1" },
     globalSetup: "test/build-talus.ts",
     setupFiles: ["test/random-seed.ts", "test/model-order.ts", "test/clean-up.ts"],

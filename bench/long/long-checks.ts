@@ -56,27 +56,36 @@ export function longChecks(root: string, seed: number, checkouts: Checkouts): re
       repeat: "npm run bench:growth",
     },
     ...withTlc.map((file) => ({
-      ...seeded(file, seed, ": live$"),
+      ...seeded([file], seed, ": live$"),
       name: `live TLC in ${file}`,
       needs: tlcJar === undefined ? "TLA2TOOLS_JAR" : null,
       weight: 4,
     })),
+    {
+      ...seeded(
+        importing(/(\/cli|"\.)\/talus\.ts";$/m).filter((file) => !fuzzers.includes(file)),
+        seed,
+        "(?<!: live)$",
+      ),
+      name: "the tables of commands, each line as a process",
+      weight: 15,
+    },
     ...corpora.map((name) => corpus(name, checkouts[name])),
-    ...[...fuzzers.slice(first), ...fuzzers.slice(0, first)].map((file) => seeded(file, seed, "(?<!: live)$")),
+    ...[...fuzzers.slice(first), ...fuzzers.slice(0, first)].map((file) => seeded([file], seed, "(?<!: live)$")),
   ];
 }
 
-/** The tests of a file whose names match. They run in random order, since time may end before the last. */
-function seeded(file: string, seed: number, names: string): LongCheck {
+/** The tests of these files whose names match. They run in random order, since time may end before the last. */
+function seeded(files: readonly string[], seed: number, names: string): LongCheck {
   return {
-    name: file,
+    name: files.join(" "),
     needs: null,
     weight: 1,
-    command: [...vitest, "--sequence.shuffle.tests", `--sequence.seed=${seed}`, "-t", names, file],
+    command: [...vitest, "--sequence.shuffle.tests", `--sequence.seed=${seed}`, "-t", names, ...files],
     // a failure that is still being shrunk when time ends would be lost
     environment: { TALUS_LONG: "1", TALUS_SEED: `${seed}`, TALUS_SHRINK: "off" },
     failure: failedTest,
-    repeat: `TALUS_LONG=1 TALUS_SEED=${seed} npx vitest run ${file}`,
+    repeat: `TALUS_LONG=1 TALUS_SEED=${seed} npx vitest run ${files.join(" ")}`,
   };
 }
 

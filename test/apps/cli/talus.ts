@@ -4,6 +4,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, inject } from "vitest";
 import { afterEachFile } from "../../after-each-file.ts";
+import { isLong } from "../../long-checks.ts";
+import { type Printed, runResident } from "./resident.ts";
 
 export type Files = Readonly<Record<string, string>>;
 
@@ -28,12 +30,11 @@ export interface Settings {
   readonly piped?: Uint8Array;
   /** A directory to run in instead of a fresh one. */
   readonly directory?: string;
+  /** Start a process although no other setting needs one. */
+  readonly ownProcess?: true;
 }
 
-export interface Run {
-  readonly code: number | null;
-  readonly stdout: string;
-  readonly stderr: string;
+export interface Run extends Printed {
   readonly directory: string;
 }
 
@@ -41,7 +42,7 @@ const start = join(inject("dist"), "start.mjs");
 const made: string[] = [];
 afterEachFile(() => made.splice(0).forEach((path) => rmSync(path, { recursive: true, force: true })));
 
-/** The command, bundled from the present sources; a process of its own for each run. */
+/** The command, bundled from the present sources. */
 export const talus = {
   /** Runs `talus` in a fresh directory that holds `files`. */
   async run(args: readonly string[], files: Files = {}, settings: Settings = {}): Promise<Run> {
@@ -51,9 +52,30 @@ export const talus = {
       mkdirSync(dirname(join(directory, name)), { recursive: true });
       writeFileSync(join(directory, name), text);
     }
-    return launch(args, directory, settings);
+    if (needsProcess(args, settings)) return launch(args, directory, settings);
+    return { ...(await runResident(args, directory, environmentOf(settings))), directory };
   },
 };
+
+/** Servers, the queue, standard input, and limits that count the start of the process or all of its memory. */
+const ofProcess =
+  /^(?:worker|mcp|lsp)\b|--(?:cluster|watch|open|stdin|memory)|--timeout[ =][0-9](?:\.\d+)?(?![\d.])|\/dev\/|\/proc\/| -(?: |$)/;
+
+/** The long checks run every command line as a process. */
+const residentShare = isLong ? 0 : 1;
+
+/** Whether a run needs a process of its own. All do where `bench/trusted-code` records the code
+ *  that each test covers. */
+function needsProcess(args: readonly string[], { directory: _, environment, ...others }: Settings): boolean {
+  const { TALUS_TUNING, TALUS_HITS, NODE_OPTIONS } = environmentOf({ environment });
+  const isReadAtStart = Boolean(TALUS_TUNING || TALUS_HITS) || NODE_OPTIONS !== process.env.NODE_OPTIONS;
+  return residentShare === 0 || isReadAtStart || Object.keys(others).length > 0 || ofProcess.test(args.join(" "));
+}
+
+function environmentOf({ environment }: Settings): NodeJS.ProcessEnv {
+  const { NO_COLOR: _, FORCE_COLOR: __, ...inherited } = process.env;
+  return { ...inherited, ...environment };
+}
 
 /** Runs a command and compares all that it prints with a golden file; times and sizes are left out. No run may show a
  *  stack. */
@@ -84,11 +106,10 @@ const apart = 200;
 
 function launch(args: readonly string[], directory: string, settings: Settings): Promise<Run> {
   return new Promise((resolve) => {
-    const { NO_COLOR: _, FORCE_COLOR: __, ...inherited } = process.env;
     const output = settings.outputFile === undefined ? ("pipe" as const) : openSync(settings.outputFile, "w");
     const child = spawn(process.execPath, [start, ...args], {
       cwd: directory,
-      env: { ...inherited, ...settings.environment },
+      env: environmentOf(settings),
       stdio: [(settings.input ?? settings.piped) === undefined ? "ignore" : "pipe", output, "pipe"],
     });
     const input = [...(settings.input ?? [])];
