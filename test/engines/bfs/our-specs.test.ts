@@ -8,6 +8,9 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { startExploreHelper } from "../../../src/engines/bfs/start-explore-helper.ts";
 import { explore } from "../../../src/engines/bfs/explore.ts";
 import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
+import { temporaryFolder } from "../../temporary-folder.ts";
+import { isLong } from "../../long-checks.ts";
+import { explore as exploreModel } from "../../../src/api/explore.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 
 interface Expectation {
@@ -24,6 +27,12 @@ interface Expectation {
   readonly explore?: { readonly distinct: number; readonly generated: number };
 }
 
+/** The membership protocol has 8 million states, so only the long checks search it with three views. */
+const views = isLong ? 3 : 2;
+
+/** TLC's counts with two views. */
+const withTwoViews = { constants: ["MaxViewNum=2"], distinct: 457_736, generated: 4_669_617, searchDepth: 25 };
+
 const specs = join(import.meta.dirname, "../../../specs");
 const rows = readdirSync(specs, { recursive: true })
   .map(String)
@@ -33,6 +42,7 @@ const rows = readdirSync(specs, { recursive: true })
     const list = JSON.parse(readFileSync(join(specs, file), "utf8")) as readonly Expectation[]; // our own file
     return list.map((e) => ({
       ...e,
+      ...(e.distinct === 8_313_096 && views === 2 ? withTwoViews : {}),
       folder: join(specs, file, ".."),
       name: `${file.replace("/expect.json", "")}/${e.config}`,
     }));
@@ -41,9 +51,13 @@ const rows = readdirSync(specs, { recursive: true })
 
 type Row = (typeof rows)[number];
 
+function modelOf({ folder, spec, config, constants, checkDeadlock }: Row, request = {}) {
+  const files = { spec: join(folder, spec), config: join(folder, config), constants };
+  return readModel({ ...files, ...request, ...(checkDeadlock ? {} : { deadlock: false }) }, diskHost());
+}
+
 async function search(row: Row, workers: number, eagerThreads = false, request = {}): Promise<ExploreResult> {
-  const files = { spec: join(row.folder, row.spec), config: join(row.folder, row.config) };
-  const model = readModel({ ...files, ...request, ...(row.checkDeadlock ? {} : { deadlock: false }) }, diskHost());
+  const model = modelOf(row, request);
   const { problem } = pose(model);
   if (problem === null) throw new Error(`${row.name} is read without errors`);
   return explore(
@@ -138,6 +152,15 @@ test.each([2, 3])("%i threads find the same states at the same depth", async (wo
   ]);
   expect(found.actions.reduce((sum, a) => sum + a.taken, 0)).toBe(row.generated);
   expect(found.degrees.reduce((sum, n) => sum + n, 0)).toBe(row.distinct);
+});
+
+test("two threads that spill to disk find TLC's counts", async () => {
+  const row = rows.find((r) => r.config === "ClusterMembership.cfg");
+  if (row === undefined) throw new Error("ClusterMembership is one of our specs");
+  const options = { workers: 2, eagerThreads: true, memoryMegabytes: 64, spillFolder: temporaryFolder() };
+  const { stats, details } = await exploreModel(modelOf(row), options);
+  expect([details.search?.distinct, details.search?.generated]).toEqual([row.distinct, row.generated]);
+  expect(stats.spilledFingerprints).toBeGreaterThan(0);
 });
 
 test("with two threads a violation is still a shortest one", async () => {
