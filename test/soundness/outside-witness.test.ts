@@ -14,6 +14,11 @@ import { isLong } from "../long-checks.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 
+async function expectProved(...run: Parameters<typeof talus.run>): Promise<void> {
+  const { code, stdout, stderr } = await talus.run(...run);
+  expect(code, `talus ${run[0].join(" ")}\n${stdout}${stderr}`).toBe(0);
+}
+
 test.runIf(hasCvc5)("cvc5 confirms a recorded answer, and refutes a wrong one", async () => {
   const folder = temporaryFolder();
   const spec = module(
@@ -25,7 +30,7 @@ test.runIf(hasCvc5)("cvc5 confirms a recorded answer, and refutes a wrong one", 
     "Inv == n \\in Nat /\\ sent \\subseteq Nat /\\ \\A m \\in sent : m < n",
   );
   const environment = { TALUS_UNSAT_FOLDER: folder };
-  await talus.run(["induct", "Sent.tla", "--inv", "Inv"], { "Sent.tla": spec }, { environment });
+  await expectProved(["induct", "Sent.tla", "--inv", "Inv"], { "Sent.tla": spec }, { environment });
   // both kinds of recorded script must be present and confirmed
   for (const kind of [/^quantified/, /^incremental/])
     expect(confirmUnsat(folder, "cvc5", 60, kind)).toSatisfy(({ confirmed, open }) => confirmed > 0 && open === 0);
@@ -45,8 +50,7 @@ test.runIf(hasCvc5)("cvc5 contradicts no unsat answer in the proofs of our specs
     ]),
     ...["integers/Lease", "integers/Ledger", "classics/TwoPhaseCommit"].map((s) => ["prove", `${root}specs/${s}.tla`]),
   ];
-  for (const words of runs)
-    await talus.run([...words, "--timeout", "60"], {}, { environment: { TALUS_UNSAT_FOLDER: folder } });
+  for (const words of runs) await expectProved(words, {}, { environment: { TALUS_UNSAT_FOLDER: folder } });
   expectConfirmed(folder, isLong ? 5 : 0.25);
 });
 
@@ -62,7 +66,7 @@ async function certificates() {
   const constants = { Peterson: [], TokenRing: ["N=3"], TwoPhaseCommit: ["Participants={p1,p2,p3}", "Needed=3"] };
   for (const [spec, values] of Object.entries(constants)) {
     const options = ["--init", "Init", "--next", "Next", "--out", folder, ...values.flatMap((v) => ["--const", v])];
-    await talus.run(["prove", join(classics, `${spec}.tla`), ...options]);
+    await expectProved(["prove", join(classics, `${spec}.tla`), ...options]);
     const read = (ending: string): string => readFileSync(join(folder, `${spec}_proof.${ending}`), "utf8");
     all.push({ name: `${spec}_proof`, text: read("tla"), config: read("cfg") });
   }

@@ -13,10 +13,8 @@ import { readOptions } from "../../../src/apps/cli/read-options.ts";
 import { runOrder } from "../../../src/apps/cli/run-order.ts";
 import type { Settings } from "../../../src/apps/cli/settings.ts";
 import { processTerminal } from "../../../src/apps/cli/terminal.ts";
-import { baseLines, examples, files, testedElsewhere } from "./option-examples.ts";
-import { talus } from "./talus.ts";
-import { callTool } from "../../../src/apps/mcp/call-tool.ts";
-import { runClaim } from "../../../src/apps/lsp/run-claim.ts";
+import { baseLines, examples, files } from "./option-examples.ts";
+import { directChecksIn, isUntestable } from "./option-checks.ts";
 
 const names = Object.keys(commands) as CommandName[];
 const folder = mkdtempSync(join(tmpdir(), "talus-options-"));
@@ -25,6 +23,7 @@ for (const [name, text] of Object.entries(files)) {
   mkdirSync(dirname(join(folder, name)), { recursive: true });
   writeFileSync(join(folder, name), text.replaceAll("@/", `${folder}/`));
 }
+writeFileSync(join(folder, "Huge.tla"), Buffer.alloc(100_000_000, " ")); // too large for `--memory 64`
 const scratch = join(folder, "scratch");
 
 /** Parses the arguments of a command. `@` stands for the folder of the files. */
@@ -92,7 +91,7 @@ class Watched extends Number {
 }
 
 /** Returns the entry for this command and option, or else the general one for the option. */
-const lookUp = (table: Readonly<Record<string, string>>, command: string, option: string): string | undefined =>
+const lookUp = <T>(table: Readonly<Record<string, T>>, command: string, option: string): T | undefined =>
   table[`${command} --${option}`] ?? table[`--${option}`];
 
 beforeAll(async () => {
@@ -100,56 +99,7 @@ beforeAll(async () => {
   await effectOf("run-job", settingsOf("run-job", baseLines["run-job"]));
 });
 
-const suite = {
-  "Uses.tla": files["Uses.tla"],
-  "Uses.cfg": `${files["Uses.cfg"]} CHECK_DEADLOCK FALSE`,
-  "lib/Shared.tla": files["lib/Shared.tla"],
-};
-const silentProgress = [{ step: () => {}, note: () => {} }, new AbortController().signal] as const;
-
-/** Options that need more than two similar runs in this process. `test` keeps its results in the working directory. */
-const directChecks: Readonly<Record<string, () => Promise<void>>> = {
-  "mcp --library": async () => {
-    const server = settingsOf("mcp", "--library @/lib");
-    expect((await callTool("parse", { spec: join(folder, "Uses.tla") }, server, [], ...silentProgress)).verdict).toBe(
-      "parsed",
-    );
-  },
-  "lsp --library": async () => {
-    const claim = { path: join(folder, "Uses.tla"), isProperty: false, configured: [] };
-    const server = settingsOf("lsp", "--library @/lib");
-    const { verdict } = await runClaim(
-      { command: "check", uri: "", name: "Few" },
-      claim,
-      server,
-      {},
-      ...silentProgress,
-    );
-    expect(verdict).toBe("violated");
-  },
-  "split --continue": async () =>
-    expect(await effectOf("split", settingsOf("split", "@/jobs --continue"))).toContain("No job timed out"),
-  "test --library": async () => expect((await talus.run(["test", "--library", "lib"], suite)).code).toBe(0),
-  "test --fresh": async () => {
-    const { directory } = await talus.run(["test", "--library", "lib"], suite);
-    // progress lists only the models that are checked
-    const progress = async (...more: string[]): Promise<string> =>
-      (await talus.run(["test", "--library", "lib", ...more], {}, { directory })).stderr;
-    expect(await progress()).not.toContain("1 of 1");
-    expect(await progress("--fresh")).toContain("1 of 1");
-  },
-  "induct --watch": async () => {
-    const spec = { "One.tla": "---- MODULE One ----\nVARIABLE x\nInit == x = 1\nNext == x' = x\n====" };
-    const { stderr } = await talus.run(["induct", "One.tla", "--inv", "x = 1", "--watch"], spec, {
-      interruptAt: "Watching",
-    });
-    expect(stderr).toContain("Watching for changes");
-  },
-  "test --watch": async () => {
-    const { stderr } = await talus.run(["test", "--library", "lib", "--watch"], suite, { interruptAt: "Watching" });
-    expect(stderr).toContain("Watching for changes");
-  },
-};
+const directChecks = directChecksIn({ folder, settingsOf, effectOf });
 
 /** `--help` and `--version` run no command, `--debug` needs a bug, and `--stdio` names the default. */
 const exempt: readonly string[] = ["help", "version", "debug", "stdio"];
@@ -158,21 +108,12 @@ const pairs = names.flatMap((command) =>
   optionsOf(command).flatMap(([option]) => (exempt.includes(option) ? [] : [{ command, option }])),
 );
 
-test.each(pairs)("$command --$option is honoured or warned about", async ({ command, option }) => {
-  const directCheck = directChecks[`${command} --${option}`];
-  if (directCheck !== undefined) return directCheck();
+test.for(pairs)("$command --$option is honoured or warned about", async ({ command, option }, { skip }) => {
+  skip(isUntestable(command, option));
   const hasOwnExample = examples[`${command} --${option}`] !== undefined;
-  const otherTest = hasOwnExample ? undefined : lookUp(testedElsewhere, command, option);
-  if (otherTest !== undefined) expectMentioned(option, otherTest);
-  else await expectEffectOrWarning(command, option);
+  const directCheck = hasOwnExample ? undefined : lookUp(directChecks, command, option);
+  await (directCheck ?? expectEffectOrWarning)(command, option);
 });
-
-/** Asserts that a test file uses an option, by its name on the command line or in the library. */
-function expectMentioned(option: string, testFile: string): void {
-  const inLibrary = option.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-  const uses = new RegExp(`--${option}\\b|\\b${inLibrary}[:,]`);
-  expect(readFileSync(new URL(`../../${testFile}`, import.meta.url), "utf8")).toMatch(uses);
-}
 
 /** Runs the option's example with and without the option, and asserts that the two runs differ. */
 async function expectEffectOrWarning(command: CommandName, option: string): Promise<void> {
