@@ -13,6 +13,7 @@ const integration = [
   "test/frontend/{generate,quint}/*.test.ts",
   "test/{analysis,certificate,engines,eval/replay,portfolio,transforms}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
   "test/released/*.test.ts",
+  "test/runtime/threads-at-once.test.ts",
   "test/analysis/{export/other-checkers,mutation/mutate}.test.ts",
   "test/{certificate/induction,transforms/liveness-to-safety}/*.test.ts",
   "test/engines/bmc/{cliffs,rich-records,unbounded-data}.test.ts",
@@ -70,7 +71,8 @@ export default defineConfig(({ mode }) => ({
   test: {
     ...(modes[mode] ?? { include: all }),
     ...(mode in modes ? { reporters: ["default", fileTimes(`out/test-times-${mode}.tsv`)] } : {}),
-    env: { TALUS_FAIL_ON_CONTRADICTION: "1" },
+    // a test that asks for eight workers gets them on any machine
+    env: { TALUS_FAIL_ON_CONTRADICTION: "1", TALUS_MAX_THREADS: "64" },
     globalSetup: "test/build-talus.ts",
     setupFiles: ["test/random-seed.ts", "test/model-order.ts", "test/clean-up.ts"],
     sequence: { sequencer: SlowFirst },

@@ -5,6 +5,7 @@ import { revived } from "../portfolio/result.ts";
 import { processors } from "../portfolio/run/machine.node.ts";
 import { tuning } from "../runtime/index.ts";
 import { defaultMegabytes, processesWithin } from "../runtime/memory.node.ts";
+import { threadsAtOnce } from "../runtime/threads-at-once.node.ts";
 import type { Options } from "../api/options.ts";
 import { bundleOf } from "./bundle.ts";
 import { type JobOptions, newJob } from "./job.ts";
@@ -30,7 +31,7 @@ export function mutantCheckers(model: Model, options: Options, remote: Runner | 
     };
     return Array.from({ length: places }, () => checker);
   };
-  const processes = Math.min(workers, processesWithin(memoryMegabytes));
+  const processes = Math.min(threadsAtOnce(workers), processesWithin(memoryMegabytes));
   const local: Runner = { places: processes, run: (job, signal) => runJob(job, bundle, signal).then(revived) };
   return [
     ...checkersOf(local, { memoryMegabytes: Math.floor(memoryMegabytes / processes) }),

@@ -55,6 +55,7 @@ function checkPolicy(given: CheckPortfolio): Policy<EngineName> {
     elasticThreads: ({ attempts }, name) =>
       strategies[name].threads === "elastic" ? (attempts.find(coversStates)?.forecast?.threads ?? 1) : undefined,
     processors: ({ attempts, seconds }) => processorsIn({ attempts, seconds }, goal),
+    isEager: given.requests.some(({ options }) => options.eagerThreads === true),
     // after a violation the run ends soon, so no strategy waits for its delay
     isUrgent: ({ attempts }) => violationsIn(attempts).length > 0,
     react: (portfolio, attempt, event) => {

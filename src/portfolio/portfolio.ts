@@ -18,6 +18,8 @@ export interface Policy<Name extends string> {
   readonly elasticThreads?: (portfolio: Portfolio<Name>, name: Name) => number | undefined;
   /** Returns the processors whose work the next round waits for; default: all. */
   readonly processors?: (portfolio: Portfolio<Name>) => number;
+  /** Whether more threads may run than there are processors. */
+  readonly isEager?: boolean;
   /** Whether all strategies start now, whatever their delays. */
   readonly isUrgent?: (portfolio: Portfolio<Name>) => boolean;
   /** Called after each event; may start and cancel strategies. */
@@ -37,7 +39,7 @@ export class Portfolio<Name extends string> {
 
   constructor(executor: StrategyExecutor<Name>, policy: Policy<Name>, workers: number, run: Pick<Run, "budget">) {
     const processors = (): number => policy.processors?.(this) ?? Infinity;
-    this.#scheduler = new Scheduler({ workers, processors, budget: run.budget });
+    this.#scheduler = new Scheduler({ workers, isEager: policy.isEager, processors, budget: run.budget });
     this.#executor = executor;
     this.#policy = policy;
   }

@@ -1,5 +1,7 @@
 import { type Budget, checkpoint } from "./budget.ts";
 import type { Listener, Running } from "./executor.ts";
+import { threadGrant } from "./thread-grant.ts";
+import { threadsAtOnce } from "./threads-at-once.node.ts";
 import { tuning } from "./tuning.ts";
 
 /** A task for the scheduler. */
@@ -23,8 +25,10 @@ export interface Entry<Event> {
 }
 
 export interface SchedulerOptions {
-  /** Threads that may work at the same time. */
+  /** The threads that the schedule is made for. With fewer processors, the same schedule takes longer. */
   readonly workers: number;
+  /** Whether all `workers` may run at once, whatever the number of processors. */
+  readonly isEager?: boolean;
   /** Returns the processors whose work is owed in this round, if not all. Tasks may run ahead on the others. */
   readonly processors?: () => number;
   readonly budget: Budget;
@@ -170,7 +174,9 @@ export class Scheduler<Event> {
   #dispatch(): void {
     const working = this.#started.filter((task) => task.worked < Infinity);
     const inline = working.find((task) => task.running?.isInline && owesWork(task));
-    let free = this.#options.workers - (inline === undefined ? 0 : 1);
+    const { workers, isEager } = this.#options;
+    const granted = Math.max(1, threadGrant()?.now ?? Infinity); // this may be a task of another scheduler
+    let free = Math.min(threadsAtOnce(workers, isEager), granted) - (inline === undefined ? 0 : 1);
     const lead = (task: Task<Event>): number => (task.worked - task.owed) / paceOf(task);
     const inWorkers = working.filter((task) => !task.running?.isInline);
     for (const task of inWorkers.sort((a, b) => lead(a) - lead(b))) {

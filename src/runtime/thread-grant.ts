@@ -34,6 +34,11 @@ export class ThreadGrant {
     return Atomics.load(this.memory, word.max);
   }
 
+  /** The threads that are granted at the moment. */
+  get now(): number {
+    return Atomics.load(this.memory, word.now);
+  }
+
   /**
    * Returns whether thread number `thread` may work. If not, it first blocks until the grant changes or the time is up.
    */

@@ -1,11 +1,13 @@
 // Distributes a breadth-first search over threads.
 // - The coordinator is this thread, and the helpers are worker threads. They start only once a level is worth sharing.
 // - A round expands a part of one level, in batches that each thread claims from a shared counter.
+// - No more of them start than there are processors. The counted work follows `workers` all the same.
 // - Under a grant, the search is one strategy of a portfolio, which decides how many threads it may use.
 // - Counted work depends on timing once helpers run, so a flat rate per state replaces it (see flat-rate.ts).
 import { invariant } from "../../base/invariant.ts";
 import { LimitReached, muteWork, tuning, workwatch } from "../../runtime/index.ts";
 import { nextTurn } from "../../runtime/next-turn.ts";
+import { threadsAtOnce } from "../../runtime/threads-at-once.node.ts";
 import { isExitRequested } from "../../search/exit-request.ts";
 import type { Finding } from "../../search/finding.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
@@ -309,7 +311,7 @@ export class SearchThreads {
     const { memory } = this.#shared;
     const { eagerThreads } = this.#settings;
     const fingerprints = checkpoints?.saved?.fingerprints;
-    const wanted = Math.min(workers, grant?.most ?? workers);
+    const wanted = Math.min(threadsAtOnce(workers, eagerThreads), grant?.most ?? workers);
     for (let thread = this.helpers.size + 1; startHelper !== undefined && thread < wanted; thread++) {
       const common = {
         threads: workers,

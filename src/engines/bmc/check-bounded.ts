@@ -1,6 +1,6 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { createSolver, isSolverName, LemmaLog } from "../../solver/index.ts";
-import { Helpers, startHelper } from "../../solver/team/index.ts";
+import { Helpers, helperStarter } from "../../solver/team/index.ts";
 import { type Exchange, IncomparableRecords, OrderMatters } from "../../eval/symbolic/index.ts";
 import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
@@ -16,6 +16,7 @@ import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
 import { tuning } from "../../runtime/index.ts";
+import { threadsAtOnce } from "../../runtime/threads-at-once.node.ts";
 import { isClearInPart, pastUndefined, type Searched } from "./past-undefined.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { plural } from "../../base/format-count.ts";
@@ -185,9 +186,11 @@ async function searchWith(
 
 /** Returns the helpers of one search, which start only if it takes long. A profile measures one thread. */
 function helpersFor({ workers = 1, eagerThreads, budget, profiler }: CheckOptions): Helpers | undefined {
-  if (workers < 2 || startHelper === undefined || profiler !== undefined) return undefined;
+  if (workers < 2 || profiler !== undefined) return undefined;
   const count = Math.min(workers - 1, tuning.team.maxHelpers);
-  return new Helpers({ count, start: startHelper, budget, isEager: eagerThreads });
+  // the solver depends on their results, so even one processor needs a thread for them
+  const start = helperStarter(count, Math.max(1, threadsAtOnce(count + 1, eagerThreads) - 1));
+  return start && new Helpers({ count, start, budget, isEager: eagerThreads });
 }
 
 function report(verdict: Verdict, depth: number, solver: string): Result {

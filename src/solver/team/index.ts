@@ -3,4 +3,4 @@
 // Start reading at `sat-team.ts`; `helpers.ts` has the clock, and `cone-sat.ts` the solver that each thread runs.
 export { Helpers } from "./helpers.ts";
 export { SatTeam } from "./sat-team.ts";
-export { startHelper } from "./start-helper.node.ts";
+export { helperStarter } from "./start-helper.node.ts";

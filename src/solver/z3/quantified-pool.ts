@@ -1,4 +1,5 @@
 import { tuning, workwatch } from "../../runtime/index.ts";
+import { threadsAtOnce } from "../../runtime/threads-at-once.node.ts";
 import { quantifiedSolver } from "./quantified.node.ts";
 import type { QuantifiedSolver } from "./quantified.ts";
 
@@ -14,7 +15,7 @@ export class QuantifiedPool {
   /** `size` is the maximum number of solvers. The first works alone for `secondsAlone` of counted work. */
   constructor(signal: AbortSignal, size: number, secondsAlone: number) {
     this.#signal = signal;
-    this.#size = size;
+    this.#size = threadsAtOnce(size);
     this.#secondsAlone = Math.max(secondsAlone, tuning.solvers.poolStart);
   }
 

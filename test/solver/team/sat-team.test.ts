@@ -4,7 +4,7 @@ import { Budget, uncounted, workwatch } from "../../../src/runtime/index.ts";
 import { CnfWriter, role } from "../../../src/solver/cnf.ts";
 import { satSolver } from "../../../src/solver/sat-solver.ts";
 import { HelperSession } from "../../../src/solver/team/helper-session.ts";
-import { Helpers, SatTeam, startHelper } from "../../../src/solver/team/index.ts";
+import { Helpers, helperStarter, SatTeam } from "../../../src/solver/team/index.ts";
 import type { JobResult, StartHelper } from "../../../src/solver/team/job.ts";
 import { Evaluator } from "../../../src/solver/term/evaluate.ts";
 import { FALSE, not, type Term, TermTable, TRUE } from "../../../src/solver/term/term-table.ts";
@@ -102,7 +102,8 @@ test("helpers take over a part of a hard query", async () => {
   expect(helped.conflicts).toBeLessThan(0.7 * alone.conflicts);
 });
 
-test("threads give the same search as helpers that answer at once", async () => {
+test.each([2, 1])("%i threads give the same search as two helpers that answer at once", async (threads) => {
+  const startHelper = helperStarter(2, threads);
   expect(startHelper).toBeDefined();
   expect(await refute(await helpersOf(2, startHelper))).toEqual(await refute(await helpersOf(2)));
 });
