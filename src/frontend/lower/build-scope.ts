@@ -9,6 +9,7 @@ import { instanceSite, type SiteRequest } from "./instance-site.ts";
 import {
   type Formula,
   isClosed,
+  isExported,
   lookup,
   lookupModule,
   type ModuleScope,
@@ -190,7 +191,7 @@ class ScopeBuilder {
     const base = nested?.module.scope ?? this.#scopes.scopeOf(name.text);
     if (base === null) return; // the loader has said so
     for (const [key, entry] of base.entries)
-      if (!entry.local) this.#import(key, { ...entry, order: -1 }, name, "extends");
+      if (isExported(entry)) this.#import(key, { ...exported(entry), order: -1 }, name, "extends");
     for (const [key, module] of base.modules) this.#modules.set(key, { ...module, order: -1 });
     for (const declared of base.declarations)
       if (!this.#declarations.includes(declared)) this.#declarations.push(declared);
@@ -302,7 +303,8 @@ class ScopeBuilder {
         ]),
       );
     }
-    if (this.#add(name, symbol, declared?.order ?? position, local)) this.#definitions.push(symbol);
+    const leaks = local && declared !== undefined && !this.scope.library;
+    if (this.#add(name, symbol, declared?.order ?? position, local, leaks)) this.#definitions.push(symbol);
   }
 
   /** The name of an ASSUME or THEOREM; `body` is null for an ASSUME/PROVE. */
@@ -313,7 +315,7 @@ class ScopeBuilder {
   }
 
   /** Adds what this module itself declares or defines; refuses a name that stands for something already. */
-  #add(name: Name, symbol: ModuleSymbol, order: number, local: boolean): boolean {
+  #add(name: Name, symbol: ModuleSymbol, order: number, local: boolean, leaks = false): boolean {
     const key = canonicalName(name.text);
     const isExpression = name.span.file.startsWith("--"); // of the command line, such as TRUE: no name refers to it
     if (!isExpression && (languageOperators.has(key) || languageConstants.has(key))) {
@@ -333,7 +335,7 @@ class ScopeBuilder {
       );
       return false;
     }
-    this.#entries.set(key, { symbol, order, local, passedOn: false });
+    this.#entries.set(key, { symbol, order, local, passedOn: false, leaks });
     return true;
   }
 
@@ -352,7 +354,7 @@ class ScopeBuilder {
         this.#entries.set(key, { ...own, local: own.local && local, passedOn: own.passedOn && passedOn });
       return;
     }
-    if (this.scope.library || (passedOn && !known.passedOn)) return;
+    if (this.scope.library || (passedOn && (!known.passedOn || isLocalDefinition(symbol)))) return;
     const span = symbolSpan(known.symbol);
     const related = span === null ? undefined : [{ message: "the other one", span }];
     const alike = how === "extends" ? isDeclared(known.symbol) === isDeclared(symbol) : sameKind(known.symbol, symbol);
@@ -363,11 +365,16 @@ class ScopeBuilder {
     const site = this.#site(node, null, [], position);
     if (site === null) return;
     for (const [key, entry] of site.target.entries) {
-      if (entry.local || isDeclared(entry.symbol)) continue;
+      if (!isExported(entry) || isDeclared(entry.symbol)) continue;
       const symbol: ModuleSymbol = isIndependent(entry.symbol)
         ? entry.symbol
         : { kind: "instanced", inner: entry.symbol, site };
-      this.#import(key, { symbol, order: position, local, passedOn: entry.passedOn }, node.module, "instance");
+      this.#import(
+        key,
+        { symbol, order: position, local, passedOn: exported(entry).passedOn },
+        node.module,
+        "instance",
+      );
     }
   }
 
@@ -417,4 +424,14 @@ function isIndependent(symbol: ModuleSymbol): boolean {
     default:
       return isClosed(symbol.home);
   }
+}
+
+/** Returns an entry as another module sees it. */
+function exported(entry: ScopeEntry): ScopeEntry {
+  return entry.leaks === true ? { ...entry, local: false, passedOn: true, leaks: false } : entry;
+}
+
+function isLocalDefinition(symbol: ModuleSymbol): boolean {
+  if (symbol.kind === "instanced") return isLocalDefinition(symbol.inner);
+  return symbol.kind === "definition" && "local" in symbol.node && symbol.node.local;
 }

@@ -33,6 +33,8 @@ export interface ScopeEntry {
   /** A library module has it only by extending another one, as `SequencesExt` has the `Range` of `Functions`. Not in
    *  every version of the library: it gives way to a name of the user's own. */
   readonly passedOn: boolean;
+  /** It is LOCAL, but declared RECURSIVE, and so SANY exports it all the same. Elsewhere it counts as `passedOn`. */
+  readonly leaks?: boolean;
 }
 
 export interface NestedModule {
@@ -65,6 +67,9 @@ export interface Found {
   /** See `ScopeEntry`. */
   readonly passedOn: boolean;
 }
+
+/** Whether a module that extends or instantiates the entry's module sees it. */
+export const isExported = ({ local, leaks = false }: ScopeEntry): boolean => !local || leaks;
 
 /** Whether nothing in the module depends on declared symbols: then every instance of it is the same. */
 export function isClosed(scope: ModuleScope): boolean {
@@ -110,5 +115,5 @@ export function* visibleNames(scope: ModuleScope, position: number): Iterable<st
 /** What `I!name` stands for when I is an instance of the module, or null: LOCAL names are not exported. */
 export function exported(scope: ModuleScope, name: string): ModuleSymbol | null {
   const entry = scope.entries.get(name);
-  return entry === undefined || entry.local ? null : entry.symbol;
+  return entry === undefined || !isExported(entry) ? null : entry.symbol;
 }
