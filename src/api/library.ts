@@ -3,6 +3,8 @@
 import type { Answer } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
+import { withEvaluationLimit } from "../runtime/index.ts";
+import type { RunOptions } from "./options.ts";
 import * as api from "./index.ts";
 import * as report from "../report/index.ts";
 
@@ -13,25 +15,35 @@ function inValueOrder<Subject extends Model | Answer, Rest extends unknown[], Re
   return (subject, ...rest) => withValueOrderOf(modelOf(subject), () => command(subject, ...rest));
 }
 
+/** Like `inValueOrder`, for a command that takes options. Their limits also end a long evaluation. */
+function withinLimits<Rest extends [(RunOptions | string)?, ...unknown[]], Result>(
+  command: (model: Model, ...rest: Rest) => Result,
+): (model: Model, ...rest: Rest) => Result {
+  return inValueOrder((model: Model, ...rest: Rest) => {
+    const options = typeof rest[0] === "string" ? rest[1] : rest[0]; // `evaluate` takes an expression first
+    return withEvaluationLimit(options ?? {}, () => command(model, ...rest));
+  });
+}
+
 const modelOf = (subject: Model | Answer): Model => ("lowered" in subject ? subject : subject.model);
 
-export const check: typeof api.check = inValueOrder(api.check);
-export const compare: typeof api.compare = inValueOrder(api.compare);
-export const configure: typeof api.configure = inValueOrder(api.configure);
-export const dfs: typeof api.dfs = inValueOrder(api.dfs);
-export const evaluate: typeof api.evaluate = inValueOrder(api.evaluate);
-export const explain: typeof api.explain = inValueOrder(api.explain);
-export const explore: typeof api.explore = inValueOrder(api.explore);
-export const exportModel: typeof api.exportModel = inValueOrder(api.exportModel);
-export const induct: typeof api.induct = inValueOrder(api.induct);
-export const mutate: typeof api.mutate = inValueOrder(api.mutate);
-export const parse: typeof api.parse = inValueOrder(api.parse);
-export const prove: typeof api.prove = inValueOrder(api.prove);
-export const replay: typeof api.replay = inValueOrder(api.replay);
-export const simulate: typeof api.simulate = inValueOrder(api.simulate);
-export const tests: typeof api.tests = inValueOrder(api.tests);
-export const trace: typeof api.trace = inValueOrder(api.trace);
-export const translate: typeof api.translate = inValueOrder(api.translate);
+export const check: typeof api.check = withinLimits(api.check);
+export const compare: typeof api.compare = withinLimits(api.compare);
+export const configure: typeof api.configure = withinLimits(api.configure);
+export const dfs: typeof api.dfs = withinLimits(api.dfs);
+export const evaluate: typeof api.evaluate = withinLimits(api.evaluate);
+export const explain: typeof api.explain = withinLimits(api.explain);
+export const explore: typeof api.explore = withinLimits(api.explore);
+export const exportModel: typeof api.exportModel = withinLimits(api.exportModel);
+export const induct: typeof api.induct = withinLimits(api.induct);
+export const mutate: typeof api.mutate = withinLimits(api.mutate);
+export const parse: typeof api.parse = withinLimits(api.parse);
+export const prove: typeof api.prove = withinLimits(api.prove);
+export const replay: typeof api.replay = withinLimits(api.replay);
+export const simulate: typeof api.simulate = withinLimits(api.simulate);
+export const tests: typeof api.tests = withinLimits(api.tests);
+export const trace: typeof api.trace = withinLimits(api.trace);
+export const translate: typeof api.translate = withinLimits(api.translate);
 
 export const follow: typeof api.follow = (model, options) => {
   const following = withValueOrderOf(model, () => api.follow(model, options));

@@ -4,6 +4,7 @@
 // Files named `*.node.ts` need Node and are imported directly.
 export { Budget, checkpoint, every, linkedSignal, workwatch } from "./budget.ts";
 export { type Deadline, deadlineIn, epochSeconds, repeatEvery, stopwatch, timeoutSignal } from "./clock.ts";
+export { evaluationSecondsLeft, overdueTest, watchEvaluation, withEvaluationLimit } from "./evaluation-limit.ts";
 export { type CutShort, type Limit, LimitReached } from "./limit-reached.ts";
 export { ThreadGrant, threadGrant } from "./thread-grant.ts";
 export { ticks, tuning } from "./tuning.ts";

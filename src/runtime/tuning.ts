@@ -580,6 +580,8 @@ export const tuning = {
 
   /** Budgets of optional steps. Counted work may be up to twice the real time, so each is twice the intended time. */
   budgets: {
+    /** One evaluation in a call of the library may take this long although its time limit has passed. */
+    lateEvaluation: 0.25,
     /** The explicit search whose states suggest finite domains: enough for 150,000 states of most specs. */
     sampleStates: 12,
     /** Whether Init allows values outside the ranges of `Gen`; without an answer all values are generated. */

@@ -1,7 +1,7 @@
 // The successor function that all explicit searches share. A label is the index of an action in `Evaluator.labels`.
 // `facts.level` is the value of `TLCGet("level")`, which is set before each evaluation as TLC would have it.
 import { spend, ticks } from "../runtime/index.ts";
-import { EvaluationError, isTooDeep, Judge, type Tell } from "../eval/explicit/index.ts";
+import { EvaluationError, isAbandoned, Judge, type Tell } from "../eval/explicit/index.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Check, Expr } from "../core/ir/ir.ts";
 import type { Value } from "../core/value/value.ts";
@@ -200,7 +200,7 @@ export class Expander {
     } catch (thrown) {
       if (thrown instanceof ErrorFound) return thrown.claim;
       if (!(thrown instanceof EvaluationError)) throw thrown;
-      if (isTooDeep(thrown.diagnostic)) return { kind: "too-deep", diagnostic: thrown.diagnostic, isInCheck: false };
+      if (isAbandoned(thrown.diagnostic)) return { kind: "abandoned", diagnostic: thrown.diagnostic, isInCheck: false };
       // TLC counts an incompletely assigned state as generated
       if (thrown.diagnostic.code === "E520") this.tally.generated++;
       return { kind: "evaluation-error", check: null };
@@ -328,7 +328,7 @@ export class Expander {
       if (this.#tools.evaluator.firstFalse(this.#invariants, state) < 0) return;
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
-      endIfTooDeep(error);
+      endIfAbandoned(error);
     }
     this.#tools.muted(() => this.#checkState(state)); // a second evaluation, which must not print or write again
   }
@@ -353,7 +353,7 @@ export class Expander {
 
   /** Ends the search with the first check that is not true. */
   readonly #fail: Tell = (check, error) => {
-    if (error !== null) endIfTooDeep(error);
+    if (error !== null) endIfAbandoned(error);
     const kind = error === null ? "violated" : "evaluation-error";
     throw new ErrorFound({ kind, check: this.#tools.problem.checks.indexOf(check) }, [check, error]);
   };
@@ -365,8 +365,8 @@ export class Expander {
   };
 }
 
-function endIfTooDeep({ diagnostic }: EvaluationError): void {
-  if (isTooDeep(diagnostic)) throw new ErrorFound({ kind: "too-deep", diagnostic, isInCheck: true });
+function endIfAbandoned({ diagnostic }: EvaluationError): void {
+  if (isAbandoned(diagnostic)) throw new ErrorFound({ kind: "abandoned", diagnostic, isInCheck: true });
 }
 
 /** Converts an error from a visitor: an evaluation error there can only come from the VIEW. */

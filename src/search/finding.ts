@@ -18,11 +18,11 @@ export interface Apart {
 }
 
 /** Checks by their number in the Problem; or VIEW has no value. */
-export type Claim = Wrong<number> | { readonly kind: "view" } | TooDeep;
+export type Claim = Wrong<number> | { readonly kind: "view" } | Abandoned;
 
-/** An evaluation has overflowed the call stack. That takes seconds and gives no trace, so it is not repeated. */
-export interface TooDeep {
-  readonly kind: "too-deep";
+/** An evaluation was abandoned at a limit. That is slow and gives no trace, so it is not repeated. */
+export interface Abandoned {
+  readonly kind: "abandoned";
   readonly diagnostic: Diagnostic;
   /** It was in a check of a successor, and not in Init or Next. */
   readonly isInCheck: boolean;

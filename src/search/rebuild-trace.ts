@@ -192,7 +192,7 @@ function concluded(states: readonly TraceState[], claim: Claim, tools: SearchToo
       return tools.evaluator.successors(nextOf(tools.problem), valuesOf(states)).length === 0
         ? { kind: "deadlock", trace: traceOf(tools, states) }
         : null;
-    case "too-deep":
+    case "abandoned":
       return limitVerdict(claim.diagnostic, states.length - (claim.isInCheck ? 1 : 2));
     case "view": {
       const { view } = tools.problem;

@@ -33,6 +33,8 @@ export interface HelperStart {
   readonly maxOutputBytes: number;
   readonly maxDictionarySize: number;
   readonly learning: LearningOptions | null;
+  /** See `withEvaluationLimit`. */
+  readonly evaluationSeconds: number | null;
   readonly recordsDataFiles: boolean;
   /** See `Checkpoint`. */
   readonly fingerprints?: Fingerprints;

@@ -1,5 +1,5 @@
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import { LimitReached, ThreadGrant } from "../../runtime/index.ts";
+import { LimitReached, ThreadGrant, deadlineIn, withEvaluationLimit } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -27,8 +27,11 @@ const pollMilliseconds = 2;
 
 /** Serves the coordinator of a search on `port`, until that is closed: expands batches of states, level by level. */
 export function runHelper(problem: Problem, start: HelperStart, port: MessagePort, now: () => number): Promise<void> {
+  const deadline = deadlineIn(start.evaluationSeconds);
   const helper = new Helper(aspectOf(problem, start.aspect), start, port, now);
-  port.on("message", (request: HelperRequest) => helper.answer(request));
+  port.on("message", (request: HelperRequest) =>
+    withEvaluationLimit({ timeoutSeconds: deadline.left() }, () => helper.answer(request)),
+  );
   port.postMessage({ kind: "ready" } satisfies HelperReply);
   return new Promise<void>((resolve) => port.once("close", resolve)).then(() => helper.close());
 }

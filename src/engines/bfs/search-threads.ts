@@ -5,7 +5,7 @@
 // - Under a grant, the search is one strategy of a portfolio, which decides how many threads it may use.
 // - Counted work depends on timing once helpers run, so a flat rate per state replaces it (see flat-rate.ts).
 import { invariant } from "../../base/invariant.ts";
-import { LimitReached, muteWork, tuning, workwatch } from "../../runtime/index.ts";
+import { evaluationSecondsLeft, LimitReached, muteWork, tuning, workwatch } from "../../runtime/index.ts";
 import { nextTurn } from "../../runtime/next-turn.ts";
 import { threadsAtOnce } from "../../runtime/threads-at-once.node.ts";
 import { isExitRequested } from "../../search/exit-request.ts";
@@ -324,6 +324,7 @@ export class SearchThreads {
         maxViolations,
         eagerThreads,
         learning: learningOf(this.#settings),
+        evaluationSeconds: evaluationSecondsLeft(),
       };
       const storage = { maxOutputBytes, maxDictionarySize, recordsDataFiles: checkpoints !== undefined };
       this.helpers.start(startHelper({ ...common, ...storage, fingerprints, grant: grant?.memory, thread }), thread);

@@ -121,6 +121,8 @@ export const evaluationCatalogue = {
     text: (p: { name: string }) => `TLCGet(${p.name}) is not available here`,
     hint: "talus explore provides TLC's search statistics",
   },
+  E542: { limit: true, text: () => "the time limit was reached during this evaluation" },
+  E543: { limit: true, text: () => "this evaluation was interrupted" },
   W501: {
     severity: "warning",
     text: (p: { function: string; argument: string }) =>

@@ -49,8 +49,8 @@ export function isAssertion(error: Pick<EvaluationError, "diagnostic">): boolean
   return error.diagnostic.code === "E516";
 }
 
-/** Whether the evaluation has overflowed the call stack. */
-export const isTooDeep = ({ code }: Diagnostic): boolean => code === "E518";
+/** Whether the evaluation has overflowed the call stack or outlasted the budget. A second one would be as slow. */
+export const isAbandoned = ({ code }: Diagnostic): boolean => ["E518", "E542", "E543"].includes(code);
 
 const undefinedValues = /^E5(0[1-9]|1[0-35]|2[1459]|30)$/;
 

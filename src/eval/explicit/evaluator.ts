@@ -19,7 +19,7 @@ import { overflowDiagnostic } from "./runtime/recursions.ts";
 import type { Sampler } from "./runtime/sampler.ts";
 import { positiveBinders } from "../../core/ir/positive-binders.ts";
 import { Pins } from "./runtime/pins.ts";
-import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { metered, ticksPerSecond, tuning, watchEvaluation } from "../../runtime/index.ts";
 import { asCalled, Asymmetry, type Interchange } from "./runtime/asymmetry.ts";
 import { CacheGuards } from "./runtime/cache-guards.ts";
 import { type Observe, OrderComparison } from "./runtime/order-comparison.ts";
@@ -275,7 +275,12 @@ class CompiledEvaluator implements Evaluator {
     if (!this.#searching) {
       for (const call of this.#base.recursiveCalls) call.depth = 0;
       this.#enter(phase, values, next);
-      return run();
+      const endWatch = watchEvaluation(overdue);
+      try {
+        return run();
+      } finally {
+        endWatch?.();
+      }
     }
     const saved = {
       phase: machine.phase,
@@ -369,6 +374,7 @@ class CompiledEvaluator implements Evaluator {
   /** What to throw for what compiled code threw. It is run once more, in a form that keeps track of the operators on
    *  the way. */
   #explain(error: unknown, expr: Expr, rerun: () => void): unknown {
+    if (error instanceof Overdue) return new EvaluationError(evaluationDiagnostic(error.code, undefined, expr.span));
     if (this.#base.findsHiddenErrors)
       return error instanceof Failure || isStackOverflow(error)
         ? new Asymmetry("an evaluation error", expr.span)
@@ -380,6 +386,18 @@ class CompiledEvaluator implements Evaluator {
     const span = this.#base.spans[failure.site] ?? expr.span;
     return new EvaluationError(withSpecificHint(failure.diagnose(span), failure.frames, this.program), failure.frames);
   }
+}
+
+/** Thrown through compiled code when the budget is spent. */
+class Overdue {
+  readonly code: "E542" | "E543";
+  constructor(code: Overdue["code"]) {
+    this.code = code;
+  }
+}
+
+function overdue(limit: "timeout" | "interrupted"): never {
+  throw new Overdue(limit === "timeout" ? "E542" : "E543");
 }
 
 function thrownBy<T>(run: () => void, kind: new (...args: never[]) => T): T | null {

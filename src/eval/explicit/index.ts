@@ -16,7 +16,7 @@ export {
   EvaluationError,
   type OperatorCall,
   isAssertion,
-  isTooDeep,
+  isAbandoned,
   isUndefinedValue,
   isUnlistable,
 } from "./evaluation-error.ts";

@@ -125,6 +125,8 @@ export interface Machine {
   readonly profiler: Profiler | null;
   /** The encoder's call stack, outermost first. It is empty while no formula is built. */
   readonly active: Encoded[];
+  /** Whether the limit of a library call has passed; null if there is none. */
+  readonly isOverdue: (() => boolean) | null;
 }
 
 /** An expression, or a variable whose next values are merged or pruned. */

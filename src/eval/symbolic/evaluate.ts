@@ -40,7 +40,8 @@ import { inspectStrings } from "./actions/fresh-strings.ts";
  *  arbitrary. */
 export function evaluate(cx: Context, e: Expr): Sym {
   spend(ticks.symbolicExpr);
-  const { profiler, active } = cx.machine;
+  const { profiler, active, isOverdue } = cx.machine;
+  if (isOverdue?.() === true) throw overdue(e);
   const before = cx.failures.length;
   active.push(e);
   try {
@@ -52,6 +53,9 @@ export function evaluate(cx: Context, e: Expr): Sym {
     active.pop();
   }
 }
+
+const overdue = ({ span }: Expr): Unsupported =>
+  new Unsupported("a time limit or an interruption ended this evaluation", span);
 
 /** The value of a constant expression that cannot be evaluated here, without the failures that were noted since there were
  *  `before` of them; throws `error` again where there is none. */
@@ -186,7 +190,8 @@ export function evaluateSet(cx: Context, e: Expr): Sym {
 
 /** The condition under which `e` is TRUE; a value that is not a boolean is a failure. */
 export function evaluateBool(cx: Context, e: Expr): Term {
-  const { profiler, active } = cx.machine;
+  const { profiler, active, isOverdue } = cx.machine;
+  if (isOverdue?.() === true) throw overdue(e);
   const before = cx.failures.length;
   active.push(e);
   try {

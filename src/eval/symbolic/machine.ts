@@ -1,3 +1,4 @@
+import { overdueTest } from "../../runtime/index.ts";
 import { remember } from "../../base/remember.ts";
 import type { Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
@@ -44,5 +45,6 @@ export function createMachine(
     onPredicate: () => {},
     profiler,
     active: [],
+    isOverdue: overdueTest(),
   };
 }

@@ -90,8 +90,8 @@ async function run(command: CommandName, module: string, config: string): Promis
 
 test("each limit of the catalogue is in the table", () => {
   const ours = Object.entries(evaluationCatalogue).flatMap(([code, entry]) => ("limit" in entry ? [code] : []));
-  // a complete spec cannot reach these
-  expect(ours.filter((code) => limits[code] === undefined)).toEqual(["E533", "E537"]);
+  // a complete spec cannot reach the first two, and test/api/time-limits.test.ts has the others
+  expect(ours.filter((code) => limits[code] === undefined)).toEqual(["E533", "E537", "E542", "E543"]);
 });
 
 test.each(testedCommands.flatMap((command) => Object.keys(limits).map((code) => [command, code] as const)))(
