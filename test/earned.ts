@@ -1,5 +1,21 @@
-import { conclude } from "../src/eval/verdict/conclude.ts";
-import type { Claim } from "../src/eval/verdict/verdict.ts";
+// Imaginary engines, described by the verdict that their evidence has.
+import type { Evidence } from "../src/eval/verdict/evidence.ts";
+import { evidenceOf } from "../src/eval/verdict/evidence.ts";
+import type { ObligationId } from "../src/eval/verdict/obligation.ts";
+import type { Claim, Earned, Verdict } from "../src/eval/verdict/verdict.ts";
+import { migrateCoverage, migrateFindings } from "../src/jobs/migrate-answer.ts";
 
-/** Returns the success of an imaginary engine that has left nothing out. */
-export const earned = <C extends Claim>(claim: C) => conclude({ verdicts: [claim], omissions: [] }).verdict;
+/** Returns the claim as a verdict, to compare with or to print. */
+export const earned = <C extends Claim>(claim: C): C & Earned => claim as C & Earned;
+
+/** Returns evidence with this verdict, about the checks that it names and those of `asked`. */
+export function evidenceFor(verdict: Verdict, asked: readonly ObligationId[] = []): Evidence {
+  const named: readonly ObligationId[] = [
+    ...(verdict.kind === "proved" ? verdict.properties : []).map(
+      (name) => ({ kind: name === "no deadlock" ? "deadlock" : "invariant", name }) as const,
+    ),
+    ...("temporal" in verdict ? (verdict.temporal ?? []) : []).map((name) => ({ kind: "temporal", name }) as const),
+  ];
+  const evidence = { ...evidenceOf([]), ...migrateFindings([verdict]) };
+  return { ...evidence, covered: migrateCoverage([verdict], evidence, [...named, ...asked]) };
+}

@@ -1,3 +1,4 @@
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { readArguments } from "../../src/apps/cli/arguments.ts";
 import { headline } from "../../src/answer/headline.ts";
@@ -39,7 +40,7 @@ const { search } = report.details;
 const peak = process.resourceUsage().maxRSS * 1024;
 process.stdout.write(
   `${JSON.stringify({
-    verdict: report.verdict.kind,
+    verdict: verdictOf(report).kind,
     distinct: search.distinct,
     generated: search.generated,
     depth: search.depth,
@@ -51,7 +52,7 @@ process.stdout.write(
     bytesPerState: Math.round(search.bytes / Math.max(1, search.distinct)),
     memoryPerState: Math.round((peak - before) / Math.max(1, search.distinct)),
     peakMegabytes: Math.round(peak / 2 ** 20),
-    said: headline(report.verdict),
+    said: headline(verdictOf(report)),
   })}\n`,
 );
 process.exit(0);

@@ -12,7 +12,7 @@ import type { Profile } from "../analysis/profile/index.ts";
 import type { Certificate } from "../certificate/invariant/certificate-module.ts";
 import type { TheoremModule } from "../certificate/tlaps/theorem-module.ts";
 import type { TraceReplay } from "../eval/replay/index.ts";
-import type { Coverage } from "../eval/verdict/coverage.ts";
+import type { WalkCoverage } from "../eval/verdict/walk-coverage.ts";
 import type { Untaken } from "../eval/verdict/untaken.ts";
 import type { Counterexample, Verdict, Restriction } from "../eval/verdict/verdict.ts";
 import type { NamedExpr, Problem } from "../core/ir/ir.ts";
@@ -21,9 +21,10 @@ import type { Model } from "../frontend/model/index.ts";
 import type { Trace } from "../core/trace/index.ts";
 import type { Value } from "../core/value/value.ts";
 import type { Obligation } from "../eval/verdict/obligation.ts";
-import type { Result } from "../eval/verdict/result.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { LemmaTest } from "./lemma-test.ts";
 import type { MutationReport } from "./mutation.ts";
+import type { Conclusion } from "../eval/verdict/conclude.ts";
 
 export type ExportFormat = "aiger" | "smtlib";
 
@@ -63,9 +64,11 @@ interface Common {
   readonly stats: Readonly<Record<string, number>>;
 }
 
-/** The result of checking a model. Every trace in it was replayed by the explicit evaluator. */
-export interface Checked extends Common, Result<Details> {
+/** The evidence about a model, and the verdict that follows from it. Every trace in it was replayed by the explicit evaluator. */
+export interface Checked extends Common, Evidence<Details>, Conclusion {
   readonly kind: "checked";
+  /** The `length` that the user has given to `check`. */
+  readonly bound?: number | undefined;
   /** Null if the model has errors; the verdict is then "error". */
   readonly problem: Problem | null;
   /** Applies the ALIAS, if any, to a trace for display. */
@@ -96,7 +99,7 @@ export interface Details {
     readonly seed: number;
   };
   /** From `simulate` and `check`: the coverage of the random walks. */
-  readonly coverage?: Coverage;
+  readonly coverage?: WalkCoverage;
   /** The actions that were never taken, if that is known. */
   readonly untaken?: readonly Untaken[];
   /** The verdict for each combination of constants in a sweep. The rest of the answer is about one of them. */

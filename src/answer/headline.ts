@@ -1,6 +1,6 @@
 import { absurd } from "../base/invariant.ts";
 import { restrictionText } from "../eval/verdict/restriction.ts";
-import type { Verdict, Restriction } from "../eval/verdict/verdict.ts";
+import type { Restriction, Unknown, Verdict } from "../eval/verdict/verdict.ts";
 import { asOperand } from "../eval/problem/as-operand.ts";
 import type { Hypothesis, Trace } from "../core/trace/trace.ts";
 
@@ -24,6 +24,8 @@ function finding(verdict: Verdict, brief: boolean): string {
   switch (verdict.kind) {
     case "holds":
       if (verdict.isProved === true) return proof(verdict);
+      if (verdict.isExit === true)
+        return 'The postcondition holds; the spec ended the search with TLCSet("exit", TRUE).';
       if (verdict.sampled !== undefined)
         return `No error in the visited states${within(verdict)}.${exception(verdict)}`;
       if (verdict.depth < 0) return "Nothing was checked: no state satisfies the initial predicate.";
@@ -164,30 +166,25 @@ function evaluationError(verdict: Extract<Verdict, { kind: "evaluation-error" }>
   return `${what.trim()} cannot be evaluated${where}`;
 }
 
-function unknown(verdict: Extract<Verdict, { kind: "unknown" }>): string {
-  const so =
-    verdict.otherwise === undefined && verdict.depth < 0
-      ? "No depth was fully checked."
-      : `${unknownBeyond(verdict)}${exception(verdict)}`;
-  // where all else is known, it matters which part is not
-  const open = verdict.otherwise === "no error" ? `; ${verdict.detail}` : "";
-  switch (verdict.reason) {
-    case "timeout":
-      return `Unknown: the time limit was reached${open}. ${so}`;
-    case "memory":
-      return `Unknown: memory ran out${open}. ${so}`;
-    case "interrupted":
-      return `Unknown: interrupted${open}. ${so}`;
-    case "incomplete":
-      return `Unknown: ${verdict.detail.replace(/\.+$/, "")}. ${so}`;
-  }
+function unknown(verdict: Unknown): string {
+  const { otherwise, depth } = verdict;
+  const why = `Unknown: ${whyUnknown(verdict)}`;
+  if (otherwise === undefined && depth < 0) return `${why}. No depth was fully checked.`;
+  if (otherwise === undefined)
+    return `${why}. There is no error up to ${steps(depth)}${within(verdict)}; longer behaviours were not checked.${exception(verdict)}`;
+  const reach = otherwise === "no error" ? "" : ` up to ${steps(Math.max(0, depth))}`;
+  return `${why}; the rest of the search found no error${reach}${within(verdict)}.${exception(verdict)}`;
 }
 
-/** What an `unknown` claims all the same. */
-function unknownBeyond(verdict: Extract<Verdict, { kind: "unknown" }>): string {
-  const { otherwise, depth } = verdict;
-  if (otherwise === "no error") return `Otherwise there is no error in any reachable state${within(verdict)}.`;
-  if (otherwise === "no error up to depth")
-    return `Otherwise there is no error up to ${steps(Math.max(0, depth))}${within(verdict)}.`;
-  return `There is no error up to ${steps(depth)}${within(verdict)}; longer behaviours were not checked.`;
+export const limitTexts = {
+  timeout: "the time limit was reached",
+  memory: "memory ran out",
+  interrupted: "interrupted",
+};
+
+/** Returns the reason of an `unknown` as a clause. */
+export function whyUnknown({ reason, detail, otherwise }: Unknown): string {
+  if (reason === "incomplete") return detail.replace(/\.+$/, "");
+  // where all else is known, it matters which part is not
+  return otherwise === "no error" ? `${limitTexts[reason]}; ${detail}` : limitTexts[reason];
 }

@@ -26,6 +26,7 @@ export type {
 export { type EngineName, engineNames } from "./engine-names.ts";
 export { exitCodeOf, exitCodeOfErrors, exitCodes } from "./exit-code.ts";
 export { headline, steps } from "./headline.ts";
+export { leadSentence } from "./lead-sentence.ts";
 export type { Profile } from "../analysis/profile/index.ts";
 export { unmet } from "../eval/verdict/obligation.ts";
 export {
@@ -37,7 +38,7 @@ export {
   type Unknown,
   type Verdict,
 } from "../eval/verdict/verdict.ts";
-export { type NoError, noErrorIn, withOmissions } from "../eval/verdict/conclude.ts";
+export { type NoError, noErrorIn, verdictOf } from "../eval/verdict/conclude.ts";
 export { notChecked } from "../eval/verdict/omission.ts";
 export { isAboutUndefined } from "../eval/verdict/undefined-value.ts";
 export type { LemmaTest } from "./lemma-test.ts";

@@ -1,7 +1,7 @@
 import type { Checked } from "../answer/index.ts";
 import { copyOf, type Model, pose, resolve } from "../frontend/model/index.ts";
 import { strategies } from "../portfolio/strategies.ts";
-import { reportBound } from "../portfolio/strategies/length-bound.ts";
+import { withBound } from "../portfolio/strategies/length-bound.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
 import { boundOf, chooseEngines, givenOptions } from "../portfolio/plan-check.ts";
 import { runCheck } from "../portfolio/run-check.ts";
@@ -14,6 +14,7 @@ import { pastUndefined } from "../portfolio/strategies/past-undefined.ts";
 import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { withEveryOrder } from "./with-every-order.ts";
+import { answerOf } from "../portfolio/obligations/answer-of.ts";
 
 export type CheckOptions = OptionsOf<
   | BoundedOptionName
@@ -67,8 +68,8 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
   const isSingleLocalEngine = names.length === 1 && options.elsewhere === undefined;
   if (isSingleLocalEngine || problem.init === null || copy === null) {
     // No portfolio is needed, or none is possible: run the first engine on this thread.
-    const answer = infinityAsLimit(await strategies[names[0]].run(model, { ...engineOptions, bound }));
-    return explained(withWarnings(reportBound({ ...answer, command: "check" }, bound)));
+    const evidence = infinityAsLimit(await strategies[names[0]].run(model, { ...engineOptions, bound }));
+    return explained(withWarnings(answerOf(withBound({ ...evidence, command: "check" }, bound))));
   }
   // Validate the view and the spill folder now, because the engine that reads them may start too late to reject them.
   const viewErrors = model.lowered === null ? [] : resolve(model.lowered, "view", view ?? null).diagnostics;

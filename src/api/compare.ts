@@ -15,10 +15,10 @@ import type { Problem } from "../core/ir/ir.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { unusableSolver } from "../portfolio/run/catalogue.ts";
 import { compareWithTlc, type TlcPart, withoutTlc } from "./compare-with-tlc.ts";
-import { refusalsOf } from "../portfolio/run/judge.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import type { OptionsOf } from "./options.ts";
+import { beyondSafety } from "../portfolio/run/skip-checks.ts";
 
 export type CompareOptions = OptionsOf<"length" | "solver" | "encoding" | "seed" | "tlc">;
 
@@ -64,7 +64,7 @@ export async function compare(
     return refused("compare", model, [...diagnostics, unusableSolver(solver, error)], run);
   }
   const ofTlc = await tlcPart(model, problem, { length, tlc }, comparison, run);
-  const { names: unsupportedChecks } = refusalsOf({ ...problem, liveness: [] });
+  const unsupportedChecks = beyondSafety({ ...problem, liveness: [] });
   // The rows of the comparison table.
   const points = [
     ...pointsOf(comparison, ofTlc),

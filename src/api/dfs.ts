@@ -1,13 +1,16 @@
+import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Checked } from "../answer/index.ts";
 import { searchDepthFirst } from "../engines/dfs/search-depth-first.ts";
 import { minimizeReport } from "../engines/simulation/minimize-verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { checked } from "../portfolio/run/checked.ts";
-import { judge, refusalsOf } from "../portfolio/run/judge.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import type { OptionsOf } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
+import { obligationsIn } from "../eval/verdict/coverage.ts";
+import { refutedIn } from "../eval/verdict/evidence.ts";
+import { skipChecks } from "../portfolio/run/skip-checks.ts";
 
 export type DfsOptions = OptionsOf<"length">;
 
@@ -25,7 +28,19 @@ async function search(model: Model, options: DfsOptions): Promise<Checked> {
   const report = await run.engine(problem.program, async (common) => {
     const minimizationBudget = common.budget.child();
     const found = await searchDepthFirst(problem, { ...common, length }, run.reporter);
-    return minimizeReport(problem, found, minimizationBudget, "dfs");
+    return minimizeReport(problem, found, minimizationBudget, { mode: "dfs", seed: 1 });
   });
-  return checked("dfs", model, problem, judge(report, refusalsOf(problem)), diagnostics, run);
+  // the search evaluates the POSTCONDITION only if the spec ends it
+  const decided = [...obligationsIn(report.covered), ...refutedIn(report)].find(({ kind }) => kind === "postcondition");
+  const evidence = skipChecks(report, decided === undefined ? problem : { ...problem, postcondition: null });
+  const isOutdated = ({ code, message }: Diagnostic): boolean =>
+    decided !== undefined && code === "W304" && message.includes("POSTCONDITION");
+  return checked(
+    "dfs",
+    model,
+    problem,
+    evidence,
+    diagnostics.filter((one) => !isOutdated(one)),
+    run,
+  );
 }

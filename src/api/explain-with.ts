@@ -1,7 +1,7 @@
 import type { Checked, Details, Replayed } from "../answer/index.ts";
 import { verdictOfTrace } from "../analysis/explain/index.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
-import { bareResult, type Result } from "../eval/verdict/result.ts";
+import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { checked } from "../portfolio/run/checked.ts";
 import { confirmGenerated } from "../portfolio/strategies/confirm-generated.ts";
@@ -11,6 +11,7 @@ import { refused } from "../portfolio/run/refused.ts";
 import { openTrace, replayed } from "./replay.ts";
 import type { CheckOptions } from "./check.ts";
 import type { Options } from "./options.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
 
 export type ExplainOptions = Pick<Options, Exclude<keyof CheckOptions, "explain" | "profile"> | "trace">;
 
@@ -40,9 +41,9 @@ async function explainSaved(given: Model, path: string, options: ExplainOptions)
   if (outcome.kind === "refused") return replayed("explain", model, outcome.replay, saved, diagnostics, run);
   if (outcome.kind === "fine")
     return replayed("explain", model, { kind: "accepted", violations: [] }, saved, diagnostics, run);
-  const confirmed = confirmGenerated(bareResult(outcome.verdict), saved.strict ?? null);
-  const { verdict } = confirmed;
-  const report: Result = {
+  const confirmed = confirmGenerated(evidenceOf([outcome.verdict]), saved.strict ?? null);
+  const verdict = verdictOf(confirmed);
+  const report: Evidence = {
     ...confirmed,
     depth: trace.states.length - 1,
     engine: "explicit",

@@ -7,7 +7,6 @@ import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { settledAtFirst } from "../proof/settled-at-first.ts";
 import { circuitOf } from "../analysis/export/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
-import { bareResult } from "../eval/verdict/result.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { createMachine } from "../eval/unrolling/create-machine.ts";
 import { buildSystem } from "../transforms/finite-domains/build-system.ts";
@@ -16,7 +15,10 @@ import { checked } from "../portfolio/run/checked.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import type { OptionsOf } from "./options.ts";
-import { conclude } from "../eval/verdict/conclude.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
+import { cover } from "../eval/verdict/coverage.ts";
+import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
+import { evaluation } from "../eval/verdict/obligation.ts";
 
 export type ExportOptions = OptionsOf<"format">;
 
@@ -37,15 +39,15 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   const livenessWarnings = new Map(
     problem.liveness.map(({ name, span }) => [name, runDiagnostic("W764", { name }, span)]),
   );
-  const answer = (verdict: Verdict, solver: string, terms: number, details: Details = {}): Checked => {
+  const answer = (evidence: Evidence, solver: string, terms: number, details: Details = {}): Checked => {
     const stats = { solverSeconds: 0, terms };
-    const report = { ...bareResult(verdict), depth: -1, engine: "export", solver, stats };
+    const report = { ...evidence, depth: -1, engine: "export", solver, stats };
     return checked("export", model, problem, report, [...diagnostics, ...livenessWarnings.values()], run, details);
   };
-  // A successful export has checked no step, so its verdict claims nothing.
-  const exported = conclude({ verdicts: [{ kind: "holds", depth: -1, complete: false }], omissions: [] }).verdict;
+  // A successful export has checked no step, so it covers no depth.
+  const exported = evidenceOf([], [cover([evaluation], { extent: "bound", depth: -1, within: [] })]);
   const failure = checkAssumptions(problem) ?? (await initialFailure(problem, run));
-  if (failure !== null) return answer(failure, "none", 0);
+  if (failure !== null) return answer(evidenceOf([failure]), "none", 0);
   const machine = createMachine(problem.program, "bits");
   const elapsed = stopwatch();
   const built = await buildSystem(machine, problem, (round) => {
@@ -56,7 +58,7 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   });
   const { size: termCount } = machine.m.terms;
   const unknown = (reason: "interrupted" | "timeout" | "incomplete", detail: string): Checked =>
-    answer({ kind: "unknown", depth: -1, reason, detail }, "talus-sat", termCount);
+    answer(evidenceOf([{ kind: "unknown", depth: -1, reason, detail }]), "talus-sat", termCount);
   if (built.kind === "stopped") return unknown(run.budget.spent() ?? "timeout", "");
   if (built.kind === "unbounded") {
     const horn = options.format === "smtlib" ? await hornClausesOf(model, problem, run) : null;
@@ -73,8 +75,9 @@ async function initialFailure(problem: Problem, run: Run): Promise<Verdict | nul
   const initial = { ...problem, checks, liveness: [], checkDeadlock: false };
   const { budget, reporter } = run;
   const options = { view: null, seed: 0, solver: "auto", encoding: "auto", budget };
-  const verdict = (await settledAtFirst(initial, options, reporter))?.verdict;
-  return verdict === undefined || verdict.kind === "holds" ? null : verdict;
+  const settled = await settledAtFirst(initial, options, reporter);
+  const verdict = settled && verdictOf(settled);
+  return verdict === null || verdict.kind === "holds" ? null : verdict;
 }
 
 /**

@@ -7,7 +7,6 @@ import { decideAssumptions } from "../certificate/induction/decide-assumptions.t
 import { type Obligation, type Share, undecided, unfinished } from "../certificate/induction/obligation.ts";
 import { withFiniteRanges } from "../certificate/induction/finite-ranges.ts";
 import { ResultCache } from "../certificate/induction/result-cache.ts";
-import { bareResult } from "../eval/verdict/result.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { runDiagnostic, unusableSolver } from "../portfolio/run/catalogue.ts";
@@ -28,6 +27,7 @@ import {
 import { needsTypes } from "../proof/workbench/needs-types.ts";
 import { type InductionTask, posedInduction } from "../proof/workbench/pose-induction.ts";
 import type { LemmaTester } from "../proof/workbench/test-new-lemmas.ts";
+import { evidenceOf } from "../eval/verdict/evidence.ts";
 
 export interface InductOptions
   extends OptionsOf<
@@ -79,7 +79,7 @@ async function inductIn(
   const added = { parts: [...types, ...options.candidate], missing: types, addedTypes: task.inferred?.name };
   const stated = { candidate, safety, length, uncheckedAssumptions, ...added };
   if (assumptionFailure !== null) {
-    const report = { ...bareResult(assumptionFailure), depth: -1, engine: "induction", solver: "none" };
+    const report = { ...evidenceOf([assumptionFailure]), depth: -1, engine: "induction", solver: "none" };
     return checked("induct", model, problem, report, diagnostics, run);
   }
   const mayInfer = types.length === 0 && options.share === undefined;

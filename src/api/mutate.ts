@@ -1,7 +1,7 @@
 // Mutation testing: checks the original model, and then its mutants in rounds of growing budgets.
 import { counterexampleTest, violatedProperties } from "../analysis/mutation/killing-traces.ts";
 import { type Checked, type EngineName, exitCodeOf, type Details } from "../answer/index.ts";
-import type { Result } from "../eval/verdict/result.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { Mutant, MutantStatus } from "../answer/mutation.ts";
 import { invariant } from "../base/invariant.ts";
 import { noSpan } from "../base/span.ts";
@@ -22,6 +22,10 @@ import { check } from "./check.ts";
 import { inSortedOrder } from "./with-every-order.ts";
 import type { Options, OptionsOf } from "./options.ts";
 import { type MutantChecker, mutantCheckers } from "../jobs/mutant-checkers.ts";
+import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
+import type { Coverage } from "../eval/verdict/coverage.ts";
+import { answerOf } from "../portfolio/obligations/answer-of.ts";
 
 export type MutateOptions = OptionsOf<"seed" | "workers" | "memoryMegabytes" | "onDraft" | "mutant" | "threshold">;
 
@@ -61,7 +65,8 @@ export async function mutateWith(
     run.reporter.note("The original does not pass, so no mutant was checked.");
     const { verdict } = original;
     const isLate = verdict.kind === "unknown" && run.budget.deadline.expired();
-    return { ...original, command: "mutate", verdict: isLate ? { ...verdict, reason: "timeout" } : verdict };
+    const findings = isLate ? [{ ...verdict, reason: "timeout" } as const] : original.findings;
+    return answerOf({ ...original, command: "mutate", findings });
   }
   const checks = [...problem.checks.filter(({ role }) => role === "required"), ...problem.liveness];
   const report = { properties: [...new Set(checks.map(({ name }) => name))], threshold: options.threshold };
@@ -89,15 +94,24 @@ export async function mutateWith(
   const missed = bugOfOriginal(problem, mutants);
   if (missed === undefined) return answer();
   run.reporter.note("The trace of a mutant is a behaviour of the original, so the original does not pass.");
-  return { ...answer(), verdict: missed, others: [], obligations: undefined, details: { isShortest: false } };
+  return answerOf({
+    ...answer(),
+    findings: [missed],
+    covered: [],
+    obligations: undefined,
+    details: { isShortest: false },
+  });
 }
 
 /**
  * Returns a mutant's counterexample that the original has too. An original that passed only up to a bound may have a
  * deeper bug of its own, which must not count as a kill.
  */
-function bugOfOriginal(original: Problem, mutants: readonly Mutant[]): Checked["verdict"] | undefined {
-  return mutants.flatMap(({ verdict }) => verdict ?? []).find(counterexampleTest(original));
+function bugOfOriginal(original: Problem, mutants: readonly Mutant[]): Counterexample | undefined {
+  return mutants
+    .flatMap(({ verdict }) => verdict ?? [])
+    .filter(isCounterexample)
+    .find(counterexampleTest(original));
 }
 
 /** Returns the mutants of a model, all pending. */
@@ -191,13 +205,20 @@ async function checkRound(
   await Promise.all(checkers.map(drain));
 }
 
-function withResult(mutant: Mutant, problem: Problem, result: Result<Details>, maySkip: boolean): Mutant {
+function withResult(mutant: Mutant, problem: Problem, result: Evidence<Details>, maySkip: boolean): Mutant {
   // the text of each invariant would make memory grow with the number of mutants
-  const verdict = result.verdict.kind === "proved" ? { ...result.verdict, invariant: "" } : result.verdict;
-  return { ...mutant, verdict, status: statusOf(result, maySkip), killedBy: violatedProperties(problem, verdict) };
+  const withoutText = (one: Coverage): Coverage =>
+    one.basis.kind === "certificate" ? { ...one, basis: { ...one.basis, invariant: "" } } : one;
+  const verdict = verdictOf({ ...result, covered: result.covered.map(withoutText) });
+  return {
+    ...mutant,
+    verdict,
+    status: statusOf(verdict, result.details, maySkip),
+    killedBy: violatedProperties(problem, verdict),
+  };
 }
 
-function statusOf({ verdict, details }: Result<Details>, maySkip: boolean): MutantStatus {
+function statusOf(verdict: Verdict, details: Details, maySkip: boolean): MutantStatus {
   if (verdict.kind === "violated" || verdict.kind === "assert" || verdict.kind === "assumption") return "killed";
   if (verdict.kind === "deadlock" || verdict.kind === "evaluation-error") return verdict.kind;
   if (strengthOf(verdict) !== "complete") return "undecided";

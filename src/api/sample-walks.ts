@@ -2,7 +2,7 @@
 import type { Checked } from "../answer/index.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Trace } from "../core/trace/index.ts";
-import { afterSearch } from "../engines/bfs/after-search.ts";
+import { afterSearch } from "../search/after-search.ts";
 import { minimizeVerdict } from "../engines/simulation/minimize-verdict.ts";
 import { RandomWalker } from "../engines/simulation/random-walk.ts";
 import { toolsFor } from "../engines/simulation/simulate.ts";
@@ -14,20 +14,22 @@ import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { limitOrError } from "../eval/verdict/limit-verdict.ts";
 import { type Budget, LimitReached } from "../runtime/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
-import { splitVerdicts } from "../eval/verdict/result.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import type { ActionCount } from "../search/counters.ts";
 import { isExitRequested } from "../search/exit-request.ts";
 import { labelPath } from "../search/rebuild-trace.ts";
 import type { SearchTools } from "../search/search-tools.ts";
 import { checked } from "../portfolio/run/checked.ts";
-import { refusalsOf } from "../portfolio/run/judge.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Options } from "../portfolio/options.ts";
 import { notChecked } from "../eval/verdict/omission.ts";
+import { allStates } from "../eval/verdict/coverage.ts";
+import { evidenceOf } from "../eval/verdict/evidence.ts";
+import { asSample } from "../search/as-sample.ts";
+import { beyondSafety } from "../portfolio/run/skip-checks.ts";
 
 /** With the option `continue`, a violation does not end the run: the next walk starts. */
 export interface SampleOptions extends Options {
@@ -66,7 +68,7 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   tools.facts.simulation = { mode, depth, traces: orUnlimited(options.walks), taken: () => counts.walks };
   const budget = run.budget.child();
   const walker = new RandomWalker(tools, randomFrom(seed), () => budget.look(0), true);
-  const { names: unsupported } = refusalsOf({ ...problem, liveness: [], postcondition: null });
+  const unsupported = beyondSafety({ ...problem, liveness: [], postcondition: null });
   const found =
     checkAssumptions(problem, tools.evaluator) ??
     (await firstError(walker, tools, budget, counts, options)) ??
@@ -78,16 +80,15 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const verdicts: readonly Verdict[] = failures.length === 0 ? [{ ...noError, cause: "walks" }] : failures;
   const stats = { solverSeconds: 0, terms: 0, generated, walks: counts.walks };
   const report = {
-    ...splitVerdicts(verdicts),
+    ...evidenceOf(verdicts),
     omissions: notChecked(unsupported),
     warnings,
     depth: counts.longest,
     engine: "random-walks",
     solver: "none",
     stats,
-    details: {},
   };
-  const answer = checked("simulate", model, problem, report, diagnostics, run, {
+  const answer = checked("simulate", model, problem, asSample(problem, report), diagnostics, run, {
     walks: { ...totals, generated, seed },
   });
   return { answer, actions };
@@ -153,7 +154,7 @@ async function firstError(
 
 function postcondition(tools: SearchTools): Verdict | null {
   try {
-    const verdict = afterSearch({ ...tools, possible: [], complete: true }).at(0) ?? null;
+    const verdict = afterSearch({ ...tools, possible: [], reach: allStates(tools.problem) }).findings.at(0) ?? null;
     return verdict && withoutDepth(verdict);
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;

@@ -1,14 +1,17 @@
 import type { Checked, CommandName } from "../answer/index.ts";
-import type { Obligation } from "../eval/verdict/obligation.ts";
+import { evaluation, isSafety, type Obligation } from "../eval/verdict/obligation.ts";
 import { asOperand } from "../eval/problem/as-operand.ts";
-import { constraintsOf, restricted, restrictionsOf } from "../eval/verdict/restriction.ts";
+import { constraintsOf, restrictionsOf } from "../eval/verdict/restriction.ts";
 import type { Verdict, Restriction } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { decideObligations } from "../portfolio/obligations/decide-obligations.ts";
 import { coversStates } from "../portfolio/strategies.ts";
 import { forInduction, listObligations } from "../portfolio/obligations/list-obligations.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Options } from "./options.ts";
+import { conclude } from "../eval/verdict/conclude.ts";
+import { cover } from "../eval/verdict/coverage.ts";
+import { evidenceOf } from "../eval/verdict/evidence.ts";
+import { withReasons } from "../portfolio/obligations/why-unchecked.ts";
 
 /** The planned checks of a run. The run sends them to its supervising process at the start, so that the supervisor can
  *  still give an accurate `unknown` if it has to kill the run. */
@@ -42,12 +45,20 @@ export function scopeOf(command: CommandName, model: Model, options: Options): S
 
 /** Returns the verdict and the obligations of a run that was killed before it had an answer. */
 export function killedWithin(
-  command: CommandName,
   scope: Scope | null,
   unknown: Extract<Verdict, { kind: "unknown" }>,
 ): Pick<Checked, "verdict" | "obligations"> {
   if (scope === null) return { verdict: unknown };
   const { obligations, within, sampled } = scope;
-  const verdict = restricted(sampled === null ? unknown : { ...unknown, sampled }, within);
-  return { verdict, obligations: decideObligations(obligations, { command, verdict, others: [], details: {} }) };
+  const ids = [
+    evaluation,
+    ...obligations.filter((one) => one.required && (isSafety(one) || one.kind === "assumption")),
+  ];
+  const reached = cover(
+    ids.filter(({ kind }) => kind !== "periodic"),
+    { extent: "stopped", depth: unknown.depth, within },
+  );
+  const evidence = evidenceOf([unknown], [sampled === null ? reached : { ...reached, sampled }]);
+  const answer = conclude({ obligations: withReasons(obligations, evidence) }, evidence);
+  return { verdict: answer.verdict, obligations: answer.obligations };
 }

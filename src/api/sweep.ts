@@ -6,9 +6,9 @@ import { readIndependentModel } from "../frontend/model/read-model.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { begin } from "../portfolio/run/options.ts";
 import { type Strength, strengthOf } from "../portfolio/rank.ts";
-import { allUnchecked, mergeObligations } from "../eval/verdict/obligation.ts";
-import { requireObligations } from "../portfolio/obligations/require-obligations.ts";
 import type { Options } from "./options.ts";
+import { withdrawn } from "../eval/verdict/evidence.ts";
+import { answerForAll, answerOf } from "../portfolio/obligations/answer-of.ts";
 
 /** One assignment of values to constants, as entries such as `N=3`; see `ModelRequest.constants`. */
 export type Combination = readonly string[];
@@ -66,16 +66,7 @@ export async function sweep<O extends Options>(
 /** Builds the `unknown` of a combination without an answer, from the answer of another one. */
 function unfinished(other: Checked): Checked {
   const detail = "the run ended before this combination was decided";
-  return {
-    ...other,
-    verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
-    others: [],
-    omissions: [],
-    depth: -1,
-    obligations: allUnchecked(other.obligations ?? [], detail),
-    warnings: [],
-    details: {},
-  };
+  return answerOf({ ...withdrawn(other, detail), omissions: [], warnings: [], details: {} });
 }
 
 const worstFirst: readonly Strength[] = ["violated", "unknown", "bounded", "complete"];
@@ -101,14 +92,6 @@ export function joinSweep(answers: readonly Swept[]): Checked {
     depth,
     obligations,
   }));
-  const uncheckedObligations = allUnchecked(
-    swept.flatMap((item) => item.obligations ?? []),
-    "a model of the sweep has errors",
-  );
-  const obligations = mergeObligations(
-    swept.map((item) => item.obligations ?? uncheckedObligations),
-    "weakest",
-  );
   // An error beyond the bound (W731) is reported for every combination that has one.
   const beyondWarnings = answers.flatMap(({ constants, answer: { warnings } }) =>
     warnings
@@ -116,7 +99,9 @@ export function joinSweep(answers: readonly Swept[]): Checked {
       .map((item) => ({ ...item, message: `with ${constants.join(", ")}, ${item.message}` })),
   );
   const warnings = [...answer.warnings.filter(({ code }) => code !== "W731"), ...beyondWarnings];
-  const omissions = answers.flatMap((item) => item.answer.omissions);
   const details = { ...answer.details, sweep: swept };
-  return requireObligations({ ...answer, omissions, obligations, warnings, details });
+  return answerForAll(
+    { ...answer, warnings, details },
+    answers.map((item) => item.answer),
+  );
 }

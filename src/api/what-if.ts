@@ -10,11 +10,12 @@ import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts"
 import { memoryHost } from "../frontend/model/memory-host.ts";
 import { givenFor, readModel } from "../frontend/model/read-model.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
-import { mapVerdicts } from "../eval/verdict/result.ts";
+import { mapFindings } from "../eval/verdict/evidence.ts";
 import { confirmGenerated } from "../portfolio/strategies/confirm-generated.ts";
 import { actionText, type Trace, type TraceState, undeclaredModelValues } from "../core/trace/index.ts";
 import { StateMap } from "../core/value/state-map.ts";
 import type { Value } from "../core/value/value.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
 
 /** The queries with which a user explores alternatives to a trace, for example on its HTML page: which other steps are
  *  possible, whether the error is still reachable after them, and what an expression's value is in each state. */
@@ -57,8 +58,8 @@ export function whatIf(model: Model): WhatIf | null {
       const remaining = problemFrom(problem, path, outcome.verdict);
       const silent = { step: () => {}, note: () => {} };
       const found = await checkBounded(remaining, searchOptions(length, seconds), silent);
-      const whole = mapVerdicts(found, (verdict) => (isCounterexample(verdict) ? withPrefix(path, verdict) : verdict));
-      return confirmGenerated(whole, strict).verdict;
+      const whole = mapFindings(found, (verdict) => (isCounterexample(verdict) ? withPrefix(path, verdict) : verdict));
+      return verdictOf(confirmGenerated(whole, strict));
     },
     values: (expression, trace) => valuesOf(model, expression, trace),
   };

@@ -4,7 +4,6 @@ import { type Checked, exitCodeOf, type Followed } from "../answer/index.ts";
 import { exitCodes } from "../answer/exit-code.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
-import { allUnchecked, mergeObligations } from "../eval/verdict/obligation.ts";
 import { isInDoubt, loadError, notLoaded } from "../frontend/model/in-doubt.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
@@ -13,6 +12,8 @@ import type { PlusCalText } from "../frontend/module/parse-file.ts";
 import { reach } from "../portfolio/rank.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
+import { withdrawn } from "../eval/verdict/evidence.ts";
+import { answerForAll, answerOf } from "../portfolio/obligations/answer-of.ts";
 
 type Judged = Checked | Followed;
 
@@ -72,9 +73,8 @@ function weakerOf<A extends Judged>(algorithm: A, translation: A): A {
   const weaker = isTranslationWeaker
     ? about(translation, "translation", summary("algorithm", algorithm))
     : about(algorithm, "algorithm", summary("translation", translation));
-  if (algorithm.kind !== "checked" || translation.kind !== "checked" || !passes(weaker)) return weaker;
-  const obligations = mergeObligations([algorithm.obligations ?? [], translation.obligations ?? []], "weakest");
-  return { ...weaker, obligations };
+  if (weaker.kind !== "checked" || algorithm.kind !== "checked" || translation.kind !== "checked") return weaker;
+  return passes(weaker) ? { ...weaker, ...answerForAll(weaker, [algorithm, translation]) } : weaker;
 }
 
 function about<A extends Judged>(answer: A, text: PlusCalText, other: string): A {
@@ -86,12 +86,5 @@ function about<A extends Judged>(answer: A, text: PlusCalText, other: string): A
 function withoutSuccess(draft: Checked): Checked {
   if (fails(draft)) return about(draft, "algorithm", "the translation was not checked");
   const detail = "the run ended before the translation of the PlusCal algorithm was checked";
-  return {
-    ...draft,
-    verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
-    others: [],
-    depth: -1,
-    obligations: allUnchecked(draft.obligations ?? [], detail),
-    details: {},
-  };
+  return answerOf({ ...withdrawn(draft, detail), details: {} });
 }

@@ -1,8 +1,7 @@
-import type { Checked } from "../answer/index.ts";
+import type { Checked, Details } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { needsThisMachine } from "../api/check.ts";
 import { induct, type InductOptions } from "../api/induct.ts";
-import type { PlainAnswer } from "../portfolio/result.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { concludeInduction } from "../jobs/conclude-induction.ts";
 import { inductionOf, type Job, newJob } from "../jobs/job.ts";
@@ -14,6 +13,7 @@ import { joinOrReason, type Queued } from "./join-queue.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import { leaveQueue } from "./leave-queue.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 
 /** Checks an induction both locally and, split by obligation, on the workers of a queue. The first to finish gives the
  *  answer. If the queue is unavailable, the check runs locally, with a warning (W751). */
@@ -58,7 +58,7 @@ async function inductByJobs(
   };
   const job = newJob({ bundle: bundleHash, request: model.request, engine: "induction", options: jobOptions });
   const split = splitterOf(model);
-  const runPart = (part: Job): Promise<PlainAnswer> => queued.run(part, signal);
+  const runPart = (part: Job): Promise<Evidence<Details>> => queued.run(part, signal);
   const parts = spread(job, split, queued.places); // about one for each worker slot
   const answer = await runParts(parts, (part) => runUntilDecided(part, runPart, split, signal, timeLeft));
   const concluded = await concludeInduction(model, [{ job, answer }], options);

@@ -1,6 +1,6 @@
 // The client's side of a queue: posts the jobs of one run, and collects their answers.
+import type { Details } from "../answer/index.ts";
 import { randomUUID } from "node:crypto";
-import type { PlainAnswer } from "../portfolio/result.ts";
 import { answerIn } from "../jobs/answer-text.ts";
 import type { Bundle } from "../jobs/bundle.ts";
 import { idOf, type Job } from "../jobs/job.ts";
@@ -26,13 +26,14 @@ import { buildId } from "../base/build-id.ts";
 import { tuning } from "../runtime/tuning.ts";
 import { Availability } from "./availability.ts";
 import { renewExpiry } from "./renew-expiry.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 
 /** A job whose answer has not arrived yet. */
 interface Pending {
   /** The job as JSON, kept so that it can be posted again. */
   readonly text: string;
-  readonly answer: Promise<PlainAnswer>;
-  readonly settle: (answer: PlainAnswer) => void;
+  readonly answer: Promise<Evidence<Details>>;
+  readonly settle: (answer: Evidence<Details>) => void;
   /** The number of failed attempts. */
   failures: number;
 }
@@ -150,12 +151,12 @@ class PendingJobs {
   }
 
   /** Posts a job, and resolves with its answer. Equal jobs share one entry in the queue. */
-  run(job: Job, signal: AbortSignal): Promise<PlainAnswer> {
+  run(job: Job, signal: AbortSignal): Promise<Evidence<Details>> {
     const id = `${this.#run}-${idOf(job)}`;
     const known = this.#pending.get(id);
     if (known !== undefined) return known.answer;
     let settle: Pending["settle"] = () => {};
-    const answer = new Promise<PlainAnswer>((resolve) => {
+    const answer = new Promise<Evidence<Details>>((resolve) => {
       settle = resolve;
     });
     if (signal.aborted || this.#isOver) return Promise.resolve(unanswered("interrupted", ""));
@@ -184,7 +185,7 @@ class PendingJobs {
     redis.disconnect();
   }
 
-  #settle(id: string, answer: PlainAnswer): void {
+  #settle(id: string, answer: Evidence<Details>): void {
     const pending = this.#pending.get(id);
     this.#pending.delete(id);
     pending?.settle(answer);

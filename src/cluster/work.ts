@@ -1,9 +1,9 @@
 // The worker's side of a queue: takes jobs, runs them, and sends heartbeats.
+import type { Details } from "../answer/index.ts";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { hostname } from "node:os";
 import type { Job as QueuedJob, Worker } from "bullmq";
-import type { PlainAnswer } from "../portfolio/result.ts";
 import { jsonIn } from "../suite/read-expectations.ts";
 import { answerToText } from "../jobs/answer-text.ts";
 import { type Bundle, bundleWith } from "../jobs/bundle.ts";
@@ -28,18 +28,19 @@ import { buildId } from "../base/build-id.ts";
 import { tuning } from "../runtime/tuning.ts";
 import { Availability } from "./availability.ts";
 import { renewExpiry } from "./renew-expiry.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 
 export interface WorkOptions {
   /** The number of jobs to run in parallel. */
   readonly slots: number;
   /** Runs one job. */
-  readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<PlainAnswer>;
+  readonly answer: (job: Job, bundle: Bundle, signal: AbortSignal) => Promise<Evidence<Details>>;
   /** Stops the worker; running jobs go back to the queue. */
   readonly signal: AbortSignal;
   /** Called once the worker waits for jobs. */
   readonly onReady?: () => void;
   /** Called with each answer that a client still wants. */
-  readonly onAnswered?: (job: Job, answer: PlainAnswer) => void;
+  readonly onAnswered?: (job: Job, answer: Evidence<Details>) => void;
   /** Called when the server becomes unavailable, and when it is back. */
   readonly onNote?: (text: string) => void;
   /** Milliseconds after which the jobs of an unresponsive worker go to others. Default 15,000. */

@@ -1,18 +1,19 @@
+import type { Details } from "../answer/index.ts";
 import { buildId } from "../base/build-id.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { strengthOf } from "../portfolio/rank.ts";
-import type { PlainAnswer } from "../portfolio/result.ts";
 import { jobDiagnostic } from "./catalogue.ts";
 import type { Job } from "./job.ts";
 import type { StoredAnswer } from "./job-files.ts";
 import { replayAnswer } from "./replay-answer.ts";
 import { unanswered } from "./run-job.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
+import { hasViolation } from "../portfolio/rank.ts";
 
 /** The trusted part of a stored answer, with a warning if anything was dropped or is doubtful. */
 export interface Admitted {
-  readonly answer: PlainAnswer;
+  readonly answer: Evidence<Details>;
   readonly warning?: Diagnostic;
 }
 
@@ -41,14 +42,14 @@ export function admitAnswer(
 }
 
 /** Returns the answer without any claim that something holds. */
-function errorsOf(answer: PlainAnswer): PlainAnswer {
+function errorsOf(answer: Evidence<Details>): Evidence<Details> {
   const reason = "a job was run by another build of Talus";
-  if (strengthOf(answer.verdict) !== "violated") return unanswered("incomplete", reason);
+  if (!hasViolation(answer)) return unanswered("incomplete", reason);
   const { induction } = answer.details;
-  if (induction === undefined) return { ...answer, details: { isShortest: false } };
+  if (induction === undefined) return { ...answer, covered: [], details: { isShortest: false } };
   const obligations = induction.obligations.map((obligation) => {
     const claimsToHold = obligation.answer === "holds" || obligation.size !== undefined;
     return claimsToHold ? { ...obligation, answer: "unknown" as const, size: undefined, reason } : obligation;
   });
-  return { ...answer, details: { induction: { ...induction, obligations } } };
+  return { ...answer, covered: [], details: { induction: { ...induction, obligations } } };
 }

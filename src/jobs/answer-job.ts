@@ -5,6 +5,8 @@ import { strategies } from "../portfolio/strategies.ts";
 import { type Bundle, bundleHost } from "./bundle.ts";
 import { inductionOf, type Job } from "./job.ts";
 import type { Options } from "../api/options.ts";
+import { withdrawn } from "../eval/verdict/evidence.ts";
+import { answerOf } from "../portfolio/obligations/answer-of.ts";
 
 /** Reads a job's model from its bundle, and runs the job's engine. Returns `unknown` if the spec reads anything outside
  *  the bundle, since the result may depend on it. */
@@ -18,13 +20,7 @@ export async function answerJob(
   const missingInput = missing();
   if (missingInput === null) return answer;
   const detail = `the spec reads ${missingInput}, which jobs cannot access`;
-  return {
-    ...answer,
-    verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
-    others: [],
-    obligations: undefined,
-    details: {},
-  };
+  return answerOf({ ...withdrawn(answer, detail), depth: answer.depth, obligations: undefined, details: {} });
 }
 
 /** Runs the job's engine, with the job's options, on a model that is already read. */

@@ -1,15 +1,23 @@
 // The text form in which a job's answer travels through a file or a queue.
-import { revived, type PlainAnswer } from "../portfolio/result.ts";
+import type { Details } from "../answer/index.ts";
+import { revived } from "../portfolio/plain-evidence.ts";
 import { isObject } from "../suite/read-expectations.ts";
 import { plainJson } from "./plain-json.ts";
-import { isSuccess, type Verdict } from "../eval/verdict/verdict.ts";
-import { withOmissions } from "../eval/verdict/conclude.ts";
-import { allVerdicts } from "../eval/verdict/result.ts";
-import type { Omission } from "../eval/verdict/omission.ts";
+import { isError, type Verdict } from "../eval/verdict/verdict.ts";
+import { type Conclusion, verdictsOf } from "../eval/verdict/conclude.ts";
+import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
+import { migrateFindings } from "./migrate-answer.ts";
 
-/** Serializes an answer as JSON. A bigint becomes `{$integer}`, and a map `{$map}`. */
-export function answerToText(answer: PlainAnswer): string {
-  return plainJson(answer, (_, value) => {
+/** The evidence of a job. If an earlier release has stored it, it has `legacy` verdicts in place of coverage. */
+export type StoredEvidence = Evidence<Details> & { readonly legacy?: readonly Verdict[] };
+
+/** Serializes evidence as JSON, in the form of an answer with verdicts. They hold the errors, so only the `limits` among
+ *  the findings are stored again. A bigint becomes `{$integer}`, and a map `{$map}`. */
+export function answerToText(evidence: Evidence<Details>): string {
+  const { findings, ...rest } = evidence;
+  const [verdict, ...others] = verdictsOf(evidence);
+  const limits = findings.filter(({ kind }) => kind === "unknown");
+  return plainJson({ kind: "checked", command: "check", ...rest, verdict, others, limits }, (_, value) => {
     if (typeof value === "bigint") return { $integer: String(value) };
     if (value instanceof Map) return { $map: [...value] };
     return value;
@@ -46,8 +54,39 @@ function isAnswer({ verdict, others, omissions = [], warnings, stats }: Readonly
   return Array.isArray(others) && [verdict, ...others].every(isVerdict) && Array.isArray(warnings) && isObject(stats);
 }
 
+const isListOf = (value: unknown, test: (item: unknown) => boolean): boolean =>
+  Array.isArray(value) && value.every(test);
+
+const isNamed = (value: unknown): boolean =>
+  isObject(value) && typeof value["kind"] === "string" && typeof value["name"] === "string";
+
+function isCoverage(value: unknown): boolean {
+  if (!isObject(value) || !isObject(value["basis"])) return false;
+  const { obligations, extent, depth, within, basis } = value;
+  const isBasis =
+    basis["kind"] === "certificate"
+      ? isVerdict({ ...basis, kind: "proved" })
+      : ["search", "fixpoint"].includes(String(basis["kind"]));
+  const isReach = ["all", "bound", "exit", "stopped"].includes(String(extent)) && typeof depth === "number";
+  return isBasis && isReach && isListOf(obligations, isNamed) && isListOf(within, isNamed);
+}
+
+function hasValidCoverage({ covered, limits, refuted = [], asked = [] }: Readonly<Record<string, unknown>>): boolean {
+  if (covered === undefined) return true;
+  return (
+    isListOf(covered, isCoverage) &&
+    isListOf(limits, isVerdict) &&
+    isListOf(refuted, isNamed) &&
+    isListOf(asked, isNamed)
+  );
+}
+
+type Stored = Omit<Evidence<Details>, "findings" | "covered" | "omissions"> &
+  Partial<Pick<Evidence, "covered" | "omissions">> &
+  Conclusion & { readonly limits?: readonly Verdict[] };
+
 /** Parses the output of `answerToText`; null for any other text. */
-export function answerIn(text: string): PlainAnswer | null {
+export function answerIn(text: string): StoredEvidence | null {
   try {
     const parsed: unknown = JSON.parse(text, (_, value: unknown) => {
       if (!isObject(value)) return value;
@@ -55,27 +94,18 @@ export function answerIn(text: string): PlainAnswer | null {
       if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]); // a list of entries
       return value;
     });
-    if (!isObject(parsed) || parsed["kind"] !== "checked" || !isAnswer(parsed)) return null;
-    const answer = revived(parsed as unknown as PlainAnswer); // the fields that merging reads were validated
-    const omissions = parsed["omissions"] === undefined ? deriveOmissions(allVerdicts(answer)) : answer.omissions;
-    const stored = { ...answer, omissions };
-    return isSuccess(answer.verdict) ? withOmissions(stored, []) : stored;
+    if (!isObject(parsed) || parsed["kind"] !== "checked" || !isAnswer(parsed) || !hasValidCoverage(parsed))
+      return null;
+    // the fields that merging reads were validated
+    const { verdict, others, limits = [], covered, omissions, refuted, asked, ...rest } = parsed as unknown as Stored;
+    const { depth, engine, solver, warnings, stats, details } = rest;
+    const common = { depth, engine, solver, warnings, stats, details };
+    const verdicts = [verdict, ...others];
+    if (covered === undefined)
+      return revived({ ...common, ...migrateFindings(verdicts, omissions), covered: [], legacy: verdicts });
+    const { findings } = evidenceOf([...verdicts.filter(isError), ...limits]);
+    return revived({ ...common, covered, findings, omissions: omissions ?? [], refuted, asked });
   } catch {
     return null;
   }
-}
-
-/** Returns the omissions of a stored answer from a release that listed none, and recorded them in its verdicts. */
-function deriveOmissions(verdicts: readonly Verdict[]): readonly Omission[] {
-  return verdicts.flatMap((verdict): readonly Omission[] => {
-    if (verdict.kind === "holds" && verdict.except !== undefined)
-      return [{ reason: "values", detail: `a job did not check ${verdict.except}` }];
-    if (verdict.kind !== "unknown") return [];
-    const { cause, otherwise, detail } = verdict;
-    // the names of the checks were not stored; the obligations, which `merge` derives, have them
-    if (cause === "skipped") return [{ reason: "unchecked", detail, checks: [] }];
-    if (cause === "formula") return [{ reason: "formula", detail, checks: [] }];
-    if (otherwise === undefined) return [];
-    return [verdicts.length > 1 ? { reason: "undecided", detail, checks: [] } : { reason: "values", detail }];
-  });
 }

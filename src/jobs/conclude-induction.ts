@@ -4,6 +4,7 @@ import { inductionOf } from "./job.ts";
 import { type Answered, joinAnswers } from "./join-answers.ts";
 import type { Decided } from "../proof/workbench/decide-induction.ts";
 import type { Options } from "../api/options.ts";
+import { errorIn } from "../eval/verdict/evidence.ts";
 
 /** Returns the answer of `induct` for the obligations that these jobs have decided; null if no job has an answer. It
  *  passes the merged obligations to `induct`, which derives the verdict without deciding them again. All jobs belong to
@@ -19,7 +20,7 @@ export async function concludeInduction(
     (await import("../api/induct.ts")).induct(model, { ...options, ...inductionOf(job.options), decided });
   // a job stops at a false ASSUME before it lists any obligation, and so does `induct`
   if (details.induction === undefined)
-    return jobs.some(({ answer }) => answer.verdict.kind === "assumption") ? induct() : null;
+    return jobs.some(({ answer }) => errorIn(answer)?.kind === "assumption") ? induct() : null;
   const { obligations, empty } = details.induction; // `empty` has the vacuity warnings
   const { solverSeconds, terms, crossCheckedActions } = stats;
   const counts = { solverSeconds, terms, ...(crossCheckedActions === undefined ? {} : { crossCheckedActions }) };

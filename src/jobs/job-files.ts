@@ -5,23 +5,24 @@
 //   texts-HASH.json       the bundle of the model's source files
 //   answer-of-job-N.json  the answer, once the job has run
 //   error-found-HASH      the name of a job that has found an error
+import type { Details } from "../answer/index.ts";
 import type { OutFile } from "../report/index.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { ModelRequest } from "../frontend/model/index.ts";
-import type { PlainAnswer } from "../portfolio/result.ts";
 import type { Combination } from "../api/sweep.ts";
 import { hashOf } from "../suite/inputs.ts";
 import { isObject, jsonIn } from "../suite/read-expectations.ts";
-import { answerIn, answerToText } from "./answer-text.ts";
+import { answerIn, answerToText, type StoredEvidence } from "./answer-text.ts";
 import { type Bundle, bundleWith } from "./bundle.ts";
 import { jobDiagnostic } from "./catalogue.ts";
 import { idOf, type Job, jobOf, requestOf } from "./job.ts";
 import { plainJson } from "./plain-json.ts";
 import { buildId } from "../base/build-id.ts";
 import { formatVersions, unsupportedFormat } from "../base/stored-formats.ts";
-import { strengthOf } from "../portfolio/rank.ts";
 import { unanswered } from "./run-job.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
+import { hasViolation } from "../portfolio/rank.ts";
 
 /** Returns the content of a file in the job folder; null if it does not exist. */
 export type ReadFile = (name: string) => string | null;
@@ -125,14 +126,14 @@ function fileError(path: string, reason: string): Diagnostic {
 }
 
 /** Serializes the answer to the job in the file `name`. */
-export function fileOfAnswer(name: string, job: Job, answer: PlainAnswer): OutFile {
+export function fileOfAnswer(name: string, job: Job, answer: Evidence<Details>): OutFile {
   const text = versioned({ job: idOf(job), build: buildId, answer: jsonIn(answerToText(answer)) });
   return { name: answerFile(name), text };
 }
 
 /** An answer and the build that produced it. Format 1 records no build. */
 export interface StoredAnswer {
-  readonly answer: PlainAnswer;
+  readonly answer: StoredEvidence;
   readonly build: string | null;
 }
 
@@ -155,7 +156,7 @@ export function isStopped(name: string, job: Job, read: ReadFile): boolean {
   if (finder === undefined || finder === name) return false;
   const other = jobOf(jsonIn(read(finder) ?? ""));
   const stored = other?.bundle === job.bundle ? readAnswer(finder, other, read) : null;
-  return stored?.build === buildId && strengthOf(stored.answer.verdict) === "violated";
+  return stored?.build === buildId && hasViolation(stored.answer);
 }
 
 /** Returns the files of the folder's run that are obsolete once `files` replace it. An unchanged job keeps its
@@ -173,6 +174,6 @@ export function obsoleteFiles(read: ReadFile, files: readonly OutFile[]): readon
 }
 
 /** Whether this answer makes the other jobs unnecessary. An induction continues, to report every failed obligation. */
-export function stopsOthers(job: Job, answer: PlainAnswer): boolean {
-  return strengthOf(answer.verdict) === "violated" && job.engine !== "induction";
+export function stopsOthers(job: Job, answer: Evidence<Details>): boolean {
+  return hasViolation(answer) && job.engine !== "induction";
 }

@@ -1,12 +1,14 @@
 // The entry point of the process that `runJob` starts for one job. It returns the answer as plain data, without the
 // model, so that it can be sent to the supervisor.
 import { withNewTables } from "../core/value/model-value-table.ts";
-import { type PlainAnswer, withoutModel } from "../portfolio/result.ts";
+import type { Details } from "../answer/index.ts";
+import { plainEvidence } from "../portfolio/plain-evidence.ts";
 import { serveSupervisor } from "../runtime/serve-supervisor.node.ts";
 import { answerJob } from "./answer-job.ts";
 import type { Bundle } from "./bundle.ts";
 import type { Job } from "./job.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 
-serveSupervisor<{ readonly job: Job; readonly bundle: Bundle }, never, PlainAnswer>(
-  withNewTables(({ job, bundle }) => answerJob(job, bundle).then(withoutModel)),
+serveSupervisor<{ readonly job: Job; readonly bundle: Bundle }, never, Evidence<Details>>(
+  withNewTables(({ job, bundle }) => answerJob(job, bundle).then(plainEvidence)),
 );

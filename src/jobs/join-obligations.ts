@@ -1,11 +1,14 @@
-import type { Induction } from "../answer/index.ts";
+import type { Induction, Details } from "../answer/index.ts";
 import { keyOf, leftToOthers, type Obligation, isSpent, unfinished } from "../certificate/induction/obligation.ts";
-import type { PlainAnswer } from "../portfolio/result.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 
 /** Merges the results of jobs that each decided some obligations of one induction. Every job lists all obligations, so
  *  one that no job decided stays `unknown`. The other fields come from the first job; `induct` derives the verdict
  *  later. `timedOut` is the answer of a job that these jobs replace; its decided obligations are kept. */
-export function joinObligations(answers: readonly PlainAnswer[], timedOut?: PlainAnswer): PlainAnswer {
+export function joinObligations(
+  answers: readonly Evidence<Details>[],
+  timedOut?: Evidence<Details>,
+): Evidence<Details> {
   const answered = answers.filter(({ details }) => details.induction !== undefined);
   if (answered.length === 0) return timedOut ?? answers[0];
   const inductions = answered.flatMap(({ details }) => details.induction ?? []);
@@ -15,7 +18,7 @@ export function joinObligations(answers: readonly PlainAnswer[], timedOut?: Plai
     const best = obligations.get(key);
     if (best === undefined || rank(best) < rank(obligation)) obligations.set(key, obligation);
   }
-  const sum = (select: (stats: PlainAnswer["stats"]) => number): number =>
+  const sum = (select: (stats: Evidence["stats"]) => number): number =>
     answered.reduce((total, { stats }) => total + select(stats), 0);
   const vacuityWarnings = inductions.flatMap(({ empty }) => empty);
   const tested = answered.flatMap(({ stats }) => stats.crossCheckedActions ?? []);

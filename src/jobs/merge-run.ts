@@ -1,7 +1,10 @@
 // `talus merge`: reads the answers in a job folder, and combines them into the answer that `check` or `induct` would
 // give. The jobs form a forest, since a timed-out job may have been subdivided. Each tree is merged bottom-up, and then
 // the roots are merged for each combination of constants.
-import { type Checked, engineNames } from "../answer/index.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { isEnumerating } from "../portfolio/run/cross-check-warnings.ts";
+import type { StoredEvidence } from "./answer-text.ts";
+import { type Checked, engineNames, type Details } from "../answer/index.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { InternalError } from "../base/invariant.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
@@ -12,7 +15,6 @@ import { withValueOrderOf } from "../frontend/model/value-order.ts";
 import { unreadModel } from "../frontend/model/unread-model.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";
 import { checkAbilities, mergeAttempts, hidesStates } from "../portfolio/merge-attempts.ts";
-import type { PlainAnswer } from "../portfolio/result.ts";
 import { afterEvent, newAttempt } from "../portfolio/attempt.ts";
 import { strengthOf } from "../portfolio/rank.ts";
 import { joinSweep, type Swept, withConstants } from "../api/sweep.ts";
@@ -24,13 +26,14 @@ import { type Answered, hasTimedOut, joinAnswers, strongerOf } from "./join-answ
 import { disagreementIn } from "./disagreement-in.ts";
 import { unanswered } from "./run-job.ts";
 import type { Job } from "./job.ts";
-import { reportBound } from "../portfolio/strategies/length-bound.ts";
-import { markSampled } from "../portfolio/run/mark-sampled.ts";
-import { decideObligations } from "../portfolio/obligations/decide-obligations.ts";
 import { listObligations } from "../portfolio/obligations/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
 import type { Options } from "../api/options.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
+import type { ObligationId } from "../eval/verdict/obligation.ts";
+import { asSample } from "../search/as-sample.ts";
+import { migrateCoverage } from "./migrate-answer.ts";
 
 /** Reads the model of a job folder from its bundle. The model has the diagnostic E750 if that fails. */
 export function modelOfRun(read: ReadFile): Model {
@@ -62,13 +65,15 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
     const name = jobFile(i + 1);
     return withValueOrderOf(models[combination], () => {
       const stored = isOwn(job) ? readAnswer(name, job, read) : null;
-      return stored && admitAnswer(models[combination], { name, job }, stored, options.acceptOtherBuilds ?? false);
+      if (stored === null) return null;
+      const answer = migrated(stored.answer, job, models[combination]);
+      return admitAnswer(models[combination], { name, job }, { ...stored, answer }, options.acceptOtherBuilds ?? false);
     });
   });
   const answers = admitted.map((item) => item?.answer ?? null);
   // Returns the answer of job `index`, strengthened by those of the jobs into which it was subdivided.
-  const mergedAnswer = (index: number, instance: Model): PlainAnswer => {
-    const own = withObligations(answers[index] ?? missingAnswer, manifest.jobs[index].job, instance);
+  const mergedAnswer = (index: number, instance: Model): Evidence<Details> => {
+    const own = { ...(answers[index] ?? missingAnswer), asked: partOf(manifest.jobs[index].job, instance)?.asked };
     const parts = manifest.jobs.flatMap(({ job, of: parent }, part) =>
       parent === index ? [{ job, answer: mergedAnswer(part, instance) }] : [],
     );
@@ -95,14 +100,20 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
   return { ...answer, warnings: [...answer.warnings, ...trustWarnings.values(), ...jobWarnings] };
 }
 
-/** Adds the job's obligations to its answer. They are derived here and not read from the file, so that a missing answer
- *  and one from an earlier release have them too. */
-function withObligations(answer: PlainAnswer, { engine, request }: Job, model: Model): PlainAnswer {
+/** Returns the problem and the obligations of a job. They are not read from its answer, so that a missing answer and one
+ *  from an earlier release have them too. */
+function partOf({ engine, request }: Job, model: Model): { problem: Problem; asked: readonly ObligationId[] } | null {
   const part = { ...model, request };
   const problem = engine === "induction" ? null : pose(part, { traceInvariants: true }).problem;
-  if (problem === null) return { ...answer, obligations: undefined };
-  const marked = markSampled(answer, problem);
-  return { ...marked, obligations: decideObligations(listObligations("check", part, problem), marked) };
+  return problem && { problem, asked: listObligations("check", part, problem) };
+}
+
+/** Gives an answer of an earlier release its coverage. Not every release recorded that an enumeration was a sample. */
+function migrated({ legacy, ...stored }: StoredEvidence, job: Job, model: Model): Evidence<Details> {
+  const part = legacy === undefined ? null : partOf(job, model);
+  if (legacy === undefined || part === null) return stored;
+  const evidence = { ...stored, covered: migrateCoverage(legacy, stored, part.asked) };
+  return isEnumerating(stored.engine) ? asSample(part.problem, evidence) : evidence;
 }
 
 /** Merges the top-level jobs of one combination into its answer. */
@@ -118,17 +129,20 @@ async function mergeJobs(model: Model, jobs: readonly Answered[], run: Run): Pro
     const event = { kind: "answer", answer: joinAnswers(own) } as const;
     return [afterEvent(newAttempt(engine, posed.problem !== null && hidesStates(posed.problem)), event, 0)];
   });
-  return reportBound(mergeAttempts(model, posed, attempts, run), jobs.at(0)?.job.options.bound);
+  return mergeAttempts(model, posed, attempts, run, jobs.at(0)?.job.options.bound);
 }
 
 /** Warns of the jobs that have no answer (W750) or timed out (W752), unless they have been subdivided. */
 function openJobs(
   jobs: readonly ListedJob[],
-  answers: readonly (PlainAnswer | null)[],
+  answers: readonly (Evidence<Details> | null)[],
   isOwn: (job: Job) => boolean,
 ): readonly Diagnostic[] {
   const subdivided = new Set(jobs.map(({ of: parent }) => parent));
-  const find = (code: "W750" | "W752", isOpen: (answer: PlainAnswer | null) => boolean): readonly Diagnostic[] => {
+  const find = (
+    code: "W750" | "W752",
+    isOpen: (answer: Evidence<Details> | null) => boolean,
+  ): readonly Diagnostic[] => {
     const names = answers.flatMap((answer, i) =>
       !subdivided.has(i) && isOwn(jobs[i].job) && isOpen(answer) ? [jobFile(i + 1)] : [],
     );

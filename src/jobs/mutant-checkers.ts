@@ -1,7 +1,7 @@
 import type { EngineName, Details } from "../answer/index.ts";
-import type { Result } from "../eval/verdict/result.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
-import { revived } from "../portfolio/result.ts";
+import { revived } from "../portfolio/plain-evidence.ts";
 import { processors } from "../portfolio/run/machine.node.ts";
 import { tuning } from "../runtime/index.ts";
 import { defaultMegabytes, processesWithin } from "../runtime/memory.node.ts";
@@ -16,7 +16,7 @@ import type { Runner } from "./start-jobs.ts";
 export type MutantChecker = (
   mutant: { readonly request: ModelRequest; readonly lead: EngineName; readonly workSeconds: number },
   signal: AbortSignal,
-) => Promise<Result<Details>>;
+) => Promise<Evidence<Details>>;
 
 /** Returns a checker for each process of this machine and each worker slot of `remote`. Each runs a mutant as a job. */
 export function mutantCheckers(model: Model, options: Options, remote: Runner | null): readonly MutantChecker[] {

@@ -1,5 +1,6 @@
 // An answer in a job folder may be stale, damaged or from another build, so `merge` replays its counterexamples before
 // it reports them. A "claim" (`Wrong`) is an error that the end of a trace is expected to show.
+import type { Details } from "../answer/index.ts";
 import { taskOfInduction } from "../api/induct.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../core/ir/ir.ts";
@@ -14,9 +15,9 @@ import { historyVariable } from "../frontend/config/trace-invariants.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
 import { strengthOf } from "../portfolio/rank.ts";
-import type { PlainAnswer } from "../portfolio/result.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import { inductionOf, type Job } from "./job.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 
 /** The reason why a stored error was not confirmed. `undecided` means that it was not refuted either, for example
  *  because only the original search could reproduce it. */
@@ -29,13 +30,13 @@ export interface ReplayFailure {
 export function replayAnswer(
   model: Model,
   job: Job,
-  { verdict, others, details }: PlainAnswer,
+  { findings, details }: Evidence<Details>,
 ): readonly ReplayFailure[] {
   if (details.induction !== undefined)
     return details.induction.obligations.flatMap(({ kind, counterexamples }) =>
       counterexamples.flatMap((item) => replayInduction(model, job, kind === "initiation", item) ?? []),
     );
-  const errors = [verdict, ...others, details.beyond ?? []].flat().filter((item) => strengthOf(item) === "violated");
+  const errors = [...findings, details.beyond ?? []].flat().filter((item) => strengthOf(item) === "violated");
   if (errors.length === 0) return [];
   // Replay against the whole model, without the job's restriction of the first steps.
   const { problem } = pose({ ...model, request: { ...job.request, first: [] } }, checkAbilities);

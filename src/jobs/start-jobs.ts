@@ -1,10 +1,9 @@
 // Lets the portfolio of `check` run an engine as jobs. The engine's work is split into about one job for each worker
 // slot, and the merged answer is reported as if one engine had produced it.
+import type { Details } from "../answer/index.ts";
 import { setMaxListeners } from "node:events";
 import type { Model } from "../frontend/model/index.ts";
-import type { PlainAnswer } from "../portfolio/result.ts";
 import { strategies } from "../portfolio/strategies.ts";
-import { strengthOf } from "../portfolio/rank.ts";
 import type { StartEngine } from "../portfolio/remote-executor.ts";
 import type { LastEvent } from "../portfolio/strategy.ts";
 import { disagreementIn } from "./disagreement-in.ts";
@@ -14,13 +13,15 @@ import { smallerJobs, splitterOf, spread } from "./split-job.ts";
 import { tuning } from "../runtime/tuning.ts";
 import { unanswered } from "./run-job.ts";
 import { leftToOthers } from "../certificate/induction/obligation.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
+import { hasViolation } from "../portfolio/rank.ts";
 
 /** Runs jobs, locally or on a queue. */
 export interface Runner {
   /** The number of jobs that it can run in parallel. */
   readonly places: number;
   /** Never rejects: without an answer, the verdict is `unknown`. */
-  readonly run: (job: Job, signal: AbortSignal) => Promise<PlainAnswer>;
+  readonly run: (job: Job, signal: AbortSignal) => Promise<Evidence<Details>>;
   /** Resolves with the reason as soon as no answers can be expected for the time being. */
   readonly whenUnavailable?: () => Promise<string>;
 }
@@ -48,14 +49,14 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
       isReported = true;
       emit(event);
     };
-    const finish = (answer: PlainAnswer): void => end({ kind: "answer", answer });
-    const runPart = async (job: Job): Promise<PlainAnswer> => {
+    const finish = (answer: Evidence<Details>): void => end({ kind: "answer", answer });
+    const runPart = async (job: Job): Promise<Evidence<Details>> => {
       const partAnswer = await runner.run(job, signal);
       const message = disagreementIn(partAnswer);
       if (message !== null) end({ kind: "failure", failure: "bug", message });
       const isWholeModel = job.request === model.request;
       const answer = isWholeModel ? partAnswer : liftPartAnswer(job, partAnswer);
-      if (strengthOf(answer.verdict) === "violated") {
+      if (hasViolation(answer)) {
         finish(answer);
         errorFound.abort();
       }
@@ -72,7 +73,7 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
   };
 }
 
-type RunJob = (job: Job) => Promise<PlainAnswer>;
+type RunJob = (job: Job) => Promise<Evidence<Details>>;
 
 /** Runs a job, and splits it recursively if it times out. A job that cannot be split runs again with the remaining
  *  time; its first attempt is short so that other jobs get their turn. */
@@ -82,7 +83,7 @@ export async function runUntilDecided(
   split: (job: Job) => readonly Job[],
   signal: AbortSignal,
   left: TimeLeft,
-): Promise<PlainAnswer> {
+): Promise<Evidence<Details>> {
   const answer = await runPart(job);
   if (signal.aborted || !hasTimedOut(answer)) return answer;
   const obligations = answer.details.induction?.obligations.filter(({ reason }) => reason !== leftToOthers);
@@ -95,14 +96,14 @@ export async function runUntilDecided(
 }
 
 /** Runs the parts of a job in parallel, and merges their answers. */
-export async function runParts(parts: readonly Job[], runPart: RunJob): Promise<PlainAnswer> {
+export async function runParts(parts: readonly Job[], runPart: RunJob): Promise<Evidence<Details>> {
   return joinAnswers(await Promise.all(parts.map(async (job) => ({ job, answer: await runPart(job) }))));
 }
 
 /** Runs walk jobs in `places` worker slots, each job with a new seed. Returns when the run ends. */
-async function runWalks(job: Job, places: number, runPart: RunJob, signal: AbortSignal): Promise<PlainAnswer> {
+async function runWalks(job: Job, places: number, runPart: RunJob, signal: AbortSignal): Promise<Evidence<Details>> {
   let seed = job.options.seed ?? 1;
-  const walkUntilEnd = async (): Promise<PlainAnswer> => {
+  const walkUntilEnd = async (): Promise<Evidence<Details>> => {
     for (;;) {
       const answer = await runPart({ ...job, options: { ...job.options, seed: seed++ } });
       if (signal.aborted || !hasTimedOut(answer)) return answer;

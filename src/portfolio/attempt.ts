@@ -4,16 +4,25 @@
 // There are two clocks, and both count work instead of wall time. "Seconds of the schedule" are common to all
 // strategies. "Work seconds" are the work of one strategy.
 import type { Details, EngineName } from "../answer/index.ts";
-import { mergeObligations, type Obligation } from "../eval/verdict/obligation.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
 import type { Forecast, StepProgress } from "../eval/verdict/report.ts";
-import type { Counterexample } from "../eval/verdict/verdict.ts";
-import type { Result } from "../eval/verdict/result.ts";
+import type { Counterexample, Verdict } from "../eval/verdict/verdict.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
 import { tuning } from "../runtime/index.ts";
 import type { Failure, StrategyEvent } from "./strategy.ts";
-import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";
+import {
+  compareResults,
+  hasViolation,
+  skipsStates,
+  type Strength,
+  strengthOf,
+  traceLength,
+  violatesLiveness,
+} from "./rank.ts";
 import { coversBehaviours, strategies } from "./strategies.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
+import { type Coverage, maySkipStates } from "../eval/verdict/coverage.ts";
 
 /** The state of one strategy, accumulated from its events. */
 export interface Attempt<Name extends string = EngineName> {
@@ -22,9 +31,9 @@ export interface Attempt<Name extends string = EngineName> {
   /** Whether it has ended once, and was restarted to look for a shorter trace. */
   readonly isRestarted?: boolean;
   /** Its best answer so far. It may give several: when it is restarted, or when it continues beyond the bound. */
-  readonly answer: Result<Details> | null;
-  /** The obligations that its partial results have proved. */
-  readonly proved: readonly Obligation[];
+  readonly answer: Evidence<Details> | null;
+  /** The coverage of its partial results that needs no bound. */
+  readonly proved: readonly Coverage[];
   /** A counterexample that it found beyond the bound. */
   readonly beyond?: Counterexample;
   /** It knows that an error is reachable, perhaps without a trace; see `vetoProofs`. */
@@ -108,23 +117,22 @@ export function afterEvent<Name extends string>(
 
 function afterPartialResult<Name extends string>(
   attempt: Attempt<Name>,
-  partial: Result<Details>,
+  partial: Evidence<Details>,
   seconds: number,
 ): Attempt<Name> {
-  const { verdict, obligations = [], details } = partial;
-  const proofs = skipsStates(verdict) ? [] : obligations.filter(({ result }) => result.status === "proved");
-  const updated = { ...attempt, proved: mergeObligations([attempt.proved, proofs], "strongest") };
-  return strengthOf(verdict) === "unknown"
-    ? { ...updated, beyond: details.beyond ?? attempt.beyond }
+  const proofs = partial.covered.filter((coverage) => coverage.extent === "all" && !maySkipStates(coverage));
+  const updated = { ...attempt, proved: [...attempt.proved, ...proofs] };
+  return strengthOf(verdictOf(partial)) === "unknown"
+    ? { ...updated, beyond: partial.details.beyond ?? attempt.beyond }
     : { ...updated, answer: partial, seconds: isViolated(attempt) ? attempt.seconds : seconds };
 }
 
 function afterAnswer<Name extends string>(
   attempt: Attempt<Name>,
-  answer: Result<Details>,
+  answer: Evidence<Details>,
   seconds: number,
 ): Attempt<Name> {
-  const { verdict } = answer;
+  const verdict = verdictOf(answer);
   const depth = verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
   // a search that cannot vouch for a shortest trace has covered only some behaviours
   const hasSampledChoices = answer.omissions.some(({ reason }) => reason === "values");
@@ -157,8 +165,11 @@ function afterProgress<Name extends string>(
   return { ...updated, depth, finished, lastStep: progress };
 }
 
-const isViolated = ({ answer }: Attempt<string>): boolean =>
-  answer !== null && strengthOf(answer.verdict) === "violated";
+const isViolated = ({ answer }: Attempt<string>): boolean => hasViolation(answer);
+
+/** Returns the verdict of the strategy's own evidence; undefined if it has none yet. */
+export const ownVerdict = ({ answer }: Attempt<string>): Verdict | undefined =>
+  answer === null ? undefined : verdictOf(answer);
 
 /** Whether the strategy is a guided search whose coverage still grows. */
 export const isGrowing = ({ isRunning, progress }: Attempt): boolean =>
@@ -175,15 +186,16 @@ export const depthOf = (attempts: readonly Attempt[]): number =>
   Math.max(-1, ...attempts.filter((s) => s.isThorough).map((s) => s.depth));
 
 /** Whether the engine has found no error up to a bound. */
-export const isBounded = ({ answer }: Attempt): boolean => answer !== null && strengthOf(answer.verdict) === "bounded";
+export const isBounded = ({ answer }: Attempt): boolean =>
+  answer !== null && strengthOf(verdictOf(answer)) === "bounded";
 
 /** Whether the strategy found no error, but may have skipped states. */
-export const isInexact = ({ answer }: Attempt): boolean => answer !== null && skipsStates(answer.verdict);
+export const isInexact = ({ answer }: Attempt): boolean => answer !== null && skipsStates(verdictOf(answer));
 
 /** Returns the length in steps of the strategy's counterexample. */
-export const lengthOf = ({ answer }: Attempt): number => (answer === null ? 0 : traceLength(answer.verdict));
+export const lengthOf = ({ answer }: Attempt): number => (answer === null ? 0 : traceLength(verdictOf(answer)));
 
-const isLiveness = ({ answer }: Attempt): boolean => answer !== null && violatesLiveness(answer.verdict);
+const isLiveness = ({ answer }: Attempt): boolean => answer !== null && violatesLiveness(verdictOf(answer));
 
 /** Returns the attempts that have a result, or one of this strength, the best first. */
 export function ranked<Name extends string>(
@@ -192,7 +204,7 @@ export function ranked<Name extends string>(
 ): readonly Attempt<Name>[] {
   return attempts
     .flatMap((attempt) => (attempt.answer === null ? [] : [{ attempt, result: attempt.answer }]))
-    .filter(({ result }) => strength === undefined || strengthOf(result.verdict) === strength)
+    .filter(({ result }) => strength === undefined || strengthOf(verdictOf(result)) === strength)
     .sort((a, b) => compareResults(a.result, b.result))
     .map(({ attempt }) => attempt);
 }
@@ -209,11 +221,12 @@ export function violationsIn(attempts: readonly Attempt[]): readonly Attempt[] {
  * Whether the error is only that a set such as Nat cannot be enumerated, while the bounded search, which can choose an
  * element symbolically, may still give an answer.
  */
-function mayAvoidEnumeration({ answer }: Attempt, bounded: Attempt | undefined, attempts: readonly Attempt[]): boolean {
-  if (answer?.verdict.kind !== "evaluation-error" || !isUnlistable(answer.verdict.diagnostic)) return false;
+function mayAvoidEnumeration(attempt: Attempt, bounded: Attempt | undefined, attempts: readonly Attempt[]): boolean {
+  const error = ownVerdict(attempt);
+  if (error?.kind !== "evaluation-error" || !isUnlistable(error.diagnostic)) return false;
   if (bounded === undefined) return false;
-  const isDecided = bounded.answer !== null && strengthOf(bounded.answer.verdict) !== "unknown";
-  const hasPassed = bounded.depth >= answer.verdict.trace.states.length - 1 && bounded.depth >= 0;
+  const isDecided = bounded.answer !== null && strengthOf(verdictOf(bounded.answer)) !== "unknown";
+  const hasPassed = bounded.depth >= error.trace.states.length - 1 && bounded.depth >= 0;
   return bounded.isRunning || isDecided || hasPassed || attempts.some(isBounded);
 }
 
@@ -221,11 +234,10 @@ function mayAvoidEnumeration({ answer }: Attempt, bounded: Attempt | undefined, 
  * Returns the answer of the bounded search if it rejects the model. Rejections by other engines do not count, because
  * they may concern a feature that only that engine lacks.
  */
-export function refusalIn(attempts: readonly Attempt[]): Result<Details> | undefined {
-  return attempts
-    .filter(coversBehaviours)
-    .flatMap(({ answer }) => (answer?.verdict.kind === "error" ? [answer] : []))
-    .at(0);
+export function refusalIn(attempts: readonly Attempt[]): Evidence<Details> | undefined {
+  return (
+    attempts.find((attempt) => coversBehaviours(attempt) && ownVerdict(attempt)?.kind === "error")?.answer ?? undefined
+  );
 }
 
 /**

@@ -9,6 +9,7 @@ import { type Policy, Portfolio } from "./portfolio.ts";
 import type { Run } from "./run/options.ts";
 import { isLast, type StrategyEvent } from "./strategy.ts";
 import { coversBehaviours, coversStates, isAuxiliary, isProver, strategies } from "./strategies.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
 
 /** The input of `runCheckPortfolio`. */
 export interface CheckPortfolio {
@@ -118,7 +119,7 @@ function traceShortener({ requests, goal, run }: CheckPortfolio): Policy<EngineN
     const length = lengthOf(found);
     const isSettled = isShortest(found, attempts);
     if (!isSettled && length < shortest)
-      run.reporter.note(`${headline(found.answer.verdict)} Looking for a shorter trace.`);
+      run.reporter.note(`${headline(verdictOf(found.answer))} Looking for a shorter trace.`);
     shortest = length;
     for (const [i, attempt] of attempts.entries()) {
       const { engine, isRunning, failure, depth } = attempt;

@@ -3,11 +3,11 @@ import { headline } from "../answer/index.ts";
 import { InternalError } from "../base/invariant.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
-import { allVerdicts } from "../eval/verdict/result.ts";
 import { type Counterexample, isSuccess, type Success, temporalOf, type Verdict } from "../eval/verdict/verdict.ts";
-import type { Attempt } from "./attempt.ts";
+import { type Attempt, ownVerdict } from "./attempt.ts";
 import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
+import { verdictsOf } from "../eval/verdict/conclude.ts";
 
 /**
  * Returns W715 for each strategy that has cleared the depth of a counterexample, which is a bug in Talus. Tests and
@@ -17,7 +17,7 @@ import { runDiagnostic } from "./run/catalogue.ts";
  */
 export function contradictions(attempts: readonly Attempt<string>[]): readonly Diagnostic[] {
   const found = attempts
-    .flatMap(({ answer, beyond }) => [answer?.verdict, beyond])
+    .flatMap((attempt) => [ownVerdict(attempt), attempt.beyond])
     .filter((verdict) => verdict !== undefined)
     .filter(isComparable);
   const warnings = attempts.flatMap((attempt) => {
@@ -42,7 +42,7 @@ function isComparable(verdict: Verdict): verdict is Comparable {
 
 /** Returns the depth up to which the strategy has excluded errors like this one, by its answer or its progress. */
 function clearedDepth({ answer, beyond, isThorough, depth }: Attempt<string>, error: Comparable): number {
-  const verdicts = answer === null ? [] : allVerdicts(answer);
+  const verdicts = answer === null ? [] : verdictsOf(answer);
   const exact = verdicts.filter(isSuccess).filter((claim) => !skipsStates(claim) && covers(claim, error));
   // a search for several errors goes on past its own
   const beforeOwn = [...verdicts, beyond].flatMap((own) => (own && "trace" in own ? [boundFor(own) - 1] : []));

@@ -1,6 +1,5 @@
 // The policy that decides when `check` ends. All times are seconds of the schedule, which count work and not wall time.
 // Each `Attempt` is the current state of one strategy. docs/guide/which-command.md has a table of the budgets.
-import { unmet } from "../eval/verdict/obligation.ts";
 import { tuning } from "../runtime/index.ts";
 import {
   type Attempt,
@@ -10,11 +9,12 @@ import {
   isGrowing,
   isInexact,
   isShortest,
+  ownVerdict,
   refusalIn,
   violationsIn,
 } from "./attempt.ts";
 import { isRefuted } from "./failures.ts";
-import { strengthOf } from "./rank.ts";
+import { hasViolation, isEndedBySpec, strengthOf } from "./rank.ts";
 import {
   coversBehaviours,
   coversStates,
@@ -23,6 +23,9 @@ import {
   onlyFindsViolations,
   strategies,
 } from "./strategies.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
+import type { Obligation } from "../eval/verdict/obligation.ts";
+import { completed } from "./join-attempts.ts";
 
 /** The user's options that determine how long `check` runs. */
 export interface Goal {
@@ -41,6 +44,8 @@ export interface Goal {
   readonly waitsForSearch?: boolean;
   /** The user has listed the engines, so an auxiliary one is waited for like any other. */
   readonly hasListedEngines?: boolean;
+  /** The obligations of the model. Without them, each strategy's answer counts on its own. */
+  readonly obligations?: readonly Obligation[];
 }
 
 /**
@@ -49,7 +54,7 @@ export interface Goal {
  * there is one, or else a work budget, which is extended while a strategy makes progress.
  */
 export function endOfRun(attempts: readonly Attempt[], goal: Goal): number {
-  const end = endOfBudget(attempts, goal);
+  const end = endOfBudget(completed(attempts, goal.obligations), goal);
   const isOpen = end > 0 && goal.asksFor === "all" && violationsIn(attempts).length === 0;
   const awaited = attempts.filter((attempt) => goal.waitsForSearch !== false || !coversStates(attempt));
   return isOpen ? Math.max(end, ...awaited.map((attempt) => extensionFor(attempt, end))) : end;
@@ -60,15 +65,16 @@ function endOfBudget(attempts: readonly Attempt[], goal: Goal): number {
   const isAwaited = (s: Attempt): boolean => !isAuxiliary(s) || goal.hasListedEngines === true || isMinimizing(s);
   if (!attempts.some((s) => s.isRunning && isAwaited(s)) || refusalIn(attempts) !== undefined) return 0;
   if (violationsIn(attempts).length > 0) return endOfShortening(attempts, goal);
-  return isSettled(attempts) ? 0 : endOfOpenRun(attempts, goal);
+  return isSettled(attempts, goal) ? 0 : endOfOpenRun(attempts, goal);
 }
 
 /** Whether more work cannot improve the answer of a run without a counterexample. */
-function isSettled(attempts: readonly Attempt[]): boolean {
+function isSettled(attempts: readonly Attempt[], goal: Goal): boolean {
   // a success that was reported as a partial result must not outlive its refutation by the cross-check
-  const hasSuccess = attempts.some((s) => s.answer !== null && strengthOf(s.answer.verdict) !== "unknown");
+  const hasSuccess = attempts.some((s) => s.answer !== null && strengthOf(verdictOf(s.answer)) !== "unknown");
   if (attempts.some(isRefuted) && hasSuccess) return true;
-  if (!needsExplicitSearch(attempts) && attempts.some((s) => isComplete(s, attempts))) return true;
+  if (attempts.some((s) => isEndedBySpec(ownVerdict(s)))) return true;
+  if (!needsExplicitSearch(attempts, goal) && attempts.some((s) => isComplete(s, attempts))) return true;
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (attempts.some((s) => s.beyond !== undefined) && attempts.some((s) => isBounded(s) && !isInexact(s))) return true;
   // all states are checked; the open property is not about single states, so random walks cannot decide it
@@ -84,7 +90,7 @@ function endOfOpenRun(attempts: readonly Attempt[], goal: Goal): number {
   const bounded = attempts.find(coversBehaviours) ?? searched ?? lastToEnd(attempts);
   if (bounded === undefined || bounded.isRunning) return Infinity;
   const minimum = goal.asksFor === "length" ? minExtraWork : minBeyondBound;
-  const hasAnswer = attempts.some(isBounded) && !needsExplicitSearch(attempts);
+  const hasAnswer = attempts.some(isBounded) && !needsExplicitSearch(attempts, goal);
   const extraWork = hasAnswer ? Math.max(minimum, bounded.seconds) : maxBeyondBound;
   return bounded.seconds + Math.min(maxBeyondBound, extraWork);
 }
@@ -105,10 +111,7 @@ function endOfShortening(attempts: readonly Attempt[], goal: Goal): number {
 
 /** Whether a strategy has yet to finish minimizing its first counterexample. */
 export const isMinimizing = (attempt: Attempt): boolean =>
-  attempt.isRunning &&
-  attempt.isRestarted !== true &&
-  attempt.answer !== null &&
-  strengthOf(attempt.answer.verdict) === "violated";
+  attempt.isRunning && attempt.isRestarted !== true && hasViolation(attempt.answer);
 
 /** Whether several counterexamples are wanted, and this strategy is the one to find them. */
 export const findsMoreErrors = (attempt: Pick<Attempt, "engine">, { maxErrors }: Pick<Goal, "maxErrors">): boolean =>
@@ -146,22 +149,24 @@ function lastToEnd(attempts: readonly Attempt[]): Attempt | undefined {
 }
 
 /** Whether the explicit search is still at work on an obligation that no other engine can decide. */
-function needsExplicitSearch(attempts: readonly Attempt[]): boolean {
-  const isOpen = attempts.some(({ answer }) => unmet(answer?.obligations).some(({ kind }) => kind === "postcondition"));
+function needsExplicitSearch(attempts: readonly Attempt[], { obligations = [] }: Goal): boolean {
+  const isOpen = obligations.some(({ kind }) => kind === "postcondition");
   return isOpen && attempts.some((s) => coversStates(s) && s.isRunning);
 }
 
 /** Whether the engine found no error in any reachable state, but cannot decide some other property. */
-export const hasSeenAll = ({ answer }: Attempt): boolean =>
-  answer?.verdict.kind === "unknown" && answer.verdict.otherwise === "no error";
+export function hasSeenAll(attempt: Attempt): boolean {
+  const verdict = ownVerdict(attempt);
+  return verdict?.kind === "unknown" && verdict.otherwise === "no error";
+}
 
 /**
  * Whether the engine's answer covers all reachable states. A VIEW hides some from the explicit search, so its answer
  * does not count while the bounded search, which sees them, is running.
  */
 function isComplete({ answer }: Attempt, attempts: readonly Attempt[]): boolean {
-  if (answer === null || strengthOf(answer.verdict) !== "complete") return false;
-  const { verdict } = answer;
+  if (answer === null || strengthOf(verdictOf(answer)) !== "complete") return false;
+  const verdict = verdictOf(answer);
   const isViewed = "within" in verdict && verdict.within?.some((r) => r.kind === "VIEW") === true;
   return !isViewed || !attempts.some((s) => coversBehaviours(s) && s.isRunning);
 }

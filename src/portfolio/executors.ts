@@ -7,7 +7,7 @@ import type { Executor } from "../runtime/executor.ts";
 import { uncounted } from "../runtime/index.ts";
 import { TaskWorker } from "../runtime/run-in-worker.node.ts";
 import { type Body, runInline } from "../runtime/run-inline.ts";
-import { revived } from "./result.ts";
+import { revived } from "./plain-evidence.ts";
 import { emitEvents, type Strategy, type StrategyEvent } from "./strategy.ts";
 import type { PlainOptions } from "./options.ts";
 

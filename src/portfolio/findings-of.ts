@@ -1,7 +1,7 @@
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { untakenByAll, untakenFindings } from "../eval/verdict/untaken.ts";
 import type { Details } from "../answer/index.ts";
-import type { Result } from "../eval/verdict/result.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { Attempt } from "./attempt.ts";
 
 /**
@@ -20,7 +20,7 @@ const engineLimitCodes: ReadonlySet<string> = new Set(["W304", "E601"]);
  * Returns the diagnostics of the answer `best`, together with the vacuity warnings of the other engines. `attempts` is
  * null for a counterexample, which makes vacuity irrelevant.
  */
-export function findingsOf(best: Result<Details>, attempts: readonly Attempt[] | null): readonly Diagnostic[] {
+export function findingsOf(best: Evidence<Details>, attempts: readonly Attempt[] | null): readonly Diagnostic[] {
   const ownWarnings = best.warnings.filter(({ code }) => !engineLimitCodes.has(code));
   if (attempts === null) return ownWarnings;
   const answers = attempts.flatMap(({ answer }) => (answer === null ? [] : [answer]));

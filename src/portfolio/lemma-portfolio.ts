@@ -5,7 +5,6 @@ import type { Check, NamedExpr, Problem } from "../core/ir/ir.ts";
 import { createLevelled } from "../eval/explicit/index.ts";
 import { wrongWith } from "../eval/verdict/check-assumptions.ts";
 import { constraintsOf } from "../eval/verdict/restriction.ts";
-import { bareResult } from "../eval/verdict/result.ts";
 import { isCounterexample, type Restriction } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import type { LemmaSearch } from "../proof/workbench/test-new-lemmas.ts";
@@ -21,6 +20,7 @@ import { strengthOf } from "./rank.ts";
 import type { Run } from "./run/options.ts";
 import { checkStrategies, coversBehaviours, coversStates, isAuxiliary, isProver } from "./strategies.ts";
 import type { Strategy } from "./strategy.ts";
+import { evidenceOf } from "../eval/verdict/evidence.ts";
 
 /**
  * Tests state predicates on the reachable states of the problem, with the searches of `check` in this thread. After
@@ -126,7 +126,7 @@ async function search(
 /** Imposes a hard work limit on a strategy. An explicit search yields only between states or walks, and a lemma over
  *  the subsets of a growing set can take minutes in one of them. */
 function abandonedAfter(strategy: Strategy<EngineName>, seconds: number): Strategy<EngineName> {
-  const abandoned = bareResult({ kind: "unknown", depth: -1, reason: "interrupted", detail: "out of work" });
+  const abandoned = evidenceOf([{ kind: "unknown", depth: -1, reason: "interrupted", detail: "out of work" }]);
   return { ...strategy, run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned };
 }
 

@@ -14,6 +14,7 @@ import { refused } from "./run/refused.ts";
 import { checkStrategies, coversBehaviours, isAuxiliary, mainEngines, strategies } from "./strategies.ts";
 import type { Options } from "./options.ts";
 import { optionsOf } from "./plan-check.ts";
+import { listObligations } from "./obligations/list-obligations.ts";
 
 export interface MutantOptions extends Options {
   /** The engine that decided the original. It is the most likely to decide a survivor. */
@@ -46,7 +47,8 @@ async function runPortfolio(model: Model, options: MutantOptions): Promise<Check
   const posed = pose(model, checkAbilities);
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
-  const goal = { length: defaultLength, asksFor: "all", hasTimeLimit: true, maxErrors: 1 } as const;
+  const obligations = listObligations("check", model, problem);
+  const goal = { length: defaultLength, asksFor: "all", hasTimeLimit: true, maxErrors: 1, obligations } as const;
   const isOver = (attempts: readonly Attempt[]): boolean =>
     violationsIn(attempts).length > 0 || endOfRun(attempts, goal) === 0;
   const policy: Policy<EngineName> = {

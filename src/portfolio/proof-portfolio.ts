@@ -3,8 +3,7 @@ import type { Details, Learned } from "../answer/answer.ts";
 import { InternalError } from "../base/invariant.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
-import { bareResult, type Result } from "../eval/verdict/result.ts";
-import type { Verdict } from "../eval/verdict/verdict.ts";
+import { type Evidence, evidenceOf, mapFindings } from "../eval/verdict/evidence.ts";
 import { copyOf } from "../frontend/model/index.ts";
 import { hasWideIntegers } from "../proof/has-wide-integers.ts";
 import { setsNamedBy } from "../proof/generalization/generalize.ts";
@@ -13,7 +12,7 @@ import { Pipeline } from "../proof/provers/pipeline.ts";
 import type { ProofResult } from "../proof/prove-options.ts";
 import { tuning } from "../runtime/index.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
-import { type Attempt, ranked } from "./attempt.ts";
+import { type Attempt, ownVerdict, ranked } from "./attempt.ts";
 import { contradictions } from "./contradictions.ts";
 import { inlineExecutor, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
 import { failureWarnings, isRefuted } from "./failures.ts";
@@ -21,6 +20,8 @@ import type { PlainOptions } from "./options.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
 import { nothingKnown, type Prover, strategyOf } from "./provers.ts";
 import { strengthOf } from "./rank.ts";
+import type { Finding } from "../eval/verdict/verdict.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
 
 export interface ProofRequest {
   readonly name: string;
@@ -70,18 +71,18 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
   };
   // the best inductive lemmas so far, which are reported if there is no proof
   let learned: Learned | undefined;
-  const withLearned = (result: ProofResult): ProofResult & Result<Details> =>
-    learned === undefined || result.verdict.kind !== "unknown"
+  const withLearned = (result: ProofResult): ProofResult & Evidence<Details> =>
+    learned === undefined || verdictOf(result).kind !== "unknown"
       ? result
       : { ...result, details: { ...result.details, learned } };
   const react: Policy<string>["react"] = (_, attempt, event) => {
     if (event.kind === "note") return run.reporter.note(event.text);
     if (event.kind === "progress") return reactToProgress(portfolio, event.progress, run.reporter, plan, start);
-    if ("answer" in event && strengthOf(event.answer.verdict) === "complete" && !knowsOfError(portfolio))
+    if ("answer" in event && strengthOf(verdictOf(event.answer)) === "complete" && !knowsOfError(portfolio))
       onKnown?.(event.answer);
     if (event.kind === "bound" && isBetter(event.answer.details.learned, learned)) {
       learned = event.answer.details.learned;
-      if (portfolio.attempts.every((a) => a.answer === null || a.answer.verdict.kind === "unknown"))
+      if (portfolio.attempts.every((a) => a.answer === null || verdictOf(a.answer).kind === "unknown"))
         onKnown?.(withLearned(unfinished("incomplete")));
     }
     if (attempt.isRunning) return;
@@ -105,14 +106,14 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
 }
 
 /** Whether a prover has ended with a proof or an error. A complete search does not count: it has no invariant. */
-const isDecided = ({ answer, isRunning }: Attempt<string>): boolean =>
-  answer !== null && !isRunning && answer.verdict.kind !== "unknown" && answer.verdict.kind !== "holds";
+const isDecided = (attempt: Attempt<string>): boolean =>
+  !attempt.isRunning && !["unknown", "holds"].includes(ownVerdict(attempt)?.kind ?? "unknown");
 
 /** Whether a prover has found that an error is reachable. IC3 can know this without having a trace. */
 const knowsOfError = ({ attempts }: Portfolio<string>): boolean => attempts.some((a) => a.isErrorReachable === true);
 
 const hasMetUnboundedValues = ({ answer }: Attempt<string>): boolean =>
-  answer?.verdict.kind === "unknown" && answer.verdict.isUnbounded === true;
+  answer?.findings.some((finding) => finding.kind === "unknown" && finding.isUnbounded === true) === true;
 
 /** Forwards a progress report. While an error is known to be reachable, guided search looks for a trace to it. */
 function reactToProgress(
@@ -178,9 +179,9 @@ function isBetter(found: Learned | undefined, known: Learned | undefined): boole
   return found.conjuncts.length >= known.conjuncts.length;
 }
 
-function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Result {
+function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Evidence {
   return {
-    ...bareResult({ kind: "unknown", depth: 0, reason, detail: "the proof was not finished" }),
+    ...evidenceOf([{ kind: "unknown", depth: -1, reason, detail: "the proof was not finished" }]),
     engine: "ic3",
     solver: "talus-sat",
   };
@@ -192,7 +193,7 @@ function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Result {
  */
 function bestProof(attempts: readonly Attempt<string>[], proverOf: ProverOf, { run }: Subject): ProofResult {
   const [main] = attempts;
-  const best = ranked(attempts).find(({ answer }) => answer !== null && strengthOf(answer.verdict) !== "unknown");
+  const best = ranked(attempts).find(({ answer }) => answer !== null && strengthOf(verdictOf(answer)) !== "unknown");
   const crash = attempts.find((a) => a.failure?.failure === "bug")?.failure;
   const failure = main.failure ?? (best === undefined ? crash : null);
   if (failure != null) throw failure.error ?? new InternalError(failure.message);
@@ -201,16 +202,13 @@ function bestProof(attempts: readonly Attempt<string>[], proverOf: ProverOf, { r
   const mined = attempts.find((a) => proverOf(a).candidates === "mined" && a.answer?.engine != null && !main.isRunning);
   const result = best?.answer ?? mined?.answer ?? main.answer ?? unfinished(reason);
   // the scheduler stops a strategy by its signal, whatever the cause
-  const verdict: Verdict =
-    result.verdict.kind === "unknown" && result.verdict.reason === "interrupted"
-      ? { ...result.verdict, reason }
-      : result.verdict;
+  const blamed = (finding: Finding): Finding =>
+    finding.kind === "unknown" && finding.reason === "interrupted" ? { ...finding, reason } : finding;
   return {
-    ...result,
-    verdict,
+    ...mapFindings(result, blamed),
     engine: result.engine ?? "ic3",
     solver: result.solver ?? "talus-sat",
-    warnings: [...result.warnings, ...failureWarnings(attempts, verdict), ...contradictions(attempts)],
+    warnings: [...result.warnings, ...failureWarnings(attempts, verdictOf(result)), ...contradictions(attempts)],
     stats: { solverSeconds: 0, terms: 0, ...result.stats },
   };
 }

@@ -4,7 +4,7 @@ import { freeSets } from "../eval/first-order/free-sets.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { hasWideIntegers, startsWide } from "../proof/has-wide-integers.ts";
 import { proofModule } from "../proof/candidates/proof-module.ts";
-import { anySizeOf, generalize } from "../proof/generalization/generalize.ts";
+import { generalize } from "../proof/generalization/generalize.ts";
 import type { LivenessTask } from "../proof/liveness/prove-liveness.ts";
 import type { ProofResult } from "../proof/prove-options.ts";
 import { tuning } from "../runtime/index.ts";
@@ -12,6 +12,7 @@ import type { Subject } from "./executors.ts";
 import { type Options, plainOptions } from "./options.ts";
 import { type ProofPlan, type ProofRequest, runProofPortfolio } from "./proof-portfolio.ts";
 import { nothingKnown, type Outlook, type Prover, provers } from "./provers.ts";
+import { proofIn } from "../eval/verdict/evidence.ts";
 
 /** A model to prove. `options.workers` is the number of threads that the proof may use; default 1. */
 export interface ModelTask extends Subject {
@@ -40,13 +41,13 @@ export async function proveModel(
   // If the invariants were inductive as written (the engine "induction"), an inferred invariant may hold for more
   // sizes, so the other provers get a turn.
   const requests = plan.requests.filter(({ prover }) => prover.candidates !== "invariants");
-  const countSets = (found: ProofResult): number => anySizeOf(found)?.sets.length ?? 0;
+  const countSets = (found: ProofResult): number => proofIn(found)?.anySize?.sets.length ?? 0;
   const coversAllSets = countSets(best) === freeSets(problem.program).length;
   if (report.engine !== "induction" || coversAllSets || requests.length === 0 || hasWideIntegers(problem)) return best;
   const budget = limited.run.budget.child(isForAll ? {} : { workSeconds: attempt });
   const second = await runProofPortfolio({ ...task, run: { ...run, budget } }, { ...plan, requests });
   const inferred = await generalize(limited, second, isForAll);
-  return countSets(inferred) > countSets(best) || isCounterexample(inferred.verdict) ? inferred : best;
+  return countSets(inferred) > countSets(best) || inferred.findings.some(isCounterexample) ? inferred : best;
 }
 
 async function outlookOf({ model, problem, options }: ModelTask): Promise<Outlook> {

@@ -11,7 +11,7 @@ import type { ProofListeners, ProofResult } from "../proof/prove-options.ts";
 import type { ProofTask } from "../proof/task.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
 import type { PlainOptions } from "./options.ts";
-import { noProof } from "./result.ts";
+import { noProof } from "./plain-evidence.ts";
 import type { Run } from "./run/options.ts";
 import type { Strategy } from "./strategy.ts";
 

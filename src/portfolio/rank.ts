@@ -1,7 +1,8 @@
 import type { Verdict, Counterexample } from "../eval/verdict/verdict.ts";
-import { unmet } from "../eval/verdict/obligation.ts";
 import type { Details } from "../answer/index.ts";
-import type { Result } from "../eval/verdict/result.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
+import { obligationsIn } from "../eval/verdict/coverage.ts";
 
 const strengths = ["violated", "complete", "bounded", "unknown"] as const;
 
@@ -22,6 +23,10 @@ export function strengthOf(verdict: Verdict): Strength {
       return "violated";
   }
 }
+
+/** Whether the evidence has an error of the spec. */
+export const hasViolation = (evidence: Evidence<unknown> | null): boolean =>
+  evidence !== null && strengthOf(verdictOf(evidence)) === "violated";
 
 /** Returns the number of steps of a counterexample, including the one that closes a loop; 0 for other verdicts. */
 export function traceLength(verdict: Verdict): number {
@@ -47,6 +52,10 @@ export function reach(verdict: Verdict): number {
   return verdict.kind === "holds" || verdict.kind === "unknown" ? verdict.depth : -1;
 }
 
+/** Whether the spec has ended the search, and its POSTCONDITION was all that was asked. */
+export const isEndedBySpec = (verdict: Verdict | undefined): boolean =>
+  verdict?.kind === "holds" && verdict.isExit === true;
+
 export const violatesLiveness = (verdict: Verdict): boolean => verdict.kind === "violated" && verdict.of === "liveness";
 
 /** Whether a search found no error but may have skipped states, because of a VIEW or a hidden input. */
@@ -59,7 +68,7 @@ export function skipsStates(verdict: Verdict): boolean {
  * Compares results about the same model; the better one comes first. Sorting is stable, so ties go to the earlier row
  * of the strategy table.
  */
-export function compareResults(a: Result<Details>, b: Result<Details>): number {
+export function compareResults(a: Evidence<Details>, b: Evidence<Details>): number {
   const left = keyOf(a);
   const right = keyOf(b);
   const firstDifference = left.findIndex((key, i) => key !== right[i]);
@@ -69,17 +78,18 @@ export function compareResults(a: Result<Details>, b: Result<Details>): number {
 
 /**
  * Returns the sort key; smaller is better. In order: the stronger verdict, the shorter trace, safety before liveness,
- * the exact search, the greater depth, fewer open obligations, more sets of any size, the shorter invariant.
+ * the exact search, the greater depth, more obligations, more sets of any size, the shorter invariant.
  */
-function keyOf({ verdict, details, obligations }: Result<Details>): readonly number[] {
+function keyOf(evidence: Evidence<Details>): readonly number[] {
+  const verdict = verdictOf(evidence);
   return [
     strengths.indexOf(strengthOf(verdict)),
     traceLength(verdict),
     Number(violatesLiveness(verdict)),
     Number(skipsStates(verdict)),
     -reach(verdict),
-    strengthOf(verdict) === "complete" ? unmet(obligations).length : 0,
+    strengthOf(verdict) === "complete" ? -obligationsIn(evidence.covered).length : 0,
     verdict.kind === "proved" ? -(verdict.anySize?.sets.length ?? 0) : 0,
-    details.certificate?.clauses ?? Infinity,
+    evidence.details.certificate?.clauses ?? Infinity,
   ];
 }

@@ -3,6 +3,7 @@ import type { StrategyExecutor } from "./executors.ts";
 import { compareResults, strengthOf } from "./rank.ts";
 import { isLast, type LastEvent, type StrategyEvent } from "./strategy.ts";
 import type { PlainOptions } from "./options.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
 
 /** Starts an engine outside this process, such as on a queue; returns a function that ends it. */
 export type StartEngine = (
@@ -41,7 +42,7 @@ export function alsoRemote(local: StrategyExecutor<EngineName>, remote: StartEng
  */
 function decides(event: LastEvent): boolean {
   if (event.kind === "failure") return event.failure === "bug";
-  return strengthOf(event.answer.verdict) !== "unknown" || event.answer.verdict.kind === "error";
+  return strengthOf(verdictOf(event.answer)) !== "unknown" || verdictOf(event.answer).kind === "error";
 }
 
 /** Wraps an executor so that no strategy starts working before `turn` resolves. */

@@ -8,19 +8,19 @@ import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
 import { replayTrial, type Trial, trial } from "../runtime/trial.ts";
 import { type Attempt, violationsIn } from "./attempt.ts";
 import { runCheckPortfolio } from "./check-portfolio.ts";
-import { reportBound } from "./strategies/length-bound.ts";
 import { mergeAttempts, hidesStates } from "./merge-attempts.ts";
 import { findsMoreErrors } from "./end-of-run.ts";
 import { bodyOf, type Request, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
 import type { Options } from "./options.ts";
 import { boundOf, goalOf, optionsOf, threadsOf } from "./plan-check.ts";
-import { type Strength, strengthOf } from "./rank.ts";
+import { isEndedBySpec, type Strength, strengthOf } from "./rank.ts";
 import { afterTurn, alsoRemote } from "./remote-executor.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
-import { refusalsOf } from "./run/judge.ts";
 import { workersFor } from "./run/workers.ts";
 import { checkStrategies, coversSets, coversStates, isProver, strategies } from "./strategies.ts";
 import type { Strategy, StrategyEvent } from "./strategy.ts";
+import { listObligations } from "./obligations/list-obligations.ts";
+import { beyondSafety } from "./run/skip-checks.ts";
 
 /** The model of `check`, with its problem and a copy for workers. */
 export interface CheckSubject extends Subject {
@@ -37,8 +37,8 @@ export async function runCheck(
   const { model, posed, problem, run, copy } = subject;
   const { memoryMegabytes = defaultMegabytes(), elsewhere, turn } = options;
   const workers = workersFor(options.workers, memoryMegabytes);
-  const goal = goalOf(options);
-  const isSafety = (): boolean => refusalsOf(problem).names.length === 0;
+  const goal = { ...goalOf(options), obligations: listObligations("check", model, problem) };
+  const isSafety = (): boolean => beyondSafety(problem).length === 0;
   const requests = checkStrategies
     .filter(
       ({ name }) =>
@@ -52,8 +52,8 @@ export async function runCheck(
   // a search that has finished in its trial only replays its events
   const executor: StrategyExecutor<EngineName> = (request, listener) =>
     tried?.isFinished === true && request === tried.request ? replayTrial(tried, listener) : local(request, listener);
-  const answerOf = (attempts: readonly Attempt[]): Checked =>
-    reportBound(mergeAttempts(model, posed, attempts, run), boundOf(options));
+  const merged = (attempts: readonly Attempt[]): Checked =>
+    mergeAttempts(model, posed, attempts, run, boundOf(options));
   // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();
   const attempts = await runCheckPortfolio({
@@ -67,14 +67,14 @@ export async function runCheck(
     onResult: (known) => {
       // after a crash, only a counterexample is reported early
       if (known.some(({ failure }) => failure?.failure === "bug") && violationsIn(known).length === 0) return;
-      const partial = answerOf(known);
+      const partial = merged(known);
       const strength = strengthOf(partial.verdict);
       if (strength === "unknown") return;
       if (!knownSince.has(strength)) knownSince.set(strength, stopwatch());
       options.onDraft?.(partial, run.budget.millisecondsLeft());
     },
   }).finally(inWorkers.end);
-  const answer = answerOf(attempts);
+  const answer = merged(attempts);
   // how long the run went on after its answer was first known
   const laterSeconds = knownSince.get(strengthOf(answer.verdict))?.() ?? 0;
   const [found] = violationsIn(attempts);
@@ -128,7 +128,8 @@ async function tryExplicitSearch(
  * suggested instead.
  */
 function completionOf({ verdict }: Checked, attempts: readonly Attempt[], workers: number): Completion | undefined {
-  if (verdict.kind === "error" || !["bounded", "unknown"].includes(strengthOf(verdict))) return undefined;
+  if (isEndedBySpec(verdict) || verdict.kind === "error" || !["bounded", "unknown"].includes(strengthOf(verdict)))
+    return undefined;
   const forecast = attempts.find((a) => coversStates(a) && a.answer?.details.search?.whole !== true)?.forecast;
   const spent = attempts.find(coversStates)?.spent ?? 0;
   if (forecast != null && forecast.trend !== "growing" && forecast.seconds <= tuning.check.maxAdvisedSeconds) {

@@ -1,12 +1,13 @@
 // The strategies of `check`, one row each. Scheduling, merging and jobs read a row's traits, and never its name.
 import { type EngineName, engineNames } from "../answer/engine-names.ts";
-import type { Checked } from "../answer/index.ts";
+import type { Checked, Details } from "../answer/index.ts";
 import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { withinBound } from "./strategies/length-bound.ts";
 import type { Options } from "./options.ts";
-import { withoutModel } from "./result.ts";
 import type { Strategy } from "./strategy.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
+import { plainEvidence } from "./plain-evidence.ts";
 
 /** The options that only some strategies honour. All honour the others, or have no use for them. */
 export type SpecialOption = "maxErrors" | "view" | "solver" | "encoding" | "profile" | "undefinedValues";
@@ -161,7 +162,7 @@ export const mainEngines: readonly EngineName[] = engineNames.filter((engine) =>
 
 /** Returns a row in the form that a portfolio runs. */
 export function checkStrategy(name: EngineName): Strategy<EngineName> {
-  const resultOf = (answer: Checked): ReturnType<typeof withoutModel> => withoutModel(infinityAsLimit(answer));
+  const resultOf = (answer: Checked): Evidence<Details> => infinityAsLimit(plainEvidence(answer));
   const run: Strategy["run"] = ({ model, options, run: { budget, reporter }, onPartial }) =>
     strategies[name]
       .run(model, {

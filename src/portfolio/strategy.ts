@@ -1,6 +1,6 @@
 import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
 import type { Details } from "../answer/index.ts";
-import type { Result } from "../eval/verdict/result.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Model } from "../frontend/model/index.ts";
 import type { Run } from "./run/options.ts";
@@ -15,13 +15,13 @@ export interface Task {
   readonly options: PlainOptions;
   readonly run: Run;
   /** Called with a partial result, which the strategy then tries to improve. */
-  readonly onPartial: (result: Result<Details>) => void;
+  readonly onPartial: (result: Evidence<Details>) => void;
 }
 
 /** A row of the strategy table: an engine with the reductions that precede it. */
 export interface Strategy<Name extends string = string> {
   readonly name: Name;
-  readonly run: (task: Task) => Promise<Result<Details>>;
+  readonly run: (task: Task) => Promise<Evidence<Details>>;
 }
 
 /** Why a strategy has no result. `error` is the exception, if it threw one. */
@@ -35,8 +35,8 @@ export interface Failure {
 export type StrategyEvent =
   | { readonly kind: "progress"; readonly progress: StepProgress }
   | { readonly kind: "note"; readonly text: string }
-  | { readonly kind: "bound"; readonly answer: Result<Details> }
-  | { readonly kind: "answer"; readonly answer: Result<Details> }
+  | { readonly kind: "bound"; readonly answer: Evidence<Details> }
+  | { readonly kind: "answer"; readonly answer: Evidence<Details> }
   | ({ readonly kind: "failure" } & Failure);
 
 /** An event after which the strategy emits no other. */
@@ -47,7 +47,7 @@ export const isLast = (event: StrategyEvent): event is LastEvent => event.kind =
 /** Turns everything that a computation reports, returns or throws into events. Never rejects. */
 export async function emitEvents(
   emit: (event: StrategyEvent) => void,
-  compute: (reporter: Reporter, onPartial: Task["onPartial"]) => Promise<Result<Details>>,
+  compute: (reporter: Reporter, onPartial: Task["onPartial"]) => Promise<Evidence<Details>>,
 ): Promise<void> {
   const reporter: Reporter = {
     step: (progress) => emit({ kind: "progress", progress }),

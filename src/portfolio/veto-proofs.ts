@@ -1,12 +1,11 @@
 // IC3 can find that an error is reachable before any strategy has a trace to it. From then on, no other strategy's
 // claim that there is no error may be reported: it is vetoed.
-import { allUnchecked } from "../eval/verdict/obligation.ts";
 import type { ProofResult } from "../proof/prove-options.ts";
-import type { Verdict } from "../eval/verdict/verdict.ts";
-import type { Result } from "../eval/verdict/result.ts";
+import { type Evidence, withdrawn, withOmissions } from "../eval/verdict/evidence.ts";
 import type { Attempt } from "./attempt.ts";
 import { strengthOf } from "./rank.ts";
 import type { Run } from "./run/options.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
 
 /**
  * Returns the attempts with every unbounded success turned into `unknown`, if a strategy knows that an error is
@@ -30,24 +29,16 @@ export function withVeto(run: Run): { readonly run: Run; readonly veto: (result:
   };
   return {
     run: { ...run, reporter: { ...run.reporter, step } },
-    veto: (result) => (isErrorReachable && strengthOf(result.verdict) === "complete" ? vetoed(result) : result),
+    veto: (result) => (isErrorReachable && strengthOf(verdictOf(result)) === "complete" ? vetoed(result) : result),
   };
 }
 
 const vetoReason = "one strategy found that an error is reachable, but has no trace for it; another found no error";
 
-function vetoed<D>(result: Result<D>): Result<D | Record<string, never>> {
-  const { verdict, obligations } = result;
+function vetoed<D>(result: Evidence<D>): Evidence<D | Record<string, never>> {
+  const verdict = verdictOf(result);
   const claimsNoError = verdict.kind === "unknown" && verdict.otherwise === "no error";
   if (strengthOf(verdict) !== "complete" && !claimsNoError) return result;
-  const unknown: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", detail: vetoReason };
-  return {
-    ...result,
-    verdict: unknown,
-    others: [],
-    omissions: [...result.omissions, { reason: "unconfirmed", detail: vetoReason, depth: -1 }],
-    depth: -1,
-    details: {},
-    ...(obligations === undefined ? {} : { obligations: allUnchecked(obligations, vetoReason) }),
-  };
+  const omission = { reason: "unconfirmed", detail: vetoReason, depth: -1 } as const;
+  return withOmissions({ ...withdrawn(result, vetoReason), details: {} }, [omission]);
 }

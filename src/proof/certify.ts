@@ -1,14 +1,14 @@
-// The last step of every prover: its certificate is validated from its text, and only that yields a verdict.
+// The last step of every prover: its certificate is validated from its text, and only that yields coverage.
 import type { InductReport } from "../certificate/induction/check-inductive.ts";
 import { omissionsOf } from "../certificate/induction/obligation.ts";
 import type { Certificate } from "../certificate/invariant/certificate-module.ts";
 import { provedNames } from "../certificate/invariant/proved-names.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { keyOf, namedActions } from "../eval/problem/named-actions.ts";
-import { conclude } from "../eval/verdict/conclude.ts";
-import { constraintsOf, restricted } from "../eval/verdict/restriction.ts";
-import { untakenFindings } from "../eval/verdict/untaken.ts";
+import { type Untaken, untakenFindings } from "../eval/verdict/untaken.ts";
 import type { ProofListeners, ProofResult, ProveOptions } from "./prove-options.ts";
+import { allStates, type Certified, cover, type Coverage, safetyOf } from "../eval/verdict/coverage.ts";
+import { evidenceOf, withOmissions } from "../eval/verdict/evidence.ts";
 
 /** Wraps a validation so that the listener knows while one may end the run. That of mere lemmas cannot. */
 export function announced(
@@ -23,29 +23,43 @@ export function announced(
   };
 }
 
-/** Returns the report of a validated certificate. */
+/**
+ * Returns the coverage of a problem's safety properties by a certificate. Preconditions: the certificate was validated
+ * for this problem, or for a smaller one if `sizes` carries it over; and `settledAtFirst` has found nothing.
+ */
+export function certifiedSafety(
+  problem: Problem,
+  { text }: Certificate,
+  sizes: Pick<Certified, "anySize" | "restsOn"> = {},
+): Coverage {
+  const basis = { kind: "certificate", invariant: text, properties: provedNames(problem), ...sizes } as const;
+  return cover(safetyOf(problem), allStates(problem), basis);
+}
+
+/** Returns the evidence of a certificate, given the report of its validation. */
 export function reportOf(
   problem: Problem,
   certificate: Certificate,
-  { obligations, impossible, solver, stats }: InductReport,
+  checked: InductReport,
   seconds: number,
+  untaken = untakenIn(problem, checked),
 ): ProofResult {
+  return {
+    ...withOmissions(evidenceOf([], [certifiedSafety(problem, certificate)]), omissionsOf(checked.obligations)),
+    warnings: untakenFindings(untaken),
+    engine: "houdini",
+    solver: checked.solver,
+    details: { untaken, certificate },
+    stats: { ...checked.stats, solverSeconds: seconds, clauses: certificate.clauses },
+  };
+}
+
+function untakenIn({ program, next }: Problem, { impossible }: InductReport): readonly Untaken[] {
   const impossibleKeys = new Set(impossible.map(keyOf));
-  const actions = problem.next === null ? [] : namedActions(problem.program, problem.next);
-  const untaken = actions.map((action) => ({
+  return (next === null ? [] : namedActions(program, next)).map((action) => ({
     name: action.name,
     span: action.span,
     // null: the action is never taken; 0: nothing is known about it
     steps: impossibleKeys.has(keyOf(action)) ? null : 0,
   }));
-  const claim = { kind: "proved", invariant: certificate.text, properties: provedNames(problem) } as const;
-  return {
-    ...conclude({ verdicts: [restricted(claim, constraintsOf(problem))], omissions: omissionsOf(obligations) }),
-    warnings: untakenFindings(untaken),
-    depth: 0,
-    engine: "houdini",
-    solver,
-    details: { untaken, certificate },
-    stats: { ...stats, solverSeconds: seconds, clauses: certificate.clauses },
-  };
 }

@@ -6,7 +6,7 @@ import type { WrittenExpressions } from "../frontend/model/index.ts";
 import { defaultSystemLimits, type SystemLimits } from "../transforms/finite-domains/build-system.ts";
 import type { InductReport } from "../certificate/induction/check-inductive.ts";
 import type { CheckOptions } from "../eval/verdict/report.ts";
-import type { EngineDetails, Result } from "../eval/verdict/result.ts";
+import type { EngineDetails, Evidence } from "../eval/verdict/evidence.ts";
 import type { Certificate, CertificateSubject } from "../certificate/invariant/certificate-module.ts";
 import type { RecheckOptions } from "../certificate/validate/recheck-options.ts";
 import type { Predicate } from "../transforms/predicates/with-predicates.ts";
@@ -52,7 +52,7 @@ export interface ProofDetails extends EngineDetails {
   readonly certificate?: Certificate;
 }
 
-export type ProofResult = Result<ProofDetails>;
+export type ProofResult = Evidence<ProofDetails>;
 
 /**
  * One round of finding finite domains. It first looks for domains that are closed under Next, within `limits`. Then it

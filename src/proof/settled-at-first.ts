@@ -2,7 +2,8 @@ import type { Problem } from "../core/ir/ir.ts";
 import { checkBounded } from "../engines/bmc/check-bounded.ts";
 import { sampleOf, testClaim } from "../certificate/cross-check/index.ts";
 import { type CheckOptions, type Reporter, silentReporter } from "../eval/verdict/report.ts";
-import type { Result } from "../eval/verdict/result.ts";
+import type { Evidence } from "../eval/verdict/evidence.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
 
 /**
  * Returns the result if the initial states alone decide the problem: a false assumption, an error in Init, a violation
@@ -12,11 +13,11 @@ export async function settledAtFirst(
   problem: Problem,
   options: Omit<CheckOptions, "length" | "maxErrors">,
   reporter: Reporter,
-): Promise<Result | null> {
+): Promise<Evidence | null> {
   const initialStatesOnly = { length: 0, maxErrors: 1, findVacuous: true, crossCheck: false, unwinds: false };
   const notesOnly = { ...silentReporter, note: reporter.note };
   const report = await checkBounded(problem, { ...options, ...initialStatesOnly }, notesOnly);
-  const { verdict } = report;
+  const verdict = verdictOf(report);
   if (verdict.kind !== "holds") return report;
   // a search of length 0 is complete only if no state is reachable
   if (verdict.complete) {

@@ -3,8 +3,8 @@ import type { Problem } from "../core/ir/ir.ts";
 import { namedActions } from "../eval/problem/named-actions.ts";
 import { noStates } from "../eval/verdict/no-states.ts";
 import { type Untaken, untakenFindings } from "../eval/verdict/untaken.ts";
-import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { ActionCount, SearchStatistics } from "./counters.ts";
+import type { Reach } from "../eval/verdict/coverage.ts";
 
 /**
  * Returns vacuity warnings for a search that found no error, based on its counts. With a VIEW, untaken actions are not
@@ -12,13 +12,13 @@ import type { ActionCount, SearchStatistics } from "./counters.ts";
  */
 export function vacuityOf(
   problem: Problem,
-  { depth, complete }: Extract<Verdict, { kind: "holds" }>,
+  { depth, extent }: Reach,
   { generated, distinct, actions }: Pick<SearchStatistics, "generated" | "distinct" | "actions">,
 ): { readonly findings: readonly Diagnostic[]; readonly untaken: readonly Untaken[] | undefined } {
   if (distinct === 0)
     return { findings: [noStates(problem, generated === 0 ? "initial" : "expanded")], untaken: undefined };
   if (problem.view !== null) return { findings: [], untaken: undefined };
-  const untaken = untakenBy(problem, actions, complete ? null : depth);
+  const untaken = untakenBy(problem, actions, extent === "all" ? null : depth);
   return { findings: untakenFindings(untaken), untaken };
 }
 

@@ -3,7 +3,6 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { Budget as EvaluationCount, Spent } from "../eval/problem/constant-values.ts";
 import { explore } from "../engines/bfs/explore.ts";
 import { silentReporter } from "../eval/verdict/report.ts";
-import { allVerdicts } from "../eval/verdict/result.ts";
 import { mayDraw } from "../core/ir/effects.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Problem } from "../core/ir/ir.ts";
@@ -27,7 +26,7 @@ export async function countReachable(
   const within: number[] = []; // the number of distinct states within 0, 1, 2... steps
   let states = 0;
   try {
-    const { warnings, ...result } = await explore(
+    const result = await explore(
       { ...problem, ...ignored, checks, program: { ...program, assumptions: [] } },
       {
         depth: null,
@@ -43,7 +42,7 @@ export async function countReachable(
       },
       silentReporter,
     );
-    if (allVerdicts(result).every((v) => v.kind === "holds" && v.complete)) return { within, complete: true, warnings };
+    if (result.findings.length === 0) return { within, complete: true, warnings: result.warnings };
   } catch (error) {
     if (!(error instanceof Spent)) throw error;
   }

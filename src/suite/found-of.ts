@@ -1,4 +1,4 @@
-import { type Checked, headline } from "../answer/index.ts";
+import { type Checked, headline, leadSentence } from "../answer/index.ts";
 import { toJson, toText } from "../report/index.ts";
 import type { Span } from "../base/span.ts";
 import { type Diagnostic, positionOf, renderDiagnostics } from "../core/diagnostic/index.ts";
@@ -48,7 +48,7 @@ export function foundOf(answer: Checked): Found {
     ...(model.quint === undefined
       ? {}
       : { quintWarnings: answer.warnings.filter(({ code }) => code in quintCatalogue) }),
-    headline: headline(verdict),
+    headline: leadSentence(answer),
     text: textOf(answer),
     isCut: verdict.kind === "unknown" && (verdict.reason !== "incomplete" || details.walks !== undefined),
     places: Object.fromEntries(places),

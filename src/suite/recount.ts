@@ -2,11 +2,11 @@
 // smaller model only if the same reductions applied; a recount tells the two cases apart.
 import { explore } from "../engines/bfs/explore.ts";
 import { silentReporter } from "../eval/verdict/report.ts";
-import { allVerdicts } from "../eval/verdict/result.ts";
 import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts";
 import { Spent } from "../eval/problem/constant-values.ts";
 import type { Budget } from "../runtime/index.ts";
 import type { RecordedCount, Recount } from "./found.ts";
+import { errorIn } from "../eval/verdict/evidence.ts";
 
 /**
  * Counts the states again by the rules of each release that can have written the entry. `read` reads the model with
@@ -44,9 +44,8 @@ async function countStates(model: Model, comparesOrders: boolean, max: number, b
   try {
     const options = { depth: null, workers: 1, seed: 1, now: () => 0, budget, comparesOrders, onState };
     const result = await explore(problem, options, silentReporter);
-    const verdicts = allVerdicts(result);
-    if (verdicts.some((v) => v.kind === "unknown" && v.reason !== "incomplete")) return null;
-    return verdicts.every(({ kind }) => kind === "holds" || kind === "unknown") ? result.details.search.distinct : 0;
+    if (result.findings.some((v) => v.kind === "unknown" && v.reason !== "incomplete")) return null;
+    return errorIn(result) === undefined ? result.details.search.distinct : 0;
   } catch (error) {
     if (!(error instanceof Spent)) throw error;
     return Infinity;

@@ -7,11 +7,11 @@ import { explicitLayers } from "../../src/analysis/compare/explicit-layers.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
-import { allVerdicts } from "../../src/eval/verdict/result.ts";
 import { plainOptions } from "../engines/bfs/plain-options.ts";
 import { specOf } from "../eval/explicit/spec.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
 import { isLong } from "../long-checks.ts";
+import { verdictsOf } from "../../src/eval/verdict/conclude.ts";
 
 /** The state with the error is first reached after `minDepth` to `depth` steps. */
 const depth = 6;
@@ -86,7 +86,7 @@ Property == [][${error === "action property" ? "~Bad'" : "\\A i \\in s' \\ s : s
       silentReporter,
     );
     const length = layers.findIndex((states) => states.includes(state)) + 1;
-    expect(allVerdicts(result), text).toMatchObject([{ trace: { states: { length } } }]);
+    expect(verdictsOf(result), text).toMatchObject([{ trace: { states: { length } } }]);
     return true;
   });
 }, 3_600_000);

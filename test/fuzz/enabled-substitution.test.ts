@@ -3,8 +3,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
-import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { explore } from "../../src/engines/bfs/explore.ts";
+import { checkBounded, explore } from "../with-verdict.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { problemOf } from "./problem-of.ts";

@@ -3,9 +3,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
-import { checkBounded } from "../../src/engines/bmc/index.ts";
 import { exchangesOf } from "../../src/transforms/symmetry/exchanges-of.ts";
-import { explore } from "../../src/engines/bfs/explore.ts";
+import { checkBounded, explore } from "../with-verdict.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { problemOf } from "./problem-of.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { type ProfileNode, Profiler } from "../../src/core/profile/index.ts";
-import { checkBounded } from "../../src/engines/bmc/index.ts";
+import { checkBounded } from "../with-verdict.ts";
 import { randomFrom } from "../../src/eval/explicit/runtime/random.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { Budget } from "../../src/runtime/index.ts";

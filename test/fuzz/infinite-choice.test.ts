@@ -2,7 +2,7 @@
 // property and depth, deadlocks above all.
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
-import { checkBounded } from "../../src/engines/bmc/index.ts";
+import { checkBounded } from "../with-verdict.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { problemOf } from "./problem-of.ts";
 import { isLong } from "../long-checks.ts";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { compareEngines, pointsOf } from "../../src/analysis/compare/index.ts";
-import { explore } from "../../src/engines/bfs/explore.ts";
+import { explore } from "../with-verdict.ts";
 import { judgeLasso, truthOverLasso } from "../../src/eval/lasso/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";

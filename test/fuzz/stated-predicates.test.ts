@@ -8,6 +8,7 @@ import { readModel } from "../../src/frontend/model/read-model.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { Pipeline } from "../../src/proof/provers/pipeline.ts";
 import { isLong } from "../long-checks.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 const runs = isLong ? 1000 : 40;
 
@@ -78,7 +79,7 @@ test("a Houdini proof from the spec's own predicates agrees with enumeration", a
       if (problem === null) return expect.unreachable(text);
       // if Houdini alone does not decide, the lemmas that it has proved go to IC3
       const found = await new Pipeline().houdini({ model, problem, options: {}, run: begin({ timeoutSeconds: 20 }) });
-      const kind = found?.verdict.kind ?? "unknown";
+      const kind = found === null ? "unknown" : verdictOf(found).kind;
       if (kind === "unknown") return;
       // x may grow forever, so the search need not end
       const explored = await explore(model, { depth: 100, timeoutSeconds: 20 });

@@ -4,7 +4,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { printValue } from "../../src/core/value/print.ts";
-import { checkBounded } from "../../src/engines/bmc/index.ts";
+import { checkBounded } from "../with-verdict.ts";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { Budget } from "../../src/runtime/index.ts";

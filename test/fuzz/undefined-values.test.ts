@@ -6,10 +6,9 @@ import { expect, test } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import type { Value } from "../../src/core/value/index.ts";
 import { StateMap } from "../../src/core/value/state-map.ts";
-import { checkBounded } from "../../src/engines/bmc/check-bounded.ts";
+import { checkBounded, type WithVerdict } from "../with-verdict.ts";
 import { createEvaluator, EvaluationError, isUndefinedValue, Judge } from "../../src/eval/explicit/index.ts";
 import { type CheckOptions, silentReporter } from "../../src/eval/verdict/report.ts";
-import type { Result } from "../../src/eval/verdict/result.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { disagreementIn } from "./agreement.ts";
 import { mostlyDecided } from "./mostly-decided.ts";
@@ -22,7 +21,7 @@ const length = 3;
 
 const skipping = (problem: Problem): Problem => ({ ...problem, program: { ...problem.program, skipsUndefined: true } });
 
-function search(problem: Problem, more: Partial<CheckOptions> = {}): Promise<Result> {
+function search(problem: Problem, more: Partial<CheckOptions> = {}): Promise<WithVerdict> {
   const options = { length, maxErrors: 1, view: null, seed: 0, solver: "auto", encoding: "auto" };
   return checkBounded(problem, { ...options, budget: new Budget({ timeoutSeconds: 30 }), ...more }, silentReporter);
 }
@@ -68,7 +67,7 @@ function enumerated(problem: Problem): Finding {
   return found.has("counterexample") ? "counterexample" : found.has("undefined") ? "undefined" : "none";
 }
 
-function findingOf({ verdict }: Result): Finding {
+function findingOf({ verdict }: WithVerdict): Finding {
   if (verdict.kind === "evaluation-error" && isUndefinedValue(verdict.diagnostic)) return "undefined";
   return verdict.kind === "holds" ? "none" : "counterexample";
 }

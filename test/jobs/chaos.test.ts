@@ -11,6 +11,7 @@ import { readModel } from "../../src/frontend/model/read-model.ts";
 import { lightAnswer } from "./light-answer.ts";
 import { hasRedis, startRedis } from "./redis.ts";
 import { isLong, seed } from "../long-checks.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 const seeds = Array.from({ length: isLong ? 20 : 2 }, (_, i) => seed + i);
 const jobCount = isLong ? 1_000 : 300;
@@ -117,7 +118,7 @@ test.skipIf(!hasRedis).each(seeds)(
       await Promise.all(submitted);
       answers.sort((a, b) => (a.job.options.seed ?? 0) - (b.job.options.seed ?? 0));
       expect(answers).toEqual(expected);
-      expect(joinAnswers(answers).verdict).toEqual(joinAnswers(expected).verdict);
+      expect(verdictOf(joinAnswers(answers))).toEqual(verdictOf(joinAnswers(expected)));
       expect(killed).toBeGreaterThan(2);
     } finally {
       isOver = true;

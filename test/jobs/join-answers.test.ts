@@ -1,4 +1,5 @@
 // The answer of a split job is no stronger than that of its weakest part.
+import type { Details } from "../../src/answer/index.ts";
 import { expect, test } from "vitest";
 import { buildId } from "../../src/base/build-id.ts";
 import { noSpan } from "../../src/base/span.ts";
@@ -11,8 +12,6 @@ import type { Job } from "../../src/jobs/job.ts";
 import { hasTimedOut, joinAnswers, liftPartAnswer, strongerOf } from "../../src/jobs/join-answers.ts";
 import { joinObligations } from "../../src/jobs/join-obligations.ts";
 import { replayAnswer } from "../../src/jobs/replay-answer.ts";
-import { unanswered } from "../../src/jobs/run-job.ts";
-import type { PlainAnswer } from "../../src/portfolio/result.ts";
 import { counterModel, splitAndMerge } from "../soundness/counter-model.ts";
 import {
   assertion,
@@ -27,6 +26,11 @@ import {
   unknown,
   violated,
 } from "../tables/verdicts.ts";
+import type { Evidence } from "../../src/eval/verdict/evidence.ts";
+import { conclude, verdictOf } from "../../src/eval/verdict/conclude.ts";
+import { evidenceFor } from "../earned.ts";
+import { withVerdict } from "../with-verdict.ts";
+import { obligationsIn } from "../../src/eval/verdict/coverage.ts";
 
 const job: Job = {
   talus: "",
@@ -36,12 +40,16 @@ const job: Job = {
   engine: "bounded",
   options: { timeoutSeconds: 1 },
 };
-const answerOf = (verdict: Verdict, more: Partial<PlainAnswer> = {}): PlainAnswer => ({
-  ...unanswered("incomplete", ""),
-  verdict,
+/** A part is responsible for P, and for the temporal properties that it covers. */
+const askedFor = (evidence: Evidence): Evidence => ({
+  ...evidence,
+  asked: [{ kind: "invariant", name: "P" }, ...obligationsIn(evidence.covered)],
+});
+const answerOf = (verdict: Verdict, more: Partial<Evidence<Details>> = {}): Evidence<Details> => ({
+  ...askedFor(evidenceFor(verdict, [{ kind: "invariant", name: "P" }])),
   ...more,
 });
-const join = (...answers: readonly PlainAnswer[]): PlainAnswer =>
+const join = (...answers: readonly Evidence<Details>[]): Evidence<Details> =>
   joinAnswers(answers.map((answer) => ({ job, answer })));
 
 const within = [
@@ -70,7 +78,7 @@ test.each<[Verdict, Verdict, Verdict]>([
   [complete(3, { within }), complete(3), complete(3, { within })],
   [complete(3, { within: [{ kind: "ACTION_CONSTRAINT", name: "first steps: A" }] }), complete(3), complete(3)],
   [unknown(4, { reason: "memory" }), bounded(2), unknown(2, { reason: "memory" })],
-  [unknown(4, { otherwise: "no error" }), unknown(0), unknown(0, { otherwise: "no error up to depth" })],
+  [unknown(4, { otherwise: "no error" }), unknown(0), unknown(-1)],
   [unknown(4, { otherwise: "no error" }), unknown(-1), unknown(-1)],
   [rejection, complete(3), unknown(-1, { detail: "E600" })],
   [violated(0, 1), complete(3), violated(0, 1)],
@@ -80,7 +88,7 @@ test.each<[Verdict, Verdict, Verdict]>([
     [a, b],
     [b, a],
   ]) {
-    const { verdict, depth } = join(...verdicts.map((one) => answerOf(one)));
+    const { verdict, depth } = withVerdict(join(...verdicts.map((one) => answerOf(one))));
     expect([verdict, depth]).toEqual([expected, "depth" in expected ? Math.max(0, expected.depth) : 0]);
   }
 });
@@ -88,15 +96,14 @@ test.each<[Verdict, Verdict, Verdict]>([
 const holdsTo = (depth: number) =>
   [{ kind: "invariant", name: "P", required: true, result: { status: "holds", depth, within: [] } }] as const;
 
+const checksOf = (evidence: Evidence<Details>) => conclude({ obligations: holdsTo(0) }, evidence).obligations;
+
 test("the whole keeps the omissions, the weakest obligations and the deeper errors of its parts", () => {
-  const [shallow, deep] = [3, 5].map((depth) => answerOf(bounded(depth), { obligations: holdsTo(depth) }));
+  const [shallow, deep] = [3, 5].map((depth) => answerOf(bounded(depth)));
   expect(join(deep)).toBe(deep);
-  expect(join(deep, shallow).obligations).toEqual(holdsTo(3));
-  expect(join(deep, answerOf(bounded(3))).obligations).toBeUndefined();
-  expect(join(deep, { ...deep, omissions: notChecked(["L"]) })).toMatchObject({
-    verdict: { kind: "unknown" },
-    others: [],
-  });
+  expect(checksOf(join(deep, shallow))).toEqual(holdsTo(3));
+  expect(checksOf(join(deep, evidenceFor(bounded(3))))).toMatchObject([{ result: { status: "unchecked" } }]);
+  expect(verdictOf(join(deep, { ...deep, omissions: notChecked(["L"]) })).kind).toBe("unknown");
   expect(join(deep, { ...deep, details: { beyond: violated(0) } }).details).toEqual({ beyond: violated(0) });
   expect(join(deep, answerOf(violated(0))).details).toEqual({ isShortest: false });
   expect([strongerOf(deep, shallow), strongerOf(shallow, deep)]).toEqual([deep, deep]);
@@ -112,11 +119,11 @@ test.each<[Verdict, boolean]>([
   [violated(0, 1), true],
 ])("an evaluation error within two restricted steps is not one of the spec (%#)", (verdict, isKept) => {
   const part = { ...job, request: { ...job.request, first: ["A", "B"] } };
-  const answer = answerOf(verdict, { obligations: holdsTo(0) });
-  expect(liftPartAnswer(job, answer).verdict).toEqual(verdict);
-  expect(joinAnswers([{ job: part, answer }])).toMatchObject({
+  const answer = answerOf(verdict, { covered: answerOf(bounded(0)).covered });
+  expect(verdictOf(liftPartAnswer(job, answer))).toEqual(verdict);
+  expect(conclude({ obligations: holdsTo(0) }, joinAnswers([{ job: part, answer }]))).toMatchObject({
     verdict: isKept ? verdict : { kind: "unknown", depth: -1, reason: "incomplete" },
-    obligations: [{ result: { status: isKept ? "holds" : "unchecked" } }],
+    obligations: [{ result: { status: !isKept ? "unchecked" : verdict.kind === "violated" ? "violated" : "holds" } }],
   });
 });
 
@@ -132,24 +139,24 @@ const open: Obligation = {
   reason: "no proof",
 };
 const [holds, fails] = (["holds", "fails"] as const).map((answer) => ({ ...open, answer, reason: null }));
-const inductionOf = (...obligations: readonly Obligation[]): PlainAnswer =>
+const inductionOf = (...obligations: readonly Obligation[]): Evidence<Details> =>
   answerOf(violated(0), {
     details: { induction: { candidate, parts: [], safety: [], length: 1, obligations, empty: [], missing: [] } },
   });
-const obligationsIn = ({ details }: PlainAnswer) => details.induction?.obligations;
+const stepsIn = ({ details }: Evidence<Details>) => details.induction?.obligations;
 
 test.each(["timeout", unfinished])("the most telling result of an obligation counts, beside %j", (reason) => {
   const ascending = [{ ...open, reason: leftToOthers }, { ...open, reason }, holds, open, fails];
   for (const [i, a] of ascending.entries())
     for (const [j, b] of ascending.entries()) {
       const joined = joinObligations([answerOf(unknown(-1)), inductionOf(holds, a, open), inductionOf(holds, b, open)]);
-      expect(obligationsIn(joined)).toEqual([holds, ascending[Math.max(i, j)], open]);
+      expect(stepsIn(joined)).toEqual([holds, ascending[Math.max(i, j)], open]);
     }
 });
 
 test("a subdivided induction keeps only its decided obligations", () => {
   const whole = inductionOf(holds, open);
-  expect(obligationsIn(strongerOf(whole, inductionOf({ ...open, reason: "timeout" }, holds)))).toEqual([holds, holds]);
+  expect(stepsIn(strongerOf(whole, inductionOf({ ...open, reason: "timeout" }, holds)))).toEqual([holds, holds]);
   expect(strongerOf(whole, answerOf(unknown(-1)))).toBe(whole);
 });
 
@@ -192,7 +199,11 @@ test.each<[config: string, Verdict, string]>([
   ["", falseAt("E535"), "undecided"],
 ])("a stored error is replayed with %j (%#)", (config, verdict, expected) => {
   const beyond = "trace" in verdict ? [answerOf(bounded(0), { details: { beyond: verdict } })] : [];
-  for (const answer of [answerOf(verdict), answerOf(bounded(0), { others: [verdict] }), ...beyond])
+  for (const answer of [
+    answerOf(verdict),
+    answerOf(bounded(0), { findings: [unknown(0), ...answerOf(verdict).findings] }),
+    ...beyond,
+  ])
     expect(replayed(modelOf(config), job, answer)).toBe(expected);
 });
 
@@ -222,14 +233,14 @@ test.each<[ofJob: string | undefined, ofAnswer: string | null, Verdict, kind: st
 ])("a job of the build %s trusts an answer of %s only so far (%#)", (ofJob, build, verdict, ...expected) => {
   const stored = { answer: answerOf(verdict), build };
   const { answer, warning } = admitAnswer(modelOf(""), { name: "", job: { ...job, build: ofJob } }, stored, false);
-  expect([answer.verdict.kind, warning?.code]).toEqual(expected);
+  expect([verdictOf(answer).kind, warning?.code]).toEqual(expected);
 });
 
 test("only the failed obligations of another build count", () => {
   const stored = { answer: inductionOf(holds, { ...open, size: 2 }, fails), build: "other" };
   const { answer } = admitAnswer(modelOf(""), { name: "", job: inductionJob }, stored, false);
   const withdrawn = { ...open, reason: expect.stringContaining("another build") };
-  expect(obligationsIn(answer)).toEqual([withdrawn, withdrawn, fails]);
+  expect(stepsIn(answer)).toEqual([withdrawn, withdrawn, fails]);
 });
 
 test("each combination of constants is merged from its own jobs", async () => {

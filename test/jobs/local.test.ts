@@ -6,12 +6,13 @@ import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import type { Result } from "../../src/eval/verdict/result.ts";
+import type { Evidence } from "../../src/eval/verdict/evidence.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 const signal = new AbortController().signal;
 
 /** Runs one engine as jobs, two at a time, and returns their merged result. */
-function runAsJobs(request: ModelRequest, engine: "bounded" | "walks"): Promise<Result> {
+function runAsJobs(request: ModelRequest, engine: "bounded" | "walks"): Promise<Evidence> {
   const model = readModel(request, diskHost());
   const bundle = bundleOf(model);
   return new Promise((resolve, reject) => {
@@ -24,11 +25,11 @@ test("an engine that runs as jobs has the verdict of a single search", async () 
   const correctModel = { spec: "specs/small/Counter.tla" };
   const buggyModel = { ...correctModel, config: "specs/small/Counter_Short.cfg" };
   const buggy = await runAsJobs(buggyModel, "bounded");
-  expect(buggy.verdict).toMatchObject({ kind: "violated", property: "Short" });
+  expect(verdictOf(buggy)).toMatchObject({ kind: "violated", property: "Short" });
   const correct = await runAsJobs(correctModel, "bounded");
-  expect(correct.verdict).toMatchObject({ kind: "holds", depth: 5, complete: false });
+  expect(verdictOf(correct)).toMatchObject({ kind: "holds", depth: 5, complete: false });
   const walks = await runAsJobs(buggyModel, "walks");
-  expect(walks.verdict.kind).toBe("violated");
+  expect(verdictOf(walks).kind).toBe("violated");
 });
 
 test("a job cannot read files or environment variables outside its bundle", async () => {
@@ -39,19 +40,19 @@ Init == x = ${value}
 Next == UNCHANGED x
 ====`;
   const options = { timeoutSeconds: 30 };
-  const verdictOf = async (value: string): Promise<unknown> => {
+  const verdictOfJob = async (value: string): Promise<unknown> => {
     const bundle = bundleOf(readModel({ spec: "M.tla" }, memoryHost({ "M.tla": text(value) })));
     const job = newJob({ bundle: bundle.hash, request: { spec: "M.tla" }, engine: "explore", options });
-    return (await runJob(job, bundle, signal)).verdict;
+    return verdictOf(await runJob(job, bundle, signal));
   };
   // The name depends on the search, so the file is not packed in advance.
-  expect(await verdictOf('JsonDeserialize(IF TLCGet("distinct") # 77 THEN "package.json" ELSE "")')).toMatchObject({
+  expect(await verdictOfJob('JsonDeserialize(IF TLCGet("distinct") # 77 THEN "package.json" ELSE "")')).toMatchObject({
     kind: "unknown",
     detail: 'the spec reads the file "package.json", which jobs cannot access',
   });
-  expect(await verdictOf("IOEnv.PATH")).toMatchObject({
+  expect(await verdictOfJob("IOEnv.PATH")).toMatchObject({
     kind: "unknown",
     detail: "the spec reads environment variables, which jobs cannot access",
   });
-  expect(await verdictOf("1")).toMatchObject({ kind: "holds", complete: true });
+  expect(await verdictOfJob("1")).toMatchObject({ kind: "holds", complete: true });
 });

@@ -21,6 +21,7 @@ import {
 import { runEngine } from "../../src/jobs/answer-job.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 /** An entry of `expect.json`, with the number of distinct states of its model. */
 interface Row {
@@ -44,12 +45,13 @@ const viaJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 async function runAndSend(job: Job, given = readModel(job.request, diskHost())): Promise<Answered> {
   const { model, problem, shown, ...answer } = await runEngine(job, given);
   const sent = answerIn(answerToText(answer));
-  expect(sent?.verdict).toEqual(answer.verdict);
+  expect(sent && verdictOf(sent)).toEqual(answer.verdict);
   return { job, answer: sent ?? answer };
 }
 
 /** Returns the strength of a verdict, with the length of its counterexample, or "all" for a bounded success. */
-function summarize({ answer: { verdict } }: Answered): string {
+function summarize({ answer }: Answered): string {
+  const verdict = verdictOf(answer);
   const strength = strengthOf(verdict);
   if ("trace" in verdict) return `${strength} ${verdict.trace.states.length}`;
   return `${strength} ${strength === "bounded" ? "all" : ""}`;
@@ -81,16 +83,16 @@ Next == Some \\/ None
 ====`;
   const model = readModel({ spec: "M.tla" }, memoryHost({ "M.tla": text }));
   const whole = newJob({ bundle: "", request: model.request, engine: "explore", options: { timeoutSeconds: 60 } });
-  const verdictOf = async (job: Job): Promise<string> => {
+  const summaryOfJob = async (job: Job): Promise<string> => {
     const { verdict } = await strategies.explore.run({ ...model, request: job.request }, job.options);
     return verdict.kind;
   };
-  expect(await verdictOf(whole)).toBe("holds");
+  expect(await summaryOfJob(whole)).toBe("holds");
   // To restrict the first step, a part evaluates `x' = 3` on a step of None, and cannot compare 3 with "none".
   const parts = splitterOf(model)(whole);
-  expect(await Promise.all(parts.map(verdictOf))).toContain("evaluation-error");
+  expect(await Promise.all(parts.map(summaryOfJob))).toContain("evaluation-error");
   const answers = await Promise.all(parts.map((job) => runAndSend(job, { ...model, request: job.request })));
-  expect(joinAnswers(answers).verdict.kind).toBe("unknown");
+  expect(verdictOf(joinAnswers(answers)).kind).toBe("unknown");
 });
 
 test("a job's id covers all that its answer depends on, and a job survives serialization", () => {

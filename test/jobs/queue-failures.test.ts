@@ -1,4 +1,6 @@
 // Cluster runs with bad credentials, TLS, lost workers and unresponsive servers.
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
+import type { Details } from "../../src/answer/index.ts";
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
@@ -14,10 +16,10 @@ import { work } from "../../src/cluster/work.ts";
 import { runUntilDecided } from "../../src/jobs/start-jobs.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { check, memoryHost } from "../../src/index.ts";
-import type { PlainAnswer } from "../../src/portfolio/result.ts";
 import { module, talus } from "../apps/cli/talus.ts";
 import { temporaryFolder } from "../temporary-folder.ts";
 import { freePort, hasRedis, type Server, startRedis } from "./redis.ts";
+import type { Evidence } from "../../src/eval/verdict/evidence.ts";
 
 /** No engine supports this operator, so the local run ends undecided. */
 const unsupported = 'IODeserialize("file", TRUE)';
@@ -28,7 +30,7 @@ const job = newJob({ bundle: bundle.hash, request: model.request, engine: "proof
 const never = new AbortController().signal;
 
 /** The fake answer of the workers in these tests. */
-const answer = async (): Promise<PlainAnswer> => unanswered("incomplete", "answered");
+const answer = async (): Promise<Evidence<Details>> => unanswered("incomplete", "answered");
 
 /** Returns the text of the bug report that Talus writes if it crashes with this address on its command line. */
 function bugReportOf(url: string): string {
@@ -53,7 +55,7 @@ test.each([..."/#%@?:"])("a password with %s is read and never shown", (characte
 
 test.each([3600, 35 * 86_400, null])("a job that cannot be split gets the run's time: %s", async (secondsLeft) => {
   const limits: number[] = [];
-  const timeOut = async ({ options }: Job): Promise<PlainAnswer> => {
+  const timeOut = async ({ options }: Job): Promise<Evidence<Details>> => {
     limits.push(options.timeoutSeconds);
     return unanswered("timeout", "");
   };
@@ -167,7 +169,7 @@ describe.skipIf(!hasRedis)("a real server", () => {
     expect(await permanentKey()).toBeNull();
     // A new worker answers the job that was waiting.
     const stopSecond = await startWorker(login);
-    expect((await waiting).verdict).toMatchObject({ detail: "answered" });
+    expect(verdictOf(await waiting)).toMatchObject({ detail: "answered" });
     expect(await redis.ttl(keys.workers)).toBeGreaterThan(0);
     await queue.end();
     await stopSecond();

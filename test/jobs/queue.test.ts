@@ -1,4 +1,5 @@
 // Runs on a cluster, with a real Redis server and workers.
+import type { Details } from "../../src/answer/index.ts";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -8,9 +9,10 @@ import { joinQueue } from "../../src/cluster/join-queue.ts";
 import { work, type WorkOptions } from "../../src/cluster/work.ts";
 import { diskHost } from "../../src/frontend/model/disk-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import type { PlainAnswer } from "../../src/portfolio/result.ts";
 import { talus } from "../apps/cli/talus.ts";
 import { hasRedis, type Server, startRedis } from "./redis.ts";
+import type { Evidence } from "../../src/eval/verdict/evidence.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 const spec = `---- MODULE Count ----
 EXTENDS Naturals
@@ -125,17 +127,19 @@ describe.skipIf(!hasRedis)("a queue", () => {
     // Two workers with four slots each take eight jobs. The last one finds an error; the others wait to be cancelled.
     let started = 0;
     let ended = 0;
-    const violated: PlainAnswer = {
+    const violated: Evidence<Details> = {
       ...unanswered("timeout", ""),
-      verdict: {
-        kind: "violated",
-        of: "invariant",
-        property: "Short",
-        conjunct: null,
-        trace: { variables: [], states: [] },
-      },
+      findings: [
+        {
+          kind: "violated",
+          of: "invariant",
+          property: "Short",
+          conjunct: null,
+          trace: { variables: [], states: [] },
+        },
+      ],
     };
-    const answer = (_job: Job, _: Bundle, signal: AbortSignal): Promise<PlainAnswer> =>
+    const answer = (_job: Job, _: Bundle, signal: AbortSignal): Promise<Evidence<Details>> =>
       new Promise((resolve) => {
         if (++started === 8) return resolve(violated);
         signal.addEventListener("abort", () => {
@@ -170,7 +174,7 @@ describe.skipIf(!hasRedis)("a queue", () => {
     while (takenBy.length === 0) await new Promise((resolve) => setTimeout(resolve, 20));
     const quick = await worker(async () => unanswered("incomplete", "quick"));
     slow.abort();
-    expect((await answer).verdict).toMatchObject({ detail: "quick" });
+    expect(verdictOf(await answer)).toMatchObject({ detail: "quick" });
     await queue.end();
     quick.abort();
   });

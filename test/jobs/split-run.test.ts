@@ -1,15 +1,18 @@
 // `talus split`, `run-job` and `merge`, on a job folder in memory.
+import { pose } from "../../src/frontend/model/index.ts";
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
 import type { OutFile } from "../../src/report/index.ts";
 import { continueRun } from "../../src/jobs/continue-run.ts";
-import { fileOfAnswer, mergeRun, modelOfRun, readJob, runJob, splitRun, unanswered } from "../../src/jobs/index.ts";
+import { fileOfAnswer, mergeRun, modelOfRun, readJob, runJob, splitRun } from "../../src/jobs/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { induct } from "../../src/api/induct.ts";
 import type { Options } from "../../src/api/options.ts";
 import type { Combination } from "../../src/api/sweep.ts";
+import { listObligations } from "../../src/portfolio/obligations/list-obligations.ts";
+import { evidenceFor } from "../earned.ts";
 
 const spec = `---- MODULE M ----
 EXTENDS Naturals
@@ -49,9 +52,10 @@ function jobFolder(options: Options, constants = request.constants, combinations
   };
   /** Stores the answer that a job has timed out at this depth, without running it. */
   const timeOut = (name: string, depth: number): void => {
-    const timedOut = unanswered("timeout", "");
-    const verdict = { ...timedOut.verdict, depth } as typeof timedOut.verdict;
-    write([fileOfAnswer(name, jobIn(name).job, { ...timedOut, verdict })]);
+    const { job } = jobIn(name);
+    const model = { ...modelOfRun(read), request: job.request };
+    const asked = listObligations("check", model, pose(model).problem ?? expect.unreachable());
+    write([fileOfAnswer(name, job, evidenceFor({ kind: "unknown", depth, reason: "timeout", detail: "" }, asked))]);
   };
   const merge = () => mergeRun(modelOfRun(read), read);
   return { read, write, jobs, answer, timeOut, merge };

@@ -7,6 +7,7 @@ import { tuning } from "../../src/runtime/index.ts";
 import { type Outcome, type RunOptions, run, type Script, slow } from "./scripted-check.ts";
 
 interface Case {
+  readonly hasPostcondition?: boolean;
   readonly what: string;
   readonly script: Script;
   readonly verdict: string;
@@ -40,7 +41,8 @@ test.each<Case>([
   { what: "a complete search ends the run", script: { explore: ["3s: complete 12"] }, verdict: "holds 12", seconds: 3 },
   {
     what: "a proof waits for the postcondition",
-    script: { proof: ["3s: proved-but-postcondition"], explore: ["20s: complete 4"] },
+    script: { proof: ["3s: proved"], explore: ["20s: complete 4"] },
+    hasPostcondition: true,
     verdict: "holds 4",
     seconds: 20,
   },
@@ -175,8 +177,12 @@ test.each<Case>([
     verdict: "unknown incomplete -1",
     seconds: 3,
   },
-])("when the run ends: $what", async ({ script, verdict, seconds }) => {
-  expect(await run({ ...slow, proof: ["1s: unknown"], ...script })).toEqual({ verdict, seconds, restarts: [] });
+])("when the run ends: $what", async ({ script, verdict, seconds, hasPostcondition = false }) => {
+  expect(await run({ ...slow, proof: ["1s: unknown"], ...script }, { hasPostcondition })).toEqual({
+    verdict,
+    seconds,
+    restarts: [],
+  });
 });
 
 test("chained layers can end a run with a violation, and are not restarted for a shorter one", async () => {

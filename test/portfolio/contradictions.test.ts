@@ -1,9 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { bareResult } from "../../src/eval/verdict/result.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { type Attempt, bareAttempt } from "../../src/portfolio/attempt.ts";
 import { contradictions } from "../../src/portfolio/contradictions.ts";
-import { earned } from "../earned.ts";
+import { earned, evidenceFor } from "../earned.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -12,7 +11,7 @@ const violation = { kind: "violated", of: "invariant", property: "Inv", conjunct
 const lasso = { ...violation, of: "liveness", property: "Live" } as const;
 const deadlock = { kind: "deadlock", trace } as const;
 
-const answering = (verdict: Verdict): Attempt<string> => ({ ...bareAttempt("other"), answer: bareResult(verdict) });
+const answering = (verdict: Verdict): Attempt<string> => ({ ...bareAttempt("other"), answer: evidenceFor(verdict) });
 const holds = (depth: number, more = {}) => answering(earned({ kind: "holds", depth, complete: false, ...more }));
 const proves = (...properties: string[]) => answering(earned({ kind: "proved", invariant: "", properties }));
 const reached = (depth: number, isThorough = true) => ({ ...bareAttempt("other"), depth, isThorough });

@@ -6,6 +6,7 @@ import { workerExecutor } from "../../src/portfolio/executors.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
 import { ticksSpent } from "../../src/runtime/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 test("receiving a worker's trace counts no work in the main thread", async () => {
   const lines = ["VARIABLE s", "Init == s = {0}", "Next == s' = s \\cup {Cardinality(s)}", "P == 5 \\notin s"];
@@ -17,7 +18,11 @@ test("receiving a worker's trace counts no work in the main thread", async () =>
   await new Promise<void>((ended) =>
     workerExecutor(copy, 512)(
       { strategy, options: { workers: 1 } },
-      { emit: (event) => event.kind === "answer" && verdicts.push(event.answer.verdict.kind), worked: () => {}, ended },
+      {
+        emit: (event) => event.kind === "answer" && verdicts.push(verdictOf(event.answer).kind),
+        worked: () => {},
+        ended,
+      },
     ).allow(Infinity),
   );
   expect([verdicts, ticksSpent() - before]).toEqual([["violated"], 0]);

@@ -1,18 +1,21 @@
 // The verdict and the obligations that follow from the answers of several engines.
 import { expect, test } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
-import { conclude } from "../../src/eval/verdict/conclude.ts";
-import { mergeObligations, type Obligation, type ObligationResult, unmet } from "../../src/eval/verdict/obligation.ts";
-import { bareResult } from "../../src/eval/verdict/result.ts";
+import { conclude, verdictOf } from "../../src/eval/verdict/conclude.ts";
+import {
+  distinctObligations,
+  type Obligation,
+  type ObligationResult,
+  unmet,
+} from "../../src/eval/verdict/obligation.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { afterEvent, type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
-import { bestOf } from "../../src/portfolio/best-of.ts";
 import { contradictions } from "../../src/portfolio/contradictions.ts";
 import { checkAbilities, hidesStates, mergeAttempts } from "../../src/portfolio/merge-attempts.ts";
-import { decideObligations } from "../../src/portfolio/obligations/decide-obligations.ts";
 import { forInduction, listObligations } from "../../src/portfolio/obligations/list-obligations.ts";
 import { boundFor, compareResults } from "../../src/portfolio/rank.ts";
+import { bestVerdict } from "./scripted-check.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { vetoProofs, withVeto } from "../../src/portfolio/veto-proofs.ts";
 import { counterModel } from "../soundness/counter-model.ts";
@@ -29,9 +32,17 @@ import {
   unknown,
   violated,
 } from "../tables/verdicts.ts";
+import { evidenceFor } from "../earned.ts";
+import { coveredByAll } from "../../src/eval/verdict/covered-by-all.ts";
+import { cover } from "../../src/eval/verdict/coverage.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../src/eval/verdict/evidence.ts";
+import { notChecked } from "../../src/eval/verdict/omission.ts";
+import { migrateCoverage, migrateFindings } from "../../src/jobs/migrate-answer.ts";
 
-const said = (engine: EngineName, verdict: Verdict): Attempt =>
-  afterEvent(newAttempt(engine), { kind: "answer", answer: bareResult(verdict) }, 0);
+const invariants = ["P", "Q"].map((name) => ({ kind: "invariant", name }) as const);
+const answered = (engine: EngineName, answer: Evidence): Attempt =>
+  afterEvent(newAttempt(engine), { kind: "answer", answer }, 0);
+const said = (engine: EngineName, verdict: Verdict): Attempt => answered(engine, evidenceFor(verdict, invariants));
 const running = (engine: EngineName, depth: number): Attempt => ({ ...newAttempt(engine), depth });
 const failed = (attempt: Attempt, cause: "bug" | "memory"): Attempt =>
   afterEvent(attempt, { kind: "failure", failure: cause, message: "crash" }, 0);
@@ -54,6 +65,13 @@ function shown({ result }: Obligation): string {
   return [result.status === "holds" ? result.depth : "all", ...result.within].join("/");
 }
 
+/** Returns the obligations according to the verdicts that an earlier release has stored. */
+function decided(obligations: readonly Obligation[], verdicts: readonly Verdict[], engine = "bmc"): readonly string[] {
+  const stored = { ...evidenceOf([]), ...migrateFindings(verdicts), engine };
+  const covered = migrateCoverage(verdicts, stored, obligations);
+  return conclude({ obligations }, { ...stored, covered }).obligations.map(shown);
+}
+
 const kinds = [
   "assumption",
   "invariant",
@@ -69,7 +87,7 @@ const kinds = [
 test.each<[string, Verdict]>([
   ["all 3 3 3 - - all - -", bounded(3)],
   ["all all all all all - all - -", complete(3, { temporal: ["P"] })],
-  ["all all all all - - - - -", proved()],
+  ["all all all all - - - - -", proved({ properties: ["P", "no deadlock"] })],
   ["all - - - all - - - -", proved({ properties: ["Q"], byStateGraph: ["P"] })],
   ["all 0 0 0 - - - - -", unknown(0)],
   ["- - - - - - - - -", unknown(-1)],
@@ -85,52 +103,56 @@ test.each<[string, Verdict]>([
   ["! - - - - - - - -", falseAt("E534")],
   ["all - - - - ! - - -", falseAt("E535")],
   ["all - - - - - ! - -", falseAt("E538")],
-])("a verdict decides the obligations of each kind as %s (%#)", (expected, verdict) => {
-  const list = kinds.map((kind) => obligation(unchecked, kind));
-  for (const command of ["check", "explain", "explore"] as const)
-    expect(
-      decideObligations(list, { ...bareResult(verdict), command })
-        .map(shown)
-        .join(" "),
-    ).toBe(expected);
+])("a stored verdict decides the obligations of each kind as %s (%#)", (expected, verdict) => {
+  const list = kinds.map((kind) => ({
+    ...obligation(unchecked, kind),
+    name: kind === "deadlock" ? "no deadlock" : "P",
+  }));
+  expect(decided(list, [verdict]).join(" ")).toBe(expected);
 });
 
 test.each<[string, Verdict, ...Verdict[]]>([
   ["all/the visited states", complete(3, { sampled: "random values" })],
-  ["3/the generated values", bounded(3, { except: "larger sets" })],
+  ["-", bounded(3, { except: "larger sets" })],
   ["all/CONSTRAINT C/VIEW V", proved({ within })],
   ["all", complete(3, { within: [{ kind: "ACTION_CONSTRAINT", name: "first steps: A" }] })],
   ["all", unknown(1), complete(3)],
   ["!", deadlock(0), violated(0)],
 ])("an invariant has the result %s", (expected, verdict, ...others) => {
-  expect(decideObligations([obligation(unchecked)], { verdict, others, details: {} }).map(shown)).toEqual([expected]);
+  expect(decided([obligation(unchecked)], [verdict, ...others])).toEqual([expected]);
 });
 
 test("a false assumption violates only the obligation of its name, and only a search finds witnesses", () => {
   const list = [{ ...obligation(unchecked, "assumption"), name: "Q" }, obligation(unchecked, "possible")];
-  const decided = (verdict: Verdict) =>
-    decideObligations(list, { ...bareResult(verdict), command: "prove" }).map(shown);
-  expect([decided(falseAt("E534")), decided(complete(1))].join(" ")).toBe("-,- all,-");
+  const results = [falseAt("E534"), complete(1)].map((verdict) => decided(list, [verdict], "random-walks"));
+  expect(results.join(" ")).toBe("-,- all,-");
 });
 
-test("obligations merge to the strongest or the weakest result, and a violation always wins", () => {
-  const depths = [0, 4].map((depth) => ({ status: "holds", depth, within: [] }) as const);
-  const results: readonly ObligationResult[] = [
-    unchecked,
-    ...depths,
-    { status: "proved", within: [] },
-    { status: "violated" },
-  ];
-  const ascending = results.map((result) => obligation(result));
+test("engines give an obligation the strongest result, parts the weakest, and a violation always wins", () => {
+  const list = [obligation(unchecked)];
+  const ascending = [unknown(-1), bounded(0), bounded(4), complete(2), violated(0)].map((one) =>
+    evidenceFor(one, list),
+  );
+  const results = ["-", "0", "4", "all", "!"];
+  const resultOf = (evidence: Partial<Evidence>): string =>
+    conclude({ obligations: list }, { ...evidenceOf([]), ...evidence })
+      .obligations.map(shown)
+      .join();
   for (const [i, a] of ascending.entries())
     for (const [j, b] of ascending.entries()) {
       const [low, high] = [Math.min(i, j), Math.max(i, j)];
-      expect(mergeObligations([[{ ...a, required: false }], [b]], "strongest")).toEqual([ascending[high]]);
-      expect(mergeObligations([[a], [b]], "weakest")).toEqual([ascending[high === 4 ? high : low]]);
+      expect(resultOf({ covered: [...a.covered, ...b.covered], findings: [...a.findings, ...b.findings] })).toBe(
+        results[high],
+      );
+      expect(resultOf(coveredByAll([a, b]))).toBe(results[high === 4 ? high : low]);
     }
-  expect(unmet(ascending).map(shown)).toEqual(["-", "!"]);
-  const parts = ["A", "B"].map((name) => [obligation({ status: "proved", within: [name] })]);
-  expect(mergeObligations(parts, "weakest").map(shown)).toEqual(["all/A/B"]);
+  expect(unmet(ascending.flatMap((one) => conclude({ obligations: list }, one).obligations)).map(shown)).toEqual([
+    "-",
+    "!",
+  ]);
+  expect(distinctObligations([{ ...list[0], required: false }, ...list])).toEqual(list);
+  const parts = within.map((restriction) => evidenceFor(complete(1, { within: [restriction] }), list));
+  expect(resultOf(coveredByAll(parts))).toBe("all/CONSTRAINT C/VIEW V");
 });
 
 test("results are ranked by strength, length of the trace, exactness and depth", () => {
@@ -147,36 +169,38 @@ test("results are ranked by strength, length of the trace, exactness and depth",
     unknown(9),
     unknown(0),
     rejection,
-  ].map(bareResult);
-  results.splice(5, 0, { ...bareResult(proved()), obligations: [obligation(unchecked)] });
+  ].map((verdict) => evidenceFor(verdict, invariants.slice(0, 1)));
+  results.splice(5, 0, evidenceFor(proved({ properties: [] })));
   for (const [i, a] of results.entries())
     expect(results.map((b) => compareResults(a, b))).toEqual(results.map((_, j) => Math.sign(i - j)));
   const cycle = { ...lasso("L"), trace: { ...violated(0, 1).trace, loop: 0 } };
   expect([violated(0, 1), lasso("L", 0, 1), cycle, deadlock(0, 1)].map(boundFor)).toEqual([1, 1, 2, 2]);
 });
 
+/** An answer about a model without properties. */
+const only = (engine: EngineName, verdict: Verdict): Attempt => answered(engine, evidenceFor(verdict));
 const formula = unknown(2, { cause: "formula" });
 
 test.each<[readonly Attempt[], Verdict]>([
-  [[said("bounded", bounded(3)), running("explore", 7)], bounded(7)],
-  [[said("bounded", bounded(3, { temporal: ["L"] })), running("explore", 7)], bounded(3, { temporal: ["L"] })],
-  [[said("bounded", bounded(9)), said("explore", complete(3))], complete(3)],
-  [[said("bounded", bounded(9)), said("proof", proved())], proved()],
-  [[{ ...said("bounded", bounded(1)), beyond: violated(0, 1, 2) }, said("proof", proved())], bounded(1)],
-  [[said("explore", complete(3)), said("walks", violated(0))], violated(0)],
-  [[said("bounded", rejection), said("explore", complete(3))], rejection],
-  [[said("explore", unknown(1)), running("bounded", 4)], unknown(4, { reason: "timeout" })],
-  [[said("explore", unknown(1, { reason: "memory" })), running("bounded", 0)], unknown(1, { reason: "memory" })],
-  [[said("walks", unknown(-1, { cause: "walks" })), said("bounded", unknown(1)), running("explore", 4)], unknown(4)],
-  [[said("explore", formula), running("bounded", 1)], formula],
+  [[only("bounded", bounded(3)), running("explore", 7)], bounded(7)],
+  [[only("bounded", bounded(3, { temporal: ["L"] })), running("explore", 7)], bounded(3, { temporal: ["L"] })],
+  [[only("bounded", bounded(9)), only("explore", complete(3))], complete(3)],
+  [[only("bounded", bounded(9)), only("proof", proved())], proved()],
+  [[{ ...only("bounded", bounded(1)), beyond: violated(0, 1, 2) }, only("proof", proved())], bounded(1)],
+  [[only("explore", complete(3)), only("walks", violated(0))], violated(0)],
+  [[only("bounded", rejection), only("explore", complete(3))], rejection],
+  [[only("explore", unknown(1)), running("bounded", 4)], unknown(4, { reason: "timeout" })],
+  [[only("explore", unknown(1, { reason: "memory" })), running("bounded", 0)], unknown(1, { reason: "memory" })],
+  [[only("walks", unknown(-1, { cause: "walks" })), only("bounded", unknown(1)), running("explore", 4)], unknown(4)],
+  [[only("explore", formula), running("bounded", 1)], formula],
   [
-    [said("bounded", formula), said("explore", { ...formula, otherwise: "no error" })],
+    [only("bounded", formula), only("explore", { ...formula, otherwise: "no error" })],
     { ...formula, otherwise: "no error" },
   ],
-  [[said("explore", rejection), failed(running("bounded", -1), "bug")], unknown(-1, { detail: "crash" })],
+  [[only("explore", rejection), failed(running("bounded", -1), "bug")], unknown(-1, { detail: "crash" })],
   [[failed(running("explore", 2), "memory")], unknown(2, { reason: "memory", detail: "the checker's memory" })],
 ])("the best verdict at the time limit (%#)", (attempts, expected) => {
-  expect(bestOf(attempts, "timeout").verdict).toEqual(expected);
+  expect(bestVerdict(attempts, "timeout").verdict).toEqual(expected);
 });
 
 const definitions =
@@ -184,7 +208,7 @@ const definitions =
 const modelOf = (config: string, request = {}) => counterModel(definitions, `INIT Init NEXT Next ${config}`, request);
 const withProof = (attempt: Attempt): Attempt => ({
   ...attempt,
-  proved: [{ ...obligation({ status: "proved", within: [] }), name: "Q" }],
+  proved: [cover([invariants[1]], { extent: "all", depth: 0, within: [] })],
 });
 
 test.each<[expected: string, config: string, attempts: readonly Attempt[]]>([
@@ -210,7 +234,7 @@ test("an engine that has crashed loses its proofs, and is fatal if no other has 
   const model = modelOf("INVARIANT Q CHECK_DEADLOCK FALSE");
   const merged = (...others: readonly Attempt[]) =>
     mergeAttempts(model, pose(model), [...others, failed(withProof(running("proof", 0)), "bug")], begin({}));
-  const answer = { ...bareResult(bounded(3)), engine: "bmc" };
+  const answer = { ...evidenceFor(bounded(3), invariants), engine: "bmc" };
   expect(merged({ ...said("bounded", bounded(3)), answer }).obligations?.map(shown)).toEqual(["3"]);
   expect(() => merged()).toThrow("crash");
 });
@@ -228,14 +252,14 @@ test("every requested check is an obligation, even if the problem has lost it", 
     return listObligations(command, model, { ...(pose(model).problem ?? expect.unreachable()), ...change });
   };
   const all = "invariant P,property S,temporal L,deadlock no deadlock";
-  const invariants = ["P"];
+  const requested = { invariants: ["P"] };
   for (const list of [
     listed("prove"),
-    listed("check", { invariants }),
-    listed("prove", { invariants, properties: ["L", "S"] }),
+    listed("check", requested),
+    listed("prove", { ...requested, properties: ["L", "S"] }),
   ])
     expect(required(list)).toBe(all);
-  expect(required(listed("prove", { invariants }))).toBe(all.replace("temporal L,", ""));
+  expect(required(listed("prove", requested))).toBe(all.replace("temporal L,", ""));
   expect(required(listed("check", {}, { checks: [], liveness: [], next: null }))).toBe(
     "temporal P,temporal L,temporal S",
   );
@@ -254,19 +278,14 @@ test.each<[Verdict, boolean]>([
   [bounded(3), false],
   [violated(0), false],
 ])("a reachable error vetoes every unbounded claim (%#)", (verdict, isVetoed) => {
-  const answer = {
-    ...bareResult(verdict),
-    others: [proved()],
-    obligations: [obligation({ status: "proved", within: [] })],
-  };
+  const answer = evidenceFor(verdict, invariants);
   const attempt = { ...withProof(running("explore", 0)), answer };
   const beside = (isErrorReachable: boolean) => vetoProofs([attempt, { ...running("proof", 0), isErrorReachable }])[0];
   const vetoed = {
-    verdict: { kind: "unknown", depth: -1, reason: "incomplete" },
+    findings: [{ kind: "unknown", depth: -1, reason: "incomplete" }],
     depth: -1,
-    others: [],
-    omissions: [{ reason: "unconfirmed", depth: -1 }],
-    obligations: [{ result: { status: "unchecked" } }],
+    covered: [],
+    omissions: [...answer.omissions, { reason: "unconfirmed", depth: -1 }],
   };
   expect(beside(false)).toEqual(attempt);
   expect(beside(true)).toMatchObject({ proved: [], answer: isVetoed ? vetoed : answer });
@@ -276,7 +295,7 @@ test("the latest report of a reachable error vetoes the next proof", () => {
   const { run, veto } = withVeto(begin({}));
   const verdicts = [undefined, true, undefined, false].map((isErrorReachable) => {
     run.reporter.step({ depth: 0, seconds: 0, terms: 0, phase: "", solver: "sat", isErrorReachable });
-    return veto(bareResult(proved())).verdict.kind;
+    return verdictOf(veto(evidenceFor(proved()))).kind;
   });
   expect(verdicts).toEqual(["proved", "unknown", "unknown", "proved"]);
 });
@@ -289,8 +308,26 @@ test("only an error that every engine must find contradicts a proof", () => {
 });
 
 test("an omission keeps the least depth and the restrictions of the claims that it withdraws", () => {
-  const verdicts = [complete(7), bounded(5, { within, sampled: "s" })];
-  expect(conclude({ verdicts, omissions: [{ reason: "formula", detail: "", limit: "memory" }] }).verdict).toEqual(
+  const covered = [evidenceFor(complete(7)), evidenceFor(bounded(5, { within, sampled: "s" }), invariants)].flatMap(
+    (one) => one.covered,
+  );
+  expect(
+    verdictOf(withOmissions(evidenceOf([], covered), [{ reason: "formula", detail: "", limit: "memory" }])),
+  ).toEqual(
     unknown(5, { reason: "memory", cause: "formula", otherwise: "no error up to depth", within, sampled: "s" }),
   );
+});
+
+test.each<[expected: string, live: Verdict]>([
+  ["holds all all", complete(4, { temporal: ["L"] })],
+  ["holds all 4", bounded(4, { temporal: ["L"] })],
+  ["unknown all -", unknown(4)],
+])("an engine that covers only a temporal property completes another's proof of safety: %s", (expected, live) => {
+  const model = modelOf("INVARIANT P PROPERTY L CHECK_DEADLOCK FALSE");
+  const safety = withOmissions(evidenceFor(complete(3), invariants), notChecked(["L"]));
+  const temporal = withOmissions(evidenceFor(live), notChecked(["P"]));
+  const attempts = [answered("diagrams", safety), answered("proof", temporal)];
+  const { verdict, obligations = [] } = mergeAttempts(model, pose(model, checkAbilities), attempts, begin({}));
+  expect([verdict.kind, ...obligations.map(shown)].join(" ")).toBe(expected);
+  expect(verdict.kind === "holds" && verdict.complete).toBe(expected === "holds all all");
 });

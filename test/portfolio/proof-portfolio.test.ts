@@ -10,9 +10,9 @@ import { prove } from "../../src/portfolio/strategies/prove.ts";
 import { type Prover, provers } from "../../src/portfolio/provers.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { checkpoint, spendSeconds, workwatch } from "../../src/runtime/index.ts";
-import { bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
-import { earned } from "../earned.ts";
+import { earned, evidenceFor } from "../earned.ts";
+import { type WithVerdict, withVerdict } from "../with-verdict.ts";
 
 /** A strategy that finds a proof after `seconds` of work. The proof of the strategy "smaller" holds for any size. */
 interface Script {
@@ -35,7 +35,7 @@ const requestFor = (name: ProofEngineName, run: Prover["run"]): Request => ({
 function requestOf({ name, seconds, clauses, text = "", certifies: [from, to] = [0, 0] }: Script): Request {
   const run: Prover["run"] = async ({ run: { budget }, listeners }) => {
     for (let spent = 0; spent < seconds; spent += 0.05) {
-      if (budget.signal.aborted) return bareResult({ kind: "unknown", depth: 0, reason: "interrupted", detail: "" });
+      if (budget.signal.aborted) return evidenceFor({ kind: "unknown", depth: 0, reason: "interrupted", detail: "" });
       listeners?.onCertifying?.(from <= spent && spent < to);
       spendSeconds(0.05);
       await checkpoint(budget.signal);
@@ -43,18 +43,21 @@ function requestOf({ name, seconds, clauses, text = "", certifies: [from, to] = 
     const anySize = { sets: name === "smaller" ? ["Node"] : [], quorums: [] };
     const texts = { module: "M", text, config: "", invariant: "Inv" };
     const certificate = { ...texts, property: null, constants: [], length: 1, clauses };
-    const proof = bareResult(earned({ kind: "proved", invariant: "", properties: [], anySize }));
+    const proof = evidenceFor(earned({ kind: "proved", invariant: "", properties: [], anySize }));
     return { ...proof, engine: name, details: { certificate } };
   };
   return requestFor(name, run);
 }
 
-async function reportOf(requests: readonly Request[], invariants: readonly string[] = []): Promise<ProofResult> {
+async function reportOf(
+  requests: readonly Request[],
+  invariants: readonly string[] = [],
+): Promise<WithVerdict<ProofResult>> {
   const text = '---- MODULE Spec ----\nVARIABLE x\nNode == {"a", "b"}\nInit == x = 0\nNext == x\' = x\n====\n';
   const model = readModel({ spec: "Spec.tla", invariants }, memoryHost({ "Spec.tla": text }));
   const { problem } = pose(model);
   if (problem === null) return expect.unreachable();
-  return runProofPortfolio({ model, problem, run: begin({}) }, { requests });
+  return runProofPortfolio({ model, problem, run: begin({}) }, { requests }).then(withVerdict);
 }
 
 /** Returns the name of the strategy whose proof is reported. The first script is that of the main strategy. */
@@ -70,7 +73,7 @@ test.each([
   const run: Prover["run"] = async ({ run: { reporter } }) => {
     for (const isErrorReachable of claims) reporter.step({ depth: 0, seconds: 0, terms: 0, isErrorReachable });
     reporter.step({ depth: 1, seconds: 0, terms: 0 });
-    return bareResult({ kind: "unknown", depth: 0, reason: "memory", detail: "" });
+    return evidenceFor({ kind: "unknown", depth: 0, reason: "memory", detail: "" });
   };
   const claimant = requestFor("ic3", run);
   const { verdict, details } = await reportOf([claimant, requestOf({ name: "smaller", seconds: 1, clauses: 2 })]);

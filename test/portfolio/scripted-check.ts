@@ -1,11 +1,15 @@
 // Runs the scheduler of `check` on engines that follow a script.
+import { invariant } from "../../src/base/invariant.ts";
+import { pose } from "../../src/frontend/model/index.ts";
+import { required } from "../../src/portfolio/obligations/list-obligations.ts";
+import { counterModel } from "../soundness/counter-model.ts";
 import { vi } from "vitest";
 import type { Details, EngineName } from "../../src/answer/index.ts";
 import { noSpan } from "../../src/base/span.ts";
-import { noCoverage } from "../../src/eval/verdict/coverage.ts";
+import { noCoverage } from "../../src/eval/verdict/walk-coverage.ts";
 import { type StepProgress, silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Counterexample, Verdict } from "../../src/eval/verdict/verdict.ts";
-import { type Result, bareResult } from "../../src/eval/verdict/result.ts";
+import type { Evidence } from "../../src/eval/verdict/evidence.ts";
 import { bestOf } from "../../src/portfolio/best-of.ts";
 import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
@@ -13,12 +17,15 @@ import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { checkStrategies, mainEngines } from "../../src/portfolio/strategies.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
-import { earned } from "../earned.ts";
+import { earned, evidenceFor } from "../earned.ts";
+import { joinedCoverage } from "../../src/portfolio/join-attempts.ts";
+import type { Attempt } from "../../src/portfolio/attempt.ts";
+import { type WithVerdict, withVerdict } from "../with-verdict.ts";
 
 /**
  * The events of each engine, each written as "TIME: EVENT". For example, "4s: violation 7" means that the engine finds
  * a violation of 7 steps in second 4. A restarted engine continues in its list. The events are explained in
- * `progressOf`, `eventOf` and `verdictOf`.
+ * `progressOf`, `eventOf` and `scriptedVerdict`.
  */
 export type Script = Readonly<Partial<Record<EngineName, readonly string[]>>>;
 
@@ -68,25 +75,23 @@ function eventOf(name: string, steps: number, trend: string | undefined): Strate
       return { kind: "failure", failure: "memory", message: "" };
     // Partial results, after which the engine goes on:
     case "holds-so-far":
-      return { kind: "bound", answer: resultOf(verdictOf("holds", steps)) };
+      return { kind: "bound", answer: resultOf(scriptedVerdict("holds", steps)) };
     case "unminimized": // a violation whose trace is still being minimized
       return { kind: "bound", answer: resultOf(violation("invariant", steps)) };
     case "beyond": // a violation beyond the user's length
-      return { kind: "bound", answer: resultOf(verdictOf("unknown", 0), { beyond: violation("invariant", steps) }) };
+      return {
+        kind: "bound",
+        answer: resultOf(scriptedVerdict("unknown", 0), { beyond: violation("invariant", steps) }),
+      };
     // Final results:
     case "maybe-longer": // a violation from a search of only some behaviours
       return { kind: "answer", answer: resultOf(violation("invariant", steps), { isShortest: false }) };
-    case "proved-but-postcondition": {
-      const result = { status: "unchecked", reason: "" } as const;
-      const obligations = [{ kind: "postcondition", name: "P", required: true, result }] as const;
-      return { kind: "answer", answer: { ...resultOf(verdictOf("proved", 0)), obligations } };
-    }
     default:
-      return { kind: "answer", answer: resultOf(verdictOf(name, steps)) };
+      return { kind: "answer", answer: resultOf(scriptedVerdict(name, steps)) };
   }
 }
 
-function verdictOf(name: string, depth: number): Verdict {
+function scriptedVerdict(name: string, depth: number): Verdict {
   switch (name) {
     case "holds": // no error up to the depth
       return earned({ kind: "holds", depth, complete: false });
@@ -110,7 +115,7 @@ function verdictOf(name: string, depth: number): Verdict {
     case "rejected": // the engine does not support the model
       return { kind: "error", diagnostics: [] };
     case "liveness-open": // all states are free of errors, but a temporal property is undecided
-      return { kind: "unknown", depth, reason: "incomplete", detail: "", otherwise: "no error" };
+      return { kind: "unknown", depth, reason: "incomplete", cause: "skipped", detail: "", otherwise: "no error" };
     case "unknown":
       return { kind: "unknown", depth: -1, reason: "incomplete", detail: "" };
     default:
@@ -126,8 +131,8 @@ function violation(of: "invariant" | "liveness", steps: number): Counterexample 
   return { kind: "violated", of, property: "Inv", conjunct: null, trace: traceOf(steps) };
 }
 
-function resultOf(verdict: Verdict, details: Details = {}): Result<Details> {
-  return { ...bareResult(verdict), engine: "an engine", stats: {}, details };
+function resultOf(verdict: Verdict, details: Details = {}): Evidence<Details> {
+  return { ...evidenceFor(verdict), engine: "an engine", stats: {}, details };
 }
 
 /** The user's side of a run. */
@@ -136,6 +141,7 @@ export interface RunOptions {
   /** The second in which Ctrl-C is pressed. */
   readonly interruptAt?: number | undefined;
   readonly hasView?: boolean;
+  readonly hasPostcondition?: boolean;
   /** The value of `--length`. Without one, the bound is 10 steps. */
   readonly length?: number;
   readonly maxErrors?: number;
@@ -188,7 +194,10 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
       strategy,
       options: strategy.name === "bounded" ? { length: 10, bound } : {},
     })),
-    goal: goalOf({ length: bound, timeoutSeconds, maxErrors }),
+    goal: {
+      ...goalOf({ length: bound, timeoutSeconds, maxErrors }),
+      obligations: options.hasPostcondition ? [required("postcondition", "P")] : [],
+    },
     hidesStates: hasView,
     executor,
     workers: checkStrategies.length,
@@ -199,14 +208,26 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
     onResult: () => {},
   });
   return {
-    verdict: verdictText(bestOf(attempts, abort.signal.aborted ? "interrupted" : "timeout")),
+    verdict: verdictText(bestVerdict(attempts, abort.signal.aborted ? "interrupted" : "timeout")),
     seconds: Math.round(seconds),
     // skip the first start of each engine; that of an auxiliary one may come after a restart
     restarts: starts.filter((start) => start !== "chained" && start !== "diagrams").slice(mainEngines.length),
   };
 }
 
-function verdictText({ verdict, details }: Result<Details>): string {
+const plainProblem = pose(counterModel("Next == x' = x", "INIT Init NEXT Next CHECK_DEADLOCK FALSE")).problem;
+
+/** Returns the verdict of the best answer with the coverage of all, for a model without properties. */
+export function bestVerdict(
+  attempts: readonly Attempt[],
+  cut: "interrupted" | "timeout",
+): WithVerdict<Evidence<Details>> {
+  invariant(plainProblem !== null, "the model has no errors");
+  const best = bestOf(attempts, cut);
+  return withVerdict({ ...best, covered: joinedCoverage(best, attempts, plainProblem) });
+}
+
+function verdictText({ verdict, details }: WithVerdict<Evidence<Details>>): string {
   const steps = "trace" in verdict ? verdict.trace.states.length - 1 : "depth" in verdict ? verdict.depth : "";
   const reason = verdict.kind === "unknown" ? ` ${verdict.reason}` : "";
   const orFewer = details.isShortest === false ? " or fewer" : "";

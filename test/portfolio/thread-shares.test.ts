@@ -3,11 +3,11 @@ import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import type { EngineName } from "../../src/answer/index.ts";
 import { type Forecast, silentReporter } from "../../src/eval/verdict/report.ts";
-import { bareResult } from "../../src/eval/verdict/result.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { goalOf, threadsOf } from "../../src/portfolio/plan-check.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
+import { evidenceFor } from "../earned.ts";
 
 interface Threads {
   /** The mean number of threads of the explicit search in the last five seconds. */
@@ -38,7 +38,7 @@ async function simulate(
     if (name === "explore") listener.emit({ kind: "progress", progress }, 0);
     if (ending.includes(name)) {
       listener.emit(
-        { kind: "answer", answer: bareResult({ kind: "unknown", depth: -1, reason: "memory", detail: "" }) },
+        { kind: "answer", answer: evidenceFor({ kind: "unknown", depth: -1, reason: "memory", detail: "" }) },
         0,
       );
       listener.ended();

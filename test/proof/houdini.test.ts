@@ -5,6 +5,7 @@ import { pose, type Model } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { runHoudini } from "../../src/proof/provers/houdini.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 const host = (body: readonly string[], more: string): { readonly read: (path: string) => string | null } => {
   const texts: Readonly<Record<string, string>> = {
@@ -28,7 +29,7 @@ async function houdiniResult(
   if (problem === null) throw new Error(JSON.stringify(model.diagnostics));
   const { report, lemmas } = await runHoudini({ model, problem, options: {}, run: begin({ timeoutSeconds: 60 }) });
   const { print } = certificatePrinter(problem.program);
-  return { verdict: report?.verdict.kind ?? null, inductive: lemmas.map(({ expr }) => print(expr, "")) };
+  return { verdict: report && verdictOf(report).kind, inductive: lemmas.map(({ expr }) => print(expr, "")) };
 }
 
 const counter = ["VARIABLE x", "Init == x = 0", "Next == x' = x + 1"];

@@ -12,6 +12,7 @@ import type { ProofResult } from "../../src/proof/prove-options.ts";
 import { engineOptions, type ProofTask } from "../../src/proof/task.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { withoutGeneralizing } from "./without-generalizing.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 /** Two counters that stay equal, and one that nothing but a lemma reads. */
 function taskOf(safe: string): ProofTask {
@@ -53,7 +54,7 @@ test.each([
   ],
 ])("the lemmas %j join a running search", async (names, conjuncts) => {
   const result = await withLateLemmas("x = 6 => y = 6", names);
-  expect([result.verdict.kind, conjunctsOf(result)]).toEqual(["proved", conjuncts]);
+  expect([verdictOf(result).kind, conjunctsOf(result)]).toEqual(["proved", conjuncts]);
 });
 
 test("the search of a generalization uses the spec's inductive predicates", async () => {
@@ -62,11 +63,11 @@ test("the search of a generalization uses the spec's inductive predicates", asyn
 });
 
 test("a lemma about a held counter hides no error", async () => {
-  expect((await withLateLemmas("x # 6", ["Counted", "Same"])).verdict.kind).toBe("violated");
+  expect(verdictOf(await withLateLemmas("x # 6", ["Counted", "Same"])).kind).toBe("violated");
 });
 
 test("a false lemma gives no proof, since the certificate includes it", async () => {
-  expect((await withLateLemmas("x # 6", ["Wrong"])).verdict.kind).toBe("unknown");
+  expect(verdictOf(await withLateLemmas("x # 6", ["Wrong"])).kind).toBe("unknown");
 });
 
 test.each([

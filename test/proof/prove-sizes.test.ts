@@ -6,6 +6,7 @@ import { readModel } from "../../src/frontend/model/read-model.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { proveModel } from "../../src/portfolio/prove-model.ts";
 import { proveSmaller } from "../../src/proof/provers/smaller.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 /** Runs `prove` on a spec with `size` elements in Node. With 0, the spec defines Node itself. */
 async function proofOf(body: readonly string[], size: number, more = ""): Promise<Checked> {
@@ -125,7 +126,7 @@ test("a smaller instance without the named node gives no proof", async () => {
     if (problem === null) return expect.unreachable();
     const run = begin({});
     const report = await proveSmaller({ model, problem, options: {}, run }, proveModel);
-    expect(report?.verdict.kind).toBe(kind);
+    expect(report === null ? undefined : verdictOf(report).kind).toBe(kind);
   }
 });
 

@@ -1,11 +1,14 @@
 // A success needs an empty list of omissions, on every route to exit code 0.
 import { expect, test } from "vitest";
 import { noSpan } from "../../src/base/span.ts";
-import { conclude, noErrorIn, withOmissions } from "../../src/eval/verdict/conclude.ts";
+import { conclude, noErrorIn, verdictsOf } from "../../src/eval/verdict/conclude.ts";
 import { notChecked, type Omission } from "../../src/eval/verdict/omission.ts";
-import { allVerdicts, bareResult } from "../../src/eval/verdict/result.ts";
 import type { Claim, Verdict } from "../../src/eval/verdict/verdict.ts";
-import { earned } from "../earned.ts";
+import { required } from "../../src/portfolio/obligations/list-obligations.ts";
+import { earned, evidenceFor } from "../earned.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../src/eval/verdict/evidence.ts";
+import type { Coverage } from "../../src/eval/verdict/coverage.ts";
+import { type WithVerdict, withVerdict } from "../with-verdict.ts";
 
 const bounded: Claim = { kind: "holds", depth: 5, complete: false };
 const complete: Claim = { kind: "holds", depth: 5, complete: true };
@@ -22,6 +25,17 @@ const falseAt = (code: string): Verdict => ({
 const values: Omission = { reason: "values", detail: "few values" };
 const undecided: Omission = { reason: "undecided", detail: "no answer", depth: 2 };
 const [live] = notChecked(["Live"]);
+
+function evidenceWith(verdicts: readonly (Claim | Verdict)[], omissions: readonly Omission[]): Evidence {
+  const each = verdicts.map((one) => evidenceFor(one.kind === "holds" || one.kind === "proved" ? earned(one) : one));
+  return withOmissions(
+    evidenceOf(
+      each.flatMap((one) => one.findings),
+      each.flatMap((one) => one.covered),
+    ),
+    omissions,
+  );
+}
 
 function summary(verdict: Verdict): string {
   if (verdict.kind !== "unknown") return verdict.kind;
@@ -47,35 +61,59 @@ test.each<[verdicts: (Claim | Verdict)[], omissions: Omission[], expected: strin
   [[falseAt("E535")], [values], ["unknown -1, few values"]],
   [[falseAt("E534")], [values], ["assumption"]],
 ])("conclusion %#", (verdicts, omissions, expected) => {
-  const concluded = conclude({ verdicts, omissions });
-  expect(allVerdicts(concluded).map(summary)).toEqual(expected);
+  const concluded = evidenceWith(verdicts, omissions);
+  expect(verdictsOf(concluded).map(summary)).toEqual(expected);
   expect(concluded.omissions).toEqual(omissions);
 });
 
-test("an omission outlives a step that replaces the verdicts", () => {
+const question = { obligations: [] };
+
+test("an omission outlives a step that replaces the coverage or the verdict", () => {
   for (const omission of [values, live]) {
-    const tampered = { ...conclude({ verdicts: [complete], omissions: [omission] }), verdict: earned(complete) };
-    expect(withOmissions({ ...tampered, others: [] }, []).verdict.kind).toBe("unknown");
+    const { covered } = evidenceWith([complete], []);
+    const tampered = { ...evidenceWith([complete], [omission]), covered, verdict: earned(complete), others: [] };
+    expect(conclude(question, tampered).verdict.kind).toBe("unknown");
     expect(noErrorIn(tampered)).toBeNull();
   }
 });
 
 test("concluding again does not repeat an omission", () => {
-  const once = conclude({ verdicts: [complete], omissions: [live] });
-  expect(withOmissions(once, [])).toEqual(once);
+  const asked = { obligations: [required("temporal", "Live")] };
+  const once = conclude(asked, evidenceWith([complete], []));
+  expect(once.omissions).toEqual([live]);
+  expect(conclude(asked, once)).toEqual(once);
+});
+
+test("a search that was stopped deepens a success, but is not one, even without its finding", () => {
+  const asked = { obligations: [required("invariant", "Inv")] };
+  const stopped = evidenceFor({ ...timeout, depth: 7 }, asked.obligations).covered;
+  const verdictWith = (covered: readonly Coverage[]): Verdict =>
+    conclude(asked, evidenceOf([], [...covered, ...stopped])).verdict;
+  expect(verdictWith([])).toMatchObject({ kind: "unknown", depth: 7 });
+  expect(verdictWith(evidenceFor(earned(bounded)).covered).kind).toBe("unknown");
+  expect(verdictWith(evidenceFor(earned(bounded), asked.obligations).covered)).toEqual({ ...bounded, depth: 7 });
 });
 
 test("a drop-in reports no error after a success or clean random runs, and nothing else", () => {
+  const answerWith = (verdict: Verdict): WithVerdict => withVerdict(evidenceFor(verdict));
   const verdicts = [earned(bounded), walks, timeout, deadlock];
-  expect(verdicts.map((verdict) => noErrorIn(bareResult(verdict)) !== null)).toEqual([true, true, false, false]);
-  expect(noErrorIn(bareResult(walks), [{ reason: "unconfirmed", detail: "" }])).toBeNull();
-  expect(noErrorIn({ ...bareResult(walks), others: [deadlock] })).toBeNull();
-  const exit = bareResult({ ...walks, cause: "exit" });
+  expect(verdicts.map((verdict) => noErrorIn(answerWith(verdict)) !== null)).toEqual([true, true, false, false]);
+  expect(noErrorIn(answerWith(walks), [{ reason: "unconfirmed", detail: "" }])).toBeNull();
+  expect(noErrorIn({ ...answerWith(walks), others: [deadlock] })).toBeNull();
+  const exit = answerWith({ ...walks, cause: "exit" });
   expect([noErrorIn(exit), noErrorIn(exit, [], ["exit"])]).toEqual([null, exit.verdict]);
 });
 
 test("the types refuse a success from anywhere else", () => {
+  const success = earned({ kind: "holds", depth: 5, complete: false });
   // @ts-expect-error a claim is not a verdict
-  const verdict: Verdict = bounded;
-  expect(conclude({ verdicts: [bounded], omissions: [] }).verdict).toEqual(verdict);
+  const bare: Verdict = bounded;
+  // @ts-expect-error a spread does not copy the mark
+  const deeper: Verdict = { ...success, depth: 99, complete: true };
+  // @ts-expect-error nor does it make a proof
+  const forged: Verdict = { ...success, kind: "proved", invariant: "", properties: ["Anything"] };
+  // @ts-expect-error a success is no finding
+  const findings: Evidence["findings"] = [success];
+  for (const verdict of [bare, deeper, forged, ...findings])
+    expect(() => evidenceOf([verdict])).toThrow("only coverage");
 });

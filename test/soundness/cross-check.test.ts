@@ -20,8 +20,7 @@ import { begin } from "../../src/portfolio/run/options.ts";
 import { createSolver } from "../../src/solver/index.ts";
 import { initialStep, predicate } from "../../src/eval/symbolic/index.ts";
 import { modelValue } from "../../src/core/value/index.ts";
-import { bareResult } from "../../src/eval/verdict/result.ts";
-import { earned } from "../earned.ts";
+import { earned, evidenceFor } from "../earned.ts";
 
 function modelOf(body: string, config = "") {
   const behaviour = config.includes("SPECIFICATION") ? "" : "INIT Init NEXT Next";
@@ -110,7 +109,7 @@ test("a proof for any size is tested with one more element", () => {
   );
   const claim = (sets: string[]) => () => {
     const proof = earned({ kind: "proved", invariant: "P", properties: ["P"], anySize: { sets, quorums: [] } });
-    crossChecked(problem, bareResult(proof), begin({}));
+    crossChecked(problem, evidenceFor(proof), begin({}));
   };
   expect(claim([])).not.toThrow();
   expect(claim(["S"])).toThrow("P is violated");

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../src/api/check.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
-import { explore } from "../../src/engines/bfs/explore.ts";
+import { explore } from "../with-verdict.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { toText } from "../../src/report/index.ts";
 import { localHelpers } from "../engines/bfs/local-helpers.ts";

@@ -8,9 +8,9 @@ import { crossChecked } from "../../src/certificate/cross-check/cross-checked.ts
 import { begin } from "../../src/portfolio/run/options.ts";
 import { engineOptions } from "../../src/proof/task.ts";
 import { defaultSystemLimits } from "../../src/transforms/finite-domains/build-system.ts";
-import { allVerdicts, bareResult } from "../../src/eval/verdict/result.ts";
 import { modelOfLines } from "./model-of-lines.ts";
-import { earned } from "../earned.ts";
+import { earned, evidenceFor } from "../earned.ts";
+import { verdictsOf } from "../../src/eval/verdict/conclude.ts";
 
 /** Builds a model with a counter `n`, and a log that only reachability bounds. After one write, the only step left is
  *  `last`, which decides the new value of n. */
@@ -51,10 +51,10 @@ test.each([
   // budgets so small that the prover falls back on a complete search
   const turns = [{ limits: { ...defaultSystemLimits, rounds: 3 }, queries: 0 }];
   const options = { ...engineOptions({ model, problem, options: {}, run: begin({}) }), turns };
-  expect(allVerdicts(await prove(problem, options, silentReporter))).toMatchObject([expected]);
+  expect(verdictsOf(await prove(problem, options, silentReporter))).toMatchObject([expected]);
 });
 
 test("a complete search of a reduced model is cross-checked", () => {
-  const report = bareResult(earned({ kind: "holds", depth: 1, complete: true }));
+  const report = evidenceFor(earned({ kind: "holds", depth: 1, complete: true }));
   expect(() => crossChecked(modelEndingIn(stuck).problem, report, begin({}))).toThrow("a deadlock is reachable");
 });

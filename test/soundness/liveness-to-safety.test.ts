@@ -9,6 +9,7 @@ import { proveByProgress, proveLiveness } from "../../src/proof/liveness/prove-l
 import { monitorsOf } from "../../src/transforms/liveness-to-safety/monitor.ts";
 import { modelOfLines } from "./model-of-lines.ts";
 import { type ModelTask, monitorPortfolio } from "../../src/portfolio/prove-model.ts";
+import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 
 const livenessTask = (task: ModelTask) => ({
   ...task,
@@ -91,7 +92,8 @@ test.each([
   const [property] = problem.liveness;
   const [monitor] = monitorsOf(problem, property, [], createEvaluator(problem.program));
   const task = livenessTask({ model, problem, options: {}, run: begin({}) });
-  expect((await proveByProgress(monitor, property, task))?.verdict.kind).toBe(expected);
+  const report = await proveByProgress(monitor, property, task);
+  expect(report === null ? undefined : verdictOf(report).kind).toBe(expected);
 });
 
 test.each([

@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { Disagreement } from "../../src/certificate/cross-check/index.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
-import { bareResult } from "../../src/eval/verdict/result.ts";
 import { toText } from "../../src/index.ts";
 import { fileOfAnswer, readJob } from "../../src/jobs/index.ts";
 import { prove } from "../../src/api/prove.ts";
@@ -14,7 +13,7 @@ import { begin } from "../../src/portfolio/run/options.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
 import { endOfRun } from "../../src/portfolio/end-of-run.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
-import { earned } from "../earned.ts";
+import { earned, evidenceFor } from "../earned.ts";
 
 /** A model in which x cycles through 0..3. The invariants P and Q hold, and R is violated. */
 const ring = (invariants: string) =>
@@ -31,11 +30,7 @@ const unknown = (detail: string): Verdict => ({ kind: "unknown", depth: -1, reas
 const firstJobSays = (verdict: Verdict) => (files: Map<string, string>) => {
   const found = readJob("job-1.json", (name) => files.get(name) ?? null);
   if ("code" in found) throw new Error(found.message);
-  const { name, text } = fileOfAnswer("job-1.json", found.job, {
-    kind: "checked",
-    command: "check",
-    ...bareResult(verdict),
-  });
+  const { name, text } = fileOfAnswer("job-1.json", found.job, evidenceFor(verdict));
   files.set(name, text);
 };
 
@@ -49,14 +44,18 @@ test("only a counterexample outweighs a refuted job", async () => {
 test("a refuted job on a queue fails its strategy", async () => {
   const start = jobStarter(ring("P"), "", {
     places: 1,
-    run: async () => ({ kind: "checked", command: "check", ...bareResult(unknown(message)) }),
+    run: async () => evidenceFor(unknown(message)),
   });
   expect(await new Promise((emit) => start("bounded", {}, emit))).toEqual({ kind: "failure", failure: "bug", message });
 });
 
 test("the depth of a refuted search does not make a trace a shortest one", () => {
   const trace = { variables: ["x"], states: [0, 1, 2].map((x) => ({ values: [x], action: null })) };
-  const found = afterEvent(newAttempt("walks"), { kind: "answer", answer: bareResult({ kind: "deadlock", trace }) }, 0);
+  const found = afterEvent(
+    newAttempt("walks"),
+    { kind: "answer", answer: evidenceFor({ kind: "deadlock", trace }) },
+    0,
+  );
   const failed = (text: string) =>
     afterEvent({ ...newAttempt("bounded"), depth: 5 }, { kind: "failure", failure: "bug", message: text }, 0);
   expect(isShortest(found, [failed("a crash"), found])).toBe(true);
@@ -78,7 +77,7 @@ test("merges and sweeps say when a proof rests on the first-order encoding", asy
 });
 
 test("walks get a finite budget once every other strategy has given up", () => {
-  const proof = afterEvent(newAttempt("proof"), { kind: "answer", answer: bareResult(unknown("unsupported")) }, 1);
+  const proof = afterEvent(newAttempt("proof"), { kind: "answer", answer: evidenceFor(unknown("unsupported")) }, 1);
   const goal = goalOf({});
   expect(endOfRun([newAttempt("walks"), newAttempt("proof")], goal)).toBe(Infinity);
   expect(endOfRun([newAttempt("walks"), proof], goal)).toBeLessThan(Infinity);
@@ -86,14 +85,8 @@ test("walks get a finite budget once every other strategy has given up", () => {
 
 test("a search that runs out of memory beyond its bound gives the verdict and the obligations the same depth", () => {
   const model = ring("P CHECK_DEADLOCK FALSE");
-  const obligation = {
-    kind: "invariant",
-    name: "P",
-    required: true,
-    result: { status: "holds", depth: 10, within: [] },
-  } as const;
-  const passed = { ...bareResult(earned({ kind: "holds", depth: 10, complete: false })), obligations: [obligation] };
-  const outOfMemory = bareResult({ kind: "unknown", depth: 30, reason: "memory", detail: "" });
+  const passed = evidenceFor(earned({ kind: "holds", depth: 10, complete: false }), [{ kind: "invariant", name: "P" }]);
+  const outOfMemory = evidenceFor({ kind: "unknown", depth: 30, reason: "memory", detail: "" });
   const bounded = afterEvent(newAttempt("explore"), { kind: "bound", answer: passed }, 1);
   const ended = afterEvent(bounded, { kind: "answer", answer: outOfMemory }, 2);
   const { verdict, obligations } = mergeAttempts(model, pose(model, checkAbilities), [ended], begin({}));
@@ -103,7 +96,7 @@ test("a search that runs out of memory beyond its bound gives the verdict and th
 
 test("the original of `mutate` does not wait for a converging search", () => {
   const forecast = { states: 1e7, seconds: 500, trend: "converging", threads: 1 } as const;
-  const passed = bareResult(earned({ kind: "holds", depth: 10, complete: false }));
+  const passed = evidenceFor(earned({ kind: "holds", depth: 10, complete: false }));
   const attempts = [
     afterEvent(newAttempt("bounded"), { kind: "answer", answer: passed }, 1),
     { ...newAttempt("explore"), forecast },

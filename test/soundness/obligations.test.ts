@@ -9,6 +9,7 @@ import { check, explore, induct, prove } from "../../src/api/index.ts";
 import { sweep } from "../../src/api/sweep.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 import { Disagreement } from "../../src/certificate/cross-check/disagreement.ts";
+import { answerToText } from "../../src/jobs/answer-text.ts";
 import { unanswered } from "../../src/jobs/index.ts";
 import { scopeOf } from "../../src/api/scope.ts";
 
@@ -125,7 +126,10 @@ test("a job that the cross-check refutes fails the merge", async () => {
   const merged = splitAndMerge(model(both), { engines: ["bounded", "explore"], parts: 1 }, (files) =>
     files.set(
       name,
-      JSON.stringify({ ...JSON.parse(files.get(name) ?? ""), answer: unanswered("incomplete", message) }),
+      JSON.stringify({
+        ...JSON.parse(files.get(name) ?? ""),
+        answer: JSON.parse(answerToText(unanswered("incomplete", message))),
+      }),
     ),
   );
   await expect(merged).rejects.toThrow("a step is missing");

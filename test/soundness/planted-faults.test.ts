@@ -6,7 +6,6 @@ import { crossCheckFirstOrder } from "../../src/certificate/induction/cross-chec
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { SizeQuestions } from "../../src/eval/first-order/size-questions.ts";
 import { predicates } from "../../src/eval/symbolic/operators/predicates.ts";
-import { bareResult } from "../../src/eval/verdict/result.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { check } from "../../src/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
@@ -15,6 +14,9 @@ import { Budget } from "../../src/runtime/index.ts";
 import { FALSE } from "../../src/solver/term/term-table.ts";
 import { bounded, complete, proved, unknown } from "../tables/verdicts.ts";
 import { modelOfLines } from "./model-of-lines.ts";
+import { evidenceFor } from "../earned.ts";
+import { withOmissions } from "../../src/eval/verdict/evidence.ts";
+import { notChecked } from "../../src/eval/verdict/omission.ts";
 
 const r = String.raw;
 afterEach(() => void vi.restoreAllMocks());
@@ -52,14 +54,14 @@ test.each([
 test("only an unbounded success is tested against walks of any length", () => {
   const problem = problemOf(free, "x < 3", "INVARIANT P");
   for (const verdict of [proved(), complete(1)])
-    expect(() => crossChecked(problem, { ...bareResult(unknown(0)), others: [verdict] }, begin({}))).toThrow(
+    expect(() => crossChecked(problem, withOmissions(evidenceFor(verdict), notChecked(["L"])), begin({}))).toThrow(
       "P is violated",
     );
-  for (const result of [bounded(0), unknown(0)].map(bareResult))
+  for (const result of [bounded(0), unknown(0)].map((verdict) => evidenceFor(verdict)))
     expect(crossChecked(problem, result, begin({}))).toBe(result);
   const live = problemOf("x' = 1 - x", "<>(x = 2)", "PROPERTY P");
-  expect(() => crossChecked(live, bareResult(proved({ temporal: ["P"] })), begin({}))).toThrow("violates P");
-  expect(() => crossChecked(live, bareResult(proved()), begin({}))).not.toThrow();
+  expect(() => crossChecked(live, evidenceFor(proved({ temporal: ["P"] })), begin({}))).toThrow("violates P");
+  expect(() => crossChecked(live, evidenceFor(proved()), begin({}))).not.toThrow();
 });
 
 test("walks give TLCGet the level of each state", () => {

@@ -1,11 +1,11 @@
 // Runs one engine directly on a problem, for the tests that compare the symbolic and the explicit search.
 import { Budget } from "../../src/runtime/index.ts";
 import { checkBounded } from "../../src/engines/bmc/index.ts";
-import { explore } from "../../src/engines/bfs/explore.ts";
+import { explore } from "../with-verdict.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
-import { allVerdicts } from "../../src/eval/verdict/result.ts";
+import { verdictsOf } from "../../src/eval/verdict/conclude.ts";
 
 const commonOptions = { seed: 0, budget: new Budget() };
 
@@ -16,11 +16,11 @@ const firstFailure = (verdicts: readonly Verdict[]): Verdict["kind"] =>
 /** The verdict of the bounded search; "holds" only if nothing stays undecided. */
 export async function boundedVerdict(problem: Problem, length = 4): Promise<Verdict["kind"]> {
   const options = { ...commonOptions, length, maxErrors: 1, view: null, solver: "auto", encoding: "auto" };
-  return firstFailure(allVerdicts(await checkBounded(problem, options, silentReporter)));
+  return firstFailure(verdictsOf(await checkBounded(problem, options, silentReporter)));
 }
 
 /** The verdict of the explicit search through all states. */
 export async function explicitVerdict(problem: Problem): Promise<Verdict["kind"]> {
   const options = { ...commonOptions, depth: null, workers: 1, now: () => 0 };
-  return firstFailure(allVerdicts(await explore(problem, options, silentReporter)));
+  return firstFailure(verdictsOf(await explore(problem, options, silentReporter)));
 }

@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { makeTuple, printValue, type Value } from "../../src/core/value/index.ts";
-import { explore } from "../../src/engines/bfs/explore.ts";
+import { explore } from "../with-verdict.ts";
 import type { ExploreResult } from "../../src/engines/bfs/explore-options.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";

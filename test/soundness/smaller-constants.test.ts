@@ -6,17 +6,23 @@ import { begin } from "../../src/portfolio/run/options.ts";
 import { proveModel } from "../../src/portfolio/prove-model.ts";
 import { proveSmaller } from "../../src/proof/provers/smaller.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
+import { type WithVerdict, withVerdict } from "../with-verdict.ts";
 
 /** Proves a model of six nodes through smaller ones, without the direct search that `prove` runs in parallel. Returns
  *  null if that gives no proof. Progress messages are appended to `notes`. */
-function check(lines: readonly string[], config = "", notes: string[] = []): Promise<ProofResult | null> {
+async function check(
+  lines: readonly string[],
+  config = "",
+  notes: string[] = [],
+): Promise<WithVerdict<ProofResult> | null> {
   const model = modelOfLines(
     ["CONSTANT Node", "VARIABLE in", "Init == in = {}", "Join(S) == \\E n \\in S : in' = in \\union {n}", ...lines],
     `INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE CONSTANT ${nodes(6)} ${config}`,
   );
   const run = begin({ onNote: (text) => void notes.push(text) });
   const problem = pose(model).problem ?? expect.unreachable("the model is valid");
-  return proveSmaller({ model, problem, options: {}, run }, proveModel);
+  const report = await proveSmaller({ model, problem, options: {}, run }, proveModel);
+  return report && withVerdict(report);
 }
 
 const typeInvariant = "Inv == in \\subseteq Node";
@@ -77,5 +83,9 @@ test.each([
   const model = modelOfLines(["VARIABLE x", ...lines], "INIT First NEXT Step INVARIANT Safe", { "Inner.tla": inner });
   const problem = pose(model).problem ?? expect.unreachable("it is valid");
   const report = await proveSmaller({ model, problem, options: {}, run: begin({}) }, proveModel);
-  expect(report?.verdict).toMatchObject({ kind: "proved", anySize: { sets: [set] }, restsOn: "first-order-encoding" });
+  expect(report && withVerdict(report).verdict).toMatchObject({
+    kind: "proved",
+    anySize: { sets: [set] },
+    restsOn: "first-order-encoding",
+  });
 });

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import { assemble } from "../../src/frontend/config/assemble.ts";
 import { parseConfig } from "../../src/frontend/config/parse-config.ts";
-import { checkBounded } from "../../src/engines/bmc/index.ts";
+import { checkBounded } from "../with-verdict.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { isCounterexample, type Verdict } from "../../src/eval/verdict/verdict.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";

@@ -8,11 +8,12 @@ import type { Trace } from "../../core/trace/trace.ts";
 import { ReplayRefused } from "../../eval/verdict/confirm.ts";
 import { confirmLasso, walkOf } from "../../eval/lasso/index.ts";
 import { type CheckOptions, silentReporter } from "../../eval/verdict/report.ts";
-import { allVerdicts } from "../../eval/verdict/result.ts";
 import type { AcceptanceOptions } from "./accepts.ts";
 import type { Engines } from "./engines.ts";
 import { type Opinion, type Opinions, opinionIn, opinionsOf } from "./opinion.ts";
 import type { PartyName, Point } from "./point.ts";
+import { verdictsOf } from "../../eval/verdict/conclude.ts";
+import type { Evidence } from "../../eval/verdict/evidence.ts";
 
 /** The checkers' results on the temporal properties. */
 export interface LivenessComparison {
@@ -54,10 +55,7 @@ export async function compareLiveness(problem: Problem, settings: LivenessSettin
   const finite = engines.enumerate(restrictTo(problem, []), { depth: Infinity, states: maxStates, expired }).complete;
   const bounded = await opinionsOf("check", names, async (properties) => {
     const limited = { ...options, maxErrors: 1, budget: share(timeShares.engineRun) };
-    return runEngine(
-      async () => allVerdicts(await engines.check(restrictTo(problem, properties), limited, silentReporter)),
-      properties,
-    );
+    return runEngine(() => engines.check(restrictTo(problem, properties), limited, silentReporter), properties);
   });
   const explicit = await opinionsOf("explore", names, async (properties) => {
     const { seed, length } = options;
@@ -88,12 +86,9 @@ function restrictTo(problem: Problem, names: readonly string[]): Problem {
 
 /** Runs an engine. A counterexample that fails the engine's own replay still counts, so that the comparison reports
  *  it. */
-async function runEngine(
-  run: () => Promise<Parameters<typeof opinionIn>[0]>,
-  names: readonly string[],
-): Promise<Opinion> {
+async function runEngine(run: () => Promise<Evidence>, names: readonly string[]): Promise<Opinion> {
   try {
-    return opinionIn(await run(), names);
+    return opinionIn(verdictsOf(await run()), names);
   } catch (error) {
     if (error instanceof ReplayRefused) return { kind: "violated", trace: error.trace };
     throw error;

@@ -9,7 +9,7 @@ import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { ReplayRefused } from "../../eval/verdict/confirm.ts";
 import type { ExploreOptions, ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { type CheckOptions, type Reporter, silentReporter } from "../../eval/verdict/report.ts";
-import type { Result } from "../../eval/verdict/result.ts";
+import type { Evidence } from "../../eval/verdict/evidence.ts";
 import type { AcceptanceOptions } from "./accepts.ts";
 import { compareLayers, type LayerComparison } from "./compare-layers.ts";
 import { compareLiveness, type LivenessComparison, noLiveness } from "./compare-liveness.ts";
@@ -23,6 +23,7 @@ import { type PartyName, type Point, refusedPoint } from "./point.ts";
 import { type Opinions, opinionPoints } from "./opinion.ts";
 import { partyPoints } from "./party-points.ts";
 import { type Asked, lostByExplore, stateAlone, wayTo } from "./way-to.ts";
+import { verdictOf } from "../../eval/verdict/conclude.ts";
 
 export interface CompareOptions extends CheckOptions {
   /** States that the enumeration makes at most. */
@@ -52,7 +53,7 @@ export interface Comparison {
   readonly lost: LostState | null;
   /** A way to a state that one checker misses, by the one that has found it. Cost: that of a search. */
   readonly wayTo: (lost: LostState) => Promise<Trace>;
-  readonly stats: Result["stats"];
+  readonly stats: Evidence["stats"];
 }
 
 /** What another checker adds to a comparison. */
@@ -145,7 +146,8 @@ async function withoutBehaviour(
   reporter: Reporter,
   engines: Engines,
 ): Promise<Comparison> {
-  const { verdict, stats } = await engines.check(problem, { ...options, maxErrors: 1 }, reporter);
+  const evidence = await engines.check(problem, { ...options, maxErrors: 1 }, reporter);
+  const [verdict, { stats }] = [verdictOf(evidence), evidence];
   const open =
     verdict.kind === "unknown"
       ? verdict.detail
@@ -178,7 +180,7 @@ async function checkOrRefusal(
   options: CompareOptions,
   reporter: Reporter,
   engines: Engines,
-): Promise<Result | ReplayRefused> {
+): Promise<Evidence | ReplayRefused> {
   try {
     return await engines.check(problem, { ...options, maxErrors: 1 }, reporter);
   } catch (error) {
@@ -206,8 +208,8 @@ function symbolicSettings(options: CheckOptions, budget: Budget): AcceptanceOpti
   };
 }
 
-function checkTracePoint(problem: Problem, report: Result): readonly Point[] {
-  const { verdict } = report;
+function checkTracePoint(problem: Problem, report: Evidence): readonly Point[] {
+  const verdict = verdictOf(report);
   if (!("trace" in verdict) || verdict.trace.states.length === 0) return [];
   const { evaluator, atLevel } = createLevelled(problem.program);
   const answer = replay(problem, evaluator, verdict.trace, null, atLevel);
@@ -248,7 +250,7 @@ async function explicitTracePoint(
   ];
 }
 
-function artefactsOf(checked: Result | ReplayRefused): readonly Artefact[] {
+function artefactsOf(checked: Evidence | ReplayRefused): readonly Artefact[] {
   if (!(checked instanceof ReplayRefused)) return artefactOf("check", checked);
   return [{ name: "check", finding: "rejected by the explicit evaluator", wrong: null, trace: checked.trace }];
 }
@@ -262,8 +264,8 @@ function explicitArtefacts(enumeration: Enumeration, explored: ExploreResult): r
   return [...own, ...artefactOf("explore", explored)];
 }
 
-function artefactOf(name: Artefact["name"], report: Result): readonly Artefact[] {
-  const { verdict } = report;
+function artefactOf(name: Artefact["name"], report: Evidence): readonly Artefact[] {
+  const verdict = verdictOf(report);
   const wrong = faultOf(verdict);
   return wrong !== null && "trace" in verdict && verdict.trace.states.length > 0
     ? [{ name, finding: faultText(wrong), wrong, trace: verdict.trace }]

@@ -4,7 +4,8 @@ import type { Enumeration, Finding } from "./enumerate.ts";
 import { type Fault, faultOf, faultText } from "./fault.ts";
 import type { LostState } from "./lost-state.ts";
 import type { PartyName } from "./point.ts";
-import type { Result } from "../../eval/verdict/result.ts";
+import type { Evidence } from "../../eval/verdict/evidence.ts";
+import { verdictOf } from "../../eval/verdict/conclude.ts";
 
 /** What one checker says, in the terms that all are compared in. */
 export interface Party {
@@ -35,8 +36,8 @@ export function firstRound(findings: readonly Finding[]): readonly Finding[] {
   return findings.filter((f) => f.round === least);
 }
 
-export function checkParty(report: Result, enumeration: Enumeration, length: number): Party {
-  const { verdict } = report;
+export function checkParty(report: Evidence, enumeration: Enumeration, length: number): Party {
+  const verdict = verdictOf(report);
   const isShort = verdict.kind === "holds" && !verdict.complete && verdict.depth < length;
   const open = isShort && enumeration.findings.length === 0 ? upTo(verdict.depth) : openReason(report);
   const states = "trace" in verdict ? verdict.trace.states.length : null;
@@ -71,7 +72,7 @@ export function enumerationParty(enumeration: Enumeration): Party {
 
 /** `identified`: VIEW or SYMMETRY make one state of several, so that counts say nothing. */
 export function exploreParty(report: ExploreResult, enumeration: Enumeration, identified: boolean): Party {
-  const { verdict } = report;
+  const verdict = verdictOf(report);
   const wrong = faultOf(verdict);
   const states = "trace" in verdict ? verdict.trace.states.length : null;
   const distinct =
@@ -186,8 +187,8 @@ export function isFinding(wrong: Fault, finding: Finding): boolean {
   return faultText(wrong) === faultText(finding.wrong);
 }
 
-function openReason(report: Result): string | null {
-  const { verdict } = report;
+function openReason(report: Evidence): string | null {
+  const verdict = verdictOf(report);
   if (verdict.kind === "unknown")
     return `${upTo(report.depth)}: ${verdict.detail === "" ? verdict.reason : verdict.detail}`;
   return verdict.kind === "error" ? (verdict.diagnostics[0]?.message ?? "the input is invalid") : null;

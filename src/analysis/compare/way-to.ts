@@ -4,7 +4,7 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import type { Value } from "../../core/value/index.ts";
 import { ReplayRefused } from "../../eval/verdict/confirm.ts";
-import type { Result } from "../../eval/verdict/result.ts";
+import { errorIn, type Evidence } from "../../eval/verdict/evidence.ts";
 import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
 import type { Enumeration } from "./enumerate.ts";
 import { reachabilityProblem, firstOnlyIn, type Listed, type LostState } from "./lost-state.ts";
@@ -13,7 +13,7 @@ import { sameState } from "../../core/value/state-map.ts";
 
 /** The checkers, with all their options fixed except the problem. */
 export interface Asked {
-  readonly check: (problem: Problem, length: number) => Promise<Result>;
+  readonly check: (problem: Problem, length: number) => Promise<Evidence>;
   readonly explore: (
     problem: Problem,
     onState?: (values: readonly Value[], steps: number) => void,
@@ -55,9 +55,10 @@ export async function wayTo(problem: Problem, lost: LostState, checkers: Asked):
   if (foundBy === "TLC") return stateAlone(lost);
   const reachability = reachabilityProblem(problem, values);
   try {
-    const { verdict } =
-      foundBy === "check" ? await checkers.check(reachability, depth ?? 0) : await checkers.explore(reachability);
-    return verdict.kind === "violated" ? verdict.trace : stateAlone(lost);
+    const error = errorIn(
+      foundBy === "check" ? await checkers.check(reachability, depth ?? 0) : await checkers.explore(reachability),
+    );
+    return error?.kind === "violated" ? error.trace : stateAlone(lost);
   } catch (error) {
     // A path to a state that is not really reachable fails the replay, but it still shows where the engine went wrong.
     if (error instanceof ReplayRefused) return error.trace;

@@ -40,7 +40,7 @@ export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: R
   const { command, settings } = order;
   // the steps of an induction, or of one model in a sweep, are not a depth of the whole run
   const depth = command === "induct" || settings.sweep.length > 0 ? -1 : known.depth;
-  const { verdict, obligations } = killedWithin(command, known.scope ?? null, {
+  const { verdict, obligations } = killedWithin(known.scope ?? null, {
     kind: "unknown",
     depth,
     reason: cause.reason,

@@ -109,7 +109,7 @@ function afterTrace(answer: Checked, given: readonly GivenOption[], directory: s
 function afterBound(answer: Checked, given: readonly GivenOption[]): string {
   const { command, verdict, model, problem, details } = answer;
   if (command === "induct" || command === "export" || problem === null || problem.init === null) return "";
-  if (verdict.kind !== "holds" || verdict.complete || verdict.depth < 0) return "";
+  if (verdict.kind !== "holds" || verdict.complete || verdict.depth < 0 || verdict.isExit === true) return "";
   const files = [model.request.spec];
   // the portfolio has already tried the engines of `prove` and `explore`, so only more time can help
   if (details.engines !== undefined)

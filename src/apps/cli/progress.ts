@@ -105,8 +105,8 @@ function update(running: Running, progress: StepProgress): void {
     });
 }
 
-/** One engine in full; several briefly, so that four fit into 80 columns. */
-function statusLine(running: readonly StepProgress[], { now, startedAt, length }: ProgressOptions): string {
+/** One engine in full; several briefly, and without their units if the line has no room for all. */
+function statusLine(running: readonly StepProgress[], { now, startedAt, length, width }: ProgressOptions): string {
   const seconds = (now() - startedAt) / 1000;
   const named = ({ engine }: StepProgress, text: string): string => (engine === undefined ? text : `${engine} ${text}`);
   // while a portfolio waits for the explicit search, its forecast matters more than the others' progress
@@ -120,7 +120,10 @@ function statusLine(running: readonly StepProgress[], { now, startedAt, length }
         ? `${unit} ${depth}`
         : `${compact(diagram.nodes)} nodes`
       : `${compact(phase === undefined ? states.distinct : states.generated)} states`;
-  return [...running.slice(0, 4).map((one) => named(one, brief(one))), `${seconds.toFixed(0)} s`].join(" · ");
+  const line = (shorten: (text: string) => string, separator: string): string =>
+    [...running.map((one) => named(one, shorten(brief(one)))), `${seconds.toFixed(0)} s`].join(separator);
+  const full = line((text) => text, " · ");
+  return full.length < width() ? full : line((text) => text.replace(/^[a-z]+ | [a-z]+$/, ""), ", ");
 }
 
 function describe(progress: StepProgress, length: number | null): string {

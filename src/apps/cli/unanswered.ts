@@ -21,6 +21,8 @@ export function unanswered(
     problem: null,
     verdict,
     others: [],
+    covered: [],
+    findings: [],
     omissions: [],
     depth: 0,
     engine: null,

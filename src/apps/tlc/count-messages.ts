@@ -1,4 +1,5 @@
 // TLC's messages about state counts: progress, closing statistics and coverage.
+import { isAcceptedAtExit } from "./ending.ts";
 import type { Checked } from "../../answer/index.ts";
 import { formatCount } from "../../base/format-count.ts";
 import { actionPlace } from "../../core/trace/index.ts";
@@ -29,10 +30,8 @@ function countsText({ generated, distinct, queue }: StateProgress, format: (n: n
 }
 
 /** Returns the statistics that TLC prints at the end of a run. `isTool` is true with the flag `-tool`. */
-export function closingMessages(
-  { details: { search, walks }, verdict }: Checked,
-  isTool: boolean,
-): readonly TlcMessage[] {
+export function closingMessages(answer: Checked, isTool: boolean): readonly TlcMessage[] {
+  const { search, walks } = answer.details;
   if (walks !== undefined) {
     const { generated, seed } = walks;
     return [
@@ -53,7 +52,7 @@ export function closingMessages(
     ...(isTool ? [progressMessage(search.depth, search, false)] : []),
     { code: messageCodes.statistics, text: countsText(search, String) },
   ];
-  if (verdict.kind === "unknown") return counts; // the next lines call the search complete
+  if (answer.verdict.kind === "unknown" && !isAcceptedAtExit(answer)) return counts; // the next lines call the search complete
   const { average, least, greatest, percentile95 } = outDegree(search.degrees);
   const degree = `${Math.round(average)} (minimum is ${least}, the maximum ${greatest} and the 95th percentile is ${percentile95})`;
   return [

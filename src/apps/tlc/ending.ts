@@ -8,7 +8,6 @@ import {
   type NoError,
   noErrorIn,
   notChecked,
-  withOmissions,
 } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { TlcMessage } from "../../core/trace/tlc-message.ts";
@@ -28,8 +27,8 @@ export function endingOf(answer: Checked, isDiff: boolean): Ending {
   // TLC checks the temporal properties before it obeys TLCSet("exit", TRUE); Talus leaves them undecided
   const undecided = isExitVerdict(answer.verdict) ? (answer.problem?.liveness ?? []) : [];
   const noError = noErrorIn(answer, notChecked(undecided.map(({ name }) => name)), ["walks", "exit"]);
-  if (noError !== null) return success(noError);
-  const { verdict, others } = withOmissions(answer, []);
+  if (noError !== null) return { messages: [successMessage(noError, answer)], code: exitCodes.ok.code };
+  const { verdict, others } = answer;
   const failures = [verdict, ...others].filter((one) => !isSuccess(one));
   invariant(failures.length > 0, "a run without a success has an error or is undecided");
   return {
@@ -46,16 +45,21 @@ function tlcExitCode(failure: Checked["verdict"]): number {
   return code === exitCodes.usage.code ? generalError : code;
 }
 
-function success(noError: NoError): Ending {
-  return { messages: [successMessage(noError)], code: exitCodes.ok.code };
-}
+/** Whether the spec has ended the search, and its POSTCONDITION holds. TLC reports that as a complete search. */
+export const isAcceptedAtExit = ({ verdict, obligations = [] }: Checked): boolean =>
+  isExitVerdict(verdict) &&
+  obligations.some(({ kind, result }) => kind === "postcondition" && result.status === "proved");
 
-/** A partial search exits with 0, as in TLC, but does not print TLC's sentence for success. */
-function successMessage(noError: NoError): TlcMessage {
+/** A partial search exits with 0, as in TLC. It prints TLC's sentence for success only if a POSTCONDITION accepts it. */
+function successMessage(noError: NoError, answer: Checked): TlcMessage {
+  const completed = "Model checking completed. No error has been found.";
   if (noError.kind === "unknown") {
     const sample = isExitVerdict(noError) ? 'The search up to TLCSet("exit", TRUE)' : "The random walks";
-    return { code: messageCodes.general, text: `${sample} met no violation. This is not a proof.` };
+    const text = `${sample} met no violation. This is not a proof.`;
+    return isAcceptedAtExit(answer)
+      ? { code: messageCodes.success, text: `${completed}\n  ${text}` }
+      : { code: messageCodes.general, text };
   }
-  const caveat = noError.kind === "holds" && noError.sampled !== undefined ? `\n  ${headline(noError)}` : "";
-  return { code: messageCodes.success, text: `Model checking completed. No error has been found.${caveat}` };
+  const isSample = noError.kind === "holds" && noError.sampled !== undefined && noError.isExit !== true;
+  return { code: messageCodes.success, text: isSample ? `${completed}\n  ${headline(noError)}` : completed };
 }

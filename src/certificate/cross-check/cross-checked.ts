@@ -1,32 +1,33 @@
 import { freeSets } from "../../eval/first-order/free-sets.ts";
 import { assumptionsHold, sampleBehaviours, sampleOf, testClaim } from "./index.ts";
-import { temporalOf } from "../../eval/verdict/verdict.ts";
-import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { errorIn, type Evidence, proofIn } from "../../eval/verdict/evidence.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { makeSet, modelValue } from "../../core/value/index.ts";
 import { withValues } from "../../transforms/resize/with-values.ts";
+import { decides, obligationsIn, strongest } from "../../eval/verdict/coverage.ts";
+import { evaluation } from "../../eval/verdict/obligation.ts";
 
 /**
  * Tests the report's proof or complete search, if it has one, against random behaviours of the configured model, and
  * returns the report. A proof for any size is also tested on a slightly larger model. Throws `Disagreement` if a
  * behaviour contradicts the claim. `claimed` is the same model with only the checks that the proof covers.
  */
-export function crossChecked<R extends Result>(
+export function crossChecked<R extends Evidence>(
   problem: Problem,
   report: R,
   run: { readonly crossCheck: boolean },
   claimed = problem,
 ): R {
-  const proof = allVerdicts(report).find((v) => v.kind === "proved" || (v.kind === "holds" && v.complete));
-  if ((proof?.kind !== "proved" && proof?.kind !== "holds") || !run.crossCheck) return report;
+  const proof = strongest(report.covered, evaluation);
+  if (proof?.extent !== "all" || !decides(proof, evaluation) || !run.crossCheck) return report;
   const sample = sampleOf(problem);
   const crossCheckedStates = testClaim(claimed, sample, {
-    temporal: temporalOf(proof),
+    temporal: obligationsIn(report.covered).flatMap(({ kind, name }) => (kind === "temporal" ? [name] : [])),
     untaken: report.details.untaken,
   });
-  const larger = enlarged(claimed, proof.kind === "proved" ? (proof.anySize?.sets ?? []) : []);
+  const larger = enlarged(claimed, proofIn(report)?.anySize?.sets ?? []);
   if (larger !== null) testClaim(larger, sampleBehaviours(larger), {});
-  return { ...report, stats: { ...report.stats, crossCheckedStates } };
+  return errorIn(report) === undefined ? { ...report, stats: { ...report.stats, crossCheckedStates } } : report;
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { Certificate } from "../invariant/certificate-module.ts";
 import { type TheoremModule, theoremModule } from "./theorem-module.ts";
 import type { AnySize } from "../../eval/verdict/verdict.ts";
-import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { type Evidence, proofIn } from "../../eval/verdict/evidence.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
@@ -29,9 +29,9 @@ export async function theoremOfCertificate(
   certificate: Certificate,
   problem: Problem,
   model: Model,
-  report: Result,
+  report: Evidence,
 ): Promise<TheoremModule | null> {
-  const anySize = allVerdicts(report).flatMap((v) => (v.kind === "proved" ? (v.anySize ?? []) : []))[0];
+  const anySize = proofIn(report)?.anySize;
   if (anySize === undefined || anySize.sets.length === 0) return null;
   const { readCertificate } = await import("../validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);

@@ -16,8 +16,9 @@ import { StateStack } from "./state-stack.ts";
 import { StateStore } from "./state-store.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
 import { type Violation, violationFilter } from "./violations.ts";
-import { conclude } from "../../eval/verdict/conclude.ts";
 import { groupSize } from "../../transforms/symmetry/detected-orbits.ts";
+import type { Reach } from "../../eval/verdict/coverage.ts";
+import { restrictionsOf } from "../../eval/verdict/restriction.ts";
 
 /** One run of breadth-first search, level by level: all threads expand the states of a level, and the next begins when
  *  the last is done. So the depth is exact, and a violation is a shortest one, however many threads there are.
@@ -86,15 +87,15 @@ export class BreadthFirstSearch {
     return this.#threads.rate?.pass(work) ?? work();
   }
 
-  holds(): Extract<Verdict, { kind: "holds" }> {
-    const isEmpty = this.#counts.generated === 0;
-    const depth = isEmpty ? -1 : this.#diameter - 1;
-    const claim = { kind: "holds", depth, complete: this.#store.queued + this.#stack.size === 0 } as const;
-    return conclude({ verdicts: [claim], omissions: [] }).verdict;
+  /** The states that a finished search has checked. */
+  get reach(): Reach {
+    const depth = this.#counts.generated === 0 ? -1 : this.#diameter - 1;
+    const within = restrictionsOf(this.#tools.problem, this.isCut);
+    return { extent: this.#store.queued + this.#stack.size === 0 ? "all" : "bound", depth, within };
   }
 
   /** An `unknown` claims that there is no error within fewer steps than its trace, which needs levels. */
-  withoutFalseDepth(verdict: Verdict): Verdict {
+  withoutFalseDepth<V extends Verdict>(verdict: V): V {
     const isFalse = this.#settings.depthFirst === true && verdict.kind === "unknown";
     return isFalse ? { ...verdict, depth: -1 } : verdict;
   }

@@ -6,7 +6,7 @@ import type { SearchStatistics } from "../../search/counters.ts";
 import type { Checkpoints } from "./disk/checkpoint.ts";
 import type { Disk } from "./disk/disk.ts";
 import type { StartHelper } from "./helpers.ts";
-import type { EngineDetails, Result } from "../../eval/verdict/result.ts";
+import type { EngineDetails, Evidence } from "../../eval/verdict/evidence.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Aspect } from "../../search/aspect.ts";
 import type { Orbits } from "../../transforms/symmetry/detected-orbits.ts";
@@ -74,7 +74,7 @@ export interface Bound {
   readonly tell: (report: ExploreResult) => void;
 }
 
-export type ExploreResult = Result<ExploreDetails>;
+export type ExploreResult = Evidence<ExploreDetails>;
 
 interface ExploreDetails extends EngineDetails {
   readonly search: SearchStatistics;

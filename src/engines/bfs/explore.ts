@@ -1,3 +1,4 @@
+import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry, EvaluationError } from "../../eval/explicit/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -8,10 +9,8 @@ import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { limitOrError } from "../../eval/verdict/limit-verdict.ts";
 import type { Budget } from "../../runtime/index.ts";
 import { type Reporter, silentReporter } from "../../eval/verdict/report.ts";
-import { restricted, restrictionsOf } from "../../eval/verdict/restriction.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
-import { isExitVerdict, type Verdict } from "../../eval/verdict/verdict.ts";
-import { splitVerdicts } from "../../eval/verdict/result.ts";
+import { isExitVerdict, type Unknown, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { SearchStatistics } from "../../search/counters.ts";
 import type { ExploreOptions, ExploreResult } from "./explore-options.ts";
 import { type Aspect, aspectOf } from "../../search/aspect.ts";
@@ -19,7 +18,7 @@ import { asksForQueue } from "../../search/facts.ts";
 import { needsOneThread } from "../../search/needs-one-thread.ts";
 import { asymmetricConstant } from "../../transforms/symmetry/asymmetric-constant.ts";
 import { afterViolations } from "./violations.ts";
-import { afterSearch } from "./after-search.ts";
+import { afterSearch, asksOnlyPostcondition } from "../../search/after-search.ts";
 import { BreadthFirstSearch } from "./breadth-first-search.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
@@ -27,15 +26,34 @@ import type { PermutationGroup } from "../../transforms/symmetry/generate-group.
 import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
 import { vacuityOf } from "../../search/vacuity-of.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
-import { conclude, noBehaviours } from "../../eval/verdict/conclude.ts";
 import { groupOfOrbits, type Orbits } from "../../transforms/symmetry/detected-orbits.ts";
 import { mayDetectSymmetry, withDetectedSymmetry } from "./with-detected-symmetry.ts";
+import {
+  cover,
+  idsOf,
+  narrowed,
+  noBehaviours,
+  type Reach,
+  safetyOf,
+  untilStopped,
+} from "../../eval/verdict/coverage.ts";
+import { type Evidence, evidenceOf, mapFindings } from "../../eval/verdict/evidence.ts";
+import { evaluation } from "../../eval/verdict/obligation.ts";
+import { asSample } from "../../search/as-sample.ts";
 
 /** Checks every reachable state, in breadth-first order, as TLC does: so the first violation that is found is a
- *  shortest one. Ends with `holds` only when no state is left, or none within `depth`. Properties of whole behaviours are
+ *  shortest one. It finishes only when no state is left, or none within `depth`. Properties of whole behaviours are
  *  judged along the way, and at the end. SYMMETRY is used for as long as everything that is evaluated treats exchanged
  *  values alike; where something does not, the search begins anew without it. */
 export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreResult> {
+  return asSample(problem, await searchWithSymmetry(problem, wanted, reporter));
+}
+
+async function searchWithSymmetry(
+  problem: Problem,
+  wanted: ExploreOptions,
+  reporter: Reporter,
+): Promise<ExploreResult> {
   const options = { ...withSafeWorkers(problem, wanted), budget: wanted.budget.child() };
   const { aspect = "all", warnings = [] } = options.checkpoints?.saved ?? {};
   if (problem.symmetry === null && mayDetectSymmetry(options)) {
@@ -116,7 +134,8 @@ async function searchStates(
   const { evaluator } = tools;
   const wrong = options.isRestart === true ? null : checkAssumptions(problem, evaluator);
   if (wrong !== null) return report([wrong], warnings, nothing);
-  if (problem.init === null || problem.next === null) return report([noBehaviours().verdict], warnings, nothing);
+  if (problem.init === null || problem.next === null)
+    return { ...report([], warnings, nothing), covered: [noBehaviours(problem)] };
   let violations: readonly Verdict[] = [];
   try {
     // temporal properties get a search of their own, without symmetry
@@ -140,14 +159,14 @@ async function searchStates(
         options.bound.tell(reportOfBound(problem, search, warnings));
       return Promise.resolve(null);
     };
-    let verdicts = wantsGraph
+    let ended = wantsGraph
       ? await searchBehaviours(problem, search, options.budget, seed, warn)
-      : [(await search.run(observe)) ?? search.holds()];
+      : evidenceOf([await search.run(observe)].filter((finding) => finding !== null));
     if (search.isDone && problem.liveness.length > 0) {
-      if (!isWhole) verdicts = await searchWholeStates(problem, search, options, warn);
-      verdicts = verdicts.map(openBeyondDepth);
+      if (!isWhole) ended = await searchWholeStates(problem, search, options, warn);
+      ended = openBeyondDepth(ended);
     }
-    return finalReport(tools, search, verdicts, warnings);
+    return finalReport(tools, search, ended, warnings);
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     return report([...violations, limitOrError(error.diagnostic, -1)], warnings, nothing);
@@ -162,27 +181,41 @@ function warnerOf(warnings: Diagnostic[]): (warning: Diagnostic) => void {
   };
 }
 
+/** `ended` has the findings that have ended the search, or else the coverage of its temporal properties. */
 function finalReport(
   tools: SearchTools,
   search: BreadthFirstSearch,
-  verdicts: readonly Verdict[],
+  ended: Evidence,
   warnings: Diagnostic[],
 ): ExploreResult {
   const { problem } = tools;
   const { isDone, violations } = search;
   if (isDone) warnings.push(...trueOfAll(problem));
   const { possible } = search.statistics();
-  const isExit = isExitVerdict(verdicts[0]);
-  const isOver = isExit || verdicts[0].kind === "holds";
-  const after = isOver ? afterSearch({ ...tools, possible, ...search.holds(), isExit }) : [];
-  const all = afterViolations(violations, after.length === 0 ? verdicts : after);
-  const isClean = isDone && all.every((v) => v.kind === "holds" || v.kind === "unknown");
-  const seen = isClean ? vacuityOf(problem, search.holds(), search.statistics()) : null;
+  const exit = ended.findings.find((finding): finding is Unknown => isExitVerdict(finding));
+  const reach: Reach =
+    exit === undefined
+      ? search.reach
+      : { ...search.reach, extent: "exit", depth: search.withoutFalseDepth(exit).depth };
+  const isOver = exit !== undefined || ended.findings.length === 0;
+  const after = isOver ? afterSearch({ ...tools, possible, reach }) : evidenceOf([]);
+  const limits = exit !== undefined && asksOnlyPostcondition(problem) ? [] : ended.findings;
+  const findings = afterViolations(violations, after.findings.length === 0 ? limits : after.findings).map((finding) =>
+    search.withoutFalseDepth(finding),
+  );
+  const isClean = findings.every(({ kind }) => kind === "unknown");
+  const seen = isDone && isClean ? vacuityOf(problem, search.reach, search.statistics()) : null;
   warnings.push(...(seen?.findings ?? []));
-  const within = restrictionsOf(problem, search.isCut);
-  const said = all.map((verdict) => restricted(search.withoutFalseDepth(verdict), within));
-  const result = report(said, warnings, search.statistics(), seen?.untaken);
-  return { ...result, details: { ...result.details, isDone } };
+  const searched =
+    findings.length === 0
+      ? [cover(safetyOf(problem), reach), ...ended.covered]
+      : untilStopped(problem, findings, reach.within);
+  const result = report(findings, warnings, search.statistics(), seen?.untaken);
+  return {
+    ...result,
+    covered: [...searched, ...(isClean ? after.covered : [])],
+    details: { ...result.details, isDone },
+  };
 }
 
 /** Whether the levels so far answer all that the bounded search would. */
@@ -195,10 +228,11 @@ function decidesBound(problem: Problem, search: BreadthFirstSearch): boolean {
 /** Nothing is wrong within the steps that the search has done. */
 function reportOfBound(problem: Problem, search: BreadthFirstSearch, warnings: readonly Diagnostic[]): ExploreResult {
   const { steps } = search;
-  const holds = conclude({ verdicts: [{ kind: "holds", depth: steps, complete: false }], omissions: [] }).verdict;
-  const seen = vacuityOf(problem, holds, search.statistics());
-  const verdict = restricted(holds, restrictionsOf(problem, search.isCut));
-  return { ...report([verdict], [...warnings, ...seen.findings], search.statistics(), seen.untaken), depth: steps };
+  const reach: Reach = { ...search.reach, extent: "bound", depth: steps };
+  const seen = vacuityOf(problem, reach, search.statistics());
+  const witnessed = idsOf("possible", checksOf(problem, "possible"));
+  const covered = [cover([...safetyOf(problem), ...witnessed], reach)];
+  return { ...report([], [...warnings, ...seen.findings], search.statistics(), seen.untaken), covered, depth: steps };
 }
 
 /** Runs a search that keeps all states and steps, and judges properties of whole behaviours along the way and at the
@@ -210,7 +244,7 @@ async function searchBehaviours(
   seed: number,
   warn: (warning: Diagnostic) => void,
   most = Infinity,
-): Promise<readonly Verdict[]> {
+): Promise<Evidence> {
   const { graph } = search;
   const liveness = new LivenessSearch(problem, graph, budget, seed);
   const tooMany: Verdict = {
@@ -220,8 +254,8 @@ async function searchBehaviours(
     detail: `${liveness.names.join(", ")}: liveness is checked without the VIEW, which gives more than ${most} states`,
   };
   const verdict = await search.run(async () => (await liveness.look()) ?? (graph.size > most ? tooMany : null));
-  if (verdict === null) return search.onGraph(() => liveness.conclude(search.holds(), search.isCut, warn));
-  return [verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict];
+  if (verdict === null) return search.onGraph(() => liveness.finish(search.reach, search.isCut, warn));
+  return evidenceOf([verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict]);
 }
 
 /** Properties of whole behaviours are judged by whole states, of which a VIEW may leave no end. The search for them is
@@ -235,23 +269,27 @@ async function searchWholeStates(
   reduced: BreadthFirstSearch,
   options: ExploreOptions,
   warn: (warning: Diagnostic) => void,
-): Promise<readonly Verdict[]> {
+): Promise<Evidence> {
   const { distinct } = reduced.statistics();
   const most = problem.view === null ? Infinity : Math.max(fewStates, statesOfOneView * distinct);
-  const verdicts = await checkLiveness(problem, options, warn, most);
-  const { depth } = reduced.holds();
-  return verdicts.map((v) => (v.kind === "holds" || v.kind === "unknown" ? { ...v, depth } : v));
+  const whole = await checkLiveness(problem, options, warn, most);
+  const { depth, within } = reduced.reach;
+  const temporal = narrowed(whole.covered, ({ kind }) => kind === "temporal");
+  return {
+    ...mapFindings(whole, (finding) => (finding.kind === "unknown" ? { ...finding, depth } : finding)),
+    covered: temporal.map((coverage) => ({ ...coverage, depth, within })),
+  };
 }
 
 /** Judges properties of whole behaviours, and nothing else, by all states within the constraints, whatever VIEW and
- *  SYMMETRY say. `holds` is complete when all states are known, and else speaks for the behaviours that repeat themselves
+ *  SYMMETRY say. The coverage is of all states if they are known, and else of the behaviours that repeat themselves
  *  within its depth. Gives up where there are more than `most` states. */
 export async function checkLiveness(
   problem: Problem,
   options: ExploreOptions,
   warn: (warning: Diagnostic) => void,
   most = Infinity,
-): Promise<readonly Verdict[]> {
+): Promise<Evidence> {
   const { workers, seed, now } = withSafeWorkers(problem, options);
   const aspect = "behaviours";
   const tools = searchTools(aspectOf(problem, aspect), { mode: "bfs", shared: new SharedSearch(workers), seed, now });
@@ -265,15 +303,18 @@ export async function checkLiveness(
     wantsGraph: true,
   } as const;
   const search = new BreadthFirstSearch(tools, settings, silentReporter);
-  return searchBehaviours(problem, search, options.budget, seed, warn, most);
+  const ended = await searchBehaviours(problem, search, options.budget, seed, warn, most);
+  if (ended.findings.length > 0) return ended;
+  return { ...ended, covered: [cover([evaluation], search.reach), ...ended.covered] };
 }
 
 /** Nothing is known of the behaviours that go beyond the depth. */
-function openBeyondDepth(verdict: Verdict): Verdict {
-  if (verdict.kind !== "holds" || verdict.complete) return verdict;
-  const { depth, temporal = [] } = verdict;
-  const detail = `${temporal.join(", ")}: no counterexample among the behaviours within the depth bound; others were not checked`;
-  return { kind: "unknown", depth, reason: "incomplete", cause: "bound", detail };
+function openBeyondDepth(ended: Evidence): Evidence {
+  const bounded = ended.covered.find(({ extent }) => extent !== "all");
+  if (bounded === undefined) return ended;
+  const names = bounded.obligations.map(({ name }) => name).join(", ");
+  const detail = `${names}: no counterexample among the behaviours within the depth bound; others were not checked`;
+  return evidenceOf([{ kind: "unknown", depth: bounded.depth, reason: "incomplete", cause: "bound", detail }]);
 }
 
 /** The state-space statistics of a search that found no state. */
@@ -299,14 +340,13 @@ const optionalCounts = [
 ] as const;
 
 function report(
-  verdicts: readonly Verdict[],
+  findings: readonly Verdict[],
   warnings: readonly Diagnostic[],
   search: SearchStatistics,
   untaken?: readonly Untaken[],
 ): ExploreResult {
   return {
-    ...splitVerdicts(verdicts),
-    omissions: [],
+    ...evidenceOf(findings),
     warnings,
     details: { untaken, search },
     depth: Math.max(0, search.depth - 1),

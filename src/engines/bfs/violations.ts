@@ -11,16 +11,13 @@ export interface Violation {
   readonly hash: number;
 }
 
-/** Returns the violations followed by the final verdicts. It drops each "holds", and lowers the depth of each "unknown"
- *  to before the first violation. */
+/** Returns the violations followed by the final findings. It lowers the depth of each "unknown" to before the first
+ *  violation. */
 export function afterViolations(violations: readonly Verdict[], final: readonly Verdict[]): readonly Verdict[] {
   if (violations.length === 0) return final;
   const [first] = violations;
   const depth = "trace" in first ? first.trace.states.length - 2 : -1;
-  const rest = final.filter(({ kind }) => kind !== "holds");
-  return [...violations, ...rest].map((verdict) =>
-    verdict.kind === "unknown" ? { ...verdict, depth, otherwise: undefined } : verdict,
-  );
+  return [...violations, ...final].map((verdict) => (verdict.kind === "unknown" ? { ...verdict, depth } : verdict));
 }
 
 /** Returns a filter that passes the first `max` violations, and beyond them the first of each check. */

@@ -18,7 +18,7 @@ import type { Trace } from "../../core/trace/trace.ts";
 import { withTotals } from "../../eval/explicit/runtime/totals.ts";
 import type { EncodedPredicate, Machine, StateSym } from "../../eval/symbolic/index.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
-import type { EngineDetails } from "../../eval/verdict/result.ts";
+import type { EngineDetails } from "../../eval/verdict/evidence.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { knowsIntegers } from "../../solver/names.ts";

@@ -5,9 +5,8 @@ import { type Exchange, IncomparableRecords, OrderMatters } from "../../eval/sym
 import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
-import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
-import { type Verdict, isSuccess } from "../../eval/verdict/verdict.ts";
-import { allVerdicts, bareResult, mapVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { type Finding, isSuccess } from "../../eval/verdict/verdict.ts";
+import { type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
 import { exchangesOf } from "../../transforms/symmetry/exchanges-of.ts";
 import { noUnwinding, raiseLimits, type UnwindingLimits } from "./raise-limits.ts";
 import { enumerated, mayNeedEnumeration, type RecordEncoding, RecordEncodingChange } from "./record-growth.ts";
@@ -23,7 +22,8 @@ import { plural } from "../../base/format-count.ts";
 import { FALSE } from "../../solver/term/term-table.ts";
 import { mentionedStrings } from "../../eval/problem/mentioned-strings.ts";
 import { type DrawSearch, withDraws } from "./with-draws.ts";
-import { noBehaviours } from "../../eval/verdict/conclude.ts";
+import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
+import { noBehaviours } from "../../eval/verdict/coverage.ts";
 
 /** The behaviours that a search covers. */
 interface Scope {
@@ -36,13 +36,14 @@ interface Scope {
 /** Bounded model checking (Biere, Cimatti, Clarke, Zhu, TACAS'99): unrolls Next step by step and asks, at each depth,
  *  for something bad. So the first counterexample is a shortest one, unless an arithmetic query was postponed.
  *  Every counterexample is replayed by the explicit evaluator before it is reported. */
-export async function checkBounded(problem: Problem, options: CheckOptions, reporter: Reporter): Promise<Result> {
+export async function checkBounded(problem: Problem, options: CheckOptions, reporter: Reporter): Promise<Evidence> {
   // without behaviours no other engine runs, and what the assumptions print is the model's result
   const print = problem.init === null ? (text: string): void => reporter.note(text) : undefined;
   const { evaluator } = createLevelled(problem.program, { deadlock: problem.checkDeadlock, print });
   const wrong = checkAssumptions(problem, evaluator);
-  if (wrong !== null) return report(wrong, -1, options.solver);
-  if (problem.init === null || problem.next === null) return report(noBehaviours().verdict, 0, options.solver);
+  if (wrong !== null) return report(evidenceOf([wrong]), -1, options.solver);
+  if (problem.init === null || problem.next === null)
+    return report(evidenceOf([], [noBehaviours(problem)]), 0, options.solver);
   const search: DrawSearch = (posed, progress, isRewritten) => {
     const asked = isRewritten ? { ...options, findLemmas: undefined, onFound: undefined } : options;
     return pastUndefined(posed, asked, (own, isFree) =>
@@ -68,18 +69,18 @@ async function searchRuns(
   const cuts = new Set<string>();
   for (let runs = 1; ; runs++) {
     const found = await searchAll(problem, own, reporter, scope);
-    const { verdict } = found;
+    const verdict = verdictOf(found);
     skipped ??= found.skipped;
-    if (!isClearInPart(verdict)) return { ...found, skipped, depth: -1, stats: { ...found.stats, runs } };
+    if (!isClearInPart(verdict)) return { ...found, skipped, covered: [], depth: -1, stats: { ...found.stats, runs } };
     // runs are a sample anyway, so a choice from only some values belongs to their scope
     for (const { reason, detail } of found.omissions) if (reason === "values") cuts.add(detail);
     longest = Math.max(longest, verdict.depth);
     if (scope.runs.advance() && runs < (options.runs ?? 1)) continue;
     const areAll = runs < (options.runs ?? 1) ? ["there are no more sequences of actions"] : [];
     const detail = [plural(runs, "random run"), ...areAll, ...cuts].join("; ");
-    const missed: Verdict = { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail };
+    const missed: Finding = { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail };
     const stats = { ...found.stats, runs, longest };
-    return { ...found, skipped, verdict: missed, others: [], omissions: [], depth: -1, stats };
+    return { ...found, skipped, findings: [missed], covered: [], omissions: [], depth: -1, stats };
   }
 }
 
@@ -157,16 +158,16 @@ async function searchWith(
     helpers?.stop();
   }
   // the safety checks may hold while a temporal property exceeds a limit
-  const concluded = search.conclusion();
-  const success = allVerdicts(concluded).find(isSuccess);
-  const open = allVerdicts(concluded).filter((v) => v.kind !== "holds");
+  const evidence = search.evidence();
+  const success = verdictsOf(evidence).find(isSuccess);
+  const open = verdictsOf(evidence).filter((v) => v.kind !== "holds");
   if (open.length > 0 && open.every((v) => v.kind === "unknown" && v.reason === "incomplete")) {
     const raised = raiseLimits(machine, options);
     if (raised !== null || search.open.hasPostponed) return raised;
   }
   const { seconds = 0, ...counts } = solver.statistics();
   return {
-    ...mapVerdicts(concluded, (verdict) => restricted(verdict, constraintsOf(problem))),
+    ...evidence,
     skipped: search.skipped,
     warnings: search.warnings,
     details: { untaken: search.untaken, ...(search.isShortest ? {} : { isShortest: false }) },
@@ -193,6 +194,6 @@ function helpersFor({ workers = 1, eagerThreads, budget, profiler }: CheckOption
   return start && new Helpers({ count, start, budget, isEager: eagerThreads });
 }
 
-function report(verdict: Verdict, depth: number, solver: string): Result {
-  return { ...bareResult(verdict), depth, engine: "bmc", solver };
+function report(evidence: Evidence, depth: number, solver: string): Evidence {
+  return { ...evidence, depth, engine: "bmc", solver };
 }

@@ -4,15 +4,14 @@ import type { Problem } from "../../core/ir/ir.ts";
 import type { UndefinedValue } from "../../eval/verdict/undefined-value.ts";
 import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
-import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { errorIn, type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { verdictsOf } from "../../eval/verdict/conclude.ts";
 
 /** The result of a search, and the first undefined value that it skipped. */
-export interface Searched extends Result {
+export interface Searched extends Evidence {
   readonly skipped: UndefinedValue | null;
 }
-
-const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "unknown";
 
 /** Whether the search has reached its bound without an error, even if it has left behaviours out. */
 export const isClearInPart = (verdict: Verdict): verdict is Extract<Verdict, { kind: "holds" | "unknown" }> =>
@@ -22,8 +21,8 @@ const hasEnded = (verdict: Verdict): boolean =>
   (verdict.kind === "unknown" && verdict.cause === "walks") || isClearInPart(verdict);
 
 /** Whether the checks hold but for skipped undefined values, or symbolic random runs have ended without an error. */
-const findsNoError = (result: Result): boolean =>
-  result.omissions.every(({ reason }) => reason === "undefined") && allVerdicts(result).every(hasEnded);
+const findsNoError = (result: Evidence): boolean =>
+  result.omissions.every(({ reason }) => reason === "undefined") && verdictsOf(result).every(hasEnded);
 
 /** Runs a search that may skip the behaviours with an undefined value. If it skips one, the result is:
  *  - a counterexample that it found anyway, with warning W609;
@@ -35,15 +34,15 @@ export async function pastUndefined(
   problem: Problem,
   options: CheckOptions,
   search: (problem: Problem, isFree: boolean) => Promise<Searched>,
-): Promise<Result> {
+): Promise<Evidence> {
   const { skipped, ...found } = await search(problem, false);
   if (skipped === null) return found;
   const { message, span } = skipped.diagnostic;
-  const warned = (result: Result, code: "W609" | "W610"): Result => ({
+  const warned = (result: Evidence, code: "W609" | "W610"): Evidence => ({
     ...result,
     warnings: [...result.warnings, engineDiagnostic(code, { message }, span)],
   });
-  if (allVerdicts(found).some(isError)) return warned(found, "W609");
+  if (errorIn(found) !== undefined) return warned(found, "W609");
   const isSafety =
     problem.liveness.length === 0 &&
     problem.checks.every(({ role }) => role === "required") &&
@@ -52,6 +51,6 @@ export async function pastUndefined(
     const { skipped: _, ...free } = await search({ ...problem, checkDeadlock: false }, true);
     if (findsNoError(free)) return warned(free, "W610");
   }
-  const others = allVerdicts(found).filter((one) => !hasEnded(one));
-  return { ...found, verdict: skipped, others, warnings: [], details: {} };
+  const reasons = verdictsOf(found).filter((one) => !hasEnded(one));
+  return { ...found, findings: evidenceOf([skipped, ...reasons]).findings, covered: [], warnings: [], details: {} };
 }

@@ -3,8 +3,9 @@
 // marked as "rich", and those records get symbolic fields; see NOTE(rich records).
 import { countRecords, type Machine, type Step } from "../../eval/symbolic/index.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
-import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
+import type { Evidence } from "../../eval/verdict/evidence.ts";
 import { tuning } from "../../runtime/index.ts";
+import { verdictsOf } from "../../eval/verdict/conclude.ts";
 
 /** The record shapes that a search encodes symbolically, and the growth at which it adds further shapes. */
 export interface RecordEncoding {
@@ -18,8 +19,8 @@ export const enumerated: RecordEncoding = { richShapes: new Map(), maxRecords: {
 
 /** Whether a search found no counterexample, and left something undecided that enumerating the records might decide.
  *  Some operators need ground records, such as the enumeration of `[S -> T]` for the elements of S. */
-export function mayNeedEnumeration(result: Result): boolean {
-  const notHolding = allVerdicts(result).filter(({ kind }) => kind !== "holds");
+export function mayNeedEnumeration(result: Evidence): boolean {
+  const notHolding = verdictsOf(result).filter(({ kind }) => kind !== "holds");
   return (
     notHolding.every((v) => v.kind === "unknown" && v.reason === "incomplete") &&
     notHolding.some((v) => v.kind === "unknown" && v.cause === undefined && v.otherwise === undefined)

@@ -1,3 +1,4 @@
+import { checksOf } from "../../core/ir/checks-of.ts";
 import { stopwatch } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
@@ -26,7 +27,7 @@ import { BoundedLiveness } from "./bounded-liveness.ts";
 import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
-import type { Verdict, Claim } from "../../eval/verdict/verdict.ts";
+import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { isStackOverflow } from "../../eval/explicit/runtime/failure.ts";
 import { Assertions } from "../../eval/unrolling/assertions.ts";
 import { EncodingCutShort, watchEncoding } from "../../eval/unrolling/watch-encoding.ts";
@@ -41,8 +42,10 @@ import { type RecordEncoding, reviewRecordEncoding } from "./record-growth.ts";
 import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
 import { isAboutUndefined, type UndefinedValue } from "../../eval/verdict/undefined-value.ts";
 import type { RandomRuns } from "./random-runs.ts";
-import { type Conclusion, conclude } from "../../eval/verdict/conclude.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
+import { cover, idsOf, type Reach, safetyOf, untilStopped } from "../../eval/verdict/coverage.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../eval/verdict/evidence.ts";
+import { constraintsOf } from "../../eval/verdict/restriction.ts";
 
 /** A solver, the options that it was created with, and the actions to unroll: null for all. */
 interface Solving {
@@ -70,7 +73,7 @@ export class Search {
   readonly open: OpenChecks;
   readonly crossCheck: BoundedCrossCheck | null;
   /** Set once the search has reached its bound, or has no behaviour left. */
-  #claim: Extract<Claim, { kind: "holds" }> | null = null;
+  #reach: Reach | null = null;
   /** The construct without an encoding that ended the search. */
   #unsupported: readonly Omission[] = [];
   readonly #problem: Problem;
@@ -232,8 +235,7 @@ export class Search {
   #finish(depth: number, complete: boolean): void {
     if (this.open.isEmpty && this.skipped === null && this.#runs === null) this.depth = depth;
     if (this.verdicts.length > 0) return;
-    const temporal = this.#liveness?.names ?? [];
-    this.#claim = { kind: "holds", depth, complete, ...(temporal.length === 0 ? {} : { temporal }) };
+    this.#reach = { extent: complete ? "all" : "bound", depth, within: constraintsOf(this.#problem) };
     if (this.#missed().length > 0) return;
     this.verdicts.push(...this.#possible.verdicts(Math.max(0, depth), complete));
     this.warnings.push(
@@ -250,20 +252,21 @@ export class Search {
     this.verdicts.push({ kind: "unknown", depth: this.depth, reason: "incomplete", ...where });
   }
 
-  /** Returns the verdicts that the search has earned. Precondition: it has ended, or found an error. */
-  conclusion(): Conclusion {
-    const claim = this.#claim;
-    const missed = this.#missed();
-    if (claim === null) return conclude({ verdicts: this.verdicts, omissions: missed });
-    const omissions = missed.length > 0 ? missed : (this.#liveness?.omissions(claim.depth) ?? []);
-    return conclude({ verdicts: [claim, ...this.verdicts], omissions });
+  /** Returns the search's findings, coverage and omissions. Precondition: it has ended, or found an error. */
+  evidence(): Evidence {
+    const [problem, reach, missed] = [this.#problem, this.#reach, this.#missed()];
+    if (reach === null) return withOmissions(evidenceOf(this.verdicts, untilStopped(problem, this.verdicts)), missed);
+    const temporal = (this.#liveness?.names ?? []).map((name) => ({ kind: "temporal", name }) as const);
+    const witnessed = this.verdicts.length === 0 ? idsOf("possible", checksOf(problem, "possible")) : [];
+    const finished = evidenceOf(this.verdicts, [cover([...safetyOf(problem), ...temporal, ...witnessed], reach)]);
+    return withOmissions(finished, missed.length > 0 ? missed : (this.#liveness?.omissions(reach.depth) ?? []));
   }
 
   /** Returns the omissions so far that may hide an error of any check. */
   #missed(): readonly Omission[] {
     const skipped = this.skipped?.diagnostic;
     return [
-      ...this.open.omissions(this.depth, this.#claim?.depth ?? -1),
+      ...this.open.omissions(this.depth, this.#reach?.depth ?? -1),
       ...this.#machine.omissions,
       ...(skipped === undefined ? [] : [{ reason: "undefined", detail: skipped.message, span: skipped.span } as const]),
       ...this.#unsupported,
@@ -385,7 +388,7 @@ export class Search {
     const stats = { solverSeconds: 0, terms: this.#machine.m.terms.size };
     const { onFound, solver, maxErrors } = this.#options;
     if (verdicts.length > 0)
-      onFound?.({ ...this.conclusion(), warnings, depth, stats, engine: "bmc", solver, details: {} });
+      onFound?.({ ...this.evidence(), warnings, depth, stats, engine: "bmc", solver, details: {} });
     return verdicts.length >= maxErrors;
   }
 

@@ -3,47 +3,45 @@
 import { plural } from "../../base/format-count.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { neverDone, type Reporter } from "../../eval/verdict/report.ts";
-import { allVerdicts, mapVerdicts, type Result } from "../../eval/verdict/result.ts";
-import type { Unknown, Verdict } from "../../eval/verdict/verdict.ts";
+import { errorIn, type Evidence, mapFindings, withdrawn, withOmissions } from "../../eval/verdict/evidence.ts";
+import { isSuccess, type Unknown, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { Hoisted } from "../../frontend/generate/index.ts";
 import { mayDisable, withRandomChoices } from "../../transforms/random/index.ts";
-import { withOmissions } from "../../eval/verdict/conclude.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
+import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
 
 /** Runs one search. `isRewritten` means that the problem differs from the original, so the original's lemmas do not
  *  apply and no partial result is final. */
-export type DrawSearch = (problem: Problem, reporter: Reporter, isRewritten: boolean) => Promise<Result>;
+export type DrawSearch = (problem: Problem, reporter: Reporter, isRewritten: boolean) => Promise<Evidence>;
 
 const unknown = (detail: string): Unknown => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
 
 /** The omission of an error that the rewritten problem has, but the original may not. */
 const unconfirmed = (detail: string): Omission => ({ reason: "unconfirmed", detail, depth: -1 });
 
-const isError = ({ kind }: Verdict): boolean => kind !== "holds" && kind !== "unknown";
-
 /** Runs a search, and repeats it on the rewritten problem if it fails on a random operator.
  *
  *  A LET definition or an argument may draw its value once, or again at each use. So a counterexample counts only if it
  *  exists with one draw, and a success only if it holds with a draw at each use. */
-export async function withDraws(problem: Problem, reporter: Reporter, search: DrawSearch): Promise<Result> {
+export async function withDraws(problem: Problem, reporter: Reporter, search: DrawSearch): Promise<Evidence> {
   const plain = await search(problem, reporter, false);
-  const isUndecided = allVerdicts(plain).every(
+  const isUndecided = verdictsOf(plain).every(
     (v) => v.kind === "unknown" && v.reason === "incomplete" && v.cause !== "walks",
   );
   const drawnOnce = isUndecided ? withRandomChoices(problem, "once") : null;
   if (drawnOnce === null) return plain;
   const found = await searchRewritten(drawnOnce, reporter, search);
-  if (!drawnOnce.hasShared || allVerdicts(found).some(isError)) return found;
+  if (!drawnOnce.hasShared || errorIn(found) !== undefined) return found;
   const drawnAtEachUse = withRandomChoices(problem, "each use");
   const atEachUse = drawnAtEachUse === null ? plain : await searchRewritten(drawnAtEachUse, reporter, search);
-  if (!allVerdicts(atEachUse).some(isError)) return atEachUse;
-  const verdict = unknown("there is an error only if a LET definition or an argument draws a random value at each use");
-  return withOmissions({ ...atEachUse, verdict, others: [], depth: -1, details: {} }, [unconfirmed(verdict.detail)]);
+  if (errorIn(atEachUse) === undefined) return atEachUse;
+  const detail = "there is an error only if a LET definition or an argument draws a random value at each use";
+  return withOmissions({ ...withdrawn(atEachUse, detail), details: {} }, [unconfirmed(detail)]);
 }
 
 /** Searches the rewritten problem. Whatever the rewriting does not preserve becomes `unknown`: temporal properties,
  *  deadlocks that depend on a draw, and errors in an action that the original might not evaluate. */
-async function searchRewritten(rewritten: Hoisted, reporter: Reporter, search: DrawSearch): Promise<Result> {
+async function searchRewritten(rewritten: Hoisted, reporter: Reporter, search: DrawSearch): Promise<Evidence> {
   const { problem, hasShared, isEager } = rewritten;
   const skipsDeadlock = problem.checkDeadlock && mayDisable(rewritten);
   const isPartial = skipsDeadlock || hasShared;
@@ -53,7 +51,7 @@ async function searchRewritten(rewritten: Hoisted, reporter: Reporter, search: D
     true,
   );
   const doubts: Omission[] = [];
-  const result = mapVerdicts(found, (verdict): Verdict => {
+  const result = mapFindings(found, (verdict): Verdict => {
     if (isEager && (verdict.kind === "assert" || (verdict.kind === "evaluation-error" && verdict.property === null))) {
       const { message, span } = verdict.diagnostic;
       const detail = `for some random values, an action may fail: ${message}`;
@@ -62,10 +60,10 @@ async function searchRewritten(rewritten: Hoisted, reporter: Reporter, search: D
     }
     return verdict;
   });
-  const searched = allVerdicts(result).find(({ kind }) => kind === "holds") ?? result.verdict;
+  const searched = verdictsOf(result).find(isSuccess) ?? verdictOf(result);
   if (searched.kind !== "holds" && searched.kind !== "unknown") return result;
   const temporal = searched.kind === "holds" && !skipsDeadlock ? problem.liveness : [];
-  const concluded = withOmissions(result, [
+  const weakened = withOmissions(result, [
     ...doubts,
     ...(skipsDeadlock ? [openDeadlock(searched.depth)] : []),
     ...temporal.map(({ name, span }): Omission => {
@@ -73,7 +71,8 @@ async function searchRewritten(rewritten: Hoisted, reporter: Reporter, search: D
       return { reason: "unsupported", detail, span, checks: [name], depth: searched.depth };
     }),
   ]);
-  return concluded.verdict.kind === "unknown" ? { ...concluded, depth: concluded.verdict.depth } : concluded;
+  const verdict = verdictOf(weakened);
+  return verdict.kind === "unknown" ? { ...weakened, depth: verdict.depth } : weakened;
 }
 
 /** The omission of the deadlock check by a search that has found no other error in `steps` steps. */

@@ -11,7 +11,7 @@ import { createMachine, mostComposites } from "../../eval/unrolling/create-machi
 import { watchEncoding } from "../../eval/unrolling/watch-encoding.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
-import { bareResult, type Result } from "../../eval/verdict/result.ts";
+import { errorIn, type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { abandonAfter, type Budget, every, LimitReached, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { createSolver, LemmaLog, type Solver } from "../../solver/index.ts";
@@ -19,7 +19,7 @@ import { Chain, type ChainTarget } from "./chain.ts";
 import { ChainQueries, type Hit } from "./chain-queries.ts";
 import { orderActions } from "./order-actions.ts";
 import { type Actions, splitInstances } from "./split-instances.ts";
-import { noBehaviours } from "../../eval/verdict/conclude.ts";
+import { noBehaviours } from "../../eval/verdict/coverage.ts";
 
 export interface ChainedOptions {
   /** The maximum number of steps of a counterexample; Infinity for no bound. */
@@ -29,7 +29,7 @@ export interface ChainedOptions {
   /** The search gives up after this much counted work. */
   readonly workSeconds: number;
   /** Called with a counterexample before the solver shortens it. */
-  readonly onFound?: (result: Result) => void;
+  readonly onFound?: (result: Evidence) => void;
   readonly budget: Budget;
 }
 
@@ -37,15 +37,16 @@ export interface ChainedOptions {
  *  (serial step semantics: Dubrovin, Junttila and Heljanko, 2012). A counterexample is replayed, but need not be a
  *  shortest one. Without one the verdict is `unknown`, since queries are cut off and unsupported parts are left out.
  *  Precondition: the spec uses no registers, statistics or random values, so a replay repeats each evaluation. */
-export async function searchChained(problem: Problem, options: ChainedOptions, reporter: Reporter): Promise<Result> {
+export async function searchChained(problem: Problem, options: ChainedOptions, reporter: Reporter): Promise<Evidence> {
   const { program, init, next, checkDeadlock } = problem;
   const failedAssumption = checkAssumptions(problem, createLevelled(program, { deadlock: checkDeadlock }).evaluator);
   if (failedAssumption !== null) return chainedResult(failedAssumption);
-  if (init === null || next === null) return chainedResult(noBehaviours().verdict);
+  if (init === null || next === null)
+    return { ...evidenceOf([], [noBehaviours(problem)]), depth: -1, engine: "chained", solver: "none" };
   const worked = workwatch();
   const split = splitActions(program, next);
   const turns = splitInstances({ ...split, actions: orderActions(problem, split.program, split.actions) });
-  const search = async (unwinding: number): Promise<Result> => {
+  const search = async (unwinding: number): Promise<Evidence> => {
     const limits = { size: tuning.chained.maxElements, composites: mostComposites, unwinding };
     const machine = createMachine(turns.program, chooseEncoding(options.encoding, "auto"), limits);
     const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
@@ -54,7 +55,7 @@ export async function searchChained(problem: Problem, options: ChainedOptions, r
       const chain = new Chain(problem, machine, new Assertions(machine, solver, sat), options.maxSteps);
       const parts = { problem, init, turns, machine, solver, chain, worked };
       const result = await new LayerSearch(parts, options, reporter).run();
-      if (result.verdict.kind !== "unknown" || !needsUnwinding(machine)) return result;
+      if (errorIn(result) !== undefined || !needsUnwinding(machine)) return result;
     } finally {
       solver.dispose();
     }
@@ -64,9 +65,9 @@ export async function searchChained(problem: Problem, options: ChainedOptions, r
 }
 
 /** Returns a result of this engine that has only a verdict. */
-export function chainedResult(verdict: Verdict): Result {
+export function chainedResult(verdict: Verdict): Evidence {
   const depth = "trace" in verdict ? verdict.trace.states.length - 1 : -1;
-  return { ...bareResult(verdict), depth, engine: "chained", solver: "none" };
+  return { ...evidenceOf([verdict]), depth, engine: "chained", solver: "none" };
 }
 
 /** Whether something was unsupported that NOTE(unwinding) can encode. */
@@ -112,7 +113,7 @@ class LayerSearch {
     this.#queries = new ChainQueries(parts.problem, parts.chain, parts.machine.m.terms, parts.solver, this.#budget);
   }
 
-  async run(): Promise<Result> {
+  async run(): Promise<Evidence> {
     const watch = watchEncoding(this.#parts.machine, this.#budget);
     try {
       const end = await this.#search();
@@ -212,7 +213,7 @@ class LayerSearch {
   }
 
   /** Builds the `unknown` result of a search that gave up for this reason. */
-  #giveUp(reason: string): Result {
+  #giveUp(reason: string): Evidence {
     const { omitted } = this.#parts.chain;
     const reasons = [
       reason,
@@ -223,7 +224,7 @@ class LayerSearch {
     return this.#result({ kind: "unknown", depth: -1, reason: "incomplete", detail });
   }
 
-  #result(verdict: Verdict): Result {
+  #result(verdict: Verdict): Evidence {
     const { machine, solver, turns } = this.#parts;
     const { seconds = 0, ...counts } = solver.statistics();
     const sizes = { terms: machine.m.terms.size, layers: this.#layers, turns: turns.actions.length };

@@ -1,10 +1,11 @@
+import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { type Budget, LimitReached } from "../../runtime/index.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
-import { restricted, restrictionsOf } from "../../eval/verdict/restriction.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import type { Result } from "../../eval/verdict/result.ts";
+import { restrictionsOf } from "../../eval/verdict/restriction.ts";
+import { isExitVerdict, type Verdict } from "../../eval/verdict/verdict.ts";
+import { type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
 import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
 import { Expander, type State, type Visitor } from "../../search/expander.ts";
 import type { Claim } from "../../search/finding.ts";
@@ -12,7 +13,9 @@ import { concludePath } from "../../search/rebuild-trace.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { vacuityOf } from "../../search/vacuity-of.ts";
-import { conclude } from "../../eval/verdict/conclude.ts";
+import { cover, type Reach, safetyOf, untilStopped } from "../../eval/verdict/coverage.ts";
+import { asSample } from "../../search/as-sample.ts";
+import { afterSearch, asksOnlyPostcondition } from "../../search/after-search.ts";
 
 export interface DepthFirstOptions {
   /** The maximum number of steps. */
@@ -31,31 +34,32 @@ export async function searchDepthFirst(
   problem: Problem,
   options: DepthFirstOptions,
   reporter: Reporter,
-): Promise<Result> {
+): Promise<Evidence> {
   const { now } = options;
   const print = (text: string): void => reporter.note(text);
   const tools = searchTools(problem, { mode: "dfs", shared: new SharedSearch(1), seed: 0, now, print });
   const budget = options.budget.child();
   const search = new DepthFirstSearch(tools, options.length, () => budget.look(0));
-  const report = (verdict: Verdict): Result => {
+  const report = (verdict: Verdict | "finished"): Evidence => {
     const { counts } = search.expander;
-    const vacuity = verdict.kind === "holds" ? vacuityOf(problem, verdict, counts) : null;
-    return {
-      verdict: restricted(verdict, restrictionsOf(problem, counts.cut)),
-      others: [],
-      omissions: [],
+    const reach = { ...search.reach, within: restrictionsOf(problem, counts.cut) };
+    const vacuity = verdict === "finished" ? vacuityOf(problem, reach, counts) : null;
+    return asSample(problem, {
+      ...(verdict === "finished"
+        ? evidenceOf([], [cover(safetyOf(problem), reach)])
+        : stoppedBy(verdict, tools, reach.within)),
       warnings: vacuity?.findings ?? [],
       details: { untaken: vacuity?.untaken },
       stats: { solverSeconds: 0, terms: 0, distinct: counts.distinct },
-      depth: verdict.kind === "holds" ? verdict.depth : -1,
+      depth: verdict === "finished" ? reach.depth : -1,
       engine: "depth-first",
       solver: "no solver",
-    };
+    });
   };
   const failedAssumption = checkAssumptions(problem, tools.evaluator);
   if (failedAssumption !== null) return report(failedAssumption);
   try {
-    for (let verdict = search.start(); ; verdict = search.next()) {
+    for (let verdict: Verdict | "finished" | null = search.start(); ; verdict = search.next()) {
       if (verdict !== null) return report(verdict);
       if (!budget.due) continue;
       await budget.pause(0);
@@ -67,6 +71,25 @@ export async function searchDepthFirst(
     if (error instanceof LimitReached) return report(error.verdict(-1));
     throw error;
   }
+}
+
+/** Returns the evidence of a search that has ended early. If the spec has ended it, the POSTCONDITION is evaluated. */
+function stoppedBy(verdict: Verdict, tools: SearchTools, within: Reach["within"]): Evidence {
+  const { problem } = tools;
+  // no depth is complete before the end
+  const finding = verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict;
+  const stopped = evidenceOf([finding], untilStopped(problem, [finding], within));
+  if (!isExitVerdict(verdict)) return stopped;
+  const reach: Reach = { extent: "exit", depth: -1, within };
+  const { findings, covered } = afterSearch({
+    ...tools,
+    problem: withoutChecks(problem, "possible"),
+    possible: [],
+    reach,
+  });
+  if (findings.length > 0) return evidenceOf(findings);
+  if (asksOnlyPostcondition(problem)) return evidenceOf([], [cover(safetyOf(problem), reach), ...covered]);
+  return { ...stopped, covered: [...stopped.covered, ...covered] };
 }
 
 /** The state of the search. The expander generates and checks states, and passes them to the `Visitor` methods. */
@@ -107,10 +130,10 @@ class DepthFirstSearch implements Visitor {
   }
 
   /** Expands one more state. Returns a verdict when the search is over. */
-  next(): Verdict | null {
+  next(): Verdict | "finished" | null {
     while (this.#stack.at(-1)?.length === 0) this.#stack.pop();
     const state = this.#stack.at(-1)?.pop();
-    if (state === undefined) return this.#holds();
+    if (state === undefined) return "finished";
     if (isExitRequested(this.#tools.evaluator)) return exitVerdict(-1);
     this.#path.length = this.#stack.length - 1;
     this.#path.push(state);
@@ -157,10 +180,9 @@ class DepthFirstSearch implements Visitor {
     return claim === null ? null : concludePath(this.#path, claim, this.#tools);
   }
 
-  #holds(): Verdict {
-    const hasNoStates = this.expander.generated === 0;
-    const deepest = hasNoStates ? -1 : this.#deepest;
-    const claim = { kind: "holds", depth: this.#isCut ? this.#length : deepest, complete: !this.#isCut } as const;
-    return conclude({ verdicts: [claim], omissions: [] }).verdict;
+  /** The states that a finished search has checked. */
+  get reach(): Omit<Reach, "within"> {
+    if (this.#isCut) return { extent: "bound", depth: this.#length };
+    return { extent: "all", depth: this.expander.generated === 0 ? -1 : this.#deepest };
   }
 }

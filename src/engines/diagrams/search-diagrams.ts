@@ -5,10 +5,8 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import { isUnsupported } from "../../eval/symbolic/index.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import { conclude } from "../../eval/verdict/conclude.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
-import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
-import { bareResult, type Result } from "../../eval/verdict/result.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../eval/verdict/evidence.ts";
 import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, LimitReached, observeWork, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
@@ -18,6 +16,7 @@ import { findError, pathToError } from "./find-errors.ts";
 import { Reachability } from "./reachability.ts";
 import type { Diagram } from "./state-sets.ts";
 import { validate } from "./validate.ts";
+import { allStates, cover, safetyOf } from "../../eval/verdict/coverage.ts";
 
 export interface DiagramOptions {
   readonly budget: Budget;
@@ -32,20 +31,20 @@ const hasEffect = mayHaveOther(["print", "assert", "outside", "composition"]);
 
 const statesIn = ({ sets, root }: Diagram): number => Math.min(maxCount, Number(sets.count(root)));
 
-const resultOf = (verdict: Verdict): Result => ({
-  ...bareResult(verdict),
+const resultOf = (...findings: readonly Verdict[]): Evidence => ({
+  ...evidenceOf(findings),
   depth: -1,
   engine: "diagrams",
   solver: "no solver",
 });
 
-const unknown = (detail: string): Result => resultOf({ kind: "unknown", depth: -1, reason: "incomplete", detail });
+const unknown = (detail: string): Evidence => resultOf({ kind: "unknown", depth: -1, reason: "incomplete", detail });
 
 /**
  * Checks the assumptions, invariants, action properties, deadlock and evaluation errors in all reachable states.
  * A counterexample need not be a shortest one. Precondition: the problem has no other checks.
  */
-export async function searchDiagrams(problem: Problem, options: DiagramOptions, reporter: Reporter): Promise<Result> {
+export async function searchDiagrams(problem: Problem, options: DiagramOptions, reporter: Reporter): Promise<Evidence> {
   if (searchedExpressions(problem).some((e) => hasEffect(problem.program, e)))
     return unknown("decision diagrams do not support TLCGet, TLCSet, random values or file output");
   const { maxWork, trial, minStatesPerNode } = tuning.diagrams;
@@ -85,7 +84,7 @@ function withinBudget<T>(budget: Budget, reachability: Reachability | undefined,
 }
 
 /** Yields after each round. */
-function* search(steps: ConcreteSteps, memoryBytes: number): Generator<Reachability, Result> {
+function* search(steps: ConcreteSteps, memoryBytes: number): Generator<Reachability, Evidence> {
   const { problem, evaluator } = steps.tools;
   const failed = checkAssumptions(problem, evaluator);
   if (failed !== null) return resultOf(failed);
@@ -116,18 +115,16 @@ function* search(steps: ConcreteSteps, memoryBytes: number): Generator<Reachabil
   }
 }
 
-function success({ best, domains }: Reachability, steps: ConcreteSteps): Result {
+function success({ best, domains }: Reachability, steps: ConcreteSteps): Evidence {
   const { problem } = steps.tools;
   const { sets, root } = best;
   const { omissions, terms } = sets.relations.circuit;
   const drawnStates = validate(best, domains, steps);
-  const claim = restricted({ kind: "holds", depth: 0, complete: true, isProved: true }, constraintsOf(problem));
-  const conclusion = conclude({ verdicts: [claim], omissions });
+  const covered = [cover(safetyOf(problem), allStates(problem), { kind: "fixpoint" })];
   const untaken = omissions.length === 0 ? untakenActions(problem, best) : undefined;
   const sizes = { diagramStates: statesIn({ sets, root }), diagramNodes: sets.nodesOf(root).flat().length };
   return {
-    ...resultOf(conclusion.verdict),
-    ...conclusion,
+    ...withOmissions({ ...resultOf(), covered }, omissions),
     depth: 0,
     warnings: untakenFindings(untaken ?? []),
     details: { untaken },

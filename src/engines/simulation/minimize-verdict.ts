@@ -3,7 +3,7 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import type { Result } from "../../eval/verdict/result.ts";
+import type { Evidence } from "../../eval/verdict/evidence.ts";
 import { type Budget, metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { aspectOf } from "../../search/aspect.ts";
 import type { Facts } from "../../search/facts.ts";
@@ -52,17 +52,19 @@ export async function minimizeVerdict(
   return isSameError ? shorter : verdict;
 }
 
-/** Applies `minimizeVerdict` to the first verdict of a report. */
-export async function minimizeReport<Report extends Result>(
+/** Applies `minimizeVerdict` to the first finding of a report. */
+export async function minimizeReport<Report extends Evidence>(
   problem: Problem,
   report: Report,
   budget: Budget,
-  mode: Facts["mode"],
+  facts: Pick<Facts, "mode" | "seed">,
+  effort?: "quick" | "full",
 ): Promise<Report> {
-  const first = report.verdict;
-  const verdict = await minimizeVerdict(problem, first, budget, { mode, seed: 1 });
+  const [first, ...others] = report.findings;
+  if (first === undefined) return report;
+  const verdict = await minimizeVerdict(problem, first, budget, facts, effort);
   if (verdict === first || !isCounterexample(verdict)) return report;
-  return { ...report, verdict, depth: Math.min(report.depth, verdict.trace.states.length - 1) };
+  return { ...report, findings: [verdict, ...others], depth: Math.min(report.depth, verdict.trace.states.length - 1) };
 }
 
 const propertyOf = (verdict: Verdict): string | null => ("property" in verdict ? verdict.property : null);

@@ -1,29 +1,32 @@
 // Builds the results of `simulate`. Walks cannot prove anything, so a run without an error (a "miss") is `unknown`.
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { type Coverage, coverageWarnings } from "../../eval/verdict/coverage.ts";
+import { type WalkCoverage, coverageWarnings } from "../../eval/verdict/walk-coverage.ts";
 import { type Limit, LimitReached } from "../../runtime/index.ts";
 import { constraintsOf, restrictionText } from "../../eval/verdict/restriction.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import type { EngineDetails, Result } from "../../eval/verdict/result.ts";
+import { type EngineDetails, type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";
 
-export type SimulateResult = Result<SimulateDetails>;
+export type SimulateResult = Evidence<SimulateDetails>;
 
 interface SimulateDetails extends EngineDetails {
-  readonly coverage: Coverage;
+  readonly coverage: WalkCoverage;
   /** Whether the walks ran until their budget or a limit ended them, before they had enough errors. */
   readonly isMiss: boolean;
 }
 
-/** Returns the report of walks that ended with this verdict. */
-export function reportOf(verdict: Verdict, coverage: Coverage, warnings: readonly Diagnostic[]): SimulateResult {
+/** Returns the report of walks that ended with these findings. */
+export function reportOf(
+  findings: readonly Verdict[],
+  coverage: WalkCoverage,
+  warnings: readonly Diagnostic[],
+): SimulateResult {
   const { walks, generated, longest } = coverage;
   const stats = { solverSeconds: 0, terms: 0, generated, walks };
-  const depth = isCounterexample(verdict) ? verdict.trace.states.length - 1 : longest;
+  const first = findings.at(0);
+  const depth = first !== undefined && isCounterexample(first) ? first.trace.states.length - 1 : longest;
   return {
-    verdict,
-    others: [],
-    omissions: [],
+    ...evidenceOf(findings),
     warnings,
     depth,
     engine: "random-walks",
@@ -37,14 +40,13 @@ export function reportOf(verdict: Verdict, coverage: Coverage, warnings: readonl
  *  or undefined if the search was for a single error. */
 export function errorsReport(
   verdicts: readonly Verdict[],
-  coverage: Coverage,
+  coverage: WalkCoverage,
   warnings: readonly Diagnostic[],
   violations: number | undefined,
 ): SimulateResult {
-  const report = reportOf(verdicts[0], coverage, warnings);
-  return violations === undefined
-    ? report
-    : { ...report, others: verdicts.slice(1), stats: { ...report.stats, violations } };
+  if (violations === undefined) return reportOf(verdicts.slice(0, 1), coverage, warnings);
+  const report = reportOf(verdicts, coverage, warnings);
+  return { ...report, stats: { ...report.stats, violations } };
 }
 
 /** Returns the report of walks that found no error. `limit` is the limit that stopped them, or null if they used their
@@ -52,7 +54,7 @@ export function errorsReport(
 export function missReport(
   problem: Problem,
   limit: Limit | null,
-  coverage: Coverage,
+  coverage: WalkCoverage,
   warnings: readonly Diagnostic[],
 ): SimulateResult {
   const { walks, untaken } = coverage;
@@ -64,7 +66,7 @@ export function missReport(
       ? { kind: "unknown", depth: -1, reason: "incomplete", cause: "walks", detail }
       : new LimitReached(limit).verdict(-1);
   return {
-    ...reportOf(verdict, coverage, [...warnings, ...coverageWarnings(coverage)]),
+    ...reportOf([verdict], coverage, [...warnings, ...coverageWarnings(coverage)]),
     details: { coverage, untaken, isMiss: true },
   };
 }

@@ -3,10 +3,9 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import { type Coverage, noCoverage } from "../../eval/verdict/coverage.ts";
+import { type WalkCoverage, noCoverage } from "../../eval/verdict/walk-coverage.ts";
 import { noStates } from "../../eval/verdict/no-states.ts";
 import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
-import { constraintsOf, restricted } from "../../eval/verdict/restriction.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, type Limit, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
 import { dependsOnOrder } from "../../search/hidden-input.ts";
@@ -17,7 +16,7 @@ import { isResumable } from "./is-resumable.ts";
 import { errorsReport, missReport, reportOf, type SimulateResult } from "./report.ts";
 import { guidedSimulation, type Minimization, type Simulation, uniformSimulation } from "./simulations.ts";
 import { takeWalks } from "./take-walks.ts";
-import { conclude, noBehaviours } from "../../eval/verdict/conclude.ts";
+import { allStates, cover, noBehaviours, safetyOf } from "../../eval/verdict/coverage.ts";
 
 export interface SimulateOptions {
   /** Walks to take; absent: see `tuning.simulate`. */
@@ -66,10 +65,11 @@ export async function simulate(
   const tools = toolsFor(problem, options, reporter, warnings, count);
   const budget = options.budget.child();
   const wrong = checkAssumptions(problem, tools.evaluator);
-  if (wrong !== null || problem.init === null || problem.next === null)
-    return reportOf(wrong ?? noBehaviours().verdict, noCoverage, warnings);
-  if (options.replacesSearch === true && dependsOnOrder(problem)) return reportOf(otherOrder, noCoverage, warnings);
-  const coverage = (): Coverage => ({ ...simulation.coverage(), ...count });
+  if (wrong !== null) return reportOf([wrong], noCoverage, warnings);
+  if (problem.init === null || problem.next === null)
+    return { ...reportOf([], noCoverage, warnings), covered: [noBehaviours(problem)] };
+  if (options.replacesSearch === true && dependsOnOrder(problem)) return reportOf([otherOrder], noCoverage, warnings);
+  const coverage = (): WalkCoverage => ({ ...simulation.coverage(), ...count });
   const [errors, known]: [Verdict[], Set<Cause>] = [[], new Set()];
   const report = (last: readonly Verdict[], taken = count.walks + 1): SimulateResult =>
     errorsReport(
@@ -95,8 +95,10 @@ export async function simulate(
         if (errors.length > 0) break;
         const isEmpty = coverage().generated === 0;
         warnings.push(noStates(problem, isEmpty ? "initial" : "expanded"));
-        const claim = restricted({ kind: "holds", depth: isEmpty ? -1 : 0, complete: true }, constraintsOf(problem));
-        return report([conclude({ verdicts: [claim], omissions: [] }).verdict]);
+        return {
+          ...report([]),
+          covered: [cover(safetyOf(problem), { ...allStates(problem), depth: isEmpty ? -1 : 0 })],
+        };
       }
       if (!isCounterexample(verdict)) return report([verdict]);
       known.add(causeOf(verdict));
@@ -135,7 +137,7 @@ export function toolsFor(
 }
 
 /** Returns the progress report of walks with this coverage. */
-export function walksProgress(coverage: Coverage, seconds: number): StepProgress {
+export function walksProgress(coverage: WalkCoverage, seconds: number): StepProgress {
   const { walks, generated, longest } = coverage;
   const states = { generated, distinct: 0, queue: 0 };
   return { depth: longest, seconds, terms: 0, states, coverage, phase: `${formatCount(walks)} walks` };

@@ -1,6 +1,6 @@
 // The two strategies of `simulate`, uniform and guided, behind one interface.
 import { randomFrom } from "../../eval/explicit/runtime/random.ts";
-import type { Coverage } from "../../eval/verdict/coverage.ts";
+import type { WalkCoverage } from "../../eval/verdict/walk-coverage.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, tuning } from "../../runtime/index.ts";
 import type { SearchTools } from "../../search/search-tools.ts";
@@ -20,7 +20,7 @@ export interface Simulation {
   /** Whether further walks are still likely to cover something new. */
   readonly isGrowing: () => boolean;
   /** Describes the walks so far, without the work of minimization. */
-  readonly coverage: () => Omit<Coverage, "walks">;
+  readonly coverage: () => Omit<WalkCoverage, "walks">;
 }
 
 /** "quick" cuts loops and drops steps; "full" also searches below the length of the trace. */
@@ -79,7 +79,7 @@ export function guidedSimulation({ tools, budget, minimize, known, onFound }: Si
     from?.kind === "path" ? new GuidedWalker(stepper, from, () => budget.look(0)) : null;
   let walker = walkerFrom(start); // null until an initial state has no error
   // the coverage when the last error was found, which keeps the work of minimization out of the counts
-  let coverageAtError: Omit<Coverage, "walks"> | undefined;
+  let coverageAtError: Omit<WalkCoverage, "walks"> | undefined;
   const coverage: Simulation["coverage"] = () =>
     coverageAtError ?? {
       generated: stepper.generated,

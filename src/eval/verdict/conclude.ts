@@ -1,92 +1,172 @@
-// The only place that says "no error". An engine states what it has covered and what it has left out, and gets a
-// success only if it has left out nothing. The types enforce this: see `Earned`.
-import { type Omission, omitsBehaviours } from "./omission.ts";
-import { allVerdicts, type Result, splitVerdicts } from "./result.ts";
+// The only place that says "no error". A verdict is a view of evidence, and no evidence can hold a success, so no
+// verdict is ever the input of another. The type `Earned` and `test/tidy/verdicts.test.ts` enforce this.
+import { remember } from "../../base/remember.ts";
+import { isFirstStepsRestriction } from "../../frontend/model/first-steps.ts";
+import { type Coverage, decides, obligationsIn, reachOf, scopeOf, strongest } from "./coverage.ts";
+import { type Evidence, refutedIn, withOmissions } from "./evidence.ts";
 import {
-  type Claim,
-  type Earned,
-  isError,
-  isSuccess,
-  type Success,
-  type Unknown,
-  type Verdict,
-  weightOf,
-} from "./verdict.ts";
+  evaluation,
+  isAboutBehaviours,
+  isSafety,
+  isSame,
+  type Obligation,
+  type ObligationId,
+  type ObligationResult,
+  unmet,
+} from "./obligation.ts";
+import { notChecked, type Omission, omitsBehaviours } from "./omission.ts";
+import { restrictionText } from "./restriction.ts";
+import { type Claim, type Earned, isError, isSuccess, type Success, type Unknown, type Verdict } from "./verdict.ts";
 
-/** The verdicts and omissions of a search or a proof. */
-export interface Evidence {
-  /** The verdicts that are due if nothing was left out: the claims that there is no error, with their scope, and the
-   *  errors and limits that were met. Not empty. */
-  readonly verdicts: readonly (Claim | Verdict)[];
-  readonly omissions: readonly Omission[];
+/** Everything that a run was asked. */
+export interface Question {
+  /** Their results are ignored, except for the reason of one that stays unchecked. */
+  readonly obligations: readonly Obligation[];
+  /** The user's length. A success is then `holds`, either complete or at most at this depth. */
+  readonly bound?: number | undefined;
+  /** The omissions of the model's translation. They are reported only if nothing else prevents a success. */
+  readonly untranslated?: readonly Omission[] | undefined;
+  /** Other engines work on the same problem, so an obligation that the evidence does not mention is left to them. */
+  readonly isPartial?: boolean | undefined;
 }
 
-export type Conclusion = Pick<Result, "verdict" | "others" | "omissions">;
+export interface Conclusion {
+  /** An error outweighs an `unknown`, and that outweighs a success. */
+  readonly verdict: Verdict;
+  /** Further counterexamples and reasons, and the success of the other checks if only named ones are open. */
+  readonly others: readonly Verdict[];
+  /** Everything that the run was asked to check, each with its result; absent if the model has errors. */
+  readonly obligations?: readonly Obligation[];
+}
 
 /**
- * Returns the verdicts that the evidence supports, the weightiest first. An error stands whatever was left out.
- * Otherwise each omission gives an `unknown`. A claim then remains, among the `others`, only if every omission is of
- * named checks.
+ * Returns the evidence with its verdict and the result of each obligation. The verdict is a success only if there is no
+ * finding and no omission, and a finished search or a proof covers every required obligation. It reaches as far as the
+ * weakest coverage. An obligation that nothing has mentioned becomes an omission.
  */
-export function conclude<C extends Claim>(evidence: {
-  readonly verdicts: readonly [C];
-  readonly omissions: readonly [];
-}): Conclusion & { readonly verdict: C & Earned };
-export function conclude(evidence: Evidence): Conclusion;
-export function conclude({ verdicts, omissions }: Evidence): Conclusion {
-  const ofBehaviours = omissions.filter(omitsBehaviours);
-  const ofChecks = omissions.filter((omission) => !omitsBehaviours(omission));
-  const earned = verdicts as readonly Verdict[]; // an unearned success is dropped below
-  const supported = ofBehaviours.length === 0 ? earned : earned.filter((verdict) => !needsAllBehaviours(verdict));
-  const hasError = supported.some(isError);
+export function conclude<E extends Evidence<unknown>>(question: Question, given: E): E & Required<Conclusion> {
+  const { bound, untranslated = [], isPartial = false } = question;
+  const decided = (of: Evidence<unknown>): readonly Obligation[] => question.obligations.map((one) => decide(one, of));
+  const isClaimed = !isPartial && isSuccess(verdictOf(given));
+  const open = isClaimed ? notChecked([...new Set(unmet(decided(given)).map(({ name }) => name))]) : [];
+  const translated = isClaimed ? withOmissions(given, untranslated) : given;
+  const whole = { ...translated, omissions: [...translated.omissions, ...open] };
+  const evidence = bound === undefined ? whole : cutAt(bound, whole);
+  const [first, ...rest] = verdictsOf(evidence);
+  const [verdict, ...others] =
+    first.kind === "proved" && bound !== undefined ? [asHolds(first, bound), first] : [first, ...rest];
+  const hasOwnDepth = verdict.kind === "holds" && (!verdict.complete || verdict !== first);
+  const depth = hasOwnDepth ? verdict.depth : evidence.depth;
+  return { ...evidence, depth, verdict, others, obligations: decided(evidence) };
+}
+
+/**
+ * Returns the verdicts of evidence about only the obligations that it mentions, the weightiest first. Schedulers and
+ * provers read them to choose their next step; an answer needs `conclude`.
+ */
+export const verdictsOf: (evidence: Evidence<unknown>) => readonly Verdict[] = remember((evidence) => {
+  const { covered, findings, omissions } = evidence;
+  const errors = findings.filter(isError);
+  const limits = findings.filter((finding) => finding.kind === "unknown");
+  const success = successOf(covered, findings.length + omissions.length > 0);
+  // an unmet _POSSIBLE (E538) is not an error of a behaviour
+  const isClear = errors.every((error) => error.kind === "assumption" && error.diagnostic.code === "E538");
+  const partial = isClear && success !== null ? [success] : [];
+  if (errors.length > 0) return [...errors, ...limits, ...partial];
+  const missed = omissions.filter(omitsBehaviours);
   // a limit that ended the run explains it better than the behaviours that it had left out before
-  const isWithdrawn = supported.length < earned.length;
-  const groups = [...(isWithdrawn ? [ofBehaviours] : []), ...ofChecks.map((omission) => [omission])];
-  const unknowns = hasError ? [] : groups.map((group) => unknownFor(group, earned, ofBehaviours));
-  const capped = supported.map((verdict) => withinCaps(verdict, ofBehaviours));
-  const ordered = [...capped, ...unknowns].sort((a, b) => weightOf(b) - weightOf(a));
-  return { ...splitVerdicts(ordered), omissions };
+  const showsMissed = missed.length > 0 && (limits.length === 0 || covered.some(({ hasGaps }) => hasGaps));
+  const groups = [
+    ...(showsMissed ? [missed] : []),
+    ...omissions.filter((one) => !omitsBehaviours(one)).map((one) => [one]),
+  ];
+  const verdicts = [
+    ...limits.map((limit): Unknown => ({ ...limit, ...reachedBy(covered) })),
+    ...groups.map((group) => unknownFor(group, evidence)),
+    ...(missed.length === 0 ? partial : []),
+  ];
+  return verdicts.length > 0 ? verdicts : [{ ...undecided, ...reachedBy(covered) }];
+}, new WeakMap());
+
+/** Returns the first of `verdictsOf`. */
+export const verdictOf = (evidence: Evidence<unknown>): Verdict => verdictsOf(evidence)[0];
+
+const undecided = { kind: "unknown", reason: "incomplete", detail: "no engine decided this model" } as const;
+
+const earn = (claim: Claim): Success => claim as Success;
+
+function decide(obligation: Obligation, evidence: Evidence<unknown>): Obligation {
+  const resultOf = (): ObligationResult => {
+    if (refutedIn(evidence).some((id) => isSame(id, obligation))) return { status: "violated" };
+    const coverage = strongest(evidence.covered, obligation);
+    if (coverage === undefined || !decides(coverage, obligation))
+      return obligation.result.status === "unchecked"
+        ? obligation.result
+        : { status: "unchecked", reason: "no engine decided it" };
+    if (!isAboutBehaviours(obligation)) return { status: "proved", within: [] };
+    const within = [
+      ...coverage.within.filter((one) => !isFirstStepsRestriction(one)).map((one) => restrictionText([one])),
+      ...(coverage.sampled === undefined ? [] : ["the visited states"]),
+    ];
+    const depth = Math.max(0, coverage.depth);
+    return coverage.extent === "all" ? { status: "proved", within } : { status: "holds", depth, within };
+  };
+  return { ...obligation, result: resultOf() };
 }
 
-/** The conclusion for a model without Init and Next, whose assumptions hold. */
-export const noBehaviours = (): Conclusion =>
-  conclude({ verdicts: [{ kind: "holds", depth: 0, complete: true }], omissions: [] });
-
-/** Concludes again, from the result's own omissions and these further ones. */
-export function withOmissions<R extends Conclusion>(result: R, further: readonly Omission[]): R {
-  const verdicts = allVerdicts(result);
-  // unless a success leads, the verdicts report the result's omissions of checks already
-  const own = isSuccess(result.verdict) ? result.omissions : result.omissions.filter(omitsBehaviours);
-  const concluded = conclude({ verdicts, omissions: [...own, ...further] });
-  return { ...result, ...concluded, omissions: [...result.omissions, ...further] };
+/**
+ * Returns the success of the covered obligations; null unless all are finished. The coverage of `evaluation` gives its
+ * form. Beside an open check, a temporal property with less coverage is left out instead of weakening the claim.
+ */
+function successOf(covered: readonly Coverage[], isBesideOpen: boolean): Success | null {
+  const main = strongest(covered, evaluation);
+  if (main === undefined) return null;
+  const used = obligationsIn(covered)
+    .filter(isAboutBehaviours)
+    .map((id) => ({ id, ...(strongest(covered, id) ?? main) }))
+    .filter((one) => isSafety(one.id) || (decides(one, one.id) && (!isBesideOpen || reachOf(one) >= reachOf(main))));
+  if (used.some((one) => one.extent === "stopped" || !decides(one, one.id))) return null;
+  const reach = Math.min(...used.map(reachOf));
+  const temporal = used.filter(({ id }) => id.kind === "temporal");
+  const named = (key: string, list: typeof used): object =>
+    list.length === 0 ? {} : { [key]: list.map(({ id }) => id.name) };
+  const scope = scopeFields(used);
+  if (reach === Infinity && main.basis.kind === "certificate") {
+    const certified = temporal.filter(({ basis }) => basis.kind === "certificate");
+    const searched = temporal.filter((one) => !certified.includes(one));
+    return earn({
+      ...main.basis,
+      kind: "proved",
+      ...named("temporal", certified),
+      ...named("byStateGraph", searched),
+      ...scope,
+    });
+  }
+  return earn({
+    kind: "holds",
+    depth: reach === Infinity ? main.depth : reach,
+    complete: reach === Infinity,
+    ...(reach === Infinity && main.basis.kind === "fixpoint" ? { isProved: true } : {}),
+    ...(main.extent === "exit" ? { isExit: true } : {}),
+    ...named("temporal", temporal),
+    ...scope,
+  });
 }
 
-/** The success of a drop-in, which, like TLC and Apalache, also reports it after random runs without an error. */
-export type NoError = Success | (Unknown & Earned);
-
-/** Returns the success that a drop-in may report for a result, or null. `earlier` are the omissions of the searches
- *  that this one stands in for. `endings` are the ends of a partial search that the replaced tool counts as a success. */
-export function noErrorIn(
-  result: Conclusion,
-  earlier: readonly Omission[] = [],
-  endings: readonly ("walks" | "exit")[] = ["walks"],
-): NoError | null {
-  const { verdict, others, omissions } = withOmissions(result, earlier);
-  const isClean = (one: Verdict): boolean =>
-    isSuccess(one) || (one.kind === "unknown" && endings.some((ending) => ending === one.cause));
-  return omissions.length === 0 && [verdict, ...others].every(isClean) ? (verdict as NoError) : null;
+function scopeFields(covered: readonly Coverage[]): Pick<Unknown, "within" | "sampled"> {
+  const { within, ...sampled } = scopeOf(covered);
+  return { ...(within.length === 0 ? {} : { within }), ...sampled };
 }
 
-/** Whether the verdict speaks of all behaviours. A false POSTCONDITION (E535) and an unmet _POSSIBLE (E538) do. */
-const needsAllBehaviours = (verdict: Verdict): boolean =>
-  isSuccess(verdict) || (verdict.kind === "assumption" && ["E535", "E538"].includes(verdict.diagnostic.code));
-
-const capsOf = (omissions: readonly Omission[]): readonly number[] => omissions.flatMap(({ depth }) => depth ?? []);
-
-/** Lowers the depth that an `unknown` claims to what the omissions allow. */
-function withinCaps(verdict: Verdict, omissions: readonly Omission[]): Verdict {
-  const depth = Math.min(...capsOf(omissions));
-  return verdict.kind === "unknown" && verdict.depth > depth ? { ...verdict, depth, otherwise: undefined } : verdict;
+/** Returns the depth up to which all safety properties hold, and the scope of that claim. */
+function reachedBy(covered: readonly Coverage[], allowsGaps = false): Pick<Unknown, "depth" | "within" | "sampled"> {
+  const usable = covered.map((one) => (one.hasGaps === true && !allowsGaps ? { ...one, depth: -1 } : one));
+  // a proof has the depth 0, so a search beside it may be deeper
+  const deepest = (id: ObligationId): Coverage | undefined =>
+    usable.filter(({ obligations }) => obligations.some((one) => isSame(id, one))).sort((a, b) => b.depth - a.depth)[0];
+  const each = [evaluation, ...obligationsIn(covered).filter(isSafety)].map(deepest);
+  const depth = Math.min(...each.map((coverage) => coverage?.depth ?? -1));
+  return { depth, ...scopeFields(each.filter((coverage) => coverage !== undefined)) };
 }
 
 const causes: Readonly<Partial<Record<Omission["reason"], Unknown["cause"]>>> = {
@@ -95,26 +175,51 @@ const causes: Readonly<Partial<Record<Omission["reason"], Unknown["cause"]>>> = 
 };
 
 /** Returns the `unknown` that reports a group of omissions, and how far the rest of the run got. */
-function unknownFor(group: readonly Omission[], verdicts: readonly Verdict[], missed: readonly Omission[]): Unknown {
+function unknownFor(group: readonly Omission[], { covered }: Evidence<unknown>): Unknown {
   const [{ reason, span, limit }] = group;
-  const claims = verdicts.filter((verdict) => isSuccess(verdict) || verdict.kind === "unknown");
-  const depths = claims.map((claim) => (claim.kind === "proved" ? 0 : claim.depth));
-  const caps = capsOf([...group, ...missed]);
-  const depth = claims.length === 0 ? -1 : Math.min(...depths, ...caps);
-  const isComplete = claims.every((claim) => claim.kind === "proved" || (claim.kind === "holds" && claim.complete));
-  const claimsRest = depth >= 0 && caps.length === 0 && (claims.every(isSuccess) || missed.length > 0);
-  const within = claims.find((claim) => claim.within !== undefined)?.within;
-  const [sampled] = claims.flatMap((claim) => ("sampled" in claim ? (claim.sampled ?? []) : []));
+  const reached = reachedBy(covered, true);
+  const safety = obligationsIn(covered)
+    .filter(isSafety)
+    .flatMap((id) => strongest(covered, id) ?? []);
+  const isFinished = safety.every(({ extent }) => extent !== "stopped") || covered.some(({ hasGaps }) => hasGaps);
+  const claimsRest = reached.depth >= 0 && isFinished && group.every(({ depth }) => depth === undefined);
+  const otherwise = safety.every(({ extent }) => extent === "all") ? "no error" : "no error up to depth";
   const cause = causes[reason];
   return {
     kind: "unknown",
-    depth,
     reason: limit ?? "incomplete",
     ...(cause === undefined ? {} : { cause }),
     detail: [...new Set(group.map(({ detail }) => detail))].join("; "),
     ...(span === undefined ? {} : { span }),
-    ...(claimsRest ? { otherwise: isComplete ? "no error" : "no error up to depth" } : {}),
-    ...(within === undefined ? {} : { within }),
-    ...(sampled === undefined ? {} : { sampled }),
+    ...(claimsRest ? { otherwise } : {}),
+    ...reached,
   };
+}
+
+/** Lowers a bounded success, with the coverage of its obligations, to the bound. A sample keeps its depth. */
+function cutAt<E extends Evidence<unknown>>(bound: number, evidence: E): E {
+  const verdict = verdictOf(evidence);
+  if (verdict.kind !== "holds" || verdict.complete || verdict.sampled !== undefined) return evidence;
+  const cut = (one: Coverage): Coverage => (one.extent === "all" ? one : { ...one, depth: Math.min(one.depth, bound) });
+  return { ...evidence, covered: evidence.covered.map(cut) };
+}
+
+function asHolds({ temporal, within }: Extract<Success, { kind: "proved" }>, depth: number): Success {
+  return earn({ kind: "holds", depth, complete: true, isProved: true, temporal, within });
+}
+
+/** The success of a drop-in, which, like TLC and Apalache, also reports it after random runs without an error. */
+export type NoError = Success | (Unknown & Earned);
+
+/** Returns the success that a drop-in may report for an answer, or null. `earlier` are the omissions of the searches
+ *  that this one stands in for. `endings` are the ends of a partial search that the replaced tool counts as a success. */
+export function noErrorIn(
+  answer: Evidence<unknown> & Conclusion,
+  earlier: readonly Omission[] = [],
+  endings: readonly ("walks" | "exit")[] = ["walks"],
+): NoError | null {
+  const { verdict, others, omissions } = answer;
+  const isClean = (one: Verdict): boolean =>
+    isSuccess(one) || (one.kind === "unknown" && endings.some((ending) => ending === one.cause));
+  return omissions.length + earlier.length === 0 && [verdict, ...others].every(isClean) ? (verdict as NoError) : null;
 }

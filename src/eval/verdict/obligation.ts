@@ -31,44 +31,40 @@ export type ObligationResult =
   | { readonly status: "holds"; readonly depth: number; readonly within: readonly string[] }
   | { readonly status: "unchecked"; readonly reason: string };
 
-/** Merges lists by obligation, in order of first appearance. A violation always wins. Otherwise "strongest" is for answers
- *  to the same question (engines), and "weakest" for parts that must all hold (jobs, the models of a sweep).
- *  Precondition of "weakest": every part lists all obligations that it is responsible for, even without an answer. */
-export function mergeObligations(
-  lists: readonly (readonly Obligation[])[],
-  keep: "strongest" | "weakest",
-): readonly Obligation[] {
-  const merged = new Map<string, Obligation>();
-  for (const next of lists.flat()) {
-    const key = `${next.kind} ${next.name}`;
-    const known = merged.get(key) ?? next;
-    const result = mergeResults(known.result, next.result, keep);
-    merged.set(key, { ...known, required: known.required || next.required, result });
+export interface ObligationId {
+  readonly kind: ObligationKind | "evaluation";
+  readonly name: string;
+}
+
+/** Init and Next can be evaluated, and no Assert fails. Every success requires it, so no answer lists it. */
+export const evaluation: ObligationId = { kind: "evaluation", name: "no evaluation error" };
+
+export const isSame = (a: ObligationId, b: ObligationId): boolean => a.kind === b.kind && a.name === b.name;
+
+const keyOf = ({ kind, name }: ObligationId): string => `${kind} ${name}`;
+
+export const distinctIds = (ids: readonly ObligationId[]): readonly ObligationId[] => [
+  ...new Map(ids.map(({ kind, name }) => [keyOf({ kind, name }), { kind, name }])).values(),
+];
+
+/** Whether the obligation is about every behaviour, so that it holds up to a depth. The others are true or false. */
+export const isAboutBehaviours = ({ kind }: ObligationId): boolean =>
+  kind !== "assumption" && kind !== "postcondition" && kind !== "possible";
+
+export const isSafety = (id: ObligationId): boolean => isAboutBehaviours(id) && id.kind !== "temporal";
+
+/** Returns each obligation once, in order of first appearance. Of several entries, the first unchecked one counts. */
+export function distinctObligations(list: readonly Obligation[]): readonly Obligation[] {
+  const distinct = new Map<string, Obligation>();
+  for (const next of list) {
+    const known = distinct.get(keyOf(next)) ?? next;
+    const { result } = known.result.status === "unchecked" ? known : next;
+    distinct.set(keyOf(next), { ...known, required: known.required || next.required, result });
   }
-  return [...merged.values()];
-}
-
-function mergeResults(a: ObligationResult, b: ObligationResult, keep: "strongest" | "weakest"): ObligationResult {
-  if (a.status === "violated") return a;
-  if (b.status === "violated") return b;
-  if (keep === "strongest") return depthOf(b) > depthOf(a) ? b : a;
-  if (a.status === "unchecked") return a;
-  if (b.status === "unchecked") return b;
-  return { ...(depthOf(b) < depthOf(a) ? b : a), within: [...new Set([...a.within, ...b.within])] };
-}
-
-/** Returns the depth up to which the obligation is known to hold; -1 if there is none. */
-function depthOf(result: ObligationResult): number {
-  if (result.status === "proved") return Infinity;
-  return result.status === "holds" ? result.depth : -1;
+  return [...distinct.values()];
 }
 
 /** Returns the required obligations that are violated or unchecked, which prevent exit code 0. */
 export function unmet(obligations: readonly Obligation[] = []): readonly Obligation[] {
-  return obligations.filter(({ required, result }) => required && depthOf(result) < 0);
-}
-
-/** Marks all obligations as unchecked, for this reason. */
-export function allUnchecked(obligations: readonly Obligation[], reason: string): readonly Obligation[] {
-  return obligations.map((obligation) => ({ ...obligation, result: { status: "unchecked", reason } }));
+  return obligations.filter(({ required, result }) => required && !("within" in result));
 }

@@ -1,8 +1,8 @@
 import type { Budget } from "../../runtime/index.ts";
 import type { Expr, NamedExpr, Program } from "../../core/ir/ir.ts";
 import type { Profiler } from "../../core/profile/index.ts";
-import type { Coverage } from "./coverage.ts";
-import type { Result } from "./result.ts";
+import type { WalkCoverage } from "./walk-coverage.ts";
+import type { Evidence } from "./evidence.ts";
 
 /** What a bounded check is asked to do; every limit is explicit, so that an engine reads no clock setting or global. */
 export interface CheckOptions {
@@ -11,7 +11,7 @@ export interface CheckOptions {
   /** Stop after this many counterexamples, at least 1. */
   readonly maxErrors: number;
   /** Takes the counterexamples so far whenever one is found, since the search may go on for more. */
-  readonly onFound?: (report: Result) => void;
+  readonly onFound?: (report: Evidence) => void;
   /** Two counterexamples are different when this expression differs in some state of theirs; null: the whole state. */
   readonly view: NamedExpr | null;
   readonly seed: number;
@@ -75,7 +75,7 @@ export interface StepProgress {
   /** The size of the decision diagram so far. */
   readonly diagram?: { readonly states: number; readonly nodes: number };
   /** Of walks: how much they have seen. */
-  readonly coverage?: Coverage;
+  readonly coverage?: WalkCoverage;
   /** True when the step is finished: no violation up to and including `depth`. */
   readonly done?: boolean;
   /** Of a proof: Next alone has not bounded the variables so far. */

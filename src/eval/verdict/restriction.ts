@@ -2,7 +2,7 @@
 // A verdict that finds no error must name them.
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import type { Verdict, Restriction, Claim } from "./verdict.ts";
+import type { Restriction } from "./verdict.ts";
 
 /** Returns the constraints of a problem. Behaviours that violate them are not followed further. */
 export function constraintsOf(problem: Problem): readonly Restriction[] {
@@ -27,10 +27,4 @@ export function restrictionsOf(problem: Problem, isCut: boolean): readonly Restr
 /** Prints restrictions as in a configuration: `CONSTRAINT Bound, VIEW Small`. */
 export function restrictionText(restrictions: readonly Restriction[]): string {
   return restrictions.map(({ kind, name }) => `${kind} ${name}`).join(", ");
-}
-
-/** Adds the restrictions to a verdict that claims the absence of errors. Other verdicts are returned unchanged. */
-export function restricted<V extends Claim | Verdict>(verdict: V, within: readonly Restriction[]): V {
-  const claims = verdict.kind === "holds" || verdict.kind === "proved" || verdict.kind === "unknown";
-  return claims && within.length > 0 ? { ...verdict, within } : verdict;
 }

@@ -2,20 +2,19 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Span } from "../../base/span.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 
-/** What an engine found. `depth` counts steps: a trace of 8 states has depth 7. `within`: what the run did not look
+/** The result of a run. `depth` counts steps: a trace of 8 states has depth 7. `within`: what the run did not look
  *  beyond, and may hide errors; absent where it is known to have hidden nothing. */
 export type Verdict = Success | Finding;
 
 /** A claim that `conclude` has accepted. */
 export type Success = Claim & Earned;
 
-/** Only `conclude` gives a value this type. The mark has no value at run time, and the library's declarations omit it. */
-export interface Earned {
+/** Only `conclude` gives a value this type. The mark is private, so a spread does not copy it. It has no value at run
+ *  time, and the library's declarations omit it. */
+export declare class Earned {
   /** @internal */
-  readonly [earned]: true;
+  private readonly __earned: true;
 }
-
-declare const earned: unique symbol;
 
 /** A claim that there is no error, with its scope. */
 export type Claim =
@@ -29,6 +28,8 @@ export type Claim =
       readonly sampled?: string;
       /** Complete by a proof, so `depth` is not the diameter. */
       readonly isProved?: true;
+      /** The spec has ended the search, and only its POSTCONDITION was asked. */
+      readonly isExit?: true;
       readonly within?: readonly Restriction[];
       // complete: no state is left beyond the bound; temporal: properties of whole behaviours that hold; except: what was
       // left out
@@ -50,7 +51,7 @@ export type Claim =
     };
 
 /** An error, or the reason why the run is undecided. */
-type Finding =
+export type Finding =
   /** `property` is the name of an invariant or property; `conjunct` the text of the part that fails, when it has
    *  several. `queue`: the states that waited when the search was done with the last one, where a property of whole
    *  behaviours asks for them; then it is about the search, and false because of this state. */
@@ -100,13 +101,6 @@ export const isSuccess = (verdict: Verdict): verdict is Success =>
 
 /** Whether the verdict reports an error of the spec or the model. */
 export const isError = (verdict: Verdict): boolean => !isSuccess(verdict) && verdict.kind !== "unknown";
-
-/** How much a verdict matters when a run has several: the greatest is the headline. A violation outweighs what is not
- *  known, and that outweighs what holds. */
-export function weightOf(verdict: Verdict): number {
-  if (isError(verdict)) return 2;
-  return isSuccess(verdict) ? 0 : 1;
-}
 
 /** The constants whose values do not matter to a proof. */
 export interface AnySize {

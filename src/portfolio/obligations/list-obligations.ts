@@ -1,5 +1,5 @@
 import type { CommandName } from "../../answer/index.ts";
-import { mergeObligations, type Obligation, type ObligationKind } from "../../eval/verdict/obligation.ts";
+import { distinctObligations, type Obligation, type ObligationKind } from "../../eval/verdict/obligation.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -16,7 +16,7 @@ export interface InductionGoals {
  * Returns everything that a command is asked to check, all of it still unchecked.
  *
  * If the request or the configuration names a property that the problem lacks, it is listed as a temporal property.
- * Only a verdict that names it can decide such a property, so it cannot be dropped silently.
+ * Only coverage that names it can decide such a property, so it cannot be dropped silently.
  *
  * Precondition: `problem` is the one that the model poses, before an engine has removed anything.
  */
@@ -43,7 +43,7 @@ export function listObligations(command: CommandName, model: Model, problem: Pro
     ...(periodic === null ? [] : [required("periodic", periodic)]),
     ...program.assumptions.map(({ name }) => required("assumption", name)),
   ];
-  return mergeObligations([all], "weakest");
+  return distinctObligations(all);
 }
 
 /**
@@ -58,10 +58,10 @@ export function forInduction(modelObligations: readonly Obligation[], goals: Ind
       ? notRequired(obligation, "undecided, and not used by the induction")
       : obligation;
   });
-  return mergeObligations([own, others], "weakest");
+  return distinctObligations([...own, ...others]);
 }
 
-function required(kind: ObligationKind, name: string): Obligation {
+export function required(kind: ObligationKind, name: string): Obligation {
   return { kind, name, required: true, result: { status: "unchecked", reason: "no engine decided it" } };
 }
 

@@ -8,61 +8,66 @@ import { aliasOf } from "./apply-alias.ts";
 import type { Run } from "./options.ts";
 import { unchecked } from "./unchecked.ts";
 import type { Obligation } from "../../eval/verdict/obligation.ts";
-import type { Result } from "../../eval/verdict/result.ts";
-import { markSampled } from "./mark-sampled.ts";
-import { decideObligations } from "../obligations/decide-obligations.ts";
+import { type Evidence, isPastAssumptions } from "../../eval/verdict/evidence.ts";
 import { forInduction, listObligations } from "../obligations/list-obligations.ts";
-import { requireObligations } from "../obligations/require-obligations.ts";
 import { crossCheckWarnings } from "./cross-check-warnings.ts";
 import { trivialEventualities } from "./trivial-eventualities.ts";
 import { withQuintAdvice, withQuintErrors } from "./quint-wording.ts";
+import { verdictOf } from "../../eval/verdict/conclude.ts";
+import { assumptionsOf, onlyAssumptions } from "../../eval/verdict/coverage.ts";
+import { answerOf, type Unconcluded } from "../obligations/answer-of.ts";
 
 /**
- * Builds the answer of a command from an engine's result, whose verdicts `judge` has ordered, and from the model and
- * its `diagnostics`. Only `untaken` is copied from the engine's details; the command passes all others in `details`.
+ * Builds the answer of a command from an engine's evidence, and from the model and its `diagnostics`. Only `untaken` is
+ * copied from the engine's details; the command passes all others in `details`.
  */
 export function checked(
   command: CommandName,
   model: Model,
   problem: Problem,
-  result: Result,
+  evidence: Evidence,
   diagnostics: readonly Diagnostic[],
   run: Run,
   details: Details = {},
 ): Checked {
-  const { verdict, others, omissions, depth, engine, solver, warnings, stats } = result;
-  const { untaken } = result.details;
-  const answer: Checked = {
+  const { covered, findings, omissions, refuted, depth, engine, solver, warnings, stats } = evidence;
+  const { untaken } = evidence.details;
+  const claimed = verdictOf(evidence);
+  const hasStarted = findings.some(isPastAssumptions) || (details.walks?.generated ?? 0) > 0;
+  const known: Unconcluded = {
     kind: "checked",
     command,
     model,
     problem,
-    verdict,
-    others,
+    covered: hasStarted && command !== "induct" ? [...covered, onlyAssumptions(assumptionsOf(problem))] : covered,
+    findings,
     omissions,
+    refuted,
     depth,
     engine,
     solver,
-    warnings: [...diagnostics, ...unchecked(command, model, problem, verdict), ...warnings],
+    warnings: [...diagnostics, ...unchecked(command, model, problem, claimed), ...warnings],
     stats: run.measured(stats),
     shown: aliasOf(problem),
     details: {
       ...details,
-      ...explainLiveness(verdict, problem, model),
+      ...explainLiveness(claimed, problem, model),
       ...(untaken === undefined ? {} : { untaken }),
       profile: run.profile(problem.program),
     },
   };
-  if (command === "export") return answer;
-  const marked = markSampled(withQuintAdvice(withQuintErrors(answer)), problem);
-  const withObligations = { ...marked, obligations: decideObligations(obligationsOf(answer, problem), marked) };
-  if (run.isPartial) return withObligations;
-  const final = requireObligations(withObligations);
+  if (command === "export") return answerOf(known);
+  const obligations = obligationsOf(known, problem);
+  const answer = answerOf({ ...withQuintAdvice(withQuintErrors(known)), obligations }, run.isPartial);
+  if (run.isPartial) return answer;
   const trivial = trivialEventualities(model, problem);
-  return { ...final, warnings: [...final.warnings, ...trivial, ...crossCheckWarnings(final, problem)] };
+  return { ...answer, warnings: [...answer.warnings, ...trivial, ...crossCheckWarnings(answer, problem)] };
 }
 
-function obligationsOf({ command, model, details: { induction } }: Checked, problem: Problem): readonly Obligation[] {
+function obligationsOf(
+  { command, model, details: { induction } }: Unconcluded,
+  problem: Problem,
+): readonly Obligation[] {
   // `prove --inv` has removed the temporal properties from its problem
   const posed = command === "prove" ? (pose(model).problem ?? problem) : problem;
   const listed = listObligations(command, model, posed);

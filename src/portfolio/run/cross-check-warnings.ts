@@ -1,17 +1,21 @@
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import type { Result } from "../../eval/verdict/result.ts";
+import type { Evidence } from "../../eval/verdict/evidence.ts";
 import { isSuccess } from "../../eval/verdict/verdict.ts";
 import { runDiagnostic } from "./catalogue.ts";
-import { isEnumerating } from "./mark-sampled.ts";
+import { verdictOf } from "../../eval/verdict/conclude.ts";
+
+/** Whether the engine enumerates states with the explicit evaluator. */
+export const isEnumerating = (engine: string | null): boolean =>
+  engine === "explicit" || engine === "depth-first" || engine === "random-walks";
 
 /** Returns W716 for a success of a symbolic engine whose cross-check has compared no state, or no step of a
  *  first-order proof. A model without states has its own warning. */
-export function crossCheckWarnings(
-  { verdict, engine, warnings, stats: { crossCheckedStates, crossCheckedActions } }: Result<unknown>,
-  problem: Problem,
-): readonly Diagnostic[] {
+export function crossCheckWarnings(evidence: Evidence<unknown>, problem: Problem): readonly Diagnostic[] {
+  const verdict = verdictOf(evidence);
+  const { engine, warnings } = evidence;
+  const { crossCheckedStates, crossCheckedActions } = evidence.stats;
   const isEmpty = (verdict.kind === "holds" && verdict.depth < 0) || warnings.some(({ code }) => code === "W601");
   const hasStates = problem.init !== null && !isEmpty;
   if (!isSuccess(verdict) || !hasStates || isEnumerating(engine)) return [];

@@ -1,11 +1,12 @@
 // A Quint spec is checked as TLA+, so the engines describe its errors, and their repairs, in terms of that translation.
 // This file says them in Quint's. The codes stay the same.
-import type { Checked } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { inLanguageOf, type PartialCall } from "../../core/trace/quint-notation.ts";
 import { createLevelled, replay } from "../../eval/explicit/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import type { Finding, Verdict } from "../../eval/verdict/verdict.ts";
+import { mapFindings } from "../../eval/verdict/evidence.ts";
+import type { Unconcluded } from "../obligations/answer-of.ts";
 
 const assignAll = "assign every variable; x' = x keeps a value";
 
@@ -26,30 +27,29 @@ const hints: Readonly<Partial<Record<string, string>>> = {
 const inQuint = (advice: string): string => advice.replace(/(\w+) \\in S\b/, "$1.in(S)");
 
 /** Returns the answer with the hints and the advice for a Quint spec. Any other answer is unchanged. */
-export function withQuintAdvice(answer: Checked): Checked {
+export function withQuintAdvice(answer: Unconcluded): Unconcluded {
   if (answer.model.quint === undefined) return answer;
   const hinted = (d: Diagnostic): Diagnostic => (d.code in hints ? { ...d, hint: hints[d.code] } : d);
-  const advised = (verdict: Verdict): Verdict => {
+  const advised = (verdict: Finding): Finding => {
     if (verdict.kind === "error") return { ...verdict, diagnostics: verdict.diagnostics.map(hinted) };
     if (verdict.kind === "unknown") return { ...verdict, detail: inQuint(verdict.detail) };
     return "diagnostic" in verdict ? { ...verdict, diagnostic: hinted(verdict.diagnostic) } : verdict;
   };
-  const { verdict, others, warnings, details } = answer;
+  const { omissions, warnings, details } = answer;
   const { induction } = details;
   const obligations = (induction?.obligations ?? []).map((one) =>
     typeof one.reason === "string" ? { ...one, reason: inQuint(one.reason) } : one,
   );
   return {
-    ...answer,
-    verdict: advised(verdict),
-    others: others.map(advised),
+    ...mapFindings(answer, advised),
+    omissions: omissions.map((omission) => ({ ...omission, detail: inQuint(omission.detail) })),
     warnings: warnings.map(hinted),
     details: induction === undefined ? details : { ...details, induction: { ...induction, obligations } },
   };
 }
 
 /** Returns the answer with its evaluation errors in terms of Quint's operators and values. */
-export function withQuintErrors(answer: Checked): Checked {
+export function withQuintErrors(answer: Unconcluded): Unconcluded {
   const { model, problem } = answer;
   if (model.quint === undefined || problem === null) return answer;
   const { partialCalls = [] } = model.quint;
@@ -62,12 +62,12 @@ export function withQuintErrors(answer: Checked): Checked {
     const again = replayed.ok ? replayed.diagnostic : null;
     return again?.code === diagnostic.code && again.span.start === diagnostic.span.start ? again : diagnostic;
   };
-  const reworded = (verdict: Verdict): Verdict => {
+  const reworded = (verdict: Finding): Finding => {
     if (!("diagnostic" in verdict)) return verdict;
     const isOfMap = verdict.kind === "evaluation-error" && verdict.diagnostic.code === "E501";
     return { ...verdict, diagnostic: ofCall(isOfMap ? withValues(verdict) : verdict.diagnostic, partialCalls) };
   };
-  return { ...answer, verdict: reworded(answer.verdict), others: answer.others.map(reworded) };
+  return mapFindings(answer, reworded);
 }
 
 /** The code with which the translation of an operator fails, and the reason. E501 has a function and its argument. */

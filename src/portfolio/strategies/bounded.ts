@@ -5,7 +5,7 @@ import { checkBounded } from "../../engines/bmc/check-bounded.ts";
 import { type CheckOptions, type Lemmas, neverDone } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { infinityAsLimit } from "../../eval/verdict/infinity-as-limit.ts";
-import { mapVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { mapFindings, type Evidence } from "../../eval/verdict/evidence.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, type Posed, pose, resolve } from "../../frontend/model/index.ts";
@@ -16,7 +16,6 @@ import { unusableSolver } from "../run/catalogue.ts";
 import { checked } from "../run/checked.ts";
 import { confirmGenerated } from "./confirm-generated.ts";
 import { explainVerdict } from "./explain-verdict.ts";
-import { judge, refusalsOf } from "../run/judge.ts";
 import { begin, defaultLength, type Run } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
@@ -24,6 +23,9 @@ import { withinRanges } from "./within-ranges.ts";
 import type { Options } from "../options.ts";
 import { hasSummary, summaryReason } from "../../core/value/summary.ts";
 import { withRandomChoices } from "../../transforms/random/index.ts";
+import { cover, safetyOf } from "../../eval/verdict/coverage.ts";
+import { constraintsOf } from "../../eval/verdict/restriction.ts";
+import { skipChecks } from "../run/skip-checks.ts";
 
 /**
  * Runs bounded model checking: looks for a violated invariant or property, a deadlock, a failed Assert or an evaluation
@@ -79,7 +81,7 @@ export async function search(
   problem: Problem,
   options: Options,
   run: Run,
-): Promise<Result | Diagnostic> {
+): Promise<Evidence | Diagnostic> {
   const { solver = "auto", view } = options;
   const resolvedView = model.lowered === null ? null : resolve(model.lowered, "view", view ?? null);
   if (resolvedView !== null && resolvedView.diagnostics.length > 0) return resolvedView.diagnostics[0];
@@ -97,9 +99,9 @@ export async function search(
         findLemmas: lemmas?.advance,
       };
       const ranged = await withinRanges(problem, posed, checkOptions, run.reporter);
-      const confirmed = (found: Result): Result => confirmGenerated(found, posed.strict);
+      const confirmed = (found: Evidence): Evidence => confirmGenerated(found, posed.strict);
       if ("found" in ranged) return confirmed(ranged.found);
-      const onFound = (partial: Result): void =>
+      const onFound = (partial: Evidence): void =>
         options.onDraft?.(
           checked("check", model, problem, withoutHistory(confirmed(partial)), posed.diagnostics, run),
           run.budget.millisecondsLeft(),
@@ -112,12 +114,13 @@ export async function search(
       );
       return confirmed(found);
     });
-    const unsupported = refusalsOf({
+    const skipped = {
       ...withoutChecks(problem, "possible"),
       ...(hasHistory ? {} : { liveness: [] }),
       ...(options.besideOthers === true ? { postcondition: null } : {}),
-    });
-    return judge(withoutHistory(infinityAsLimit(report, report.depth)), unsupported);
+    };
+    const before = cover(safetyOf(problem), { extent: "stopped", depth: report.depth, within: constraintsOf(problem) });
+    return skipChecks(withoutHistory(infinityAsLimit(report, before)), skipped);
   } catch (error) {
     return unusableSolver(solver, error);
   } finally {
@@ -155,8 +158,8 @@ function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): 
 }
 
 /** Removes the history variable of trace invariants from the report's traces. */
-function withoutHistory(report: Result): Result {
-  return mapVerdicts(report, (verdict) =>
+function withoutHistory(report: Evidence): Evidence {
+  return mapFindings(report, (verdict) =>
     "trace" in verdict && verdict.trace !== null ? { ...verdict, trace: specVariables(verdict.trace) } : verdict,
   );
 }

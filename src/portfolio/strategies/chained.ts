@@ -1,8 +1,8 @@
 import type { Checked } from "../../answer/index.ts";
 import { chainedResult, searchChained } from "../../engines/chained/search-chained.ts";
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
-import { minimizeVerdict } from "../../engines/simulation/minimize-verdict.ts";
-import type { Result } from "../../eval/verdict/result.ts";
+import { minimizeReport } from "../../engines/simulation/minimize-verdict.ts";
+import type { Evidence } from "../../eval/verdict/evidence.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
@@ -20,22 +20,21 @@ export async function chained(model: Model, options: Options, maxSteps = Infinit
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
   if (problem === null) return refused("check", model, diagnostics, run);
-  const answerOf = (result: Result): Checked => {
-    const { verdict } = result;
-    if (!isCounterexample(verdict)) return checked("check", model, problem, result, diagnostics, run);
+  const reported = (result: Evidence): Checked => {
+    const verdict = result.findings.find(isCounterexample);
+    if (verdict === undefined) return checked("check", model, problem, result, diagnostics, run);
     const depth = verdict.trace.states.length - 1;
     return checked("check", model, problem, { ...result, depth }, diagnostics, run, { isShortest: depth <= 0 });
   };
   if (!isResumable(problem)) {
     const detail = "chained layers do not support registers, statistics, random values or file output";
-    return answerOf(chainedResult({ kind: "unknown", depth: -1, reason: "incomplete", detail }));
+    return reported(chainedResult({ kind: "unknown", depth: -1, reason: "incomplete", detail }));
   }
   const { encoding = "auto", minimize = "full", seed = 1, timeoutSeconds } = options;
   const workSeconds = timeoutSeconds === undefined ? tuning.chained.maxWork : Infinity;
-  const onFound = (result: Result): void => options.onFound?.(answerOf(result));
+  const onFound = (result: Evidence): void => options.onFound?.(reported(result));
   const searchOptions = { maxSteps, encoding, workSeconds, onFound, budget: run.budget };
   const result = await searchChained(problem, searchOptions, run.reporter);
-  if (minimize === "none") return answerOf(result);
-  const verdict = await minimizeVerdict(problem, result.verdict, run.budget.child(), { mode: "bfs", seed }, minimize);
-  return answerOf({ ...result, verdict });
+  if (minimize === "none") return reported(result);
+  return reported(await minimizeReport(problem, result, run.budget.child(), { mode: "bfs", seed }, minimize));
 }

@@ -1,12 +1,11 @@
 // Apalache's `Gen(n)` stands for any value of a bounded size. If its uses show only a part of its type, such as some
-// fields of a record, Talus omits values. This file withdraws the verdicts that may depend on them.
+// fields of a record, Talus omits values. This file withdraws the evidence that may depend on them.
 import type { Problem } from "../../core/ir/ir.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
 import { replayEnd } from "../../eval/explicit/replay.ts";
 import type { TraceReplay } from "../../eval/replay/index.ts";
-import { withOmissions } from "../../eval/verdict/conclude.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
-import { mapVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { type Evidence, mapFindings, withOmissions } from "../../eval/verdict/evidence.ts";
 import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { partsUnderEnabled } from "../../frontend/generate/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
@@ -19,21 +18,23 @@ const omittedValues: Omission = {
 };
 
 /**
- * Concludes the result again, with the values that `Gen` omits and the counterexamples that may depend on them as
+ * Adds the values that `Gen` omits, and the counterexamples that may depend on them, as
  * omissions. `strict` is the problem in which every `Gen` that omits values is an error; null if there is no such `Gen`.
  */
-export function confirmGenerated(result: Result, strict: Problem | null): Result {
+export function confirmGenerated(result: Evidence, strict: Problem | null): Evidence {
   if (strict === null) return result;
   // random runs are a sample anyway, so a choice from only some values belongs to their scope
-  const isSample = result.verdict.kind === "unknown" && result.verdict.cause === "walks";
+  const isSample = result.findings.some((finding) => finding.kind === "unknown" && finding.cause === "walks");
   const omissions = isSample ? [] : [omittedValues];
-  const confirmed = mapVerdicts(result, (verdict): Verdict => {
+  const confirmed = mapFindings(result, (verdict): Verdict => {
     const detail = isCounterexample(verdict) ? doubtAbout(verdict, strict) : null;
     if (detail === null) return verdict;
     omissions.push({ reason: "unconfirmed", detail, depth: -1 });
     return { kind: "unknown", depth: -1, reason: "incomplete", detail };
   });
-  return withOmissions(confirmed, omissions);
+  // a search that was stopped has omitted these values at every depth
+  const covered = confirmed.covered.map((one) => (one.extent === "stopped" ? { ...one, hasGaps: true as const } : one));
+  return withOmissions({ ...confirmed, covered }, omissions);
 }
 
 /** Returns why the counterexample may depend on the omitted values; null if it does not. */

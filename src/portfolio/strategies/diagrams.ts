@@ -1,18 +1,19 @@
 import type { Checked } from "../../answer/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import { searchDiagrams } from "../../engines/diagrams/search-diagrams.ts";
-import { minimizeVerdict } from "../../engines/simulation/minimize-verdict.ts";
-import type { Result } from "../../eval/verdict/result.ts";
+import { minimizeReport } from "../../engines/simulation/minimize-verdict.ts";
+import { type Evidence, withOmissions } from "../../eval/verdict/evidence.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { crossChecked } from "../../certificate/cross-check/cross-checked.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Options } from "../options.ts";
 import { checked } from "../run/checked.ts";
-import { judge, refusalsOf } from "../run/judge.ts";
 import { defaultMegabytes } from "../run/machine.node.ts";
 import { begin } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
+import { notChecked } from "../../eval/verdict/omission.ts";
+import { beyondSafety } from "../run/skip-checks.ts";
 
 /** Checks the safety properties on a decision diagram of all reachable states. Any other check makes a success
  *  `unknown`. `onFound` gets a counterexample before it is minimized. */
@@ -32,17 +33,16 @@ export async function diagrams(model: Model, options: Options): Promise<Checked>
     view: null,
     postcondition: null,
   };
-  const answerOf = (result: Result): Checked => {
-    const { verdict } = result;
-    const judged = judge(result, { ...refusalsOf(problem), diagnostics: [] });
-    if (!isCounterexample(verdict)) return checked("check", model, problem, judged, diagnostics, run);
+  const reported = (result: Evidence): Checked => {
+    const verdict = result.findings.find(isCounterexample);
+    const evidence = withOmissions(result, notChecked(beyondSafety(problem)));
+    if (verdict === undefined) return checked("check", model, problem, evidence, diagnostics, run);
     const depth = verdict.trace.states.length - 1;
-    return checked("check", model, problem, { ...judged, depth }, diagnostics, run, { isShortest: depth === 0 });
+    return checked("check", model, problem, { ...evidence, depth }, diagnostics, run, { isShortest: depth === 0 });
   };
   const givesUp = options.timeoutSeconds === undefined;
   const result = crossChecked(safety, await searchDiagrams(safety, { budget, seed, givesUp }, run.reporter), run);
-  if (minimize === "none" || !isCounterexample(result.verdict)) return answerOf(result);
-  options.onFound?.(answerOf(result));
-  const verdict = await minimizeVerdict(safety, result.verdict, run.budget.child(), { mode: "bfs", seed }, minimize);
-  return answerOf({ ...result, verdict });
+  if (minimize === "none" || !result.findings.some(isCounterexample)) return reported(result);
+  options.onFound?.(reported(result));
+  return reported(await minimizeReport(safety, result, run.budget.child(), { mode: "bfs", seed }, minimize));
 }

@@ -8,19 +8,19 @@ import type { Storage } from "../../engines/bfs/disk/storage.ts";
 import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
 import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { allVerdicts, splitVerdicts, type Result } from "../../eval/verdict/result.ts";
+import { type Evidence, mapFindings, withOmissions } from "../../eval/verdict/evidence.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { runDiagnostic } from "../run/catalogue.ts";
 import { checked } from "../run/checked.ts";
-import { judge, refusalsOf } from "../run/judge.ts";
 import { defaultMegabytes, startExploreHelper } from "../run/machine.node.ts";
 import { begin, defaultLength, type Run } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { maxSearchThreads, workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
-import { withOmissions } from "../../eval/verdict/conclude.ts";
+import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
+import { skipChecks } from "../run/skip-checks.ts";
 
 /** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. */
 export async function explore(model: Model, options: Options = {}): Promise<Checked> {
@@ -68,12 +68,12 @@ async function searchWithStorage(
   const startHelper = startExploreHelper(model, Math.max(tuning.memory.minHeap, memoryMegabytes / workers));
   const { onBound, length: steps = defaultLength } = options;
   // the checks that this search does not perform, and that thus keep its verdict from being a success
-  const refusals = refusalsOf({
+  const skipped = {
     ...withoutChecks(problem, "possible"),
     liveness: [],
     postcondition: problem.init === null ? problem.postcondition : null,
-  });
-  const answerOf = (qualified: Result, details: Details, isPartial = run.isPartial): Checked =>
+  };
+  const reported = (qualified: Evidence, details: Details, isPartial = run.isPartial): Checked =>
     checked("explore", model, problem, qualified, diagnostics, { ...run, isPartial }, details);
   const report = await run.engine(problem.program, (common) =>
     exploreProblem(
@@ -92,21 +92,21 @@ async function searchWithStorage(
         checkpoints,
         onInitialStates: options.onInitialStates,
         maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
-        onViolations: (partial) => options.onDraft?.(answerOf(partial, {}), run.budget.millisecondsLeft()),
+        onViolations: (partial) => options.onDraft?.(reported(partial, {}), run.budget.millisecondsLeft()),
         seed: options.seed ?? 1,
         ...(onBound === undefined
           ? {}
-          : { bound: { steps, tell: (seen) => onBound(answerOf(judge(seen, refusals), {}, true)) } }),
+          : { bound: { steps, tell: (seen) => onBound(reported(skipChecks(seen, skipped), {}, true)) } }),
       },
       run.reporter,
     ),
   );
-  const qualified = judge(withMissedStates(await withShorterLasso(problem, report, options, run), gap), refusals);
-  const search = { ...report.details.search, whole: isExhaustive(report, allVerdicts(qualified)) };
-  if (options.graph !== true) return answerOf(qualified, { search });
-  const graph = await drawnGraph(problem, qualified.verdict);
+  const qualified = skipChecks(withMissedStates(await withShorterLasso(problem, report, options, run), gap), skipped);
+  const search = { ...report.details.search, whole: isExhaustive(report, verdictsOf(qualified)) };
+  if (options.graph !== true) return reported(qualified, { search });
+  const graph = await drawnGraph(problem, verdictOf(qualified));
   const graphWarnings = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
-  return answerOf({ ...qualified, warnings: [...qualified.warnings, ...graphWarnings] }, { search, graph });
+  return reported({ ...qualified, warnings: [...qualified.warnings, ...graphWarnings] }, { search, graph });
 }
 
 /** Returns the threads of the search, with a note if the memory allows fewer than requested. */
@@ -118,7 +118,7 @@ function searchThreads(options: Options, megabytes: number, run: Run): number {
 }
 
 /** Adds the omission of a search that has missed states. It drops W603, which says that an action is never taken. */
-function withMissedStates(report: Result, detail: string | undefined): Result {
+function withMissedStates(report: Evidence, detail: string | undefined): Evidence {
   if (detail === undefined) return report;
   const warnings = report.warnings.filter(({ code }) => code !== "W603");
   return withOmissions({ ...report, warnings }, [{ reason: "states", detail, depth: -1 }]);
@@ -128,14 +128,19 @@ function withMissedStates(report: Result, detail: string | undefined): Result {
  * Minimizes a lasso: the search reaches its cycle by a shortest path, but builds the cycle greedily. This is skipped if
  * a POSTCONDITION has already seen the trace.
  */
-async function withShorterLasso(problem: Problem, report: Result, { seed = 1 }: Options, run: Run): Promise<Result> {
-  const verdicts = allVerdicts(report);
+async function withShorterLasso(
+  problem: Problem,
+  report: Evidence,
+  { seed = 1 }: Options,
+  run: Run,
+): Promise<Evidence> {
+  const verdicts: readonly Verdict[] = report.findings;
   const lassoIndex = verdicts.findIndex((v) => v.kind === "violated" && v.of === "liveness");
   if (lassoIndex < 0 || problem.postcondition !== null) return report;
   const { minimizeVerdict } = await import("../../engines/simulation/minimize-verdict.ts");
   const budget = run.budget.child();
   const shorter = await minimizeVerdict(problem, verdicts[lassoIndex], budget, { mode: "bfs", seed });
-  return { ...report, ...splitVerdicts(verdicts.with(lassoIndex, shorter)) };
+  return mapFindings(report, (finding) => (finding === verdicts[lassoIndex] ? shorter : finding));
 }
 
 /** Whether the search has expanded every state: its queue is empty, and no verdict has ended it early. */

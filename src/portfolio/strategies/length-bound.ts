@@ -1,15 +1,14 @@
-// Applies `--length` to engines that have no bound of their own, and words the final answer accordingly.
+// Applies `--length` to engines that have no bound of their own.
 import { type Checked, headline } from "../../answer/index.ts";
-import { allUnchecked } from "../../eval/verdict/obligation.ts";
 import { noSpan } from "../../base/span.ts";
-import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { isUnlistable } from "../../eval/explicit/index.ts";
 import { runDiagnostic } from "../run/catalogue.ts";
-import { requireObligations } from "../obligations/require-obligations.ts";
 import { begin } from "../run/options.ts";
 import type { Options } from "../options.ts";
-import { conclude } from "../../eval/verdict/conclude.ts";
 import { boundFor } from "../rank.ts";
+import { withdrawn } from "../../eval/verdict/evidence.ts";
+import { answerOf, type Unconcluded } from "../obligations/answer-of.ts";
 
 type RunEngine = (options: Options) => Promise<Checked>;
 
@@ -30,7 +29,7 @@ export async function withinBound(options: Options, unlimited: RunEngine, limite
   const run = begin(options);
   const answersAtBound: Checked[] = [];
   const onBound = (answer: Checked): void => {
-    answersAtBound.push(run.isPartial ? answer : requireObligations(answer));
+    answersAtBound.push(run.isPartial ? answer : answerOf(answer));
     options.onBound?.(answer);
   };
   const onDraft: Options["onDraft"] = (partial, left) => options.onDraft?.(deferIfBeyondBound(partial, bound), left);
@@ -45,49 +44,19 @@ export async function withinBound(options: Options, unlimited: RunEngine, limite
 
 /** Turns an error that may lie beyond the bound into `unknown`; returns any other answer itself. */
 function deferIfBeyondBound(answer: Checked, bound: number): Checked {
-  const { verdict, obligations = [] } = answer;
+  const { verdict } = answer;
   if (!isCounterexample(verdict) || boundFor(verdict) <= bound) return answer;
   const detail = "the search stopped at an error beyond the bound";
   // a set that cannot be enumerated is a limit of Talus, not an error of the spec
   const isEnumerationLimit = verdict.kind === "evaluation-error" && isUnlistable(verdict.diagnostic);
-  return {
-    ...answer,
-    verdict: { kind: "unknown", depth: -1, reason: "incomplete", detail },
-    others: [],
-    depth: -1,
-    obligations: allUnchecked(obligations, detail),
-    details: isEnumerationLimit ? {} : { beyond: verdict },
-  };
+  return answerOf({ ...withdrawn(answer, detail), details: isEnumerationLimit ? {} : { beyond: verdict } });
 }
 
-/**
- * Returns the final answer of a run with a bound. A success is `holds`, whichever engine was first: either complete, or
- * at exactly the bound. A longer violation becomes W731.
- */
-export function reportBound(answer: Checked, bound: number | undefined): Checked {
-  if (bound === undefined) return answer;
-  const { verdict } = answer;
-  const { beyond, ...details } = answer.details;
-  if (isCounterexample(verdict)) return { ...answer, details };
-  if (verdict.kind === "proved" && beyond === undefined) {
-    const { temporal, within } = verdict;
-    const holds = { kind: "holds", depth: bound, complete: true, isProved: true, temporal, within } as const;
-    const verdicts = [holds, verdict, ...answer.others];
-    return { ...answer, ...conclude({ verdicts, omissions: answer.omissions }), depth: bound };
-  }
-  const isBounded = verdict.kind === "holds" && !verdict.complete && verdict.sampled === undefined;
-  const atBound = isBounded && verdict.depth >= bound ? truncateAt(answer, verdict, bound) : answer;
-  if (beyond === undefined) return atBound;
+/** Records the user's bound for the conclusion. A longer violation becomes W731, unless there is one within the bound. */
+export function withBound(evidence: Unconcluded, bound: number | undefined): Unconcluded {
+  if (bound === undefined) return evidence;
+  const { beyond, ...details } = evidence.details;
+  if (beyond === undefined || evidence.findings.some(isCounterexample)) return { ...evidence, bound, details };
   const warning = runDiagnostic("W731", { bound, error: headline(beyond).replace(/\.$/, "") }, noSpan);
-  return { ...atBound, warnings: [...answer.warnings, warning] };
-}
-
-/** Lowers the depth of a bounded success, and of its obligations, to `depth`. */
-function truncateAt(answer: Checked, verdict: Extract<Verdict, { kind: "holds" }>, depth: number): Checked {
-  const obligations = answer.obligations?.map((obligation) =>
-    obligation.result.status === "holds" && obligation.result.depth > depth
-      ? { ...obligation, result: { ...obligation.result, depth } }
-      : obligation,
-  );
-  return { ...answer, verdict: { ...verdict, depth }, depth, obligations };
+  return { ...evidence, bound, warnings: [...evidence.warnings, warning] };
 }

@@ -4,10 +4,9 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { errorsReport, missReport, type SimulateResult } from "../../engines/simulation/report.ts";
 import { MergedErrors } from "../../engines/simulation/merged-errors.ts";
 import { type SimulateOptions, simulate, walksProgress } from "../../engines/simulation/simulate.ts";
-import { type Coverage, joinCoverage, noCoverage } from "../../eval/verdict/coverage.ts";
+import { type WalkCoverage, joinCoverage, noCoverage } from "../../eval/verdict/walk-coverage.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import { allVerdicts } from "../../eval/verdict/result.ts";
 import type { ModelCopy } from "../../frontend/model/index.ts";
 import type { Listener, Running } from "../../runtime/executor.ts";
 import { stopwatch, tuning } from "../../runtime/index.ts";
@@ -56,8 +55,8 @@ export async function simulateInParallel(
   const walks = options.walks ?? (options.uniform === true ? tuning.simulate.uniformWalks : undefined);
   const hasWalkLimit = Number.isFinite(walks);
   // the latest coverage of each thread; thread 0 is the main search
-  const coverages = new Map<number, Coverage>([[0, noCoverage]]);
-  const coverage = (): Coverage => joinCoverage([...coverages.values()]);
+  const coverages = new Map<number, WalkCoverage>([[0, noCoverage]]);
+  const coverage = (): WalkCoverage => joinCoverage([...coverages.values()]);
   const { maxErrors = 1 } = options;
   const errors = new MergedErrors(maxErrors);
   const report = (verdicts: readonly Verdict[], warnings: SimulateResult["warnings"]): SimulateResult =>
@@ -75,9 +74,9 @@ export async function simulateInParallel(
     if (event.kind === "progress")
       return thread === 0 ? reporter.step(walksProgress(coverage(), elapsed())) : undefined;
     // the event is a partial result ("bound") or a final one
-    const { verdict, others, stats, warnings } = event.answer;
+    const { findings, stats, warnings } = event.answer;
     if (thread !== 0) workerWarnings.set(thread, warnings);
-    const found = [verdict, ...others].filter(isCounterexample);
+    const found = findings.filter(isCounterexample);
     const isMinimizing = event.kind === "bound" && found.length > (stats.violations ?? 0);
     errors.update(thread, found, isMinimizing);
     // once there are enough errors, only the threads that are still minimizing one go on
@@ -103,7 +102,7 @@ export async function simulateInParallel(
   const { mainReport, failure } = outcome;
   const warnings = mergeWarnings(mainReport?.warnings ?? [], [...workerWarnings.values()].flat());
   const otherVerdicts =
-    mainReport?.details.isMiss === false ? allVerdicts(mainReport).filter((verdict) => !isCounterexample(verdict)) : [];
+    mainReport?.details.isMiss === false ? mainReport.findings.filter((verdict) => !isCounterexample(verdict)) : [];
   if (errors.verdicts.length > 0) return report([...errors.verdicts, ...otherVerdicts].slice(0, maxErrors), warnings);
   if (failure !== undefined && failure.failure !== "memory") throw failure.error ?? new InternalError(failure.message);
   if (mainReport !== undefined && !mainReport.details.isMiss) return mainReport;

@@ -5,11 +5,12 @@ import { copyOf, type Model, pose } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import { needsOneThread } from "../../search/needs-one-thread.ts";
 import { checked } from "../run/checked.ts";
-import { judge, refusalsOf } from "../run/judge.ts";
 import { begin } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
+import { asSample } from "../../search/as-sample.ts";
+import { skipChecks } from "../run/skip-checks.ts";
 
 /**
  * Searches for a violation with guided random walks, and minimizes its trace. If it finds none, the verdict is
@@ -21,16 +22,16 @@ export async function simulate(model: Model, options: Options = {}, replacesSear
   if (problem === null) return refused("simulate", model, diagnostics, run);
   const { walks, length = tuning.simulate.length, seed = 1, uniform, minimize, besideSearch = false } = options;
   const maxErrors = Math.max(1, options.maxErrors ?? 1);
-  const refusals = refusalsOf({ ...problem, postcondition: null });
-  const answerOf = (report: SimulateResult): Checked => {
+  const reported = (report: SimulateResult): Checked => {
     const { coverage } = report.details;
-    return checked("simulate", model, problem, judge(report, refusals), diagnostics, run, {
+    const evidence = skipChecks(asSample(problem, report), { ...problem, postcondition: null });
+    return checked("simulate", model, problem, evidence, diagnostics, run, {
       walks: { walks: coverage.walks, longest: coverage.longest, generated: coverage.generated, seed },
       coverage,
     });
   };
   const mode = besideSearch ? "bfs" : "generate";
-  const onFound = (report: SimulateResult): void => options.onFound?.(answerOf(report));
+  const onFound = (report: SimulateResult): void => options.onFound?.(reported(report));
   // walks use neither the VIEW nor the POSTCONDITION
   const threads = needsOneThread({ ...problem, view: null, postcondition: null }) ? 1 : threadsFor(options);
   const copy = threads > 1 ? copyOf(model) : null;
@@ -44,7 +45,7 @@ export async function simulate(model: Model, options: Options = {}, replacesSear
       megabytes: options.memoryMegabytes,
     });
   });
-  return answerOf(report);
+  return reported(report);
 }
 
 /** Like `simulate`, for `check`, whose errors are those of a breadth-first search. */

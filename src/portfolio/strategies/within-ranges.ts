@@ -3,12 +3,13 @@ import { checkBounded } from "../../engines/bmc/check-bounded.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
 import { truthOf } from "../../eval/explicit/judge.ts";
 import { type CheckOptions, neverDone, type Reporter } from "../../eval/verdict/report.ts";
-import { allVerdicts, type Result } from "../../eval/verdict/result.ts";
+import type { Evidence } from "../../eval/verdict/evidence.ts";
 import type { Posed } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
+import { verdictOf } from "../../eval/verdict/conclude.ts";
 
 /** The problem to search, or a violation that makes the search needless. */
-export type Ranged = { readonly problem: Problem } | { readonly found: Result };
+export type Ranged = { readonly problem: Problem } | { readonly found: Evidence };
 
 /**
  * Restricts the strings, keys and integers that Apalache's `Gen` chooses to the ranges that the spec states. The formula
@@ -33,8 +34,8 @@ export async function withinRanges(
       { length: 0, maxErrors: 1, view: null, seed, solver: "auto", encoding: "auto", crossCheck, budget },
       neverDone(reporter),
     );
-    if (allVerdicts(result).every(({ kind }) => kind === "holds")) return { problem: near.problem(checks) };
-    const { verdict } = result;
+    const verdict = verdictOf(result);
+    if (verdict.kind === "holds") return { problem: near.problem(checks) };
     if (verdict.kind === "unknown") {
       const found = await violationOf(near.problem(checks), options, reporter);
       return found === null ? { problem } : { found };
@@ -47,12 +48,12 @@ export async function withinRanges(
 }
 
 /** Returns a safety violation of a problem that may lack initial states. It clears no depth, and need not be shortest. */
-async function violationOf(narrowed: Problem, options: CheckOptions, reporter: Reporter): Promise<Result | null> {
+async function violationOf(narrowed: Problem, options: CheckOptions, reporter: Reporter): Promise<Evidence | null> {
   if (options.maxErrors > 1) return null;
   const budget = options.budget.child({ timeShare: 1 / 2 });
   const result = await checkBounded({ ...narrowed, liveness: [] }, { ...options, budget }, neverDone(reporter));
-  const { verdict } = result;
+  const verdict = verdictOf(result);
   if (verdict.kind !== "violated") return null;
   const details = verdict.trace.states.length > 1 ? { isShortest: false } : {};
-  return { ...result, others: [], depth: -1, warnings: [], details };
+  return { ...result, findings: [verdict], covered: [], depth: -1, warnings: [], details };
 }

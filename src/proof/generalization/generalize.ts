@@ -1,4 +1,6 @@
 // Extends a proof for the configured constants to sets of any size.
+import { invariant } from "../../base/invariant.ts";
+import { certifiedSafety } from "../certify.ts";
 import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
@@ -6,20 +8,16 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/index.ts";
 import { choosesQuorums, freeSets } from "../../eval/first-order/free-sets.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
-import { allVerdicts, mapVerdicts } from "../../eval/verdict/result.ts";
-import { type AnySize, isCounterexample } from "../../eval/verdict/verdict.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import { Pipeline } from "../provers/pipeline.ts";
 import type { ProofResult } from "../prove-options.ts";
 import type { ProofTask } from "../task.ts";
 import { generalCertificate } from "./general-certificate.ts";
 import { type ProvedSizes, provedSizes, type SizeOptions } from "./proved-sizes.ts";
+import { proofIn } from "../../eval/verdict/evidence.ts";
 
-/** Returns the sets that the report's proof allows to have any size; undefined if that is not known. */
-export const anySizeOf = (report: ProofResult): AnySize | undefined =>
-  allVerdicts(report).find((v) => v.kind === "proved")?.anySize;
-
-const isProof = (report: ProofResult): boolean => allVerdicts(report).some((v) => v.kind === "proved");
+const isRefuted = ({ findings }: ProofResult): boolean => findings.some(isCounterexample);
 
 const clausesOf = ({ details }: ProofResult): number => details.certificate?.clauses ?? 0;
 
@@ -29,7 +27,7 @@ const clausesOf = ({ details }: ProofResult): number => details.certificate?.cla
  * is of use, so that search is not limited further.
  */
 export async function generalize(task: ProofTask, report: ProofResult, isForAll: boolean): Promise<ProofResult> {
-  if (anySizeOf(report) !== undefined) return report;
+  if (proofIn(report)?.anySize !== undefined) return report;
   const { run, options } = task;
   const { readableClauses, generalizing } = tuning.prove;
   const worked = workwatch();
@@ -46,8 +44,10 @@ export async function generalize(task: ProofTask, report: ProofResult, isForAll:
   const outlook = mayListQuorums ? await sizesOf(task, report, { provesNothing: true }) : null;
   if (outlook === null || outlook.possible.length === 0) return generalizeFrom(task, report, searchWithGuards);
   const guarded = await searchWithGuards();
-  if (guarded !== null && isCounterexample(guarded.verdict)) return guarded;
-  return guarded !== null && isProof(guarded) && clausesOf(guarded) <= Math.max(readableClauses, clausesOf(report))
+  if (guarded !== null && isRefuted(guarded)) return guarded;
+  return guarded !== null &&
+    proofIn(guarded) !== undefined &&
+    clausesOf(guarded) <= Math.max(readableClauses, clausesOf(report))
     ? generalizeFrom(task, guarded, async () => (isLong ? null : report))
     : generalizeFrom(task, report, async () => guarded);
 }
@@ -61,7 +61,7 @@ async function generalizeFrom(
   const { problem, run } = task;
   const sizes = await sizesOf(task, report);
   if (sizes === null) return report;
-  const sized = withSize(report, sizes);
+  const sized = withSize(problem, report, sizes);
   const namedSets = sizes.isOpen ? setsNamedBy(report, problem) : [];
   const possible = [...namedSets, ...sizes.possible];
   if (possible.length === sizes.anySize.sets.length) return sized;
@@ -69,7 +69,7 @@ async function generalizeFrom(
   const ifMoreGeneral = async (found: ProofResult | null): Promise<ProofResult | null> => {
     const foundSizes = found === null ? null : await sizesOf(task, found);
     if (found === null || foundSizes === null) return null;
-    return foundSizes.anySize.sets.length > sizes.anySize.sets.length ? withSize(found, foundSizes) : null;
+    return foundSizes.anySize.sets.length > sizes.anySize.sets.length ? withSize(problem, found, foundSizes) : null;
   };
   const generalizeInvariant = async (from: ProofResult): Promise<ProofResult | null> =>
     ifMoreGeneral(await withGeneralInvariant(task, from, possible));
@@ -78,7 +78,7 @@ async function generalizeFrom(
   if (generalized !== null) return generalized;
   const second = sizes.isOpen ? await searchAgain() : null;
   if (second === null) return sized;
-  if (isCounterexample(second.verdict)) return second;
+  if (isRefuted(second)) return second;
   return (await ifMoreGeneral(second)) ?? (namedSets.length > 0 ? await generalizeInvariant(second) : null) ?? sized;
 }
 
@@ -94,19 +94,24 @@ async function withGeneralInvariant(
   if (general === null) return null;
   const limits = { budget: run.budget, crossCheck: run.crossCheck };
   if (!(await recheckInModel(general, problem, model, limits, silentReporter)).proved) return null;
-  const restated = mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, invariant: general.text } : v));
   return {
-    ...restated,
+    ...report,
+    covered: [certifiedSafety(problem, general)],
     details: { ...report.details, certificate: general },
     stats: { ...report.stats, clauses: general.clauses },
   };
 }
 
-/** Adds the sets that may have any size to the proof in a report. */
-export const withSize = (report: ProofResult, { anySize, stats }: ProvedSizes): ProofResult => ({
-  ...mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, anySize } : v)),
-  stats: { ...report.stats, ...stats },
-});
+/** Returns the report with the sets that may have any size. Precondition: `sizesOf` has found them for this report. */
+export function withSize(problem: Problem, report: ProofResult, { anySize, stats }: ProvedSizes): ProofResult {
+  const { certificate } = report.details;
+  invariant(certificate !== undefined && proofIn(report) !== undefined, "only a proof holds for other sizes");
+  return {
+    ...report,
+    covered: [certifiedSafety(problem, certificate, { anySize })],
+    stats: { ...report.stats, ...stats },
+  };
+}
 
 /** Returns the sizes for which a report's proof holds; null unless its invariant is inductive in one step. */
 export async function sizesOf(
@@ -115,7 +120,7 @@ export async function sizesOf(
   options: Pick<SizeOptions, "provesNothing"> = {},
 ): Promise<ProvedSizes | null> {
   const { certificate } = report.details;
-  if (certificate?.length !== 1 || !isProof(report)) return null;
+  if (certificate?.length !== 1 || proofIn(report) === undefined) return null;
   const { readCertificate } = await import("../../certificate/validate/read-certificate.ts"); // loads the parser
   const read = readCertificate(certificateText(certificate, problem, model), model.host);
   if (read.kind === "rejected") return null;

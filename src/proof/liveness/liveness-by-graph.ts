@@ -3,16 +3,17 @@ import type { Problem } from "../../core/ir/ir.ts";
 import { checkLiveness } from "../../engines/bfs/explore.ts";
 import { minimizeVerdict } from "../../engines/simulation/minimize-verdict.ts";
 import { EvaluationError } from "../../eval/explicit/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { tuning } from "../../runtime/index.ts";
 import { asksForQueue } from "../../search/facts.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 import type { ProofRun } from "../task.ts";
+import { type Counterexample, isCounterexample } from "../../eval/verdict/verdict.ts";
+import { type Coverage, narrowed } from "../../eval/verdict/coverage.ts";
 
 /** "holds": all temporal properties hold on the complete graph. "violated": a replayed lasso violates `property`. */
 export type GraphResult =
-  | { readonly kind: "holds"; readonly warnings: readonly Diagnostic[] }
-  | { readonly kind: "violated"; readonly property: string; readonly verdict: Verdict };
+  | { readonly kind: "holds"; readonly covered: readonly Coverage[]; readonly warnings: readonly Diagnostic[] }
+  | { readonly kind: "violated"; readonly property: string; readonly verdict: Counterexample };
 
 /**
  * Checks the temporal properties on the state graph, without VIEW and SYMMETRY. Returns null if the spec reads more
@@ -26,11 +27,13 @@ export async function livenessByGraph(problem: Problem, seed: number, run: Proof
   const options = { budget, depth: null, workers: 1, seed, now: run.now };
   const warnings: Diagnostic[] = [];
   try {
-    const [verdict] = await checkLiveness(problem, options, (warning) => void warnings.push(warning));
-    if (verdict.kind === "holds" && verdict.complete) return { kind: "holds", warnings };
+    const { findings, covered } = await checkLiveness(problem, options, (warning) => void warnings.push(warning));
+    const verdict = findings.at(0);
+    if (verdict === undefined)
+      return { kind: "holds", covered: narrowed(covered, ({ kind }) => kind === "temporal"), warnings };
     if (verdict.kind !== "violated") return null;
     const shorter = await minimizeVerdict(problem, verdict, run.budget.child(), { mode: "bfs", seed });
-    return { kind: "violated", property: verdict.property, verdict: shorter };
+    return { kind: "violated", property: verdict.property, verdict: isCounterexample(shorter) ? shorter : verdict };
   } catch (error) {
     if (error instanceof EvaluationError) return null;
     throw error;

@@ -22,6 +22,7 @@ import { type MonitorModule, monitorModule } from "./monitor-module.ts";
 import { sampleOf } from "../../certificate/cross-check/index.ts";
 import { announced } from "../certify.ts";
 import type { ProofRun, ProofTask } from "../task.ts";
+import { verdictOf } from "../../eval/verdict/conclude.ts";
 
 /** The certificate of a temporal property, or of a part of it. */
 type LivenessCertificate = NonNullable<Details["liveness"]>[number];
@@ -55,8 +56,9 @@ export async function proveLiveness(property: NamedExpr, task: LivenessTask): Pr
   try {
     for (const monitor of monitorsOf(problem, property, takenNames(model), createEvaluator(problem.program))) {
       const takenModules = [...modules, ...certificates.map((c) => c.module)];
-      const { verdict, details } = await proveMonitor(monitor, property, { ...task, modules: takenModules });
-      const { certificate } = details;
+      const report = await proveMonitor(monitor, property, { ...task, modules: takenModules });
+      const verdict = verdictOf(report);
+      const { certificate } = report.details;
       if (verdict.kind === "violated")
         return confirmedViolation(monitor, problem, property, verdict, options.seed ?? 1);
       if (verdict.kind === "unknown") return { kind: "unknown", reason: verdict.reason, detail: verdict.detail };

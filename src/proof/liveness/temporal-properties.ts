@@ -3,14 +3,17 @@ import type { Details } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
 import type { ProofResult } from "../prove-options.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { mapVerdicts } from "../../eval/verdict/result.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { GraphResult } from "./liveness-by-graph.ts";
 import type { LivenessResult, LivenessTask } from "./prove-liveness.ts";
-import { withOmissions } from "../../eval/verdict/conclude.ts";
 import { type Omission, undecidedChecks } from "../../eval/verdict/omission.ts";
+import { type Counterexample, isSuccess } from "../../eval/verdict/verdict.ts";
+import { verdictOf } from "../../eval/verdict/conclude.ts";
+import { allStates, cover, idsOf, strongest } from "../../eval/verdict/coverage.ts";
+import { withOmissions } from "../../eval/verdict/evidence.ts";
+import { evaluation } from "../../eval/verdict/obligation.ts";
+import { constraintsOf } from "../../eval/verdict/restriction.ts";
 
 /** A report that includes the temporal properties, and their certificates. */
 export interface WithBehaviours {
@@ -41,7 +44,7 @@ export async function withBehaviours(
     const rest = problem.liveness.slice(nextProperty).map(({ name, span }) => [name, { ...cutShort, span }] as const);
     const open = new Map<string, Undecided>([...rest, ...undecided]);
     const certified = certificates.filter((c) => !open.has(c.proves));
-    return { report: mergeResults(report, problem, open, graph), certificates: certified };
+    return { report: withTemporal(report, problem, certified, open, graph), certificates: certified };
   };
   onPartial(resultSoFar(0, null));
   const graph = await byGraph(task);
@@ -72,18 +75,14 @@ export async function withBehaviours(
 
 /** Checks the temporal properties on the state graph after a complete search that found no inductive invariant. */
 export async function afterCompleteSearch(report: ProofResult, task: BehavioursTask): Promise<ProofResult> {
-  const { verdict } = report;
-  const { liveness } = task.problem;
-  if (verdict.kind !== "holds" || !verdict.complete || verdict.isProved === true || liveness.length === 0)
-    return report;
-  const graph = await byGraph(task);
+  const searched = strongest(report.covered, evaluation);
+  const isEnumerated = searched?.extent === "all" && searched.basis.kind === "search" && isSuccess(verdictOf(report));
+  const graph = isEnumerated && task.problem.liveness.length > 0 ? await byGraph(task) : null;
   if (graph === null) return report;
-  if (graph.kind === "violated") return { ...report, verdict: graph.verdict, others: [] };
-  const temporal = [...new Set(liveness.map(({ name }) => name))];
+  if (graph.kind === "violated") return violatedBy(graph.verdict, report).report;
   return {
     ...report,
-    verdict: { ...verdict, temporal },
-    others: [],
+    covered: [...report.covered, ...graph.covered],
     warnings: [...report.warnings, ...graph.warnings],
   };
 }
@@ -96,28 +95,34 @@ async function byGraph({ problem, options, run }: BehavioursTask): Promise<Graph
   return livenessByGraph(problem, options.seed ?? 1, run);
 }
 
-const violatedBy = (verdict: Verdict, report: ProofResult): WithBehaviours => ({
-  report: { ...report, verdict, others: [] },
+/** The safety properties stay proved if a temporal property is violated. */
+const violatedBy = (lasso: Counterexample, report: ProofResult): WithBehaviours => ({
+  report: { ...report, findings: [lasso] },
   certificates: [],
 });
 
-/** Adds the certified temporal properties to the report. The others hold on `graph`, or are undecided without one. */
-function mergeResults(
+/** Adds the coverage of the certified temporal properties. The others hold on `graph`, or are undecided without one. */
+function withTemporal(
   report: ProofResult,
   problem: Problem,
+  certificates: WithBehaviours["certificates"],
   uncertified: ReadonlyMap<string, Undecided>,
   graph: Extract<GraphResult, { kind: "holds" }> | null,
 ): ProofResult {
-  const all = [...new Set(problem.liveness.map((p) => p.name))];
-  const temporal = all.filter((name) => !uncertified.has(name));
-  const byStateGraph = graph === null ? [] : all.filter((name) => uncertified.has(name));
-  const decided = {
-    ...(temporal.length > 0 ? { temporal } : {}),
-    ...(byStateGraph.length > 0 ? { byStateGraph } : {}),
-  };
-  const known = mapVerdicts(report, (v) => (v.kind === "proved" ? { ...v, ...decided } : v));
-  if (graph !== null) return { ...known, warnings: [...report.warnings, ...graph.warnings] };
-  return withOmissions(known, omissionsOf(uncertified));
+  const certified = idsOf("temporal", problem.liveness)
+    .filter(({ name }) => !uncertified.has(name))
+    .map((id) => {
+      const texts = certificates.filter(({ proves }) => proves === id.name).map(({ text }) => text);
+      return cover([id], allStates(problem), {
+        kind: "certificate",
+        invariant: texts.join("\n"),
+        properties: [id.name],
+      });
+    });
+  const covered = [...report.covered, ...certified];
+  if (graph === null) return withOmissions({ ...report, covered }, omissionsOf(uncertified));
+  const onGraph = graph.covered.map((coverage) => ({ ...coverage, within: constraintsOf(problem) }));
+  return { ...report, covered: [...covered, ...onGraph], warnings: [...report.warnings, ...graph.warnings] };
 }
 
 /** The result for a property that the run did not finish. */

@@ -89,7 +89,7 @@ class LemmaProof {
     if (this.#sample.states.length === 0) return null;
     for (let stage = 0; stage < stages.length && this.#outliers.length <= maxWidenings; ) {
       const ended = await this.#attempt(stages[stage]);
-      if (ended === null || "verdict" in ended) return ended;
+      if (ended === null || "covered" in ended) return ended;
       // a state outside the inferred types repeats the stage with wider ones
       if (ended.kind === "untyped") this.#outliers.push(ended.state);
       else stage++;

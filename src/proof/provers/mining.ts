@@ -13,6 +13,8 @@ import { learnedFrom } from "../candidates/learned.ts";
 import { InvariantSearch, type Mined, type Templates } from "../candidates/invariant-search.ts";
 import { type ProofModule, proofModule } from "../candidates/proof-module.ts";
 import { engineOptions, type ProofTask, silenced } from "../task.ts";
+import { untilStopped } from "../../eval/verdict/coverage.ts";
+import { errorIn } from "../../eval/verdict/evidence.ts";
 
 /**
  * Proves a problem over unbounded integers, or finds a counterexample. It runs Houdini with each of the `stages` of
@@ -67,14 +69,9 @@ class IntegerProof {
     if (hasError(report)) return report;
     const reason = budget.spent() ?? "incomplete";
     const detail = reason === "incomplete" ? this.#failureReason : "the proof was not finished";
-    return {
-      ...report,
-      engine: "spacer",
-      depth: 0,
-      warnings: [],
-      verdict: { kind: "unknown", depth: 0, reason, detail },
-      others: [],
-    };
+    const findings = [{ kind: "unknown", depth: 0, reason, detail } as const];
+    const covered = untilStopped(this.#module.problem, findings); // `settledAtFirst` has checked the initial states
+    return { ...report, findings, covered, engine: "spacer", depth: 0, warnings: [] };
   }
 
   /** Returns a proof or a counterexample, or null. A shallow bounded search follows the first stage of templates. */
@@ -152,4 +149,4 @@ class IntegerProof {
   }
 }
 
-const hasError = ({ verdict: { kind } }: ProofResult): boolean => kind !== "holds" && kind !== "unknown";
+const hasError = (report: ProofResult): boolean => errorIn(report) !== undefined;

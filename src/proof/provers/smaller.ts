@@ -1,9 +1,9 @@
+import type { Problem } from "../../core/ir/ir.ts";
+import { certifiedSafety } from "../certify.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import type { ProofResult } from "../prove-options.ts";
 import { settledAtFirst } from "../settled-at-first.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { allVerdicts, mapVerdicts } from "../../eval/verdict/result.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import { recheckInModel } from "../../certificate/validate/recheck-in-model.ts";
 import { largeConstants } from "../../transforms/resize/large-constants.ts";
@@ -18,6 +18,8 @@ import type { Config } from "../../frontend/config/config.ts";
 import { parseConfig } from "../../frontend/config/parse-config.ts";
 import type { Model } from "../../frontend/model/index.ts";
 import { withValues } from "../../transforms/resize/with-values.ts";
+import type { Certified } from "../../eval/verdict/coverage.ts";
+import { proofIn } from "../../eval/verdict/evidence.ts";
 
 /** The set sizes to try, in this order. */
 const smallSizes = [3, 4];
@@ -47,13 +49,16 @@ export async function proveSmaller<T extends ProofTask>(
     const reporter = { ...silentReporter, note: (text: string) => run.reporter.note(`Smaller instance: ${text}`) };
     const instance = { model: smallerModel(model, smaller), problem: smaller.problem, run: { ...run, reporter } };
     smallerReport = await proveInstance({ ...task, ...instance, listeners: {} }, { isForAll: true });
-    const proof = allVerdicts(smallerReport).find((v) => v.kind === "proved");
+    const proof = proofIn(smallerReport);
     if (proof === undefined) return null;
     // The certificate's configuration calls the set `I!S` just S. That is unambiguous, since sets that share a name are
     // never given any size.
     const sets = proof.anySize?.sets.map((set) => names.find((name) => name.endsWith(`!${set}`)) ?? set) ?? [];
     if (proof.anySize !== undefined && names.every((name) => sets.includes(name)))
-      return transferred(smallerReport, { anySize: { ...proof.anySize, sets }, restsOn: "first-order-encoding" });
+      return transferred(problem, smallerReport, {
+        anySize: { ...proof.anySize, sets },
+        restsOn: "first-order-encoding",
+      });
   }
   return smallerReport === null ? null : validateAtConfiguredSize(task, smallerReport);
 }
@@ -71,22 +76,26 @@ async function validateAtConfiguredSize(task: ProofTask, smallerReport: ProofRes
     const search = { ...limits, view: null, seed: options.seed ?? 1, solver: "auto", encoding: "auto" };
     if ((await settledAtFirst(problem, search, silentReporter)) !== null) return null;
   }
-  const report = transferred(smallerReport, {});
+  const report = transferred(problem, smallerReport, { anySize: { sets: [], quorums: [] } });
   // other sets were generalized with the large ones fixed at the smaller size
-  const wasGeneral = allVerdicts(smallerReport).some((v) => v.kind === "proved" && (v.anySize?.sets.length ?? 0) > 0);
+  const wasGeneral = (proofIn(smallerReport)?.anySize?.sets.length ?? 0) > 0;
   const sizes = wasGeneral ? await sizesOf(task, report) : null;
-  return sizes === null ? report : withSize(report, sizes);
+  return sizes === null ? report : withSize(problem, report, sizes);
 }
 
-/** Strips the smaller model's report of the facts that hold only at its size. For example, an action that is dead there
- *  may be enabled in the configured model. */
+/**
+ * Turns the proof of a smaller instance into coverage of the user's problem. Precondition: its certificate holds for any
+ * size of every set that was shrunk, or was validated again at the configured size. Nothing else carries over: an
+ * action that is dead in the instance may be enabled in the model.
+ */
 function transferred(
+  problem: Problem,
   report: ProofResult,
-  scope: Pick<Extract<Verdict, { kind: "proved" }>, "anySize" | "restsOn">,
+  sizes: Pick<Certified, "anySize" | "restsOn">,
 ): ProofResult {
-  const scoped = (v: Verdict): Verdict =>
-    v.kind === "proved" ? { ...v, anySize: { sets: [], quorums: [] }, ...scope } : v;
-  return { ...mapVerdicts(report, scoped), warnings: [], details: { certificate: report.details.certificate } };
+  const { certificate } = report.details;
+  invariant(certificate !== undefined, "a proof has a certificate");
+  return { ...report, covered: [certifiedSafety(problem, certificate, sizes)], warnings: [], details: { certificate } };
 }
 
 /** Returns a copy of `model` in which constants have the smaller `values`, such as two nodes for five. A problem alone

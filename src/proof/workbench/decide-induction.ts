@@ -1,4 +1,5 @@
-// Decides the obligations of the user's invariant, and draws the verdict from them.
+// Decides the obligations of the user's invariant, and turns them into evidence.
+import { falseLemmas } from "../../answer/lemma-test.ts";
 import type { Induction } from "../../answer/index.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { withoutWellTyped } from "../../certificate/induction/typed-candidate.ts";
@@ -7,9 +8,8 @@ import { checkInductive, type InductOptions, type InductReport } from "../../cer
 import { type Obligation, omissionsOf } from "../../certificate/induction/obligation.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { noStates } from "../../eval/verdict/no-states.ts";
-import { constraintsOf } from "../../eval/verdict/restriction.ts";
 import { untakenFindings } from "../../eval/verdict/untaken.ts";
-import { bareResult, type Result } from "../../eval/verdict/result.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../eval/verdict/evidence.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Model } from "../../frontend/model/index.ts";
@@ -18,11 +18,12 @@ import { provedSizes } from "../generalization/proved-sizes.ts";
 import { theoremOf } from "../../certificate/tlaps/theorem-of.ts";
 import { firstInitialState } from "../../certificate/induction/first-initial-state.ts";
 import type { Value } from "../../core/value/index.ts";
-import { conclude } from "../../eval/verdict/conclude.ts";
 import type { ProofRun } from "../task.ts";
 import type { InductionTask } from "./pose-induction.ts";
 import type { TheoremModule } from "../../certificate/tlaps/theorem-module.ts";
-import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { type AnySize, isCounterexample } from "../../eval/verdict/verdict.ts";
+import { allStates, assumptionsOf, cover, onlyAssumptions } from "../../eval/verdict/coverage.ts";
+import { evaluation, type ObligationId } from "../../eval/verdict/obligation.ts";
 
 /** Decided obligations, with the vacuity warnings, statistics and solver of the run that decided them. */
 export type Decided = Pick<Induction, "obligations" | "empty"> & Pick<InductReport, "stats" | "solver">;
@@ -102,14 +103,29 @@ export function withHypothesis(
   });
 }
 
-/** Returns the verdict of the obligations. */
-export function resultOf({ candidate, safety, obligations }: Induction, problem: Problem): Result {
-  const failed = obligations.find((o) => o.answer === "fails")?.counterexamples[0];
-  if (failed !== undefined) return bareResult(failed);
-  const properties = [candidate, ...safety].map((p) => p.name);
-  const claim = { kind: "proved", invariant: candidate.name, properties, within: constraintsOf(problem) } as const;
-  const concluded = conclude({ verdicts: [claim], omissions: omissionsOf(obligations) });
-  return { ...bareResult(concluded.verdict), ...concluded };
+/**
+ * Returns the evidence of the obligations. A counterexample to induction need not be reachable, so an invariant counts as
+ * violated only if the test of a lemma has found a real behaviour.
+ */
+export function resultOf(induction: Induction, problem: Problem, anySize?: AnySize): Evidence {
+  const { candidate, parts, safety, obligations, lemmaTests, uncheckedAssumptions = [] } = induction;
+  const assumed = onlyAssumptions(assumptionsOf(problem).filter(({ name }) => !uncheckedAssumptions.includes(name)));
+  const inductive: ObligationId = { kind: "inductive", name: candidate.name };
+  const invariantsNamed = (names: readonly string[]): readonly ObligationId[] =>
+    names.map((name) => ({ kind: "invariant", name }));
+  const failed = obligations.filter((o) => o.answer === "fails");
+  const falsified = falseLemmas(lemmaTests).filter(({ counterexample }) => counterexample.kind === "violated");
+  const refuted = [
+    ...(failed.some(({ kind }) => kind !== "safety") ? [inductive] : []),
+    ...invariantsNamed(falsified.flatMap(({ invariants = [] }) => invariants)),
+  ];
+  const counterexample = failed.at(0)?.counterexamples.at(0);
+  if (counterexample !== undefined) return { ...evidenceOf([counterexample], [assumed]), refuted };
+  const implied = safety.map(({ name }) => name);
+  const properties = [candidate.name, ...implied];
+  const basis = { kind: "certificate", invariant: candidate.name, properties, ...(anySize && { anySize }) } as const;
+  const proof = cover([evaluation, inductive, ...invariantsNamed([...implied, ...parts])], allStates(problem), basis);
+  return withOmissions({ ...evidenceOf([], [assumed, proof]), refuted }, omissionsOf(obligations));
 }
 
 /** Like `resultOf`, but a proof is generalized to other sizes of the constants if possible, and cross-checked. */
@@ -119,24 +135,20 @@ export async function concludeInduction(
   induction: Induction,
   { empty: vacuityWarnings, stats, solver }: Decided,
   run: ProofRun,
-): Promise<{ readonly report: Result; readonly theorem: TheoremModule | null }> {
+): Promise<{ readonly report: Evidence; readonly theorem: TheoremModule | null }> {
   const { length, uncheckedAssumptions = [] } = induction;
-  const result = resultOf(induction, problem);
-  const { verdict } = result;
-  const isProved = verdict.kind === "proved";
+  const isProved = induction.obligations.every(({ answer }) => answer === "holds");
   const mayGeneralize =
     isProved && constantInit === null && length === 1 && isEquivalent && uncheckedAssumptions.length === 0;
   const sizes = mayGeneralize ? await provedSizes(withOnlyInvariants(problem, safety), candidate, run) : undefined;
   const anySize = sizes?.anySize;
-  const withSizes = anySize === undefined ? verdict : { ...verdict, anySize };
   const theorem =
     anySize === undefined || inferred !== null ? null : theoremOf(model, problem, candidate.name, safety, anySize);
   const warnings = isProved ? vacuityWarnings : [];
   // W716 is due if either proof was not cross-checked
   const counts = [stats, sizes?.stats].flatMap((own) => own?.crossCheckedActions ?? []);
   const report = {
-    ...result,
-    verdict: withSizes,
+    ...resultOf(induction, problem, anySize),
     engine: "induction",
     warnings,
     stats: counts.length === 0 ? stats : { ...stats, crossCheckedActions: Math.min(...counts) },

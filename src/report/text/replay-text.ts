@@ -17,7 +17,12 @@ export function replayText(answer: Replayed, style: Style): string {
   const { replay, trace, model } = answer;
   const context = { ...style, sources: model.sources };
   const violations = violationLines(replay.violations, context, trace.hypothesis !== undefined);
-  return [...resultLines(answer, context), ...violations].join("\n");
+  // a violation as the last word would read as a confirmed counterexample
+  const isRejected = replay.kind === "rejected" && violations.length > 0;
+  const closing = isRejected
+    ? ["", paintFor(style.color).error(`The trace is not a behaviour of ${model.name}, so it is no counterexample.`)]
+    : [];
+  return [...resultLines(answer, context), ...violations, ...closing].join("\n");
 }
 
 function resultLines(answer: Replayed, context: SourcedStyle): readonly string[] {

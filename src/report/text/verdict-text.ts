@@ -3,24 +3,28 @@ import { type Paint, paintFor, renderDiagnostic, renderDiagnostics, renderPlace 
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Checked } from "../../answer/answer.ts";
 import { fairnessSentences, starvationSentences } from "../fairness.ts";
-import { headline, steps } from "../../answer/headline.ts";
+import { headline, steps, whyUnknown } from "../../answer/headline.ts";
 import { traceOf } from "../to-json.ts";
 import { trustedProgram, trustLines } from "../trusted-program.ts";
 import { sizesLines } from "./sizes-lines.ts";
 import type { Style } from "./style.ts";
 import { searchEndLines } from "./search-end-text.ts";
 import { displayedTrace, lastStepText, traceText } from "./trace-text.ts";
+import { leadSentence } from "../../answer/lead-sentence.ts";
 
-/** Formats the verdicts of an answer, each with its reason and counterexample. A bounded `holds` is omitted next to an
- *  `unknown` or `proved` verdict, which already says how far the search got. */
+/** Formats the verdicts of an answer, each with its reason and counterexample. One sentence stands for an `unknown` and
+ *  the verdicts after it, where a second headline would read as a success. A `holds` is omitted next to a proof. */
 export function verdictsText(answer: Checked, style: Style): string {
-  // A portfolio's `unknown` already states what was proved, and a second headline would read as a success.
-  const isOpen = answer.verdict.kind === "unknown" && answer.details.engines !== undefined;
-  const verdicts = [answer.verdict, ...answer.others.filter((v) => !isOpen || v.kind !== "proved")];
-  const printed = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved")
-    ? verdicts.filter((v) => v.kind !== "holds")
-    : verdicts;
-  return printed.map((verdict, i) => verdictText(verdict, i, answer, style)).join("\n");
+  const { verdict, others, details, model } = answer;
+  if (verdict.kind === "unknown") {
+    const shown = others.filter(({ kind }) => kind === "unknown" || details.engines === undefined);
+    const reasons = shown.flatMap((other) => reasonLines(other, model.sources, style));
+    return `${verdictText(verdict, 0, answer, style)}${reasons.map((line) => `${line}\n`).join("")}`;
+  }
+  const verdicts = [verdict, ...others];
+  const isCovered = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved");
+  const printed = verdicts.filter((v) => !isCovered || v.kind !== "holds");
+  return printed.map((one, i) => verdictText(one, i, answer, style)).join("\n");
 }
 
 function verdictText(verdict: Verdict, index: number, answer: Checked, style: Style): string {
@@ -64,7 +68,10 @@ function beyondLines({ details: { beyond } }: Checked, paint: Paint): readonly s
   return beyond === undefined ? [] : [paint.warning(`Warning, beyond the bound: ${headline(beyond)}`)];
 }
 
-function sentence(verdict: Verdict, { problem, details }: Checked): string {
+function sentence(verdict: Verdict, answer: Checked): string {
+  const { problem, details } = answer;
+  if (verdict.kind === "unknown")
+    return verdict === answer.verdict ? leadSentence(answer) : `Unknown: ${whyUnknown(verdict)}.`;
   if (verdict.kind === "holds" && details.completion !== undefined) return `Incomplete. ${headline(verdict)}`;
   if (verdict.kind !== "holds" || problem?.init !== null) return headline(verdict, { brief: true });
   return problem.program.assumptions.length === 0

@@ -1,12 +1,12 @@
 import type { Details } from "../../answer/answer.ts";
 import { steps } from "../../answer/headline.ts";
 import { formatCount } from "../../base/format-count.ts";
-import type { Coverage } from "../../eval/verdict/coverage.ts";
+import type { WalkCoverage } from "../../eval/verdict/walk-coverage.ts";
 
 /** Returns the summary of `simulate`. */
 export function walksText(
   { walks, longest, generated, seed }: NonNullable<Details["walks"]>,
-  coverage: Coverage | undefined,
+  coverage: WalkCoverage | undefined,
   hasError: boolean,
 ): string {
   const guided = coverage?.guided;
@@ -17,12 +17,12 @@ export function walksText(
 }
 
 /** Returns the end of the walks' line in the summary of `check`. */
-export function coverageText({ longest, untaken, guided }: Coverage): string {
+export function coverageText({ longest, untaken, guided }: WalkCoverage): string {
   const growth = guided === undefined ? "" : `, coverage ${growthText(guided)}`;
   const names = untaken.length === 0 ? "" : `; never taken: ${untaken.map(({ name }) => name).join(", ")}`;
   return `; reached depth ${longest}${growth}${names}`;
 }
 
 /** Says whether the guided search was still finding new kinds of states when it ended. */
-const growthText = ({ isGrowing }: NonNullable<Coverage["guided"]>): string =>
+const growthText = ({ isGrowing }: NonNullable<WalkCoverage["guided"]>): string =>
   isGrowing ? "was still growing" : "had levelled off";

@@ -7,7 +7,8 @@ import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { problemOfRow, rows } from "./rows.ts";
-import { earned } from "../../earned.ts";
+import { earned, evidenceFor } from "../../earned.ts";
+import { verdictOf } from "../../../src/eval/verdict/conclude.ts";
 
 const violating = problemOf(
   "---- MODULE Spec ----\nEXTENDS Integers\nVARIABLE x\nInit == x \\in 0..1\nNext == x' = x + 2\nSmall == x < 4\nOdd == x # 7\n====",
@@ -54,7 +55,7 @@ const checkSaying =
   (change: (verdict: Verdict) => Verdict): Engines["check"] =>
   async (...args) => {
     const report = await realEngines.check(...args);
-    return { ...report, verdict: change(report.verdict), others: [] };
+    return { ...evidenceFor(change(verdictOf(report))), depth: report.depth, stats: report.stats };
   };
 
 const longer = (v: Verdict): Verdict =>
@@ -118,8 +119,8 @@ test.each<[string, typeof violating, Partial<Engines>, readonly string[]]>([
     {
       explore: async (problem, o, r) => ({
         ...(await realEngines.explore(problem, o, r)),
-        verdict: earned({ kind: "holds", depth: 4, complete: false }),
-        others: [],
+        findings: [],
+        covered: evidenceFor(earned({ kind: "holds", depth: 4, complete: false })).covered,
       }),
     },
     ["verdict", "what is wrong", "distinct states"],

@@ -10,8 +10,8 @@ import { type Model, pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { compare } from "../../../src/api/index.ts";
-import { bareResult } from "../../../src/eval/verdict/result.ts";
-import { earned } from "../../earned.ts";
+import { earned, evidenceFor } from "../../earned.ts";
+import { evidenceOf } from "../../../src/eval/verdict/evidence.ts";
 
 /** A counter that steps by 2 modulo 8, from 0 or from 1. */
 const spec = `---- MODULE Spec ----
@@ -41,7 +41,7 @@ const bounded = "INVARIANT Low\nCONSTRAINT NotFive";
 
 /** The result of a faulty engine that reports success without searching. */
 const holds: Verdict = earned({ kind: "holds", depth: 5, complete: false });
-const immediateSuccess = { ...bareResult(holds), depth: 5, engine: "", solver: "" };
+const immediateSuccess = { ...evidenceFor(holds), depth: 5, engine: "", solver: "" };
 
 /** Adds the constraint of the configuration `bounded` to a problem. */
 function constrained(problem: Problem): Problem {
@@ -108,28 +108,32 @@ test.each<readonly [name: string, config: string, faulty: Partial<Engines>, firs
   [
     "explore does not see that a property is violated",
     "PROPERTIES Returns Rests",
-    { liveness: async () => [earned({ kind: "holds", depth: 0, complete: true, temporal: ["Returns", "Rests"] })] },
+    {
+      liveness: async () =>
+        evidenceFor(earned({ kind: "holds", depth: 0, complete: true, temporal: ["Returns", "Rests"] })),
+    },
     "check says that Rests is violated, and explore that it is not",
   ],
   [
     "check does not see that a property is violated",
     "PROPERTIES Returns Rests",
-    { check: async () => ({ ...immediateSuccess, verdict: { ...holds, temporal: ["Returns", "Rests"] } }) },
+    { check: async () => evidenceFor(earned({ ...holds, temporal: ["Returns", "Rests"] })) },
     "explore says that Rests is violated, and check that it is not",
   ],
   [
     "explore reports a lasso that is not a behaviour",
     "PROPERTY Returns",
     {
-      liveness: async () => [
-        {
-          kind: "violated",
-          of: "liveness",
-          property: "Returns",
-          conjunct: null,
-          trace: { variables: ["x"], states: [0, 2, 4].map((x) => ({ values: [x], action: null })), loop: 2 },
-        },
-      ],
+      liveness: async () =>
+        evidenceOf([
+          {
+            kind: "violated",
+            of: "liveness",
+            property: "Returns",
+            conjunct: null,
+            trace: { variables: ["x"], states: [0, 2, 4].map((x) => ({ values: [x], action: null })), loop: 2 },
+          },
+        ]),
     },
     "explore says that Returns is violated, and check that it is not",
   ],
@@ -172,7 +176,7 @@ test("a path leads to the missing state", async () => {
 });
 
 const unknown: Verdict = { kind: "unknown", depth: -1, reason: "timeout", detail: "" };
-const noAnswer = { ...immediateSuccess, verdict: unknown, depth: -1 };
+const noAnswer = { ...evidenceFor(unknown), depth: -1 };
 
 test.each<readonly [name: string, undecided: Partial<Engines>, headline: string]>([
   [
@@ -181,19 +185,19 @@ test.each<readonly [name: string, undecided: Partial<Engines>, headline: string]
       check: async () => noAnswer,
       explore: async (...args) => ({
         ...(await realEngines.explore(...args)),
-        verdict: unknown,
-        others: [],
+        findings: [unknown],
+        covered: [],
         depth: -1,
       }),
       enumerate: (problem, limits) => realEngines.enumerate(problem, { ...limits, expired: () => true }),
       layers: () => Promise.reject(new NoAnswer("timeout")),
-      liveness: async () => [unknown],
+      liveness: async () => evidenceFor(unknown),
     },
     "Unknown: no two results for Spec could be compared.",
   ],
   [
     "only one has an answer about a property",
-    { liveness: async () => [unknown] },
+    { liveness: async () => evidenceFor(unknown) },
     "Unknown: the checkers agree on Spec wherever both have a result; some points are undecided.",
   ],
 ])("%s: the result is unknown, not an agreement", async (_, undecided, sentence) => {

@@ -1,5 +1,5 @@
 import { Budget } from "../../../src/runtime/index.ts";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
+import { checkBounded } from "../../with-verdict.ts";
 import { type Choices, type Explained, explainCounterexample } from "../../../src/analysis/explain/index.ts";
 import { choicesOf } from "../../../src/analysis/explain/choices.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";

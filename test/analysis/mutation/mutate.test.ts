@@ -8,8 +8,7 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { diskHost, exitCodeOf, explore, filesOf, memoryHost, type Model, prove, toText } from "../../../src/index.ts";
 import { checkMutant } from "../../../src/portfolio/mutant-portfolio.ts";
 import type { MutantChecker } from "../../../src/jobs/mutant-checkers.ts";
-import { bareResult } from "../../../src/eval/verdict/result.ts";
-import { earned } from "../../earned.ts";
+import { earned, evidenceFor } from "../../earned.ts";
 
 function modelOf(body: string, config: string, head = "VARIABLE x\nInit == x = 0") {
   const files = { "M.tla": `---- MODULE M ----\nEXTENDS Integers, TLC\n${head}\n${body}\n====`, "M.cfg": config };
@@ -152,7 +151,7 @@ describe("a run", () => {
     const body = "Next == x' = x + 1\nSmall == x < 3";
     const { verdict } = await explore(modelOf(body, `${plain} INVARIANT Small`));
     const shallow = { workers: 1, length: 2, engines: ["explore"] };
-    const answer = await run(modelOf(body, `${plain} INVARIANT Small`), shallow, async () => bareResult(verdict));
+    const answer = await run(modelOf(body, `${plain} INVARIANT Small`), shallow, async () => evidenceFor(verdict));
     expect([exitCodeOf(answer), answer.details.mutation]).toEqual([exit.invariant, undefined]);
   });
 
@@ -172,7 +171,7 @@ describe("a run", () => {
   });
 
   test("does not count a bounded success as survival", async () => {
-    const bounded = async () => bareResult(earned({ kind: "holds", depth: 9, complete: false }));
+    const bounded = async () => evidenceFor(earned({ kind: "holds", depth: 9, complete: false }));
     const answer = await run(counter, { threshold: 50 }, bounded);
     expect(toText(answer, { color: false, width: 100, full: false })).toMatch(/up to 9 steps.*4 undecided/s);
     expect(exitCodeOf(answer)).toBe(exit.unknown);
@@ -259,7 +258,7 @@ test.each([1, Infinity])("a run that decides only the mutants after the first %d
   const keys = open.map((mutant) => mutantModel(counter, mutant).request.mutation);
   const answer = await run(counter, { threshold: 100 }, async (job, signal) =>
     keys.includes(job.request.mutation)
-      ? bareResult({ kind: "unknown", depth: -1, reason: "incomplete", detail })
+      ? evidenceFor({ kind: "unknown", depth: -1, reason: "incomplete", detail })
       : inThread(counter)(job, signal),
   );
   const text = toText(answer, { color: false, width: 100 });

@@ -38,7 +38,7 @@ test.each<[command: string, config: string, run: (model: Model) => Promise<Check
 
 test("check reports that all states were seen, and does not suggest more time for an unsupported formula", async () => {
   const answer = await check(await model("PROPERTY Visits"), { ...oneWorker, engines: ["bounded", "proof"] });
-  expect(headline(answer.verdict)).toMatch(/^Unknown: Visits .* Otherwise there is no error in any reachable state\.$/);
+  expect(headline(answer.verdict)).toMatch(/^Unknown: Visits .*; the rest of the search found no error\.$/);
   expect(toText(answer, { color: false, width: 100 })).not.toMatch(/^No error|none found/m);
   expect(advice(answer)).toMatch(/^No engine supports this temporal formula/);
 });

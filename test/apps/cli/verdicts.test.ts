@@ -2,14 +2,16 @@ import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/answer.ts";
 import { exitCodeOfVerdict, exitCodes } from "../../../src/answer/exit-code.ts";
 import { headline } from "../../../src/answer/headline.ts";
-import { judge } from "../../../src/portfolio/run/judge.ts";
 import { toJson } from "../../../src/report/to-json.ts";
 import type { Diagnostic } from "../../../src/core/diagnostic/index.ts";
 import type { Verdict, Restriction } from "../../../src/eval/verdict/verdict.ts";
-import { allVerdicts, bareResult } from "../../../src/eval/verdict/result.ts";
 import { unreadModel } from "../../../src/frontend/model/index.ts";
 import type { Trace } from "../../../src/core/trace/index.ts";
-import { earned } from "../../earned.ts";
+import { earned, evidenceFor } from "../../earned.ts";
+import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
+import { type Evidence, evidenceOf, withOmissions } from "../../../src/eval/verdict/evidence.ts";
+import { notChecked } from "../../../src/eval/verdict/omission.ts";
+import { type WithVerdict, withVerdict } from "../../with-verdict.ts";
 
 const span = { file: "X.tla", start: 0, end: 1 };
 const wrong = (code: string, message = "it went wrong"): Diagnostic => ({ code, severity: "error", message, span });
@@ -160,7 +162,7 @@ const rows: readonly (readonly [Verdict, number, string, string])[] = [
     },
     20,
     "unknown",
-    "Unknown: P was not checked. Otherwise there is no error in any reachable state within CONSTRAINT Bound.",
+    "Unknown: P was not checked; the rest of the search found no error within CONSTRAINT Bound.",
   ],
   [{ kind: "error", diagnostics: [wrong("E220")] }, 150, "error", "it went wrong"],
   [
@@ -181,6 +183,8 @@ const answerOf = (verdict: Verdict, depth: number): Checked => ({
   problem: null,
   verdict,
   others: [],
+  covered: [],
+  findings: [],
   omissions: [],
   depth,
   engine: "bmc",
@@ -233,17 +237,17 @@ test("the JSON object of a violation has its trace as ITF, and its depth", () =>
 });
 
 test("what was refused is never counted as holding, and a violation comes first", () => {
-  const report = { ...bareResult(earned({ kind: "holds", depth: 4, complete: false })), depth: 4 };
-  const refusal = { names: ["Live"], diagnostics: [wrong("E601", "the property 'Live' is a liveness property")] };
-  const holding = judge(report, refusal);
-  expect(allVerdicts(holding).map((v) => v.kind)).toEqual(["unknown", "holds"]);
+  const report = { ...evidenceFor(earned({ kind: "holds", depth: 4, complete: false })), depth: 4 };
+  const skipping = (evidence: Evidence): WithVerdict => withVerdict(withOmissions(evidence, notChecked(["Live"])));
+  const holding = skipping(report);
+  expect(verdictsOf(holding).map((v) => v.kind)).toEqual(["unknown", "holds"]);
   expect(exitCodeOfVerdict(holding.verdict)).toBe(20);
-  expect(headline(holding.verdict)).toBe("Unknown: Live was not checked. Otherwise there is no error up to 4 steps.");
-  const whole = judge({ ...report, verdict: earned({ kind: "holds", depth: 4, complete: true }) }, refusal);
-  expect(headline(whole.verdict)).toBe(
-    "Unknown: Live was not checked. Otherwise there is no error in any reachable state.",
+  expect(headline(holding.verdict)).toBe(
+    "Unknown: Live was not checked; the rest of the search found no error up to 4 steps.",
   );
-  const failing = judge({ ...report, verdict: violated("invariant", 1), others: [violated("invariant", 2)] }, refusal);
-  expect(allVerdicts(failing).map((v) => (v.kind === "violated" ? v.trace.states.length : v.kind))).toEqual([2, 3]);
-  expect(judge(report, { names: [], diagnostics: [] }).others).toEqual([]);
+  const whole = skipping(evidenceFor(earned({ kind: "holds", depth: 4, complete: true })));
+  expect(headline(whole.verdict)).toBe("Unknown: Live was not checked; the rest of the search found no error.");
+  const failing = skipping(evidenceOf([violated("invariant", 1), violated("invariant", 2)]));
+  expect(verdictsOf(failing).map((v) => (v.kind === "violated" ? v.trace.states.length : v.kind))).toEqual([2, 3]);
+  expect(withVerdict(withOmissions(report, notChecked([]))).others).toEqual([]);
 });

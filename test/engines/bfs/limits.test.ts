@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
-import { explore } from "../../../src/engines/bfs/explore.ts";
+import { explore, simulate, type WithVerdict } from "../../with-verdict.ts";
 import type { ExploreOptions, ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
-import { simulate } from "../../../src/engines/simulation/simulate.ts";
 import { type Reporter, silentReporter, type StepProgress } from "../../../src/eval/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { told } from "./told.ts";
@@ -13,7 +12,10 @@ const endless = problemOf(
   "INIT Init\nNEXT Next\n",
 );
 
-function search(options: Partial<ExploreOptions>, reporter: Reporter = silentReporter): Promise<ExploreResult> {
+function search(
+  options: Partial<ExploreOptions>,
+  reporter: Reporter = silentReporter,
+): Promise<WithVerdict<ExploreResult>> {
   return explore(
     endless,
     {

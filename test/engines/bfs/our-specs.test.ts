@@ -6,7 +6,7 @@ import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { startExploreHelper } from "../../../src/engines/bfs/start-explore-helper.ts";
-import { explore } from "../../../src/engines/bfs/explore.ts";
+import { explore, type WithVerdict } from "../../with-verdict.ts";
 import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { isLong } from "../../long-checks.ts";
@@ -56,7 +56,12 @@ function modelOf({ folder, spec, config, constants, checkDeadlock }: Row, reques
   return readModel({ ...files, ...request, ...(checkDeadlock ? {} : { deadlock: false }) }, diskHost());
 }
 
-async function search(row: Row, workers: number, eagerThreads = false, request = {}): Promise<ExploreResult> {
+async function search(
+  row: Row,
+  workers: number,
+  eagerThreads = false,
+  request = {},
+): Promise<WithVerdict<ExploreResult>> {
   const model = modelOf(row, request);
   const { problem } = pose(model);
   if (problem === null) throw new Error(`${row.name} is read without errors`);
@@ -82,10 +87,10 @@ function partsOf({ folder, spec, config, checkDeadlock }: Row) {
   return { rest: [folder, spec, checkDeadlock, rest].join(), invariants: names.match(/\w+/g) ?? [] };
 }
 
-const sharedSearches = new Map<string, Promise<ExploreResult>>();
+const sharedSearches = new Map<string, Promise<WithVerdict<ExploreResult>>>();
 
 /** Correct models that differ only in their invariants share one search, which checks the invariants of all. */
-function searchOnce(row: Row): Promise<ExploreResult> {
+function searchOnce(row: Row): Promise<WithVerdict<ExploreResult>> {
   const { rest } = partsOf(row);
   const group = rows.filter((other) => other.verdict === "holds" && partsOf(other).rest === rest);
   if (row.verdict !== "holds" || group.length === 1) return search(row, 1);

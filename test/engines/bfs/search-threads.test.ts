@@ -1,6 +1,6 @@
 // When a breadth-first search shares its work with helper threads.
 import { expect, onTestFinished, test, vi } from "vitest";
-import { explore } from "../../../src/engines/bfs/explore.ts";
+import { explore } from "../../with-verdict.ts";
 import { Explorer } from "../../../src/engines/bfs/explorer.ts";
 import { FlatRate } from "../../../src/engines/bfs/flat-rate.ts";
 import { Payoff } from "../../../src/engines/bfs/learned/payoff.ts";

@@ -1,7 +1,10 @@
 import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
+import { verdictOf } from "../../../src/eval/verdict/conclude.ts";
 
 /** The outcome and the counts of a search in one line; see `cases.ts`. */
-export function told({ verdict, details: { search } }: ExploreResult): string {
+export function told(result: ExploreResult): string {
+  const verdict = verdictOf(result);
+  const { search } = result.details;
   const named = verdict.kind === "violated" ? ` ${verdict.property}` : "";
   const states =
     "trace" in verdict && verdict.trace.states.length > 0

@@ -8,10 +8,10 @@ import { createMachine } from "../../../src/eval/unrolling/create-machine.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { createSolver } from "../../../src/solver/index.ts";
 import { FALSE } from "../../../src/solver/term/term-table.ts";
-import { allVerdicts } from "../../../src/eval/verdict/result.ts";
 import { initOf, nextOf, specOf } from "../../eval/explicit/spec.ts";
 import { explicitVerdict } from "../../soundness/search-verdicts.ts";
 import { plainOptions } from "../bfs/plain-options.ts";
+import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
 
 test("a walk on a ring of six closes only loops of even length", async () => {
   const spec = specOf(`VARIABLE x
@@ -59,6 +59,6 @@ test.each([
 ])("under %s, %s gets the explicit verdict and a shortest lasso", async (behaviours, property, expected) => {
   const { problem } = specOf(`${track}\nP == ${property}`, `SPECIFICATION ${behaviours}\nPROPERTY P`);
   const options = { ...plainOptions, solver: "auto", encoding: "auto", length: 8, maxErrors: 1, view: null };
-  expect(allVerdicts(await checkBounded(problem, options, silentReporter))).toMatchObject([expected]);
+  expect(verdictsOf(await checkBounded(problem, options, silentReporter))).toMatchObject([expected]);
   expect(await explicitVerdict(problem)).toBe(expected.kind);
 });

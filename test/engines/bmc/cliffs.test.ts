@@ -1,7 +1,7 @@
 // Ways of writing a spec that must not make the bounded search much costlier, and the name of a cliff that remains.
 import { expect, test } from "vitest";
 import { type ProfileNode, Profiler } from "../../../src/core/profile/index.ts";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
+import { checkBounded } from "../../with-verdict.ts";
 import { type CheckOptions, silentReporter } from "../../../src/eval/verdict/report.ts";
 import { Budget, workwatch } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";

@@ -3,8 +3,7 @@
 // know, or (`InLet`) keeps to the definition.
 import { describe, expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { explore } from "../../../src/engines/bfs/explore.ts";
+import { checkBounded, explore } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { explore } from "../../../src/engines/bfs/explore.ts";
+import { checkBounded, explore } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 

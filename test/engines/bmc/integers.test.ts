@@ -1,15 +1,15 @@
 // Bounded checking with intervals that cannot be enumerated. Most stay within 64 bits, which spares the start of Z3.
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
+import { checkBounded, type WithVerdict } from "../../with-verdict.ts";
 import { createEvaluator, replay } from "../../../src/eval/explicit/index.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { allVerdicts, type Result } from "../../../src/eval/verdict/result.ts";
 import { initialStep, nextStep } from "../../../src/eval/symbolic/index.ts";
 import { createMachine } from "../../../src/eval/unrolling/create-machine.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { OpenChecks } from "../../../src/engines/bmc/open-checks.ts";
+import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
 
 /** Builds a spec with one variable `x`. The set `Big` has 2^60 elements. `invariants` are separated by semicolons. */
 function problem(init: string, next: string, invariants: string, deadlock = false): Problem {
@@ -29,7 +29,7 @@ ${list.map((text, i) => `Inv${i} == ${text}`).join("\n")}
 }
 
 /** Runs the bounded search for two steps. */
-function search(posed: Problem, solver = "auto"): Promise<Result> {
+function search(posed: Problem, solver = "auto"): Promise<WithVerdict> {
   const options = {
     length: 2,
     maxErrors: 1,
@@ -172,7 +172,7 @@ test.each([
   onTestFinished(() => void vi.restoreAllMocks());
   const invariant = text.replaceAll("x", "x[1]").replace("Hard", "x[2] + x[3] # x[3]");
   const report = await search(problem(String.raw`x \in {1} \X Big \X Big`, "x' = [x EXCEPT ![1] = 3 * @]", invariant));
-  expect(allVerdicts(report)).toMatchObject([verdict]);
+  expect(verdictsOf(report)).toMatchObject([verdict]);
   expect(report.details.isShortest).toBe(isShortest);
   expect(postpone).toHaveBeenCalledTimes(text.includes("Hard") ? 1 : 0);
 });
@@ -186,5 +186,5 @@ Spec == x = 2^60 /\ [][x' = 2^60]_x
 Live == <>(~ENABLED Pay)
 ====`;
   const result = await search(problemOf(text, "SPECIFICATION Spec PROPERTY Live"));
-  expect(allVerdicts(result)).toMatchObject([{ kind: "violated", of: "liveness" }]);
+  expect(verdictsOf(result)).toMatchObject([{ kind: "violated", of: "liveness" }]);
 });

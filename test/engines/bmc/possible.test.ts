@@ -3,11 +3,11 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { explore } from "../../../src/engines/bfs/explore.ts";
+import { explore } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
-import { allVerdicts } from "../../../src/eval/verdict/result.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
+import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
 
 const module = [
   "---- MODULE Spec ----",
@@ -84,7 +84,7 @@ test.each(rows)("$config in $length steps", async ({ config, length, checked, ex
     { ...limits, length, maxErrors: 1, view: null, solver: "auto", encoding: "auto" },
     silentReporter,
   );
-  expect(allVerdicts(bounded).map(text)).toEqual(checked);
+  expect(verdictsOf(bounded).map(text)).toEqual(checked);
   const all = await explore(problem, { ...limits, depth: null, workers: 1, now: () => 0 }, silentReporter);
-  expect(allVerdicts(all).map(text)).toEqual(explored ?? checked);
+  expect(verdictsOf(all).map(text)).toEqual(explored ?? checked);
 });

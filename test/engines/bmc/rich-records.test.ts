@@ -1,9 +1,8 @@
 // Messages that are encoded with symbolic fields ("rich records") give the same results as enumerated ones.
 import { expect, test } from "vitest";
 import { printValue } from "../../../src/core/value/print.ts";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
+import { checkBounded, type WithVerdict } from "../../with-verdict.ts";
 import { type CheckOptions, silentReporter } from "../../../src/eval/verdict/report.ts";
-import type { Result } from "../../../src/eval/verdict/result.ts";
 import { Budget } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
@@ -25,7 +24,12 @@ Steps == (\\E n \\in 1..2, v \\in Values : Request(n, v)) \\/ \\E m \\in msgs : 
 
 /** Searches four steps of the protocol, with the further definitions in `lines` and message values from 1 to
  *  `values`. */
-function search(lines: string, config: string, maxRecords: CheckOptions["maxRecords"], values = 3): Promise<Result> {
+function search(
+  lines: string,
+  config: string,
+  maxRecords: CheckOptions["maxRecords"],
+  values = 3,
+): Promise<WithVerdict> {
   const text = `---- MODULE Spec ----
 EXTENDS Integers, FiniteSets, Sequences, Bags, TLC
 VARIABLES msgs, log, bag
@@ -45,7 +49,7 @@ ${lines}
 }
 
 /** The verdict with the number of its steps, and the actions that were never taken. */
-function summary({ verdict, details }: Result): string {
+function summary({ verdict, details }: WithVerdict): string {
   const steps = "trace" in verdict && verdict.trace !== null ? [verdict.trace.states.length - 1] : [];
   const code = verdict.kind === "evaluation-error" ? [verdict.diagnostic.code] : [];
   return [verdict.kind, ...code, ...steps, ...(details.untaken ?? []).map(({ name }) => name)].join(" ");
@@ -146,7 +150,7 @@ test("few messages are enumerated; many share cells, and the formula is far smal
 
 /** Searches a spec in which `seen` collects copies of the messages in the current box. From step `floodAt` on, a
  *  message may have many more values. */
-function searchCopies(length: number, floodAt: number, maxRecords: CheckOptions["maxRecords"]): Promise<Result> {
+function searchCopies(length: number, floodAt: number, maxRecords: CheckOptions["maxRecords"]): Promise<WithVerdict> {
   const text = `---- MODULE Spec ----
 EXTENDS Integers
 VARIABLES box, at, seen, n

@@ -1,11 +1,11 @@
 // The bounded search first tries to refute a query by the last steps alone (`StepWindow`). That must save work, and
 // change no verdict.
 import { expect, test } from "vitest";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
+import { checkBounded } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { allVerdicts } from "../../../src/eval/verdict/result.ts";
 import { specOf } from "../../eval/explicit/spec.ts";
 import { plainOptions } from "../bfs/plain-options.ts";
+import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
 
 /** Searches nine steps of four logical clocks. `definition` is the body of P, which the configuration lists under
  *  `section`. */
@@ -29,8 +29,9 @@ P == ${definition}`,
 const grows = "[][\\A p \\in 1..4 : clock'[p] >= clock[p]]_clock";
 
 test("an inductive property needs no search in the whole unrolling", async () => {
-  const { stats, ...result } = await check(grows, "PROPERTY");
-  expect(allVerdicts(result)).toMatchObject([{ kind: "holds", depth: 9 }]);
+  const result = await check(grows, "PROPERTY");
+  const { stats } = result;
+  expect(verdictsOf(result)).toMatchObject([{ kind: "holds", depth: 9 }]);
   // the main solver has next to nothing left to refute
   expect(stats.conflicts).toBeLessThan(20);
 });
@@ -38,10 +39,10 @@ test("an inductive property needs no search in the whole unrolling", async () =>
 test("a property that the last steps prove for a while is still violated at its depth", async () => {
   const result = await check("[][\\A p \\in 1..4 : clock'[p] - clock[p] \\in 0..6]_clock", "PROPERTY");
   // a clock can jump by 7 only after another has reached 6, so the trace has 7 steps
-  expect(allVerdicts(result)).toMatchObject([{ kind: "violated", trace: { states: { length: 8 } } }]);
+  expect(verdictsOf(result)).toMatchObject([{ kind: "violated", trace: { states: { length: 8 } } }]);
 });
 
 test("the search notices where a constraint ends all behaviours", async () => {
   const result = await check(grows, "CONSTRAINT Small\nPROPERTY");
-  expect(allVerdicts(result)).toMatchObject([{ kind: "holds", depth: 5, complete: true }]);
+  expect(verdictsOf(result)).toMatchObject([{ kind: "holds", depth: 5, complete: true }]);
 });

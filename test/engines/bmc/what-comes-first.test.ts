@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
+import { checkBounded } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 

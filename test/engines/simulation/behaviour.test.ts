@@ -1,9 +1,7 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { aliasOf } from "../../../src/portfolio/run/apply-alias.ts";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { explore } from "../../../src/engines/bfs/explore.ts";
-import { simulate } from "../../../src/engines/simulation/simulate.ts";
+import { checkBounded, explore, simulate } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { printValue } from "../../../src/core/value/print.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";

@@ -2,18 +2,19 @@ import { Budget } from "../../../src/runtime/index.ts";
 import { checksOf } from "../../../src/core/ir/checks-of.ts";
 import { expect, test } from "vitest";
 import type { SimulateResult } from "../../../src/engines/simulation/report.ts";
-import { type SimulateOptions, simulate } from "../../../src/engines/simulation/simulate.ts";
+import type { SimulateOptions } from "../../../src/engines/simulation/simulate.ts";
+import { simulate, type WithVerdict } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { allVerdicts } from "../../../src/eval/verdict/result.ts";
 import { createEvaluator, replay } from "../../../src/eval/explicit/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { specProblem } from "../spec-problem.ts";
 import { cases, moduleText } from "../bfs/cases.ts";
+import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
 
 function walks(
   problem: Parameters<typeof simulate>[0],
   options: Partial<SimulateOptions> = {},
-): Promise<SimulateResult> {
+): Promise<WithVerdict<SimulateResult>> {
   return simulate(
     problem,
     {
@@ -52,7 +53,7 @@ test("the same seed takes the same walks, and the spec allows the trace", async 
     await walks(problem, { seed: 5 }),
     await walks(problem, { seed: 6 }),
   ];
-  expect(allVerdicts(again)).toEqual(allVerdicts(once));
+  expect(verdictsOf(again)).toEqual(verdictsOf(once));
   expect(again.details.coverage).toEqual(once.details.coverage);
   expect(other.details.coverage.generated).not.toBe(once.details.coverage.generated);
   const { verdict } = once;

@@ -1,8 +1,7 @@
 // Symbolic choices from sets with too many subsets to enumerate.
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
-import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { explore } from "../../../src/engines/bfs/explore.ts";
+import { checkBounded, explore } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { createMachine, initialStep, nextStep } from "../../../src/eval/symbolic/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";

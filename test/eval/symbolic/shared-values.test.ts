@@ -3,11 +3,11 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { explore } from "../../../src/engines/bfs/explore.ts";
+import { explore } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { createMachine, initialStep, nextStep, predicate } from "../../../src/eval/symbolic/index.ts";
-import { allVerdicts } from "../../../src/eval/verdict/result.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
+import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
 
 /** x counts up from -1, and s collects its values. `Down` and `Sum` do not end for a negative argument, and `Free`
  *  cannot be evaluated unless its argument is 0, so each is safe only under the guard of its call. */
@@ -50,7 +50,7 @@ test.each(invariants)("the bounded and the explicit search agree on %s: %s", asy
     silentReporter,
   );
   const explored = await explore(problem, { ...limits, depth: null, workers: 1, now: () => 0 }, silentReporter);
-  for (const verdicts of [bounded, explored].map(allVerdicts))
+  for (const verdicts of [bounded, explored].map(verdictsOf))
     expect(verdicts.map((v) => ("trace" in v ? v.trace.states.length - 1 : v.kind))).toEqual([steps ?? "holds"]);
 });
 

@@ -4,10 +4,10 @@ import { checkBounded } from "../../../src/engines/bmc/index.ts";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
 import { Translator } from "../../../src/eval/temporal/translate.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
-import { allVerdicts } from "../../../src/eval/verdict/result.ts";
 import { Budget } from "../../../src/runtime/index.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { explicitVerdict } from "../../soundness/search-verdicts.ts";
+import { verdictsOf } from "../../../src/eval/verdict/conclude.ts";
 
 /** A spec in which x cycles through 0, 1, 2, with this temporal property. */
 const problemWith = (property: string) =>
@@ -60,5 +60,5 @@ test.each([
   const options = { length: 4, maxErrors: 1, view: null, seed: 0, solver: "auto", encoding: "auto" };
   const problem = problemWith(property);
   const result = await checkBounded(problem, { ...options, budget: new Budget() }, silentReporter);
-  expect(allVerdicts(result).map(({ kind }) => kind)).toEqual(kinds);
+  expect(verdictsOf(result).map(({ kind }) => kind)).toEqual(kinds);
 });

@@ -9,6 +9,7 @@ import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
+import { verdictOf } from "../../../src/eval/verdict/conclude.ts";
 
 const config = "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n";
 
@@ -29,7 +30,7 @@ async function check(module: string): Promise<readonly string[]> {
     },
     silentReporter,
   );
-  const { verdict } = infinityAsLimit(report, report.depth);
+  const verdict = verdictOf(infinityAsLimit(report));
   const depth =
     "trace" in verdict && verdict.trace !== null
       ? verdict.trace.states.length - 1

@@ -6,7 +6,7 @@ import { runTlc } from "../../../src/analysis/tlc/run-tlc.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";
 import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
 import { printValue, type Value } from "../../../src/core/value/index.ts";
-import { explore } from "../../../src/engines/bfs/explore.ts";
+import { explore, type WithVerdict } from "../../with-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { pose } from "../../../src/frontend/model/index.ts";
@@ -103,7 +103,7 @@ test("under a VIEW, threads change no verdict, trace, count or coverage, also af
   expect(parallelRuns).toBeGreaterThan(30);
 });
 
-function outcomeOf({ verdict, others, warnings, details }: ExploreResult): unknown {
+function outcomeOf({ verdict, others, warnings, details }: WithVerdict<ExploreResult>): unknown {
   const { bytes: _, isShared: __, ...counts } = details.search;
   const traces = [verdict, ...others].map((v) => [
     nameOf(v),

@@ -13,13 +13,18 @@ import { lower } from "../../../src/frontend/lower/lower.ts";
 import type { Lowered } from "../../../src/frontend/lower/lowered.ts";
 import { load } from "../../../src/frontend/module/load.ts";
 import type { FileHost } from "../../../src/frontend/module/loaded.ts";
+import { type WithVerdict, withVerdict } from "../../with-verdict.ts";
 
 /** A spec as text, read as the command reads it, and what `talus prove` does with it. */
 export interface Proving {
   readonly problem: Problem;
   /** `turns`: the ways to bound the variables, from the initial states on. `induction`: the greatest k of k-induction, before IC3; by default IC3 alone. `check`: checks certificates
    *  instead of `recheck`. */
-  readonly prove: (turns?: readonly Turn[], induction?: number, check?: Proving["recheck"]) => Promise<ProofResult>;
+  readonly prove: (
+    turns?: readonly Turn[],
+    induction?: number,
+    check?: Proving["recheck"],
+  ) => Promise<WithVerdict<ProofResult>>;
   /** What `prove` has told its reporter. */
   readonly notes: readonly string[];
   /** Checks a certificate from its text, whatever it says. */
@@ -74,6 +79,6 @@ export function provingOf(text: string, configText: string): Proving {
           recheck: check,
         },
         { ...silentReporter, note: (text) => notes.push(text) },
-      ),
+      ).then(withVerdict),
   };
 }

@@ -11,6 +11,7 @@ import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { enumerate } from "./enumerate.ts";
 import { provingOf } from "./prove-text.ts";
 import { isLong } from "../../long-checks.ts";
+import { verdictOf } from "../../../src/eval/verdict/conclude.ts";
 
 const runs = isLong ? 1000 : 50;
 
@@ -109,7 +110,7 @@ test("a proof that speaks of the guards of actions is found where enumeration fi
       if (expected.kind === "large") return;
       const report = await new Pipeline().guards({ model, problem, options: {}, run: begin({}) });
       if (report === null) return; // no guard can be spoken of
-      const { verdict } = report;
+      const verdict = verdictOf(report);
       answers.set(verdict.kind, (answers.get(verdict.kind) ?? 0) + 1);
       expectSame(verdict, expected, `${spec}\n${config}`);
     }),

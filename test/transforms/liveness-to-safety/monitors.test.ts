@@ -1,7 +1,6 @@
 // The three methods for temporal properties give the known verdict: components, bounded lassos and monitors.
 import { expect, test } from "vitest";
-import { explore } from "../../../src/engines/bfs/explore.ts";
-import { checkBounded } from "../../../src/engines/bmc/check-bounded.ts";
+import { checkBounded, explore } from "../../with-verdict.ts";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { pose } from "../../../src/frontend/model/index.ts";

@@ -1,5 +1,5 @@
 // The engine of the playground, which runs in a web worker. The workers of the portfolio run this script too.
-import { exitCodeOf, headline, isCounterexample } from "../../../answer/index.ts";
+import { exitCodeOf, headline, leadSentence, isCounterexample } from "../../../answer/index.ts";
 import { pageOfCounterexample, pageOfTrace, toText } from "../../../report/index.ts";
 import { diagnosticToJson, hasErrors, renderDiagnostics, sortDiagnostics } from "../../../core/diagnostic/index.ts";
 import { pose } from "../../../frontend/model/index.ts";
@@ -49,7 +49,7 @@ async function runCommand(command: Command, given: PageModel, length: number | u
   const { verdict, problem } = answer;
   const page =
     problem !== null && isCounterexample(verdict) ? pageOfCounterexample(answer.model, problem, verdict) : null;
-  return { headline: headline(verdict), isGood, text, page };
+  return { headline: leadSentence(answer), isGood, text, page };
 }
 
 /** Returns a trace of the first initial state, which the user then extends step by step. */

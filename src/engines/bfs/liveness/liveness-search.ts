@@ -21,6 +21,8 @@ import { Tableau } from "../../../eval/temporal/tableau.ts";
 import { NotCheckable } from "../../../eval/temporal/quantifier-scopes.ts";
 import { Translator } from "../../../eval/temporal/translate.ts";
 import { AtomFails, Valuation } from "./valuation.ts";
+import { cover, idsOf, type Reach } from "../../../eval/verdict/coverage.ts";
+import { type Evidence, evidenceOf } from "../../../eval/verdict/evidence.ts";
 
 /** States that there are when the graph is looked at first, and how many times more there are each next time. */
 const firstLook = 1 << 14;
@@ -81,31 +83,27 @@ export class LivenessSearch {
     // how many states wait is known when all states are
     if (size < this.#next || asksForQueue(this.#problem)) return null;
     if (this.found !== null) return this.found;
-    if (this.#graph.expanded === size) return null; // `conclude` follows, and searches the same graph
+    if (this.#graph.expanded === size) return null; // `finish` follows, and searches the same graph
     this.found = (await this.#judge(false)).find((verdict) => verdict.kind !== "unknown") ?? null;
     this.#next = size * (this.found === null ? growth : patience);
     return null;
   }
 
-  /** The verdicts for the graph when it grows no more, after a search that `holds`. Where that is not complete, states
-   *  that were not expanded only stutter, and `holds` speaks for the behaviours that repeat themselves within its depth.
-   *  `isCut`: a constraint has kept a state or a step out. `warn` is called if no behaviour is fair. */
-  async conclude(
-    holds: Extract<Verdict, { kind: "holds" }>,
-    isCut: boolean,
-    warn: (warning: Diagnostic) => void,
-  ): Promise<readonly Verdict[]> {
-    const { names } = this;
-    const { complete, depth } = holds;
+  /** Checks the graph when it grows no more. Unless the search has reached all states, those that were not expanded
+   *  only stutter, and the coverage is of the lassos within its depth. `isCut`: a constraint has kept a state or a step
+   *  out. `warn` is called if no behaviour is fair. */
+  async finish(reach: Reach, isCut: boolean, warn: (warning: Diagnostic) => void): Promise<Evidence> {
+    const { extent, depth } = reach;
     this.#graph.close();
     try {
       const verdicts = await this.#judge(true);
-      if (verdicts.length > 0) return verdicts.map((v) => (v.kind === "unknown" ? { ...v, depth } : v));
+      if (verdicts.length > 0) return evidenceOf(verdicts.map((v) => (v.kind === "unknown" ? { ...v, depth } : v)));
       const mayBeUnfair = isCut || (this.#problem.fairness.length > 0 && this.#graph.size > 0);
-      if (complete && mayBeUnfair && !(await this.#hasFairBehaviour())) warn(nothingFair(this.#problem, names, isCut));
-      return [{ ...holds, temporal: names }];
+      if (extent === "all" && mayBeUnfair && !(await this.#hasFairBehaviour()))
+        warn(nothingFair(this.#problem, this.names, isCut));
+      return evidenceOf([], [cover(idsOf("temporal", this.#problem.liveness), reach)]);
     } catch (error) {
-      if (error instanceof LimitReached) return [error.verdict(depth)];
+      if (error instanceof LimitReached) return evidenceOf([error.verdict(depth)]);
       throw error;
     }
   }

@@ -1,3 +1,4 @@
+import { reportOf } from "../../certify.ts";
 import { UnboundedInteger } from "../../../../encodings/unsupported.ts";
 import { checkpoint, every, stopwatch, tuning, workwatch } from "../../../runtime/index.ts";
 import { plural } from "../../../base/format-count.ts";
@@ -19,10 +20,8 @@ import type { TransitionSystem } from "../../../transforms/finite-domains/transi
 import { type Term, not } from "../../../solver/term/term-table.ts";
 import { checkBounded } from "../../../engines/bmc/check-bounded.ts";
 import type { Reporter, StepProgress } from "../../../eval/verdict/report.ts";
-import { constraintsOf, restricted } from "../../../eval/verdict/restriction.ts";
-import { type Untaken, untakenFindings } from "../../../eval/verdict/untaken.ts";
-import type { Verdict } from "../../../eval/verdict/verdict.ts";
-import { mapVerdicts, type Result } from "../../../eval/verdict/result.ts";
+import type { Untaken } from "../../../eval/verdict/untaken.ts";
+import { errorIn, type Evidence, evidenceOf } from "../../../eval/verdict/evidence.ts";
 import { certificate } from "../../../certificate/invariant/certificate.ts";
 import type { Certificate } from "../../../certificate/invariant/certificate-module.ts";
 import { type BitLiteral, type Cube, bitOf, isPositive } from "../../../transforms/finite-domains/cube.ts";
@@ -32,7 +31,6 @@ import { hasOperators } from "../../../transforms/text/vocabulary.ts";
 import { defaultTurns, type ProveOptions, type ProofResult } from "../../prove-options.ts";
 import { contentOf, inductionCertificate, nameableInvariants, type SharedContent } from "./proof-certificate.ts";
 import { proofMachine } from "../../../transforms/finite-domains/proof-machine.ts";
-import { provedNames } from "../../../certificate/invariant/proved-names.ts";
 import { shapesNearby } from "./shapes-nearby.ts";
 import { settledAtFirst } from "../../settled-at-first.ts";
 import { untakenActions } from "../../../engines/ic3/untaken-actions.ts";
@@ -42,8 +40,9 @@ import { findMixture } from "../../../certificate/invariant/writable.ts";
 import { integerGroups } from "../../../transforms/symmetry/integer-groups.ts";
 import { type Symmetry, noSymmetry, guessedSymmetries } from "../../../transforms/symmetry/symmetry-of.ts";
 import { type Assumed, assumeLemmas } from "./assumed-lemmas.ts";
-import { conclude } from "../../../eval/verdict/conclude.ts";
-import { omissionsOf } from "../../../certificate/induction/obligation.ts";
+import type { Unknown } from "../../../eval/verdict/verdict.ts";
+import { verdictOf } from "../../../eval/verdict/conclude.ts";
+import { untilStopped } from "../../../eval/verdict/coverage.ts";
 
 /** Proves that nothing bad is reachable in any number of steps, or finds a shortest counterexample: IC3 on the finite
  *  transition system. `proved` is said only after the certificate's text was checked again by `recheck`; so neither the
@@ -57,10 +56,11 @@ export async function prove(problem: Problem, options: ProveOptions, reporter: R
     seen = report;
     options.onSeen?.(report);
   };
-  const atLeast = (report: ProofResult): ProofResult => (report.verdict.kind === "unknown" ? (seen ?? report) : report);
+  const atLeast = (report: ProofResult): ProofResult =>
+    verdictOf(report).kind === "unknown" ? (seen ?? report) : report;
   const proof = new Proof(problem, { ...options, onSeen }, reporter, clocks, Infinity);
   const report = await proof.run();
-  const { verdict } = report;
+  const verdict = verdictOf(report);
   if (!proof.isTooDeep || verdict.kind !== "unknown" || verdict.reason !== "incomplete") return atLeast(report);
   reporter.note("Recursion may not terminate in some states: trying to prove them unreachable.");
   return atLeast(await new Proof(problem, { ...options, onSeen }, reporter, clocks, fewUnfoldings).run());
@@ -152,7 +152,7 @@ class Proof {
         if (widening === null) {
           this.#step(0, "sampling reachable states");
           const { found, ...nearby } = await shapesNearby(this.#machine.m, this.#problem, start, this.#options);
-          if (found?.verdict.kind === "holds") this.#searchedAll(found);
+          if (found !== null && errorIn(found) === undefined) this.#searchedAll(found);
           else if (found !== null) return this.#counters.size === 0 ? found : this.#counterexample(found.depth + 1);
           widening = {
             initial,
@@ -172,11 +172,10 @@ class Proof {
   }
 
   /** Reports a complete search. With held counters it is of an abstraction, so its depth is not the spec's diameter. */
-  #searchedAll(found: Result): void {
+  #searchedAll(found: Evidence): void {
     if (mayHideDeadlock(this.#given, this.#counters)) return;
-    const proved = (v: Verdict): Verdict =>
-      v.kind === "holds" && this.#counters.size > 0 ? { ...v, isProved: true } : v;
-    this.#options.onSeen?.(mapVerdicts(found, proved));
+    const basis = { kind: this.#counters.size > 0 ? "fixpoint" : "search" } as const;
+    this.#options.onSeen?.({ ...found, covered: found.covered.map((coverage) => ({ ...coverage, basis })) });
     this.#reporter.note("No reachable state has an error. Looking for an inductive invariant.");
   }
 
@@ -335,21 +334,18 @@ class Proof {
     return new Set([...this.#options.names, ...this.#spoken.program.variables.map((v) => v.name)]);
   }
 
-  /** The verdict that the re-check of the certificate allows; null where it refuses the text. */
+  /** The evidence that the re-check of the certificate allows; null where it refuses the text. */
   async #certify(system: TransitionSystem, cert: Certificate): Promise<ProofResult | null> {
-    const properties = provedNames(this.#problem);
     const size = `${plural(system.bits.length, "state bit")}, ${plural(cert.clauses, "clause")}`;
     this.#reporter.note(`Inductive invariant found: ${size}. Validating the certificate.`);
-    const { obligations, proved, stats } = await this.#options.recheck(cert, { budget: this.#options.budget });
+    const checked = await this.#options.recheck(cert, { budget: this.#options.budget });
+    const { obligations, proved, stats } = checked;
     this.#seconds += stats.solverSeconds;
     const { crossCheckedActions } = stats;
     const counts = { clauses: cert.clauses, ...(crossCheckedActions === undefined ? {} : { crossCheckedActions }) };
     if (proved) {
       const untaken = await this.#untaken(system);
-      const claim = { kind: "proved", invariant: cert.text, properties } as const;
-      const { verdict, omissions } = conclude({ verdicts: [claim], omissions: omissionsOf(obligations) });
-      const report = { ...this.#report(verdict, cert, counts), omissions };
-      return { ...report, warnings: untakenFindings(untaken), details: { ...report.details, untaken } };
+      return { ...reportOf(this.#given, cert, checked, this.#seconds, untaken), ...this.#effort(counts) };
     }
     const failed = obligations.find((o) => o.answer === "fails");
     if (failed === undefined) {
@@ -412,7 +408,7 @@ class Proof {
       { ...this.#options, length, maxErrors: 1, crossCheck: false, unwinds: false },
       this.#reporter,
     );
-    if (report.verdict.kind !== "holds") return report;
+    if (verdictOf(report).kind !== "holds") return report;
     this.#step(depth, "the error is spurious", { isErrorReachable: false });
     return this.#contradicted(`bounded search finds what IC3 says is reachable in up to ${depth + 1} steps`);
   }
@@ -447,16 +443,16 @@ class Proof {
     return this.#report({ kind: "unknown", depth: 0, reason, detail: "the proof was not finished" }, null);
   }
 
-  #report(verdict: Verdict, cert: Certificate | null, more: Readonly<Record<string, number>> = {}): ProofResult {
+  /** Reports why there is no proof. The initial states were checked before the search began. */
+  #report(reason: Unknown, cert: Certificate | null, more: Readonly<Record<string, number>> = {}): ProofResult {
+    const details = cert === null ? {} : { certificate: cert };
+    return { ...evidenceOf([reason], untilStopped(this.#given, [reason])), ...this.#effort(more), details };
+  }
+
+  #effort(more: Readonly<Record<string, number>>): Pick<ProofResult, "engine" | "solver" | "stats"> {
     return {
-      verdict: restricted(verdict, constraintsOf(this.#problem)),
-      others: [],
-      omissions: [],
-      warnings: [],
-      depth: 0,
       engine: this.#engine,
       solver: "talus-sat",
-      details: cert === null ? {} : { certificate: cert },
       stats: {
         solverSeconds: this.#seconds,
         terms: this.#machine.m.terms.size,

@@ -8,10 +8,11 @@ import { countBits, grow, sameShape, type Shape } from "../../../transforms/fini
 import { TRUE } from "../../../solver/term/term-table.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { silentReporter } from "../../../eval/verdict/report.ts";
-import type { Result } from "../../../eval/verdict/result.ts";
+import { errorIn, type Evidence } from "../../../eval/verdict/evidence.ts";
 import type { ExploreResult } from "../../../engines/bfs/explore-options.ts";
 import type { ProveOptions } from "../../prove-options.ts";
-import { hiddenInput } from "../../../search/hidden-input.ts";
+import { strongest } from "../../../eval/verdict/coverage.ts";
+import { evaluation } from "../../../eval/verdict/obligation.ts";
 
 /** The limits of the sample of reachable states. */
 export const maxSampledStates = 150_000;
@@ -28,7 +29,7 @@ export interface SampledDomains {
   /** Whether the domains cover all reachable states. */
   readonly isComplete: boolean;
   /** The report of an error, or of a complete search without one; null if there is neither. */
-  readonly found: Result | null;
+  readonly found: Evidence | null;
 }
 
 /**
@@ -45,13 +46,11 @@ export async function shapesNearby(
   const asGiven = { shapes, isComplete: false };
   if (options.states === 0) return { ...asGiven, found: null };
   const { report, values, stateCount } = await sampleValues(m, problem, shapes.length, options);
-  const { kind } = report.verdict;
+  const kind = errorIn(report)?.kind;
   if (kind === "violated" || kind === "deadlock") return { ...asGiven, found: report };
   // for example, a set cannot be enumerated
-  if (kind !== "holds" && kind !== "unknown") return { ...asGiven, found: null };
-  const isComplete =
-    kind === "holds" &&
-    hiddenInput(problem, report.details.search.generated === report.details.search.distinct) === null;
+  if (kind !== undefined) return { ...asGiven, found: null };
+  const isComplete = strongest(report.covered, evaluation)?.extent === "all";
   const found = isComplete ? report : null;
   const widened = await widen(m, shapes, values);
   if (widened === null) return { ...asGiven, found };

@@ -10,7 +10,7 @@ export async function traceByWalks({ problem, options: { seed = 1 }, run }: Proo
   const { simulate } = await import("../../../engines/simulation/simulate.ts");
   const limits = { length: tuning.simulate.length, seed, budget: run.budget, now: run.now };
   const report = await simulate({ ...problem, liveness: [] }, limits, silentReporter);
-  if (!isCounterexample(report.verdict)) return null;
+  if (!report.findings.some(isCounterexample)) return null;
   run.reporter.note("Guided search found a trace first. It may not be a shortest one.");
   return report;
 }

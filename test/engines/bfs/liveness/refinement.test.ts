@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { explore } from "../../../../src/engines/bfs/explore.ts";
+import { explore } from "../../../with-verdict.ts";
 import { silentReporter } from "../../../../src/eval/verdict/report.ts";
 import { problemOf } from "../../../fuzz/problem-of.ts";
 import { plainOptions } from "../plain-options.ts";

@@ -1,7 +1,7 @@
 // Under a VIEW, real threads give the results of one. The VIEW is unsound on purpose: `hidden` records the path, and
 // decides the successors and the errors.
 import { expect, onTestFinished, test, vi } from "vitest";
-import { explore as search } from "../../../../src/engines/bfs/explore.ts";
+import { explore as search } from "../../../with-verdict.ts";
 import { FingerprintSet } from "../../../../src/engines/bfs/fingerprint-set.ts";
 import { silentReporter } from "../../../../src/eval/verdict/report.ts";
 import { explore } from "../../../../src/portfolio/strategies/explore.ts";

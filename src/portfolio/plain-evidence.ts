@@ -1,29 +1,34 @@
 import type { Checked, Details, Induction } from "../answer/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
-import { bareResult, mapVerdicts, type Result } from "../eval/verdict/result.ts";
+import { type Evidence, evidenceOf, mapFindings } from "../eval/verdict/evidence.ts";
 import { reviveTrace } from "../core/trace/index.ts";
 import { modelValue } from "../core/value/index.ts";
+import { distinctIds } from "../eval/verdict/obligation.ts";
 
-/** An answer as plain data, as a job stores it: without the parts that each thread derives from the model. */
-export type PlainAnswer = Omit<Checked, "model" | "problem" | "shown">;
-
-/** Returns the plain part of an answer. */
-export const withoutModel = ({ model: _model, problem: _problem, shown: _shown, ...rest }: Checked): PlainAnswer =>
-  rest;
+/** Returns the evidence of an answer as plain data: without the verdict, and without the parts that each thread derives
+ *  from the model. */
+export function plainEvidence(answer: Checked): Evidence<Details> {
+  const { covered, findings, omissions, refuted, obligations, depth, engine, solver, warnings, stats, details } =
+    answer;
+  const asked = obligations && distinctIds(obligations);
+  return { covered, findings, omissions, refuted, asked, depth, engine, solver, warnings, stats, details };
+}
 
 /** The result of a proof strategy that does not apply, or has found no proof. */
-export const noProof: Result = bareResult({
-  kind: "unknown",
-  depth: 0,
-  reason: "incomplete",
-  detail: "this strategy found no proof",
-});
+export const noProof: Evidence = evidenceOf([
+  {
+    kind: "unknown",
+    depth: -1,
+    reason: "incomplete",
+    detail: "this strategy found no proof",
+  },
+]);
 
-/** Rebuilds the values in an answer that another thread has sent as a structured clone. */
-export function revived<R extends Result<Details>>(answer: R): R {
+/** Rebuilds the values in evidence that another thread has sent as a structured clone. */
+export function revived<R extends Evidence<Details>>(answer: R): R {
   const { certificate, induction, beyond } = answer.details;
   return {
-    ...mapVerdicts(answer, reviveVerdict),
+    ...mapFindings(answer, reviveVerdict),
     details: {
       ...answer.details,
       ...(certificate === undefined

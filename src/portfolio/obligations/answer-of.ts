@@ -1,0 +1,45 @@
+import type { Checked } from "../../answer/index.ts";
+import { coveredByAll } from "../../eval/verdict/covered-by-all.ts";
+import { conclude } from "../../eval/verdict/conclude.ts";
+import { narrowed, strongest } from "../../eval/verdict/coverage.ts";
+import { distinctObligations, evaluation, type ObligationId } from "../../eval/verdict/obligation.ts";
+import { withReasons } from "./why-unchecked.ts";
+import { required } from "./list-obligations.ts";
+import { plainEvidence } from "../plain-evidence.ts";
+
+/** The evidence about a model, with the obligations that it is to meet. Every `Checked` is one. */
+export type Unconcluded = Omit<Checked, "verdict" | "others">;
+
+/**
+ * Returns the answer for this evidence; every command's verdict comes from here. It ignores an earlier verdict, and the
+ * earlier results of the obligations. `isPartial`: other engines work on the same problem.
+ */
+export function answerOf(given: Unconcluded, isPartial = false): Checked {
+  const { model, obligations: listed, bound } = given;
+  const { omissions: untranslated = [], uncheckedAssumptions = [] } = listed === undefined ? {} : (model.quint ?? {});
+  const unseen = isPartial ? [] : uncheckedAssumptions;
+  const isUnseen = ({ kind, name }: ObligationId): boolean => kind === "assumption" && unseen.includes(name);
+  const obligations = distinctObligations([...(listed ?? []), ...unseen.map((name) => required("assumption", name))]);
+  const answer = conclude(
+    { obligations, bound, untranslated, isPartial },
+    { ...given, covered: narrowed(given.covered, (id) => !isUnseen(id)) },
+  );
+  // unless the translation has withdrawn it, the engine's own evidence tells why a check is open
+  const cause = answer.omissions.some(({ reason }) => reason === "translation") ? answer : given;
+  const result = { status: "unchecked", reason: "it needs a constant without a value" } as const;
+  const explained = withReasons(answer.obligations, cause).map((one) => (isUnseen(one) ? { ...one, result } : one));
+  return { ...answer, obligations: listed && explained };
+}
+
+/**
+ * Returns the answer for several models that must all pass. `worst` is one of them, and gives the answer its findings
+ * and details; each obligation has the weakest coverage of any.
+ */
+export function answerForAll(worst: Checked, all: readonly Checked[]): Checked {
+  const joined = coveredByAll(all.map(plainEvidence));
+  const isComplete = strongest(joined.covered, evaluation)?.extent === "all";
+  // a complete verdict shows the certificate of one model
+  const form = isComplete ? narrowed(worst.covered, ({ kind }) => kind === "evaluation") : [];
+  const obligations = distinctObligations(all.flatMap((answer) => answer.obligations ?? []));
+  return answerOf({ ...worst, ...joined, covered: [...form, ...joined.covered], obligations });
+}
