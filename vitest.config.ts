@@ -23,7 +23,7 @@ const integration = [
   "test/eval/first-order/preconditions.test.ts",
   "test/engines/bfs/{checkpoint,symmetry,speculation/ordered-commit}.test.ts",
   "test/solver/{solvers,sat/families,term/project}.test.ts",
-  "test/{encodings/laws,eval/problem/constant-values,frontend/model/hints,runtime/counted-engines}.test.ts",
+  "test/{encodings/laws,eval/problem/constant-values,frontend/model/hints,runtime/counted-engines,runtime/worker-pool}.test.ts",
 ];
 
 /** Vitest starts the largest files first. These are small but slow, and would run alone at the end. */

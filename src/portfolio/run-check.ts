@@ -118,9 +118,14 @@ async function tryExplicitSearch(
   const request = requests.find(({ strategy }) => coversStates({ engine: strategy.name }));
   if (request === undefined) return null;
   const body = bodyOf(subject, { ...request, options: { ...request.options, workers: 1, diskMegabytes: 0 } });
-  const tried = await trial<StrategyEvent>(tuning.check.trial, (emit) => body(emit, subject.run.budget.signal));
-  return tried && { ...tried, request };
+  const tried = await trial(tuning.check.trial, body, subject.run.budget.signal);
+  if (tried === null || (tried.isShallow && tried.isFinished && !isConclusive(tried.events.at(-1)))) return null;
+  return { ...tried, request };
 }
+
+/** Whether the last event of a search shows that no limit, such as the depth of the stack, has ended it. */
+const isConclusive = (event: StrategyEvent | undefined): boolean =>
+  event?.kind === "answer" && event.answer.findings.every(({ kind }) => kind !== "unknown");
 
 /**
  * Returns the command that is most likely to give a complete answer; undefined if the answer is already complete or a

@@ -1,10 +1,14 @@
+import { asyncVariable } from "./async-variable.node.ts";
+import { linkedSignal } from "./budget.ts";
 import type { Listener, Running } from "./executor.ts";
-import { limitWork } from "./work-limit.ts";
+import { nextTurn } from "./next-turn.ts";
+import type { Body } from "./run-inline.ts";
+import { abandon, limitWork } from "./work-limit.ts";
 import { Account, currentAccount, switchTo, ticksPerSecond } from "./work.ts";
 
 let isDedicated = false;
 
-/** Declares that this thread runs one command at a time, with a deep stack, and that its death is supervised. */
+/** Declares that this thread runs one command at a time, with the deep stack of a worker. */
 export function dedicateThread(): void {
   isDedicated = true;
 }
@@ -13,26 +17,58 @@ export function dedicateThread(): void {
 export interface Trial<Event> {
   readonly events: readonly Event[];
   readonly isFinished: boolean;
+  /** Whether it ran on a stack that may be smaller than a worker's, so that a worker may get further. */
+  readonly isShallow: boolean;
 }
+
+/** Identifies the trial that the running code belongs to. */
+const currentTrial = asyncVariable<symbol>();
 
 /**
  * Runs a task in this thread for `seconds` of work, so that a small task needs no worker. The task is abandoned by an
- * exception from `spend`, which would also hit unrelated work, so this returns null unless the thread is dedicated.
+ * exception from `spend`, which must not hit a concurrent call of the library. Returns null in a browser, which cannot
+ * tell the two apart.
  */
 export async function trial<Event>(
   seconds: number,
-  body: (emit: (event: Event) => void) => Promise<void>,
+  body: Body<Event>,
+  signal: AbortSignal,
 ): Promise<Trial<Event> | null> {
-  if (!isDedicated) return null;
+  if (isDedicated) return { ...(await runLimited(seconds, body, signal, () => true)), isShallow: false };
+  // From a turn of its own to its next checkpoint, the task awaits nothing that lets another call run.
+  await nextTurn();
+  const token = Symbol();
+  const isOwn = (): boolean => currentTrial.getStore() === token;
+  return currentTrial.run(token, async () =>
+    isOwn() ? { ...(await runLimited(seconds, body, signal, isOwn)), isShallow: true } : null,
+  );
+}
+
+/** `isOwn` tells whether the running code belongs to the task. */
+async function runLimited<Event>(
+  seconds: number,
+  body: Body<Event>,
+  signal: AbortSignal,
+  isOwn: () => boolean,
+): Promise<Omit<Trial<Event>, "isShallow">> {
   const events: Event[] = [];
-  const outer = currentAccount();
+  let outer = currentAccount();
   const own = new Account(outer);
-  const { isReached: isSpent } = limitWork(own, seconds * ticksPerSecond);
-  switchTo(own);
+  const { isReached: isSpent, lift } = limitWork(own, seconds * ticksPerSecond, () => isOwn() && abandon());
+  const yieldThread = async (): Promise<void> => {
+    switchTo(outer);
+    await nextTurn();
+    outer = currentAccount();
+    switchTo(own);
+  };
   const emit = (event: Event): void => {
     if (!isSpent()) events.push(event); // a later event only reports the abandonment
   };
-  await body(emit).finally(() => switchTo(outer));
+  switchTo(own);
+  await body(emit, linkedSignal(signal, signal, yieldThread)).finally(() => {
+    lift();
+    switchTo(outer);
+  });
   return { events, isFinished: !isSpent() };
 }
 

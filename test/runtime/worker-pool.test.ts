@@ -70,6 +70,32 @@ test("a worker's time limit does not outlast its call", async () => {
   expect(await answerOf("reads it")).toMatchObject({ verdict: "violated", depth: 299 });
 });
 
+test("a check of a small model starts no worker, also beside other calls", async () => {
+  const started = countWorkers();
+  vi.stubEnv("TALUS_TEST_CALL", "small");
+  const small = () => check(modelOf("", ...ring));
+  const answers = await Promise.all([small(), explore(modelOf("", ...ring), { workers: 1 }), small()]);
+  expect([answers.map(({ stats }) => stats.distinct), started()]).toEqual([[300, 300, 300], 0]);
+});
+
+test("an abandoned trial does not end a concurrent search in its thread", async () => {
+  const long = () =>
+    modelOf("INVARIANT Inv", "Init == x = 0", "Next == x' \\in {2 * x, 2 * x + 1}", "Inv == x < 2 ^ 15");
+  const answers = await Promise.all([
+    explore(long(), { workers: 1 }),
+    check(long(), searches),
+    check(long(), searches),
+  ]);
+  expect(answers.map(({ verdict }) => verdict.kind)).toEqual(["violated", "violated", "violated"]);
+});
+
+test("a recursion that is too deep for the calling thread gets a worker", async () => {
+  const deep = ["RECURSIVE Deep(_)", "Deep(n) == IF n = 0 THEN 0 ELSE 1 + Deep(n - 1)", "Inv == Deep(x + 15000) > 0"];
+  const model = modelOf("INVARIANT Inv", "Init == x = 0", "Next == x' = x", ...deep);
+  expect((await explore(model)).verdict.kind).toBe("unknown");
+  expect((await check(model, searches)).verdict).toMatchObject({ kind: "holds", complete: true });
+});
+
 test("idle workers do not keep a program alive", () => {
   const directory = temporaryFolder({ "M.tla": module("M", "VARIABLE x", "Init == x = 0", "Next == x' = x") });
   const script = `
