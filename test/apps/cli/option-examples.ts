@@ -53,7 +53,7 @@ export const files: Readonly<Record<string, string>> = {
   "Endless.cfg": `${config} CONSTANT N <- Count`,
   "Huge.cfg": `${config} CONSTANT N = 3`,
   "Rises.tla":
-    "---- MODULE Rises ----\nEXTENDS Integers\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1\nInv == x \\in Int\n====",
+    "---- MODULE Rises ----\nEXTENDS Integers\nVARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == x' = x + 1 /\\ y' = y + 1\nInv == x + y \\in Int\n====",
   "Reads.tla": "---- MODULE Reads ----\nEXTENDS Json, IOUtils\n====",
   "t.itf.json": JSON.stringify({ vars: ["x", "y"], states: [0, 2, 3].map(state) }),
   "log.ndjson": '{"x":0}\n{"x":2}\n{"x":3}\n',
@@ -184,7 +184,7 @@ export const examples: Readonly<Record<string, string>> = {
   "--main": "other",
   "prove --no-cross-check": "| --no-deadlock",
   "induct --no-cross-check": "| @/M.tla --inv Type",
-  "mutate --no-cross-check": "| @/Rises.tla --inv Inv --mutant 2 --workers 1",
+  "mutate --no-cross-check": "| @/Rises.tla --inv Inv --mutant 1 --workers 1",
   "--spill": "@/M.tla/states",
   "check --spill": "@/M.tla/states | @/M.tla --engine explore",
   "explain --spill": "@/M.tla/states | @/M.tla --engine explore",

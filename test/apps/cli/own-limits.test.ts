@@ -41,12 +41,28 @@ const positions: Readonly<Record<string, (condition: string) => readonly [module
   ],
 };
 
-/** Exit code 0 is correct where a command does not evaluate the condition. For these two commands the test knows the
- *  positions; every other command may succeed in any position. */
-const notEvaluated: Partial<Record<CommandName, readonly string[]>> = {
+const ofSearches = ["VIEW", "ALIAS", "SYMMETRY"];
+
+/** Exit code 0 is correct only where a command does not evaluate the condition. */
+const notEvaluated: Readonly<Record<(typeof testedCommands)[number], readonly string[]>> = {
+  check: ofSearches, // a proof is about the full model
   explore: ["ALIAS"],
-  explain: ["ASSUME", "PROPERTY of behaviours", "VIEW", "ALIAS", "POSTCONDITION", "SYMMETRY"],
+  simulate: [],
+  prove: ofSearches,
+  induct: [...ofSearches, "PROPERTY of steps", "PROPERTY of behaviours", "POSTCONDITION"],
+  compare: ["ALIAS"],
+  // the verdict says only that the trace is a behaviour
+  replay: Object.keys(positions).filter((position) => !/^(Init|Next)$|CONSTRAINT/.test(position)),
+  explain: [...ofSearches, "ASSUME", "PROPERTY of behaviours", "POSTCONDITION"],
 };
+
+function maySucceed(command: (typeof testedCommands)[number], code: string, position: string, answer: Answer): boolean {
+  // the stack of a worker is deep enough to find that the condition is true
+  if (command === "check" && code === "E518") return true;
+  // an induction does without such an assumption, and says so
+  if (command === "induct" && position === "ASSUME") return answer.warnings.some((warning) => warning.code === "W777");
+  return notEvaluated[command].includes(position);
+}
 
 const unknownExitCode = 20;
 
@@ -101,8 +117,8 @@ test.each(testedCommands.flatMap((command) => Object.keys(limits).map((code) => 
     for (const [position, linesFor] of Object.entries(positions)) {
       const answer = await run(command, ...linesFor(limits[code]));
       const exitCode = exitCodeOf(answer);
-      const maySucceed = notEvaluated[command]?.includes(position) ?? true;
-      const isAcceptable = exitCode === unknownExitCode || (exitCode === 0 && maySucceed);
+      const isAcceptable =
+        exitCode === unknownExitCode || (exitCode === 0 && maySucceed(command, code, position, answer));
       const reportsViolation = /"violations":\[\{/.test(JSON.stringify(toJson(answer)));
       if (!isAcceptable || reportsViolation) {
         const messages = answer.warnings.map((d) => d.message).join("; ");
