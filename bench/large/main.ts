@@ -3,9 +3,9 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { runProcess } from "../run-process.ts";
-import { development, heldOut } from "./models.ts";
+import { development, heldOut, heldOutLiveness } from "./models.ts";
 
-const usage = `usage: npm run bench -- large --checkouts DIR [--held-out] [--only REGEX] [--seconds 120] [--workers N] [COLUMN]...
+const usage = `usage: npm run bench -- large --checkouts DIR [--held-out | --liveness] [--only REGEX] [--seconds 120] [--workers N] [COLUMN]...
   A column is "both" (the default), "diagrams" or "symmetry" without the other, or another build's bin/talus.js.
   Repositories are cloned as OWNER+NAME.`;
 
@@ -24,6 +24,7 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     seconds: text,
     workers: text,
     "held-out": { type: "boolean" },
+    liveness: { type: "boolean" },
   } as const;
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { checkouts, only = "", seconds = "120", workers = "2" } = values;
@@ -34,9 +35,8 @@ export async function main(args: readonly string[], root: string): Promise<numbe
   }
   console.log(`| model | ${columns.join(" | ")} |\n|---|${"---|".repeat(columns.length)}`);
   let exitCode = 0;
-  for (const line of (values["held-out"] === true ? heldOut : development).filter((one) =>
-    new RegExp(only).test(one),
-  )) {
+  const models = values.liveness === true ? heldOutLiveness : values["held-out"] === true ? heldOut : development;
+  for (const line of models.filter((one) => new RegExp(only).test(one))) {
     const [spec, ...own] = line.split(" ");
     const cwd = resolve(spec.startsWith("./") ? root : checkouts, dirname(spec));
     const check = ["check", basename(spec), ...own, `--timeout=${seconds}`, `--workers=${workers}`, "--json"];
