@@ -1,3 +1,5 @@
+import { invariant } from "../../base/invariant.ts";
+
 /** A temporal formula in negation normal form, over atoms: predicates of a state or of a step. Hash-consed by the table
  *  that made it. */
 export type Formula = { readonly id: number; readonly temporal: boolean } & FormulaNode;
@@ -59,6 +61,15 @@ export class FormulaTable {
       if (others.every((item) => item.kind === "always")) return this.and(others.map((item) => this.eventually(item)));
     }
     return this.#make(`<${body.id}`, { kind: "eventually", body }, true);
+  }
+
+  /** Returns the negation of a predicate, whose atoms are evaluated in the same order. */
+  negated(f: Formula): Formula {
+    invariant(!f.temporal, "a predicate has no temporal operator");
+    if (f.kind === "literal") return this.literal(f.atom, !f.negated);
+    if (f.kind !== "and" && f.kind !== "or") return f === this.true ? this.false : this.true;
+    const items = f.items.map((item) => this.negated(item));
+    return f.kind === "and" ? this.or(items) : this.and(items);
   }
 
   strong(enabled: Formula, disabled: Formula, taken: Formula): Formula {

@@ -5,6 +5,9 @@ import { atomsOf, type Formula, subformulasOf } from "./formula.ts";
 /** Whether an atom is true at the place in question. */
 export type Truth = (atom: number) => boolean;
 
+/** Whether a predicate is true at the place in question. */
+export type Test = (predicate: Formula) => boolean;
+
 /** What follows a state of the automaton, by the truths that decide it, in the order in which they are asked for: another
  *  question, or the successors. */
 interface Decision {
@@ -73,20 +76,22 @@ export class Tableau {
 
   #decide(state: number, truth: Truth): readonly number[] {
     const asked = new Map<number, boolean>();
-    const successors = this.#successors(state, (atom) => {
+    const recorded: Truth = (atom) => {
       const answer = asked.get(atom) ?? truth(atom);
       asked.set(atom, answer);
       return answer;
-    });
+    };
+    const successors = this.successorsBy(state, (predicate) => holds(predicate, recorded));
     for (const target of successors) this.#follows[state].add(target);
     const leaf: Decision = { atom: -1, whenTrue: null, whenFalse: null, successors };
     this.#decisions[state] = withAnswers(this.#decisions[state], [...asked], leaf);
     return successors;
   }
 
-  #successors(state: number, truth: Truth): readonly number[] {
+  /** Like `successors`, but it asks for whole predicates, and caches nothing. */
+  successorsBy(state: number, test: Test): readonly number[] {
     const branches: Formula[][] = [];
-    this.#expand(this.#states[state], [], truth, branches);
+    this.#expand(this.#states[state], [], test, branches);
     // Many branches end in the same set, and the subsumption test is quadratic.
     const found = [...new Map(branches.map((set) => [keyOf(set), set])).values()];
     const least = found.filter((set) => !found.some((other) => other !== set && isSubset(other, set)));
@@ -94,7 +99,7 @@ export class Tableau {
   }
 
   /** Takes `todo` apart into what holds here and what is left to the next place. */
-  #expand(todo: readonly Formula[], later: readonly Formula[], truth: Truth, found: Formula[][]): void {
+  #expand(todo: readonly Formula[], later: readonly Formula[], test: Test, found: Formula[][]): void {
     spend(ticks.edge);
     const [f, ...others] = todo;
     if (f === undefined) {
@@ -102,23 +107,23 @@ export class Tableau {
       return;
     }
     if (!f.temporal) {
-      if (holds(f, truth)) this.#expand(others, later, truth, found);
+      if (test(f)) this.#expand(others, later, test, found);
       return;
     }
     switch (f.kind) {
       case "and":
-        return this.#expand([...f.items, ...others], later, truth, found);
+        return this.#expand([...f.items, ...others], later, test, found);
       case "or":
-        return this.#expandOr(f.items, others, later, truth, found);
+        return this.#expandOr(f.items, others, later, test, found);
       case "always":
-        return this.#expand([f.body, ...others], [...later, f], truth, found);
+        return this.#expand([f.body, ...others], [...later, f], test, found);
       case "eventually": {
-        if (!f.body.temporal) return this.#expand(others, holds(f.body, truth) ? later : [...later, f], truth, found);
-        this.#expand([f.body, ...others], later, truth, found);
-        return this.#expand(others, [...later, f], truth, found);
+        if (!f.body.temporal) return this.#expand(others, test(f.body) ? later : [...later, f], test, found);
+        this.#expand([f.body, ...others], later, test, found);
+        return this.#expand(others, [...later, f], test, found);
       }
       case "strong":
-        return this.#expand([f.meaning, ...others], later, truth, found);
+        return this.#expand([f.meaning, ...others], later, test, found);
       default:
         throw new InternalError("a formula with a temporal operator is of one of these kinds");
     }
@@ -129,12 +134,11 @@ export class Tableau {
     items: readonly Formula[],
     others: readonly Formula[],
     later: readonly Formula[],
-    truth: Truth,
+    test: Test,
     found: Formula[][],
   ): void {
-    for (const item of items)
-      if (!item.temporal && holds(item, truth)) return this.#expand(others, later, truth, found);
-    for (const item of items) if (item.temporal) this.#expand([item, ...others], later, truth, found);
+    for (const item of items) if (!item.temporal && test(item)) return this.#expand(others, later, test, found);
+    for (const item of items) if (item.temporal) this.#expand([item, ...others], later, test, found);
   }
 
   #state(formulas: readonly Formula[]): number {

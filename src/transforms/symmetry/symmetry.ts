@@ -19,12 +19,17 @@ export type { Permutation };
 
 /** The group that the value of a problem's SYMMETRY declaration generates; trivial where there is none. Throws
  *  EvaluationError where it is not a set of permutations of model values. */
-export function symmetryGroup({ program, symmetry }: Problem): PermutationGroup {
-  if (symmetry === null) return generateGroup([]);
+export function symmetryGroup(problem: Problem): PermutationGroup {
+  return generateGroup(declaredPermutations(problem));
+}
+
+/** Returns the value of the SYMMETRY declaration. Throws as `symmetryGroup` does. */
+export function declaredPermutations({ program, symmetry }: Problem): readonly Permutation[] {
+  if (symmetry === null) return [];
   const value = createEvaluator(program).constant(symmetry.expr);
   if (typeof value !== "object" || value.kind !== "set")
     throw wrong(symmetry, value, "a set of permutations of model values");
-  return generateGroup(value.elements.map((element) => permutationOf(symmetry, element)));
+  return value.elements.map((element) => permutationOf(symmetry, element));
 }
 
 function permutationOf(symmetry: NamedExpr, value: Value): Permutation {
