@@ -71,20 +71,28 @@ function temporal(verdict: Extract<Verdict, { kind: "holds" }>): string {
 }
 
 function holdsOnGraph(names: readonly string[], verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
-  if (names.length === 0) return "";
-  return ` ${names.join(", ")} ${names.length === 1 ? "holds" : "hold"} for every fair behaviour${within(verdict)}, checked on the complete state graph.`;
+  return holdsFairly(names, verdict, ", checked on the complete state graph");
 }
 
 function proof(verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
   const onGraph = verdict.kind === "proved" ? holdsOnGraph(verdict.byStateGraph ?? [], verdict) : "";
-  return `No error in any reachable state${within(verdict)} (proved without a bound).${provedTemporal(verdict)}${onGraph}`;
+  const proved = holdsFairly(verdict.temporal ?? [], verdict, "");
+  return `No error in any reachable state${within(verdict)} (proved without a bound).${proved}${onGraph}`;
 }
 
-function provedTemporal(verdict: Extract<Verdict, { kind: "proved" | "holds" }>): string {
-  const { temporal: names = [] } = verdict;
-  return names.length === 0
-    ? ""
-    : ` ${names.join(", ")} ${names.length === 1 ? "holds" : "hold"} for every fair behaviour${within(verdict)}.`;
+/** `basis` ends the sentence of the properties that were not checked on a decision diagram. */
+function holdsFairly(
+  names: readonly string[],
+  verdict: Extract<Verdict, { kind: "proved" | "holds" }>,
+  basis: string,
+): string {
+  const sentence = (some: readonly string[], ending: string): string =>
+    some.length === 0
+      ? ""
+      : ` ${some.join(", ")} ${some.length === 1 ? "holds" : "hold"} for every fair behaviour${within(verdict)}${ending}.`;
+  const onDiagram = names.filter((name) => verdict.byDiagram?.includes(name));
+  const others = names.filter((name) => !onDiagram.includes(name));
+  return `${sentence(others, basis)}${sentence(onDiagram, ", checked on a decision diagram")}`;
 }
 
 /** What a search that found nothing has left out. */

@@ -66,7 +66,7 @@ function isCoverage(value: unknown): boolean {
   const isBasis =
     basis["kind"] === "certificate"
       ? isVerdict({ ...basis, kind: "proved" })
-      : ["search", "fixpoint"].includes(String(basis["kind"]));
+      : ["search", "fixpoint", "diagram"].includes(String(basis["kind"]));
   const isReach = ["all", "bound", "exit", "stopped"].includes(String(extent)) && typeof depth === "number";
   return isBasis && isReach && isListOf(obligations, isNamed) && isListOf(within, isNamed);
 }

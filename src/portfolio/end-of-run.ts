@@ -78,7 +78,9 @@ function isSettled(attempts: readonly Attempt[], goal: Goal): boolean {
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (attempts.some((s) => s.beyond !== undefined) && attempts.some((s) => isBounded(s) && !isInexact(s))) return true;
   // all states are checked; the open property is not about single states, so random walks cannot decide it
-  return attempts.some(hasSeenAll) && attempts.every((s) => !s.isRunning || onlyFindsViolations(s) || isAuxiliary(s));
+  const mayDecide = (s: Attempt): boolean =>
+    s.isRunning && !onlyFindsViolations(s) && (!isAuxiliary(s) || isCompact(s));
+  return attempts.some(hasSeenAll) && !attempts.some(mayDecide);
 }
 
 /** Returns when a run ends that may still get a stronger answer: some time after the bound is covered. */

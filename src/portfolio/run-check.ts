@@ -38,11 +38,11 @@ export async function runCheck(
   const { memoryMegabytes = defaultMegabytes(), elsewhere, turn } = options;
   const workers = workersFor(options.workers, memoryMegabytes);
   const goal = { ...goalOf(options), obligations: listObligations("check", model, problem) };
-  const isSafety = (): boolean => beyondSafety(problem).length === 0;
+  const fitsSets = (): boolean => beyondSafety({ ...problem, liveness: [] }).length === 0;
   const requests = checkStrategies
     .filter(
       ({ name }) =>
-        names.includes(name) && (isSafety() || !coversSets({ engine: name }) || goal.hasListedEngines === true),
+        names.includes(name) && (fitsSets() || !coversSets({ engine: name }) || goal.hasListedEngines === true),
     )
     .map((strategy) => requestOf(strategy, options, workers, memoryMegabytes));
   // `elsewhere` also runs each engine on a cluster, and `turn` delays the local start; either rules out the trial

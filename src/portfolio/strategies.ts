@@ -19,7 +19,8 @@ export interface Row {
    * - "behaviours": step by step, including lassos, regardless of VIEW, and without enumerating every choice.
    * - "states": step by step, except those that a VIEW or a hidden input merges.
    * - "everything": all reachable states at once, by a proof.
-   * - "sets": all reachable states at once, for safety only. Unless the user lists it, it skips other models.
+   * - "sets": all reachable states at once. Unless the user lists it, it skips a model with a check of the search
+   *   itself, such as a POSTCONDITION.
    * - "samples": it only finds violations.
    */
   readonly covers: "behaviours" | "states" | "everything" | "sets" | "samples";

@@ -85,6 +85,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     invariant: proof?.invariant ?? null,
     ...(proof?.anySize === undefined || proof.anySize.sets.length === 0 ? {} : { anySize: proof.anySize }),
     ...(proof?.byStateGraph === undefined ? {} : { byStateGraph: proof.byStateGraph }),
+    ...("byDiagram" in verdict ? { byDiagram: verdict.byDiagram } : {}),
     ...(proof?.restsOn === undefined ? {} : { restsOn: proof.restsOn }),
     complete: isComplete(verdict),
     ...("sampled" in verdict ? { sampled: verdict.sampled } : {}),

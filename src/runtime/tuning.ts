@@ -475,6 +475,9 @@ export const tuning = {
     minStatesPerNode: 20,
     /** The states that the explicit evaluator checks before a success: at least `min`, and more while `work` lasts. */
     samples: { min: 20, max: 2000, work: 0.15 },
+    /** Temporal properties: the work of a closure before it first pauses, the bytes that are worth a garbage
+     *  collection, and the cases that a tableau may distinguish. */
+    liveness: { firstRound: 0.25, minGarbage: 2 ** 26, maxCases: 5000 },
     /** Its part of the memory budget. Offsets of nodes are 31-bit integers. */
     memoryShare: { alone: 0.6, inPortfolio: 0.125 },
     maxMegabytes: 4000,
@@ -975,6 +978,8 @@ export const tuning = {
     generalizing: { attempt: 10, all: 40, allSmaller: 120 },
     /** The state graph for temporal properties. This work is lost on a large model. */
     stateGraph: { seconds: 2, bytes: 2 ** 28 },
+    /** The work of the decision diagrams, if the graph is too large. */
+    diagrams: 20,
     /** The work to find a certificate or a shortest lasso for each property that the graph has decided. */
     afterStateGraph: 3,
   },

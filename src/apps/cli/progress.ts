@@ -130,7 +130,8 @@ function describe(progress: StepProgress, length: number | null): string {
   if (progress.states !== undefined) return describeStates(progress, progress.states);
   if (progress.diagram !== undefined) {
     const { states, nodes } = progress.diagram;
-    return `${formatLargeCount(states)} states · ${formatCount(nodes)} nodes · ${progress.seconds.toFixed(1)} s`;
+    const detail = progress.phase ?? `${formatCount(nodes)} nodes`;
+    return `${formatLargeCount(states)} states · ${detail} · ${progress.seconds.toFixed(1)} s`;
   }
   if (progress.unit === "mutant") return `${progress.phase} · ${progress.seconds.toFixed(1)} s`;
   if (progress.unit === "line") return `line ${progress.depth} · ${progress.seconds.toFixed(1)} s`;

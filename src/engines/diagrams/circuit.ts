@@ -1,11 +1,14 @@
 import { invariant } from "../../base/invariant.ts";
 import { noSpan } from "../../base/span.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { type Branch, nextBranches } from "../../eval/symbolic/actions/step.ts";
 import {
+  evaluate,
   listSets,
   type Machine,
+  predicate,
   restrictions,
+  rootContext,
   type StateSym,
   stateTargets,
   stepTargets,
@@ -36,6 +39,12 @@ export interface Condition {
   readonly transition?: Transition;
 }
 
+/** A predicate as terms. `holds` means nothing where its evaluation `fails`. */
+export interface Encoded {
+  readonly holds: Term;
+  readonly fails: Term;
+}
+
 /**
  * Next and the checks, as the symbolic evaluator encodes them for an arbitrary state of the domains. Encoding throws
  * `Unsupported`. Precondition: the terms are only applied to states that satisfy CONSTRAINT.
@@ -50,6 +59,8 @@ export class Circuit {
   #errors: readonly Condition[] | undefined;
   readonly #slots: readonly Slot[];
   readonly #inputs: number[] = [];
+  /** The inputs of the transitions are the nodes before this one. */
+  readonly #nodesOfNext: number;
   /** For each node, one bit for each slot that it depends on, and then one for each input. */
   readonly #supports: bigint[] = [0n];
 
@@ -77,6 +88,7 @@ export class Circuit {
       const constraintErrors = limits.flatMap(({ targets }) => targets);
       return { ...branch, state, writes, isKept, overflow: terms.any(overflows), constraintErrors };
     });
+    this.#nodesOfNext = terms.size;
   }
 
   get omissions(): readonly Omission[] {
@@ -87,6 +99,22 @@ export class Circuit {
   get errors(): readonly Condition[] {
     this.#errors ??= this.#encodeErrors();
     return this.#errors;
+  }
+
+  /** Encodes a predicate of the current state, or of a step to `next`: this state, or that of a transition. */
+  predicate(expr: Expr, next: StateSym | null): Encoded {
+    const { holds, fails } = predicate(this.#machine, expr, this.state.values, next);
+    this.#requireExact(expr, [holds, fails], next === null || next === this.state.values ? 0 : this.#nodesOfNext);
+    return { holds, fails };
+  }
+
+  /** Returns the condition under which a state function cannot be evaluated. */
+  failureOf(expr: Expr): Term {
+    const context = rootContext(this.#machine, this.state.values, null);
+    evaluate(context, expr);
+    const fails = this.terms.any(context.failures.map(({ guard }) => guard));
+    this.#requireExact(expr, [fails], 0);
+    return fails;
   }
 
   conjuncts(term: Term): readonly Term[] {
@@ -101,6 +129,13 @@ export class Circuit {
   /** Returns the nodes of the inputs that the terms depend on. */
   inputsOf(terms: readonly Term[]): readonly number[] {
     return selected(this.#inputs, this.#support(terms) >> BigInt(this.#slots.length));
+  }
+
+  /** A relation quantifies its inputs existentially, so a term that is also negated must have none of its own. */
+  #requireExact({ span }: Expr, terms: readonly Term[], firstOwnInput: number): void {
+    const { omissions, omitsErrors } = this.#machine;
+    if (omitsErrors || omissions.length > 0 || this.inputsOf(terms).some((input) => input >= firstOwnInput))
+      throw new Unsupported("the encoding may omit a value or an evaluation error", span);
   }
 
   #encodeErrors(): readonly Condition[] {

@@ -36,6 +36,11 @@ export class ConcreteSteps implements Visitor {
     this.#expander = new Expander(this.tools, this, () => {});
   }
 
+  /** Whether a constraint has excluded a state or a step so far. */
+  get hasCut(): boolean {
+    return this.#expander.tally.cut;
+  }
+
   /** Null stands for Init. Throws `Unsupported` if there are too many states. */
   expand(state: State | null, checksInvariants = true): Expansion {
     this.#states = [];

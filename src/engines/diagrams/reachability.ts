@@ -92,7 +92,7 @@ export class Reachability {
   #grow(from: Reached): Reached {
     const { sets } = from;
     const worked = workwatch();
-    const isFull = (): boolean => 2 * saturation.bytes > this.#memoryBytes; // a table may still double
+    const isFull = (): boolean => 2 * (sets.bytes + saturation.bytes) > this.#memoryBytes; // a table may still double
     const saturation = new Saturation(sets, () => isFull() || worked() > this.#work);
     // under a poor order, a single image may not end
     const root = abandonAfter(this.hasOrder ? Infinity : 4 * this.#work, () => saturation.run(from.root));

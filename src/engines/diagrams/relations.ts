@@ -57,7 +57,7 @@ export class Relations {
     for (const [position, { id }] of order.entries()) this.#positions[id] = position;
     const steps = circuit.transitions
       .filter(({ writes }) => writes.size > 0)
-      .map((transition) => this.#step(transition));
+      .map((transition) => this.stepsWhere(transition, TRUE));
     this.steps = [...new Set(steps)].filter(({ position }) => position < order.length);
   }
 
@@ -70,6 +70,27 @@ export class Relations {
     const scope = this.#scopeOf(transition);
     const [a, b] = [term, transition?.guard ?? TRUE].map((one) => this.#translate(one, scope));
     return this.#relationOf(this.#formulas.join(AND, a, b));
+  }
+
+  /** Returns those steps of a transition in `steps` that satisfy a term. */
+  stepsWhere(transition: Transition, term: Term): Relation {
+    return this.#stepsWhere(transition)(term);
+  }
+
+  /** Returns the relation of the slots below `position`, for the steps that change its slot in this way. */
+  follow(relation: Relation, position: number, from: number, to: number): Relation {
+    return this.moves(relation, position, from).find(({ value }) => value === to)?.rest ?? this.#relationOf(ZERO);
+  }
+
+  /** Whether the relation has this step. */
+  relates(relation: Relation, from: readonly number[], to: readonly number[]): boolean {
+    spend(this.order.length * ticks.element);
+    let rest = relation;
+    for (const [position, { id }] of this.order.entries()) {
+      if (rest.formula === ZERO) break;
+      rest = this.follow(rest, position, from[id] ?? 0, to[id] ?? 0);
+    }
+    return rest.formula === ONE;
   }
 
   /** Returns the moves of a relation from one value of the slot at `position`, which is not below its own. */
@@ -107,7 +128,14 @@ export class Relations {
     return { formula, position, moves: labels.map(() => null) };
   }, this.#relations);
 
-  #step(transition: Transition): Relation {
+  readonly #stepsWhere = remember((transition: Transition) => {
+    const all = this.#step(transition);
+    return remember((term: Term) =>
+      this.#relationOf(this.#formulas.join(AND, all, this.#translate(term, this.#scopeOf(transition)))),
+    );
+  });
+
+  #step(transition: Transition): number {
     const { guard, isKept, overflow, writes } = transition;
     const formulas = this.#formulas;
     const scope = this.#scopeOf(transition);
@@ -118,9 +146,7 @@ export class Relations {
       );
       return formulas.joinAll(OR, cases);
     });
-    return this.#relationOf(
-      formulas.joinAll(AND, [...guards.map((term) => this.#translate(term, scope)), ...assignments]),
-    );
+    return formulas.joinAll(AND, [...guards.map((term) => this.#translate(term, scope)), ...assignments]);
   }
 
   readonly #assignment = remember(({ id, labels: { length } }: Slot) =>

@@ -2,7 +2,7 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { ONE, ZERO } from "./node-table.ts";
 import { missing, PairMap } from "./pair-map.ts";
 import type { Move, Relation } from "./relations.ts";
-import type { StateSets } from "./state-sets.ts";
+import { anywhere, type StateSets } from "./state-sets.ts";
 
 /** The steps under which a node is closed, besides those that begin below it. */
 interface Context {
@@ -27,6 +27,8 @@ const bytesPerStep = 24;
  * writes (Molnár and Majzik, Petri Nets 2019).
  *
  * An image is added to its target before it is saturated. Saturating it alone would find most of the target again.
+ *
+ * The search can be confined to a set, which is followed node by node (Zhao and Ciardo, ATVA 2009).
  */
 export class Saturation {
   isStopped = false;
@@ -37,33 +39,40 @@ export class Saturation {
   /** For the node that is being closed at each position: the values whose children have grown. */
   readonly #pending: readonly Uint8Array[];
   readonly #saturated = new PairMap();
+  /** Numbers the pairs of a confining node and a context, downwards from -2. */
+  readonly #confined = new PairMap();
+  #confinedCount = 1;
   #contextBytes = 0;
   #firings = 0;
 
-  /** Once `mustStop` returns true, no more steps are taken. */
-  constructor(sets: StateSets, mustStop: () => boolean) {
+  /** Once `mustStop` returns true, no more steps are taken, in later runs either. */
+  constructor(sets: StateSets, mustStop: () => boolean, steps = sets.relations.steps) {
     this.#sets = sets;
     this.#mustStop = mustStop;
     this.#stepsAt = Array.from({ length: sets.order.length + 1 }, () => []);
-    for (const step of sets.relations.steps) this.#stepsAt[step.position].push(step);
+    for (const step of steps) this.#stepsAt[step.position].push(step);
     this.#pending = sets.order.map(({ labels }) => new Uint8Array(labels.length));
   }
 
+  /** Besides those of the sets. */
   get bytes(): number {
-    return this.#sets.bytes + this.#saturated.bytes + this.#contextBytes;
+    return this.#saturated.bytes + this.#confined.bytes + this.#contextBytes;
   }
 
-  /** Returns the states that are reachable from a set; if it is stopped, the set and some of them. */
-  run(root: number): number {
-    return this.#saturate(root, this.#context(0, []));
+  /** Returns the states that are reachable from a set; if it is stopped, the set and some of them.
+   *  Precondition: the set is a subset of `within`, which no path may leave. */
+  run(root: number, within = anywhere): number {
+    return this.#saturate(root, this.#context(0, []), within);
   }
 
-  #saturate(node: number, context: Context): number {
-    if (node === ONE) return node;
-    const known = this.#saturated.get(node, context.id);
+  #saturate(node: number, context: Context, within: number): number {
+    if (node === ONE || node === within) return node;
+    const key = within === anywhere ? context.id : this.#keyOf(within, context);
+    const known = this.#saturated.get(node, key);
     if (known !== missing) return known;
     if (this.#stops()) return node;
-    const { nodes } = this.#sets;
+    const sets = this.#sets;
+    const { nodes } = sets;
     const pending = this.#pending[context.position];
     const base = nodes.open(pending.length);
     for (let value = 0; value < pending.length; value++) {
@@ -76,18 +85,26 @@ export class Saturation {
       pending[from] = 0;
       idle = 0;
       const { changes, below } = this.#divide(context, from);
-      nodes.put(base + from, this.#saturate(nodes.at(base + from), below));
+      nodes.put(base + from, this.#saturate(nodes.at(base + from), below, sets.below(within, from)));
       for (const { value, rest } of changes) {
         if (this.#stops()) break;
-        const grown = this.#sets.union(nodes.at(base + value), this.#sets.image(nodes.at(base + from), rest));
+        const allowed = sets.below(within, value);
+        if (allowed === nodes.at(base + value)) continue;
+        const image = sets.intersection(sets.image(nodes.at(base + from), rest), allowed);
+        const grown = sets.union(nodes.at(base + value), image);
         if (grown === nodes.at(base + value)) continue;
         nodes.put(base + value, grown);
         pending[value] = 1;
       }
     }
     const result = nodes.closeLike(node, base);
-    if (result !== node) this.#saturated.set(result, context.id, result);
-    return this.#saturated.set(node, context.id, result);
+    if (result !== node) this.#saturated.set(result, key, result);
+    return this.#saturated.set(node, key, result);
+  }
+
+  #keyOf(within: number, { id }: Context): number {
+    const known = this.#confined.get(within, id);
+    return known === missing ? this.#confined.set(within, id, -++this.#confinedCount) : known;
   }
 
   #stops(): boolean {

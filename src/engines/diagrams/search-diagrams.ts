@@ -1,18 +1,22 @@
 // The search with decision diagrams; docs/internals/decision-diagrams.md describes it.
 import { maxCount } from "../../base/format-count.ts";
 import { mayHaveOther } from "../../core/ir/effects.ts";
-import type { Problem } from "../../core/ir/ir.ts";
+import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
-import { isUnsupported } from "../../eval/symbolic/index.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
-import type { Reporter } from "../../eval/verdict/report.ts";
+import { notChecked } from "../../eval/verdict/omission.ts";
+import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { type Evidence, evidenceOf, withOmissions } from "../../eval/verdict/evidence.ts";
 import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
-import { type Budget, LimitReached, observeWork, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
+import { type Budget, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
+import { symmetryError, viewError } from "./check-reductions.ts";
 import { ConcreteSteps } from "./concrete-steps.ts";
 import { findError, pathToError } from "./find-errors.ts";
+import { checkLiveness, leftOpen } from "./liveness/check-liveness.ts";
+import { LivenessSearch } from "./liveness/liveness-search.ts";
+import { gaveUp, incomplete, limitOf, resume } from "./pace.ts";
 import { Reachability } from "./reachability.ts";
 import type { Diagram } from "./state-sets.ts";
 import { validate } from "./validate.ts";
@@ -23,9 +27,11 @@ export interface DiagramOptions {
   readonly seed: number;
   /** The search gives up at a limit of counted work, or if the diagram saves little over enumeration. */
   readonly givesUp: boolean;
+  /** Takes the proof of safety before the temporal properties are checked. */
+  readonly onSafety?: (evidence: Evidence) => void;
 }
 
-const unfinished = "the decision diagrams gave up; with a time limit, they go on until it ends";
+const noEffects = "decision diagrams do not support TLCGet, TLCSet, random values or file output";
 
 const hasEffect = mayHaveOther(["print", "assert", "outside", "composition"]);
 
@@ -38,53 +44,75 @@ const resultOf = (...findings: readonly Verdict[]): Evidence => ({
   solver: "no solver",
 });
 
-const unknown = (detail: string): Evidence => resultOf({ kind: "unknown", depth: -1, reason: "incomplete", detail });
+const unknown = (detail: string): Evidence => resultOf(incomplete(detail));
 
 /**
- * Checks the assumptions, invariants, action properties, deadlock and evaluation errors in all reachable states.
- * A counterexample need not be a shortest one. Precondition: the problem has no other checks.
+ * Checks the assumptions, invariants, action properties, deadlock and evaluation errors in all reachable states, and
+ * then the temporal properties. A counterexample need not be a shortest one. Precondition: the problem has no other
+ * checks.
  */
-export async function searchDiagrams(problem: Problem, options: DiagramOptions, reporter: Reporter): Promise<Evidence> {
-  if (searchedExpressions(problem).some((e) => hasEffect(problem.program, e)))
-    return unknown("decision diagrams do not support TLCGet, TLCSet, random values or file output");
-  const { maxWork, trial, minStatesPerNode } = tuning.diagrams;
-  const budget = options.budget.child({ workSeconds: options.givesUp ? maxWork : Infinity });
-  const worked = workwatch();
+export async function searchDiagrams(given: Problem, options: DiagramOptions, reporter: Reporter): Promise<Evidence> {
+  const problem = { ...given, view: null, symmetry: null };
+  const { program, fairness, liveness } = problem;
+  if (searchedExpressions(problem).some((e) => hasEffect(program, e))) return unknown(noEffects);
+  const malformed = symmetryError(given);
+  if (malformed !== null) return resultOf(malformed);
+  const view = given.view === null || hasEffect(program, given.view.expr) ? null : given.view;
+  const budget = options.budget.child({ workSeconds: options.givesUp ? tuning.diagrams.maxWork : Infinity });
   const elapsed = stopwatch();
-  const rounds = search(new ConcreteSteps(problem, options.seed), budget.memoryBytes);
+  const report: Report = (progress) => reporter.step({ depth: 0, seconds: elapsed(), ...progress });
+  const { evidence, temporal } = await checkSafety(problem, view, { ...options, budget }, options.budget, report);
+  if (liveness.length === 0 || evidence.findings.length > 0) return evidence;
+  const unchecked = withOmissions(evidence, notChecked([...new Set(liveness.map(({ name }) => name))]));
+  if (temporal === undefined || evidence.omissions.length > 0) return unchecked;
+  if ([...fairness, ...liveness.map(({ expr }) => expr)].some((e) => hasEffect(program, e)))
+    return withOmissions(evidence, [leftOpen(liveness, incomplete(noEffects))]);
+  options.onSafety?.(unchecked);
+  const { terms, diagramStates: states, diagramNodes: nodes } = evidence.stats;
+  return checkLiveness(problem, evidence, temporal, {
+    budget,
+    outer: options.budget,
+    report: (phase) => report({ terms, phase, diagram: { states, nodes } }),
+  });
+}
+
+type Report = (progress: Pick<StepProgress, "terms" | "phase" | "diagram">) => void;
+
+/** `temporal` continues on the diagram, if that is closed and the problem has temporal properties. */
+async function checkSafety(
+  problem: Problem,
+  view: NamedExpr | null,
+  { budget, seed, givesUp }: DiagramOptions,
+  outer: Budget,
+  report: Report,
+): Promise<{ readonly evidence: Evidence; readonly temporal?: LivenessSearch }> {
+  const { trial, minStatesPerNode } = tuning.diagrams;
+  const worked = workwatch();
+  const steps = new ConcreteSteps(problem, seed);
+  const rounds = search(steps, view, budget.memoryBytes);
   try {
     for (let latest: Reachability | undefined; ; ) {
-      const { done, value } = withinBudget(budget, latest, () => rounds.next());
-      if (done === true) return value;
+      const { done, value } = resume(rounds, budget, () => latest?.best.sets.bytes ?? 0);
+      if (done === true) {
+        if (latest === undefined || value.findings.length > 0 || problem.liveness.length === 0)
+          return { evidence: value };
+        return { evidence: value, temporal: new LivenessSearch(latest, steps, budget.memoryBytes, seed) };
+      }
       latest = value;
       const { sets, root, isClosed } = value.best;
       const diagram = { states: statesIn({ sets, root }), nodes: sets.nodes.size };
-      reporter.step({ depth: 0, seconds: elapsed(), terms: sets.relations.circuit.terms.size, diagram });
+      report({ terms: sets.relations.circuit.terms.size, diagram });
       const isCompact = diagram.states >= minStatesPerNode * diagram.nodes;
-      if (options.givesUp && worked() > trial && !isCompact && !isClosed) return unknown(unfinished);
+      if (givesUp && worked() > trial && !isCompact && !isClosed) return { evidence: resultOf(gaveUp) };
       await budget.pause(0);
     }
   } catch (error) {
-    if (isUnsupported(error)) return unknown(error.message);
-    if (error instanceof RangeError && /call stack/.test(error.message))
-      return unknown("the diagram is too deep for the call stack");
-    if (!(error instanceof LimitReached)) throw error;
-    const isOutOfWork = error.limit === "interrupted" && options.budget.spent() === null;
-    return isOutOfWork ? unknown(unfinished) : resultOf(error.verdict(-1));
-  }
-}
-
-function withinBudget<T>(budget: Budget, reachability: Reachability | undefined, run: () => T): T {
-  const lift = observeWork(() => budget.check(reachability?.best.sets.bytes ?? 0));
-  try {
-    return run();
-  } finally {
-    lift();
+    return { evidence: resultOf(limitOf(error, outer)) };
   }
 }
 
 /** Yields after each round. */
-function* search(steps: ConcreteSteps, memoryBytes: number): Generator<Reachability, Evidence> {
+function* search(steps: ConcreteSteps, view: NamedExpr | null, memoryBytes: number): Generator<Reachability, Evidence> {
   const { problem, evaluator } = steps.tools;
   const failed = checkAssumptions(problem, evaluator);
   if (failed !== null) return resultOf(failed);
@@ -110,7 +138,11 @@ function* search(steps: ConcreteSteps, memoryBytes: number): Generator<Reachabil
         : resultOf(verdict);
     }
     if (domains === "stuck") return unknown("a step leads to a value that cannot be enumerated");
-    if (isClosed) return success(reachability, steps);
+    if (isClosed) {
+      const proved = success(reachability, steps);
+      const error = view === null ? null : viewError(problem, view, reachability);
+      return error === null ? proved : resultOf(error);
+    }
     checkAt = 3 * worked();
   }
 }

@@ -9,6 +9,9 @@ import type { Relation, Relations } from "./relations.ts";
 /** A state as the index of a label for each slot, by its id. Slots without a level may be missing. */
 export type Vector = readonly number[];
 
+/** Stands for all states, where an operation can be confined to a set. */
+export const anywhere = -2;
+
 export interface Diagram {
   readonly sets: StateSets;
   readonly root: number;
@@ -22,6 +25,7 @@ export class StateSets {
   readonly order: readonly Slot[];
   readonly #unions = new PairMap();
   readonly #differences = new PairMap();
+  readonly #intersections = new PairMap();
   readonly #images = new PairMap();
 
   constructor(relations: Relations) {
@@ -30,7 +34,8 @@ export class StateSets {
   }
 
   get bytes(): number {
-    return this.nodes.bytes + this.#unions.bytes + this.#differences.bytes + this.#images.bytes + this.relations.bytes;
+    const caches = this.#unions.bytes + this.#differences.bytes + this.#intersections.bytes + this.#images.bytes;
+    return this.nodes.bytes + caches + this.relations.bytes;
   }
 
   of(vectors: readonly Vector[], position = 0): number {
@@ -84,6 +89,25 @@ export class StateSets {
     const { nodes } = this;
     const childOf = (value: number): number => this.minus(nodes.child(a, value), nodes.child(b, value));
     return this.#differences.set(a, b, nodes.make(nodes.level(a), nodes.arity(a), childOf));
+  }
+
+  /** `b` may be `anywhere`. */
+  intersection(a: number, b: number): number {
+    if (a === ZERO || a === b || b === anywhere) return a;
+    if (b === ZERO) return ZERO;
+    const known = this.#intersections.get(a, b);
+    if (known !== missing) return known;
+    const { nodes } = this;
+    const arity = nodes.arity(a);
+    const base = nodes.open(arity);
+    for (let value = 0; value < arity; value++)
+      nodes.put(base + value, this.intersection(nodes.child(a, value), nodes.child(b, value)));
+    return this.#intersections.set(a, b, nodes.closeLike(a, base));
+  }
+
+  /** Returns the child of a node, which may be ZERO or `anywhere`. */
+  below(node: number, value: number): number {
+    return node === ZERO || node === anywhere ? node : this.nodes.child(node, value);
   }
 
   /** Returns the successors of a set. Precondition: the relation does not begin above the node. */

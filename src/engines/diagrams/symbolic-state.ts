@@ -1,5 +1,6 @@
 // Converts between slots and the guarded values of the symbolic evaluator.
 import { atMostOne } from "../../../encodings/cardinality/index.ts";
+import { remember } from "../../base/remember.ts";
 import { noSpan } from "../../base/span.ts";
 import { equalValues, isInteger, type Value } from "../../core/value/index.ts";
 import { type Machine, Unsupported } from "../../eval/symbolic/index.ts";
@@ -58,7 +59,7 @@ export class SymbolicState {
   /** Returns the value of a slot, under the guard that it is not absent. */
   #arbitrary(slot: Slot): Guarded<Sym> {
     const m = this.#m;
-    const guards = this.#guardsOf(slot);
+    const guards = this.guardsOf(slot);
     const parts = slot.labels.flatMap((label, i) => {
       if (typeof label !== "symbol") return { guard: guards[i], value: m.ground(label) };
       const composite = slot.composites.get(label);
@@ -67,7 +68,10 @@ export class SymbolicState {
     return { guard: not(guards[slot.labels.indexOf(absent)] ?? FALSE), value: mergeAll(m, parts) };
   }
 
-  #guardsOf(slot: Slot): readonly Term[] {
+  /** Returns the condition for each label of a slot in the current state. */
+  readonly guardsOf: (slot: Slot) => readonly Term[] = remember((slot: Slot) => this.#newGuards(slot));
+
+  #newGuards(slot: Slot): readonly Term[] {
     const { terms } = this.#m;
     const atom = (value: number): Term => {
       const term = terms.fresh();

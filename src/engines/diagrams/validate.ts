@@ -1,13 +1,11 @@
 import { invariant } from "../../base/invariant.ts";
 import { Disagreement } from "../../certificate/cross-check/disagreement.ts";
 import { Judge } from "../../eval/explicit/index.ts";
-import { spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
+import { tuning, workwatch } from "../../runtime/index.ts";
 import type { State } from "../../search/expander.ts";
 import type { ConcreteSteps } from "./concrete-steps.ts";
 import type { Domains } from "./domains.ts";
-import { ONE, ZERO } from "./node-table.ts";
-import { missing, PairMap } from "./pair-map.ts";
-import type { Relation } from "./relations.ts";
+import { leadInto } from "./lead-into.ts";
 import type { Diagram } from "./state-sets.ts";
 
 /**
@@ -16,8 +14,7 @@ import type { Diagram } from "./state-sets.ts";
  * encoding on uniformly drawn states. Returns their number. Throws `InternalError` or `Disagreement`.
  */
 export function validate({ sets, root }: Diagram, domains: Domains, steps: ConcreteSteps): number {
-  for (const step of sets.relations.steps)
-    invariant(isClosedUnder({ sets, root }, step), "the diagram is closed under every step");
+  invariant(leadInto(sets, sets.relations.steps, root, root), "the diagram is closed under every step");
   const { problem, evaluator } = steps.tools;
   const refute = (reason: string, ...path: readonly (State | null)[]): never => {
     const states = path.filter((values) => values !== null).map((values) => ({ values, action: null }));
@@ -44,28 +41,4 @@ export function validate({ sets, root }: Diagram, domains: Domains, steps: Concr
     testSuccessors(state);
   }
   return drawn;
-}
-
-/** It builds no node, so it shares neither operations nor caches with saturation. */
-function isClosedUnder({ sets, root }: Diagram, step: Relation): boolean {
-  const { nodes, relations } = sets;
-  const [pairs, visited] = [new PairMap(), new PairMap()];
-  let pairCount = 0;
-  const leadsInto = (source: number, relation: Relation, target: number): boolean => {
-    if (source === ZERO || (source === target && relation.formula === ONE)) return true;
-    if (source === ONE) return false;
-    spend(ticks.diagramNode);
-    const pair = pairs.get(source, target);
-    const id = pair === missing ? pairs.set(source, target, ++pairCount) : pair;
-    if (visited.get(id, relation.formula) !== missing) return true; // a failure ends the whole test
-    visited.set(id, relation.formula, ONE);
-    for (let from = 0; from < nodes.arity(source); from++) {
-      const child = nodes.child(source, from);
-      if (child === ZERO) continue;
-      for (const { value, rest } of relations.moves(relation, nodes.level(source), from))
-        if (!leadsInto(child, rest, target === ZERO ? ZERO : nodes.child(target, value))) return false;
-    }
-    return true;
-  };
-  return sets.nodesOf(root)[step.position].every((node) => leadsInto(node, step, node));
 }

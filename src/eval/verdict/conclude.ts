@@ -130,7 +130,8 @@ function successOf(covered: readonly Coverage[], isBesideOpen: boolean): Success
   const temporal = used.filter(({ id }) => id.kind === "temporal");
   const named = (key: string, list: typeof used): object =>
     list.length === 0 ? {} : { [key]: list.map(({ id }) => id.name) };
-  const scope = scopeFields(used);
+  const byDiagram = temporal.filter(({ basis }) => basis.kind === "diagram");
+  const scope = { ...named("byDiagram", byDiagram), ...scopeFields(used) };
   if (reach === Infinity && main.basis.kind === "certificate") {
     const certified = temporal.filter(({ basis }) => basis.kind === "certificate");
     const searched = temporal.filter((one) => !certified.includes(one));

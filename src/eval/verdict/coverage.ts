@@ -30,8 +30,9 @@ export interface Reach {
   readonly within: readonly Restriction[];
 }
 
-/** The ground for trusting a coverage. A "fixpoint" is a set of states that is closed under Next, such as a diagram. */
-export type Basis = { readonly kind: "search" | "fixpoint" } | Certified;
+/** The ground for trusting a coverage. A "fixpoint" is a set of states that is closed under Next, such as a
+ *  decision diagram. A "diagram" is a search for fair cycles on one. */
+export type Basis = { readonly kind: "search" | "fixpoint" | "diagram" } | Certified;
 
 /** A validated inductive invariant. The fields are those of the verdict `proved`. */
 export interface Certified {

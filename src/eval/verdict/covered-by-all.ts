@@ -41,7 +41,9 @@ function jointBasis(bases: readonly Basis[]): Basis {
   const proofs = bases.filter((basis) => basis.kind === "certificate");
   const restsOn = proofs.find((proof) => proof.restsOn !== undefined)?.restsOn;
   if (proofs.length < bases.length && restsOn === undefined)
-    return { kind: bases.some(({ kind }) => kind === "search") ? "search" : "fixpoint" };
+    return {
+      kind: (["diagram", "search"] as const).find((one) => bases.some(({ kind }) => kind === one)) ?? "fixpoint",
+    };
   return {
     kind: "certificate",
     invariant: proofs.map(({ invariant }) => invariant).join("\n"),

@@ -23,6 +23,8 @@ export type Claim =
       readonly depth: number;
       readonly complete: boolean;
       readonly temporal?: readonly string[];
+      /** Those of `temporal` that were checked on a decision diagram. */
+      readonly byDiagram?: readonly string[];
       readonly except?: string;
       /** The search was not exhaustive, because the spec depends on this: "random values". */
       readonly sampled?: string;
@@ -44,6 +46,8 @@ export type Claim =
       readonly temporal?: readonly string[];
       /** Temporal properties that hold on the complete state graph, and have no certificate. */
       readonly byStateGraph?: readonly string[];
+      /** Those of `byStateGraph` for which the graph was a decision diagram. */
+      readonly byDiagram?: readonly string[];
       readonly anySize?: AnySize;
       /** Present if the certificate was validated for smaller constants only: `anySize` carries it over to the model. */
       readonly restsOn?: "first-order-encoding";

@@ -15,8 +15,8 @@ import { refused } from "../run/refused.ts";
 import { notChecked } from "../../eval/verdict/omission.ts";
 import { beyondSafety } from "../run/skip-checks.ts";
 
-/** Checks the safety properties on a decision diagram of all reachable states. Any other check makes a success
- *  `unknown`. `onFound` gets a counterexample before it is minimized. */
+/** Checks safety and temporal properties on a decision diagram of all reachable states. Any other check makes a
+ *  success `unknown`. `onFound` gets a counterexample before it is minimized. */
 export async function diagrams(model: Model, options: Options): Promise<Checked> {
   const run = begin(options);
   const { problem, diagnostics } = pose(model);
@@ -26,23 +26,21 @@ export async function diagrams(model: Model, options: Options): Promise<Checked>
   const budget = run.budget.child({
     memoryBytes: Math.min(share * memoryMegabytes, tuning.diagrams.maxMegabytes) * 2 ** 20,
   });
-  const safety = {
-    ...withoutChecks(problem, "possible"),
-    liveness: [],
-    symmetry: null,
-    view: null,
-    postcondition: null,
-  };
+  const searched = { ...withoutChecks(problem, "possible"), postcondition: null };
+  const whole = { ...searched, symmetry: null, view: null };
   const reported = (result: Evidence): Checked => {
     const verdict = result.findings.find(isCounterexample);
-    const evidence = withOmissions(result, notChecked(beyondSafety(problem)));
+    const evidence = withOmissions(result, notChecked(beyondSafety({ ...problem, liveness: [] })));
     if (verdict === undefined) return checked("check", model, problem, evidence, diagnostics, run);
     const depth = verdict.trace.states.length - 1;
     return checked("check", model, problem, { ...evidence, depth }, diagnostics, run, { isShortest: depth === 0 });
   };
   const givesUp = options.timeoutSeconds === undefined;
-  const result = crossChecked(safety, await searchDiagrams(safety, { budget, seed, givesUp }, run.reporter), run);
+  const onSafety = (partial: Evidence): void =>
+    options.onDraft?.(reported(crossChecked(whole, partial, run)), run.budget.millisecondsLeft());
+  const found = await searchDiagrams(searched, { budget, seed, givesUp, onSafety }, run.reporter);
+  const result = crossChecked(whole, found, run);
   if (minimize === "none" || !result.findings.some(isCounterexample)) return reported(result);
   options.onFound?.(reported(result));
-  return reported(await minimizeReport(safety, result, run.budget.child(), { mode: "bfs", seed }, minimize));
+  return reported(await minimizeReport(whole, result, run.budget.child(), { mode: "bfs", seed }, minimize));
 }

@@ -171,6 +171,7 @@ function proofText(
     if (lines.length <= shownLines) return ["", ...lines];
     return options.files === true ? [] : [`${what} has ${lines.length} lines: --out DIR writes it.`];
   };
+  const graph = proof.byDiagram === undefined ? "the complete state graph" : "a decision diagram";
   return [
     `Proved: ${[...new Set([...proof.properties, ...(proof.temporal ?? [])])].join(", ")}.`,
     liveness.length === 0
@@ -178,7 +179,7 @@ function proofText(
       : "All certificates were validated: they were parsed again and are inductive.",
     ...(proof.byStateGraph === undefined
       ? []
-      : [`Checked on the complete state graph, without a certificate: ${proof.byStateGraph.join(", ")}.`]),
+      : [`Checked on ${graph}, without a certificate: ${proof.byStateGraph.join(", ")}.`]),
     ...shown(proof.invariant, "The inductive invariant"),
     ...liveness.flatMap(({ text, proves }) => shown(text, `The proof of ${proves}`)),
     "",
