@@ -11,6 +11,7 @@ import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
 import { domainList, isFunction, rangeList, type Value } from "../../core/value/index.ts";
 import { metered, spend, ticks, tuning } from "../../runtime/index.ts";
+import { trustingFilters } from "../../eval/explicit/runtime/wide-filters.ts";
 
 type State = readonly Value[];
 
@@ -71,7 +72,7 @@ export class Probe {
     if (this.#ticksLeft <= 0 || this.#tooCostly.has(expr)) return undefined;
     const { result, ticks } = metered(this.#maxTicksPerEvaluation, () => {
       try {
-        return run();
+        return trustingFilters(run, 0);
       } catch (error) {
         if (error instanceof EvaluationError) return error;
         throw error;

@@ -15,6 +15,7 @@ import { Pins } from "./runtime/pins.ts";
 import { hasSummary, summaryReason } from "../../core/value/summary.ts";
 import type { Levelled } from "./levelled.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
+import { trustingFilters } from "./runtime/wide-filters.ts";
 
 /** `diagnostic` is that of a claimed evaluation error, which may be a limit of this evaluator. A refusal names the
  *  state (from 0) where the trace stops being one of the spec's; `undecided`: it was not refuted, only this evaluator
@@ -39,7 +40,7 @@ export function replay(
   atLevel: (level: number) => void = () => undefined,
   chosen: readonly Choices[] = [],
 ): Replayed {
-  return new Replay(problem, evaluator, trace, atLevel, chosen).run(claim);
+  return trustingFilters(() => new Replay(problem, evaluator, trace, atLevel, chosen).run(claim));
 }
 
 /** `replay` of a trace whose steps are known to be real. Witnesses are taken from `outline`, which has plain values. */
@@ -51,7 +52,7 @@ export function replayEnd(
   claim: Wrong,
   chosen: readonly Choices[],
 ): Replayed {
-  return new Replay(problem, evaluator, trace, atLevel, chosen).end(claim, outline);
+  return trustingFilters(() => new Replay(problem, evaluator, trace, atLevel, chosen).end(claim, outline));
 }
 
 /** Smaller sets are enumerated, so that the error reported is the one that TLC meets first. */

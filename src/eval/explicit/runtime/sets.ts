@@ -24,6 +24,7 @@ import { cachedOperation, keep, kept, slotOf } from "./operation-cache.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import { integer } from "./scalars.ts";
 import { requireComparable } from "./hidden-errors.ts";
+import { hasPredicate, isListedByTlc, withAllTested } from "./wide-filters.ts";
 
 /** The set of these values, in any order and with repetitions; the array now belongs to it. Refuses to mix kinds, as
  *  TLC does. */
@@ -137,6 +138,8 @@ export function intersect(a: Outcome, b: Outcome, site: Site): Outcome {
   if (left instanceof Interval && right instanceof Interval)
     return interval(left.low > right.low ? left.low : right.low, left.high < right.high ? left.high : right.high, site);
   if (left.kind === "set" && right.kind === "set") return selected(cachedOperation.intersect, left, right, site);
+  const [wide, filter] = isListedByTlc(left) ? [left, right] : [right, left];
+  if (needsTests(wide, filter)) return filteredSet(wide, (value) => memberOf(value, filter, site), site);
   if (isEnumerated(left) === isEnumerated(right)) return new CombinedSet("\\intersect", left, right);
   const [listed, lazy] = isEnumerated(left) ? [left, right] : [right, left];
   return filteredSet(listed, (value) => memberOf(value, lazy, site), site);
@@ -146,7 +149,8 @@ export function difference(a: Outcome, b: Outcome, site: Site): Outcome {
   const left = set(a, "\\", site);
   const right = set(b, "\\", site);
   if (left.kind === "set" && right.kind === "set") return selected(cachedOperation.difference, left, right, site);
-  if (!isEnumerated(left) || isEnumerated(right)) return new CombinedSet("\\", left, right);
+  if (!needsTests(left, right) && (!isEnumerated(left) || isEnumerated(right)))
+    return new CombinedSet("\\", left, right);
   return filteredSet(left, (value) => !memberOf(value, right, site), site);
 }
 
@@ -214,11 +218,15 @@ export function sequenceSet(base: Outcome, site: Site): Outcome {
 
 /** `{x \in base : test(x)}`. Where TLC tests every element at once, so does this, and meets the same errors. */
 export function filteredSet(base: AnySet, test: (value: Value) => boolean, site: Site): Outcome {
-  if (base.kind !== "set" && !isEnumerated(base)) return new FilteredSet(base, test);
+  if (base.kind !== "set" && !isEnumerated(base)) return new FilteredSet(base, withAllTested(base, test, site));
   const { elements } = finiteSet(base, "a set constructor", site);
   spend(ticks.explicitStep * elements.length);
   return setOfSorted(elements.filter((value) => test(value)));
 }
+
+/** Whether TLC evaluates a predicate of the set `filter` for every element of the other. */
+const needsTests = (wide: AnySet, filter: AnySet): boolean =>
+  !isEnumerated(wide) && isListedByTlc(wide) && !isListedByTlc(filter) && hasPredicate(filter);
 
 /** The widest interval that the symbolic evaluator enumerates too; see `isHuge` there. */
 const maxEnumeratedInterval = 2 ** 14 + 1;

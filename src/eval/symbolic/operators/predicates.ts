@@ -20,6 +20,7 @@ import { isSet, partsOf } from "../values/parts.ts";
 import type { Sym } from "../values/sym.ts";
 import { isHuge } from "./intervals.ts";
 import { anyDefined } from "../undefined-values.ts";
+import { requireTestable } from "./wide-filters.ts";
 
 /** The condition under which each built-in predicate holds. */
 export const predicates: { readonly [N in PredicateName]: Rule<Term> } = {
@@ -120,12 +121,12 @@ function memberOfExpression(cx: Context, x: Sym, set: Expr, span: Span): Term {
   const [{ variable, set: base }] = comprehension.bindings;
   const elements = evaluate(comprehension.cx, base);
   if (isListed(cx, elements)) return member(cx, x, evaluate(cx, set), span);
-  if (isHuge(cx.m, elements)) cx.machine.omitsErrors = true; // TLC would enumerate it and test every element
+  const test = (inside: Context, y: Sym): Term =>
+    evaluateBool(bindVariable(inside, variable, y, span), comprehension.body);
+  if (isHuge(cx.m, elements)) requireTestable(comprehension.cx, elements, test, span);
   const inBase = memberOfExpression(comprehension.cx, x, base, span);
   const inside = under(comprehension.cx, inBase);
-  return inside === null
-    ? FALSE
-    : cx.m.terms.and(inBase, evaluateBool(bindVariable(inside, variable, x, span), comprehension.body));
+  return inside === null ? FALSE : cx.m.terms.and(inBase, test(inside, x));
 }
 
 /** Whether TLC would enumerate the set, as opposed to keeping it lazy. */
