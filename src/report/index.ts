@@ -16,5 +16,7 @@ export { toJson } from "./to-json.ts";
 export { profileText } from "./text/profile-text.ts";
 export type { Style } from "./text/style.ts";
 export { type TextOptions, toText } from "./text/to-text.ts";
+export { essential, plain, type Section, textOf, withLead } from "./text/section.ts";
+export { sectionsOf } from "./text/to-text.ts";
 export { verdictsText } from "./text/verdict-text.ts";
 export { version } from "./version.ts";

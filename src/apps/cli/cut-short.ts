@@ -1,6 +1,7 @@
 // Builds the outcome of a run that a time limit, a memory limit or Ctrl-C has killed.
 import type { CommandName } from "../../answer/index.ts";
-import type { Outcome } from "./outcome.ts";
+import { essential, plain } from "../../report/index.ts";
+import { type Outcome, withSections } from "./outcome.ts";
 import type { ProfileForms } from "./profile-forms.ts";
 import type { RunOrder } from "./run-messages.ts";
 import { unanswered } from "./unanswered.ts";
@@ -56,12 +57,11 @@ export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: R
   const { profile, states } = known;
   const seconds = outcome.json.stats.wallSeconds;
   const summary = states === null ? `${seconds} s` : `${seconds} s, ${stateCounts(states)}`;
-  if (phase !== "") return { ...outcome, summary, text: `${outcome.text}${phase}.\n` };
+  if (phase !== "") return { ...withSections(outcome, [], [essential(`${phase}.\n`)]), summary };
   if (profile === null) return { ...outcome, summary };
   return {
-    ...outcome,
+    ...withSections(outcome, [], [plain(`\n${profile.text}`)]),
     summary,
-    text: `${outcome.text}\n${profile.text}`,
     json: { ...outcome.json, profile: profile.json },
     files: [...outcome.files, ...profile.files],
   };
@@ -82,12 +82,11 @@ const causes: Readonly<Record<CutReason, string>> = {
 /** A bounded success stands if the user ended the run. Otherwise it is `unknown`: the engines that were killed
  *  might still have found an error. */
 function withoutEarlySuccess(reason: CutReason, partial: Outcome): Outcome {
-  const { json, text } = partial;
+  const { json } = partial;
   if (reason === "timeout" || reason === "interrupted" || json.verdict !== "holds" || json.complete) return partial;
   return {
-    ...partial,
+    ...withSections(partial, [essential(`Unknown: ${causes[reason]}. Partial result:\n`)], []),
     exitCode: exitCodes.unknown.code,
-    text: `Unknown: ${causes[reason]}. Partial result:\n${text}`,
     json: { ...json, verdict: "unknown" },
   };
 }

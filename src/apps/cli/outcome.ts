@@ -1,5 +1,15 @@
 import { type Answer, exitCodeOf, exitCodes } from "../../answer/index.ts";
-import { filesOf, type OutFile, pageFiles, type Report, toJson, toText, verdictsText } from "../../report/index.ts";
+import {
+  filesOf,
+  type OutFile,
+  pageFiles,
+  type Report,
+  toJson,
+  type Section,
+  sectionsOf,
+  textOf,
+  verdictsText,
+} from "../../report/index.ts";
 import { directoryOf } from "../../base/path.ts";
 import { renderDiagnostics } from "../../core/diagnostic/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
@@ -15,6 +25,7 @@ export interface Outcome {
   readonly messages: string;
   /** The answer, for stdout; ends with a line break. */
   readonly text: string;
+  readonly sections: readonly Section[];
   /** The beginning of `text` that can be shown before the run ends: a counterexample, or the headline of a proof. */
   readonly early?: string | undefined;
   /** Its traces have states only with `--json`. */
@@ -40,18 +51,20 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
   const directory = settings.out ?? (differs ? `${answer.model.name}_compare` : isPageOnly ? "." : beside);
   const told = warnings.filter((d) => d.severity !== "note" || !settings.quiet);
   const { sources } = answer.model;
+  const sections = sectionsOf(answer, {
+    color,
+    width,
+    full: settings.full,
+    brief: settings.quiet,
+    coverage: settings.coverage,
+    files: settings.out !== null,
+    ...(settings.markdown ? { markdown: { date: new Date(startedAt) } } : {}),
+  });
   return {
     exitCode: exitCodeOf(answer),
     messages: told.length === 0 ? "" : `${renderDiagnostics(told, sources, { color, width })}\n\n`,
-    text: toText(answer, {
-      color,
-      width,
-      full: settings.full,
-      brief: settings.quiet,
-      coverage: settings.coverage,
-      files: settings.out !== null,
-      ...(settings.markdown ? { markdown: { date: new Date(startedAt) } } : {}),
-    }),
+    text: textOf(sections),
+    sections,
     early: earlyText(answer, order),
     json: toJson(settings.json ? timed : withoutStates(timed)),
     files:
@@ -104,4 +117,10 @@ function summaryOf(answer: Answer): string {
   if (walks !== undefined) return `${time}, ${rate(walks.generated)} states generated per second`;
   if (terms === 0 && distinct > 0) return `${time}, ${formatCount(distinct)} distinct states, ${memory}`;
   return `${time} (${solverSeconds} s in ${answer.solver}), ${formatCount(terms)} ${terms === 1 ? "term" : "terms"}, ${memory}`;
+}
+
+/** Returns the outcome with further sections around its text. */
+export function withSections(outcome: Outcome, before: readonly Section[], after: readonly Section[]): Outcome {
+  const sections = [...before, ...outcome.sections, ...after];
+  return { ...outcome, sections, text: textOf(sections) };
 }

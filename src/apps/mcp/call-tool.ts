@@ -14,6 +14,7 @@ import { type Operand, type Tool, tools } from "./tools.ts";
 import { defaultMegabytes } from "../../runtime/memory.node.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import type { Reporter } from "../../api/options.ts";
+import { plain, textOf, withLead } from "../../report/index.ts";
 
 /** The result of a tool call. The verdict comes first, because an agent reads it first. */
 export interface ToolAnswer {
@@ -101,10 +102,16 @@ function withServerSettings(settings: Settings, server: Settings, { command }: T
 
 /** Builds the answer and writes the outcome's files, plus the full text if it is too long for an answer. The answer
  *  ends with the names of these files. */
-function answerOf({ json, text, messages, files, directory }: Outcome, folder: string, results: string): ToolAnswer {
+function answerOf(
+  { json, sections, messages, files, directory }: Outcome,
+  folder: string,
+  results: string,
+): ToolAnswer {
   const hasErrors = json.verdict === "error" && messages !== ""; // the text only counts the errors
-  const parts = (hasErrors ? [messages] : [text, messages]).map((part) => terminalText(part, false).trim());
-  const whole = parts.filter((part) => part !== "").join("\n\n");
+  const separator = textOf(sections) === "" ? "" : "\n";
+  const all = hasErrors ? withLead(messages) : [...sections, plain(`${separator}${messages}`)];
+  const parts = all.map((section) => ({ ...section, text: terminalText(section.text, false) }));
+  const whole = textOf(parts).trim();
   const isLong = whole.length > maxAnswerLength;
   const byFolder = new Map([[directory ?? folder, files]]);
   // never in `directory`, which for `init` is the folder of the spec
@@ -114,6 +121,6 @@ function answerOf({ json, text, messages, files, directory }: Outcome, folder: s
     .map(([to, folderFiles]) => writeInto(to, folderFiles, results)?.message ?? wroteText(to, folderFiles));
   return {
     verdict: json.verdict,
-    answer: [isLong ? shortenAnswer(whole, maxAnswerLength) : whole, ...written].join("\n\n"),
+    answer: [isLong ? shortenAnswer(parts, maxAnswerLength) : whole, ...written].join("\n\n"),
   };
 }

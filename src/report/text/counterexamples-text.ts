@@ -13,6 +13,7 @@ import { layoutOf } from "./explain-layout.ts";
 import { whyLines } from "./explain-text.ts";
 import type { Style } from "./style.ts";
 import { displayedTrace, traceText } from "./trace-text.ts";
+import { essential, plain, type Section, traceSections } from "./section.ts";
 
 /** The maximum length of a conjunct whose text is quoted. */
 const maxConjunctLength = 300;
@@ -20,7 +21,7 @@ const maxConjunctLength = 300;
 /** Returns the part of `induct`'s output that follows the obligations. It says whether each failing lemma is false or
  *  weak, and shows a behaviour for each false one and the counterexamples to induction of the others. Those of a false
  *  lemma are shown only on request, since no strengthening removes them all. */
-export function counterexamplesLines(answer: Checked, induction: Induction, style: Style): readonly string[] {
+export function counterexampleSections(answer: Checked, induction: Induction, style: Style): readonly Section[] {
   const { obligations, candidate, lemmaTests = [] } = induction;
   const paint = paintFor(style.color);
   const refuted = falseLemmas(lemmaTests);
@@ -33,25 +34,38 @@ export function counterexamplesLines(answer: Checked, induction: Induction, styl
   const sentence = (test: LemmaTest): string =>
     (test.status === "false" ? paint.error : paint.warning)(lemmaSentence(test));
   return [
-    ...(lemmaTests.length === 0 ? [] : ["", ...lemmaTests.map(sentence)]),
-    ...refuted.flatMap(({ lemma, counterexample }) => [
-      "",
-      paint.strong(`Behaviour that violates ${lemma.name}`),
-      ...bodyLines(answer, lemma, counterexample, style),
-    ]),
-    ...obligations.filter(isShown).flatMap((obligation) => obligationLines(answer, obligation, candidate.name, style)),
+    ...(lemmaTests.length === 0 ? [] : [plain(`\n${lemmaTests.map(sentence).join("\n")}\n`)]),
+    ...refuted.flatMap(({ lemma, counterexample }) =>
+      underTitle(
+        paint.strong(`Behaviour that violates ${lemma.name}`),
+        bodyLines(answer, lemma, counterexample, style),
+      ),
+    ),
+    ...obligations
+      .filter(isShown)
+      .flatMap((obligation) => obligationSections(answer, obligation, candidate.name, style)),
   ];
 }
 
+const underTitle = (title: string, lines: readonly string[]): readonly Section[] => [
+  essential(`\n${title}\n`),
+  ...traceSections(`${lines.join("\n")}\n`, false),
+];
+
 /** Shows the counterexamples of one obligation, each under a title. */
-function obligationLines(answer: Checked, obligation: Obligation, candidate: string, style: Style): readonly string[] {
+function obligationSections(
+  answer: Checked,
+  obligation: Obligation,
+  candidate: string,
+  style: Style,
+): readonly Section[] {
   const { counterexamples, conjunct } = obligation;
   const kind = obligation.kind === "initiation" ? "Counterexample" : "Counterexample to induction";
   return counterexamples.flatMap((verdict, i) => {
     const number = counterexamples.length > 1 ? ` ${i + 1}` : "";
     const title = `${kind}${number} for ${describe(obligation, candidate)}`;
     const body = isCounterexample(verdict) ? bodyLines(answer, conjunct, verdict, style) : [`  ${headline(verdict)}`];
-    return ["", paintFor(style.color).strong(title), ...body];
+    return underTitle(paintFor(style.color).strong(title), body);
   });
 }
 

@@ -30,6 +30,7 @@ import { typedAs } from "../../core/value/notation.ts";
 import { faultLines, raceLines } from "./events-text.ts";
 import { cut, inset, type Layout, layoutOf, placeName, placeNote, stateHead, valueLine } from "./explain-layout.ts";
 import { flowLines } from "./flow-text.ts";
+import { essential, plain, type Section as TextSection, titled } from "./section.ts";
 
 const mark = `${" ".repeat(5)}* `;
 
@@ -229,6 +230,7 @@ interface Section {
   readonly title: string;
   readonly note: string;
   readonly lines: readonly string[];
+  readonly isFailure?: true;
 }
 
 /** The parts of an explanation, in the order in which they are read: what fails, what it follows from, what forces it.
@@ -244,14 +246,16 @@ export function sections(explained: Explained, choices: ChoicesResult, layout: L
     const missed = (starvation === undefined ? [] : starvationSentences(starvation)).map((line) => `  ${line}`);
     const fair = { title: "Why the behaviour is fair", note: "", lines: whyLines(explained.why, layout) };
     return [
-      ...(missed.length === 0 ? [] : [{ title: "Failure in the loop", note: "", lines: missed }]),
+      ...(missed.length === 0
+        ? []
+        : [{ title: "Failure in the loop", note: "", lines: missed, isFailure: true } as const]),
       ...messages,
       fair,
     ];
   }
   const races = { title: "Races", note: "a write between a read and its use", lines: raceLines(explained, layout) };
   return [
-    { title: `Failure ${whereOf(explained)}`, note: "", lines: whyLines(explained.why, layout) },
+    { title: `Failure ${whereOf(explained)}`, note: "", lines: whyLines(explained.why, layout), isFailure: true },
     ...messages,
     ...(races.lines.length === 0 ? [] : [races]),
     { title: "Data flow to the failure", note: "", lines: flowLines(explained, layout) },
@@ -279,17 +283,18 @@ export function pathText(explained: Explained, { color, width }: Style, sources:
   return [layout.paint.strong("Changes in each step"), ...pathLines(explained, layout)].join("\n");
 }
 
-/** What fails, what it follows from, the choices; ends without a line break. */
-export function explanationText(
+/** What fails, what it follows from, the choices; each after an empty line. */
+export function explanationSections(
   { explained, choices }: Explanation,
   { color, width }: Style,
   sources: Sources,
-): string {
+): readonly TextSection[] {
   const layout = layoutOf(color, width, sources);
   const { paint } = layout;
   const titleOf = ({ title, note }: Section): string =>
     paint.strong(title) + (note === "" ? "" : paint.faint(` (${note})`));
-  return sections(explained, choices, layout)
-    .map((section) => [titleOf(section), ...section.lines].join("\n"))
-    .join("\n\n");
+  return sections(explained, choices, layout).flatMap((section) => [
+    plain("\n"),
+    (section.isFailure === true ? essential : titled)(`${[titleOf(section), ...section.lines].join("\n")}\n`),
+  ]);
 }

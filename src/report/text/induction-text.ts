@@ -3,28 +3,31 @@ import { firstOpen, isImplication, unfinished } from "../../certificate/inductio
 import type { Checked, Induction } from "../../answer/answer.ts";
 import { within } from "../../answer/headline.ts";
 import { trustedProgram, trustLines } from "../trusted-program.ts";
-import { counterexamplesLines } from "./counterexamples-text.ts";
+import { counterexampleSections } from "./counterexamples-text.ts";
 import { proofLines } from "./proof-table-text.ts";
 import { sizesLines } from "./sizes-lines.ts";
 import type { Style } from "./style.ts";
 import { suggestionLines } from "./suggestion-lines.ts";
+import { essential, plain, type Section } from "./section.ts";
 
 /** Returns the output of `induct`: whether the candidate is inductive, its obligations, a counterexample for each that
  *  fails, and suggestions. */
-export function inductionText(answer: Checked, induction: Induction, style: Style): string {
+export function inductionSections(answer: Checked, induction: Induction, style: Style): readonly Section[] {
   const paint = paintFor(style.color);
-  return [
+  const linesOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join("");
+  const head = [
     sentence(answer, induction, paint),
     ...(answer.verdict.kind === "proved" ? sizesLines(answer.verdict) : []),
     ...trustLines(trustedProgram(answer.verdict, answer.solver)),
-    "",
-    ...proofLines(induction, style),
-    ...obstacleLines(answer, induction),
-    ...missingLines(induction),
-    ...counterexamplesLines(answer, induction, style),
-    ...suggestionLines(induction.suggestions),
-    "",
-  ].join("\n");
+  ];
+  return [
+    essential(linesOf(head)),
+    plain(
+      linesOf(["", ...proofLines(induction, style), ...obstacleLines(answer, induction), ...missingLines(induction)]),
+    ),
+    ...counterexampleSections(answer, induction, style),
+    plain(linesOf(suggestionLines(induction.suggestions))),
+  ];
 }
 
 /** Quotes the expressions that have limited the search for counterexamples. Missing types are reported as such. */

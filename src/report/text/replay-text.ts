@@ -20,7 +20,7 @@ export function replayText(answer: Replayed, style: Style): string {
   // a violation as the last word would read as a confirmed counterexample
   const isRejected = replay.kind === "rejected" && violations.length > 0;
   const closing = isRejected
-    ? ["", paintFor(style.color).error(`The trace is not a behaviour of ${model.name}, so it is no counterexample.`)]
+    ? ["", paintFor(style.color).error(`The trace is not a behaviour of ${model.name}, so it is not a counterexample.`)]
     : [];
   return [...resultLines(answer, context), ...violations, ...closing].join("\n");
 }

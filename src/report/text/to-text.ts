@@ -14,9 +14,9 @@ import { comparisonText } from "./comparison-text.ts";
 import { coverText } from "./cover-text.ts";
 import { walksText } from "./walks-text.ts";
 import { enginesText } from "./engines-text.ts";
-import { explanationText, pathText } from "./explain-text.ts";
+import { explanationSections, pathText } from "./explain-text.ts";
 import { followText } from "./follow-text.ts";
-import { inductionText } from "./induction-text.ts";
+import { inductionSections } from "./induction-text.ts";
 import { profileText } from "./profile-text.ts";
 import { replayText } from "./replay-text.ts";
 import { stateReport } from "./state-report.ts";
@@ -24,10 +24,11 @@ import type { Style } from "./style.ts";
 import { sweepText } from "./sweep-text.ts";
 import { summaryText } from "./summary-text.ts";
 import { traceText } from "./trace-text.ts";
-import { verdictsText } from "./verdict-text.ts";
+import { verdictSections } from "./verdict-text.ts";
 import { obligationsText } from "./obligations-text.ts";
 import { learnedText } from "./learned-text.ts";
 import { mutationText } from "./mutation-text.ts";
+import { essential, plain, type Section, textOf, titled, withLead } from "./section.ts";
 
 /** Selects the parts of an answer that are shown. */
 export interface TextOptions extends Style {
@@ -43,19 +44,28 @@ export interface TextOptions extends Style {
 
 /** Returns the answer as human-readable text that ends with a line break. Diagnostics about the model are left out. */
 export function toText(answer: Answer, options: TextOptions): string {
-  return inLanguageOf(answer.model, () => answerText(answer, options));
+  return textOf(sectionsOf(answer, options));
 }
 
-function answerText(answer: Answer, options: TextOptions): string {
+/** Returns the text of `toText` in sections. */
+export function sectionsOf(answer: Answer, options: TextOptions): readonly Section[] {
+  return inLanguageOf(answer.model, () => answerSections(answer, options));
+}
+
+function answerSections(answer: Answer, options: TextOptions): readonly Section[] {
   const errors = countErrors(answer.warnings);
   const hasNoResult =
     answer.kind === "parsed"
       ? errors > 0
       : answer.kind === "checked" && answer.problem === null && answer.verdict.kind === "error";
-  if (hasNoResult) return refusalText(answer, errors, options);
+  if (hasNoResult) return [essential(refusalText(answer, errors, options))];
+  if (answer.kind === "checked") return checkedSections(answer, options);
+  const isListing = answer.kind === "evaluated" || answer.kind === "written" || answer.kind === "parsed";
+  return isListing ? [plain(otherText(answer, options))] : withLead(otherText(answer, options));
+}
+
+function otherText(answer: Exclude<Answer, Checked>, options: TextOptions): string {
   switch (answer.kind) {
-    case "checked":
-      return checkedText(answer, options);
     case "replayed":
       return `${replayText(answer, options)}\n`;
     case "followed":
@@ -89,47 +99,56 @@ function refusalText({ command, model: { name } }: Answer, errors: number, { col
   return command === "parse" ? `${count} in ${name}.\n` : `${count} in ${name}; nothing was checked.\n`;
 }
 
-function checkedText(answer: Checked, options: TextOptions): string {
+function checkedSections(answer: Checked, options: TextOptions): readonly Section[] {
   const { details, model } = answer;
-  if (details.mutation !== undefined) return mutationText(answer, details.mutation, options);
+  if (details.mutation !== undefined) return withLead(mutationText(answer, details.mutation, options));
   const profile = details.profile === undefined ? "" : `\n${profileText(details.profile, model, options)}`;
   const isListed = options.brief !== true && options.markdown === undefined;
   const checks = isListed ? obligationsText(answer.obligations ?? []) : "";
-  return `${mainText(answer, options)}${checks}${profile}`;
+  return [...mainSections(answer, options), plain(checks), plain(profile)];
 }
 
 /** Returns the verdict and its evidence. The details that an answer has determine the form. */
-function mainText(answer: Checked, options: TextOptions): string {
+function mainSections(answer: Checked, options: TextOptions): readonly Section[] {
   const { command, details, model, problem, verdict } = answer;
   const { sweep, induction, exported, explanation } = details;
-  if (sweep !== undefined) return sweptText(answer, sweep, options);
-  if (induction !== undefined && explanation === undefined) return inductionText(answer, induction, options);
-  if (exported !== undefined) return exportText(answer, exported, options);
+  if (sweep !== undefined) return sweptSections(answer, sweep, options);
+  if (induction !== undefined && explanation === undefined) return inductionSections(answer, induction, options);
+  if (exported !== undefined) return [plain(exportText(answer, exported, options))];
   if (details.horn !== undefined)
-    return options.files === true ? `Horn clauses over ${details.horn.cells} cells.\n` : details.horn.text;
+    return [plain(options.files === true ? `Horn clauses over ${details.horn.cells} cells.\n` : details.horn.text)];
   if (explanation !== undefined && !("refused" in explanation) && command === "explain")
-    return explainCommandText(answer, explanation, options);
-  const text = induction === undefined ? verdictsText(answer, options) : inductionText(answer, induction, options);
+    return explainCommandSections(answer, explanation, options);
+  const main =
+    induction === undefined ? verdictSections(answer, options) : inductionSections(answer, induction, options);
   if (explanation !== undefined && isCounterexample(verdict))
     return "refused" in explanation
-      ? `${text}\nNot explained: ${explanation.refused}.\n`
-      : `${text}\n${explanationText(explanation, options, model.sources)}\n`;
-  return problem?.init === null ? text : `${text}${searchSummary(answer, options)}`;
+      ? [...main, plain(`\nNot explained: ${explanation.refused}.\n`)]
+      : [...main, ...explanationSections(explanation, options, model.sources)];
+  return problem?.init === null ? main : [...main, plain(searchSummary(answer, options))];
 }
 
 /** Returns a line for each combination of constants, followed by the counterexample if there is one. */
-function sweptText(answer: Checked, sweep: NonNullable<Checked["details"]["sweep"]>, options: TextOptions): string {
+function sweptSections(
+  answer: Checked,
+  sweep: NonNullable<Checked["details"]["sweep"]>,
+  options: TextOptions,
+): readonly Section[] {
   const { verdict } = answer;
   const { sweep: _, ...details } = answer.details;
   const text = sweepText(sweep, options, details.induction?.candidate.name ?? null);
   if (verdict.kind === "holds" && details.completion !== undefined)
-    return `${paintFor(options.color).warning("Incomplete. Some models were checked only up to a bound.")}\n${text}`;
-  return isCounterexample(verdict) ? `${text}\n${mainText({ ...answer, details }, options)}` : text;
+    return [
+      titled(`${paintFor(options.color).warning("Incomplete. Some models were checked only up to a bound.")}\n${text}`),
+    ];
+  return isCounterexample(verdict)
+    ? [plain(`${text}\n`), ...mainSections({ ...answer, details }, options)]
+    : [plain(text)];
 }
 
 /** Returns the output of `talus explain`, which by default shows only the relevant steps of the trace. */
-function explainCommandText(answer: Checked, explanation: Explanation, options: TextOptions): string {
-  if (options.markdown !== undefined) return recordOf(answer, explanation, options.markdown.date);
+function explainCommandSections(answer: Checked, explanation: Explanation, options: TextOptions): readonly Section[] {
+  if (options.markdown !== undefined) return [plain(recordOf(answer, explanation, options.markdown.date))];
   const { model, verdict } = answer;
   const head = paintFor(options.color).error(headline(verdict));
   const { explained } = explanation;
@@ -137,7 +156,7 @@ function explainCommandText(answer: Checked, explanation: Explanation, options: 
     options.full === true
       ? traceText(explained.verdict.trace, options, model).trimEnd()
       : pathText(explained, options, model.sources);
-  return `${[head, path, explanationText(explanation, options, model.sources)].join("\n\n")}\n`;
+  return [essential(`${head}\n\n`), titled(`${path}\n`), ...explanationSections(explanation, options, model.sources)];
 }
 
 /** Returns the text below the verdict: the results of the engines, the counts of a search, or the proof. */

@@ -11,23 +11,26 @@ import type { Style } from "./style.ts";
 import { searchEndLines } from "./search-end-text.ts";
 import { displayedTrace, lastStepText, traceText } from "./trace-text.ts";
 import { leadSentence } from "../../answer/lead-sentence.ts";
+import { essential, plain, type Section, textOf, traceSections } from "./section.ts";
 
 /** Formats the verdicts of an answer, each with its reason and counterexample. One sentence stands for an `unknown` and
  *  the verdicts after it, where a second headline would read as a success. A `holds` is omitted next to a proof. */
-export function verdictsText(answer: Checked, style: Style): string {
+export function verdictSections(answer: Checked, style: Style): readonly Section[] {
   const { verdict, others, details, model } = answer;
   if (verdict.kind === "unknown") {
     const shown = others.filter(({ kind }) => kind === "unknown" || details.engines === undefined);
     const reasons = shown.flatMap((other) => reasonLines(other, model.sources, style));
-    return `${verdictText(verdict, 0, answer, style)}${reasons.map((line) => `${line}\n`).join("")}`;
+    return [...sectionsOf(verdict, 0, answer, style), ...reasons.map((line) => plain(`${line}\n`))];
   }
   const verdicts = [verdict, ...others];
   const isCovered = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved");
   const printed = verdicts.filter((v) => !isCovered || v.kind !== "holds");
-  return printed.map((one, i) => verdictText(one, i, answer, style)).join("\n");
+  return printed.flatMap((one, i) => [plain(i === 0 ? "" : "\n"), ...sectionsOf(one, i, answer, style)]);
 }
 
-function verdictText(verdict: Verdict, index: number, answer: Checked, style: Style): string {
+export const verdictsText = (answer: Checked, style: Style): string => textOf(verdictSections(answer, style));
+
+function sectionsOf(verdict: Verdict, index: number, answer: Checked, style: Style): readonly Section[] {
   const paint = paintFor(style.color);
   const trace = traceOf(verdict);
   const isFirst = index === 0; // the details of an answer are about its first verdict
@@ -40,7 +43,7 @@ function verdictText(verdict: Verdict, index: number, answer: Checked, style: St
     ...(isFirst ? detailLines(answer, style) : []),
     ...(isFirst ? trustLines(trustedProgram(verdict, answer.solver)) : []),
   ];
-  if (trace === null) return `${lines.join("\n")}\n`;
+  if (trace === null) return [essential(`${lines.join("\n")}\n`)];
   const { length } = trace.states;
   const size = `${length} ${length === 1 ? "state" : "states"}, ${steps(length - 1)}`;
   // The trace of a trace-validation spec is as long as its log, and only its end is of interest.
@@ -48,7 +51,8 @@ function verdictText(verdict: Verdict, index: number, answer: Checked, style: St
   const format = showsOnlyEnd ? lastStepText : traceText;
   const shown = format(displayedTrace(answer, trace, style), style, answer.model);
   const footer = `${size}; replayed by the explicit evaluator.${showsOnlyEnd ? " --full shows all of them." : ""}`;
-  return `${lines.join("\n")}\n\n${shown}\n${paint.faint(footer)}\n`;
+  const states = traceSections(shown, trace.loop !== undefined);
+  return [essential(`${lines.join("\n")}\n\n`), ...states, plain(`\n${paint.faint(footer)}\n`)];
 }
 
 /** Explains a violated temporal property: the process that starves, why fairness allows it, or where a log ends. */

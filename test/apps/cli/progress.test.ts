@@ -109,5 +109,10 @@ test("the status line shows each running engine", () => {
   expect(line()).toBe("bounded step 3 · explore 12K states · proof frame 3 · 0 s");
   progress.step({ ...common, engine: "bounded", ended: true });
   expect(line()).toBe("explore 12K states · proof frame 3 · 0 s");
+  progress.step({ ...common, engine: "bounded" });
+  progress.step({ ...common, engine: "walks", phase: "", states: { generated: 300_000, distinct: 0, queue: 0 } });
+  progress.step({ ...common, engine: "chained", unit: "layer" });
+  progress.step({ ...common, engine: "diagrams", diagram: { states: 1e9, nodes: 45_000 } });
+  expect(line()).toBe("explore 12K, proof 3, bounded 3, walks 300K, chained 3, diagrams 45K, 0 s");
   progress.end();
 });

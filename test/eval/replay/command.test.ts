@@ -98,6 +98,9 @@ test("the step back of a lasso is a step like others", async () => {
   const run = await replay({ vars, states, loop: 0 });
   expect(run.code).toBe(21);
   expect(run.stdout).toContain("the step from state 3 to state 4 is not a step");
+  expect(run.stdout).toMatch(
+    /Small is violated[^]*\nThe trace is not a behaviour of Spec, so it is not a counterexample\.\n$/,
+  );
 });
 
 test("variables that are missing, and those that are too many, are named", async () => {

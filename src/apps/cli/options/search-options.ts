@@ -1,6 +1,6 @@
 import { coverGoals } from "../../../report/cover-goals.ts";
 import type { OptionTable } from "./option-entry.ts";
-import { engineNames, proofEngineNames } from "../../../answer/engine-names.ts";
+import { engineNames, proverNames } from "../../../answer/engine-names.ts";
 import { choice } from "./option-value.ts";
 import { readActors, readFields } from "./log-values.ts";
 
@@ -45,7 +45,7 @@ export const searchOptions = {
     repeatable: true,
     commands: ["prove"],
     read: (value) => ({
-      options: { strategies: value.list().map((name) => choice("strategy", proofEngineNames, name)) },
+      options: { strategies: value.list().map((name) => choice("strategy", proverNames, name)) },
     }),
   },
   lemma: {
