@@ -1,11 +1,22 @@
 /** The trusted code by area: files and folders under `src`. */
 export const areas: Readonly<Record<string, readonly string[]>> = {
-  conclusion: ["eval/verdict/conclude.ts", "eval/verdict/obligation.ts", "portfolio/obligations"],
+  conclusion: [
+    ...["conclude", "coverage", "covered-by-all", "evidence", "obligation"].map((name) => `eval/verdict/${name}.ts`),
+    "portfolio/obligations",
+  ],
   merging: [
-    ...["best-of", "contradictions", "merge-attempts", "rank", "veto-proofs"].map((name) => `portfolio/${name}.ts`),
-    ...["admit-answer", "conclude-induction", "join-answers", "join-obligations", "merge-run", "replay-answer"].map(
-      (name) => `jobs/${name}.ts`,
+    ...["best-of", "contradictions", "join-attempts", "merge-attempts", "rank", "veto-proofs"].map(
+      (name) => `portfolio/${name}.ts`,
     ),
+    ...[
+      "admit-answer",
+      "conclude-induction",
+      "join-answers",
+      "join-obligations",
+      "merge-run",
+      "migrate-answer",
+      "replay-answer",
+    ].map((name) => `jobs/${name}.ts`),
   ],
   validation: [
     "certificate/validate",

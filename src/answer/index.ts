@@ -38,7 +38,7 @@ export {
   type Unknown,
   type Verdict,
 } from "../eval/verdict/verdict.ts";
-export { type NoError, noErrorIn, verdictOf } from "../eval/verdict/conclude.ts";
+export { type NoError, noErrorIn, verdictsOf } from "../eval/verdict/conclude.ts";
 export { notChecked } from "../eval/verdict/omission.ts";
 export { isAboutUndefined } from "../eval/verdict/undefined-value.ts";
 export type { LemmaTest } from "./lemma-test.ts";

@@ -2,7 +2,7 @@ import type { CoverGoal } from "../analysis/test-generation/goal.ts";
 import type { Profile } from "../analysis/profile/index.ts";
 import type { StatedActors } from "../analysis/trace-validation/index.ts";
 import type { ExportFormat } from "../answer/answer.ts";
-import type { EngineName, ProofEngineName } from "../answer/engine-names.ts";
+import type { EngineName, ProverName } from "../answer/engine-names.ts";
 import type { Checked } from "../answer/index.ts";
 import type { KeptResults } from "../certificate/induction/result-cache.ts";
 import type { FieldRole } from "../core/log/index.ts";
@@ -94,7 +94,7 @@ export interface PlainOptions {
   /** Engines that `check` runs in parallel. Default: all. A single engine answers as its own command does. */
   readonly engines?: readonly EngineName[];
   /** Proof strategies to run in parallel. Default: all that apply. */
-  readonly strategies?: readonly ProofEngineName[];
+  readonly strategies?: readonly ProverName[];
   /** Names or expressions that `prove` tries first as lemmas. They are candidates, and never assumptions. */
   readonly lemmas?: readonly string[];
   /** Distinct counterexamples to look for; for `simulate`, errors of different causes. Default 1. For `explore` with

@@ -1,5 +1,5 @@
 // Plans and runs the provers for a model, and then generalizes the proof to other sizes of its constants.
-import { proofEngineNames } from "../answer/engine-names.ts";
+import { proverNames } from "../answer/engine-names.ts";
 import { freeSets } from "../eval/first-order/free-sets.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { hasWideIntegers, startsWide } from "../proof/has-wide-integers.ts";
@@ -61,7 +61,7 @@ async function outlookOf({ model, problem, options }: ModelTask): Promise<Outloo
 /** Returns the provers that the user has named, or else those that apply. */
 function planOf({ problem, options }: ModelTask, outlook: Outlook): ProofPlan {
   const { strategies, workers = 1 } = options;
-  const names = proofEngineNames.filter(
+  const names = proverNames.filter(
     (name) => strategies?.includes(name) ?? provers[name].applies?.(problem, options) ?? true,
   );
   const inWorker = workers > 1 ? names.find((name) => provers[name].generalizes === true) : undefined;

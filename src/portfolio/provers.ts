@@ -1,5 +1,5 @@
 // The table of the provers: the strategies of `prove`, which together are the strategy "proof" of `check`.
-import type { ProofEngineName } from "../answer/engine-names.ts";
+import type { ProverName } from "../answer/engine-names.ts";
 import { invariant } from "../base/invariant.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
@@ -58,7 +58,7 @@ export interface Prover {
 }
 
 /** The first row is the main strategy, and the order decides between equally good results. */
-export const provers: Readonly<Record<ProofEngineName, Prover>> = {
+export const provers: Readonly<Record<ProverName, Prover>> = {
   /** IC3 over the state bits. Only this one is profiled, since a profile is of one program. */
   ic3: {
     delay: () => 0,

@@ -1,7 +1,7 @@
 // The scheduling policy of `prove`, on scripted strategies.
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { ProofResult } from "../../src/proof/prove-options.ts";
-import type { ProofEngineName } from "../../src/answer/engine-names.ts";
+import type { ProverName } from "../../src/answer/engine-names.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
@@ -16,7 +16,7 @@ import { type WithVerdict, withVerdict } from "../with-verdict.ts";
 
 /** A strategy that finds a proof after `seconds` of work. The proof of the strategy "smaller" holds for any size. */
 interface Script {
-  readonly name: ProofEngineName;
+  readonly name: ProverName;
   readonly seconds: number;
   /** The size of its invariant. Up to `tuning.prove.readableClauses`, which is 7, it counts as readable. */
   readonly clauses: number;
@@ -25,7 +25,7 @@ interface Script {
   readonly certifies?: readonly [from: number, to: number];
 }
 
-const requestFor = (name: ProofEngineName, run: Prover["run"]): Request => ({
+const requestFor = (name: ProverName, run: Prover["run"]): Request => ({
   name,
   prover: { ...provers[name], weight: 1, run },
   delay: 0,

@@ -7,6 +7,7 @@ import {
   isSuccess,
   type NoError,
   noErrorIn,
+  verdictsOf,
   notChecked,
 } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
@@ -28,8 +29,7 @@ export function endingOf(answer: Checked, isDiff: boolean): Ending {
   const undecided = isExitVerdict(answer.verdict) ? (answer.problem?.liveness ?? []) : [];
   const noError = noErrorIn(answer, notChecked(undecided.map(({ name }) => name)), ["walks", "exit"]);
   if (noError !== null) return { messages: [successMessage(noError, answer)], code: exitCodes.ok.code };
-  const { verdict, others } = answer;
-  const failures = [verdict, ...others].filter((one) => !isSuccess(one));
+  const failures = verdictsOf(answer).filter((one) => !isSuccess(one));
   invariant(failures.length > 0, "a run without a success has an error or is undecided");
   return {
     messages: failures.flatMap((failure) => verdictMessages(failure, answer, isDiff)),
