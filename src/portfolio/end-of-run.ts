@@ -74,6 +74,8 @@ function isSettled(attempts: readonly Attempt[], goal: Goal): boolean {
   const hasSuccess = attempts.some((s) => s.answer !== null && strengthOf(verdictOf(s.answer)) !== "unknown");
   if (attempts.some(isRefuted) && hasSuccess) return true;
   if (attempts.some((s) => isEndedBySpec(ownVerdict(s)))) return true;
+  // symbolic engines follow fewer calls, so none can cover the bound, and each further overflow takes seconds
+  if (attempts.some((s) => hasOverflowed(s) && s.depth + 1 < goal.length)) return true;
   if (!needsExplicitSearch(attempts, goal) && attempts.some((s) => isComplete(s, attempts))) return true;
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (attempts.some((s) => s.beyond !== undefined) && attempts.some((s) => isBounded(s) && !isInexact(s))) return true;
@@ -154,6 +156,12 @@ function lastToEnd(attempts: readonly Attempt[]): Attempt | undefined {
 function needsExplicitSearch(attempts: readonly Attempt[], { obligations = [] }: Goal): boolean {
   const isOpen = obligations.some(({ kind }) => kind === "postcondition");
   return isOpen && attempts.some((s) => coversStates(s) && s.isRunning);
+}
+
+/** Whether the explicit search has met a recursion that is too deep for the call stack. */
+export function hasOverflowed(attempt: Attempt): boolean {
+  const verdict = ownVerdict(attempt);
+  return coversStates(attempt) && verdict?.kind === "unknown" && verdict.cause === "recursion";
 }
 
 /** Whether the engine found no error in any reachable state, but cannot decide some other property. */

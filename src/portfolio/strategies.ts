@@ -64,7 +64,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
       const { explore } = await import("./strategies/explore.ts");
       return withinBound(
         options,
-        (own) => explore(model, own),
+        async (own) => (await import("./strategies/explore-either-order.ts")).exploreEitherOrder(model, own),
         (own) => explore(model, { ...own, depth: own.bound }),
       );
     },

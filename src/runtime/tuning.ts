@@ -828,6 +828,8 @@ export const tuning = {
   check: {
     /** The explicit search first runs this long without a worker: about the cost of starting one. */
     trial: 0.1,
+    /** If the spec ends its own search, the explicit search first tries each order for this long. */
+    untilExit: { breadthFirst: 0.5, depthFirst: 12.5 },
     /** Its cost per state is sampled for this long before it takes further threads. */
     sample: 0.2,
     /** When each strategy starts, unless there are threads for all, and its relative share of the processors. */

@@ -10,9 +10,9 @@ import { evaluation } from "../eval/verdict/obligation.ts";
  * which is something besides its state, such as a random value or a TLC register. Counterexamples stay, and a finished
  * search still succeeds, as in TLC.
  */
-export function asSample<E extends Evidence>(problem: Problem, evidence: E): E {
+export function asSample<E extends Evidence>(problem: Problem, evidence: E, isDepthFirst = false): E {
   const { generated, distinct } = evidence.stats;
-  const sampled = hiddenInput(problem, generated !== undefined && generated === distinct);
+  const sampled = hiddenInput(problem, generated !== undefined && generated === distinct, isDepthFirst);
   if (sampled === null) return evidence;
   const weakened = (coverage: Coverage): Coverage => ({
     ...coverage,

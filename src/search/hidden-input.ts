@@ -13,10 +13,12 @@ import { searchedExpressions } from "./aspect.ts";
 /** Returns what Init, Next and the checks read besides the state, as a noun phrase; null if there is nothing. An
  *  explicit search evaluates each state once, so it is exhaustive only in that case.
  *
- *  `isTree` says that no state was reached twice, so each has one level and one history. */
-export function hiddenInput(problem: Problem, isTree = false): string | null {
+ *  `isTree` says that no state was reached twice, so each has one level and one history. `isDepthFirst` says
+ *  that a state may have been expanded above its lowest level. */
+export function hiddenInput(problem: Problem, isTree = false, isDepthFirst = false): string | null {
   const { program, checks, fairness, liveness } = problem;
-  const perState = searchedExpressions({ ...problem, checks: checks.filter((check) => !limitsLevel(program, check)) });
+  const relevant = checks.filter((check) => isDepthFirst || !limitsLevel(program, check));
+  const perState = searchedExpressions({ ...problem, checks: relevant });
   const all = [...perState, ...fairness, ...liveness.map(({ expr }) => expr)];
   const uses = (test: typeof isRandom, list: readonly Expr[] = all): boolean => list.some((e) => test(program, e));
   if (uses(isRandom)) return "random values";

@@ -20,8 +20,13 @@ export function unknownAdvice(answer: Checked, verdict: Unknown, options: Option
   if (verdict.reason === "memory") return memoryAdvice;
   if (verdict.cause === "disk") return "To continue: free disk space, raise --disk, or use another directory";
   if (verdict.cause === "exit") return 'To search further: relax the condition of TLCSet("exit", ...)';
+  if (verdict.cause === "recursion")
+    return "To end the recursion: give it a base case with IF, since an action evaluates every disjunct";
   if (verdict.cause === "bound")
     return `To search deeper: raise --${takesOption(command, "depth") ? "depth" : "length"}`;
+  const sizes = details.induction?.obligations.flatMap(({ size }) => size ?? []) ?? [];
+  if (sizes.length > 0 && takesOption(command, "max-size"))
+    return `To look for a larger counterexample: use --max-size ${2 * Math.max(...sizes)}`;
   if (problem === null) return ""; // the run was killed by a stack overflow
   const deciding = decidingEngines(answer);
   if (deciding.some(wasCutOff)) return moreTime;

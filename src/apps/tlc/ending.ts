@@ -25,8 +25,9 @@ export const generalError = 255;
 
 /** Returns the messages and the exit code for an answer. With `isDiff`, a trace shows only the changed variables. */
 export function endingOf(answer: Checked, isDiff: boolean): Ending {
-  // TLC checks the temporal properties before it obeys TLCSet("exit", TRUE); Talus leaves them undecided
-  const undecided = isExitVerdict(answer.verdict) ? (answer.problem?.liveness ?? []) : [];
+  // TLC checks the temporal properties before it obeys TLCSet("exit", TRUE); only a depth-first search does too
+  const areChecked = answer.covered.some(({ obligations }) => obligations.some(({ kind }) => kind === "temporal"));
+  const undecided = isExitVerdict(answer.verdict) && !areChecked ? (answer.problem?.liveness ?? []) : [];
   const noError = noErrorIn(answer, notChecked(undecided.map(({ name }) => name)), ["walks", "exit"]);
   if (noError !== null) return { messages: [successMessage(noError, answer)], code: exitCodes.ok.code };
   const failures = verdictsOf(answer).filter((one) => !isSuccess(one));

@@ -94,9 +94,14 @@ export class BreadthFirstSearch {
     return { extent: this.#store.queued + this.#stack.size === 0 ? "all" : "bound", depth, within };
   }
 
+  /** If so, `graph` has every step of the expanded states also after the spec has ended the search. */
+  get isDepthFirst(): boolean {
+    return this.#settings.depthFirst === true;
+  }
+
   /** An `unknown` claims that there is no error within fewer steps than its trace, which needs levels. */
   withoutFalseDepth<V extends Verdict>(verdict: V): V {
-    const isFalse = this.#settings.depthFirst === true && verdict.kind === "unknown";
+    const isFalse = this.isDepthFirst && verdict.kind === "unknown";
     return isFalse ? { ...verdict, depth: -1 } : verdict;
   }
 
@@ -165,7 +170,7 @@ export class BreadthFirstSearch {
       this.#beginLevel([]);
       this.#settings.onInitialStates?.(this.#store.queued);
     }
-    if (this.#settings.depthFirst === true) return this.#searchStack();
+    if (this.isDepthFirst) return this.#searchStack();
     while (this.#store.queued > 0 && this.#steps !== depth) {
       const total = this.#tools.facts.shared.expanded + this.#store.current.size;
       const found = await this.#expandLevel();
@@ -304,7 +309,7 @@ export class BreadthFirstSearch {
   #tell(done: boolean): void {
     if (!done && !this.#isReportDue()) return;
     const { generated, distinct, expanded } = this.#tools.facts.shared;
-    const steps = this.#settings.depthFirst === true ? this.#diameter - 1 : this.#steps;
+    const steps = this.isDepthFirst ? this.#diameter - 1 : this.#steps;
     this.#reporter.step({
       depth: done ? steps - 1 : steps,
       seconds: this.#tools.facts.duration(),

@@ -46,7 +46,7 @@ import { asSample } from "../../search/as-sample.ts";
  *  judged along the way, and at the end. SYMMETRY is used for as long as everything that is evaluated treats exchanged
  *  values alike; where something does not, the search begins anew without it. */
 export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreResult> {
-  return asSample(problem, await searchWithSymmetry(problem, wanted, reporter));
+  return asSample(problem, await searchWithSymmetry(problem, wanted, reporter), wanted.depthFirst);
 }
 
 async function searchWithSymmetry(
@@ -213,7 +213,7 @@ function finalReport(
   const result = report(findings, warnings, search.statistics(), seen?.untaken);
   return {
     ...result,
-    covered: [...searched, ...(isClean ? after.covered : [])],
+    covered: [...searched, ...(isClean ? [...after.covered, ...(exit === undefined ? [] : ended.covered)] : [])],
     details: { ...result.details, isDone },
   };
 }
@@ -255,6 +255,7 @@ async function searchBehaviours(
   };
   const verdict = await search.run(async () => (await liveness.look()) ?? (graph.size > most ? tooMany : null));
   if (verdict === null) return search.onGraph(() => liveness.finish(search.reach, search.isCut, warn));
+  if (isExitVerdict(verdict) && search.isDepthFirst) return liveness.finishAtExit(verdict, search.reach);
   return evidenceOf([verdict.kind === "unknown" ? (liveness.found ?? verdict) : verdict]);
 }
 

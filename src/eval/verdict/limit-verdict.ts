@@ -1,5 +1,12 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import type { Verdict } from "./verdict.ts";
+import type { Unknown, Verdict } from "./verdict.ts";
+
+/** The limits that callers tell apart, by the code of their diagnostic. */
+const refinements: Readonly<Partial<Record<string, Pick<Unknown, "reason" | "cause">>>> = {
+  E518: { reason: "incomplete", cause: "recursion" },
+  E542: { reason: "timeout" },
+  E543: { reason: "interrupted" },
+};
 
 /**
  * Returns `unknown` if an evaluation failed because of a limit of Talus, and null if the spec has an error. `depth` is
@@ -11,8 +18,9 @@ export function limitVerdict(
   about = "",
 ): Extract<Verdict, { kind: "unknown" }> | null {
   if (diagnostic.limit !== true) return null;
-  const { message, span } = diagnostic;
-  return { kind: "unknown", depth: Math.max(-1, depth), reason: "incomplete", detail: `${about}${message}`, span };
+  const { code, message, span } = diagnostic;
+  const why = refinements[code] ?? { reason: "incomplete" };
+  return { kind: "unknown", depth: Math.max(-1, depth), ...why, detail: `${about}${message}`, span };
 }
 
 /**

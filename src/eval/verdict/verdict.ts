@@ -84,9 +84,10 @@ export type Finding =
       readonly reason: "timeout" | "memory" | "interrupted" | "incomplete";
       /** Refines "incomplete" for callers that act on it. "walks": random walks found no error. "skipped": this engine
        *  does not run the check. "formula": no engine supports a temporal formula. "bound": a witness may lie beyond
-       *  the depth bound. "disk": states could not be stored. "exit": the spec ended the search. "encoding" refines
-       *  the other reasons: `detail` and `span` name the costliest part of the formula. */
-      readonly cause?: "walks" | "skipped" | "formula" | "bound" | "disk" | "exit" | "encoding";
+       *  the depth bound. "disk": states could not be stored. "exit": the spec ended the search. "recursion": an
+       *  evaluation overflowed the call stack. "encoding" refines the other reasons: `detail` and `span` name the
+       *  costliest part of the formula. */
+      readonly cause?: "walks" | "skipped" | "formula" | "bound" | "disk" | "exit" | "recursion" | "encoding";
       readonly detail: string;
       readonly span?: Span;
       /** A proof needed finite domains, and a variable or a choice is unbounded. */

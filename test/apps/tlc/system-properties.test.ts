@@ -24,6 +24,8 @@ const arrivals = (guests: number, lines: number, config: string): Files => ({
     "Ends == <>(line = 3)",
     "Full == <>(4 \\in inside)",
     "Count == line",
+    "Stays == <>[](line > 0)",
+    'Shallow == TLCGet("level") < 4',
   ),
 });
 
@@ -35,6 +37,9 @@ test.each<[guests: number, lines: number, config: string, exitCode: number, outp
   [30, 30, "INVARIANT Few", 12, /inside = \{30\}.*inside = \{29, 30\}.*inside = \{1, 29, 30\}/s],
   [4, 3, "PROPERTY Ends", 0, "29 states generated, 15 distinct"],
   [4, 3, "PROPERTY Full", 13, "Temporal properties were violated"],
+  [30, 30, "CONSTRAINT Stop PROPERTY Matched", 0, "466 distinct states found, 436 states"],
+  [30, 30, "CONSTRAINT Stop PROPERTY Stays", 13, "Temporal properties were violated"],
+  [4, 3, "CONSTRAINT Shallow", 0, 'depends on TLCGet("level")'],
   [4, 3, "PROPERTY Matched", 12, "inside = {1}\n"],
 ])("StateDeque: %i guests, %i lines, %s", async (guests, lines, config, exitCode, text) => {
   enterFolder(arrivals(guests, lines, config));

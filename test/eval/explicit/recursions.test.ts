@@ -1,6 +1,7 @@
 // A recursion that overflows the call stack is reported with its operator, its location and the state.
 import { expect, test } from "vitest";
-import { explore } from "../../../src/api/explore.ts";
+import { check, explore } from "../../../src/api/index.ts";
+import { unknownAdvice } from "../../../src/apps/cli/unknown-advice.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 const definitions = [
@@ -31,4 +32,12 @@ test.each<[start: string, step: string, invariant: string, where: string, call: 
   expect(verdict).toMatchObject({ kind: "unknown", detail: `the recursion is too deep ${where}` });
   const span = verdict.kind === "unknown" ? verdict.span : undefined;
   expect(model.sources.get(span?.file ?? "")?.slice(span?.start, span?.end)).toBe(call);
+});
+
+test("check reports the recursion of the explicit search, and advises no longer run", async () => {
+  const lines = [...definitions, "Init == x = 4", "Next == Even(x) /\\ x' = x"];
+  const answer = await check(modelOfLines(lines, "INIT Init NEXT Next", { "Lib.tla": library }), { workers: 1 });
+  const { verdict } = answer;
+  expect(verdict).toMatchObject({ detail: "the recursion is too deep in Even, in the state [x |-> 4]" });
+  expect(verdict.kind === "unknown" && unknownAdvice(answer, verdict, {})).toContain("base case");
 });

@@ -109,6 +109,19 @@ export class LivenessSearch {
     }
   }
 
+  /** Like `finish`, after the spec has ended the search with `exit`. As in TLC, only the behaviours among the expanded
+   *  states count, so the coverage decides nothing. */
+  async finishAtExit(exit: Verdict, reach: Reach): Promise<Evidence> {
+    try {
+      const verdicts = await this.#judge(false);
+      if (verdicts.length > 0) return evidenceOf(verdicts);
+      return evidenceOf([exit], [cover(idsOf("temporal", this.#problem.liveness), { ...reach, extent: "exit" })]);
+    } catch (error) {
+      if (error instanceof LimitReached) return evidenceOf([error.verdict(-1)]);
+      throw error;
+    }
+  }
+
   /** The first violation, or a verdict for each property that cannot be decided. `isLast`: the graph grows no more. */
   async #judge(isLast: boolean): Promise<readonly Verdict[]> {
     this.#valuation.grow();
