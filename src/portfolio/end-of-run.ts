@@ -1,5 +1,6 @@
 // The policy that decides when `check` ends. All times are seconds of the schedule, which count work and not wall time.
 // Each `Attempt` is the current state of one strategy. docs/guide/which-command.md has a table of the budgets.
+import type { Verdict } from "../eval/verdict/verdict.ts";
 import { tuning } from "../runtime/index.ts";
 import {
   type Attempt,
@@ -74,8 +75,7 @@ function isSettled(attempts: readonly Attempt[], goal: Goal): boolean {
   const hasSuccess = attempts.some((s) => s.answer !== null && strengthOf(verdictOf(s.answer)) !== "unknown");
   if (attempts.some(isRefuted) && hasSuccess) return true;
   if (attempts.some((s) => isEndedBySpec(ownVerdict(s)))) return true;
-  // symbolic engines follow fewer calls, so none can cover the bound, and each further overflow takes seconds
-  if (attempts.some((s) => hasOverflowed(s) && s.depth + 1 < goal.length)) return true;
+  if (attempts.some((s) => coversStates(s) && overflowsWithinBound(ownVerdict(s), goal))) return true;
   if (!needsExplicitSearch(attempts, goal) && attempts.some((s) => isComplete(s, attempts))) return true;
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (attempts.some((s) => s.beyond !== undefined) && attempts.some((s) => isBounded(s) && !isInexact(s))) return true;
@@ -156,6 +156,12 @@ function lastToEnd(attempts: readonly Attempt[]): Attempt | undefined {
 function needsExplicitSearch(attempts: readonly Attempt[], { obligations = [] }: Goal): boolean {
   const isOpen = obligations.some(({ kind }) => kind === "postcondition");
   return isOpen && attempts.some((s) => coversStates(s) && s.isRunning);
+}
+
+/** Whether a behaviour within the bound overflows the call stack. No engine can cover the bound then, since the symbolic
+ *  ones follow fewer calls, and each further overflow would take seconds. */
+export function overflowsWithinBound(verdict: Verdict | undefined, { length }: Goal): boolean {
+  return verdict?.kind === "unknown" && verdict.cause === "recursion" && verdict.depth + 1 < length;
 }
 
 /** Whether the explicit search has met a recursion that is too deep for the call stack. */

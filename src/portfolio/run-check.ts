@@ -5,11 +5,12 @@ import { noSpan } from "../base/span.ts";
 import type { ModelCopy, Posed } from "../frontend/model/index.ts";
 import { stopwatch, tuning } from "../runtime/index.ts";
 import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
 import { replayTrial, type Trial, trial } from "../runtime/trial.ts";
 import { type Attempt, violationsIn } from "./attempt.ts";
 import { runCheckPortfolio } from "./check-portfolio.ts";
 import { mergeAttempts, hidesStates } from "./merge-attempts.ts";
-import { findsMoreErrors } from "./end-of-run.ts";
+import { findsMoreErrors, overflowsWithinBound } from "./end-of-run.ts";
 import { bodyOf, type Request, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
 import type { Options } from "./options.ts";
 import { boundOf, goalOf, optionsOf, threadsOf } from "./plan-check.ts";
@@ -56,8 +57,11 @@ export async function runCheck(
     mergeAttempts(model, posed, attempts, run, boundOf(options));
   // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();
+  const hasOverflowed = tried?.events.some(
+    (event) => event.kind === "answer" && overflowsWithinBound(verdictOf(event.answer), goal),
+  );
   const attempts = await runCheckPortfolio({
-    requests,
+    requests: tried !== null && hasOverflowed === true ? [tried.request] : requests,
     goal,
     hidesStates: hidesStates(problem),
     trialEvents: tried?.isFinished === false ? tried.events : undefined,

@@ -54,7 +54,13 @@ async function runLimited<Event>(
   const events: Event[] = [];
   let outer = currentAccount();
   const own = new Account(outer);
-  const { isReached: isSpent, lift } = limitWork(own, seconds * ticksPerSecond, () => isOwn() && abandon());
+  let limit = limitWork(own, seconds * ticksPerSecond, () => {
+    if (!isOwn()) return;
+    if (!hasFrames(deepStack)) abandon();
+    limit.lift();
+    limit = limitWork(own, deepExtension * seconds * ticksPerSecond, () => isOwn() && abandon());
+  });
+  const isSpent = (): boolean => limit.isReached();
   const yieldThread = async (): Promise<void> => {
     switchTo(outer);
     await nextTurn();
@@ -66,10 +72,23 @@ async function runLimited<Event>(
   };
   switchTo(own);
   await body(emit, linkedSignal(signal, signal, yieldThread)).finally(() => {
-    lift();
+    limit.lift();
     switchTo(outer);
   });
   return { events, isFinished: !isSpent() };
+}
+
+/** A task with this many calls on its stack gets this many times its work again. It is probably in an endless recursion,
+ *  and overflowing the stack takes seconds of garbage collection, which each worker would spend again. */
+const deepStack = 5000;
+const deepExtension = 10;
+
+function hasFrames(count: number): boolean {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = count;
+  const { stack = "" } = new Error();
+  Error.stackTraceLimit = stackTraceLimit;
+  return stack.split("\n").length > count;
 }
 
 /** Starts a task that only repeats the events of its finished trial. */

@@ -39,6 +39,6 @@ test("a log that no behaviour matches is rejected after all states", async () =>
   expect([exitCodeOf(answer), answer.stats.distinct]).toEqual([10, 2 ** 12]);
 });
 
-test("a postcondition that is false only depth first is no error", async () => {
+test("a postcondition that is false only depth first is not reported", async () => {
   expect(exitCodeOf(await checkLog(12, 12, 'TLCGet("stats").distinct > 1000'))).toBe(0);
 });

@@ -2,11 +2,11 @@ import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Unknown, Verdict } from "./verdict.ts";
 
 /** The limits that callers tell apart, by the code of their diagnostic. */
-const refinements: Readonly<Partial<Record<string, Pick<Unknown, "reason" | "cause">>>> = {
-  E518: { reason: "incomplete", cause: "recursion" },
-  E542: { reason: "timeout" },
-  E543: { reason: "interrupted" },
-};
+const refinements = new Map<string, Pick<Unknown, "reason" | "cause">>([
+  ["E518", { reason: "incomplete", cause: "recursion" }],
+  ["E542", { reason: "timeout" }],
+  ["E543", { reason: "interrupted" }],
+]);
 
 /**
  * Returns `unknown` if an evaluation failed because of a limit of Talus, and null if the spec has an error. `depth` is
@@ -19,7 +19,7 @@ export function limitVerdict(
 ): Extract<Verdict, { kind: "unknown" }> | null {
   if (diagnostic.limit !== true) return null;
   const { code, message, span } = diagnostic;
-  const why = refinements[code] ?? { reason: "incomplete" };
+  const why = refinements.get(code) ?? { reason: "incomplete" };
   return { kind: "unknown", depth: Math.max(-1, depth), ...why, detail: `${about}${message}`, span };
 }
 
