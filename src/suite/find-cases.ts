@@ -129,7 +129,9 @@ function completeCases(
       );
     });
   const withModule = (model: Case): Case => {
-    const inferred = model.spec === null && model.expected?.skip === undefined ? infer(model.config) : null;
+    // `--update` pins an inferred module, so a recorded entry without one has lost the module that it was named after
+    const { skip, checked } = model.expected ?? {};
+    const inferred = model.spec === null && skip === undefined && checked === undefined ? infer(model.config) : null;
     if (inferred === null) return model;
     return inferred.reason === null
       ? { ...model, spec: inferred.spec, isInferred: true }

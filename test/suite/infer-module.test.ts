@@ -44,6 +44,11 @@ test.each<[name: string, files: Files, found: readonly string[]]>([
   ["the only module", { ...fan, "Base.cfg": config }, ["Fan.tla"]],
   ["beside a trace spec of TLC", { ...fan, ...moduleOf("Fan_TTrace_17"), "Base.cfg": config }, ["Fan.tla"]],
   ["with an entry", { ...fan, "Base.cfg": config, ...entry("Base.cfg", { states: 1 }) }, ["Fan.tla"]],
+  [
+    "not for a recorded entry",
+    { ...fan, "Base.cfg": config, ...entry("Base.cfg", { checked: ["INIT Init"] }) },
+    ["none"],
+  ],
   ["through a library", { ...moduleOf("Top", "EXTENDS Fan"), ...moduleOf("lib/Fan"), "Base.cfg": config }, ["Top.tla"]],
   ["a prefix", { ...three, "FanSmall.cfg": config }, ["Fan.tla"]],
   ["the longest name", { ...three, "FanClubSmall.cfg": config }, ["FanClub.tla"]],
