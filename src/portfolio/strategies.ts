@@ -77,16 +77,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     heap: 1 / 4,
     isConcrete: true,
     shortens: true,
-    run: async (model, options) => {
-      const { simulateForCheck: simulate } = await import("./strategies/simulate.ts");
-      const { walkLength, bound } = options;
-      if (bound === undefined) return simulate(model, { ...options, length: walkLength, onFound: options.onBound });
-      return withinBound(
-        options,
-        (own) => simulate(model, { ...own, length: walkLength, minimize: own.minimize ?? "quick" }),
-        (own) => simulate(model, { ...own, length: Math.min(bound, walkLength ?? bound) }),
-      );
-    },
+    run: (model, options) => runWalks(model, options, true),
   },
   proof: {
     covers: "everything",
@@ -138,6 +129,19 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     },
   },
 };
+
+/** Runs the walks. If they stand in for a search, they report only errors that a search would find too. */
+export async function runWalks(model: Model, options: Options, replacesSearch: boolean): Promise<Checked> {
+  const { simulate } = await import("./strategies/simulate.ts");
+  const walk = (own: Options): Promise<Checked> => simulate(model, own, replacesSearch);
+  const { walkLength, bound } = options;
+  if (bound === undefined) return walk({ ...options, length: walkLength, onFound: options.onBound });
+  return withinBound(
+    options,
+    (own) => walk({ ...own, length: walkLength, minimize: own.minimize ?? "quick" }),
+    (own) => walk({ ...own, length: Math.min(bound, walkLength ?? bound) }),
+  );
+}
 
 interface Named {
   readonly engine: EngineName;

@@ -40,6 +40,17 @@ export function dependsOnOrder(problem: Problem): boolean {
   return deciding.some((e) => tests.some((reads) => reads(program, e)));
 }
 
+/** Whether an assertion or an evaluation may fail in only some orders: it may also be part of a constraint, or of a
+ *  value that is only printed or stored. */
+export function mayFailByOrder(problem: Problem): boolean {
+  const { program } = problem;
+  const searched = searchedExpressions(problem);
+  const changesRegisters = searched.some((e) => setsRegister(program, e));
+  return searched.some((e) => mentionsStatistic(program, e) || (changesRegisters && mentionsRegister(program, e)));
+}
+
+const mentionsStatistic = mayHave(["queue", "statistic", "other"]);
+const mentionsRegister = mayHave(["register"]);
 const setsRegister = mayHave(["write-register"]);
 
 /**

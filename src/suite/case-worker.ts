@@ -6,7 +6,7 @@ import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
-import { strategies } from "../portfolio/strategies.ts";
+import { type Row, runWalks, strategies } from "../portfolio/strategies.ts";
 import { revalidate } from "../certificate/validate/revalidate.ts";
 import type { CaseRequest, CaseResult, CaseRun } from "./case-messages.ts";
 import { foundOf, withSize } from "./found-of.ts";
@@ -85,5 +85,7 @@ function runOneEngine(
     ...(length === null ? {} : { length, walkLength: length, bound: length, looksBeyond: true }),
     ...(walks === null ? {} : { walks }),
   };
-  return withBothTexts(model, options, (text, own) => withEveryOrder(text, own, strategies[engine].run));
+  // an entry's walks are a simulation in its own right, like TLC's, so they also apply to a spec that reads registers
+  const run: Row["run"] = engine === "walks" ? (text, own) => runWalks(text, own, false) : strategies[engine].run;
+  return withBothTexts(model, options, (text, own) => withEveryOrder(text, own, run));
 }

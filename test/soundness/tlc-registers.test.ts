@@ -125,6 +125,21 @@ test.each<[effect: string, invariant: string]>([
   expect((await check(model, { engines: ["walks", "explore"], workers: 1 })).verdict.kind).toBe("holds");
 });
 
+const counts = "TLCSet(1, TLCGet(1) + 1)";
+
+test.each<[effect: string, constraint: string]>([
+  [`${counts} /\\ TLCSet(2, <<1, 2, 3, 4>>[TLCGet(1)])`, "TRUE"],
+  [`${counts} /\\ PrintT(Assert(TLCGet(1) < 5, "many"))`, "TRUE"],
+  [counts, 'Assert(TLCGet(1) < 5, "many")'],
+  ["TRUE", 'Assert(TLCGet("generated") < 9, "many")'],
+])("the walks of check find no failure that a search would not: %s, %s", async (effect, constraint) => {
+  const lines = ["VARIABLE x", "ASSUME TLCSet(1, 0)", "Init == x = 2", `Next == x > -2 /\\ x' = x - 1 /\\ ${effect}`];
+  const config = "INIT Init NEXT Next CONSTRAINT Within CHECK_DEADLOCK FALSE";
+  const model = modelOfLines([...lines, `Within == ${constraint}`], config);
+  expect((await check(model, { engines: ["walks"], workers: 1 })).verdict.kind).toBe("unknown");
+  expect((await check(model, { engines: ["walks", "explore"], workers: 1 })).verdict.kind).toBe("holds");
+});
+
 test("the walks of check still apply to a spec that only counts in a register", async () => {
   const model = countdown("TLCSet(1, TLCGet(1) + 1)", "ASSUME TLCSet(1, 0)", "Inv == x > -2");
   expect((await check(model, { engines: ["walks"], workers: 1 })).verdict.kind).toBe("violated");

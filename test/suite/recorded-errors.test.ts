@@ -13,9 +13,11 @@ import { foundOf } from "../../src/suite/found-of.ts";
 import { readExpectations } from "../../src/suite/read-expectations.ts";
 import { recordedFiles } from "../../src/suite/record.ts";
 import type { Tested } from "../../src/suite/suite.ts";
+import { testModels } from "../../src/suite/test-models.ts";
 import { warningsOf } from "../../src/suite/warnings-of.ts";
 import { afterUpdate, secondCase, withSecondRun } from "../../src/suite/without-deadlock.ts";
 import { module, talus } from "../apps/cli/talus.ts";
+import { temporaryFolder } from "../temporary-folder.ts";
 
 /** A kettle that can be unplugged at any time, which is a deadlock. */
 const kettle = module(
@@ -144,4 +146,19 @@ test("from the command line: the advice, --update, a later bug, and the switch i
     deadlock: false,
     property: "Safe",
   });
+});
+
+test("an entry's walks check a spec that reads registers", async () => {
+  const counting = broken.replace(
+    "Next ==",
+    "ASSUME TLCSet(1, 0)\nNext == TLCSet(1, 1) /\\ TLCGet(1) = 1 /\\ Warm\nOld ==",
+  );
+  const models = { "Kettle.cfg": { engine: "walks", walks: 5, partial: true } };
+  const root = temporaryFolder({
+    "Kettle.tla": counting,
+    "Kettle.cfg": configOf("INVARIANT Safe"),
+    "talus.json": JSON.stringify({ models }),
+  });
+  const [{ status, found }] = (await testModels({ paths: [root] })).models;
+  expect([status, found.property]).toEqual(["failed", "Safe"]);
 });

@@ -8,7 +8,7 @@ import { noStates } from "../../eval/verdict/no-states.ts";
 import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, type Limit, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
-import { dependsOnOrder } from "../../search/hidden-input.ts";
+import { dependsOnOrder, mayFailByOrder } from "../../search/hidden-input.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { type Cause, causeOf } from "./cause-of.ts";
@@ -78,7 +78,10 @@ export async function simulate(
       warnings,
       maxErrors > 1 ? errors.length : undefined,
     );
-  const settings = { tools, budget, minimize, known, onFound: (found: Verdict) => options.onFound?.(report([found])) };
+  const distrustsFailures = options.replacesSearch === true && mayFailByOrder(problem);
+  const isDoubtful = (found: Verdict): boolean => distrustsFailures && "diagnostic" in found;
+  const onFound = (found: Verdict): void => (isDoubtful(found) ? undefined : options.onFound?.(report([found])));
+  const settings = { tools, budget, minimize, known, onFound };
   const guided = options.uniform !== true && isResumable(problem) ? guidedSimulation(settings) : null;
   const simulation: Simulation = guided ?? uniformSimulation(settings);
   const goesOn = budgetFor(options, guided);
@@ -100,6 +103,7 @@ export async function simulate(
           covered: [cover(safetyOf(problem), { ...allStates(problem), depth: isEmpty ? -1 : 0 })],
         };
       }
+      if (isDoubtful(verdict)) return report(errors.length > 0 ? [] : [otherOrder]);
       if (!isCounterexample(verdict)) return report([verdict]);
       known.add(causeOf(verdict));
       if (errors.push(verdict) >= maxErrors) return report([]);

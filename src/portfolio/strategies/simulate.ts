@@ -48,9 +48,6 @@ export async function simulate(model: Model, options: Options = {}, replacesSear
   return reported(report);
 }
 
-/** Like `simulate`, for `check`, whose errors are those of a breadth-first search. */
-export const simulateForCheck = (model: Model, options: Options): Promise<Checked> => simulate(model, options, true);
-
 /** Returns the number of threads. Unless the user sets it, each thread must have enough walks to repay its start. */
 function threadsFor({ workers, memoryMegabytes, walks, uniform, profile }: Options): number {
   const totalWalks = walks ?? (uniform === true ? tuning.simulate.uniformWalks : Infinity);
