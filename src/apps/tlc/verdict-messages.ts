@@ -56,7 +56,9 @@ function unknownMessage(verdict: Unknown, { verdict: first, others, model }: Che
 function assumptionMessage(verdict: Extract<Verdict, { kind: "assumption" }>, answer: Checked): TlcMessage {
   const { diagnostic, name } = verdict;
   const assumption = answer.problem?.program.assumptions.find((item) => item.name === name);
-  const location = actionPlace(assumption?.expr ?? diagnostic, answer.model.sources);
+  const definitions = diagnostic.code === "E535" ? answer.problem?.program.definitions : undefined;
+  const postcondition = definitions?.find((item) => item.name === name);
+  const location = actionPlace(postcondition?.body ?? assumption?.expr ?? diagnostic, answer.model.sources);
   const spans = spansOf(diagnostic);
   switch (diagnostic.code) {
     case "E534":

@@ -32,6 +32,7 @@ const arrivals = (guests: number, lines: number, config: string): Files => ({
 test.each<[guests: number, lines: number, config: string, exitCode: number, output: string | RegExp]>([
   [30, 30, "CONSTRAINT Stop POSTCONDITION Accepted", 0, "466 states generated, 466 distinct states found, 436 states"],
   [4, 5, "CONSTRAINT Stop POSTCONDITION Accepted", 10, "33 states generated, 16 distinct states found, 0 states"],
+  [4, 5, "POSTCONDITION Accepted", 10, "Accepted at line 8, col 13 to line 8, col 40 of module Door is false."],
   [4, 3, "", 0, /No error has been found.\n29 states generated, 15 distinct.*\n.*search is 4/],
   [4, 3, "VIEW Count", 0, "10 states generated, 4 distinct"],
   [30, 30, "INVARIANT Few", 12, /inside = \{30\}.*inside = \{29, 30\}.*inside = \{1, 29, 30\}/s],
