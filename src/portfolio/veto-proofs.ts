@@ -1,7 +1,8 @@
 // IC3 can find that an error is reachable before any strategy has a trace to it. From then on, no other strategy's
 // claim that there is no error may be reported: it is vetoed.
 import type { ProofResult } from "../proof/prove-options.ts";
-import { type Evidence, withdrawn, withOmissions } from "../eval/verdict/evidence.ts";
+import { isAboutBehaviours } from "../eval/verdict/obligation.ts";
+import { errorIn, type Evidence, withdrawn, withOmissions } from "../eval/verdict/evidence.ts";
 import type { Attempt } from "./attempt.ts";
 import { strengthOf } from "./rank.ts";
 import type { Run } from "./run/options.ts";
@@ -36,9 +37,10 @@ export function withVeto(run: Run): { readonly run: Run; readonly veto: (result:
 const vetoReason = "one strategy found that an error is reachable, but has no trace for it; another found no error";
 
 function vetoed<D>(result: Evidence<D>): Evidence<D | Record<string, never>> {
-  const verdict = verdictOf(result);
-  const claimsNoError = verdict.kind === "unknown" && verdict.otherwise === "no error";
-  if (strengthOf(verdict) !== "complete" && !claimsNoError) return result;
+  const isUnbounded = result.covered.some(
+    ({ extent, obligations }) => extent === "all" && obligations.some(isAboutBehaviours),
+  );
+  if (!isUnbounded || errorIn(result) !== undefined) return result;
   const omission = { reason: "unconfirmed", detail: vetoReason, depth: -1 } as const;
   return withOmissions({ ...withdrawn(result, vetoReason), details: {} }, [omission]);
 }

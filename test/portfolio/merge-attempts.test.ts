@@ -291,6 +291,15 @@ test.each<[Verdict, boolean]>([
   expect(beside(true)).toMatchObject({ proved: [], answer: isVetoed ? vetoed : answer });
 });
 
+test("the veto also covers a complete search beside a limit", () => {
+  const answer = { ...evidenceFor(complete(3)), findings: [unknown(3)] };
+  const [{ answer: after }] = vetoProofs([
+    answered("bounded", answer),
+    { ...running("proof", 0), isErrorReachable: true },
+  ]);
+  expect(after?.covered).toEqual([]);
+});
+
 test("the latest report of a reachable error vetoes the next proof", () => {
   const { run, veto } = withVeto(begin({}));
   const verdicts = [undefined, true, undefined, false].map((isErrorReachable) => {
