@@ -68,6 +68,18 @@ test("k-induction checks a first step that violates an action constraint", async
   expect((await induct(model, { candidate: ["Ind"], length: 2, workers: 1 })).verdict.kind).toBe("violated");
 });
 
+test("an invariant in the candidate must hold after a step outside an action constraint", async () => {
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == x' = x + 1", "Kept == x' < 2", "Safe == x \\in 0..1"];
+  const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Safe ACTION_CONSTRAINT Kept");
+  const results = [];
+  for (const safety of [undefined, ["TRUE"]]) {
+    const { verdict, obligations } = await induct(model, { candidate: ["Safe"], safety, workers: 1 });
+    const invariant = obligations?.find(({ kind, name }) => kind === "invariant" && name === "Safe");
+    results.push(`${verdict.kind} ${invariant?.result.status}`);
+  }
+  expect(results).toEqual(["violated violated", "proved unchecked"]);
+});
+
 test("a step that only long sequences allow is not overlooked", async () => {
   const next = "Len(x) > 6 /\\ x' = x /\\ y' = 3";
   expect(await check("x = <<1, 1, 1, 1, 1, 1, 1>> /\\ y = 0", next, "x \\in Seq({1})")).toBe("unknown");

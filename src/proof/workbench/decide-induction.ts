@@ -19,7 +19,7 @@ import { theoremOf } from "../../certificate/tlaps/theorem-of.ts";
 import { firstInitialState } from "../../certificate/induction/first-initial-state.ts";
 import type { Value } from "../../core/value/index.ts";
 import type { ProofRun } from "../task.ts";
-import type { InductionTask } from "./pose-induction.ts";
+import { candidateIsInvariant, type InductionTask } from "./pose-induction.ts";
 import type { TheoremModule } from "../../certificate/tlaps/theorem-module.ts";
 import { type AnySize, isCounterexample } from "../../eval/verdict/verdict.ts";
 import { allStates, assumptionsOf, cover, onlyAssumptions } from "../../eval/verdict/coverage.ts";
@@ -122,9 +122,10 @@ export function resultOf(induction: Induction, problem: Problem, anySize?: AnySi
   const counterexample = failed.at(0)?.counterexamples.at(0);
   if (counterexample !== undefined) return { ...evidenceOf([counterexample], [assumed]), refuted };
   const implied = safety.map(({ name }) => name);
-  const properties = [candidate.name, ...implied];
+  const properties = [...new Set([candidate.name, ...implied])];
   const basis = { kind: "certificate", invariant: candidate.name, properties, ...(anySize && { anySize }) } as const;
-  const proof = cover([evaluation, inductive, ...invariantsNamed([...implied, ...parts])], allStates(problem), basis);
+  const invariants = invariantsNamed(candidateIsInvariant(problem) ? [...implied, ...parts] : implied);
+  const proof = cover([evaluation, inductive, ...invariants], allStates(problem), basis);
   return withOmissions({ ...evidenceOf([], [assumed, proof]), refuted }, omissionsOf(obligations));
 }
 
@@ -154,9 +155,7 @@ export async function concludeInduction(
     stats: counts.length === 0 ? stats : { ...stats, crossCheckedActions: Math.min(...counts) },
     solver,
   };
-  // The candidate need not hold after a step outside an ACTION_CONSTRAINT.
-  const hasActionConstraint = checksOf(problem, "restriction", "step").length > 0;
-  const claimed = hasActionConstraint ? safety : [candidate, ...safety];
+  const claimed = candidateIsInvariant(problem) ? [candidate, ...safety] : safety;
   return { report: crossChecked(problem, report, run, withOnlyInvariants(problem, claimed)), theorem };
 }
 

@@ -54,6 +54,11 @@ export function posedInduction(
   return { model, ...taskOf(model, options) };
 }
 
+/** Whether an inductive candidate holds in every state that `check` tests. It need not hold after a step outside an
+ *  ACTION_CONSTRAINT. */
+export const candidateIsInvariant = (problem: Problem): boolean =>
+  checksOf(problem, "restriction", "step").length === 0;
+
 /** Resolves the names of the candidate, the safety properties and the view. */
 function taskOf(
   model: Model,
@@ -85,10 +90,11 @@ function taskOf(
   const ofTypes = types.length === 0 ? null : named(types).problem;
   const { inferred, extended } = defineTypes(model, problem.program, ofTypes === null ? [] : namedIn(ofTypes, types));
   const written = conjunctionOf(inferred === null ? conjuncts : [inferred, ...conjuncts]);
-  // By default, the candidate has to imply the other invariants of the configuration.
+  // By default, the candidate has to imply the invariants of the configuration, unless it proves them as its parts.
+  const proved = candidateIsInvariant(problem) ? options.candidate : [];
   const goals =
     safety?.problem == null
-      ? checksOf(problem, "required", "state").filter((p) => !options.candidate.includes(p.name))
+      ? checksOf(problem, "required", "state").filter((p) => !proved.includes(p.name))
       : namedIn(safety.problem, options.safety ?? []);
   const { program, ...typed } = typedCandidate(extended, written, () => annotatedTypes(lowered, model.sources).types);
   const task = {
