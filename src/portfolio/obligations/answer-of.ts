@@ -1,8 +1,9 @@
 import type { Checked } from "../../answer/index.ts";
 import { coveredByAll } from "../../eval/verdict/covered-by-all.ts";
 import { conclude } from "../../eval/verdict/conclude.ts";
-import { narrowed, strongest } from "../../eval/verdict/coverage.ts";
-import { distinctObligations, evaluation, type ObligationId } from "../../eval/verdict/obligation.ts";
+import { type Coverage, narrowed, strongest } from "../../eval/verdict/coverage.ts";
+import { proofIn } from "../../eval/verdict/evidence.ts";
+import { distinctObligations, evaluation, isSame, type ObligationId } from "../../eval/verdict/obligation.ts";
 import { withReasons } from "./why-unchecked.ts";
 import { required } from "./list-obligations.ts";
 import { plainEvidence } from "../plain-evidence.ts";
@@ -37,9 +38,24 @@ export function answerOf(given: Unconcluded, isPartial = false): Checked {
  */
 export function answerForAll(worst: Checked, all: readonly Checked[]): Checked {
   const joined = coveredByAll(all.map(plainEvidence));
-  const isComplete = strongest(joined.covered, evaluation)?.extent === "all";
-  // a complete verdict shows the certificate of one model
-  const form = isComplete ? narrowed(worst.covered, ({ kind }) => kind === "evaluation") : [];
+  const covered = joined.covered.map((one) => withSharedBasis(worst, all, one));
   const obligations = distinctObligations(all.flatMap((answer) => answer.obligations ?? []));
-  return answerOf({ ...worst, ...joined, covered: [...form, ...joined.covered], obligations });
+  return answerOf({ ...worst, ...joined, covered, obligations });
+}
+
+/**
+ * Gives a complete verdict its form. It shows the certificate of one model, but claims other sizes only if every model's
+ * proof does, and a diameter only if every model was searched.
+ */
+function withSharedBasis(shown: Checked, all: readonly Checked[], joint: Coverage): Coverage {
+  if (joint.extent !== "all" || !joint.obligations.some((id) => isSame(id, evaluation))) return joint;
+  const proof = proofIn(shown);
+  if (proof === undefined) {
+    const isSearched = all.every(({ covered }) => strongest(covered, evaluation)?.basis.kind === "search");
+    return joint.basis.kind !== "search" || isSearched ? joint : { ...joint, basis: { kind: "fixpoint" } };
+  }
+  const { anySize, ...certificate } = proof;
+  const isShared = all.every((answer) => JSON.stringify(proofIn(answer)?.anySize) === JSON.stringify(anySize));
+  const restsOn = joint.basis.kind === "certificate" ? joint.basis.restsOn : undefined;
+  return { ...joint, basis: { ...(isShared ? proof : certificate), ...(restsOn && { restsOn }) } };
 }
