@@ -24,15 +24,24 @@ export function leadSentence({ verdict, others, obligations = [] }: Checked, bri
   const groups = new Map<string, readonly Obligation[]>();
   for (const one of [...decided, ...open])
     groups.set(predicate(one, 1), [...(groups.get(predicate(one, 1)) ?? []), one]);
-  const clauses = [...groups.values()].map((group) => `${subject(group)} ${predicate(group[0], group.length)}`);
+  const clauses = [...groups.values()].map(
+    (group) => `${subject(group, required)} ${predicate(group[0], group.length)}`,
+  );
   return `Unknown: ${[reasons, ...clauses].join("; ")}.`;
 }
 
-function subject(group: readonly Obligation[]): string {
+/** A property with a safety part and a temporal part is named as a whole only if both have the same result. */
+function nameOf({ kind, name }: Obligation, group: readonly Obligation[], all: readonly Obligation[]): string {
+  if (kind === "deadlock") return "deadlock freedom";
+  const text = name.replaceAll(/\s+/g, " ");
+  const others = all.filter((one) => one.name === name && !group.includes(one));
+  if (kind === "temporal") return others.length === 0 ? text : `the liveness part of ${text}`;
+  return others.some((one) => one.kind === "temporal") ? `the safety part of ${text}` : text;
+}
+
+function subject(group: readonly Obligation[], all: readonly Obligation[]): string {
   if (group.length > maxNames) return `${group.length} checks`;
-  const names = group.map(({ kind, name }) =>
-    kind === "deadlock" ? "deadlock freedom" : name.replaceAll(/\s+/g, " "),
-  );
+  const names = group.map((one) => nameOf(one, group, all));
   return names.length === 1 ? names[0] : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 }
 

@@ -35,6 +35,12 @@ test.each<[run: (model: Model) => Promise<Checked>, config: string, more: string
     "Done was not checked; Small and deadlock freedom hold up to 1 step",
   ],
   [
+    dfs,
+    "PROPERTY Both",
+    "Both == []Small /\\ Back",
+    "the liveness part of Both was not checked; Small, the safety part of Both and deadlock freedom are proved",
+  ],
+  [
     walks,
     "PROPERTY Back",
     "ASSUME Sane == 1 < 2",
