@@ -74,7 +74,7 @@ function weakerOf<A extends Judged>(algorithm: A, translation: A): A {
     ? about(translation, "translation", summary("algorithm", algorithm))
     : about(algorithm, "algorithm", summary("translation", translation));
   if (weaker.kind !== "checked" || algorithm.kind !== "checked" || translation.kind !== "checked") return weaker;
-  return passes(weaker) ? { ...weaker, ...answerForAll(weaker, [algorithm, translation]) } : weaker;
+  return { ...weaker, ...answerForAll(weaker, [algorithm, translation]) };
 }
 
 function about<A extends Judged>(answer: A, text: PlusCalText, other: string): A {

@@ -196,6 +196,14 @@ describe("in doubt", () => {
     expect(summary).toBe("12 W216 W208 W218");
   });
 
+  test("an undecided answer calls an invariant proved only if it is in both texts", async () => {
+    const ring = module("variable x = 0; { a: while (TRUE) { x := (x + 1) % 3 } }", "Inv == x < 20", "Done == TRUE");
+    const text = withoutChecksums(translated(ring)).replace(/(?<=x' = .*)% 3/, "% 30");
+    const answer = await talus.dfs(await modelOf(project(text, "Inv POSTCONDITION Done")), { length: 5 });
+    expect(answer.verdict.kind).toBe("unknown");
+    expect(answer.obligations?.find(({ name }) => name === "Inv")?.result).toMatchObject({ status: "holds", depth: 5 });
+  });
+
   test("no partial result claims a success before both have passed", async () => {
     const drafts: number[] = [];
     const onDraft = (draft: Checked) => void drafts.push(talus.exitCodeOf(draft));
