@@ -7,7 +7,7 @@ interface Answer {
   readonly depth: number;
   readonly property: string | null;
   readonly reason: string | null;
-  readonly stats: Partial<Counts>;
+  readonly stats: Partial<Counts> & { readonly diagramStates?: number };
   readonly warnings: readonly {
     readonly code: string;
     readonly severity: string;
@@ -105,7 +105,13 @@ function classOf(one: Case, ran: Ran, answer: Answer | null): { readonly class: 
   }
   if (ran.exit === 20) return unknownClass(answer);
   // A property of whole behaviours whose counterexamples are longer than the bound.
-  if (ran.exit === 0 && one.command === "check" && codes.length === 1 && codes[0] === 13)
+  if (
+    ran.exit === 0 &&
+    one.command === "check" &&
+    !one.options.includes("diagrams") &&
+    codes.length === 1 &&
+    codes[0] === 13
+  )
     return { class: "liveness", cause: "no behaviour that repeats itself within the bound violates a property" };
   const error = answer.warnings.find((w) => w.severity === "error");
   if (codes.length === 0) return { class: "unjudged", cause: "" };
@@ -131,6 +137,9 @@ function countsOf(answer: Answer | null): { readonly counts?: Counts } {
 function miscount(one: Case, ran: Ran, answer: Answer): string | null {
   const { counts: wanted } = one.expected;
   const { counts: found } = countsOf(answer);
+  const { diagramStates } = answer.stats;
+  if (wanted !== undefined && diagramStates !== undefined && diagramStates !== wanted.distinct)
+    return `distinct ${diagramStates} for ${wanted.distinct}`;
   if (wanted === undefined || found === undefined) return null;
   if (ran.exit !== 0 && !(ran.exit === 20 && unknownClass(answer).class === "liveness")) return null;
   const keys = ["distinct", "generated", "searchDepth"] as const;

@@ -9,6 +9,7 @@ import type { Case, Result } from "./case.ts";
 import { examplesCases } from "./examples-cases.ts";
 import { exploreCases } from "./explore-cases.ts";
 import { toExploreTable } from "./explore-table.ts";
+import { forDiagrams } from "./for-diagrams.ts";
 import { excludedResult, judgeCase } from "./judge-case.ts";
 import { parity } from "./parity/parity.ts";
 import { summarize, toMarkdown } from "./report.ts";
@@ -20,7 +21,8 @@ import { withWorkers } from "./with-workers.ts";
 const usage = `usage: npm run corpus -- [--examples DIR] [--apalache DIR] [--tlc DIR] [options]
   --facts DIR     tables of expected results (default bench/tables)
   --manifests     with check: judge all models of the Examples, by their manifests
-  --engine NAME   check, or explore: the search through all states of the Examples, with counts as TLC's, and of TLC's test models (default check)
+  --engine NAME   check, or explore: the search through all states of the Examples, with counts as TLC's, and of TLC's test models;
+                  or diagrams: the same cases, with and without their properties (default check)
   --out DIR       results (default bench/results/corpus); cases that are in there already are not run again
   --fresh         run every case again
   --only REGEX    only cases whose name matches
@@ -66,30 +68,23 @@ export async function main(args: readonly string[], root: string): Promise<numbe
     console.error("--workers takes numbers such as 1,2,8, and needs --engine explore");
     return 64;
   }
-  const out = resolve(
-    values.out ?? join(root, "bench/results", values.engine === "explore" ? "corpus-explore" : "corpus"),
-  );
+  const isComplete = values.engine === "explore" || values.engine === "diagrams";
+  const out = resolve(values.out ?? join(root, "bench/results", isComplete ? `corpus-${values.engine}` : "corpus"));
   mkdirSync(join(out, "scratch"), { recursive: true });
   const bound = Number(values.bound ?? "4");
   const facts = resolve(values.facts ?? join(root, "bench/tables"));
   const cases: readonly Case[] = [
-    ...(values.examples === undefined || values.engine === "explore"
+    ...(values.examples === undefined || isComplete
       ? []
       : examplesCases(resolve(values.examples), values.manifests === true ? null : facts, bound)),
-    ...(values.examples === undefined || values.engine !== "explore"
-      ? []
-      : exploreCases(resolve(values.examples), facts)),
+    ...(values.examples === undefined || !isComplete ? [] : exploreCases(resolve(values.examples), facts)),
     ...(values.tlc === undefined
       ? []
-      : tlcCases(
-          resolve(values.tlc),
-          facts,
-          values.engine === "explore" ? "explore" : "check",
-          bound,
-          join(out, "configs"),
-        )),
+      : tlcCases(resolve(values.tlc), facts, isComplete ? "explore" : "check", bound, join(out, "configs"))),
     ...(values.apalache === undefined ? [] : apalacheCases(resolve(values.apalache), facts)),
-  ].map(withFiles);
+  ]
+    .map(withFiles)
+    .flatMap((one) => (values.engine === "diagrams" && one.command === "explore" ? forDiagrams(one) : one));
   for (const { id, excluded } of cases)
     if (excluded?.startsWith("there is no file") === true) console.error(`     skipped      ${id}: ${excluded}`);
   const only = new RegExp(values.only ?? "");
@@ -150,7 +145,10 @@ async function runAll(
   const worker = async (): Promise<void> => {
     for (let one = waiting.shift(); one !== undefined; one = waiting.shift()) {
       // the engine that the tables are about; all together would use all of the time
-      const asked = one.command === "check" ? { ...one, options: ["--engine", "bounded", ...one.options] } : one;
+      const asked =
+        one.command === "check" && one.options[0] !== "--engine"
+          ? { ...one, options: ["--engine", "bounded", ...one.options] }
+          : one;
       const result = judgeCase(one, await runCase(asked, limits));
       known.set(one.id, result);
       appendFileSync(file, `${JSON.stringify(result)}\n`);

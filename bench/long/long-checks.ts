@@ -71,6 +71,7 @@ export function longChecks(root: string, seed: number, checkouts: Checkouts): re
       weight: 15,
     },
     ...corpora.map((name) => corpus(name, checkouts[name])),
+    ...(["examples", "tlc"] as const).map((name) => corpus(name, checkouts[name], "diagrams")),
     ...[...fuzzers.slice(first), ...fuzzers.slice(0, first)].map((file) => seeded([file], seed, "(?<!: live)$")),
   ];
 }
@@ -89,10 +90,12 @@ function seeded(files: readonly string[], seed: number, names: string): LongChec
   };
 }
 
-function corpus(name: string, checkout: string | undefined): LongCheck {
-  const args = [`--${name}`, checkout ?? "", "--fresh", "--out", `bench/results/long-${name}`];
+function corpus(name: string, checkout: string | undefined, engine?: string): LongCheck {
+  const words = engine === undefined ? [name] : [name, engine];
+  const chosen = engine === undefined ? [] : ["--engine", engine];
+  const args = [`--${name}`, checkout ?? "", ...chosen, "--fresh", "--out", `bench/results/long-${words.join("-")}`];
   return {
-    name: `corpus ${name}`,
+    name: `corpus ${words.join(" ")}`,
     needs: checkout === undefined ? `--${name} DIR` : null,
     weight: 10,
     command: [process.execPath, "bench/run.js", "corpus", ...args],
