@@ -10,6 +10,7 @@ import { exitVerdict, isExitRequested } from "../../search/exit-request.ts";
 import type { Finding } from "../../search/finding.ts";
 import { rebuildTrace } from "../../search/rebuild-trace.ts";
 import { LevelSizes } from "./level-sizes.ts";
+import { type AtomPlan, planAtoms } from "./liveness/atom-plan.ts";
 import { SearchThreads } from "./search-threads.ts";
 import { type Edges, StateGraph } from "./state-graph.ts";
 import { StateStack } from "./state-stack.ts";
@@ -26,6 +27,8 @@ import { restrictionsOf } from "../../eval/verdict/restriction.ts";
 export class BreadthFirstSearch {
   /** The states and steps so far, level by level, where they are wanted. */
   readonly graph: StateGraph;
+  /** The atoms whose truths the graph has; null if no graph is wanted. */
+  readonly atoms: AtomPlan | null;
   /** The violations that it has continued after, shortest first. */
   readonly violations: Verdict[] = [];
   /** Whether it has ended because no state is left, or none within the depth. */
@@ -58,8 +61,15 @@ export class BreadthFirstSearch {
       note,
     );
     this.#stack = new StateStack(settings.wantsGraph);
-    this.graph = new StateGraph(this.#store.codec, settings.workers, tools.problem.program.variables.length);
-    this.#threads = new SearchThreads(tools, this.#store, settings, {
+    const { problem } = tools;
+    this.atoms = settings.wantsGraph ? planAtoms(problem, settings.seed) : null;
+    this.graph = new StateGraph(
+      this.#store.codec,
+      settings.workers,
+      problem.program.variables.length,
+      this.atoms ?? {},
+    );
+    this.#threads = new SearchThreads(tools, this.#store, settings, this.atoms, {
       bytes: () => this.#bytes,
       progress: () => this.#tell(false),
       note,

@@ -1,3 +1,4 @@
+import { invariant } from "../../base/invariant.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { Asymmetry, EvaluationError } from "../../eval/explicit/index.ts";
@@ -245,8 +246,9 @@ async function searchBehaviours(
   warn: (warning: Diagnostic) => void,
   most = Infinity,
 ): Promise<Evidence> {
-  const { graph } = search;
-  const liveness = new LivenessSearch(problem, graph, budget, seed);
+  const { graph, atoms } = search;
+  invariant(atoms !== null, "a search for behaviours builds a graph");
+  const liveness = new LivenessSearch(problem, graph, atoms, budget, seed);
   const tooMany: Verdict = {
     kind: "unknown",
     depth: 0,

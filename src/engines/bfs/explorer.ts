@@ -9,6 +9,8 @@ import { ByteWriter } from "./byte-writer.ts";
 import { Learner, type LearningOptions } from "./learned/learner.ts";
 import { isLearnable } from "./learned/learning-plan.ts";
 import type { StepCursor } from "./learned/step-cursor.ts";
+import { AtomDecider } from "./liveness/atom-decider.ts";
+import type { AtomPlan } from "./liveness/atom-plan.ts";
 import { invariant } from "../../base/invariant.ts";
 import { LimitReached } from "../../runtime/index.ts";
 import { writeLink } from "./predecessors.ts";
@@ -37,6 +39,8 @@ export interface ExplorerParts {
   readonly eagerThreads: ExploreOptions["eagerThreads"];
   /** Null: every step is evaluated. */
   readonly learning: LearningOptions | null;
+  /** Null unless a graph is built. */
+  readonly atoms: AtomPlan | null;
   readonly onState?: ExploreOptions["onState"];
   readonly onLeftOut?: ExploreOptions["onLeftOut"];
 }
@@ -47,6 +51,8 @@ export class Explorer implements Visitor, KnownVisitor {
   /** The violations that it has continued after; the caller removes them. */
   readonly violations: Violation[] = [];
   readonly onViolation: Visitor["onViolation"];
+  /** Whether other threads work in this round. */
+  isShared: boolean;
   readonly #parts: ExplorerParts;
   readonly #expander: Expander;
   readonly #links = new ByteWriter();
@@ -55,6 +61,9 @@ export class Explorer implements Visitor, KnownVisitor {
   readonly #edges = new IntList();
   readonly #current: Value[];
   readonly #learner: Learner | null;
+  readonly #atoms: AtomDecider | null;
+  /** The successor that is being entered, unless it is that of a learned step. */
+  #entered: State | null = null;
   /** The steps of the state that is expanded, if they are learned. */
   #learned: StepCursor | null = null;
   /** Null unless the round follows NOTE(speculation). */
@@ -81,6 +90,8 @@ export class Explorer implements Visitor, KnownVisitor {
     const { learning, codec } = parts;
     this.#learner =
       learning !== null && isLearnable(tools.problem) ? new Learner(tools, codec, learning, thread) : null;
+    this.#atoms = parts.atoms && new AtomDecider(parts.atoms, this.#edges);
+    this.isShared = thread > 0;
     this.#current = tools.problem.program.variables.map(() => false);
   }
 
@@ -194,7 +205,7 @@ export class Explorer implements Visitor, KnownVisitor {
     edges.push(0);
     try {
       const claim = this.#expand(level);
-      this.#learner?.end();
+      this.#learner?.end(this.#atoms?.spent ?? 0);
       edges.set(before, edges.length - before - 1);
       return this.#finding(claim);
     } catch (thrown) {
@@ -205,21 +216,30 @@ export class Explorer implements Visitor, KnownVisitor {
   #expand(level: number): Claim | null {
     const { bytes, at } = this.#reader;
     this.#learned = this.#learner?.stepsOf(bytes, at) ?? null;
+    if (this.#learned === null) {
+      this.#parts.codec.readState(bytes, at, this.#current);
+      this.#learner?.observe(this.#current);
+    }
+    this.#atoms?.addState(this.#source, this.isShared);
     if (this.#learned !== null) return this.#expander.expandKnown(this.#learned, this, level);
-    this.#parts.codec.readState(bytes, at, this.#current);
-    this.#learner?.observe(this.#current);
     return this.#expander.expand(this.#current, level);
   }
+
+  /** The states of a learned step are built only on demand. */
+  readonly #source = (): State => this.#learned?.source() ?? this.#current;
+  readonly #successor = (): State => this.#entered ?? this.#learned?.successor() ?? [];
 
   enter(state: State): boolean {
     const { identity } = this.#parts.tools;
     identity.of(state);
+    this.#entered = state;
     return this.#insert(identity.words);
   }
 
   enterKnown(): boolean {
     const steps = this.#learned;
     invariant(steps !== null, "known steps are learned");
+    this.#entered = null;
     return this.#parts.tools.identity.isPlain ? this.#insert(steps.words) : this.enter(steps.successor());
   }
 
@@ -245,7 +265,10 @@ export class Explorer implements Visitor, KnownVisitor {
     const fresh = set.isNumbered ? this.#found * facts.shared.threads + thread : 0;
     if (fresh > maxGraphIndex) throw new LimitReached("memory");
     const number = set.insert(words[0], words[1], fresh);
-    if (this.#parent >= 0 && set.isNumbered) this.#edges.push(number);
+    if (this.#parent >= 0 && set.isNumbered) {
+      this.#edges.push(number);
+      this.#atoms?.addStep(this.#successor);
+    }
     if (set.isFull) this.#parts.room();
     if (number !== fresh) return false;
     facts.shared.countDistinct(thread);

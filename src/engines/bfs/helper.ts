@@ -12,6 +12,7 @@ import type { Facts } from "../../search/facts.ts";
 import type { Finding } from "../../search/finding.ts";
 import { FingerprintSet } from "./fingerprint-set.ts";
 import type { HelperReply, HelperRequest, HelperStart } from "./helper-protocol.ts";
+import { planAtoms } from "./liveness/atom-plan.ts";
 import { searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import { StateCodec } from "./state-codec.ts";
@@ -74,6 +75,7 @@ class Helper {
       maxViolations,
       eagerThreads: start.eagerThreads,
       learning: start.learning,
+      atoms: start.wantsGraph ? planAtoms(problem, seed) : null,
       set: this.#set,
       codec: this.#codec,
       room: () => this.#waitForRoom(),

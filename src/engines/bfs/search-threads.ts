@@ -16,6 +16,7 @@ import { DiskFailure } from "./disk/disk.ts";
 import { Explorer } from "./explorer.ts";
 import { FlatRate } from "./flat-rate.ts";
 import { Helpers } from "./helpers.ts";
+import type { AtomPlan } from "./liveness/atom-plan.ts";
 import { OrderedCommit } from "./speculation/ordered-commit.ts";
 import type { SpeculativeRound } from "./speculation/speculation.ts";
 import { type QueuedBatch, smallBatch } from "./state-batches.ts";
@@ -72,7 +73,13 @@ export class SearchThreads {
   #failedResizes = 0;
   #unmute = (): void => {};
 
-  constructor(tools: SearchTools, store: StateStore, settings: BreadthFirstSettings, hooks: SearchHooks) {
+  constructor(
+    tools: SearchTools,
+    store: StateStore,
+    settings: BreadthFirstSettings,
+    atoms: AtomPlan | null,
+    hooks: SearchHooks,
+  ) {
     this.#tools = tools;
     this.#shared = tools.facts.shared;
     this.#store = store;
@@ -89,6 +96,7 @@ export class SearchThreads {
       maxViolations: settings.maxViolations,
       eagerThreads: settings.eagerThreads,
       learning: learningOf(settings),
+      atoms,
       onState: settings.onState,
       onLeftOut: settings.onLeftOut,
     });
@@ -151,6 +159,7 @@ export class SearchThreads {
     const batches = store.takeRound(serialBatches || Infinity);
     this.#activeHelpers = isLarge && serialBatches === 0 ? helpers.ready : null;
     const isShared = (this.#activeHelpers ?? 0) > 0;
+    explorer.isShared = isShared;
     shared.beginLevel(this.#activeHelpers ?? 0);
     const speculation = isShared ? this.#beginSpeculation() : null;
     const fail = (error: unknown): readonly never[] => this.#fail(error);

@@ -3,11 +3,13 @@ import type { Value } from "../../core/value/value.ts";
 import type { Moment } from "../../eval/explicit/index.ts";
 import { IntList } from "../../base/int-list.ts";
 import { LimitReached } from "../../runtime/index.ts";
+import { BitRows } from "./bit-rows.ts";
 import { BytePages } from "./byte-pages.ts";
 import { type Batch, BatchReader } from "./state-batches.ts";
 import type { StateCodec } from "./state-codec.ts";
 
-/** The successors of a batch within the constraints: for each state, their count and then their state numbers. */
+/** The successors of a batch within the constraints. Each state has a number of words, and then those words: its own
+ *  bits, and the number and the bits of each successor. The bits are those of NOTE(atoms). */
 export type Edges = Int32Array;
 
 /** The edge list of one state that was not expanded, although a later one was. */
@@ -18,10 +20,14 @@ export const maxGraphIndex = 2 ** 31 - 1;
 
 /** The state graph of a breadth-first search, built level by level. Nodes are numbered in the order of discovery, and a
  *  node's edges are contiguous. The last edge of every expanded node is its stuttering step; other nodes have no edges.
- *  Cost: 16 bytes a state (20 with several threads) besides its packed values, and 4 bytes an edge. */
+ *  Cost: 16 bytes a state (20 with several threads) besides its packed values, and 4 bytes an edge, plus
+ *  their bits. */
 export class StateGraph {
   /** The moment of each node, if the nodes were not expanded in their order; see `Moments`. */
   moments: readonly Required<Moment>[] | null = null;
+  /** The bits of NOTE(atoms), by node and by edge. */
+  readonly stateBits: BitRows;
+  readonly stepBits: BitRows;
   readonly #codec: StateCodec;
   readonly #variables: number;
   readonly #reader = new BatchReader();
@@ -45,7 +51,9 @@ export class StateGraph {
   readonly #levels: number[] = [];
   #expanded = Infinity;
 
-  constructor(codec: StateCodec, threads: number, variables: number) {
+  constructor(codec: StateCodec, threads: number, variables: number, { stateWords = 0, stepWords = 0 } = {}) {
+    this.stateBits = new BitRows(stateWords);
+    this.stepBits = new BitRows(stepWords);
     this.#codec = codec;
     this.#variables = variables;
     this.#nodes = threads === 1 ? [] : Array.from({ length: threads }, () => new IntList());
@@ -82,7 +90,7 @@ export class StateGraph {
 
   get bytes(): number {
     const lists = [this.#page, this.#offset, this.#firstEdge, this.#target, this.#seenFrom, ...this.#nodes];
-    return lists.reduce((sum, list) => sum + list.bytes, this.#packedBytes);
+    return [...lists, this.stateBits, this.stepBits].reduce((sum, list) => sum + list.bytes, this.#packedBytes);
   }
 
   /** Adds a level: the new states, and the edges from the previous level, batch by batch. */
@@ -149,18 +157,23 @@ export class StateGraph {
   #connect(words: Edges): void {
     const target = this.#target;
     const seenFrom = this.#seenFrom;
+    const { stateBits, stepBits } = this;
     for (let at = 0; at < words.length; ) {
       const node = this.#firstEdge.length;
       this.#firstEdge.push(target.length);
+      if (words[at] > 0) stateBits.push(words, at + 1);
+      else stateBits.pushZeros();
       if (words === unexpanded) return;
       const end = at + 1 + words[at];
-      for (at++; at < end; at++) {
+      for (at += 1 + stateBits.width; at < end; at += 1 + stepBits.width) {
         const to = this.#nodeOf(words[at]);
         if (to === node || seenFrom.at(to) === node) continue;
         seenFrom.set(to, node);
         target.push(to);
+        stepBits.push(words, at + 1);
       }
       target.push(node);
+      stepBits.pushZeros();
     }
   }
 

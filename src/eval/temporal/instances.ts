@@ -33,10 +33,14 @@ export class Instances {
     return this.#key(closed, this.#numberOfValue);
   }
 
+  /** Like `keyOf`, but it ignores the values of literals, so the instances of a subformula share it. */
+  shapeOf(closed: Expr): string {
+    return this.#key(closed, () => 0);
+  }
+
   /** Returns the level of a closed part. It is computed once for all instances. */
   levelOf(closed: Expr): Level {
-    // the level does not depend on the values of literals, so the key ignores them
-    const key = this.#key(closed, () => 0);
+    const key = this.shapeOf(closed);
     const level = this.#levels.get(key) ?? levelOf(this.#program, closed);
     this.#levels.set(key, level);
     return level;

@@ -30,6 +30,8 @@ export class Translator {
   readonly atoms: Atom[] = [];
   /** The atoms of fairness conditions that have a value in each state in which `next` has been evaluated. */
   readonly evaluable = new Set<number>();
+  /** Maps the atom `ENABLED <<A>>_v` of each fairness condition to its atom `<<A>>_v`. */
+  readonly fairSteps = new Map<number, number>();
   readonly #program: Program;
   readonly #evaluator: Evaluator;
   readonly #next: Expr | null;
@@ -126,6 +128,7 @@ export class Translator {
         const isEvery = this.#next !== null && isEveryChange(this.#program, this.#next, at(second), at(first));
         const enabled = this.#atomIndex(close(at(third)), false, isEvery ? "every" : null);
         const taken = this.#atomIndex(close(at(stepOf(e))), true, isEvery ? "every" : "some");
+        this.fairSteps.set(enabled, taken);
         if (isEvery || this.#isEvaluable(at(second), at(first))) this.evaluable.add(enabled).add(taken);
         return this.#fairness(e.operator === "strong-fairness", enabled, taken, positive);
       }

@@ -6,6 +6,7 @@ import { Walker } from "../../certificate/cross-check/walker.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Argument, Problem } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import { reaches } from "../../core/ir/reaches.ts";
 import { domainList, isFunction, rangeList } from "../../core/value/apply.ts";
 import { compareValues } from "../../core/value/compare.ts";
 import { makeFunction, makeSet } from "../../core/value/construct.ts";
@@ -38,6 +39,8 @@ export function stringOrderWarnings(problem: Problem, length: number): readonly 
 const usesOrder = (e: Argument): boolean =>
   e.kind === "choose" || (e.kind === "builtin" && (e.operator === "FoldElements" || e.operator === "SetToSeq"));
 
+const mayUseOrder = reaches(usesOrder);
+
 const makesString = (e: Argument): boolean => e.kind === "builtin" && e.operator === "ToString";
 
 /** Evaluates Init, Next, the checks and the temporal atoms. Throws `Asymmetry` where a result depends on the order. */
@@ -53,10 +56,11 @@ function evaluateOnWalks(problem: Problem, length: number): void {
       if (!(error instanceof NotCheckable)) throw error;
     }
   }
+  // each is compiled once more, which is costly if there are many
   const predicates = [
     ...checks.map((check) => ({ ...check, ofStep: check.about === "step" })),
     ...translator.atoms.map(({ expr, ofStep }) => ({ name: "an atom", expr, span: expr.span, ofStep })),
-  ];
+  ].filter(({ expr }) => mayUseOrder(program, expr));
   for (const { states } of new Walker(problem, probe).walks(length, [[]], orderStates))
     for (const [i, { values }] of states.entries())
       for (const predicate of predicates) {

@@ -71,9 +71,10 @@ export class Learner {
     return this.#payoff.isWarmingUp;
   }
 
-  /** Call after each state is expanded, by learned steps or in the ordinary way. */
-  end(): void {
-    this.#payoff.end(this.#retry);
+  /** Call after each state is expanded, by learned steps or in the ordinary way. `otherTicks` were spent
+   *  meanwhile on work that learning cannot save. */
+  end(otherTicks: number): void {
+    this.#payoff.end(this.#retry, otherTicks);
     if (this.#options.isEager) this.#splitSets(2);
   }
 

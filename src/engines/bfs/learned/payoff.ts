@@ -71,8 +71,8 @@ export class Payoff {
 
   /** Called after each state. When the credit is used up, `retry` may change the method and so earn a new one. It is
    *  told whether the present method has paid since the last pause. */
-  end(retry: (hasPaid: boolean) => boolean): void {
-    const spent = ticksSpent() - this.#stateStart;
+  end(retry: (hasPaid: boolean) => boolean, otherTicks = 0): void {
+    const spent = ticksSpent() - this.#stateStart - otherTicks;
     if (this.#warmUpLeft > 0) this.#warmUpLeft -= spent;
     if (this.#isEager) this.#isOn = true;
     else if (this.#isOn) this.#afterLearnedState(spent, retry);

@@ -20,7 +20,9 @@ import { atomsOf, type Formula } from "../../../eval/temporal/formula.ts";
 import { buildProduct, initialNodes, plainProduct, type Product } from "./product.ts";
 import { Tableau } from "../../../eval/temporal/tableau.ts";
 import { NotCheckable } from "../../../eval/temporal/quantifier-scopes.ts";
-import { Translator } from "../../../eval/temporal/translate.ts";
+import type { Translator } from "../../../eval/temporal/translate.ts";
+import type { AtomPlan } from "./atom-plan.ts";
+import type { LivenessFormulas } from "./formulas.ts";
 import { AtomFails, Valuation } from "./valuation.ts";
 import { cover, idsOf, type Reach } from "../../../eval/verdict/coverage.ts";
 import { type Evidence, evidenceOf } from "../../../eval/verdict/evidence.ts";
@@ -48,11 +50,11 @@ export class LivenessSearch {
   readonly #moments: Moments;
   readonly #budget: Budget;
   readonly #seed: number;
+  readonly #formulas: LivenessFormulas;
   readonly #translator: Translator;
   readonly #valuation: Valuation;
   /** Of the properties. */
   readonly names: readonly string[];
-  #fairness: Formula | null = null;
   /** What a behaviour that violates a property satisfies, once it is known. */
   readonly #negated = new Map<NamedExpr, readonly Conditions[] | null>();
   /** The conditions that `#evaluateEverywhere` has evaluated. */
@@ -64,7 +66,7 @@ export class LivenessSearch {
   /** A violation among the behaviours so far, if one is known. */
   found: Verdict | null = null;
 
-  constructor(problem: Problem, graph: StateGraph, budget: Budget, seed: number) {
+  constructor(problem: Problem, graph: StateGraph, plan: AtomPlan, budget: Budget, seed: number) {
     this.#problem = problem;
     this.#graph = graph;
     this.#moments = new Moments(graph);
@@ -72,8 +74,9 @@ export class LivenessSearch {
     this.#budget = budget;
     this.#seed = seed;
     const { evaluator, atLevel } = this.#levelled;
-    this.#translator = new Translator(problem.program, evaluator, problem.next);
-    this.#valuation = new Valuation(graph, this.#translator.atoms, evaluator, (node) => atLevel(node + 1));
+    this.#translator = plan.formulas.translator;
+    this.#formulas = plan.formulas;
+    this.#valuation = new Valuation(graph, plan, evaluator, (node) => atLevel(node + 1));
     this.names = [...new Set(problem.liveness.map((property) => property.name))];
   }
 
@@ -125,6 +128,7 @@ export class LivenessSearch {
   /** The first violation, or a verdict for each property that cannot be decided. `isLast`: the graph grows no more. */
   async #judge(isLast: boolean): Promise<readonly Verdict[]> {
     this.#valuation.grow();
+    if (isLast) this.#valuation.checkSample();
     this.#last = null;
     const undecided: Verdict[] = [];
     for (const property of this.#problem.liveness) {
@@ -150,7 +154,8 @@ export class LivenessSearch {
       const lasso = await this.#lasso(alternatives);
       if (lasso !== null) return this.#confirmed(property, lasso);
       // the negation of a tautology has no alternative, but the fairness conditions must still have a value
-      const evaluated = alternatives.length > 0 ? alternatives : alternativesOf(this.#fair(), this.#translator.table);
+      const evaluated =
+        alternatives.length > 0 ? alternatives : alternativesOf(this.#formulas.fairness(), this.#translator.table);
       if (isLast) evaluated?.forEach((conditions) => this.#evaluateEverywhere(conditions));
       return null;
     } catch (error) {
@@ -187,16 +192,14 @@ export class LivenessSearch {
   #negation(property: NamedExpr): readonly Conditions[] | null {
     const known = this.#negated.get(property);
     if (known !== undefined) return known;
-    const { table } = this.#translator;
-    const formula = table.and([this.#fair(), this.#translator.translate(property.expr, false)]);
-    const alternatives = alternativesOf(formula, table);
+    const alternatives = alternativesOf(this.#formulas.violationOf(property), this.#translator.table);
     this.#negated.set(property, alternatives);
     return alternatives;
   }
 
   /** Whether the graph has any fair behaviour; true where that is not known. */
   async #hasFairBehaviour(): Promise<boolean> {
-    const alternatives = alternativesOf(this.#fair(), this.#translator.table);
+    const alternatives = alternativesOf(this.#formulas.fairness(), this.#translator.table);
     try {
       if (alternatives === null) return true;
       for (const conditions of alternatives)
@@ -206,12 +209,6 @@ export class LivenessSearch {
       if (error instanceof LimitReached || error instanceof AtomFails) return true;
       throw error;
     }
-  }
-
-  #fair(): Formula {
-    return (this.#fairness ??= this.#translator.table.and(
-      this.#problem.fairness.map((f) => this.#translator.translate(f, true)),
-    ));
   }
 
   /** A behaviour that satisfies one of the alternatives, or null. */

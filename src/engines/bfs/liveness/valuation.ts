@@ -1,9 +1,11 @@
+import { InternalError, invariant } from "../../../base/invariant.ts";
 import { type Budget, spend, ticks } from "../../../runtime/index.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../../../eval/explicit/index.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
 import { printValue } from "../../../core/value/print.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { atomsOf, type Formula } from "../../../eval/temporal/formula.ts";
+import type { AtomPlan } from "./atom-plan.ts";
 import type { StateGraph } from "../state-graph.ts";
 import { holds, type Truth } from "../../../eval/temporal/tableau.ts";
 import type { Atom } from "../../../eval/temporal/translate.ts";
@@ -23,10 +25,14 @@ export class AtomFails extends Error {
   }
 }
 
-/** The truth of atoms over a state graph: each is evaluated when it is first asked for, once for a state or for a
- *  step. */
+/** The factor between the nodes of `checkSample`. Each costs a compilation for each family. */
+const sampleGrowth = 16;
+
+/** The truth of atoms over a state graph. One that the search has not decided (NOTE(atoms)) is evaluated when it is
+ *  first asked for, once for a state or for a step. */
 export class Valuation {
   readonly #graph: StateGraph;
+  readonly #plan: AtomPlan;
   readonly #atoms: readonly Atom[];
   readonly #evaluator: Evaluator;
   readonly #enter: (node: number) => void;
@@ -35,15 +41,17 @@ export class Valuation {
   readonly #target: Value[] = [];
   #loadedSource = -1;
   #loadedTarget = -1;
+  #evaluatedNodes = 0;
   #node = -1;
   #edge: number | null = null;
   readonly #here: Truth = (atom) => this.#truth(atom, this.#node, this.#edge);
 
   /** `enter` is told the node before something is evaluated there. */
-  constructor(graph: StateGraph, atoms: readonly Atom[], evaluator: Evaluator, enter: (node: number) => void) {
+  constructor(graph: StateGraph, plan: AtomPlan, evaluator: Evaluator, enter: (node: number) => void) {
     this.#graph = graph;
     this.#enter = enter;
-    this.#atoms = atoms;
+    this.#plan = plan;
+    this.#atoms = plan.formulas.translator.atoms;
     this.#evaluator = evaluator;
   }
 
@@ -77,11 +85,47 @@ export class Valuation {
   evaluateEverywhere(f: Formula, budget: Budget): void {
     const graph = this.#graph;
     const isOfStep = atomsOf(f).some((atom) => this.isOfStep(atom));
+    const groups = new Set(atomsOf(f).map((atom) => this.#plan.bits[atom]?.group));
+    const [group] = groups.size === 1 ? groups : [];
     for (let node = 0; node < graph.size; node++) {
-      if (node % 1024 === 0) budget.check(graph.bytes + this.bytes);
+      if (group !== undefined && graph.stateBits.has(node, group)) continue;
+      if (++this.#evaluatedNodes % 1024 === 0) budget.check(graph.bytes + this.bytes);
       if (!isOfStep) this.holds(f, node, null);
       else for (let edge = graph.firstEdge(node); edge < graph.firstEdge(node + 1); edge++) this.holds(f, node, edge);
     }
+  }
+
+  /** Throws InternalError unless the search has decided a sample of atoms as their own evaluation does. */
+  checkSample(): void {
+    const graph = this.#graph;
+    const { families, steps } = this.#plan;
+    for (let node = 1, round = 0; node < graph.size; node *= sampleGrowth, round++)
+      for (const { atoms } of families.flat()) {
+        const atom = atoms[(atoms.length - 1 + round) % atoms.length];
+        const step = this.#checked(atom, node, null) ? steps.get(atom) : undefined;
+        for (let edge = graph.firstEdge(node); step !== undefined && edge < graph.firstEdge(node + 1); edge++)
+          this.#checked(step, node, edge);
+      }
+  }
+
+  /** Returns whether the search has found the atom true. */
+  #checked(atom: number, node: number, edge: number | null): boolean {
+    const decided = this.#decided(atom, node, edge);
+    if (decided === undefined) return false;
+    const statement = "an atom has the value that the search has found";
+    try {
+      invariant(decided === this.#evaluate(atom, node, edge === null ? null : this.#graph.targetOf(edge)), statement);
+    } catch (error) {
+      throw error instanceof AtomFails ? new InternalError(statement) : error;
+    }
+    return decided;
+  }
+
+  #decided(atom: number, node: number, edge: number | null): boolean | undefined {
+    const { stateBits, stepBits } = this.#graph;
+    const place = this.#plan.bits[atom];
+    if (place === undefined || !stateBits.has(node, place.group)) return undefined;
+    return edge !== null && this.#atoms[atom].ofStep ? stepBits.has(edge, place.bit) : stateBits.has(node, place.bit);
   }
 
   isOfStep(atom: number): boolean {
@@ -90,6 +134,8 @@ export class Valuation {
 
   #truth(atom: number, node: number, edge: number | null): boolean {
     spend(ticks.element);
+    const decided = this.#decided(atom, node, edge);
+    if (decided !== undefined) return decided;
     const { ofStep } = this.#atoms[atom];
     const index = ofStep ? (edge ?? -1) : node;
     const known = (this.#known[atom] ??= this.#unknown(atom));

@@ -1,0 +1,105 @@
+import type { IntList } from "../../../base/int-list.ts";
+import { invariant } from "../../../base/invariant.ts";
+import type { Expr } from "../../../core/ir/ir.ts";
+import { EvaluationError, type Evaluator } from "../../../eval/explicit/index.ts";
+import { spend, ticks, ticksSpent } from "../../../runtime/index.ts";
+import type { State } from "../../../search/expander.ts";
+import { type AtomPlan, type Group, group } from "./atom-plan.ts";
+
+/** One thread's part of NOTE(atoms): it appends the bits of each state and step to the thread's `Edges`. After an error
+ *  it decides that group no more, since errors are slow and tend to recur. */
+export class AtomDecider {
+  /** The work of the evaluations for the last state and its steps. */
+  spent = 0;
+  readonly #plan: AtomPlan;
+  readonly #evaluator: Evaluator;
+  readonly #edges: IntList;
+  /** By group. */
+  readonly #hasFailed = [false, false];
+  #source: State = [];
+  /** The offset of the source state's bits in `#edges`. */
+  #sourceAt = 0;
+  /** The step atoms that are enabled in the source state. */
+  readonly #enabled: number[] = [];
+
+  constructor(plan: AtomPlan, edges: IntList) {
+    this.#plan = plan;
+    this.#evaluator = plan.formulas.evaluator;
+    this.#edges = edges;
+  }
+
+  /** Appends the bits of a state that is about to be expanded. `source` is called only if it is needed; its result must
+   *  stay the same until the last step. `isShared`: several threads are at work. */
+  addState(source: () => State, isShared: boolean): void {
+    this.#sourceAt = this.#append(this.#plan.stateWords);
+    this.#enabled.length = this.spent = 0;
+    this.#decide(group.required, source);
+    if (isShared) this.#decide(group.optional, source);
+  }
+
+  /** Appends the bits of a step from that state. */
+  addStep(successor: () => State): void {
+    const { bits, formulas, stepWords } = this.#plan;
+    const at = this.#append(stepWords);
+    const enabled = this.#enabled;
+    if (enabled.length === 0) return;
+    const next = successor();
+    const before = ticksSpent();
+    spend(enabled.length * ticks.state);
+    try {
+      for (const atom of enabled) {
+        const { expr } = formulas.translator.atoms[atom];
+        if (this.#evaluator.step(expr, this.#source, next) === true) this.#set(at, bits[atom]?.bit);
+      }
+    } catch (error) {
+      this.#giveUp(group.required, error);
+    }
+    this.spent += ticksSpent() - before;
+  }
+
+  #decide(which: Group, source: () => State): void {
+    const { bits, families, steps } = this.#plan;
+    if (this.#hasFailed[which] || families[which].length === 0) return;
+    this.#source = source();
+    const before = ticksSpent();
+    try {
+      for (const { atoms, trueOnes } of families[which])
+        for (const position of this.#elementsOf(trueOnes)) {
+          const atom = atoms[Number(position) - 1];
+          this.#set(this.#sourceAt, bits[atom]?.bit);
+          const step = steps.get(atom);
+          if (step !== undefined) this.#enabled.push(step);
+        }
+      this.#set(this.#sourceAt, which);
+    } catch (error) {
+      this.#giveUp(which, error);
+    }
+    this.spent += ticksSpent() - before;
+  }
+
+  #elementsOf(trueOnes: Expr): State {
+    spend(ticks.state);
+    const set = this.#evaluator.state(trueOnes, this.#source);
+    invariant(typeof set === "object" && set.kind === "set", "a filter gives a set");
+    return set.elements;
+  }
+
+  #giveUp(which: Group, error: unknown): void {
+    if (!(error instanceof EvaluationError)) throw error;
+    this.#hasFailed[which] = true;
+    if (which === group.required) this.#enabled.length = 0;
+    this.#edges.set(this.#sourceAt, this.#edges.at(this.#sourceAt) & ~(1 << which));
+  }
+
+  /** Appends words of zeros, and returns the offset of the first. */
+  #append(words: number): number {
+    for (let i = 0; i < words; i++) this.#edges.push(0);
+    return this.#edges.length - words;
+  }
+
+  #set(offset: number, bit: number | undefined): void {
+    invariant(bit !== undefined, "an atom that is decided has a bit");
+    const at = offset + (bit >> 5);
+    this.#edges.set(at, this.#edges.at(at) | (1 << bit));
+  }
+}

@@ -1,0 +1,93 @@
+import { mayHaveOther } from "../../../core/ir/effects.ts";
+import type { Problem } from "../../../core/ir/ir.ts";
+import { mayCreateModelValue } from "../../../core/ir/may-create-model-value.ts";
+import { EvaluationError } from "../../../eval/explicit/index.ts";
+import { atomsOf, type Formula } from "../../../eval/temporal/formula.ts";
+import { NotCheckable } from "../../../eval/temporal/quantifier-scopes.ts";
+import { type Family, familiesOf } from "./atom-families.ts";
+import { LivenessFormulas } from "./formulas.ts";
+
+/** Atoms that are decided together. A state's bit of the same number says whether they were. */
+export const group = {
+  /** Fairness conditions that must be evaluated everywhere before a success, because they may have errors. */
+  required: 0,
+  /** Other state predicates. The search for cycles needs only some of them, so one thread leaves them to it. */
+  optional: 1,
+} as const;
+
+export type Group = (typeof group)[keyof typeof group];
+
+/** Where the truth of an atom is kept: a bit of each state, or of each step if it is a step atom. */
+export interface AtomBit {
+  readonly group: Group;
+  readonly bit: number;
+}
+
+/**
+ * NOTE(atoms): the thread that expands a state decides the atoms of liveness there and on the steps that it generates,
+ * and sends them as bits with the edges. `<<A>>_v` is evaluated only where it is enabled. A thread reports no error: it
+ * leaves the state undecided, and `Valuation` evaluates what is missing.
+ *
+ * Precondition: an atom has no effect, and the graph has the generated states themselves, which rules out a VIEW.
+ * Every thread derives the same plan from the problem.
+ */
+export interface AtomPlan {
+  readonly formulas: LivenessFormulas;
+  /** By atom; undefined for one that no thread decides. */
+  readonly bits: readonly (AtomBit | undefined)[];
+  /** The state atoms of each group. */
+  readonly families: readonly [required: readonly Family[], optional: readonly Family[]];
+  /** Maps each required `ENABLED <<A>>_v` to `<<A>>_v`. */
+  readonly steps: ReadonlyMap<number, number>;
+  /** The 32-bit words of a state and of a step. */
+  readonly stateWords: number;
+  readonly stepWords: number;
+}
+
+/** A failed Assert is an error like any other. */
+const hasEffect = mayHaveOther(["assert"]);
+
+/** Translates the temporal formulas, and chooses the atoms for NOTE(atoms). */
+export function planAtoms(problem: Problem, seed: number): AtomPlan {
+  const { program } = problem;
+  const formulas = new LivenessFormulas(problem, seed);
+  const { atoms, evaluable, fairSteps } = formulas.translator;
+  const isDecidable = (atom: number): boolean => {
+    const { expr, change } = atoms[atom];
+    return change !== "every" && !hasEffect(program, expr) && !mayCreateModelValue(program, expr);
+  };
+  const applies = problem.view === null && program.skipsUndefined !== true;
+  const used = new Set(applies ? translated(problem, formulas).flatMap(recurringAtoms).filter(isDecidable) : []);
+  const steps = new Map(
+    [...fairSteps].filter(([enabled, taken]) => used.has(enabled) && used.has(taken) && !evaluable.has(enabled)),
+  );
+  const required = [...steps.keys()];
+  const optional = [...used].filter((atom) => !atoms[atom].ofStep && !steps.has(atom));
+  const bits: (AtomBit | undefined)[] = atoms.map(() => undefined);
+  let stateBits = used.size === 0 ? 0 : Object.keys(group).length;
+  for (const atom of required) bits[atom] = { group: group.required, bit: stateBits++ };
+  for (const atom of optional) bits[atom] = { group: group.optional, bit: stateBits++ };
+  for (const [bit, atom] of [...steps.values()].entries()) bits[atom] = { group: group.required, bit };
+  const families = [familiesOf(program, atoms, required), familiesOf(program, atoms, optional)] as const;
+  const words = { stateWords: Math.ceil(stateBits / 32), stepWords: Math.ceil(steps.size / 32) };
+  return { formulas, bits, families, steps, ...words };
+}
+
+/** Returns the formulas that can be translated. `LivenessSearch` reports the others. */
+function translated({ liveness }: Problem, formulas: LivenessFormulas): readonly Formula[] {
+  const translations = [() => formulas.fairness(), ...liveness.map((p) => () => formulas.violationOf(p))];
+  return translations.flatMap((translate) => {
+    try {
+      return [translate()];
+    } catch (error) {
+      if (error instanceof NotCheckable || error instanceof EvaluationError) return [];
+      throw error;
+    }
+  });
+}
+
+/** Returns the atoms under temporal operators; the others speak only of the first state. */
+function recurringAtoms(f: Formula): readonly number[] {
+  if (!f.temporal) return [];
+  return f.kind === "and" || f.kind === "or" ? f.items.flatMap(recurringAtoms) : atomsOf(f);
+}

@@ -1,0 +1,100 @@
+// The threads of a search decide the atoms of liveness while they expand states. That must change no verdict.
+import { afterEach, expect, test, vi } from "vitest";
+import { InternalError } from "../../../../src/base/invariant.ts";
+import type { Problem } from "../../../../src/core/ir/ir.ts";
+import { BitRows } from "../../../../src/engines/bfs/bit-rows.ts";
+import type { ExploreOptions } from "../../../../src/engines/bfs/explore-options.ts";
+import { StateGraph } from "../../../../src/engines/bfs/state-graph.ts";
+import { silentReporter } from "../../../../src/eval/verdict/report.ts";
+import { pose } from "../../../../src/frontend/model/index.ts";
+import { modelOfLines } from "../../../soundness/model-of-lines.ts";
+import { explore } from "../../../with-verdict.ts";
+import { localHelpers } from "../local-helpers.ts";
+import { plainOptions } from "../plain-options.ts";
+
+afterEach(() => void vi.restoreAllMocks());
+
+const shelf = String.raw`---- MODULE Shelf ----
+EXTENDS Integers
+VARIABLE count
+LOCAL Has(n) == count >= n
+Take(n) == Has(n) /\ count' = count - n
+Fair == \A n \in 1..2 : WF_count(Take(n))
+====`;
+
+/** A van drops five parcels, while its lamp blinks. There are more labels than a word has bits. */
+function problemWith(fairness: string, property: string, config = ""): Problem {
+  const lines = [
+    "VARIABLES van, lamp",
+    "vars == <<van, lamp>>",
+    "S == INSTANCE Shelf WITH count <- Cardinality(van)",
+    "Labels == 1..40",
+    "Drop(p) == p \\in van /\\ van' = van \\ {p} /\\ UNCHANGED lamp",
+    "DropLit(p) == lamp = 1 /\\ Drop(p)",
+    "Never(p) == FALSE",
+    "Lit(p) == lamp = 1 /\\ Drop(p)",
+    "Blink == lamp' = 1 - lamp /\\ UNCHANGED van",
+    "Next == Blink \\/ \\E p \\in van : Drop(p)",
+    "Heavy == van # {}",
+    `Spec == van = {1, 2, 33, 39, 40} /\\ lamp = 0 /\\ [][Next]_vars /\\ ${fairness}`,
+    `P == ${property}`,
+  ];
+  const model = modelOfLines(lines, `SPECIFICATION Spec PROPERTY P ${config}`, { "Shelf.tla": shelf });
+  return pose(model).problem ?? expect.unreachable();
+}
+
+const search = async (problem: Problem, options: Partial<ExploreOptions> = {}) =>
+  (await explore(problem, { ...plainOptions, ...options }, silentReporter)).verdict;
+
+const threadsFor = (problem: Problem) => ({ workers: 3, eagerThreads: true, startHelper: localHelpers(problem) });
+
+const emptied = "<>(van = {})";
+const each = "\\A p \\in Labels :";
+
+test.each<[fairness: string, property: string, verdict: string, config?: string]>([
+  [`${each} WF_vars(Drop(p))`, emptied, "holds"],
+  ["\\A p \\in 1..39 : WF_vars(Drop(p))", emptied, "violated"],
+  [`WF_vars(Blink) /\\ ${each} WF_vars(DropLit(p))`, emptied, "violated"],
+  [`WF_vars(Blink) /\\ ${each} SF_vars(DropLit(p))`, emptied, "holds"],
+  [`${each} WF_vars(Lit(p))`, "[]<>(lamp = 0 \\/ van = {})", "holds"],
+  [`${each} WF_vars(Lit(p))`, "[]<>(lamp = 0 \\/ van = {})", "violated", "CONSTANT Lit <- Never"],
+  [`${each} WF_lamp(Drop(p))`, emptied, "violated"],
+  [`${each} WF_van(van' = van \\ {p})`, `${each} p \\in van ~> p \\notin van`, "holds"],
+  ["\\A <<p, l>> \\in Labels \\X {0} : SF_vars(lamp >= l /\\ Drop(p))", emptied, "holds"],
+  ["S!Fair", emptied, "holds"],
+  [`${each} WF_vars(Drop(p))`, "S!Fair", "holds"],
+  ["\\A p \\in 1..39 : WF_vars(Drop(p))", "S!Fair", "violated"],
+  ["WF_vars(lamp >= 0 /\\ Blink)", `${each} WF_vars(lamp = 1 /\\ Drop(p))`, "holds"],
+  ["WF_vars(lamp >= 0 /\\ Blink)", `${each} SF_vars(lamp = 1 /\\ Drop(p))`, "violated"],
+  // the last step is enabled, although the constraint omits it, so no behaviour is fair
+  [`${each} WF_vars(Drop(p))`, "<>(van = {1})", "holds", "CONSTRAINT Heavy"],
+  // errors: in a guard, in the rest of an action, and only on a step
+  [`WF_vars(Next) /\\ ${each} WF_vars(1 \\div (p - 40 * lamp) >= -1 /\\ Drop(p))`, "[]<>TRUE", "evaluation-error"],
+  [`${each} WF_vars(Drop(p) /\\ 1 \\div Cardinality(van') >= 0)`, "[]<>(lamp < 2)", "evaluation-error"],
+  [`${each} WF_vars(Drop(p)) /\\ WF_lamp(lamp' = TRUE)`, emptied, "evaluation-error"],
+  // an atom without a value in states in which the property does not need it
+  [`${each} WF_vars(Drop(p))`, "van = {1} ~> (van = {} \\/ 1 \\div (2 - Cardinality(van)) = 0)", "holds"],
+])("with the fairness %s, the property %s is %s", async (fairness, property, kind, config) => {
+  const problem = problemWith(fairness, property, config);
+  const [alone, learned] = [await search(problem), await search(problem, { learning: "eager" })];
+  const [stacked, shared] = [await search(problem, { depthFirst: true }), await search(problem, threadsFor(problem))];
+  vi.spyOn(BitRows.prototype, "has").mockReturnValue(false); // no state is decided
+  const evaluated = await search(problem);
+  expect([alone, learned]).toEqual([evaluated, evaluated]);
+  expect([evaluated.kind, stacked.kind, shared.kind]).toEqual([kind, kind, kind]);
+});
+
+test("the search for cycles reads no state that several threads have expanded", async () => {
+  const problem = problemWith(`${each} WF_vars(Drop(p))`, "lamp = 1 ~> van = {}");
+  const read = vi.spyOn(StateGraph.prototype, "read");
+  expect((await search(problem, threadsFor(problem))).kind).toBe("holds");
+  expect(read.mock.calls.length).toBeLessThan(16); // of 64 states; these are the sample of the self-check
+});
+
+test("an atom that is wrongly decided is an internal error", async () => {
+  const { has } = BitRows.prototype;
+  vi.spyOn(BitRows.prototype, "has").mockImplementation(function (this: BitRows, row, bit) {
+    return has.call(this, row, bit) !== bit >= 2;
+  });
+  await expect(search(problemWith(`${each} WF_vars(Drop(p))`, emptied))).rejects.toThrow(InternalError);
+});
