@@ -1,6 +1,6 @@
 import type { Evaluator } from "../eval/explicit/index.ts";
 import type { NamedExpr } from "../core/ir/ir.ts";
-import { StateHasher } from "../core/value/hash.ts";
+import { fingerprint, StateHasher } from "../core/value/hash.ts";
 import { legacyFingerprint } from "../core/value/legacy-hash.ts";
 import type { Value } from "../core/value/value.ts";
 import { tuning } from "../runtime/index.ts";
@@ -8,6 +8,7 @@ import { LegacySymmetricHash } from "../transforms/symmetry/legacy-symmetric-has
 import { SortedHash, sortableOrbits } from "../transforms/symmetry/sorted-hash.ts";
 import { SymmetricHash } from "../transforms/symmetry/symmetric-hash.ts";
 import type { Permutation } from "../transforms/symmetry/symmetry.ts";
+import { type Shape, viewShape } from "./view-shape.ts";
 
 /** The fingerprint functions of a search. "legacy" is for checkpoints of format 1. The others differ only under
  *  SYMMETRY: they are `SymmetricHash` and `SortedHash`. */
@@ -20,8 +21,12 @@ export class StateIdentity {
   /** The fingerprint that `of` computed last. */
   readonly words = new Int32Array(2);
   readonly fingerprints: Fingerprints;
-  /** Whether a fingerprint is that of the whole state, as in NOTE(hash). */
+  /** The variables that determine the fingerprint: those of a VIEW that only lists variables, or else all. */
+  readonly shape: readonly Shape[];
+  /** Whether a fingerprint is the hash of that tuple, as in NOTE(hash). */
   readonly isPlain: boolean;
+  /** The VIEW, if `shape` comes from it. */
+  readonly #listingView: NamedExpr | null;
   readonly #hasher = new StateHasher();
   readonly #evaluator: Evaluator;
   readonly #view: NamedExpr | null;
@@ -35,7 +40,10 @@ export class StateIdentity {
     this.fingerprints = saved ?? (orbits === null ? "enumerated" : "sorted");
     this.#evaluator = evaluator;
     this.#view = view;
-    this.isPlain = view === null && symmetry.length === 0 && !isLegacy;
+    const listed = view && viewShape(evaluator.program, view.expr);
+    this.#listingView = listed === null ? null : view;
+    this.shape = listed === null ? evaluator.program.variables.map(({ id }) => id) : [listed];
+    this.isPlain = view === this.#listingView && symmetry.length === 0 && !isLegacy;
     const Hash = isLegacy ? LegacySymmetricHash : SymmetricHash;
     if (orbits !== null) this.#symmetry = new SortedHash(orbits);
     else this.#symmetry = symmetry.length === 0 ? null : new Hash([new Map(), ...symmetry]);
@@ -43,9 +51,18 @@ export class StateIdentity {
 
   /** Computes `words`. */
   of(values: readonly Value[]): void {
-    const seen = this.#view === null ? values : [this.#evaluator.state(this.#view.expr, values)];
+    const seen = this.#through(this.#view, values);
     if (this.#symmetry === null) this.#fingerprint(seen, this.words);
     else this.#symmetry.fingerprint(seen, this.words);
+  }
+
+  /** Writes the hash of the tuple that `shape` describes. */
+  hashOfShape(values: readonly Value[], into: Int32Array): void {
+    fingerprint(this.#through(this.#listingView, values), into, 0);
+  }
+
+  #through(view: NamedExpr | null, values: readonly Value[]): readonly Value[] {
+    return view === null ? values : [this.#evaluator.state(view.expr, values)];
   }
 
   /** Returns 53 bits of the fingerprint of a state, without VIEW and SYMMETRY. */

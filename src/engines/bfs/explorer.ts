@@ -8,6 +8,7 @@ import type { FingerprintSet } from "./fingerprint-set.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import { Learner, type LearningOptions } from "./learned/learner.ts";
 import { isLearnable } from "./learned/learning-plan.ts";
+import { RecentStates } from "./learned/recent-states.ts";
 import type { StepCursor } from "./learned/step-cursor.ts";
 import { AtomDecider } from "./liveness/atom-decider.ts";
 import type { AtomPlan } from "./liveness/atom-plan.ts";
@@ -66,6 +67,8 @@ export class Explorer implements Visitor, KnownVisitor {
   #entered: State | null = null;
   /** The steps of the state that is expanded, if they are learned. */
   #learned: StepCursor | null = null;
+  /** The learned successors that were entered lately, if they must be built for that. */
+  #recent: RecentStates | null = null;
   /** Null unless the round follows NOTE(speculation). */
   #speculation: Speculation | null = null;
   /** The position of the state that is expanded. */
@@ -153,6 +156,7 @@ export class Explorer implements Visitor, KnownVisitor {
   }
 
   #discardBatch(): void {
+    this.#recent?.clear(); // candidates may be dropped, and must then be found again
     this.#reader.left = 0;
     this.takeStates();
   }
@@ -240,7 +244,10 @@ export class Explorer implements Visitor, KnownVisitor {
     const steps = this.#learned;
     invariant(steps !== null, "known steps are learned");
     this.#entered = null;
-    return this.#parts.tools.identity.isPlain ? this.#insert(steps.words) : this.enter(steps.successor());
+    if (this.#parts.tools.identity.isPlain) return this.#insert(steps.words);
+    this.#recent ??= new RecentStates();
+    // a graph needs the edge to a duplicate too
+    return (this.#parts.set.isNumbered || this.#recent.add(steps.words)) && this.enter(steps.successor());
   }
 
   keepKnown(label: number): void {

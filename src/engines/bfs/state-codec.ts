@@ -126,6 +126,19 @@ export class StateCodec {
     return first === tag.reference ? reader.word() : ((first & 63) << 8) | reader.byte();
   }
 
+  /** Begins a set, which its elements must follow in ascending order. */
+  writeSetHeader(size: number, writer: ByteWriter): void {
+    writer.byte(tag.set);
+    writer.count(size);
+  }
+
+  /** Reads the size of a set that is written out. Returns -1, and reads nothing, for any other value. */
+  readSetHeader(reader: ByteReader): number {
+    if (reader.bytes[reader.at] !== tag.set) return -1;
+    reader.at++;
+    return reader.count();
+  }
+
   /** Writes the domain of a function, which its values must follow. */
   writeHeader(value: Mapping, writer: ByteWriter): void {
     if (value.kind === "tuple") {

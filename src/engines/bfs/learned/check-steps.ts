@@ -3,7 +3,6 @@
 import { invariant } from "../../../base/invariant.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { Check } from "../../../core/ir/ir.ts";
-import { fingerprint } from "../../../core/value/hash.ts";
 import type { Value } from "../../../core/value/value.ts";
 import { EvaluationError, Judge, truthOf } from "../../../eval/explicit/index.ts";
 import type { SearchTools } from "../../../search/search-tools.ts";
@@ -42,7 +41,7 @@ export function checkSteps(learned: LearnedSteps, state: readonly Value[], tools
       learnedName[0] === expectedName[0] && learnedName[1] === expectedName[1],
       "a learned step has the action that takes it",
     );
-    fingerprint(step.state, hash, 0);
+    tools.identity.hashOfShape(step.state, hash);
     invariant(hash[0] === vector.words[0] && hash[1] === vector.words[1], "a learned step has its state's fingerprint");
     const isWithin = learned.isWithinConstraints();
     const isAllowed = (): boolean =>

@@ -5,6 +5,7 @@ import { domainList, isFunction, rangeList } from "../../../core/value/apply.ts"
 import { equalValues } from "../../../core/value/compare.ts";
 import type { FunctionValue, RecordValue, TupleValue, Value } from "../../../core/value/value.ts";
 import { tuning } from "../../../runtime/index.ts";
+import type { Shape } from "../../../search/view-shape.ts";
 import { Universe } from "./universe.ts";
 
 export type Mapping = FunctionValue | RecordValue | TupleValue;
@@ -25,7 +26,7 @@ export class Part {
   index = 0;
   first = 0;
   end = 0;
-  /** Its key in the parent function. The state counts as a tuple of the variables. */
+  /** Its key in the parent function. That of a variable is its position in a tuple of `StateIdentity.shape`. */
   readonly key: Value;
 
   /** Splits `value` into parts, down to `depth` levels of functions. */
@@ -89,10 +90,16 @@ export class Layout {
   readonly variables: readonly Part[];
   readonly parts: Part[] = [];
   readonly slots: Part[] = [];
-  /** For each part, the index of its parent; `parts.length` for a variable. */
+  /** The tuples of the shape are numbered after the parts, inner ones first. This has the position of each in its
+   *  parent. */
+  readonly tupleKeys: number[] = [];
+  /** The number of the outermost tuple. The next number is the parent of the variables that the shape omits. */
+  readonly root: number;
+  /** For each part and each inner tuple, the number of its parent. */
   readonly parents: Int32Array;
 
-  constructor(variables: readonly Part[]) {
+  /** `shape` is that of `StateIdentity`. */
+  constructor(variables: readonly Part[], shape: readonly Shape[]) {
     const parents: number[] = [];
     const visit = (part: Part, parent: number): void => {
       part.index = this.parts.push(part) - 1;
@@ -104,17 +111,29 @@ export class Layout {
     };
     for (const variable of variables) visit(variable, -1);
     this.variables = variables;
-    this.parents = Int32Array.from(parents, (parent) => (parent < 0 ? parents.length : parent));
+    const number = (node: Shape, key: number): number => {
+      if (typeof node === "number") return variables[node].index;
+      const elements = node.map((element, i) => number(element, i + 1));
+      const tuple = parents.push(-1) - 1;
+      this.tupleKeys.push(key);
+      for (const element of elements) parents[element] = tuple;
+      return tuple;
+    };
+    this.root = number(shape, 0);
+    this.parents = Int32Array.from(parents, (parent) => (parent < 0 ? this.root + 1 : parent));
   }
 }
 
 /** Splits each variable of a state as deeply as the limit on its number of slots allows. */
-export function splitVariables(state: readonly Value[]): readonly Part[] {
+export function splitVariables(state: readonly Value[], shape: readonly Shape[]): readonly Part[] {
+  const positions = (tuple: readonly Shape[]): (readonly [variable: number, position: number])[] =>
+    tuple.flatMap((element, i) => (typeof element === "number" ? [[element, i + 1] as const] : positions(element)));
+  const keys = new Map(positions(shape));
   const size = (part: Part): number =>
     part.children.reduce((sum, child) => sum + size(child), part.like === null ? 1 : 0);
   return state.map((value, i) => {
     for (let depth: number = tuning.learning.maxDepth; ; depth--) {
-      const part = new Part(i + 1, value, depth);
+      const part = new Part(keys.get(i) ?? 0, value, depth);
       if (size(part) <= tuning.learning.maxElements) return part;
     }
   });

@@ -81,7 +81,7 @@ export class Learner {
   /** Call with each state that is expanded in the ordinary way. The first ones determine the layout. */
   observe(state: State): void {
     if (this.#plan !== null) return;
-    this.#variables ??= splitVariables(state);
+    this.#variables ??= splitVariables(state, this.#tools.identity.shape);
     if (this.#payoff.isSampled) this.#widen(state);
   }
 
@@ -139,7 +139,7 @@ export class Learner {
     const plan = (this.#plan ??= new LearningPlan(tools, next, this.#variables));
     const learned = new LearnedSteps(
       plan,
-      new Layout(this.#variables),
+      new Layout(this.#variables, tools.identity.shape),
       tools.evaluator,
       bypass ?? new Bypass(plan.units.length),
     );

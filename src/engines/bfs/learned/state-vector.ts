@@ -17,9 +17,9 @@ export class StateVector {
   readonly width: number;
   readonly source: VectorView;
   readonly successor: VectorView;
-  /** The fingerprint of the successor. */
+  /** The hash of the successor, or of its VIEW; see `StateIdentity.shape`. */
   readonly words = new Int32Array(2);
-  /** Two words per part, with the whole state last: the hash of its key, the hash of its value, and the term that
+  /** Two words per part and per tuple of the layout: the hash of its key, the hash of its value, and the term that
    *  combines them. */
   readonly #keys: Int32Array;
   readonly #hashes: Int32Array;
@@ -31,21 +31,23 @@ export class StateVector {
   readonly #ends: Int32Array;
 
   constructor(layout: Layout) {
-    const { parts, slots, parents } = layout;
-    const pairs = (): Int32Array => new Int32Array(2 * parts.length + 2);
+    const { parts, slots, parents, tupleKeys, root } = layout;
+    const pairs = (): Int32Array => new Int32Array(2 * (root + 2));
     this.layout = layout;
     this.width = slots.length;
     this.ids = new Int32Array(2 * slots.length).fill(-1);
     const cache = new BuiltParts();
     this.source = new VectorView(layout, this.ids.subarray(0, this.width), this.values.values, cache);
     this.successor = new VectorView(layout, this.ids.subarray(this.width), this.values.values, cache);
-    this.#keys = Int32Array.from(parts.flatMap(({ key }) => [hashValue(key), secondWord()]));
+    this.#keys = Int32Array.from(
+      [...parts.map(({ key }) => key), ...tupleKeys].flatMap((key) => [hashValue(key), secondWord()]),
+    );
     this.#hashes = pairs();
-    this.#hashes.set(functionSeed, 2 * parts.length);
+    for (let tuple = parts.length; tuple <= root; tuple++) this.#hashes.set(functionSeed, 2 * tuple);
     this.#terms = pairs();
     this.#changes = pairs();
     this.#owners = Int32Array.from(slots, ({ index }) => parents[index]);
-    this.#ends = Int32Array.from([...parts.map(({ end }) => end), slots.length + 1]);
+    this.#ends = Int32Array.from({ length: root + 2 }, (_, i) => parts.at(i)?.end ?? slots.length + 1);
     for (const part of parts) this.#hashes.set(part.universe === null ? functionSeed : setSeed, 2 * part.index);
   }
 
@@ -77,7 +79,7 @@ export class StateVector {
   write(pairs: Int32Array, from: number, to: number): void {
     const { ids, width } = this;
     const { terms } = this.values;
-    const { parents } = this.layout;
+    const { parts, parents, root } = this.layout;
     const changes = this.#changes;
     for (let i = from; i < to; i += 2) {
       const slot = pairs[i];
@@ -91,7 +93,9 @@ export class StateVector {
       const nextSlot = i + 2 < to ? pairs[i + 2] : width;
       for (; nextSlot >= this.#ends[owner]; owner = parents[owner]) this.#propagate(2 * owner, 2 * parents[owner]);
     }
-    const state = 2 * parents.length;
+    // an inner tuple keeps no term in its parent, so all of its hash counts as a change
+    for (let tuple = parts.length; tuple < root; tuple++) this.#propagate(2 * tuple, 2 * parents[tuple]);
+    const state = 2 * root;
     this.words[0] = this.#hashes[state] + changes[state];
     this.words[1] = this.#hashes[state + 1] + changes[state + 1];
     changes[state] = changes[state + 1] = 0;

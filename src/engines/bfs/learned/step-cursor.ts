@@ -10,7 +10,7 @@ import type { VectorCodec } from "./vector-codec.ts";
 export class StepCursor implements KnownSteps {
   readonly learned: LearnedSteps;
   readonly codec: VectorCodec;
-  /** The fingerprint of the current successor. */
+  /** The hash of the current successor; see `StateVector`. */
   readonly words: Int32Array;
   between = 0;
   readonly #tools: SearchTools;

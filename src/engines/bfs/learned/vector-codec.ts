@@ -6,6 +6,7 @@ import { spend, ticks, tuning } from "../../../runtime/index.ts";
 import { ByteReader, ByteWriter } from "../byte-writer.ts";
 import type { StateCodec } from "../state-codec.ts";
 import type { Part } from "./layout.ts";
+import { SetCodec } from "./set-codec.ts";
 import type { StateVector } from "./state-vector.ts";
 
 /** Moves states between a vector and the bytes of `StateCodec`, without building their functions. */
@@ -22,12 +23,17 @@ export class VectorCodec {
   #references = new Int32Array(1024);
   /** A direct-mapped cache from a reference and a slot to an id, with three words per entry. */
   readonly #recent = new Int32Array(3 * recentCount).fill(-1);
+  /** For each variable; null unless it is a set that is split by element. */
+  readonly #sets: readonly (SetCodec | null)[];
 
   constructor(vector: StateVector, codec: StateCodec) {
     this.#vector = vector;
     this.#codec = codec;
     this.#starts = new Int32Array(vector.layout.variables.length + 1);
     this.#loaded = vector.layout.parts.map(() => undefined);
+    this.#sets = vector.layout.variables.map(
+      (part) => part.universe && new SetCodec(part, part.universe, vector, codec),
+    );
   }
 
   /** Reads the source state. Returns false if it does not fit the layout; the vector is then invalid. */
@@ -46,7 +52,8 @@ export class VectorCodec {
       if (lastBytes !== null) while (from < starts[i + 1] && lastBytes[from] === bytes[reader.at++]) from++;
       if (lastBytes === null || from < starts[i + 1]) {
         reader.at = start;
-        if (!this.#readPart(variables[i])) return false;
+        const set = this.#sets[i];
+        if (!(set === null ? this.#readPart(variables[i]) : this.#readSet(variables[i], set))) return false;
       }
       starts[i] = start - at;
     }
@@ -61,7 +68,6 @@ export class VectorCodec {
    *  whole. */
   #readPart(part: Part): boolean {
     const { like, children } = part;
-    if (part.universe !== null) return this.#load(part, this.#codec.readValue(this.#reader));
     if (like === null) return this.#readSlot(part);
     if (!this.#codec.readHeader(like, this.#reader)) return this.#load(part, this.#codec.readValue(this.#reader));
     this.#loaded[part.index] = undefined;
@@ -69,6 +75,14 @@ export class VectorCodec {
     this.#vector.rehash(part);
     spend(children.length);
     return true;
+  }
+
+  #readSet(part: Part, set: SetCodec): boolean {
+    const size = this.#codec.readSetHeader(this.#reader);
+    if (size < 0) return this.#load(part, this.#codec.readValue(this.#reader));
+    if (this.#loaded[part.index] !== undefined)
+      this.#loaded.fill(undefined, part.index, part.index + 1 + part.children.length);
+    return set.read(size, this.#reader);
   }
 
   #readSlot(part: Part): boolean {
@@ -103,15 +117,17 @@ export class VectorCodec {
     return true;
   }
 
-  /** Writes the successor. A set, a wide variable, or any if `isCompact`, goes through the dictionary as a whole. */
+  /** Writes the successor. A wide function, or any if `isCompact`, goes through the dictionary as a whole. */
   write(writer: ByteWriter, isCompact: boolean): void {
     const vector = this.#vector;
     const { variables } = vector.layout;
     const { bytes } = this.#source;
     for (let i = 0; i < variables.length; i++) {
       const part = variables[i];
+      const set = this.#sets[i];
       if (!vector.isChanged(part))
         for (let at = this.#starts[i]; at < this.#starts[i + 1]; at++) writer.byte(bytes[at]);
+      else if (set !== null && !isCompact) set.write(writer);
       else if (part.isSlot || (part.like !== null && !isCompact && !isWide(part))) this.#writePart(part, writer);
       else this.#codec.writeValue(vector.successor.update(part), writer);
     }
