@@ -38,7 +38,9 @@ export async function translate(read: Model, options: TranslateOptions = {}): Pr
   if (!isGenerated && translated !== text && options.force !== true) {
     const { start = 0, text: head = "" } = algorithm.translation?.head ?? {};
     const span = { file: path, start, end: start + head.length };
-    return answer(null, [runDiagnostic("E719", { path, isEdited: status === "edited" }, span)]);
+    return answer(null, [
+      runDiagnostic("E719", { path, isEdited: status === "edited" || status === "looks-edited" }, span),
+    ]);
   }
   const renamed = model.diagnostics.filter(({ code }) => code === "W143");
   return { ...answer(translated, [...diagnostics, ...renamed]), ...(isGenerated ? { replaces: text } : {}) };

@@ -4,11 +4,12 @@ import { type Checked, exitCodeOf, type Followed } from "../answer/index.ts";
 import { exitCodes } from "../answer/exit-code.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
-import { isInDoubt, loadError, notLoaded } from "../frontend/model/in-doubt.ts";
+import { isInDoubt, likelyText, loadError, notLoaded } from "../frontend/model/in-doubt.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { moduleDiagnostic } from "../frontend/module/catalogue.ts";
 import type { PlusCalText } from "../frontend/module/parse-file.ts";
+import { isDoubtful } from "../frontend/module/translation-status.ts";
 import { reach } from "../portfolio/rank.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
@@ -17,74 +18,90 @@ import { answerForAll, answerOf } from "../portfolio/obligations/answer-of.ts";
 
 type Judged = Checked | Followed;
 
-/** Returns the models that must all pass: the model itself or, in doubt, its algorithm and, if that loads, its
- *  translation. None of them is in doubt. */
+/** Returns the models that must all pass: the model itself or, in doubt, those of its two texts that load, the likely
+ *  one first. None of them is in doubt. */
 export function textsOf(model: Model): readonly Model[] {
   if (!isInDoubt(model)) return [model];
-  const algorithm: Model = { ...model, request: { ...model.request, inDoubt: "algorithm" } };
-  if (loadError(model) !== undefined) return [algorithm]; // `readModel` has found that the translation fails too
-  const translation = readModel({ ...model.request, inDoubt: "translation" }, model.host);
-  const error = loadError(translation);
-  if (error === undefined) return [algorithm, translation];
-  return [{ ...algorithm, diagnostics: [...model.diagnostics, notLoaded("translation", error)] }];
+  const read = (inDoubt: PlusCalText): Model => {
+    const request = { ...model.request, inDoubt };
+    const isRead = model.divergences?.every(({ status, text }) => !isDoubtful(status) || text === inDoubt);
+    return isRead === true ? { ...model, request } : readModel(request, model.host);
+  };
+  const likely = likelyText(model);
+  const first = read(likely);
+  if (loadError(model) !== undefined) return [first]; // `readModel` has found no text to take its place
+  const both = [first, read(otherText[likely])];
+  const errors = both.map(loadError);
+  const failing = errors.findIndex((error) => error !== undefined);
+  const error = errors[failing];
+  if (error === undefined) return both;
+  const other = both[1 - failing];
+  return [{ ...other, diagnostics: [...other.diagnostics, notLoaded(otherText[textOf(other)], error)] }];
 }
+
+const otherText = { algorithm: "translation", translation: "algorithm" } as const;
+
+const textOf = ({ request }: Model): PlusCalText => request.inDoubt ?? "algorithm";
 
 /**
  * Runs a command on each of `textsOf`, and returns the weaker answer, so that it can only withdraw a success. W218
- * names the text of any other answer. The algorithm goes first, with half of the time and with the checkpoints.
+ * names the text of any other answer. The likely text goes first, with half of the time and with the checkpoints.
  */
 export async function withBothTexts<O extends Options, A extends Judged>(
   model: Model,
   options: O,
   command: (model: Model, options: O) => Promise<A>,
 ): Promise<A> {
-  const [algorithm, translation] = textsOf(model);
-  if (translation === undefined) return command(algorithm, options);
+  const [likely, other] = textsOf(model);
+  if (other === undefined) return command(likely, options);
+  const text = textOf(likely);
   const { timeoutSeconds, onDraft } = options;
   const deadline = deadlineIn(timeoutSeconds ?? null);
-  const first = await command(algorithm, {
+  const first = await command(likely, {
     ...options,
     timeoutSeconds: timeoutSeconds && timeoutSeconds / 2,
-    onDraft: onDraft && ((draft, left) => onDraft(withoutSuccess(draft), left)),
+    onDraft: onDraft && ((draft, left) => onDraft(withoutSuccess(draft, text), left)),
   });
-  if (fails(first)) return about(first, "algorithm", "the translation was not checked");
+  if (fails(first)) return aboutOnly(first, text);
   const earlier: Judged = first;
-  const second = await command(translation, {
+  const second = await command(other, {
     ...options,
     timeoutSeconds: timeoutSeconds && Math.max(0.001, deadline.left() ?? 0),
     checkpointFolder: undefined,
     resume: undefined,
-    onDraft: onDraft && ((draft, left) => onDraft(earlier.kind === "checked" ? weakerOf(earlier, draft) : draft, left)),
+    onDraft:
+      onDraft && ((draft, left) => onDraft(earlier.kind === "checked" ? weakerOf(earlier, draft, text) : draft, left)),
   });
-  return weakerOf(first, second);
+  return weakerOf(first, second, text);
 }
 
 const passes = (answer: Judged): boolean => exitCodeOf(answer) === exitCodes.ok.code;
 const fails = (answer: Judged): boolean => !passes(answer) && exitCodeOf(answer) !== exitCodes.unknown.code;
 
-/** Precondition: the algorithm does not fail. */
-function weakerOf<A extends Judged>(algorithm: A, translation: A): A {
-  const summary = (text: PlusCalText, answer: Judged): string =>
-    `the ${text} ${passes(answer) ? "passes" : "is undecided"}`;
-  if (fails(translation)) return about(translation, "translation", summary("algorithm", algorithm));
+/** `text` is that of the first answer. Precondition: that answer does not fail. */
+function weakerOf<A extends Judged>(first: A, second: A, text: PlusCalText): A {
+  const summary = (of: PlusCalText, answer: Judged): string =>
+    `the ${of} ${passes(answer) ? "passes" : "is undecided"}`;
+  const aboutSecond = about(second, otherText[text], summary(text, first));
+  if (fails(second)) return aboutSecond;
   const depthOf = (answer: Judged): number => (answer.kind === "checked" ? reach(answer.verdict) : 0);
-  const isTranslationWeaker =
-    passes(algorithm) === passes(translation) ? depthOf(translation) < depthOf(algorithm) : passes(algorithm);
-  const weaker = isTranslationWeaker
-    ? about(translation, "translation", summary("algorithm", algorithm))
-    : about(algorithm, "algorithm", summary("translation", translation));
-  if (weaker.kind !== "checked" || algorithm.kind !== "checked" || translation.kind !== "checked") return weaker;
-  return { ...weaker, ...answerForAll(weaker, [algorithm, translation]) };
+  const isSecondWeaker = passes(first) === passes(second) ? depthOf(second) < depthOf(first) : passes(first);
+  const weaker = isSecondWeaker ? aboutSecond : about(first, text, summary(otherText[text], second));
+  if (weaker.kind !== "checked" || first.kind !== "checked" || second.kind !== "checked") return weaker;
+  return { ...weaker, ...answerForAll(weaker, [first, second]) };
 }
+
+const aboutOnly = <A extends Judged>(answer: A, text: PlusCalText): A =>
+  about(answer, text, `the ${otherText[text]} was not checked`);
 
 function about<A extends Judged>(answer: A, text: PlusCalText, other: string): A {
   const warning: Diagnostic = moduleDiagnostic("W218", { text, other }, noSpan);
   return { ...answer, warnings: [...answer.warnings, warning] };
 }
 
-/** A partial result about the algorithm is the answer if the run is cut short, so it must claim nothing. */
-function withoutSuccess(draft: Checked): Checked {
-  if (fails(draft)) return about(draft, "algorithm", "the translation was not checked");
-  const detail = "the run ended before the translation of the PlusCal algorithm was checked";
+/** A partial result about the first text is the answer if the run is cut short, so it must claim nothing. */
+function withoutSuccess(draft: Checked, text: PlusCalText): Checked {
+  if (fails(draft)) return aboutOnly(draft, text);
+  const detail = `the run ended before the ${text === "algorithm" ? "translation of the " : ""}PlusCal algorithm was checked`;
   return answerOf({ ...withdrawn(draft, detail), details: {} });
 }

@@ -29,6 +29,7 @@ import type { Job } from "./job.ts";
 import { listObligations } from "../portfolio/obligations/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
 import type { Options } from "../api/options.ts";
+import { likelyText } from "../frontend/model/in-doubt.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { ObligationId } from "../eval/verdict/obligation.ts";
@@ -50,10 +51,10 @@ export async function mergeRun(model: Model, read: ReadFile, options: Options = 
   return withBothTexts(model, options, (text, own) => mergeOneText(text, read, own));
 }
 
-/** Merges the jobs about the model's PlusCal text. A job that names none is about the algorithm. */
+/** Merges the jobs about the model's PlusCal text. A job that names none is about the likely one. */
 async function mergeOneText(model: Model, read: ReadFile, options: Options): Promise<Checked> {
-  const isOwn = ({ request }: Job): boolean =>
-    (request.inDoubt ?? "algorithm") === (model.request.inDoubt ?? "algorithm");
+  const likely = likelyText(model);
+  const isOwn = ({ request }: Job): boolean => (request.inDoubt ?? likely) === (model.request.inDoubt ?? likely);
   const run = begin(options);
   const manifest = readRun(read);
   if ("code" in manifest) return mergeJobs(model, [], run);

@@ -46,15 +46,19 @@ test.each([
 });
 
 test.each([
-  ["a helper", sample("Gate"), "12 W208"],
-  ["a group after a define block", sample("Named").replace("data ==", "(* define statement *)\ndata =="), "0 W208"],
-  ["a group of variables", sample("Named"), "0 W208"],
+  ["a helper", sample("Gate"), "12 W216 W218"],
+  [
+    "a group after a define block",
+    sample("Named").replace("data ==", "(* define statement *)\ndata =="),
+    "0 W216 W217",
+  ],
+  ["a group of variables", sample("Named"), "0 W216 W217"],
   [
     "an assumption",
     sample("Named").replace("data == << inside >>", "ASSUME FALSE").replaceAll("data", "inside"),
-    "10 E534 W208",
+    "10 E534 W216 W218",
   ],
-])("a translation without checksums that has %s was edited", async (_, text, expected) =>
+])("a translation without checksums that has %s goes first", async (_, text, expected) =>
   expect(await check(text, "Alone")).toContain(expected),
 );
 
@@ -152,6 +156,45 @@ describe("a translation whose checksum changed with its blanks does not hide an 
     expect(await check(spaced(translated(shelf, { fairness: "weak" })), "Inv")).toBe("0 W210"));
 });
 
+describe("an edit of the translation does not hide one of the algorithm, unless a checksum rules that out", () => {
+  const shelf = module("variable x = 2; fair process (p \\in 1..2) { a: x := x - 1 }", "Inv == x >= 0");
+  const withOwn = (text: string): string => text.replace("\nNext ==", "\nOwn == 1\nNext ==");
+  const takesTwo = (text: string): string => text.replace(":= x - 1", ":= x - 2");
+  const edited = withOwn(withoutChecksums(translated(shelf)));
+
+  test.each([
+    ["a definition added", edited, "0 W216 W218"],
+    ["a definition added, and a step changed", takesTwo(edited), "12 W216 W218"],
+    ["the same with CRLF", takesTwo(edited).replaceAll("\n", "\r\n"), "12 W216 W218"],
+    ["an error in the edit", edited.replace("Own == 1", "Own == y"), "150 W216 E220"],
+  ])("%s", async (_, text, expected) => expect(await check(text, "Inv")).toBe(expected));
+
+  test("behind an INSTANCE", async () => {
+    const inner = takesTwo(edited).replace("MODULE M", "MODULE N");
+    const files = { ...project("", "Inv"), "M.tla": ["VARIABLES x, pc", "INSTANCE N"], "N.tla": inner };
+    expect((await run(files)).summary).toBe("12 W216 W218");
+  });
+
+  test("the fairness of a --fair algorithm", async () => {
+    const waits = module(
+      "variable x = 0; fair process (w = 1) { a: x := 1 } process (t = 2) variable y = 0; { b: while (TRUE) { y := 1 - y } }",
+      "Set == <>(x = 1)",
+    );
+    const text = withOwn(translated(waits.replace("--alg", "--fair alg")));
+    const summary = async (spec: string): Promise<string> =>
+      (await run({ "M.tla": spec, "M.cfg": "SPECIFICATION Spec PROPERTY Set" })).summary;
+    expect(await summary(text)).toMatch(/^0 /);
+    expect(await summary(text.replace("fair process", "process"))).toMatch(/^13 /);
+  });
+
+  test("the translation is the model that is read, and gives the answer if both pass", async () => {
+    const model = await modelOf(project(edited, "Inv"));
+    expect(model.divergences?.map(({ text }) => text)).toEqual(["translation"]);
+    const { warnings } = await talus.explore(model, { workers: 1 });
+    expect(warnings.at(-1)?.message).toContain("this result is about the translation");
+  });
+});
+
 describe("in doubt", () => {
   const edited = inTranslation(withoutChecksums(lift));
   const defined = withoutChecksums(translated(module("variable x = 0; define { Inv == x = 0 } { a: x := 1 }")));
@@ -189,11 +232,14 @@ describe("in doubt", () => {
     expect([await exitCode({ pluscal: "algorithm" }), await exitCode({})]).toEqual([0, 12]);
   });
 
-  test("behind an INSTANCE, and beside an edited translation that stays selected", async () => {
+  test("behind an INSTANCE, and beside a translation that looks edited", async () => {
     const root = ["VARIABLES floor, open, pc", "INSTANCE N", "G == INSTANCE G WITH inside <- floor"];
     const files = { ...project("", "OpensAtTop"), "M.tla": root, "N.tla": edited.replace("MODULE M", "MODULE N") };
     const { summary } = await run({ ...files, "G.tla": sample("Named").replace("MODULE M", "MODULE G") });
-    expect(summary).toBe("12 W216 W208 W218");
+    expect(summary).toBe("12 W216 W216 W218");
+    const stale = inAlgorithm(withoutChecksums(lift)).replace("MODULE M", "MODULE N");
+    const other = await run({ ...files, "N.tla": stale, "G.tla": sample("Named").replace("MODULE M", "MODULE G") });
+    expect(other.summary).toBe("12 W216 W216 W217 W218");
   });
 
   test("an undecided answer calls an invariant proved only if it is in both texts", async () => {

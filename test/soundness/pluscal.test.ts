@@ -58,7 +58,9 @@ describe.each([
     expect(await check(text)).toBe("0");
     // without checksums nothing shows which text is newer, and -nof or -sf on the command line explains two edits
     const isInDoubt = form === "no checksums" || ["-nof", "one fair of two"].includes(edit);
-    expect(await check(text.replace(from, to))).toBe(isInDoubt ? expected.replace("W207", "W216") : expected);
+    // only the algorithm's checksum shows that it has not changed as well
+    const warned = form === "checksums" ? expected : expected.replace("W208", "W216");
+    expect(await check(text.replace(from, to))).toBe(isInDoubt ? warned.replace("W207", "W216") : warned);
   });
 });
 

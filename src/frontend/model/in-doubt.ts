@@ -4,15 +4,26 @@ import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { assemble } from "../config/assemble.ts";
 import { moduleDiagnostic } from "../module/catalogue.ts";
-import type { PlusCalText } from "../module/parse-file.ts";
+import type { Divergence, PlusCalText } from "../module/parse-file.ts";
+import { isDoubtful } from "../module/translation-status.ts";
 import type { Model } from "./model.ts";
 import { overridesOf } from "./overrides-of.ts";
 
-/** Whether the model was read from its algorithms, but stands for their translations too. */
+/** Whether the model was read from one text, but stands for the other too. */
 export function isInDoubt({ request, divergences = [] }: Model): boolean {
   const isChosen = request.pluscal !== undefined || request.inDoubt !== undefined;
-  return !isChosen && divergences.some(({ status }) => status === "differs");
+  return !isChosen && divergences.some(({ status }) => isDoubtful(status));
 }
+
+const has = ({ divergences = [] }: Model, kind: Divergence["status"]): boolean =>
+  divergences.some(({ status }) => status === kind);
+
+/** Returns the text that is checked first: the translation if each one in doubt looks edited, and else the algorithm. */
+export const likelyText = (model: Model): PlusCalText =>
+  has(model, "looks-edited") && !has(model, "differs") ? "translation" : "algorithm";
+
+/** Whether some of the translations in doubt look edited, and others do not. */
+export const hasMixedDoubts = (model: Model): boolean => has(model, "looks-edited") && has(model, "differs");
 
 /** Returns the first error of the spec or of its configuration that stops every command. */
 export function loadError({ lowered, config, request, diagnostics }: Model): Diagnostic | undefined {

@@ -6,7 +6,7 @@ import { lower } from "../lower/lower.ts";
 import { load } from "../module/load.ts";
 import type { FileHost, LoadedModules, ParseFile } from "../module/loaded.ts";
 import { renamedUses } from "../module/renamed-uses.ts";
-import { isInDoubt, loadError, notLoaded } from "./in-doubt.ts";
+import { hasMixedDoubts, isInDoubt, likelyText, loadError, notLoaded } from "./in-doubt.ts";
 import { findModel } from "./find-model.ts";
 import { withConstants } from "./given-constants.ts";
 import { type Given, isName, sourceOf, withExpressions } from "./given-expressions.ts";
@@ -42,7 +42,13 @@ export function readModel(
   parse: ParseFile | undefined = from.parse,
 ): Model {
   const model = readOneText(request, from, extra, parse);
-  const error = isInDoubt(model) ? loadError(model) : undefined;
+  const blocking = request.inDoubt === "algorithm" && hasMixedDoubts(model) ? loadError(model) : undefined;
+  if (blocking !== undefined) {
+    // the spec may need what was added to one translation, which must not keep the other algorithms from being checked
+    const kept = readOneText({ ...request, inDoubt: undefined }, from, extra, parse);
+    return { ...kept, request: model.request, diagnostics: [...kept.diagnostics, notLoaded("algorithm", blocking)] };
+  }
+  const error = isInDoubt(model) && likelyText(model) === "algorithm" ? loadError(model) : undefined;
   if (error === undefined) return model;
   const other = readOneText({ ...request, inDoubt: "translation" }, from, extra, parse);
   if (loadError(other) !== undefined) return model;

@@ -16,7 +16,7 @@ import { type ModuleNode, parse, parseExpression, type ParseResult, parseUnits, 
 import { moduleDiagnostic } from "./catalogue.ts";
 import { compareDefinitions } from "./compare-definitions.ts";
 import { relocate } from "./relocate.ts";
-import { type TranslationStatus, translationStatus } from "./translation-status.ts";
+import { isDoubtful, type TranslationStatus, translationStatus } from "./translation-status.ts";
 
 /** One of the two texts of a translated PlusCal module. */
 export type PlusCalText = "algorithm" | "translation";
@@ -123,7 +123,7 @@ function withWrittenTranslation(
     if (status.kind === "stale") return [moduleDiagnostic("W207", about, translation.name.span)];
     if (status.kind === "edited") return [moduleDiagnostic("W208", about, headSpan)];
     if (status.kind === "option") return [moduleDiagnostic("W210", { ...about, option: status.option }, headSpan)];
-    if (status.kind !== "differs") return [];
+    if (!isDoubtful(status.kind)) return [];
     const first = units.find((unit) => unit.kind === "operator" && different.includes(unit.name.text));
     const span = first?.kind === "operator" ? first.name.span : headSpan;
     return [moduleDiagnostic("W216", { ...about, checked: choice.pluscal ?? null, different }, span)];
@@ -133,9 +133,9 @@ function withWrittenTranslation(
   return withDiagnostics({ ...result, divergence }, [...diagnostics, ...warnings()]);
 }
 
-function defaultText({ kind }: TranslationStatus, { inDoubt = "algorithm" }: TextChoice): PlusCalText {
-  if (kind === "differs") return inDoubt;
-  return kind === "stale" ? "algorithm" : "translation";
+function defaultText({ kind }: TranslationStatus, { inDoubt }: TextChoice): PlusCalText {
+  if (inDoubt !== undefined && isDoubtful(kind)) return inDoubt;
+  return kind === "stale" || kind === "differs" ? "algorithm" : "translation";
 }
 
 /** An error in an algorithm does not block the translation in the file: to TLA+, the algorithm is a comment. */

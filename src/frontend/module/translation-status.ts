@@ -8,8 +8,12 @@ import { showsEdit } from "./shows-edit.ts";
 export type TranslationStatus =
   /** "current": the definitions are equal. "stale": it is a translator's unedited output for an earlier algorithm.
    *  "exempt": the user has switched the comparison off with `\in STRING`. "differs": the file does not show which of
-   *  the two was changed, or both were. `isExact` is that of the `Comparison` with another form of translation. */
-  | { readonly kind: "current" | "stale" | "edited" | "exempt" | "differs"; readonly isExact?: boolean }
+   *  the two was changed, or both were. "looks-edited": no translator writes it, but the algorithm may have changed too.
+   *  `isExact` is that of the `Comparison` with another form of translation. */
+  | {
+      readonly kind: "current" | "stale" | "edited" | "exempt" | "differs" | "looks-edited";
+      readonly isExact?: boolean;
+    }
   /** It is the translation under an option that the file does not state. */
   | { readonly kind: "option"; readonly option: string; readonly isExact: boolean };
 
@@ -73,6 +77,9 @@ export function translationStatus(
     [true, false].every((stutterWhenDone) =>
       compare(translateWith({ stutterWhenDone }) ?? fresh).different.includes("Next"),
     );
+  const inDoubt = (): TranslationStatus => ({
+    kind: hasCustomNext() || showsEdit(written) ? "looks-edited" : "differs",
+  });
   if (text === "unchanged") {
     // no checksum tells an edit of a `--fair` algorithm from options that have the same effect
     const mayBeCurrent = algorithm === "unchanged" || mayDeviate || (algorithm === "unknown" && mayBeOptions());
@@ -80,16 +87,16 @@ export function translationStatus(
   }
   if (text === "changed") {
     // Only blanks may have changed. So this is an edit only if the algorithm cannot be the cause of the difference.
-    const isEdit =
-      algorithm === "unchanged"
-        ? !mayDeviate && !mayBeOptions() && !differsInLayout(fresh, written)
-        : sameSteps && (showsEdit(written) || (hasCustomNext() && !written.different.includes("Spec")));
+    if (algorithm === "unknown") return inDoubt();
+    const isEdit = !mayDeviate && !mayBeOptions() && !differsInLayout(fresh, written);
     return { kind: isEdit ? "edited" : "differs" };
   }
   if (algorithm === "unchanged") return { kind: text === "exempt" ? "exempt" : "edited" };
-  if (algorithm === "changed") return { kind: "differs" };
-  return { kind: hasCustomNext() || showsEdit(written) ? "edited" : "differs" };
+  return algorithm === "changed" ? { kind: "differs" } : inDoubt();
 }
+
+/** Whether the file leaves open which text the user means, so that both must pass. */
+export const isDoubtful = (kind: TranslationStatus["kind"]): boolean => kind === "differs" || kind === "looks-edited";
 
 /** Whether one of the differing definitions has the same text in both, apart from blanks: its bullets have moved. */
 function differsInLayout({ definitions }: Translation, written: WrittenTranslation): boolean {

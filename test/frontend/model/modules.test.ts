@@ -47,9 +47,9 @@ test("the translation of a PlusCal dialect is checked, with a warning", async ()
   expect((await run({ "M.tla": mail, "M.cfg": `${behaviour} INVARIANT Inv` })).summary).toBe("12 W211");
 });
 
-// W208: a definition was added, so the translation counts as edited and is kept. W216: both are checked.
+// W216: both texts are checked. W217: the algorithm lacks the definition that was added to the translation.
 test.each<[end: readonly string[], summary: string]>([
-  [["Inv == x = 0", "\\* END TRANSLATION"], "12 W208"],
+  [["Inv == x = 0", "\\* END TRANSLATION"], "12 W216 W217"],
   [["\\* END TRANSLATION", "Inv == x = 0"], "12 W216 W218"],
 ])("a translation without checksums that differs from its algorithm and ends with %j", async (end, expected) => {
   const lines = [
