@@ -18,7 +18,7 @@ export type Operand = "spec" | "trace" | "expression";
 /** The options of the tools. An agent reads all descriptions before it starts, so they are few and short. */
 const optionTexts = {
   config: "path of the configuration; default: Spec.cfg next to the module",
-  const: 'overrides for the CONSTANTS of the configuration, such as "N = 3"',
+  const: 'overrides for CONSTANTS, such as "N = 3"',
   inv: "invariants to check instead of the configured ones: names, or expressions such as x <= 10",
   pluscal: "after W216, check only this text of a PlusCal module",
   temporal: "temporal properties to check instead of the configured ones",
@@ -113,7 +113,8 @@ export const tools: Readonly<Record<string, Tool>> = {
 /** Returns MCP's hints about the effects of a tool. None is read-only, since each writes a long answer to `.talus`. Only
  *  `init` writes elsewhere, and never over a file. */
 export function annotationsOf({ command }: Tool): Readonly<Record<string, boolean>> {
-  return { readOnlyHint: false, destructiveHint: false, idempotentHint: command === "init", openWorldHint: false };
+  const hints = { readOnlyHint: false, destructiveHint: false, openWorldHint: false };
+  return command === "init" ? { ...hints, idempotentHint: true } : hints;
 }
 
 /** The arguments of a tool, as a JSON schema. */
