@@ -84,7 +84,7 @@ export async function showInEditor(
   const end = async (): Promise<void> => {
     await chrome?.close();
     const ended = once(server, "close");
-    process.kill(-(server.pid ?? 0));
+    process.kill(-(server.pid ?? 0), "SIGKILL"); // a process that shuts down still writes to its home
     await ended;
     for (const path of [home, extensions]) rmSync(path, { recursive: true, force: true, maxRetries: 5 });
   };

@@ -1,5 +1,5 @@
 // The counted work of strategies that run in workers. Work is counted in ticks, which must not depend on timing.
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { invariant } from "../../src/base/invariant.ts";
 import { copyOf } from "../../src/frontend/model/index.ts";
 import { workerExecutor } from "../../src/portfolio/executors.ts";
@@ -39,6 +39,7 @@ test("a restart reuses the strategy's worker, and the work of first starts and o
   /** Runs the bounded search to its end, and returns its work seconds at its last event. */
   const workOf = (start: "first" | "again") =>
     new Promise<number>((ended) => {
+      if (start === "first") vi.stubEnv("TALUS_TEST_START", `${workers}`); // no idle worker has this environment
       let work = 0;
       const emit = (_: unknown, at = 0): void => {
         work = at;
@@ -54,6 +55,7 @@ test("a restart reuses the strategy's worker, and the work of first starts and o
   ];
   await executor.end();
   process.off("worker", countWorker);
+  vi.unstubAllEnvs();
   expect(workers).toBe(2); // one for each "first"
   expect([coldAgain, warmAgain]).toEqual([cold, warm]);
 });

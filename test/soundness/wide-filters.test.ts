@@ -9,7 +9,7 @@ const r = String.raw;
 
 const modelOf = (set: string, more = ""): Model =>
   counterModel(
-    r`Next == x' = (x + 1) % 3 /\ x + 1 \in ${set}` + `\nType == x \\in 0..2\n${more}`,
+    `${r`Next == x' = (x + 1) % 3 /\ x + 1 \in ${set}`}\nType == x \\in 0..2\n${more}`,
     "INIT Init NEXT Next INVARIANT Type",
   );
 
@@ -49,7 +49,7 @@ test("beyond the limit of enumeration, only a symbolic engine can show that the 
   expect(await codesOf([explore, symbolic[0]], modelOf(safe))).toEqual([20, 0]);
   expect(await codesOf([explore, symbolic[0]], modelOf(sets("1000000000", "19000 - k")[0]))).toEqual([20, 20]);
   const violated = counterModel(
-    r`Next == x' = x + 1 /\ x + 1 \in ${safe}` + "\nLow == x < 2",
+    `${r`Next == x' = x + 1 /\ x + 1 \in ${safe}`}\nLow == x < 2`,
     "INIT Init NEXT Next INVARIANT Low",
   );
   expect(await codesOf([symbolic[0]], violated)).toEqual([12]);

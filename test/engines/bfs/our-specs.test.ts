@@ -10,7 +10,7 @@ import { explore, type WithVerdict } from "../../with-verdict.ts";
 import type { ExploreResult } from "../../../src/engines/bfs/explore-options.ts";
 import { temporaryFolder } from "../../temporary-folder.ts";
 import { isLong } from "../../long-checks.ts";
-import { explore as exploreModel } from "../../../src/api/explore.ts";
+import { DiskFolder } from "../../../src/engines/bfs/disk/disk-folder.node.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 
 interface Expectation {
@@ -61,6 +61,7 @@ async function search(
   workers: number,
   eagerThreads = false,
   request = {},
+  limits = {},
 ): Promise<WithVerdict<ExploreResult>> {
   const model = modelOf(row, request);
   const { problem } = pose(model);
@@ -75,6 +76,7 @@ async function search(
       budget: new Budget(),
       now: () => 0,
       startHelper: startExploreHelper(model, 1024),
+      ...limits,
     },
     silentReporter,
   );
@@ -162,9 +164,10 @@ test.each([2, 3])("%i threads find the same states at the same depth", async (wo
 test("two threads that spill to disk find TLC's counts", async () => {
   const row = rows.find((r) => r.config === "ClusterMembership.cfg");
   if (row === undefined) throw new Error("ClusterMembership is one of our specs");
-  const options = { workers: 2, eagerThreads: true, memoryMegabytes: 64, spillFolder: temporaryFolder() };
-  const { stats, details } = await exploreModel(modelOf(row), options);
-  expect([details.search?.distinct, details.search?.generated]).toEqual([row.distinct, row.generated]);
+  const disk = new DiskFolder({ parent: temporaryFolder() }, undefined);
+  const limits = { disk, budget: new Budget({ memoryBytes: (isLong ? 128 : 8) * 2 ** 20 }) };
+  const { stats, details } = await search(row, 2, true, {}, limits).finally(() => disk.close());
+  expect([details.search.distinct, details.search.generated]).toEqual([row.distinct, row.generated]);
   expect(stats.spilledFingerprints).toBeGreaterThan(0);
 });
 

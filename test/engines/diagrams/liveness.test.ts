@@ -128,7 +128,9 @@ test("a lasso among a trillion states is short, and explained", async () => {
 
 test("prove falls back on a diagram if the state graph is too large", async () => {
   const tuning = { "prove.stateGraph.seconds": 0.01, "prove.afterStateGraph": 1 };
-  const answer = await withTuning(tuning, () => prove(dials(8, "[](d[1] = 3 => <>(d[2] = 7 /\\ <>(d[1] = 0)))"), { workers: 1 }));
+  const answer = await withTuning(tuning, () =>
+    prove(dials(8, "[](d[1] = 3 => <>(d[2] = 7 /\\ <>(d[1] = 0)))"), { workers: 1 }),
+  );
   expect(answer.verdict).toMatchObject({ kind: "proved", byStateGraph: ["P"], byDiagram: ["P"] });
   expect(headline(answer.verdict)).toContain("checked on a decision diagram");
 });

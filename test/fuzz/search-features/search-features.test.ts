@@ -41,7 +41,8 @@ function nameOf(verdict: Verdict): string {
   if (verdict.kind === "violated") return verdict.property;
   if (verdict.kind === "assumption") return verdict.name;
   if (verdict.kind === "unknown") return verdict.cause ?? verdict.detail;
-  return verdict.kind === "holds" && !verdict.complete ? "incomplete" : verdict.kind;
+  // a search that reads registers is a sample, even if it has run to its end
+  return verdict.kind === "holds" && !verdict.complete && verdict.sampled === undefined ? "incomplete" : verdict.kind;
 }
 
 function stateOf([phase, faults, owners]: readonly Value[]): State {

@@ -1,5 +1,5 @@
 // The engine of the playground, which runs in a web worker. The workers of the portfolio run this script too.
-import { exitCodeOf, headline, leadSentence, isCounterexample } from "../../../answer/index.ts";
+import { exitCodeOf, leadSentence, isCounterexample } from "../../../answer/index.ts";
 import { pageOfCounterexample, pageOfTrace, toText } from "../../../report/index.ts";
 import { diagnosticToJson, hasErrors, renderDiagnostics, sortDiagnostics } from "../../../core/diagnostic/index.ts";
 import { pose } from "../../../frontend/model/index.ts";
