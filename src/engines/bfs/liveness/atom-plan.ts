@@ -21,6 +21,8 @@ export type Group = (typeof group)[keyof typeof group];
 export interface AtomBit {
   readonly group: Group;
   readonly bit: number;
+  /** For a step atom, its ENABLED. Where that is false the step atom is undecided, since it may have an error. */
+  readonly enabled?: number;
 }
 
 /**
@@ -67,7 +69,7 @@ export function planAtoms(problem: Problem, seed: number): AtomPlan {
   let stateBits = used.size === 0 ? 0 : Object.keys(group).length;
   for (const atom of required) bits[atom] = { group: group.required, bit: stateBits++ };
   for (const atom of optional) bits[atom] = { group: group.optional, bit: stateBits++ };
-  for (const [bit, atom] of [...steps.values()].entries()) bits[atom] = { group: group.required, bit };
+  for (const [bit, [enabled, atom]] of [...steps].entries()) bits[atom] = { group: group.required, bit, enabled };
   const families = [familiesOf(program, atoms, required), familiesOf(program, atoms, optional)] as const;
   const words = { stateWords: Math.ceil(stateBits / 32), stepWords: Math.ceil(steps.size / 32) };
   return { formulas, bits, families, steps, ...words };

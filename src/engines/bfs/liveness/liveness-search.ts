@@ -175,7 +175,9 @@ export class LivenessSearch {
   #evaluateEverywhere({ recurring, persistent, strong }: Conditions): void {
     const { table, evaluable } = this.#translator;
     for (const f of [...recurring, ...persistent, ...strong.map((s) => table.and([s.enabled, s.taken]))]) {
-      if (this.#evaluated.has(f) || atomsOf(f).every((atom) => evaluable.has(atom))) continue;
+      if (this.#evaluated.has(f)) continue;
+      // the search for a cycle evaluates a persistent condition on most steps, and which ones depends on its order
+      if (!persistent.includes(f) && atomsOf(f).every((atom) => evaluable.has(atom))) continue;
       this.#evaluated.add(f);
       this.#valuation.evaluateEverywhere(f, this.#budget);
     }

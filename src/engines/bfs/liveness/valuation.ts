@@ -84,9 +84,13 @@ export class Valuation {
   /** Evaluates a predicate in each state, or in each step if it has a step atom. Throws AtomFails, and LimitReached. */
   evaluateEverywhere(f: Formula, budget: Budget): void {
     const graph = this.#graph;
-    const isOfStep = atomsOf(f).some((atom) => this.isOfStep(atom));
-    const groups = new Set(atomsOf(f).map((atom) => this.#plan.bits[atom]?.group));
-    const [group] = groups.size === 1 ? groups : [];
+    const atoms = atomsOf(f);
+    const isOfStep = atoms.some((atom) => this.isOfStep(atom));
+    const places = atoms.map((atom) => this.#plan.bits[atom]);
+    // a fairness condition that has an ENABLED needs the step atom only where that is true
+    const isGuarded = places.every((place) => place?.enabled === undefined || atoms.includes(place.enabled));
+    const groups = new Set(places.map((place) => place?.group));
+    const [group] = isGuarded && groups.size === 1 ? groups : [];
     for (let node = 0; node < graph.size; node++) {
       if (group !== undefined && graph.stateBits.has(node, group)) continue;
       if (++this.#evaluatedNodes % 1024 === 0) budget.check(graph.bytes + this.bytes);
@@ -125,7 +129,8 @@ export class Valuation {
     const { stateBits, stepBits } = this.#graph;
     const place = this.#plan.bits[atom];
     if (place === undefined || !stateBits.has(node, place.group)) return undefined;
-    return edge !== null && this.#atoms[atom].ofStep ? stepBits.has(edge, place.bit) : stateBits.has(node, place.bit);
+    if (place.enabled === undefined) return stateBits.has(node, place.bit);
+    return edge !== null && this.#decided(place.enabled, node, null) ? stepBits.has(edge, place.bit) : undefined;
   }
 
   isOfStep(atom: number): boolean {
