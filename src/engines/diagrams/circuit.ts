@@ -15,6 +15,7 @@ import {
   type Target,
   Unsupported,
 } from "../../eval/symbolic/index.ts";
+import type { Sym } from "../../eval/symbolic/values/sym.ts";
 import { mostComposites } from "../../eval/unrolling/create-machine.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
 import { spend, ticks } from "../../runtime/index.ts";
@@ -108,10 +109,11 @@ export class Circuit {
     return { holds, fails };
   }
 
-  /** Returns the condition under which a state function cannot be evaluated. */
+  /** Returns the condition under which a state function cannot be evaluated and enumerated. Throws `Unsupported`. */
   failureOf(expr: Expr): Term {
     const context = rootContext(this.#machine, this.state.values, null);
-    evaluate(context, expr);
+    if (!listSets(this.#machine, [evaluate(context, expr)]).every((value) => value !== null && isListed(value)))
+      throw new Unsupported("a value may be infinite, or have an error", expr.span);
     const fails = this.terms.any(context.failures.map(({ guard }) => guard));
     this.#requireExact(expr, [fails], 0);
     return fails;
@@ -172,6 +174,14 @@ export class Circuit {
     }
     return roots.reduce((all, term) => all | supports[term >> 1], 0n);
   }
+}
+
+/** Whether no part of a value is left to be evaluated on demand. */
+function isListed(sym: Sym): boolean {
+  if (sym.kind === "union") return sym.alternatives.every(({ value }) => isListed(value));
+  if (sym.kind === "set") return sym.cells.every(({ value }) => isListed(value));
+  if (sym.kind === "function") return sym.cells.every(({ key, value }) => isListed(key) && isListed(value));
+  return sym.kind !== "lazy" && sym.kind !== "pointwise";
 }
 
 function selected<T>(items: readonly T[], mask: bigint): readonly T[] {

@@ -1,6 +1,5 @@
 // The search with decision diagrams; docs/internals/decision-diagrams.md describes it.
 import { maxCount } from "../../base/format-count.ts";
-import { mayHaveOther } from "../../core/ir/effects.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { keyOf, namedActions } from "../../eval/problem/named-actions.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
@@ -11,7 +10,7 @@ import { type Untaken, untakenFindings } from "../../eval/verdict/untaken.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
-import { symmetryError, viewError } from "./check-reductions.ts";
+import { hasEffect, symmetryError, viewError } from "./check-reductions.ts";
 import { ConcreteSteps } from "./concrete-steps.ts";
 import { findError, pathToError } from "./find-errors.ts";
 import { checkLiveness, leftOpen } from "./liveness/check-liveness.ts";
@@ -33,8 +32,6 @@ export interface DiagramOptions {
 
 const noEffects = "decision diagrams do not support TLCGet, TLCSet, random values or file output";
 
-const hasEffect = mayHaveOther(["print", "assert", "outside", "composition"]);
-
 const statesIn = ({ sets, root }: Diagram): number => Math.min(maxCount, Number(sets.count(root)));
 
 const resultOf = (...findings: readonly Verdict[]): Evidence => ({
@@ -53,11 +50,10 @@ const unknown = (detail: string): Evidence => resultOf(incomplete(detail));
  */
 export async function searchDiagrams(given: Problem, options: DiagramOptions, reporter: Reporter): Promise<Evidence> {
   const problem = { ...given, view: null, symmetry: null };
-  const { program, fairness, liveness } = problem;
+  const { program, fairness, liveness, view } = given;
   if (searchedExpressions(problem).some((e) => hasEffect(program, e))) return unknown(noEffects);
   const malformed = symmetryError(given);
   if (malformed !== null) return resultOf(malformed);
-  const view = given.view === null || hasEffect(program, given.view.expr) ? null : given.view;
   const budget = options.budget.child({ workSeconds: options.givesUp ? tuning.diagrams.maxWork : Infinity });
   const elapsed = stopwatch();
   const report: Report = (progress) => reporter.step({ depth: 0, seconds: elapsed(), ...progress });

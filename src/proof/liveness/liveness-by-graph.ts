@@ -53,6 +53,6 @@ async function byDiagram(problem: Problem, seed: number, run: ProofRun): Promise
   const { diagrams: workSeconds, stateGraph } = tuning.prove;
   const budget = run.budget.child({ timeShare: 1 / 2, workSeconds, memoryBytes: stateGraph.bytes });
   const found = await searchDiagrams(aspectOf(problem, "behaviours"), { budget, seed, givesUp: true }, run.reporter);
-  // `prove` does not report actions that are never taken
-  return { ...found, warnings: found.warnings.filter(({ code }) => code !== "W603") };
+  // `prove` reports neither actions that are never taken nor tautologies
+  return { ...found, warnings: found.warnings.filter(({ code }) => code !== "W603" && code !== "W605") };
 }

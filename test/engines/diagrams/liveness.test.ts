@@ -85,6 +85,58 @@ test.each([
   expect(outcomeOf(await explore(model, { workers: 1 }))).toBe(expected);
 });
 
+/** `s' = 1` has no value on a step that makes s a string. `Put` is not enabled there, since k is not 0. */
+const mixed = (next: string, fairness: string, property: string) =>
+  modelOfLines(
+    [
+      "VARIABLES s, k",
+      "Put == s' = 1 /\\ k = 0 /\\ k' = 1",
+      "Same == s' = 1 /\\ k = 0 /\\ k' = 1",
+      "Spoil == k = 1 /\\ s' = \"a\" /\\ k' = 2",
+      "Skip == k = 0 /\\ s' = \"a\" /\\ k' = 2",
+      "Back == k = 2 /\\ s' = 0 /\\ k' = 0",
+      "Quit == s' = 3 /\\ k = 0 /\\ k' = 3",
+      "Leave == s' = 3 /\\ k = 0 /\\ k' = 3",
+      `Next == ${next}`,
+      `Spec == s = 0 /\\ k = 0 /\\ [][Next]_<<s, k>> /\\ WF_<<s, k>>(Next) /\\ ${fairness}`,
+      `P == ${property}`,
+    ],
+    "SPECIFICATION Spec PROPERTY P CHECK_DEADLOCK FALSE",
+  );
+
+test.each([
+  ["a part of Next, on a step of no cycle", "Put \\/ Skip", "WF_k(Put)"],
+  [
+    "a part of Next, on a step to a state that was searched",
+    "Skip \\/ (k = 0 /\\ k' = 1 /\\ s' = 1) \\/ Spoil \\/ Put",
+    "SF_k(Put)",
+  ],
+  ["an action that is not enabled", "Put \\/ Spoil", "SF_k(Same)"],
+])("a property about the fairness of %s has an error", async (_, next, property) => {
+  const model = mixed(next, "TRUE", property);
+  expect(outcomeOf(await diagrams(model, {}))).toContain("error in P");
+  expect(outcomeOf(await explore(model, { workers: 1 }))).toContain("error in P");
+});
+
+test("strong fairness that has an error on a cycle, where it is not enabled, gives no success", async () => {
+  const model = mixed("Put \\/ Spoil \\/ Back \\/ Quit", "SF_k(Leave)", "<>(k = 3)");
+  expect(outcomeOf(await diagrams(model, {}))).toBe("unknown");
+  expect(outcomeOf(await explore(model, { workers: 1 }))).toContain("error in P");
+});
+
+test("a tautology gets a warning", async () => {
+  const { warnings } = await diagrams(ring(strong, "done ~> TRUE"), {});
+  expect(warnings.map(({ code }) => code)).toContain("W605");
+});
+
+test("a tableau with too many cases leaves its property open", async () => {
+  const answer = await withTuning({ "diagrams.liveness.maxCases": 2 }, () =>
+    diagrams(ring(strong, "[](x = 2 => <>(x = 0 /\\ <>done))", "INVARIANT Inv"), {}),
+  );
+  expect(statuses(answer)).toEqual({ Inv: "proved", P: "unchecked" });
+  expect(text(answer)).toContain("its tableau is too large");
+});
+
 test("the invariants and other properties count if a temporal property stays open", async () => {
   const drafts: Checked[] = [];
   const model = ring(strong, "\\EE y : <>(y = x)", "INVARIANT Inv PROPERTY Gone");
@@ -99,7 +151,7 @@ test("a property that reads the level stays open", async () => {
 });
 
 /** Each dial turns by itself, so there are 10^count states, all on cycles. */
-const dials = (count: number, property: string) =>
+const dials = (count: number, property: string, view?: string) =>
   modelOfLines(
     [
       "VARIABLE d",
@@ -107,8 +159,9 @@ const dials = (count: number, property: string) =>
       `Spec == d = [i \\in 1..${count} |-> 0] /\\ [][\\E i \\in 1..${count} : Turn(i)]_d /\\ WF_d(Turn(1)) /\\ WF_d(Turn(2))`,
       `Inv == \\A i \\in 1..${count} : d[i] \\in 0..9`,
       `P == ${property}`,
+      `V == ${view ?? "d"}`,
     ],
-    "SPECIFICATION Spec INVARIANT Inv PROPERTY P",
+    `SPECIFICATION Spec INVARIANT Inv PROPERTY P ${view === undefined ? "" : "VIEW V"}`,
   );
 
 const text = (answer: Checked) => toText(answer, { color: false, width: 120 });
@@ -118,6 +171,17 @@ test("plain check decides liveness on a model that cannot be enumerated", async 
     check(dials(12, "d[1] = 3 ~> d[2] = 7"), { workers: 2 }),
   );
   expect(text(answer)).toContain("P holds for every fair behaviour, checked on a decision diagram.");
+});
+
+test.each([
+  ["1 \\div 0", "evaluation-error"],
+  ["{i \\in Nat : i > d[1]}", "unknown"],
+  ["<<[i \\in Nat |-> d[1]]>>", "unknown"],
+  ["CHOOSE i : i = d[1]", "unknown"],
+  ["SUBSET {d[1]}", "holds"],
+])("a VIEW that is %s in one state of a million", async (value, expected) => {
+  const model = dials(6, "d[1] = 3 ~> d[2] = 7", `<<d, IF \\A j \\in 1..6 : d[j] = j THEN ${value} ELSE 0>>`);
+  expect((await diagrams(model, { minimize: "none" })).verdict.kind).toBe(expected);
 });
 
 test("a lasso among a trillion states is short, and explained", async () => {

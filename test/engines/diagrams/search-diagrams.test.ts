@@ -78,6 +78,8 @@ test.each([
     "all 2 states",
   ],
   ["a VIEW of the level", "Up", 'V == <<x, TLCGet("level")>>', `${plain} VIEW V`, "all 4 states"],
+  ["a VIEW of a register", "Up", "V == <<x, TLCGet(3)>>", `${plain} VIEW V`, "unknown: decision diagrams cannot show"],
+  ["a VIEW that fails on the level", "Up", 'V == TLCGet("level") \\div 0', `${plain} VIEW V`, "unknown"],
   ["a malformed SYMMETRY", "Up", "S == {1}", `${plain} SYMMETRY S`, "error"],
   ["a postcondition", "Up", "P == FALSE", `${plain} POSTCONDITION P`, "unknown: P was not checked"],
   ["the level", "x' = x", 'P == TLCGet("level") < 5', safety, "unknown: decision diagrams do not support"],

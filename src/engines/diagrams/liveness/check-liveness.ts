@@ -1,4 +1,5 @@
 import type { Problem } from "../../../core/ir/ir.ts";
+import { trueOfAll } from "../../../eval/temporal/true-of-all.ts";
 import { allStates, cover, idsOf } from "../../../eval/verdict/coverage.ts";
 import { type Evidence, evidenceOf, withOmissions } from "../../../eval/verdict/evidence.ts";
 import { type Omission, undecidedChecks } from "../../../eval/verdict/omission.ts";
@@ -48,7 +49,7 @@ export async function checkLiveness(
     if (ids.length === 0) return withOmissions(safety, omissions);
     await finish("validating", search.crossCheck());
     const covered = [...safety.covered, cover(ids, allStates(problem), { kind: "diagram" })];
-    proved = withOmissions({ ...safety, covered }, omissions);
+    proved = withOmissions({ ...safety, covered, warnings: [...safety.warnings, ...trueOfAll(problem)] }, omissions);
     const warnings = await finish("looking for a fair behaviour", search.vacuity(ids.map(({ name }) => name)));
     return { ...proved, warnings: [...proved.warnings, ...warnings] };
   } catch (error) {

@@ -61,8 +61,8 @@ export class LivenessSearch {
   readonly #steps: readonly Edge[];
   /** Those that may lie on a cycle. */
   #cyclic: readonly Edge[] | undefined;
-  /** The predicates that have a value in every state and step. */
-  readonly #evaluated = new Set<Formula>();
+  /** The predicates that have a value on all steps, and those that have one on the steps that may lie on a cycle. */
+  readonly #evaluated = { everywhere: new Set<Formula>(), onCycles: new Set<Formula>() };
 
   constructor({ best, domains, initial }: Reachability, concrete: ConcreteSteps, memoryBytes: number, seed: number) {
     const { problem, evaluator } = concrete.tools;
@@ -157,23 +157,26 @@ export class LivenessSearch {
   }
 
   /**
-   * Requires that the conditions have a value in every state and step. A fairness condition on a part of Next has one
-   * wherever the explicit search must evaluate it, so only the steps that may lie on a cycle are encoded for it.
+   * Requires that the conditions have a value wherever the explicit search may evaluate them. That is in every state and
+   * step, with two exceptions that it evaluates only on some cycles: fairness of a part of Next, and the action of
+   * strong fairness where it is not enabled. An error in these leaves the property open.
    */
   *#evaluate({ recurring, persistent, strong }: Conditions): Pausable<void> {
     const { space } = this;
     const { table, evaluable } = this.#translator;
-    this.#cyclic ??= yield* pruneEdges(space, [space.reachable], this.#steps);
-    for (const f of [...recurring, ...persistent, ...strong.map((s) => table.and([s.enabled, s.taken]))]) {
-      if (this.#evaluated.has(f)) continue;
-      const isPartOfNext = atomsOf(f).every((atom) => evaluable.has(atom));
+    const cyclic = (this.#cyclic ??= yield* pruneEdges(space, [space.reachable], this.#steps));
+    const fairness = [...recurring, ...strong.map((s) => table.and([s.enabled, s.taken]))];
+    const everywhere = new Set([...fairness.filter((f) => !atomsOf(f).every((a) => evaluable.has(a))), ...persistent]);
+    for (const f of [...everywhere, ...fairness, ...strong.map(({ taken }) => taken)]) {
+      const done = everywhere.has(f) ? this.#evaluated.everywhere : this.#evaluated.onCycles;
+      if (done.has(f)) continue;
       try {
-        this.#requireValue(f, space.reachable, isPartOfNext ? this.#cyclic : this.#steps);
+        this.#requireValue(f, space.reachable, everywhere.has(f) ? this.#steps : cyclic);
       } catch (error) {
-        if (!(error instanceof PredicateFails && isPartOfNext)) throw error;
+        if (!(error instanceof PredicateFails) || everywhere.has(f)) throw error;
         throw new Unsupported(error.message, error.diagnostic.span);
       }
-      this.#evaluated.add(f);
+      done.add(f);
       yield* space.pause();
     }
   }
