@@ -41,6 +41,7 @@ function nameOf(verdict: Verdict): string {
   if (verdict.kind === "violated") return verdict.property;
   if (verdict.kind === "assumption") return verdict.name;
   if (verdict.kind === "unknown") return verdict.cause ?? verdict.detail;
+  if (verdict.kind === "holds" && verdict.isExit) return "exit";
   // a search that reads registers is a sample, even if it has run to its end
   return verdict.kind === "holds" && !verdict.complete && verdict.sampled === undefined ? "incomplete" : verdict.kind;
 }
@@ -73,6 +74,9 @@ test("combinations of VIEW, constraints, SYMMETRY, registers and threads agree w
       generated: expected.generated,
       distinct: expected.distinct,
     });
+    // an ended search succeeds only if its POSTCONDITION is all that was asked
+    if (verdict === "exit" && found.kind === "holds")
+      expect(text).not.toMatch(/^(INVARIANT|PROPERTY|CHECK_DEADLOCK TRUE)/m);
     if (trace !== null) expect(traceFault(combination, trace, expected.verdict), text).toBeNull();
     verdicts.add(verdict);
     if (isShared) parallelRuns++;
