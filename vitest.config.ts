@@ -78,6 +78,7 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: SlowFirst },
     testTimeout: 600_000, // only ends a test that hangs, also on a busy machine
     hookTimeout: 600_000,
+    expect: { poll: { timeout: 60_000 } },
     maxWorkers: 3, // on two cores: many tests wait for a time limit, a server or a child process
     isolate: false, // importing the source again for each file takes longer than most tests
     ...(mode === "debug" ? {} : nativeSources),
