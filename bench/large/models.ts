@@ -45,6 +45,7 @@ const zones = Array.from({ length: 20 }, (_, i) => `z${i + 1}`).join(",");
  * Public models with liveness, on which nothing is tuned. They were chosen from published state counts and by reading,
  * as likely to take release f0578374 over 30 s. Revisions: QuangTung97 967f17c, pragmaticformalmodeling ea86b1b,
  * Distributed-Mutex-TLA-specs 2b7a931, vsr-tlaplus 7566e8a, learn-tla 14be321, agentplane 8dfeac3, nat 52dd6b0.
+ * cacheinvalidationv3 needs a copy of `caching/cache-invalidation/cacherequirements.tla` beside it.
  */
 export const heldOutLiveness: readonly string[] = [
   `${examples}/bcastByz/bcastByz.tla --config=bcastByz.cfg --const N=7 --const T=2 --const F=2`,

@@ -36,7 +36,7 @@ export function runCheckPortfolio(given: CheckPortfolio): Promise<readonly Attem
   const trialCoversBound = attempts.some(isBounded);
   for (const [i, attempt] of attempts.entries()) {
     const startsAtOnce = isAuxiliary(attempt) ? goal.hasListedEngines === true : hasThreadForEach;
-    const delay = delayOf(attempt, attempts, given.trialEvents !== undefined);
+    const delay = delayOf(attempt, attempts, given.trialEvents !== undefined, goal);
     portfolio.add(requests[i], startsAtOnce ? Math.min(delay, tuning.scheduler.round) : delay, attempt);
     if (coversBehaviours(attempt) && trialCoversBound) portfolio.cancel(attempt.engine);
   }

@@ -1,5 +1,6 @@
 // Divides the processors among the strategies of `check`. Each has one weight, which its outlook scales. An outlook
 // follows from what the strategy reports: the forecast of a search, the growth of coverage, a counterexample.
+import type { EngineName } from "../answer/index.ts";
 import { tuning } from "../runtime/index.ts";
 import { type Attempt, isBounded, isCompact, lengthOf, violationsIn } from "./attempt.ts";
 import { type Goal, isMinimizing } from "./end-of-run.ts";
@@ -58,11 +59,18 @@ function outlookOfSearch(search: Attempt, seconds: number): Outlook {
   return forecast.seconds <= extensions.growing.maxLeft && (!isGrowing || isBounded(search)) ? "promising" : "open";
 }
 
+/** Returns the delay and the weight of a strategy in a run for this goal. */
+function rowOf(engine: EngineName, { obligations = [] }: Goal): { readonly delay: number; readonly weight: number } {
+  const { strategies: rows, temporal } = tuning.check;
+  const isTemporal = obligations.some(({ kind }) => kind === "temporal");
+  return (isTemporal ? { ...rows, ...temporal } : rows)[engine];
+}
+
 /** Returns the share of a strategy, relative to the others. An auxiliary one inherits nothing when they end or yield. */
 export function weightOf(attempt: Attempt, moment: Moment, goal: Goal): number {
   const { strategies: rows, outlooks } = tuning.check;
   const outlook = outlookOf(attempt, moment, goal);
-  const weight = rows[attempt.engine].weight * (outlook === "open" ? 1 : outlooks[outlook]);
+  const weight = rowOf(attempt.engine, goal).weight * (outlook === "open" ? 1 : outlooks[outlook]);
   const others = isAuxiliary(attempt) ? moment.attempts.filter((a) => a.isRunning && !isAuxiliary(a)) : [];
   const used = total(others.map((other) => weightOf(other, moment, goal)));
   return used === 0 ? weight : weight * Math.min(1, used / total(mainEngines.map((name) => rows[name].weight)));
@@ -89,8 +97,8 @@ export function processorsIn(moment: Moment, goal: Goal): number {
  * Returns the second at which a strategy starts. Each start costs about a second of JIT warm-up, so the likely winners
  * go first. `wasTried` says whether the explicit search has had its short trial in the calling thread.
  */
-export function delayOf({ engine }: Attempt, attempts: readonly Attempt[], wasTried: boolean): number {
-  const { delay } = tuning.check.strategies[engine];
+export function delayOf({ engine }: Attempt, attempts: readonly Attempt[], wasTried: boolean, goal: Goal): number {
+  const { delay } = rowOf(engine, goal);
   const search = attempts.find(coversStates);
   const isStuck = search === undefined || (wasTried && search.depth < 0 && search.forecast === null);
   const outlook = isStuck ? "poor" : outlookOfSearch(search, 0);

@@ -842,6 +842,8 @@ export const tuning = {
       chained: { delay: 2, weight: 0.25 },
       diagrams: { delay: 1.5, weight: 0.6 },
     },
+    /** These rows apply instead if there is a temporal property: the diagrams decide one more often than a proof. */
+    temporal: { diagrams: { delay: 0.05, weight: 1.4 }, proof: { delay: 2.5, weight: 1.4 } },
     /** The factor by which an outlook scales a weight. A leading search gets four fifths of the processors. */
     outlooks: { poor: 0.25, promising: 4, leading: 24 },
     /** The further delay of the strategies that the trial has shown to be unlikely winners. */

@@ -72,11 +72,22 @@ test.each([
   expect(processorsIn(moment, goalOf({})) < 3).toBe(outlook === "leading");
 });
 
+function startingOrder(explicit: Attempt, goal: ReturnType<typeof goalOf>) {
+  const attempts = engineNames.map((name) => (name === "explore" ? explicit : newAttempt(name)));
+  const delay = (attempt: Attempt) => delayOf(attempt, attempts, true, goal);
+  return attempts.toSorted((a, b) => delay(a) - delay(b)).map(({ engine }) => engine);
+}
+
 test.each([
   ["converging", 1, ["explore", "walks", "proof", "bounded", "diagrams", "chained"]],
   ["growing", 1e6, ["bounded", "walks", "proof", "explore", "diagrams", "chained"]],
 ] as const)("after a trial with %s levels and %d work seconds left, the order is %j", (trend, left, order) => {
-  const attempts = engineNames.map((name) => (name === "explore" ? forecasting(trend, left) : newAttempt(name)));
-  const sorted = attempts.toSorted((a, b) => delayOf(a, attempts, true) - delayOf(b, attempts, true));
-  expect(sorted.map(({ engine }) => engine)).toEqual(order);
+  expect(startingOrder(forecasting(trend, left), goalOf({}))).toEqual(order);
+});
+
+test("with a temporal property, the diagrams start before the solvers", () => {
+  const result = { status: "unchecked", reason: "" } as const;
+  const goal = { ...goalOf({}), obligations: [{ kind: "temporal" as const, name: "P", required: true, result }] };
+  const order = ["explore", "walks", "diagrams", "bounded", "chained", "proof"];
+  expect(startingOrder(forecasting("growing", 200), goal)).toEqual(order);
 });

@@ -167,9 +167,7 @@ const dials = (count: number, property: string, view?: string) =>
 const text = (answer: Checked) => toText(answer, { color: false, width: 120 });
 
 test("plain check decides liveness on a model that cannot be enumerated", async () => {
-  const answer = await withTuning({ "check.strategies.diagrams.delay": 0, "check.strategies.proof.delay": 1e9 }, () =>
-    check(dials(12, "d[1] = 3 ~> d[2] = 7"), { workers: 2 }),
-  );
+  const answer = await check(dials(12, "d[1] = 3 ~> d[2] = 7"), { workers: 2 });
   expect(text(answer)).toContain("P holds for every fair behaviour, checked on a decision diagram.");
 });
 
