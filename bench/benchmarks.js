@@ -16,14 +16,11 @@ export const benchmarks = {
   invariants: { about: "induct on published inductive invariants, and on mutants" },
   witness: { about: "cvc5 on Z3's unsat answers, and TLC on certificates" },
   load: { about: "the portfolio's answers and times, idle and under load" },
-  workers: { about: "speed-up from threads" },
-  jobs: { about: "queue overhead and worker utilization" },
-  explore: {
-    about: "throughput and memory of one explicit search",
-    files: ["explore/measure.ts"],
-    library: true,
+  scaling: {
+    about: "explicit search on 1 to 16 cores beside TLC, measured or predicted",
+    files: ["scaling/main.ts", "scaling/recorder.ts"],
   },
-  "explore-tlc": { about: "explicit search against TLC", files: ["explore/against-tlc.js"] },
+  jobs: { about: "queue overhead and worker utilization" },
   disk: { about: "spilling to disk, and resuming after SIGKILL" },
   mutate: { about: "speed of mutation testing, and agreement of the engines", library: true },
   logs: { about: "trace validation against TLC, and its memory" },

@@ -1,6 +1,7 @@
 import { every, LimitReached, spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
 import { Asymmetry } from "../../eval/explicit/index.ts";
 import { isOutOfMemory } from "../../runtime/is-out-of-memory.ts";
+import { markPhase } from "../../runtime/mark-phase.ts";
 import type { Forecast, Reporter } from "../../eval/verdict/report.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { addCounts, type Counts, type SearchStatistics } from "../../search/counters.ts";
@@ -227,6 +228,7 @@ export class BreadthFirstSearch {
     this.#levels.add(this.#store.queued);
     if (this.#settings.wantsGraph) this.graph.grow(edges, this.#store.current.batches);
     this.#steps++;
+    markPhase?.("level", this.#steps, this.#counts.generated);
   }
 
   /** Expands the level and begins the next, or returns the verdict that ends the search. */

@@ -25,6 +25,7 @@ import { type SearchTools, searchTools } from "../../search/search-tools.ts";
 import { SharedSearch } from "../../search/shared-search.ts";
 import type { PermutationGroup } from "../../transforms/symmetry/generate-group.ts";
 import { symmetryGroup } from "../../transforms/symmetry/symmetry.ts";
+import { markPhase } from "../../runtime/mark-phase.ts";
 import { vacuityOf } from "../../search/vacuity-of.ts";
 import { hiddenInput } from "../../search/hidden-input.ts";
 import { groupOfOrbits, type Orbits } from "../../transforms/symmetry/detected-orbits.ts";
@@ -47,7 +48,9 @@ import { asSample } from "../../search/as-sample.ts";
  *  judged along the way, and at the end. SYMMETRY is used for as long as everything that is evaluated treats exchanged
  *  values alike; where something does not, the search begins anew without it. */
 export async function explore(problem: Problem, wanted: ExploreOptions, reporter: Reporter): Promise<ExploreResult> {
-  return asSample(problem, await searchWithSymmetry(problem, wanted, reporter), wanted.depthFirst);
+  const result = await searchWithSymmetry(problem, wanted, reporter);
+  markPhase?.("end");
+  return asSample(problem, result, wanted.depthFirst);
 }
 
 async function searchWithSymmetry(

@@ -1,5 +1,6 @@
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import { LimitReached, ThreadGrant, deadlineIn, withEvaluationLimit } from "../../runtime/index.ts";
+import { markPhase } from "../../runtime/mark-phase.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import type { Problem } from "../../core/ir/ir.ts";
@@ -33,6 +34,7 @@ export function runHelper(problem: Problem, start: HelperStart, port: MessagePor
   port.on("message", (request: HelperRequest) =>
     withEvaluationLimit({ timeoutSeconds: deadline.left() }, () => helper.answer(request)),
   );
+  markPhase?.("idle");
   port.postMessage({ kind: "ready" } satisfies HelperReply);
   return new Promise<void>((resolve) => port.once("close", resolve)).then(() => helper.close());
 }
@@ -94,6 +96,7 @@ class Helper {
         const edges: [number, Edges][] = [];
         if (request.speculation !== null) this.#explorer.beginSpeculation(request.speculation);
         const finding = this.#expandLevel(request, edges);
+        markPhase?.("reply");
         const expanded = this.#explorer.endSpeculation();
         this.#shared.leaveLevel();
         const states = this.#explorer.takeStates();
@@ -113,6 +116,7 @@ class Helper {
           finding,
           edges,
         });
+        markPhase?.("idle");
       }
     }
   }
@@ -133,6 +137,7 @@ class Helper {
     const explorer = this.#explorer;
     try {
       for (let i = this.#claim(batches.length); i < batches.length; i = this.#claim(batches.length)) {
+        markPhase?.("batch", i);
         explorer.open(batches[i], i);
         while (explorer.left > 0) {
           if (shared.roomWanted) this.#waitForRoom();

@@ -6,6 +6,7 @@
 // - Counted work depends on timing once helpers run, so a flat rate per state replaces it (see flat-rate.ts).
 import { invariant } from "../../base/invariant.ts";
 import { evaluationSecondsLeft, LimitReached, muteWork, tuning, workwatch } from "../../runtime/index.ts";
+import { markPhase } from "../../runtime/mark-phase.ts";
 import { nextTurn } from "../../runtime/next-turn.ts";
 import { threadsAtOnce } from "../../runtime/threads-at-once.node.ts";
 import { isExitRequested } from "../../search/exit-request.ts";
@@ -163,14 +164,17 @@ export class SearchThreads {
     shared.beginLevel(this.#activeHelpers ?? 0);
     const speculation = isShared ? this.#beginSpeculation() : null;
     const fail = (error: unknown): readonly never[] => this.#fail(error);
+    markPhase?.("round");
     const others = isShared ? helpers.expand(steps, batches, speculation).catch(fail) : [];
     // this thread would finish a small level before any helper wakes up
     while (eagerThreads && isShared && shared.claim(0) === 0 && !shared.stopped) await nextTurn();
     const firstEdges = edges.length;
     const findings = [...(await this.#expandOwn(steps, batches, edges).catch(fail))];
     if (findings.length > 0) shared.stop();
+    markPhase?.("reply");
     const expanded = explorer.endSpeculation();
     const replies = await others;
+    markPhase?.("serial");
     this.#collectOwnStates();
     if (speculation === null) store.current.putBack([...explorer.takeRest(), ...batches.slice(shared.claim(0))]);
     for (const reply of replies) {
@@ -224,6 +228,7 @@ export class SearchThreads {
   async #expandOwn(steps: number, batches: readonly QueuedBatch[], edges: Edges[]): Promise<readonly Finding[]> {
     const [shared, explorer, firstEdges] = [this.#shared, this.explorer, edges.length];
     for (let i = shared.claim(); i < batches.length; i = shared.claim()) {
+      markPhase?.("batch", i);
       explorer.open(batches[i], i);
       while (explorer.left > 0) {
         if (shared.roomWanted) await this.#makeRoom();
@@ -358,12 +363,14 @@ export class SearchThreads {
     return this.#shared.alone(() => {
       this.#failedResizes = 0;
       if (!set.needsRoom || this.#failure !== null) return;
+      markPhase?.("grow");
       try {
         this.#store.makeRoom(this.#hooks.bytes() + set.bytes <= this.#settings.budget.memoryBytes);
         this.helpers.tellSet(set.memory);
       } catch (error) {
         this.#fail(error);
       }
+      markPhase?.("grown");
     }, this.#failure === null);
   }
 }

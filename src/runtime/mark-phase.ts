@@ -1,0 +1,20 @@
+/**
+ * The phases of a thread of the breadth-first search. Each lasts until the thread's next mark.
+ * - "level": the coordinator has completed a level, and works alone. The values are its steps and the generated states.
+ * - "round": the coordinator sends a round to the helpers.
+ * - "batch": a thread expands the batch with this index.
+ * - "reply": a thread has no batch left. A helper sends its results, and the coordinator receives them.
+ * - "idle": a helper waits for a round, and reads it.
+ * - "serial": the coordinator has all replies, and works alone.
+ * - "grow", "grown": the coordinator interrupts its phase to make room for fingerprints, while all helpers wait.
+ * - "end": the search and the check of its temporal properties are over.
+ */
+export type Phase = "level" | "round" | "batch" | "reply" | "idle" | "serial" | "grow" | "grown" | "end";
+
+export type MarkPhase = (phase: Phase, ...values: readonly number[]) => void;
+
+/** The global under which `bench/scaling` preloads its recorder into each thread. */
+export const markPhaseKey = Symbol.for("talus.markPhase");
+
+/** Undefined outside that benchmark, so `markPhase?.(...)` does not even evaluate its arguments. */
+export const markPhase: MarkPhase | undefined = Reflect.get(globalThis, markPhaseKey);
