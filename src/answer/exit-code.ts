@@ -3,6 +3,7 @@ import type { Diagnostic } from "../core/diagnostic/diagnostic.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { Answer } from "./answer.ts";
 import { outcomeOfMutation } from "./mutation.ts";
+import { hasErrors } from "../core/diagnostic/index.ts";
 
 /** Exit codes, as TLC has them where TLC has one. The reference's table is made from this one. */
 export const exitCodes = {
@@ -68,9 +69,7 @@ export function exitCodeOf(answer: Answer): number {
     case "parsed":
     case "evaluated":
     case "written":
-      return answer.warnings.some((d) => d.severity === "error")
-        ? exitCodeOfErrors(answer.warnings)
-        : exitCodes.ok.code;
+      return hasErrors(answer.warnings) ? exitCodeOfErrors(answer.warnings) : exitCodes.ok.code;
     default:
       return absurd(answer);
   }

@@ -191,7 +191,7 @@ export const limitTexts = {
 };
 
 /** Returns the reason of an `unknown` as a clause. */
-export function whyUnknown({ reason, detail, otherwise }: Unknown): string {
+export function whyUnknown({ reason, detail, otherwise }: Pick<Unknown, "reason" | "detail" | "otherwise">): string {
   if (reason === "incomplete") return detail.replace(/\.+$/, "");
   // where all else is known, it matters which part is not
   return otherwise === "no error" ? `${limitTexts[reason]}; ${detail}` : limitTexts[reason];

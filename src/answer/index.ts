@@ -1,31 +1,9 @@
 // answer: the result of a command, as data, with its headline and exit code. The portfolio and the API build answers;
 // `src/report` formats them. Start reading at `answer.ts`.
-export type {
-  Answer,
-  Checked,
-  CommandName,
-  Compared,
-  Completion,
-  Covered,
-  Details,
-  EngineSummary,
-  Evaluated,
-  Explanation,
-  ExportFormat,
-  Followed,
-  LogSummary,
-  GraphEdge,
-  GraphPlaces,
-  Induction,
-  Parsed,
-  Replayed,
-  StateGraph,
-  Summary,
-  Written,
-} from "./answer.ts";
+export type * from "./answer.ts";
 export { type EngineName, engineNames } from "./engine-names.ts";
-export { exitCodeOf, exitCodeOfErrors, exitCodes } from "./exit-code.ts";
-export { headline, steps } from "./headline.ts";
+export { exitCodeOf, exitCodes } from "./exit-code.ts";
+export { headline } from "./headline.ts";
 export { leadSentence } from "./lead-sentence.ts";
 export type { Profile } from "../analysis/profile/index.ts";
 export { unmet } from "../eval/verdict/obligation.ts";

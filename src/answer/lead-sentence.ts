@@ -1,6 +1,7 @@
 import type { Obligation } from "../eval/verdict/obligation.ts";
 import type { Checked } from "./answer.ts";
 import { headline, steps, whyUnknown } from "./headline.ts";
+import { groupBy } from "../base/group-by.ts";
 
 /** More checks with one result are counted instead of named. */
 const maxNames = 3;
@@ -21,9 +22,7 @@ export function leadSentence({ verdict, others, obligations = [] }: Checked, bri
   if (decided.length === 0 || checks.every(isAtDepth))
     return headline({ ...verdict, reason: "incomplete", detail: reasons });
   const open = checks.filter((one) => !decided.includes(one) && !reasons.split(/[\s,;:]+/).includes(one.name));
-  const groups = new Map<string, readonly Obligation[]>();
-  for (const one of [...decided, ...open])
-    groups.set(predicate(one, 1), [...(groups.get(predicate(one, 1)) ?? []), one]);
+  const groups = groupBy([...decided, ...open], (one) => predicate(one, 1));
   const clauses = [...groups.values()].map(
     (group) => `${subject(group, required)} ${predicate(group[0], group.length)}`,
   );

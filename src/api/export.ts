@@ -17,7 +17,7 @@ import { refused } from "../portfolio/run/refused.ts";
 import type { OptionsOf } from "./options.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { cover } from "../eval/verdict/coverage.ts";
-import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
+import { type Evidence, evidenceOf, unanswered } from "../eval/verdict/evidence.ts";
 import { evaluation } from "../eval/verdict/obligation.ts";
 
 export type ExportOptions = OptionsOf<"format">;
@@ -58,7 +58,7 @@ export async function exportModel(model: Model, options: ExportOptions = {}): Pr
   });
   const { size: termCount } = machine.m.terms;
   const unknown = (reason: "interrupted" | "timeout" | "incomplete", detail: string): Checked =>
-    answer(evidenceOf([{ kind: "unknown", depth: -1, reason, detail }]), "talus-sat", termCount);
+    answer(unanswered(reason, detail), "talus-sat", termCount);
   if (built.kind === "stopped") return unknown(run.budget.spent() ?? "timeout", "");
   if (built.kind === "unbounded") {
     const horn = options.format === "smtlib" ? await hornClausesOf(model, problem, run) : null;

@@ -1,6 +1,6 @@
 import { sampleBehaviours } from "../certificate/cross-check/index.ts";
 import type { Trace } from "../core/trace/index.ts";
-import type { Verdict } from "../eval/verdict/verdict.ts";
+import { type Verdict, unknownVerdict, type Unknown } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { bounded } from "../portfolio/strategies/bounded.ts";
@@ -39,14 +39,13 @@ export async function longestBehaviour(model: Model, length: number, options: Op
     );
     if (verdict.kind === "violated" && verdict.property === isShorter) longest = verdict.trace;
     else if (verdict.kind === "holds") maxStates = states - 1;
-    else if (verdict.kind === "unknown") return undecided(states - 1, verdict.reason, verdict.detail);
+    else if (verdict.kind === "unknown") return undecided(states - 1, verdict);
     else return verdict;
     states = (longest.states.length + maxStates + 1) >> 1;
   }
   return longest;
 }
 
-function undecided(steps: number, reason: Extract<Verdict, { kind: "unknown" }>["reason"], cause: string): Verdict {
-  const detail = `could not decide whether any behaviour has ${steps} steps (${cause})`;
-  return { kind: "unknown", depth: -1, reason, detail };
+function undecided(steps: number, { detail, reason }: Unknown): Verdict {
+  return unknownVerdict(`could not decide whether any behaviour has ${steps} steps (${detail})`, -1, reason);
 }

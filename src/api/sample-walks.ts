@@ -13,7 +13,7 @@ import { randomFrom } from "../eval/explicit/runtime/random.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import { limitOrError } from "../eval/verdict/limit-verdict.ts";
 import { type Budget, LimitReached } from "../runtime/index.ts";
-import type { Verdict } from "../eval/verdict/verdict.ts";
+import { type Verdict, unknownVerdict } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import type { ActionCount } from "../search/counters.ts";
 import { isExitRequested } from "../search/exit-request.ts";
@@ -72,11 +72,13 @@ export async function sampleWalks(model: Model, options: SampleOptions): Promise
   const found =
     checkAssumptions(problem, tools.evaluator) ??
     (await firstError(walker, tools, budget, counts, options)) ??
-    (unsupported.length > 0 ? unknown(`random walks do not check ${unsupported.join(", ")}`) : postcondition(tools));
+    (unsupported.length > 0
+      ? unknownVerdict(`random walks do not check ${unsupported.join(", ")}`)
+      : postcondition(tools));
   const { generated, actions } = walker.expander.counts;
   const { violations, ...totals } = counts;
   const failures = found === null ? violations : [...violations, found];
-  const noError = unknown(`no error in ${counts.walks} random walks (this is not a proof)`);
+  const noError = unknownVerdict(`no error in ${counts.walks} random walks (this is not a proof)`);
   const verdicts: readonly Verdict[] = failures.length === 0 ? [{ ...noError, cause: "walks" }] : failures;
   const stats = { solverSeconds: 0, terms: 0, generated, walks: counts.walks };
   const report = {
@@ -100,13 +102,6 @@ interface WalkCounts {
   readonly violations: Verdict[];
 }
 
-const unknown = (detail: string): Extract<Verdict, { kind: "unknown" }> => ({
-  kind: "unknown",
-  depth: -1,
-  reason: "incomplete",
-  detail,
-});
-
 /** A walk says nothing about other behaviours of its length. */
 const withoutDepth = (verdict: Verdict): Verdict => (verdict.kind === "unknown" ? { ...verdict, depth: -1 } : verdict);
 
@@ -128,7 +123,7 @@ async function firstError(
     goesOn: () => counts.walks < options.walks && !isExitRequested(evaluator),
     walk: () => {
       const found = walker.walk(options.length);
-      if (walker.starts === 0) return unknown("no initial state satisfies the constraints");
+      if (walker.starts === 0) return unknownVerdict("no initial state satisfies the constraints");
       const verdict = found ?? testLassos(walker.way(), labelled);
       if (verdict === null) options.onWalk?.(labelled(), counts.walks);
       else if (options.continue === true && verdict.kind === "violated" && walker.starts !== null)

@@ -2,7 +2,7 @@ import type { Checked, CommandName } from "../answer/index.ts";
 import { evaluation, isSafety, type Obligation } from "../eval/verdict/obligation.ts";
 import { asOperand } from "../eval/problem/as-operand.ts";
 import { constraintsOf, restrictionsOf } from "../eval/verdict/restriction.ts";
-import type { Verdict, Restriction } from "../eval/verdict/verdict.ts";
+import type { Restriction, Unknown } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { coversStates } from "../portfolio/strategies.ts";
 import { forInduction, listObligations } from "../portfolio/obligations/list-obligations.ts";
@@ -44,20 +44,13 @@ export function scopeOf(command: CommandName, model: Model, options: Options): S
 }
 
 /** Returns the verdict and the obligations of a run that was killed before it had an answer. */
-export function killedWithin(
-  scope: Scope | null,
-  unknown: Extract<Verdict, { kind: "unknown" }>,
-): Pick<Checked, "verdict" | "obligations"> {
+export function killedWithin(scope: Scope | null, unknown: Unknown): Pick<Checked, "verdict" | "obligations"> {
   if (scope === null) return { verdict: unknown };
   const { obligations, within, sampled } = scope;
-  const ids = [
-    evaluation,
-    ...obligations.filter((one) => one.required && (isSafety(one) || one.kind === "assumption")),
-  ];
-  const reached = cover(
-    ids.filter(({ kind }) => kind !== "periodic"),
-    { extent: "stopped", depth: unknown.depth, within },
-  );
+  const isImplied = (one: Obligation): boolean =>
+    (isSafety(one) && one.kind !== "periodic") || one.kind === "assumption";
+  const ids = [evaluation, ...obligations.filter((one) => one.required && isImplied(one))];
+  const reached = cover(ids, { extent: "stopped", depth: unknown.depth, within });
   const evidence = evidenceOf([unknown], [sampled === null ? reached : { ...reached, sampled }]);
   const answer = conclude({ obligations: withReasons(obligations, evidence) }, evidence);
   return { verdict: answer.verdict, obligations: answer.obligations };

@@ -12,6 +12,8 @@ import { type LogTask, validateLogs } from "./logs/validate-logs.ts";
 import { refusalSentence } from "../report/index.ts";
 import type { Options, OptionsOf } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
+import { mapFindings } from "../eval/verdict/evidence.ts";
+import { answerOf } from "../portfolio/obligations/answer-of.ts";
 
 export interface TraceOptions extends OptionsOf<"logs" | "unlogged" | "fields" | "actors"> {
   readonly logs: readonly string[];
@@ -39,7 +41,8 @@ async function validate(model: Model, files: LogTask["files"], options: TraceOpt
     errors.push(runDiagnostic("E770", { option: "logs", problem: "the list is empty" }, noSpan));
   if (errors.length > 0) return refused("trace", model, [...diagnostics, ...errors], run);
   const verdict = checkAssumptions(problem);
-  if (verdict !== null) return { ...refused("trace", model, diagnostics, run), problem, verdict };
+  if (verdict !== null)
+    return answerOf({ ...mapFindings(refused("trace", model, diagnostics, run), () => verdict), problem });
   const { answer, clashes } = await tryBothMeanings({ model, problem, files, run }, options);
   const warnings = [...diagnostics, ...clashes, ...answer.warnings];
   if (answer.kind === "checked") return refused("trace", model, warnings, run);

@@ -2,7 +2,7 @@ import { Budget } from "../runtime/index.ts";
 import { directoryOf, inDirectory } from "../base/path.ts";
 import { nameSteps, verdictOfTrace } from "../analysis/explain/index.ts";
 import { checkBounded } from "../engines/bmc/check-bounded.ts";
-import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
+import { type Counterexample, isCounterexample, type Verdict, unknownVerdict } from "../eval/verdict/verdict.ts";
 import { createEvaluator, EvaluationError } from "../eval/explicit/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { isState } from "../core/ir/is-state.ts";
@@ -16,6 +16,7 @@ import { actionText, type Trace, type TraceState, undeclaredModelValues } from "
 import { StateMap } from "../core/value/state-map.ts";
 import type { Value } from "../core/value/value.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
+import { silentReporter } from "../eval/verdict/report.ts";
 
 /** The queries with which a user explores alternatives to a trace, for example on its HTML page: which other steps are
  *  possible, whether the error is still reachable after them, and what an expression's value is in each state. */
@@ -54,10 +55,10 @@ export function whatIf(model: Model): WhatIf | null {
       ),
     complete: async (path, goal, length, seconds) => {
       const outcome = verdictOfTrace(problem, goal);
-      if (outcome.kind !== "error") return unknown("this trace shows no violation");
+      if (outcome.kind !== "error") return unknownVerdict("this trace shows no violation");
       const remaining = problemFrom(problem, path, outcome.verdict);
-      const silent = { step: () => {}, note: () => {} };
-      const found = await checkBounded(remaining, searchOptions(length, seconds), silent);
+
+      const found = await checkBounded(remaining, searchOptions(length, seconds), silentReporter);
       const whole = mapFindings(found, (verdict) => (isCounterexample(verdict) ? withPrefix(path, verdict) : verdict));
       return verdictOf(confirmGenerated(whole, strict));
     },
@@ -86,10 +87,6 @@ const searchOptions = (length: number, seconds: number): Parameters<typeof check
   encoding: "auto",
   budget: new Budget({ timeoutSeconds: seconds }),
 });
-
-function unknown(detail: string): Verdict {
-  return { kind: "unknown", depth: -1, reason: "incomplete", detail };
-}
 
 /** Returns the problem of reaching the goal's violation from the last state of the path. */
 function problemFrom(problem: Problem, { states }: Trace, goal: Counterexample): Problem {

@@ -7,6 +7,7 @@ import { memoryHost } from "../frontend/model/memory-host.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
+import { hasErrors } from "../core/diagnostic/index.ts";
 
 /** Returns the model without its second translation, which would not follow a change to the first. */
 export const inSortedOrder = (model: Model): Model =>
@@ -36,7 +37,7 @@ export async function withEveryOrder<O extends Options>(
   if (!lacksOnlyOrders(sorted) || sorted.problem?.checkDeadlock !== false || options.signal?.aborted) return sorted;
   onNote?.("No error with the folds in sorted order; checking every order.");
   const { diagnostics, ...rewritten } = readModel(model.request, memoryHost(files, model.host));
-  if (diagnostics.some(({ severity }) => severity === "error")) return sorted;
+  if (hasErrors(diagnostics)) return sorted;
   const all = await command(
     { ...rewritten, diagnostics: model.diagnostics.filter(({ code }) => code !== "W293") },
     {

@@ -5,7 +5,6 @@ import { answerIn } from "../jobs/answer-text.ts";
 import type { Bundle } from "../jobs/bundle.ts";
 import { idOf, type Job } from "../jobs/job.ts";
 import { plainJson } from "../jobs/plain-json.ts";
-import { unanswered } from "../jobs/run-job.ts";
 import type { Runner } from "../jobs/start-jobs.ts";
 import {
   connect,
@@ -26,7 +25,7 @@ import { buildId } from "../base/build-id.ts";
 import { tuning } from "../runtime/tuning.ts";
 import { Availability } from "./availability.ts";
 import { renewExpiry } from "./renew-expiry.ts";
-import type { Evidence } from "../eval/verdict/evidence.ts";
+import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 
 /** A job whose answer has not arrived yet. */
 interface Pending {

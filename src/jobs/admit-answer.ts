@@ -7,8 +7,7 @@ import { jobDiagnostic } from "./catalogue.ts";
 import type { Job } from "./job.ts";
 import type { StoredAnswer } from "./job-files.ts";
 import { replayAnswer } from "./replay-answer.ts";
-import { unanswered } from "./run-job.ts";
-import type { Evidence } from "../eval/verdict/evidence.ts";
+import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 import { hasViolation } from "../portfolio/rank.ts";
 
 /** The trusted part of a stored answer, with a warning if anything was dropped or is doubtful. */

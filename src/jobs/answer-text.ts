@@ -49,11 +49,6 @@ function isVerdict(value: unknown): boolean {
 const isOmission = (value: unknown): boolean =>
   isObject(value) && typeof value["reason"] === "string" && typeof value["detail"] === "string";
 
-function isAnswer({ verdict, others, omissions = [], warnings, stats }: Readonly<Record<string, unknown>>): boolean {
-  if (!Array.isArray(omissions) || !omissions.every(isOmission)) return false;
-  return Array.isArray(others) && [verdict, ...others].every(isVerdict) && Array.isArray(warnings) && isObject(stats);
-}
-
 const isListOf = (value: unknown, test: (item: unknown) => boolean): boolean =>
   Array.isArray(value) && value.every(test);
 
@@ -71,14 +66,14 @@ function isCoverage(value: unknown): boolean {
   return isBasis && isReach && isListOf(obligations, isNamed) && isListOf(within, isNamed);
 }
 
-function hasValidCoverage({ covered, limits, refuted = [], asked = [] }: Readonly<Record<string, unknown>>): boolean {
+/** Whether a stored answer has the fields that merging reads. One from an earlier release has no coverage. */
+function isAnswer(stored: Readonly<Record<string, unknown>>): boolean {
+  const { kind, verdict, others, omissions = [], warnings, stats, covered, limits, refuted = [], asked = [] } = stored;
+  if (kind !== "checked" || !isVerdict(verdict) || !isListOf(others, isVerdict)) return false;
+  if (!isListOf(omissions, isOmission) || !Array.isArray(warnings) || !isObject(stats)) return false;
   if (covered === undefined) return true;
-  return (
-    isListOf(covered, isCoverage) &&
-    isListOf(limits, isVerdict) &&
-    isListOf(refuted, isNamed) &&
-    isListOf(asked, isNamed)
-  );
+  const hasNames = isListOf(refuted, isNamed) && isListOf(asked, isNamed);
+  return hasNames && isListOf(covered, isCoverage) && isListOf(limits, isVerdict);
 }
 
 type Stored = Omit<Evidence<Details>, "findings" | "covered" | "omissions"> &
@@ -94,8 +89,7 @@ export function answerIn(text: string): StoredEvidence | null {
       if (Array.isArray(value["$map"])) return new Map(value["$map"] as [unknown, unknown][]); // a list of entries
       return value;
     });
-    if (!isObject(parsed) || parsed["kind"] !== "checked" || !isAnswer(parsed) || !hasValidCoverage(parsed))
-      return null;
+    if (!isObject(parsed) || !isAnswer(parsed)) return null;
     // the fields that merging reads were validated
     const { verdict, others, limits = [], covered, omissions, refuted, asked, ...rest } = parsed as unknown as Stored;
     const { depth, engine, solver, warnings, stats, details } = rest;

@@ -20,8 +20,7 @@ import { idOf, type Job, jobOf, requestOf } from "./job.ts";
 import { plainJson } from "./plain-json.ts";
 import { buildId } from "../base/build-id.ts";
 import { formatVersions, unsupportedFormat } from "../base/stored-formats.ts";
-import { unanswered } from "./run-job.ts";
-import type { Evidence } from "../eval/verdict/evidence.ts";
+import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 import { hasViolation } from "../portfolio/rank.ts";
 
 /** Returns the content of a file in the job folder; null if it does not exist. */

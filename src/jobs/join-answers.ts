@@ -2,7 +2,7 @@
 // of the whole, but a success is only as strong as that of the weakest part.
 import { joinCoverage } from "../eval/verdict/walk-coverage.ts";
 import type { Details } from "../answer/answer.ts";
-import type { Finding, Unknown } from "../eval/verdict/verdict.ts";
+import { type Finding, type Unknown, unknownVerdict } from "../eval/verdict/verdict.ts";
 import { isFirstStepsRestriction } from "../frontend/model/first-steps.ts";
 import { compareResults, hasViolation, strengthOf, traceLength } from "../portfolio/rank.ts";
 import type { Job } from "./job.ts";
@@ -106,10 +106,5 @@ export function liftPartAnswer({ request }: Job, answer: Evidence<Details>): Evi
 function asLimit(finding: Finding): Unknown {
   if (finding.kind === "unknown") return finding;
   const first = finding.kind === "error" ? finding.diagnostics.find((d) => d.severity === "error") : undefined;
-  return {
-    kind: "unknown",
-    depth: -1,
-    reason: "incomplete",
-    detail: first?.message ?? "the engine does not support this model",
-  };
+  return unknownVerdict(first?.message ?? "the engine does not support this model");
 }

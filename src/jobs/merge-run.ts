@@ -24,14 +24,13 @@ import { jobFile, type ListedJob, type ReadFile, readAnswer, readBundle, readRun
 import { concludeInduction } from "./conclude-induction.ts";
 import { type Answered, hasTimedOut, joinAnswers, strongerOf } from "./join-answers.ts";
 import { disagreementIn } from "./disagreement-in.ts";
-import { unanswered } from "./run-job.ts";
 import type { Job } from "./job.ts";
 import { listObligations } from "../portfolio/obligations/list-obligations.ts";
 import { admitAnswer } from "./admit-answer.ts";
 import type { Options } from "../api/options.ts";
 import { likelyText } from "../frontend/model/in-doubt.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
-import type { Evidence } from "../eval/verdict/evidence.ts";
+import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 import type { ObligationId } from "../eval/verdict/obligation.ts";
 import { asSample } from "../search/as-sample.ts";
 import { migrateCoverage } from "./migrate-answer.ts";

@@ -1,10 +1,9 @@
 import type { Details } from "../answer/index.ts";
-import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { Bundle } from "./bundle.ts";
 import type { Job } from "./job.ts";
 import { supervise } from "../runtime/supervise.node.ts";
 import { cutCauses } from "../runtime/cut-causes.ts";
-import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
+import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 10;
@@ -26,9 +25,4 @@ export async function runJob(job: Job, bundle: Bundle, signal: AbortSignal): Pro
   } catch (error) {
     return unanswered("incomplete", `a bug in Talus: ${error instanceof Error ? error.message : String(error)}`);
   }
-}
-
-/** Builds an `unknown` answer. */
-export function unanswered(reason: Extract<Verdict, { kind: "unknown" }>["reason"], detail: string): Evidence<Details> {
-  return evidenceOf([{ kind: "unknown", depth: -1, reason, detail }]);
 }

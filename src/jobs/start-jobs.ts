@@ -11,9 +11,8 @@ import { hasTimedOut, joinAnswers, liftPartAnswer, strongerOf } from "./join-ans
 import { type Job, newJob, optionsFor } from "./job.ts";
 import { smallerJobs, splitterOf, spread } from "./split-job.ts";
 import { tuning } from "../runtime/tuning.ts";
-import { unanswered } from "./run-job.ts";
 import { leftToOthers } from "../certificate/induction/obligation.ts";
-import type { Evidence } from "../eval/verdict/evidence.ts";
+import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 import { hasViolation } from "../portfolio/rank.ts";
 
 /** Runs jobs, locally or on a queue. */

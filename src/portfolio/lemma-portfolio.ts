@@ -5,7 +5,7 @@ import type { Check, NamedExpr, Problem } from "../core/ir/ir.ts";
 import { createLevelled } from "../eval/explicit/index.ts";
 import { wrongWith } from "../eval/verdict/check-assumptions.ts";
 import { constraintsOf } from "../eval/verdict/restriction.ts";
-import { isCounterexample, type Restriction } from "../eval/verdict/verdict.ts";
+import { isCounterexample, type Restriction, isComplete } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import type { LemmaSearch } from "../proof/workbench/test-new-lemmas.ts";
 import { tuning, withWorkLimit } from "../runtime/index.ts";
@@ -16,11 +16,11 @@ import { inlineExecutor } from "./executors.ts";
 import type { Options } from "./options.ts";
 import { optionsOf } from "./plan-check.ts";
 import { type Policy, Portfolio } from "./portfolio.ts";
-import { strengthOf } from "./rank.ts";
 import type { Run } from "./run/options.ts";
 import { checkStrategies, coversBehaviours, coversStates, isAuxiliary, isProver } from "./strategies.ts";
 import type { Strategy } from "./strategy.ts";
-import { evidenceOf } from "../eval/verdict/evidence.ts";
+import { unanswered } from "../eval/verdict/evidence.ts";
+import { silentReporter } from "../eval/verdict/report.ts";
 
 /**
  * Tests state predicates on the reachable states of the problem, with the searches of `check` in this thread. After
@@ -89,7 +89,7 @@ async function search(
 ): Promise<Checked> {
   const invariants = checksOf(problem, "required").map(({ name }) => name);
   const model: Model = { ...given, request: { ...given.request, invariants, properties: [] }, problem };
-  const run: Run = { ...outer, reporter: { step: () => {}, note: () => {} } };
+  const run: Run = { ...outer, reporter: silentReporter };
   const { length, headStart, weights, overrun } = tuning.counterexamplesToInduction.test;
   const goal = { length, asksFor: "all", hasTimeLimit: true, maxErrors: 1 } as const;
   const policy: Policy<EngineName> = {
@@ -126,7 +126,7 @@ async function search(
 /** Imposes a hard work limit on a strategy. An explicit search yields only between states or walks, and a lemma over
  *  the subsets of a growing set can take minutes in one of them. */
 function abandonedAfter(strategy: Strategy<EngineName>, seconds: number): Strategy<EngineName> {
-  const abandoned = evidenceOf([{ kind: "unknown", depth: -1, reason: "interrupted", detail: "out of work" }]);
+  const abandoned = unanswered("interrupted", "out of work");
   return { ...strategy, run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned };
 }
 
@@ -141,7 +141,7 @@ function unrefuted(
   if (isCounterexample(verdict)) return { lemma, status: "untested", error: verdict };
   return {
     lemma,
-    status: strengthOf(verdict) === "complete" ? "true" : "unrefuted",
+    status: isComplete(verdict) ? "true" : "unrefuted",
     depth,
     engine: details.engines?.find((summary) => depth > 0 && summary.depth === depth)?.engine,
     states: details.engines?.find(coversStates)?.states?.distinct ?? 0,

@@ -1,6 +1,6 @@
 import type { Checked, Details, Induction } from "../answer/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
-import { type Evidence, evidenceOf, mapFindings } from "../eval/verdict/evidence.ts";
+import { type Evidence, mapFindings } from "../eval/verdict/evidence.ts";
 import { reviveTrace } from "../core/trace/index.ts";
 import { modelValue } from "../core/value/index.ts";
 import { distinctIds } from "../eval/verdict/obligation.ts";
@@ -13,16 +13,6 @@ export function plainEvidence(answer: Checked): Evidence<Details> {
   const asked = obligations && distinctIds(obligations);
   return { covered, findings, omissions, refuted, asked, depth, engine, solver, warnings, stats, details };
 }
-
-/** The result of a proof strategy that does not apply, or has found no proof. */
-export const noProof: Evidence = evidenceOf([
-  {
-    kind: "unknown",
-    depth: -1,
-    reason: "incomplete",
-    detail: "this strategy found no proof",
-  },
-]);
 
 /** Rebuilds the values in evidence that another thread has sent as a structured clone. */
 export function revived<R extends Evidence<Details>>(answer: R): R {

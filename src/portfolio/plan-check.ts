@@ -19,14 +19,7 @@ const special: Readonly<Record<SpecialOption, { readonly flag: string; readonly 
   undefinedValues: { flag: "undefined", default: "error" },
 };
 
-const specialNames: readonly SpecialOption[] = [
-  "maxErrors",
-  "view",
-  "solver",
-  "encoding",
-  "profile",
-  "undefinedValues",
-];
+const specialNames = Object.keys(special) as SpecialOption[]; // the keys of a literal table
 
 /** Returns the special options that differ from their defaults. */
 export const givenOptions = (options: Options): readonly SpecialOption[] =>

@@ -3,7 +3,7 @@ import type { Details, Learned } from "../answer/answer.ts";
 import { InternalError } from "../base/invariant.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
-import { type Evidence, evidenceOf, mapFindings } from "../eval/verdict/evidence.ts";
+import { type Evidence, mapFindings, unanswered } from "../eval/verdict/evidence.ts";
 import { copyOf } from "../frontend/model/index.ts";
 import { hasWideIntegers } from "../proof/has-wide-integers.ts";
 import { setsNamedBy } from "../proof/generalization/generalize.ts";
@@ -180,11 +180,7 @@ function isBetter(found: Learned | undefined, known: Learned | undefined): boole
 }
 
 function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Evidence {
-  return {
-    ...evidenceOf([{ kind: "unknown", depth: -1, reason, detail: "the proof was not finished" }]),
-    engine: "ic3",
-    solver: "talus-sat",
-  };
+  return { ...unanswered(reason, "the proof was not finished"), engine: "ic3", solver: "talus-sat" };
 }
 
 /**

@@ -11,9 +11,10 @@ import type { ProofListeners, ProofResult } from "../proof/prove-options.ts";
 import type { ProofTask } from "../proof/task.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
 import type { PlainOptions } from "./options.ts";
-import { noProof } from "./plain-evidence.ts";
+
 import type { Run } from "./run/options.ts";
 import type { Strategy } from "./strategy.ts";
+import { unanswered } from "../eval/verdict/evidence.ts";
 
 /** The task of one prover. Those of a portfolio share the pipeline. */
 export interface ProverTask extends ProofTask {
@@ -121,6 +122,9 @@ async function overIntegers(task: ProverTask, stages: readonly Templates[]): Pro
   if (problem.program.variables.length === 0 || (options.isChosen !== true && !hasWideIntegers(problem))) return null;
   return (await import("../proof/provers/mining.ts")).proveOverIntegers(task, stages);
 }
+
+/** The result of a prover that does not apply, or has found no proof. */
+const noProof = unanswered("incomplete", "this strategy found no proof");
 
 /** The progress report that tells `check` that Houdini is still refuting candidates, so that it waits longer. */
 const refutation: StepProgress = { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true };

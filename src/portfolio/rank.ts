@@ -1,4 +1,4 @@
-import type { Verdict, Counterexample } from "../eval/verdict/verdict.ts";
+import { type Verdict, type Counterexample, isComplete, isSuccess } from "../eval/verdict/verdict.ts";
 import type { Details } from "../answer/index.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
@@ -11,17 +11,9 @@ export type Strength = (typeof strengths)[number];
 
 /** Classifies a verdict: an error of the spec, no error at any depth, no error up to a bound, or nothing known. */
 export function strengthOf(verdict: Verdict): Strength {
-  switch (verdict.kind) {
-    case "proved":
-      return "complete";
-    case "holds":
-      return verdict.complete ? "complete" : "bounded";
-    case "unknown":
-    case "error": // the engine does not support this model
-      return "unknown";
-    default:
-      return "violated";
-  }
+  if (isSuccess(verdict)) return isComplete(verdict) ? "complete" : "bounded";
+  // "error": the engine does not support this model
+  return verdict.kind === "unknown" || verdict.kind === "error" ? "unknown" : "violated";
 }
 
 /** Whether the evidence has an error of the spec. */

@@ -1,5 +1,5 @@
 import { printValue } from "../core/value/index.ts";
-import type { Trace } from "../core/trace/index.ts";
+import { type Trace, withoutVariables } from "../core/trace/index.ts";
 
 /** With `--cinit`, the search chooses the values of some constants, and treats them as variables of the trace. A module
  *  that reproduces the trace has to turn them back into constants. */
@@ -17,13 +17,8 @@ export function chosenConstants(trace: Trace, constants: ReadonlySet<string>): C
   const chosen = trace.variables.filter((name) => constants.has(name));
   if (chosen.length === 0) return { trace, definitions: [], replacements: [] };
   const { values } = trace.states[0];
-  const isKept = (_: unknown, i: number): boolean => !constants.has(trace.variables[i]);
   return {
-    trace: {
-      ...trace,
-      variables: trace.variables.filter(isKept),
-      states: trace.states.map((state) => ({ ...state, values: state.values.filter(isKept) })),
-    },
+    trace: withoutVariables(trace, chosen),
     definitions: chosen.map((name) => `Chosen_${name} == ${printValue(values[trace.variables.indexOf(name)])}`),
     replacements: chosen.map((name) => `${name} <- Chosen_${name}`),
   };

@@ -44,6 +44,7 @@ function lemmaTestJson(test: LemmaTest, answer: Checked): unknown {
   return { ...common, depth, states, walks, within: within.map((restriction) => restrictionText([restriction])) };
 }
 
-function traceJson(verdict: Counterexample, { shown, model }: Checked): ItfTrace {
+/** Returns a counterexample in ITF, after the ALIAS. */
+export function traceJson(verdict: Counterexample, { shown, model }: Checked): ItfTrace {
   return toItf(shown(verdict.trace), { source: model.request.spec, description: headline(verdict) }, model);
 }

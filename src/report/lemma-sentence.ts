@@ -1,5 +1,6 @@
 import { headline, steps, within } from "../answer/headline.ts";
 import type { LemmaTest, UnrefutedLemma } from "../answer/lemma-test.ts";
+import { plural } from "../base/format-count.ts";
 
 /** For a lemma that `induct` could not prove, says whether it is false or only too weak, and how much was searched to
  *  find out. */
@@ -24,11 +25,11 @@ export function lemmaSentence(test: LemmaTest): string {
 
 function unrefutedSentence(test: UnrefutedLemma): string {
   const { lemma, depth, states, walks } = test;
-  const count = (n: number, noun: string): string => `${n.toLocaleString("en-US")} ${noun}${n === 1 ? "" : "s"}`;
+
   const covered: string[] = [];
   if (depth >= 0) covered.push(depth === 0 ? "in the initial states" : `up to ${steps(depth)}`);
-  if (states > 1) covered.push(`in ${count(states, "reachable state")}`);
-  if (walks !== 0) covered.push(`on ${count(walks, "random walk")}`);
+  if (states > 1) covered.push(`in ${plural(states, "reachable state")}`);
+  if (walks !== 0) covered.push(`on ${plural(walks, "random walk")}`);
   if (covered.length === 0) return `${lemma.name} may be false or weak: a short search covered no reachable state.`;
   return `${lemma.name} may only be weak: it holds ${new Intl.ListFormat("en-GB").format(covered)}${within(test)}.`;
 }

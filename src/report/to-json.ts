@@ -8,7 +8,7 @@ import { describePlace, diagnosticToJson, type Sources } from "../core/diagnosti
 import { describe, isImplication, statusOf, unfinished } from "../certificate/induction/obligation.ts";
 import type { FailingConjunct } from "../eval/replay/index.ts";
 import { restrictionText } from "../eval/verdict/restriction.ts";
-import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
+import { type Counterexample, isCounterexample, type Verdict, isComplete } from "../eval/verdict/verdict.ts";
 import { actionText, type Trace, toItf, valueToItf } from "../core/trace/index.ts";
 import { printValue } from "../core/value/index.ts";
 import type {
@@ -23,11 +23,10 @@ import type {
   Parsed,
   Replayed,
 } from "../answer/answer.ts";
-import { counterexamplesJson } from "./counterexamples-json.ts";
+import { counterexamplesJson, traceJson } from "./counterexamples-json.ts";
 import { cutText, goalText } from "./cover-words.ts";
 import { explanationJson, starvationJson } from "./explain-json.ts";
 import { fairnessSentences } from "./fairness.ts";
-import { headline } from "../answer/headline.ts";
 import { profileJson } from "./profile-json.ts";
 import { refusalSentence } from "./refusal-sentence.ts";
 import { type Report, reportOf } from "./report.ts";
@@ -66,9 +65,9 @@ export function toJson(answer: Answer): Report {
 }
 
 function checkedFields(answer: Checked): Partial<Report> {
-  const { verdict, others, depth, engine, solver, details, shown, model } = answer;
+  const { verdict, others, depth, engine, solver, details } = answer;
   const found = traceOf(verdict);
-  const trace = found === null ? null : shown(found);
+
   const trusted = trustedProgram(verdict, solver);
   const proof = [verdict, ...others].find((v) => v.kind === "proved");
   return {
@@ -78,9 +77,9 @@ function checkedFields(answer: Checked): Partial<Report> {
     engine,
     solver,
     ...(trusted === null ? {} : { trusted }),
-    trace: trace === null ? null : toItf(trace, { source: model.request.spec, description: headline(verdict) }, model),
+    trace: isCounterexample(verdict) ? traceJson(verdict, answer) : null,
     ...(found === null ? {} : innerActionsField(found, answer)),
-    replayed: trace === null ? null : true,
+    replayed: found === null ? null : true,
     reason: details.exported === undefined && details.horn === undefined ? reasonOf(verdict) : null,
     invariant: proof?.invariant ?? null,
     ...(proof?.anySize === undefined || proof.anySize.sets.length === 0 ? {} : { anySize: proof.anySize }),
@@ -91,7 +90,7 @@ function checkedFields(answer: Checked): Partial<Report> {
     ...("sampled" in verdict ? { sampled: verdict.sampled } : {}),
     ...checksField(answer.obligations),
     ...omissionsField(answer),
-    ...beyondField(answer),
+    ...(details.beyond === undefined ? {} : { beyond: counterexampleJson(details.beyond, answer) }),
     ...searchFields(answer),
     within: ("within" in verdict ? (verdict.within ?? []) : []).map((r) => restrictionText([r])),
     ...(details.induction === undefined ? {} : notInductive(details.induction)),
@@ -130,11 +129,6 @@ function checksField(obligations: Checked["obligations"]): Partial<Report> {
     : { checks: obligations.map(({ result, ...item }) => ({ ...item, ...result })) };
 }
 
-function beyondField(answer: Checked): Partial<Report> {
-  const { beyond } = answer.details;
-  return beyond === undefined ? {} : { beyond: counterexampleJson(beyond, answer) };
-}
-
 function searchFields(answer: Checked): Partial<Report> {
   const { verdict, others, details, stats } = answer;
   const checkpoint = details.search?.checkpoint;
@@ -145,13 +139,13 @@ function searchFields(answer: Checked): Partial<Report> {
   };
 }
 
-function counterexampleJson(found: Counterexample, { shown, model }: Checked): unknown {
+function counterexampleJson(found: Counterexample, answer: Checked): unknown {
   return {
     verdict: verdictName(found),
     depth: found.trace.states.length - 1,
     property: propertyOf(found),
     reason: reasonOf(found),
-    trace: toItf(shown(found.trace), { source: model.request.spec, description: headline(found) }, model),
+    trace: traceJson(found, answer),
   };
 }
 
@@ -162,40 +156,12 @@ function verdictName({ kind }: Verdict): Report["verdict"] {
 
 const roundToMilliseconds = (seconds: number): number => Math.round(seconds * 1000) / 1000;
 
-/** Whether the verdict covers all reachable states. */
-function isComplete(verdict: Verdict): boolean {
-  return verdict.kind === "proved" || (verdict.kind === "holds" && verdict.complete);
-}
-
 /** Returns the counterexample of a verdict, or null if it has no trace or an empty one. */
-export function traceOf(verdict: Verdict): Trace | null {
-  switch (verdict.kind) {
-    case "violated":
-    case "deadlock":
-    case "assert":
-    case "evaluation-error":
-      return verdict.trace.states.length === 0 ? null : verdict.trace;
-    case "holds":
-    case "proved":
-    case "assumption":
-    case "unknown":
-    case "error":
-      return null;
-    default:
-      return absurd(verdict);
-  }
-}
+export const traceOf = (verdict: Verdict): Trace | null => (isCounterexample(verdict) ? verdict.trace : null);
 
 function propertyOf(verdict: Verdict): string | null {
-  switch (verdict.kind) {
-    case "violated":
-    case "evaluation-error":
-      return verdict.property;
-    case "assumption":
-      return verdict.name;
-    default:
-      return null;
-  }
+  if (verdict.kind === "assumption") return verdict.name;
+  return "property" in verdict ? verdict.property : null;
 }
 
 function reasonOf(verdict: Verdict): string | null {
@@ -213,7 +179,7 @@ function reasonOf(verdict: Verdict): string | null {
     case "evaluation-error":
       return verdict.diagnostic.message;
     case "error":
-      return verdict.diagnostics.find((d) => d.severity === "error")?.message ?? null;
+      return firstError(verdict.diagnostics);
   }
 }
 
@@ -276,7 +242,7 @@ function engineJson({ engine, verdict, depth, seconds, states, walks, failure }:
   return {
     engine,
     verdict: verdict && verdictName(verdict),
-    complete: verdict !== null && isComplete(verdict),
+    complete: isComplete(verdict),
     depth: Math.max(0, depth),
     seconds: roundToMilliseconds(seconds),
     ...states,

@@ -1,7 +1,7 @@
 // Compares the result of a model (`Found`) with its entry in `talus.json` (`Expectation`). The comparison is one-sided:
 // a model may check more than before, or have more states, but it fails if it checks less.
 import { ownValue } from "../base/own-value.ts";
-import { plural } from "../base/format-count.ts";
+import { plural, formatCount } from "../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
 import { type Found, type Place, vacuities } from "./found.ts";
 import { recordedCount, recountOf } from "./recorded-count.ts";
@@ -83,7 +83,7 @@ function sizeDifferences(expected: Expectation, found: Found): readonly string[]
     const current = statesWithin(found, steps);
     const within = steps === "all" ? "" : ` within ${plural(steps, "step")}`;
     return current !== null && current < before
-      ? [`fewer states ${what}${within}: ${count(current)}, previously ${count(before)}`]
+      ? [`fewer states ${what}${within}: ${formatCount(current)}, previously ${formatCount(before)}`]
       : [];
   };
   const recounted = recountOf(found, recordedCount(expected));
@@ -161,5 +161,3 @@ function subjectOf(line: string): string {
     ? line.split(" ", 2).join(" ")
     : section;
 }
-
-const count = (n: number): string => n.toLocaleString("en");

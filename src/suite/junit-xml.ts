@@ -3,24 +3,21 @@ import type { Suite, Tested } from "./suite.ts";
 import { failingRun } from "./suite-text.ts";
 import { escapeXml } from "../base/escape.ts";
 import { fileOf } from "./quint-model.ts";
+import { groupBy } from "../base/group-by.ts";
 
 /** Renders the suite as JUnit XML: a test suite for each folder, and a test case for each model. */
 export function junitXml({ models }: Suite): string {
-  const folders = [...new Set(models.map(folderName))];
   const counts = (list: readonly Tested[]): string => {
     const countOf = (status: Tested["status"]): number => list.filter((model) => model.status === status).length;
     const seconds = list.reduce((sum, model) => sum + model.seconds, 0).toFixed(3);
     const results = `failures="${countOf("failed")}" errors="${countOf("unknown")}" skipped="${countOf("skipped")}"`;
     return `tests="${list.length}" ${results} time="${seconds}"`;
   };
-  const suites = folders.flatMap((folder) => {
-    const inFolder = models.filter((model) => folderName(model) === folder);
-    return [
-      `  <testsuite name="${escapeXml(folder)}" ${counts(inFolder)}>`,
-      ...inFolder.map(testCase),
-      "  </testsuite>",
-    ];
-  });
+  const suites = [...groupBy(models, folderName)].flatMap(([folder, inFolder]) => [
+    `  <testsuite name="${escapeXml(folder)}" ${counts(inFolder)}>`,
+    ...inFolder.map(testCase),
+    "  </testsuite>",
+  ]);
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="talus ${version}" ${counts(models)}>`,

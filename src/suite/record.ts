@@ -7,6 +7,7 @@ import type { Found } from "./found.ts";
 import { expectationFile, isObject } from "./read-expectations.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { formatVersions } from "../base/stored-formats.ts";
+import { groupBy } from "../base/group-by.ts";
 
 /** A `talus.json`, updated with the results of a run. */
 export interface RecordedFile {
@@ -42,9 +43,7 @@ export function recordedFiles({ models, expectations }: Suite): readonly Recorde
     const enclosing = [...known.keys()].filter((path) => contains(folderOf(path), model.config));
     return enclosing.sort((a, b) => posix.resolve(b).length - posix.resolve(a).length).at(0) ?? expectationFile;
   };
-  const recordable = models.filter(isRecordable);
-  return [...new Set(recordable.map(fileFor))].flatMap((path) => {
-    const inFile = recordable.filter((model) => fileFor(model) === path);
+  return [...groupBy(models.filter(isRecordable), fileFor)].flatMap(([path, inFile]) => {
     const file = recordedFile(path, known.get(path) ?? null, inFile);
     return file.changed.length === 0 ? [] : [file];
   });

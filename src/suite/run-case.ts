@@ -3,18 +3,16 @@ import { supervise } from "../runtime/supervise.node.ts";
 import type { CutReason } from "../runtime/supervised-messages.ts";
 import type { CaseRequest, CaseResult, CaseRun } from "./case-messages.ts";
 import { nothingFound } from "./found.ts";
+import { whyUnknown } from "../answer/headline.ts";
+import { cutCauses } from "../runtime/cut-causes.ts";
 
 /** Extra seconds before the process is killed, for reading the model and for the engine to notice its limit. */
 const graceSeconds = 20;
 
-/** The headline for each reason why the process was ended early. */
-const causes: Readonly<Record<CutReason, string>> = {
-  timeout: "The time limit was reached.",
-  interrupted: "Interrupted.",
-  memory: "Memory ran out.",
-  incomplete: "An expression or value is nested too deeply.",
-  killed: "Another process or a system limit killed the checker (SIGKILL).",
-};
+/** Returns the headline of a process that was ended early. */
+function cutSentence(reason: CutReason): string {
+  return `${whyUnknown(cutCauses[reason]).replace(/^./, (first) => first.toUpperCase())}.`;
+}
 
 /** Checks one model in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that
  *  the other models still run. Returns `caseRequest.earlier` if its certificate is still valid. */
@@ -39,7 +37,7 @@ export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Pr
         partial = run;
       },
     });
-    if (ending.kind === "cut") return partial ?? unknownRun(causes[ending.reason], ending.reason !== "incomplete");
+    if (ending.kind === "cut") return partial ?? unknownRun(cutSentence(ending.reason), ending.reason !== "incomplete");
     const run = ending.result === "confirmed" ? caseRequest.earlier : ending.result;
     invariant(run !== null, "only an earlier proof is confirmed");
     return run;

@@ -5,6 +5,7 @@ import type { Found } from "./found.ts";
 import { isRecordable } from "./record.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { requestOf } from "./quint-model.ts";
+import type { EngineName, CommandName } from "../answer/index.ts";
 
 /** Rendering options. `brief` omits the models that passed or were skipped. */
 export interface SuiteTextOptions {
@@ -106,6 +107,9 @@ function deadlockHint({ config, expected, found }: Tested): readonly string[] {
   return [`  If the spec may stop, as with TLC's -deadlock: ${repair}`];
 }
 
+/** The engines that have a command of their own. */
+const ownCommands: Partial<Record<EngineName, CommandName>> = { explore: "explore", walks: "simulate", proof: "prove" };
+
 /** Suggests commands to reproduce a failure, and to accept the new result. */
 function hintsFor(model: Tested): readonly string[] {
   const { config, spec, engine, expected } = failingRun(model);
@@ -119,14 +123,8 @@ function hintsFor(model: Tested): readonly string[] {
     ...(deadlock === true ? [["check-deadlock", null] as const] : []),
     ...length,
   ];
-  const rerun = {
-    explore: commandLine("explore", [spec], options),
-    bounded: commandLine("check", [spec], [...options, ["engine", "bounded"]]),
-    chained: commandLine("check", [spec], [...options, ["engine", "chained"]]),
-    diagrams: commandLine("check", [spec], [...options, ["engine", "diagrams"]]),
-    walks: commandLine("simulate", [spec], options),
-    proof: commandLine("prove", [spec], options),
-  }[engine];
+  const own = ownCommands[engine];
+  const rerun = commandLine(own ?? "check", [spec], own === undefined ? [...options, ["engine", engine]] : options);
   return [
     ...deadlockHint(model),
     `  To run it alone: ${rerun}`,

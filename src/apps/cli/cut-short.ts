@@ -15,6 +15,7 @@ import type { StateProgress } from "../../api/options.ts";
 import { killedWithin, type Scope } from "../../api/scope.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import type { CutReason } from "../../runtime/supervised-messages.ts";
+import { whyUnknown } from "../../answer/headline.ts";
 
 /** The supervisor's record of what the child process reported before it was killed. */
 export interface KnownSoFar {
@@ -41,12 +42,8 @@ export function outcomeOfCutShort(reason: CutReason, known: KnownSoFar, order: R
   const { command, settings } = order;
   // the steps of an induction, or of one model in a sweep, are not a depth of the whole run
   const depth = command === "induct" || settings.sweep.length > 0 ? -1 : known.depth;
-  const { verdict, obligations } = killedWithin(known.scope ?? null, {
-    kind: "unknown",
-    depth,
-    reason: cause.reason,
-    detail: cause.detail || phase,
-  });
+  const unknown = { kind: "unknown", depth, reason: cause.reason, detail: cause.detail || phase } as const;
+  const { verdict, obligations } = killedWithin(known.scope ?? null, unknown);
   const outcome = unanswered(order, verdict, {
     depth,
     obligations,
@@ -71,13 +68,8 @@ function stateCounts({ generated, distinct }: StateProgress): string {
   return `${generated.toLocaleString("en")} states generated, ${distinct.toLocaleString("en")} distinct`;
 }
 
-const causes: Readonly<Record<CutReason, string>> = {
-  timeout: "the time limit was reached",
-  interrupted: "the run was interrupted",
-  memory: "memory ran out",
-  incomplete: cutCauses.incomplete.detail,
-  killed: cutCauses.killed.detail,
-};
+const causeOf = (reason: CutReason): string =>
+  reason === "interrupted" ? "the run was interrupted" : whyUnknown(cutCauses[reason]);
 
 /** A bounded success stands if the user ended the run. Otherwise it is `unknown`: the engines that were killed
  *  might still have found an error. */
@@ -85,7 +77,7 @@ function withoutEarlySuccess(reason: CutReason, partial: Outcome): Outcome {
   const { json } = partial;
   if (reason === "timeout" || reason === "interrupted" || json.verdict !== "holds" || json.complete) return partial;
   return {
-    ...withSections(partial, [essential(`Unknown: ${causes[reason]}. Partial result:\n`)], []),
+    ...withSections(partial, [essential(`Unknown: ${causeOf(reason)}. Partial result:\n`)], []),
     exitCode: exitCodes.unknown.code,
     json: { ...json, verdict: "unknown" },
   };
@@ -93,7 +85,7 @@ function withoutEarlySuccess(reason: CutReason, partial: Outcome): Outcome {
 
 /** Turns a partial result into the outcome, with a warning that says what ended the run. */
 function outcomeOfPartial(reason: CutReason, partial: Outcome, { color, width, startedAt }: RunOrder): Outcome {
-  const warning = cliDiagnostic("W705", { cause: causes[reason] }, noSpan);
+  const warning = cliDiagnostic("W705", { cause: causeOf(reason) }, noSpan);
   const wallSeconds = (epochMilliseconds() - startedAt) / 1000;
   const { json } = partial;
   const isUnknown = json.verdict === "unknown";

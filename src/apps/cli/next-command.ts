@@ -7,7 +7,6 @@ import { forecastText } from "./forecast-text.ts";
 import { takesOption } from "./options.ts";
 import type { Settings } from "./settings.ts";
 import { longerTimeout, unknownAdvice } from "./unknown-advice.ts";
-import { isProvable } from "../../api/is-provable.ts";
 
 type AdviceSettings = Pick<Settings, "out" | "options">;
 
@@ -114,7 +113,8 @@ function afterBound(answer: Checked, given: readonly GivenOption[]): string {
   // the portfolio has already tried the engines of `prove` and `explore`, so only more time can help
   if (details.engines !== undefined)
     return `To search deeper: ${commandLine("check", files, [...given, ["timeout", longerTimeout(answer)]])}`;
-  return isProvable(problem)
+  const needsSearch = answer.obligations?.some(({ kind }) => ["postcondition", "possible", "periodic"].includes(kind));
+  return needsSearch !== true
     ? `To check behaviours of any length: ${commandLine("prove", files, given)}`
     : `To check every reachable state: ${commandLine("explore", files, given)}`;
 }

@@ -11,7 +11,7 @@ import {
   verdictsText,
 } from "../../report/index.ts";
 import { directoryOf } from "../../base/path.ts";
-import { renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { renderDiagnostics, hasErrors } from "../../core/diagnostic/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { nextCommand } from "./next-command.ts";
 import type { RunOrder } from "./run-messages.ts";
@@ -94,21 +94,9 @@ function summaryOf(answer: Answer): string {
   const { wallSeconds, solverSeconds = 0, terms = 0, distinct = 0, peakMegabytes } = answer.stats;
   const rate = (n: number): string => formatCount(Math.round(n / Math.max(wallSeconds, 0.001)));
   const [time, memory] = [`${wallSeconds} s`, `${peakMegabytes} MB`];
-  if (
-    answer.kind === "parsed" ||
-    answer.kind === "evaluated" ||
-    answer.kind === "written" ||
-    answer.warnings.some((d) => d.severity === "error")
-  )
-    return "";
-  if (
-    answer.kind === "replayed" ||
-    answer.kind === "followed" ||
-    answer.kind === "covered" ||
-    answer.command === "trace"
-  )
-    return `${time}, ${memory}`;
+  if (["parsed", "evaluated", "written"].includes(answer.kind) || hasErrors(answer.warnings)) return "";
   if (answer.kind === "compared") return `${time} (${solverSeconds} s in the solver), ${memory}`;
+  if (answer.kind !== "checked" || answer.command === "trace") return `${time}, ${memory}`;
   const { search, walks, engines } = answer.details;
   if (engines !== undefined || answer.details.mutation !== undefined || answer.engine === "diagrams")
     return `${time}, ${memory}`;

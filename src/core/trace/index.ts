@@ -32,3 +32,4 @@ export { unpackTrace } from "./unpack-trace.ts";
 export { type CounterexampleRecord, toRecord } from "./to-record.ts";
 export { unrolled } from "./unrolled.ts";
 export { reviveTrace } from "./revive-trace.ts";
+export { withoutVariables } from "./without-variables.ts";

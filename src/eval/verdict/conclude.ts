@@ -16,7 +16,16 @@ import {
 } from "./obligation.ts";
 import { notChecked, type Omission, omitsBehaviours } from "./omission.ts";
 import { restrictionText } from "./restriction.ts";
-import { type Claim, type Earned, isError, isSuccess, type Success, type Unknown, type Verdict } from "./verdict.ts";
+import {
+  type Claim,
+  type Earned,
+  isError,
+  isSuccess,
+  type Success,
+  type Unknown,
+  type Verdict,
+  unknownVerdict,
+} from "./verdict.ts";
 
 /** Everything that a run was asked. */
 export interface Question {
@@ -85,13 +94,13 @@ export const verdictsOf: (evidence: Evidence<unknown>) => readonly Verdict[] = r
     ...groups.map((group) => unknownFor(group, evidence)),
     ...(missed.length === 0 ? partial : []),
   ];
-  return verdicts.length > 0 ? verdicts : [{ ...undecided, ...reachedBy(covered) }];
+  return verdicts.length > 0
+    ? verdicts
+    : [{ ...unknownVerdict("no engine decided this model"), ...reachedBy(covered) }];
 }, new WeakMap());
 
 /** Returns the first of `verdictsOf`. */
 export const verdictOf = (evidence: Evidence<unknown>): Verdict => verdictsOf(evidence)[0];
-
-const undecided = { kind: "unknown", reason: "incomplete", detail: "no engine decided this model" } as const;
 
 const earn = (claim: Claim): Success => claim as Success;
 

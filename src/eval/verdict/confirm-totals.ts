@@ -14,6 +14,7 @@ import { splitConjuncts } from "../problem/split-conjuncts.ts";
 import { errorVerdict } from "./error-verdict.ts";
 import type { Verdict } from "./verdict.ts";
 import { kindOfProperty } from "./verdict-words.ts";
+import { unconfirmed } from "./confirm.ts";
 
 type State = readonly Value[];
 
@@ -38,9 +39,7 @@ export function confirmTotals(problem: Problem, outline: Trace, claim: Wrong, ch
       const verdict = verdictOf(problem, trace, claim, replayClaim);
       if (verdict !== null) return verdict;
     }
-    const detail =
-      "there is a counterexample that the explicit evaluator cannot confirm: it has a function with an infinite or very large domain";
-    return { kind: "unknown", depth: outline.states.length - 2, reason: "incomplete", detail };
+    return unconfirmed(outline, "it has a function with an infinite or very large domain");
   });
 }
 

@@ -8,7 +8,7 @@ import type { Choices } from "../explicit/replay.ts";
 import { errorVerdict } from "./error-verdict.ts";
 import { falseConjunct } from "../problem/false-conjunct.ts";
 import { statesText } from "./states-text.ts";
-import type { Verdict } from "./verdict.ts";
+import { type Verdict, unknownVerdict } from "./verdict.ts";
 import { kindOfProperty } from "./verdict-words.ts";
 
 /** A counterexample of an engine that the explicit evaluator refuses: one of the two is wrong. */
@@ -44,16 +44,11 @@ export function confirm(
   const replayed = replay(problem, evaluator, found, claim, atLevel, chosen);
   const trace = replayed.ok ? (replayed.witnessed ?? found) : found;
   if (!replayed.ok && isDoubtful && replay(problem, evaluator, trace, null, atLevel, chosen).ok)
-    return { kind: "unknown", depth: trace.states.length - 2, reason: "incomplete", detail: undecidedDeadlock };
+    return unknownVerdict(undecidedDeadlock, trace.states.length - 2);
   // After an assignment, the encoding builds a lazy function again, with the errors of its unused values: NOTE(demand).
   const mayBeUnused = claim.kind === "evaluation-error" && demand.unmade !== unmade;
   if (!replayed.ok && (replayed.undecided || mayBeUnused))
-    return {
-      kind: "unknown",
-      depth: trace.states.length - 2,
-      reason: "incomplete",
-      detail: `there is a counterexample that the explicit evaluator cannot confirm: ${replayed.reason}${claim.kind === "deadlock" ? " (--no-deadlock skips this check)" : ""}`,
-    };
+    return unconfirmed(trace, replayed.reason + (claim.kind === "deadlock" ? " (--no-deadlock skips this check)" : ""));
   if (!replayed.ok)
     throw new ReplayRefused(
       `a counterexample of the symbolic engine does not replay: ${replayed.reason}\n${statesText(trace)}`,
@@ -91,6 +86,11 @@ export function confirmSteps(problem: Problem, trace: Trace): Verdict | null {
   const replayed = replay(problem, evaluator, trace, null, atLevel);
   if (replayed.ok) return null;
   if (!replayed.undecided) throw new ReplayRefused(`a lasso is wrong: ${replayed.reason}\n${statesText(trace)}`, trace);
-  const detail = `there is a counterexample that the explicit evaluator cannot confirm: ${replayed.reason}`;
-  return { kind: "unknown", depth: trace.states.length - 2, reason: "incomplete", detail };
+  return unconfirmed(trace, replayed.reason);
+}
+
+/** Returns the `unknown` for a counterexample that can be neither confirmed nor refuted. */
+export function unconfirmed({ states }: Trace, why: string): Verdict {
+  const detail = `there is a counterexample that the explicit evaluator cannot confirm: ${why}`;
+  return unknownVerdict(detail, states.length - 2);
 }

@@ -4,7 +4,7 @@ import { type Certified, type Coverage, decides, narrowed, strongest } from "./c
 import { evaluation, isAboutBehaviours, isSafety, type ObligationId, type ObligationKind } from "./obligation.ts";
 import { type Omission, omitsBehaviours } from "./omission.ts";
 import type { Untaken } from "./untaken.ts";
-import { type Finding, isSuccess, type Verdict } from "./verdict.ts";
+import { type Finding, isSuccess, type Verdict, unknownVerdict, type Unknown } from "./verdict.ts";
 
 /** The result of an engine, a strategy or a job, partial or final. It has no verdict; `conclude` derives that. It is
  *  plain data, which crosses threads. `D`: the details, whose types belong to higher layers. */
@@ -45,6 +45,10 @@ export function evidenceOf(findings: readonly Verdict[], covered: readonly Cover
   return { covered, findings: findings.map(asFinding), ...rest };
 }
 
+/** Returns the evidence of a run that has ended without any result. */
+export const unanswered = (reason: Unknown["reason"], detail: string): Evidence =>
+  evidenceOf([unknownVerdict(detail, -1, reason)]);
+
 function asFinding(verdict: Verdict): Finding {
   invariant(!isSuccess(verdict), "only coverage says that there is no error");
   return verdict;
@@ -57,8 +61,7 @@ export function mapFindings<E extends Evidence<unknown>>(evidence: E, change: (f
 
 /** Returns evidence that claims nothing, for this reason. */
 export function withdrawn<E extends Evidence<unknown>>(evidence: E, detail: string): E {
-  const findings = [{ kind: "unknown", depth: -1, reason: "incomplete", detail }];
-  return { ...evidence, covered: [], findings, refuted: undefined, depth: -1 };
+  return { ...evidence, covered: [], findings: [unknownVerdict(detail)], refuted: undefined, depth: -1 };
 }
 
 /** Adds omissions, and withdraws the coverage and the errors that depend on the omitted parts. */

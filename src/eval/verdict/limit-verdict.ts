@@ -12,11 +12,7 @@ const refinements = new Map<string, Pick<Unknown, "reason" | "cause">>([
  * Returns `unknown` if an evaluation failed because of a limit of Talus, and null if the spec has an error. `depth` is
  * the number of steps that were searched completely, and `about` is prepended to the message.
  */
-export function limitVerdict(
-  diagnostic: Diagnostic,
-  depth: number,
-  about = "",
-): Extract<Verdict, { kind: "unknown" }> | null {
+export function limitVerdict(diagnostic: Diagnostic, depth: number, about = ""): Unknown | null {
   if (diagnostic.limit !== true) return null;
   const { code, message, span } = diagnostic;
   const why = refinements.get(code) ?? { reason: "incomplete" };

@@ -127,10 +127,3 @@ export const neverDone = (reporter: Reporter): Reporter => ({
   ...reporter,
   step: (progress) => reporter.step({ ...progress, done: false }),
 });
-
-export interface CheckStats {
-  readonly solverSeconds: number;
-  readonly terms: number;
-  /** What else an engine or a solver counts: conflicts, states, queries. */
-  readonly [count: string]: number;
-}

@@ -101,6 +101,15 @@ export type Finding =
 
 export type Unknown = Extract<Verdict, { readonly kind: "unknown" }>;
 
+/** Returns an `unknown` verdict. By default, no limit is to blame, and not even the initial states were checked. */
+export function unknownVerdict(detail: string, depth = -1, reason: Unknown["reason"] = "incomplete"): Unknown {
+  return { kind: "unknown", depth, reason, detail };
+}
+
+/** Whether there is no error in any reachable state. */
+export const isComplete = (verdict: Verdict | null): boolean =>
+  verdict?.kind === "proved" || (verdict?.kind === "holds" && verdict.complete);
+
 export const isSuccess = (verdict: Verdict): verdict is Success =>
   verdict.kind === "holds" || verdict.kind === "proved";
 

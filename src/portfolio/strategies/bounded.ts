@@ -9,7 +9,7 @@ import { mapFindings, type Evidence } from "../../eval/verdict/evidence.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, type Posed, pose, resolve } from "../../frontend/model/index.ts";
-import type { Trace } from "../../core/trace/index.ts";
+import { withoutVariables } from "../../core/trace/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import { type SideTask, sideTask } from "../../runtime/side-task.ts";
 import { unusableSolver } from "../run/catalogue.ts";
@@ -160,15 +160,6 @@ function lemmaTask(model: Model, problem: Problem, options: Options, run: Run): 
 /** Removes the history variable of trace invariants from the report's traces. */
 function withoutHistory(report: Evidence): Evidence {
   return mapFindings(report, (verdict) =>
-    "trace" in verdict && verdict.trace !== null ? { ...verdict, trace: specVariables(verdict.trace) } : verdict,
+    "trace" in verdict ? { ...verdict, trace: withoutVariables(verdict.trace, [historyVariable]) } : verdict,
   );
-}
-
-function specVariables(trace: Trace): Trace {
-  const isSpecVariable = (_: unknown, i: number): boolean => trace.variables[i] !== historyVariable;
-  return {
-    ...trace,
-    variables: trace.variables.filter(isSpecVariable),
-    states: trace.states.map((state) => ({ ...state, values: state.values.filter(isSpecVariable) })),
-  };
 }

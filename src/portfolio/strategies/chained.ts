@@ -3,7 +3,7 @@ import { chainedResult, searchChained } from "../../engines/chained/search-chain
 import { isResumable } from "../../engines/simulation/is-resumable.ts";
 import { minimizeReport } from "../../engines/simulation/minimize-verdict.ts";
 import type { Evidence } from "../../eval/verdict/evidence.ts";
-import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { isCounterexample, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Options } from "../options.ts";
@@ -28,7 +28,7 @@ export async function chained(model: Model, options: Options, maxSteps = Infinit
   };
   if (!isResumable(problem)) {
     const detail = "chained layers do not support registers, statistics, random values or file output";
-    return reported(chainedResult({ kind: "unknown", depth: -1, reason: "incomplete", detail }));
+    return reported(chainedResult(unknownVerdict(detail)));
   }
   const { encoding = "auto", minimize = "full", seed = 1, timeoutSeconds } = options;
   const workSeconds = timeoutSeconds === undefined ? tuning.chained.maxWork : Infinity;

@@ -6,7 +6,7 @@ import { replayEnd } from "../../eval/explicit/replay.ts";
 import type { TraceReplay } from "../../eval/replay/index.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
 import { type Evidence, mapFindings, withOmissions } from "../../eval/verdict/evidence.ts";
-import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { type Counterexample, isCounterexample, type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import { partsUnderEnabled } from "../../frontend/generate/index.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 
@@ -30,7 +30,7 @@ export function confirmGenerated(result: Evidence, strict: Problem | null): Evid
     const detail = isCounterexample(verdict) ? doubtAbout(verdict, strict) : null;
     if (detail === null) return verdict;
     omissions.push({ reason: "unconfirmed", detail, depth: -1 });
-    return { kind: "unknown", depth: -1, reason: "incomplete", detail };
+    return unknownVerdict(detail);
   });
   // a search that was stopped has omitted these values at every depth
   const covered = confirmed.covered.map((one) => (one.extent === "stopped" ? { ...one, hasGaps: true as const } : one));

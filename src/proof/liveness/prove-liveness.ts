@@ -14,7 +14,7 @@ import { prove } from "../provers/ic3/prove.ts";
 import { runHoudiniOn } from "../provers/houdini.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
 import type { Reporter } from "../../eval/verdict/report.ts";
-import { type Counterexample, isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { type Counterexample, isCounterexample, unknownVerdict, type Unknown } from "../../eval/verdict/verdict.ts";
 import { createEvaluator, EvaluationError } from "../../eval/explicit/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { takenNames } from "../../frontend/model/index.ts";
@@ -31,9 +31,7 @@ type LivenessCertificate = NonNullable<Details["liveness"]>[number];
 export type LivenessResult =
   | { readonly kind: "proved"; readonly certificates: readonly LivenessCertificate[] }
   | { readonly kind: "violated"; readonly verdict: Counterexample }
-  | ({ readonly kind: "unknown" } & Pick<Extract<Verdict, { kind: "unknown" }>, "reason" | "cause" | "detail">);
-
-const unknown = (detail: string): LivenessResult => ({ kind: "unknown", reason: "incomplete", detail });
+  | Unknown;
 
 /** The problem and the resources for the proof of one temporal property. */
 export interface LivenessTask extends ProofTask {
@@ -61,17 +59,17 @@ export async function proveLiveness(property: NamedExpr, task: LivenessTask): Pr
       const { certificate } = report.details;
       if (verdict.kind === "violated")
         return confirmedViolation(monitor, problem, property, verdict, options.seed ?? 1);
-      if (verdict.kind === "unknown") return { kind: "unknown", reason: verdict.reason, detail: verdict.detail };
+      if (verdict.kind === "unknown") return unknownVerdict(verdict.detail, -1, verdict.reason);
       if (verdict.kind !== "proved" || certificate === undefined)
-        return unknown("the property or a fairness condition cannot be evaluated in some state");
+        return unknownVerdict("the property or a fairness condition cannot be evaluated in some state");
       certificates.push({ ...certificate, proves: property.name });
     }
     return { kind: "proved", certificates };
   } catch (error) {
-    if (error instanceof NoMonitor) return unknown(error.message);
+    if (error instanceof NoMonitor) return unknownVerdict(error.message);
     if (error instanceof NotCheckable)
-      return { kind: "unknown", reason: "incomplete", cause: "formula", detail: `${error.message} cannot be checked` };
-    if (error instanceof EvaluationError) return unknown(error.diagnostic.message);
+      return { ...unknownVerdict(`${error.message} cannot be checked`), cause: "formula" };
+    if (error instanceof EvaluationError) return unknownVerdict(error.diagnostic.message);
     throw error;
   }
 }
@@ -186,9 +184,9 @@ function confirmedViolation(
     const verdict = confirmLasso(problem, property, lasso, seed);
     return isCounterexample(verdict)
       ? { kind: "violated", verdict }
-      : unknown("its counterexample could not be confirmed");
+      : unknownVerdict("its counterexample could not be confirmed");
   } catch (error) {
     if (!(error instanceof ReplayRefused) || monitor.isExact) throw error;
-    return unknown("its form is not supported");
+    return unknownVerdict("its form is not supported");
   }
 }

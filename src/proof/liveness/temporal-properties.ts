@@ -1,19 +1,19 @@
 // Extends a safety proof to the temporal properties, by the state graph and by the liveness-to-safety reduction.
 import type { Details } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
-import type { Span } from "../../base/span.ts";
 import type { ProofResult } from "../prove-options.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { GraphResult } from "./liveness-by-graph.ts";
-import type { LivenessResult, LivenessTask } from "./prove-liveness.ts";
+import type { LivenessTask } from "./prove-liveness.ts";
 import { type Omission, undecidedChecks } from "../../eval/verdict/omission.ts";
-import { type Counterexample, isSuccess } from "../../eval/verdict/verdict.ts";
+import { type Counterexample, isSuccess, unknownVerdict, type Unknown } from "../../eval/verdict/verdict.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 import { allStates, cover, idsOf, strongest } from "../../eval/verdict/coverage.ts";
 import { withOmissions } from "../../eval/verdict/evidence.ts";
 import { evaluation } from "../../eval/verdict/obligation.ts";
 import { constraintsOf } from "../../eval/verdict/restriction.ts";
+import { groupBy } from "../../base/group-by.ts";
 
 /** A report that includes the temporal properties, and their certificates. */
 export interface WithBehaviours {
@@ -38,11 +38,11 @@ export async function withBehaviours(
   const { problem, run } = task;
   const { proveLiveness } = await import("./prove-liveness.ts");
   const certificates: NonNullable<Details["liveness"]>[number][] = [];
-  const undecided = new Map<string, Undecided>();
+  const undecided = new Map<string, Unknown>();
   const resultSoFar = (nextProperty: number, graph: GraphResult | null): WithBehaviours => {
     if (graph?.kind === "violated") return violatedBy(graph.verdict, report);
     const rest = problem.liveness.slice(nextProperty).map(({ name, span }) => [name, { ...cutShort, span }] as const);
-    const open = new Map<string, Undecided>([...rest, ...undecided]);
+    const open = new Map<string, Unknown>([...rest, ...undecided]);
     const certified = certificates.filter((c) => !open.has(c.proves));
     return { report: withTemporal(report, problem, certified, open, graph), certificates: certified };
   };
@@ -106,7 +106,7 @@ function withTemporal(
   report: ProofResult,
   problem: Problem,
   certificates: WithBehaviours["certificates"],
-  uncertified: ReadonlyMap<string, Undecided>,
+  uncertified: ReadonlyMap<string, Unknown>,
   graph: Extract<GraphResult, { kind: "holds" }> | null,
 ): ProofResult {
   const certified = idsOf("temporal", problem.liveness)
@@ -126,20 +126,14 @@ function withTemporal(
 }
 
 /** The result for a property that the run did not finish. */
-const cutShort = { kind: "unknown", reason: "incomplete", detail: "the run was cut short" } as const;
-
-type Undecided = Extract<LivenessResult, { kind: "unknown" }> & { readonly span: Span };
+const cutShort = unknownVerdict("the run was cut short");
 
 /** Returns one omission for each distinct reason, naming the properties that it affects. */
-function omissionsOf(undecided: ReadonlyMap<string, Undecided>): readonly Omission[] {
-  const byReason = new Map<string, (Undecided & { readonly name: string })[]>();
-  for (const [name, result] of undecided) {
-    const key = `${result.reason} ${result.detail}`;
-    byReason.set(key, [...(byReason.get(key) ?? []), { ...result, name }]);
-  }
+function omissionsOf(undecided: ReadonlyMap<string, Unknown>): readonly Omission[] {
+  const byReason = groupBy(undecided, ([, { reason, detail }]) => `${reason} ${detail}`);
   return [...byReason.values()].map((list) => {
-    const { reason, cause, detail, span } = list[0];
-    const checks = list.map(({ name }) => name);
+    const [[, { reason, cause, detail, span }]] = list;
+    const checks = list.map(([name]) => name);
     const open = `${checks.join(", ")} ${checks.length === 1 ? "was" : "were"} not decided`;
     return undecidedChecks(checks, {
       reason,

@@ -1,11 +1,9 @@
 // Houdini on the lemmas that the user has given and the state predicates of the spec.
 import { type Certificate, statedCertificate } from "../../certificate/invariant/certificate-module.ts";
-import { provedNames } from "../../certificate/invariant/proved-names.ts";
 import type { Expr, NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
 import { inductivePart, type PartOptions } from "../../engines/houdini/inductive-part.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { silentReporter } from "../../eval/verdict/report.ts";
-import { constraintsOf } from "../../eval/verdict/restriction.ts";
 import { isPrintable } from "../../frontend/print/index.ts";
 import { stopwatch, tuning } from "../../runtime/index.ts";
 import { reportOf } from "../certify.ts";
@@ -15,6 +13,7 @@ import { engineOptions, type ProofTask, silenced } from "../task.ts";
 import { statedLemmas } from "../candidates/given-lemmas.ts";
 import { learnedFrom } from "../candidates/learned.ts";
 import { proofModule } from "../candidates/proof-module.ts";
+import { contentOf } from "./ic3/proof-certificate.ts";
 
 /** A proof, or at least an invariant. */
 export interface HoudiniResult {
@@ -79,20 +78,9 @@ const isCovered = (program: Program, predicates: readonly NamedExpr[], conjunct:
 
 function certificateOf(problem: Problem, conjuncts: readonly NamedExpr[], options: ProveOptions): Certificate {
   const { program } = problem;
-  const { variables } = program;
-  return statedCertificate(
-    {
-      program,
-      variables,
-      definitions: options.expressions?.definitions ?? [],
-      taken: new Set([...options.names, ...variables.map((v) => v.name)]),
-      properties: provedNames(problem),
-      within: constraintsOf(problem),
-      about: options.about,
-      length: 1,
-    },
-    conjuncts.map(({ expr }) => expr),
-  );
+  const taken = new Set([...options.names, ...program.variables.map((v) => v.name)]);
+  const exprs = conjuncts.map(({ expr }) => expr);
+  return statedCertificate({ ...contentOf(problem, options), program, taken, length: 1 }, exprs);
 }
 
 /**

@@ -15,6 +15,7 @@ import { type ProofModule, proofModule } from "../candidates/proof-module.ts";
 import { engineOptions, type ProofTask, silenced } from "../task.ts";
 import { untilStopped } from "../../eval/verdict/coverage.ts";
 import { errorIn } from "../../eval/verdict/evidence.ts";
+import { unknownVerdict } from "../../eval/verdict/verdict.ts";
 
 /**
  * Proves a problem over unbounded integers, or finds a counterexample. It runs Houdini with each of the `stages` of
@@ -69,7 +70,7 @@ class IntegerProof {
     if (hasError(report)) return report;
     const reason = budget.spent() ?? "incomplete";
     const detail = reason === "incomplete" ? this.#failureReason : "the proof was not finished";
-    const findings = [{ kind: "unknown", depth: 0, reason, detail } as const];
+    const findings = [unknownVerdict(detail, 0, reason)];
     const covered = untilStopped(this.#module.problem, findings); // `settledAtFirst` has checked the initial states
     return { ...report, findings, covered, engine: "spacer", depth: 0, warnings: [] };
   }

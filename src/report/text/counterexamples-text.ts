@@ -1,11 +1,10 @@
 import type { Checked, Induction } from "../../answer/answer.ts";
-import type { Hypothesis } from "../../core/trace/index.ts";
+import { type Hypothesis, withoutVariables } from "../../core/trace/index.ts";
 import { assumedSentence, headline } from "../../answer/headline.ts";
 import { falseLemmas, type LemmaTest } from "../../answer/lemma-test.ts";
 import { describe, type Obligation } from "../../certificate/induction/obligation.ts";
 import { paintFor, type Sources } from "../../core/diagnostic/index.ts";
 import type { NamedExpr } from "../../core/ir/ir.ts";
-import type { Trace } from "../../core/trace/index.ts";
 import { type Counterexample, isCounterexample } from "../../eval/verdict/verdict.ts";
 import { explainObligation } from "../explain-obligation.ts";
 import { lemmaSentence } from "../lemma-sentence.ts";
@@ -109,12 +108,6 @@ function bodyLines(answer: Checked, conjunct: NamedExpr, verdict: Counterexample
           ...whyLines(why, layoutOf(style.color, style.width, model.sources)),
         ]),
   ];
-}
-
-function withoutVariables(trace: Trace, hidden: readonly string[]): Trace {
-  const isKept = (_: unknown, v: number): boolean => !hidden.includes(trace.variables[v]);
-  const states = trace.states.map((state) => ({ ...state, values: state.values.filter(isKept) }));
-  return { ...trace, variables: trace.variables.filter(isKept), states };
 }
 
 /** Returns the end of the sentence about a conjunct: its text on one line, or only a full stop if that is too long. */

@@ -4,7 +4,7 @@ import type { EngineName } from "../../answer/engine-names.ts";
 import { steps } from "../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import { formatCount, formatLargeCount } from "../../base/format-count.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { isComplete } from "../../eval/verdict/verdict.ts";
 import { coverageText } from "./walks-text.ts";
 
 /** How an engine is presented. */
@@ -104,9 +104,6 @@ export function enginesText(
 
 const isShown = (summary: EngineSummary, all: readonly EngineSummary[]): boolean =>
   summary.failure !== null || wordings[summary.engine].isOmitted?.(summary, all) !== true;
-
-const isComplete = (verdict: Verdict | null): boolean =>
-  verdict?.kind === "proved" || (verdict?.kind === "holds" && verdict.complete);
 
 /** Whether the engine covered all behaviours up to its depth, without sampling or a VIEW. */
 function isExhaustive({ verdict }: EngineSummary): boolean {

@@ -1,14 +1,12 @@
 import { absurd } from "../../base/invariant.ts";
 import type { Obligation } from "../../eval/verdict/obligation.ts";
+import { groupBy } from "../../base/group-by.ts";
 
 /** Returns one line that lists every check of a run (an "obligation"), grouped by result with the worst first:
  *  `Checks: Safe: violated; TypeOK, no deadlock: proved.` It is empty if there are no checks. */
 export function obligationsText(obligations: readonly Obligation[]): string {
-  const groups = new Map<string, readonly Obligation[]>();
-  for (const obligation of obligations.toSorted((a, b) => rankOf(a) - rankOf(b))) {
-    const result = resultText(obligation);
-    groups.set(result, [...(groups.get(result) ?? []), obligation]);
-  }
+  const worstFirst = obligations.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const groups = groupBy(worstFirst, resultText);
   const parts = [...groups].map(([result, group]) => `${namesOf(group, obligations).join(", ")}: ${result}`);
   return parts.length === 0 ? "" : `Checks: ${parts.join("; ").replaceAll(/\s+/g, " ")}.\n`;
 }

@@ -1,6 +1,6 @@
 import type { Span } from "../../base/span.ts";
 import { type Paint, paintFor, renderDiagnostic, renderDiagnostics, renderPlace } from "../../core/diagnostic/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { type Verdict, isSuccess } from "../../eval/verdict/verdict.ts";
 import type { Checked } from "../../answer/answer.ts";
 import { fairnessSentences, starvationSentences } from "../fairness.ts";
 import { headline, steps, whyUnknown } from "../../answer/headline.ts";
@@ -112,13 +112,6 @@ function isBuiltIn(span: Span): boolean {
 }
 
 function colorOf(verdict: Verdict, paint: Paint): (text: string) => string {
-  switch (verdict.kind) {
-    case "holds":
-    case "proved":
-      return paint.good;
-    case "unknown":
-      return paint.warning;
-    default:
-      return paint.error;
-  }
+  if (isSuccess(verdict)) return paint.good;
+  return verdict.kind === "unknown" ? paint.warning : paint.error;
 }

@@ -1,8 +1,10 @@
-import { coverGoals } from "../../../report/cover-goals.ts";
 import type { OptionTable } from "./option-entry.ts";
 import { engineNames, proverNames } from "../../../answer/engine-names.ts";
 import { choice } from "./option-value.ts";
 import { readActors, readFields } from "./log-values.ts";
+
+/** The coverage criteria of test generation. */
+const coverGoals = ["actions", "pairs", "branches"] as const;
 
 const solvers = ["auto", "z3", "sat", "portfolio", "z3-native", "cvc5", "cadical", "kissat", "minisat"];
 const undefinedModes = ["error", "skip"] as const;

@@ -40,7 +40,7 @@ import { findMixture } from "../../../certificate/invariant/writable.ts";
 import { integerGroups } from "../../../transforms/symmetry/integer-groups.ts";
 import { type Symmetry, noSymmetry, guessedSymmetries } from "../../../transforms/symmetry/symmetry-of.ts";
 import { type Assumed, assumeLemmas } from "./assumed-lemmas.ts";
-import type { Unknown } from "../../../eval/verdict/verdict.ts";
+import { type Unknown, unknownVerdict } from "../../../eval/verdict/verdict.ts";
 import { verdictOf } from "../../../eval/verdict/conclude.ts";
 import { untilStopped } from "../../../eval/verdict/coverage.ts";
 
@@ -351,16 +351,8 @@ class Proof {
     if (failed === undefined) {
       if (this.#options.budget.spent() !== null) return { ...this.#stopped(), details: { certificate: cert } };
       const why = obligations.find((o) => o.answer === "unknown");
-      return this.#report(
-        {
-          kind: "unknown",
-          depth: 0,
-          reason: "incomplete",
-          detail: `an inductive invariant was found, but its certificate was not validated: ${why?.reason ?? ""}`,
-        },
-        cert,
-        counts,
-      );
+      const detail = `an inductive invariant was found, but its certificate was not validated: ${why?.reason ?? ""}`;
+      return this.#report(unknownVerdict(detail, 0), cert, counts);
     }
     const what = `${failed.kind} of ${failed.conjunct.name}${failed.action === null ? "" : ` under ${failed.action}`}`;
     this.#reporter.note(`The certificate was rejected: ${what} fails.`);
@@ -435,12 +427,12 @@ class Proof {
 
   #unknown(detail: string, isUnbounded = false): ProofResult {
     const cause = isUnbounded ? { isUnbounded } : {};
-    return this.#report({ kind: "unknown", depth: 0, reason: "incomplete", detail, ...cause }, null);
+    return this.#report({ ...unknownVerdict(detail, 0), ...cause }, null);
   }
 
   #stopped(): ProofResult {
     const reason = this.#options.budget.spent() ?? "timeout";
-    return this.#report({ kind: "unknown", depth: 0, reason, detail: "the proof was not finished" }, null);
+    return this.#report(unknownVerdict("the proof was not finished", 0, reason), null);
   }
 
   /** Reports why there is no proof. The initial states were checked before the search began. */
