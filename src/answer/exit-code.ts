@@ -1,9 +1,8 @@
 import { absurd } from "../base/invariant.ts";
-import type { Diagnostic } from "../core/diagnostic/diagnostic.ts";
+import { type Diagnostic, hasErrors } from "../core/diagnostic/diagnostic.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import type { Answer } from "./answer.ts";
 import { outcomeOfMutation } from "./mutation.ts";
-import { hasErrors } from "../core/diagnostic/index.ts";
 
 /** Exit codes, as TLC has them where TLC has one. The reference's table is made from this one. */
 export const exitCodes = {

@@ -18,5 +18,5 @@ export {
 } from "../eval/verdict/verdict.ts";
 export { type NoError, noErrorIn, verdictsOf } from "../eval/verdict/conclude.ts";
 export { notChecked } from "../eval/verdict/omission.ts";
-export { isAboutUndefined } from "../eval/verdict/undefined-value.ts";
+export { isAboutUndefined } from "../eval/verdict/error-verdict.ts";
 export type { LemmaTest } from "./lemma-test.ts";

@@ -11,10 +11,11 @@ import { refused } from "../portfolio/run/refused.ts";
 import type { Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import { pastUndefined } from "../portfolio/strategies/past-undefined.ts";
-import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
+import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { withEveryOrder } from "./with-every-order.ts";
 import { answerOf } from "../portfolio/obligations/answer-of.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
 
 export type CheckOptions = OptionsOf<
   | BoundedOptionName
@@ -81,3 +82,8 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
 /** Whether an option is set that jobs do not support. */
 export const needsThisMachine = (options: Options): boolean =>
   givenOptions(options).some((name) => name !== "encoding");
+
+/** Returns the diagnostics that `check` reports about a model before it starts an engine. */
+export function diagnose(model: Model): readonly Diagnostic[] {
+  return pose(model, checkAbilities).diagnostics;
+}

@@ -24,9 +24,8 @@ import {
   resultOf,
   withHypothesis,
 } from "../proof/workbench/decide-induction.ts";
-import { needsTypes } from "../proof/workbench/needs-types.ts";
-import { type InductionTask, posedInduction } from "../proof/workbench/pose-induction.ts";
-import type { LemmaTester } from "../proof/workbench/test-new-lemmas.ts";
+import { needsTypes, type InductionTask, posedInduction } from "../proof/workbench/pose-induction.ts";
+import type { LemmaTester } from "../proof/workbench/test-failing-lemmas.ts";
 import { evidenceOf } from "../eval/verdict/evidence.ts";
 
 export interface InductOptions

@@ -11,7 +11,7 @@ import type { Options } from "./options.ts";
 import { conclude } from "../eval/verdict/conclude.ts";
 import { cover } from "../eval/verdict/coverage.ts";
 import { evidenceOf } from "../eval/verdict/evidence.ts";
-import { withReasons } from "../portfolio/obligations/why-unchecked.ts";
+import { withReasons } from "../portfolio/obligations/answer-of.ts";
 
 /** The planned checks of a run. The run sends them to its supervising process at the start, so that the supervisor can
  *  still give an accurate `unknown` if it has to kill the run. */

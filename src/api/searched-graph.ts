@@ -6,6 +6,9 @@ import { SharedSearch } from "../search/shared-search.ts";
 import { StateIdentity } from "../search/state-identity.ts";
 import { type Arrival, traverseGraph } from "../search/traverse-graph.ts";
 import { symmetryGroup } from "../transforms/symmetry/symmetry.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { namedActions } from "../eval/problem/named-actions.ts";
+import type { ActionCount } from "../search/counters.ts";
 
 /** A step of the state graph. `from` is the fingerprint of its source, or null for an initial state. */
 export type Edge = Arrival & { readonly from: bigint | null; readonly depth: number };
@@ -40,4 +43,18 @@ export function* searchedGraph({ problem, warnings, details: { search } }: Check
 
 function mismatch(): never {
   throw new Error("the states depend on the search itself, so a second pass cannot enumerate them");
+}
+
+export { type ActionCount, outDegree } from "../search/counters.ts";
+
+/** Returns the per-action counts of a search, followed by zero counts for the actions that it never took, so that a
+ *  coverage report lists every action of Next. */
+export function withUntakenActions(
+  { program, next }: Problem,
+  counted: readonly ActionCount[],
+): readonly ActionCount[] {
+  const untaken = (next === null ? [] : namedActions(program, next))
+    .filter(({ name }) => !counted.some((action) => action.name === name))
+    .map(({ name, defined }) => ({ name, span: defined, found: 0, taken: 0 }));
+  return [...counted, ...untaken];
 }

@@ -57,7 +57,6 @@ export function whatIf(model: Model): WhatIf | null {
       const outcome = verdictOfTrace(problem, goal);
       if (outcome.kind !== "error") return unknownVerdict("this trace shows no violation");
       const remaining = problemFrom(problem, path, outcome.verdict);
-
       const found = await checkBounded(remaining, searchOptions(length, seconds), silentReporter);
       const whole = mapFindings(found, (verdict) => (isCounterexample(verdict) ? withPrefix(path, verdict) : verdict));
       return verdictOf(confirmGenerated(whole, strict));

@@ -3,11 +3,10 @@ import type { Model } from "../frontend/model/index.ts";
 import { check, type CheckOptions, needsThisMachine } from "../api/check.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { jobStarter } from "../jobs/start-jobs.ts";
-import { withLocalWarning, localOnlyReason } from "./local-warning.ts";
+import { withLocalWarning, localOnlyReason, leaveQueue } from "./leave-queue.ts";
 import { NoQueue } from "./connect.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../runtime/clock.ts";
-import { leaveQueue } from "./leave-queue.ts";
 import type { StartEngine } from "../portfolio/remote-executor.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
 

@@ -7,11 +7,10 @@ import { concludeInduction } from "../jobs/conclude-induction.ts";
 import { inductionOf, type Job, newJob } from "../jobs/job.ts";
 import { splitterOf, spread } from "../jobs/split-job.ts";
 import { firstAttemptSeconds, runUntilDecided, type TimeLeft, runParts } from "../jobs/start-jobs.ts";
-import { withLocalWarning, localOnlyReason } from "./local-warning.ts";
+import { withLocalWarning, localOnlyReason, leaveQueue } from "./leave-queue.ts";
 import { NoQueue } from "./connect.ts";
 import { joinOrReason, type Queued } from "./join-queue.ts";
 import { deadlineIn } from "../runtime/clock.ts";
-import { leaveQueue } from "./leave-queue.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 

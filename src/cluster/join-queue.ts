@@ -3,8 +3,7 @@ import type { Details } from "../answer/index.ts";
 import { randomUUID } from "node:crypto";
 import { answerIn } from "../jobs/answer-text.ts";
 import type { Bundle } from "../jobs/bundle.ts";
-import { idOf, type Job } from "../jobs/job.ts";
-import { plainJson } from "../jobs/plain-json.ts";
+import { idOf, type Job, plainJson } from "../jobs/job.ts";
 import type { Runner } from "../jobs/start-jobs.ts";
 import {
   connect,

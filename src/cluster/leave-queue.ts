@@ -5,7 +5,6 @@ import { timerMilliseconds } from "../runtime/timer-milliseconds.ts";
 import { within } from "../runtime/within.ts";
 import { jobDiagnostic } from "../jobs/catalogue.ts";
 import { shownUrl } from "./address.ts";
-import { withLocalWarning } from "./local-warning.ts";
 import { NoQueue, noReply } from "./connect.ts";
 import type { Queued } from "./join-queue.ts";
 
@@ -30,4 +29,13 @@ export async function leaveQueue(
     ...answer,
     warnings: [...answer.warnings, jobDiagnostic("W756", { url: shownUrl(url), reason: outage }, noSpan)],
   };
+}
+
+/** The reason given in W751 when an option rules out a cluster. */
+export const localOnlyReason = "one of the options only works locally";
+
+/** Adds a warning (W751) to a local answer, with the reason why the cluster was not used. */
+export function withLocalWarning(answer: Checked, url: string, reason: string): Checked {
+  const warning = jobDiagnostic("W751", { url: shownUrl(url), reason }, noSpan);
+  return { ...answer, warnings: [...answer.warnings, warning] };
 }

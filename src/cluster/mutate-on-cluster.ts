@@ -2,7 +2,7 @@ import type { Checked } from "../answer/index.ts";
 import { mutate, type MutateOptions, mutateWith } from "../api/mutate.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { bundleOf } from "../jobs/bundle.ts";
-import { withLocalWarning, localOnlyReason } from "./local-warning.ts";
+import { withLocalWarning, localOnlyReason } from "./leave-queue.ts";
 import { NoQueue } from "./connect.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { mutantCheckers } from "../jobs/mutant-checkers.ts";

@@ -7,10 +7,9 @@ import { type Combination, sweep } from "../api/sweep.ts";
 import { bundleOf } from "../jobs/bundle.ts";
 import { jobStarter, type Runner } from "../jobs/start-jobs.ts";
 import { NoQueue } from "./connect.ts";
-import { withLocalWarning, localOnlyReason } from "./local-warning.ts";
+import { withLocalWarning, localOnlyReason, leaveQueue } from "./leave-queue.ts";
 import { joinOrReason } from "./join-queue.ts";
 import { deadlineIn } from "../runtime/clock.ts";
-import { leaveQueue } from "./leave-queue.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
 
 /** The worker slots that one check can keep busy. This determines how many combinations run at a time. */

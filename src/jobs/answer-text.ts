@@ -2,7 +2,7 @@
 import type { Details } from "../answer/index.ts";
 import { revived } from "../portfolio/plain-evidence.ts";
 import { isObject } from "../suite/read-expectations.ts";
-import { plainJson } from "./plain-json.ts";
+import { plainJson } from "./job.ts";
 import { isError, type Verdict } from "../eval/verdict/verdict.ts";
 import { type Conclusion, verdictsOf } from "../eval/verdict/conclude.ts";
 import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";

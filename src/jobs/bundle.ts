@@ -4,12 +4,11 @@ import { isJavaFile } from "../frontend/module/java-overrides.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import { hashOf, WatchedEnvironment } from "../suite/inputs.ts";
 import { isObject, jsonIn } from "../suite/read-expectations.ts";
-import { plainJson } from "./plain-json.ts";
+import { plainJson, type Induction } from "./job.ts";
 import { isAlwaysBuiltIn } from "../frontend/module/standard-modules.ts";
 import { type Combination, withConstants } from "../api/sweep.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
-import type { Induction } from "./job.ts";
 import { readDataFiles } from "./read-data-files.ts";
 
 /** The source files of a model, packed so that a machine without them can read it. */

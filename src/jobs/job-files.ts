@@ -16,12 +16,13 @@ import { isObject, jsonIn } from "../suite/read-expectations.ts";
 import { answerIn, answerToText, type StoredEvidence } from "./answer-text.ts";
 import { type Bundle, bundleWith } from "./bundle.ts";
 import { jobDiagnostic } from "./catalogue.ts";
-import { idOf, type Job, jobOf, requestOf } from "./job.ts";
-import { plainJson } from "./plain-json.ts";
+import { idOf, type Job, jobOf, requestOf, plainJson } from "./job.ts";
 import { buildId } from "../base/build-id.ts";
 import { formatVersions, unsupportedFormat } from "../base/stored-formats.ts";
 import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 import { hasViolation } from "../portfolio/rank.ts";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 
 /** Returns the content of a file in the job folder; null if it does not exist. */
 export type ReadFile = (name: string) => string | null;
@@ -175,4 +176,15 @@ export function obsoleteFiles(read: ReadFile, files: readonly OutFile[]): readon
 /** Whether this answer makes the other jobs unnecessary. An induction continues, to report every failed obligation. */
 export function stopsOthers(job: Job, answer: Evidence<Details>): boolean {
   return hasViolation(answer) && job.engine !== "induction";
+}
+
+/** Returns a reader for the files of a folder, which gives null for a missing file. */
+export function folderReader(folder: string): ReadFile {
+  return (name) => {
+    try {
+      return readFileSync(join(folder, name), "utf8");
+    } catch {
+      return null;
+    }
+  };
 }

@@ -6,12 +6,14 @@ import { type Finding, type Unknown, unknownVerdict } from "../eval/verdict/verd
 import { isFirstStepsRestriction } from "../frontend/model/first-steps.ts";
 import { compareResults, hasViolation, strengthOf, traceLength } from "../portfolio/rank.ts";
 import type { Job } from "./job.ts";
-import { joinObligations } from "./join-obligations.ts";
-import { modelWarningCodes } from "../portfolio/findings-of.ts";
+import { modelWarningCodes } from "../portfolio/best-of.ts";
 import { coveredByAll } from "../eval/verdict/covered-by-all.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { type Evidence, withdrawn } from "../eval/verdict/evidence.ts";
 import { distinctIds } from "../eval/verdict/obligation.ts";
+import type { Induction } from "../answer/index.ts";
+import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
+import { keyOf, leftToOthers, type Obligation, isSpent, unfinished } from "../certificate/induction/obligation.ts";
 
 /** A job with its answer. */
 export interface Answered {
@@ -107,4 +109,61 @@ function asLimit(finding: Finding): Unknown {
   if (finding.kind === "unknown") return finding;
   const first = finding.kind === "error" ? finding.diagnostics.find((d) => d.severity === "error") : undefined;
   return unknownVerdict(first?.message ?? "the engine does not support this model");
+}
+
+/** If the concrete cross-check refutes a job's result, the job stores `unknown` with the cross-check's message. Returns
+ *  that message, which reports a bug in Talus; null for any other answer. */
+export function disagreementIn(answer: Evidence<Details>): string | null {
+  const verdict = verdictOf(answer);
+  return verdict.kind === "unknown" && isDisagreement(verdict.detail) ? verdict.detail : null;
+}
+
+/** Merges the results of jobs that each decided some obligations of one induction. Every job lists all obligations, so
+ *  one that no job decided stays `unknown`. The other fields come from the first job; `induct` derives the verdict
+ *  later. `timedOut` is the answer of a job that these jobs replace; its decided obligations are kept. */
+export function joinObligations(
+  answers: readonly Evidence<Details>[],
+  timedOut?: Evidence<Details>,
+): Evidence<Details> {
+  const answered = answers.filter(({ details }) => details.induction !== undefined);
+  if (answered.length === 0) return timedOut ?? answers[0];
+  const inductions = answered.flatMap(({ details }) => details.induction ?? []);
+  const decidedBefore = keyed(timedOut?.details.induction).filter(([, { answer }]) => answer !== "unknown");
+  const obligations = new Map<string, Obligation>();
+  for (const [key, obligation] of [...inductions.flatMap(keyed), ...decidedBefore]) {
+    const best = obligations.get(key);
+    if (best === undefined || rank(best) < rank(obligation)) obligations.set(key, obligation);
+  }
+  const sum = (select: (stats: Evidence["stats"]) => number): number =>
+    answered.reduce((total, { stats }) => total + select(stats), 0);
+  const vacuityWarnings = inductions.flatMap(({ empty }) => empty);
+  const tested = answered.flatMap(({ stats }) => stats.crossCheckedActions ?? []);
+  return {
+    ...answered[0],
+    stats: {
+      solverSeconds: sum((stats) => stats.solverSeconds),
+      terms: sum((stats) => stats.terms),
+      ...(tested.length === 0 ? {} : { crossCheckedActions: Math.min(...tested) }),
+    },
+    details: { induction: { ...inductions[0], obligations: [...obligations.values()], empty: vacuityWarnings } },
+  };
+}
+
+/** Orders the results of one obligation: not attempted, cut short by a limit, holds, undecided, fails. A job that has
+ *  tried an obligation in vain may know that another job's encoding lacks steps, so "holds" does not override it. */
+function rank({ answer, reason }: Obligation): number {
+  if (answer !== "unknown") return answer === "holds" ? 2 : 4;
+  if (reason === leftToOthers) return 0;
+  return isSpent(reason) || reason === unfinished ? 1 : 3;
+}
+
+/** Gives each obligation a unique key. Obligations with the same description are numbered. */
+function keyed(induction: Induction | undefined): readonly (readonly [key: string, obligation: Obligation])[] {
+  const counts = new Map<string, number>();
+  return (induction?.obligations ?? []).map((obligation) => {
+    const key = keyOf(obligation);
+    const count = (counts.get(key) ?? 0) + 1;
+    counts.set(key, count);
+    return [`${key} ${count}`, obligation];
+  });
 }

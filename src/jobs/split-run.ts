@@ -4,15 +4,26 @@ import { readModel } from "../frontend/model/read-model.ts";
 import { optionsOf } from "../portfolio/plan-check.ts";
 import { mainEngines, strategies } from "../portfolio/strategies.ts";
 import { type Combination, withConstants } from "../api/sweep.ts";
-import { type Bundle, bundleOf } from "./bundle.ts";
+import { type Bundle, bundleOf, bundleHost } from "./bundle.ts";
 import { type Induction, inductionOf, type Job, newJob, optionsFor } from "./job.ts";
-import { fileOfBundle, fileOfJob, fileOfRun, type ListedJob } from "./job-files.ts";
-import { splitterOf, spread } from "./split-job.ts";
+import {
+  fileOfBundle,
+  fileOfJob,
+  fileOfRun,
+  type ListedJob,
+  type ReadFile,
+  readAnswer,
+  readBundle,
+  readRun,
+  jobFile,
+} from "./job-files.ts";
+import { splitterOf, spread, smallerJobs, withTwiceTheTime } from "./split-job.ts";
 import type { Options } from "../api/options.ts";
-import { diagnose } from "../api/diagnose.ts";
+import { diagnose } from "../api/check.ts";
 import { findingsOfInduction } from "../api/induct.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { textsOf } from "../api/with-both-texts.ts";
+import { hasTimedOut } from "./join-answers.ts";
 
 /** The number of guided walks in one job: about a million steps. */
 const walksPerJob = 100_000;
@@ -75,4 +86,39 @@ function jobsOf(model: Model, bundle: Bundle, options: Options): readonly Job[] 
     });
     return Array.from({ length: parts }, (_, i) => withSeed(seed + i));
   });
+}
+
+/** Implements `talus split --continue`. Subdivides the folder's timed-out jobs, and returns the new job files and the
+ *  updated `run.json`. A job that cannot be split is repeated with twice the time. Returns no files if no job timed
+ *  out. */
+export function continueRun(read: ReadFile): readonly OutFile[] | Diagnostic {
+  const run = readRun(read);
+  if ("code" in run) return run;
+  const bundle = readBundle(run.bundle, read);
+  if ("code" in bundle) return bundle;
+  // One splitter for each combination of constants and PlusCal text. It reads its model only if one of its jobs has
+  // timed out.
+  const splitters = run.combinations.map((constants) => {
+    const byText = new Map<string | undefined, (job: Job) => readonly Job[]>();
+    return (job: Job): readonly Job[] => {
+      const { inDoubt } = job.request;
+      const request = { ...withConstants(run.request, constants), inDoubt };
+      const split = byText.get(inDoubt) ?? splitterOf(readModel(request, bundleHost(bundle).host));
+      byText.set(inDoubt, split);
+      return split(job);
+    };
+  });
+  const subdivided = new Set(run.jobs.map(({ of: parent }) => parent));
+  const added = run.jobs.flatMap(({ job, combination }, index): readonly ListedJob[] => {
+    const stored = subdivided.has(index) ? null : readAnswer(jobFile(index + 1), job, read);
+    if (stored === null || !hasTimedOut(stored.answer)) return [];
+    const parts = smallerJobs(job, splitters[combination]);
+    const replacements = parts.length === 0 ? [withTwiceTheTime(job)] : parts;
+    return replacements.map((replacement) => ({ job: replacement, combination, of: index }));
+  });
+  if (added.length === 0) return [];
+  return [
+    ...added.map(({ job }, i) => fileOfJob(run.jobs.length + i + 1, job)),
+    fileOfRun({ ...run, jobs: [...run.jobs, ...added] }),
+  ];
 }

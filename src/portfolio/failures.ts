@@ -1,10 +1,22 @@
+// Bugs of Talus that a portfolio detects. A strategy may crash, or fail its cross-check. The engines also check each
+// other: a replayed counterexample must not lie within what another strategy has cleared.
 import { InternalError } from "../base/invariant.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
-import { isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
+import {
+  isCounterexample,
+  type Verdict,
+  type Counterexample,
+  isSuccess,
+  type Success,
+  temporalOf,
+} from "../eval/verdict/verdict.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
-import type { Attempt } from "./attempt.ts";
+import { type Attempt, ownVerdict } from "./attempt.ts";
+import { headline } from "../answer/index.ts";
+import { boundFor, reach, skipsStates, violatesLiveness } from "./rank.ts";
+import { verdictsOf } from "../eval/verdict/conclude.ts";
 
 /** Whether the cross-check has refuted this strategy's result. */
 export const isRefuted = ({ failure }: Attempt<string>): boolean => failure !== null && isDisagreement(failure.message);
@@ -21,4 +33,51 @@ export function failureWarnings(attempts: readonly Attempt<string>[], verdict: V
     if (isRefuted(attempt) && !isCounterexample(verdict)) throw new InternalError(failure.message);
     return [runDiagnostic("W712", { engine, message: failure.message }, noSpan)];
   });
+}
+
+/**
+ * Returns W715 for each strategy that has cleared the depth of a counterexample, which is a bug in Talus. Tests and
+ * benchmarks set TALUS_FAIL_ON_CONTRADICTION, and get an `InternalError` instead.
+ *
+ * Precondition: all strategies checked the same problem.
+ */
+export function contradictions(attempts: readonly Attempt<string>[]): readonly Diagnostic[] {
+  const found = attempts
+    .flatMap((attempt) => [ownVerdict(attempt), attempt.beyond])
+    .filter((verdict) => verdict !== undefined)
+    .filter(isComparable);
+  const warnings = attempts.flatMap((attempt) => {
+    const missed = found.find((verdict) => clearedDepth(attempt, verdict) >= boundFor(verdict));
+    if (missed === undefined) return [];
+    const error = headline(missed, { brief: true }).replace(/\.$/, "");
+    return [runDiagnostic("W715", { engine: attempt.engine, error }, noSpan)];
+  });
+  if (warnings.length > 0 && globalThis.process?.env.TALUS_FAIL_ON_CONTRADICTION !== undefined)
+    throw new InternalError(warnings[0].message);
+  return warnings;
+}
+
+type Comparable = Exclude<Counterexample, { kind: "evaluation-error" }>;
+
+/** Whether every engine must find this error. An expression may fail in one evaluator only, such as a choice from Nat,
+ *  and only the explicit search has a queue. */
+function isComparable(verdict: Verdict): verdict is Comparable {
+  if (verdict.kind === "violated") return verdict.queue === undefined;
+  return verdict.kind === "deadlock" || verdict.kind === "assert";
+}
+
+/** Returns the depth up to which the strategy has excluded errors like this one, by its answer or its progress. */
+function clearedDepth({ answer, beyond, isThorough, depth }: Attempt<string>, error: Comparable): number {
+  const verdicts = answer === null ? [] : verdictsOf(answer);
+  const exact = verdicts.filter(isSuccess).filter((claim) => !skipsStates(claim) && covers(claim, error));
+  // a search for several errors goes on past its own
+  const beforeOwn = [...verdicts, beyond].flatMap((own) => (own && "trace" in own ? [boundFor(own) - 1] : []));
+  const progress = isThorough && !violatesLiveness(error) ? Math.min(depth, ...beforeOwn) : -1;
+  return Math.max(progress, ...exact.map(reach));
+}
+
+function covers(claim: Success, error: Comparable): boolean {
+  if (error.kind === "violated" && error.of === "liveness") return temporalOf(claim).includes(error.property);
+  if (claim.kind === "holds" || error.kind === "assert") return true;
+  return claim.properties.includes(error.kind === "deadlock" ? "no deadlock" : error.property);
 }

@@ -7,7 +7,7 @@ import { wrongWith } from "../eval/verdict/check-assumptions.ts";
 import { constraintsOf } from "../eval/verdict/restriction.ts";
 import { isCounterexample, type Restriction, isComplete } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import type { LemmaSearch } from "../proof/workbench/test-new-lemmas.ts";
+import type { LemmaSearch } from "../proof/workbench/test-failing-lemmas.ts";
 import { tuning, withWorkLimit } from "../runtime/index.ts";
 import { depthOf, newAttempt, violationsIn } from "./attempt.ts";
 import { mergeAttempts, hidesStates } from "./merge-attempts.ts";

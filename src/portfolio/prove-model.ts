@@ -6,7 +6,7 @@ import { hasWideIntegers, startsWide } from "../proof/has-wide-integers.ts";
 import { proofModule } from "../proof/candidates/proof-module.ts";
 import { generalize } from "../proof/generalization/generalize.ts";
 import type { LivenessTask } from "../proof/liveness/prove-liveness.ts";
-import type { ProofResult } from "../proof/prove-options.ts";
+import type { ProofResult } from "../proof/task.ts";
 import { tuning } from "../runtime/index.ts";
 import type { Subject } from "./executors.ts";
 import { type Options, plainOptions } from "./options.ts";

@@ -7,11 +7,9 @@ import { hasWideIntegers } from "../proof/has-wide-integers.ts";
 import type { Templates } from "../proof/candidates/invariant-search.ts";
 import { proveSmaller } from "../proof/provers/smaller.ts";
 import { Pipeline } from "../proof/provers/pipeline.ts";
-import type { ProofListeners, ProofResult } from "../proof/prove-options.ts";
-import type { ProofTask } from "../proof/task.ts";
+import type { ProofListeners, ProofResult, ProofTask } from "../proof/task.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
 import type { PlainOptions } from "./options.ts";
-
 import type { Run } from "./run/options.ts";
 import type { Strategy } from "./strategy.ts";
 import { unanswered } from "../eval/verdict/evidence.ts";

@@ -1,7 +1,7 @@
 // The strategies of `check`, one row each. Scheduling, merging and jobs read a row's traits, and never its name.
 import { type EngineName, engineNames } from "../answer/engine-names.ts";
 import type { Checked, Details } from "../answer/index.ts";
-import { infinityAsLimit } from "../eval/verdict/infinity-as-limit.ts";
+import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { withinBound } from "./strategies/length-bound.ts";
 import type { Options } from "./options.ts";

@@ -1,6 +1,6 @@
 // IC3 can find that an error is reachable before any strategy has a trace to it. From then on, no other strategy's
 // claim that there is no error may be reported: it is vetoed.
-import type { ProofResult } from "../proof/prove-options.ts";
+import type { ProofResult } from "../proof/task.ts";
 import { isAboutBehaviours } from "../eval/verdict/obligation.ts";
 import { errorIn, type Evidence, withdrawn, withOmissions } from "../eval/verdict/evidence.ts";
 import type { Attempt } from "./attempt.ts";

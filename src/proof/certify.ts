@@ -6,7 +6,7 @@ import { provedNames } from "../certificate/invariant/proved-names.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { keyOf, namedActions } from "../eval/problem/named-actions.ts";
 import { type Untaken, untakenFindings } from "../eval/verdict/untaken.ts";
-import type { ProofListeners, ProofResult, ProveOptions } from "./prove-options.ts";
+import type { ProofListeners, ProofResult, ProveOptions } from "./task.ts";
 import { allStates, type Certified, cover, type Coverage, safetyOf } from "../eval/verdict/coverage.ts";
 import { evidenceOf, withOmissions } from "../eval/verdict/evidence.ts";
 

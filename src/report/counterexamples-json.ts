@@ -7,8 +7,7 @@ import { actionText, type ItfTrace, toItf } from "../core/trace/index.ts";
 import { restrictionText } from "../eval/verdict/restriction.ts";
 import { type Counterexample, isCounterexample } from "../eval/verdict/verdict.ts";
 import { whyJson } from "./explain-json.ts";
-import { explainObligation } from "./explain-obligation.ts";
-import { lemmaSentence } from "./lemma-sentence.ts";
+import { explainObligation, lemmaSentence } from "./failing-lemmas.ts";
 import type { Report } from "./report.ts";
 
 /** Returns the fields `counterexamplesToInduction` and `lemmaTests` of the JSON report of `induct`. Both are absent if

@@ -15,8 +15,7 @@ import type {
 } from "../analysis/explain/index.ts";
 import { actionText, changeLines, changesAt, changesOf, placeText, type Trace } from "../core/trace/index.ts";
 import { fairnessSentences, starvationSentences } from "./fairness.ts";
-import type { MessageFaultJson } from "./message-events.ts";
-import type { RaceJson } from "./race-events.ts";
+import type { MessageFaultJson, RaceJson } from "./step-events.ts";
 import { printValue, type Value } from "../core/value/index.ts";
 
 /** What fails, as JSON; values are TLA+ text, places `Spec.tla:279:5`. */

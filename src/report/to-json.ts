@@ -30,7 +30,7 @@ import { fairnessSentences } from "./fairness.ts";
 import { profileJson } from "./profile-json.ts";
 import { refusalSentence } from "./refusal-sentence.ts";
 import { type Report, reportOf } from "./report.ts";
-import { trustedProgram } from "./trusted-program.ts";
+import { trustedProgram } from "./qualifications.ts";
 import { mutationJson } from "./mutation-json.ts";
 
 /** Returns the JSON report of an answer. A failed Assert is reported as `violated`, with its message as the reason. */
@@ -67,7 +67,6 @@ export function toJson(answer: Answer): Report {
 function checkedFields(answer: Checked): Partial<Report> {
   const { verdict, others, depth, engine, solver, details } = answer;
   const found = traceOf(verdict);
-
   const trusted = trustedProgram(verdict, solver);
   const proof = [verdict, ...others].find((v) => v.kind === "proved");
   return {

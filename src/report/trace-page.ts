@@ -6,8 +6,7 @@ import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { byProcess, type PackedTrace, packTrace, readableValue, type Trace } from "../core/trace/index.ts";
 import { printValue } from "../core/value/index.ts";
 import { faultJson, raceJson, whyJson, type WhyJson } from "./explain-json.ts";
-import type { MessageFaultJson } from "./message-events.ts";
-import type { RaceJson } from "./race-events.ts";
+import type { MessageFaultJson, RaceJson } from "./step-events.ts";
 import { headline } from "../answer/headline.ts";
 import { version } from "./version.ts";
 

@@ -3,8 +3,7 @@
 import { ownValue } from "../base/own-value.ts";
 import { plural, formatCount } from "../base/format-count.ts";
 import type { Expectation } from "./expectation.ts";
-import { type Found, type Place, vacuities } from "./found.ts";
-import { recordedCount, recountOf } from "./recorded-count.ts";
+import { type Found, type Place, vacuities, recordedCount, recountOf } from "./found.ts";
 
 /** A mismatch between a run and its expectation. */
 export interface Difference {

@@ -1,5 +1,6 @@
 import { type EngineName, engineNames } from "../answer/index.ts";
 import { type FoundVerdict, foundVerdicts } from "./found.ts";
+import type { ModelRequest } from "../frontend/model/index.ts";
 
 /** A model's entry in `talus.json`: how to run it, and the expected result. An omitted field is not compared, except
  *  `verdict`, which defaults to "holds". */
@@ -150,4 +151,22 @@ export function contradictionIn(expected: Expectation): string | null {
   if (verdict !== "deadlock") return `the verdict is "${verdict}", but 'withoutDeadlock' is only for a deadlock`;
   if (withoutDeadlock.verdict === "deadlock") return "'withoutDeadlock' expects a deadlock";
   return contradictionIn(withoutDeadlock);
+}
+
+// A Quint spec has no configuration. Its models are entries of `talus.json`, which hold the options of the command line.
+
+/** The fields of an entry that only a Quint model has. */
+export const quintFields = ["main", "init", "next", "invariants", "properties", "constants"] as const;
+
+/** Returns the spec of the model `lease.qnt` or `lease.qnt#label`; null for the name of any other model. */
+export const quintSpecOf = (model: string): string | null => /^(.*\.qnt)(?:#[^/]*)?$/.exec(model)?.[1] ?? null;
+
+/** Returns the file that defines a model: its configuration, or its Quint spec. */
+export const fileOf = (model: string): string => quintSpecOf(model) ?? model;
+
+/** Returns the request for a model. */
+export function requestOf(spec: string, config: string, expected: Expectation | null): ModelRequest {
+  const { main, init, next, invariants, properties, constants, deadlock } = expected ?? {};
+  if (quintSpecOf(config) === null) return { spec, config, deadlock };
+  return { spec, main, init, next, invariants, properties, constants, deadlock };
 }

@@ -5,13 +5,12 @@ import { noSpan, type Span } from "../base/span.ts";
 import type { Diagnostic, Sources } from "../core/diagnostic/index.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
-import type { Expectation } from "./expectation.ts";
+import { type Expectation, fileOf, quintSpecOf } from "./expectation.ts";
 import { canonical, contains, filesBelow, folderOf, foldersAround, kindOf } from "./find-files.ts";
 import { type Inferred, inferModule, type Reading } from "./infer-module.ts";
 import { leftOut, leftOutFolders, originalOf } from "./left-out.ts";
 import { expectationFile, type Expectations, readExpectations } from "./read-expectations.ts";
 import { readManifest } from "./read-manifest.ts";
-import { fileOf, quintSpecOf } from "./quint-model.ts";
 
 /** A model of the suite. */
 export interface Case {

@@ -1,4 +1,5 @@
 import type { Diagnostic } from "../core/diagnostic/index.ts";
+import type { Expectation } from "./expectation.ts";
 
 /** The result of running one model. It is plain data, since it is sent between processes and cached. */
 export interface Found {
@@ -92,4 +93,21 @@ export interface Place {
 export function nothingFound(headline: string, isCut: boolean): Found {
   const nothing = { property: null, steps: null, states: null, actions: null, checked: [], text: "", places: {} };
   return { verdict: "unknown", ...nothing, headline, isCut };
+}
+
+/** Returns the entry's count; null if it has none. */
+export function recordedCount({ states, symmetric = false }: Expectation): RecordedCount | null {
+  return states === undefined ? null : { states, symmetric };
+}
+
+/** Returns the run's recount of this recorded count, if it has one. */
+export function recountOf({ recount }: Found, recorded: RecordedCount | null): Recount["result"] | undefined {
+  return recount !== undefined && recount.states === recorded?.states && recount.symmetric === recorded.symmetric
+    ? recount.result
+    : undefined;
+}
+
+/** Whether a finished search has fewer states than recorded, and has not been recounted. */
+export function needsRecount(found: Found, recorded: RecordedCount | null): boolean {
+  return found.states !== null && found.states < (recorded?.states ?? 0) && recountOf(found, recorded) === undefined;
 }

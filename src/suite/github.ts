@@ -4,7 +4,7 @@ import { contains, foldersAround, kindOf } from "./find-files.ts";
 import type { Suite } from "./suite.ts";
 import { countsText, failsRun, outcomeWords } from "./suite-text.ts";
 import { escapeGithubCommand, escapeMarkdown } from "../base/escape.ts";
-import { fileOf } from "./quint-model.ts";
+import { fileOf } from "./expectation.ts";
 
 /** Returns GitHub workflow commands that annotate each difference at its source line. `workspace` is the value of
  *  GITHUB_WORKSPACE. */

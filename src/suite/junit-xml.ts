@@ -2,7 +2,7 @@ import { version } from "../report/index.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { failingRun } from "./suite-text.ts";
 import { escapeXml } from "../base/escape.ts";
-import { fileOf } from "./quint-model.ts";
+import { fileOf } from "./expectation.ts";
 import { groupBy } from "../base/group-by.ts";
 
 /** Renders the suite as JUnit XML: a test suite for each folder, and a test case for each model. */

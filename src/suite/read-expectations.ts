@@ -4,10 +4,9 @@ import { ownValue } from "../base/own-value.ts";
 import type { Span } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
-import { contradictionIn, type Expectation, fields, secondFields } from "./expectation.ts";
+import { contradictionIn, type Expectation, fields, secondFields, quintFields, quintSpecOf } from "./expectation.ts";
 import { canonical, folderOf } from "./find-files.ts";
 import { unsupportedFormat } from "../base/stored-formats.ts";
-import { quintFields, quintSpecOf } from "./quint-model.ts";
 
 /** Name of the files that hold expectations. */
 export const expectationFile = "talus.json";

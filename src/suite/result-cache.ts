@@ -1,9 +1,9 @@
 import type { EngineName } from "../answer/index.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
-import type { CaseRequest, CaseRun } from "./case-messages.ts";
+import type { CaseRequest, CaseRun } from "./run-case.ts";
 import { areUnchanged, hashOf } from "./inputs.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
-import { needsRecount } from "./recorded-count.ts";
+import { needsRecount } from "./found.ts";
 import { formatVersions, unsupportedFormat } from "../base/stored-formats.ts";
 
 /** The last run of a model. */

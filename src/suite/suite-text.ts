@@ -4,7 +4,7 @@ import { type Paint, paintFor } from "../core/diagnostic/index.ts";
 import type { Found } from "./found.ts";
 import { isRecordable } from "./record.ts";
 import type { Suite, Tested } from "./suite.ts";
-import { requestOf } from "./quint-model.ts";
+import { requestOf } from "./expectation.ts";
 import type { EngineName, CommandName } from "../answer/index.ts";
 
 /** Rendering options. `brief` omits the models that passed or were skipped. */

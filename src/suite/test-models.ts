@@ -4,21 +4,19 @@ import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import { buildId } from "../base/build-id.ts";
-import type { CaseRequest, CaseRun } from "./case-messages.ts";
+import { type CaseRequest, type CaseRun, runCase } from "./run-case.ts";
 import { type Difference, differences, isUndecided } from "./differences.ts";
 import { type Case, findCases } from "./find-cases.ts";
 import { folderOf, kindOf } from "./find-files.ts";
-import { nothingFound } from "./found.ts";
-import { recordedCount } from "./recorded-count.ts";
+import { nothingFound, recordedCount } from "./found.ts";
 import { ResultCache } from "./result-cache.ts";
-import { runCase } from "./run-case.ts";
 import type { Suite, Tested } from "./suite.ts";
 import { warningsOf } from "./warnings-of.ts";
 import { secondCase, withSecondRun } from "./without-deadlock.ts";
 import { stopwatch } from "../runtime/clock.ts";
 import { megabytesOfProcess, processesWithin } from "../runtime/memory.node.ts";
 import type { Options } from "../api/options.ts";
-import { fileOf, requestOf } from "./quint-model.ts";
+import { fileOf, requestOf } from "./expectation.ts";
 
 /** `workers` models are checked in parallel. `timeoutSeconds` (default 60) applies to each model whose entry has no
  *  limit. */

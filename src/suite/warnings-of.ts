@@ -3,9 +3,8 @@ import type { Diagnostic } from "../core/diagnostic/index.ts";
 import { suiteDiagnostic } from "./catalogue.ts";
 import { newlyVacuous, statesWithin } from "./differences.ts";
 import type { Case } from "./find-cases.ts";
-import { deadlockLine, type Found } from "./found.ts";
+import { deadlockLine, type Found, recordedCount, recountOf } from "./found.ts";
 import { expectationOf } from "./record.ts";
-import { recordedCount, recountOf } from "./recorded-count.ts";
 
 /** Returns the warnings about a model that has passed `talus test`: it is vacuous (W741), its entry in `talus.json`
  *  lacks its size (W742), a part of that entry could not be compared (W743), it needed a recount (W744), or its

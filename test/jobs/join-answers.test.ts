@@ -9,8 +9,7 @@ import { notChecked } from "../../src/eval/verdict/omission.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { admitAnswer } from "../../src/jobs/admit-answer.ts";
 import type { Job } from "../../src/jobs/job.ts";
-import { hasTimedOut, joinAnswers, liftPartAnswer, strongerOf } from "../../src/jobs/join-answers.ts";
-import { joinObligations } from "../../src/jobs/join-obligations.ts";
+import { hasTimedOut, joinAnswers, liftPartAnswer, strongerOf, joinObligations } from "../../src/jobs/join-answers.ts";
 import { replayAnswer } from "../../src/jobs/replay-answer.ts";
 import { counterModel, splitAndMerge } from "../soundness/counter-model.ts";
 import {

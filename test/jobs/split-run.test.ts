@@ -1,12 +1,11 @@
 // `talus split`, `run-job` and `merge`, on a job folder in memory.
-import { pose } from "../../src/frontend/model/index.ts";
+import { pose, type ModelRequest } from "../../src/frontend/model/index.ts";
 import { expect, test } from "vitest";
 import type { Checked } from "../../src/answer/index.ts";
 import type { OutFile } from "../../src/report/index.ts";
-import { continueRun } from "../../src/jobs/continue-run.ts";
+import { continueRun } from "../../src/jobs/split-run.ts";
 import { fileOfAnswer, mergeRun, modelOfRun, readJob, runJob, splitRun } from "../../src/jobs/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
-import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { induct } from "../../src/api/induct.ts";
 import type { Options } from "../../src/api/options.ts";

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { type Attempt, bareAttempt } from "../../src/portfolio/attempt.ts";
-import { contradictions } from "../../src/portfolio/contradictions.ts";
+import { contradictions } from "../../src/portfolio/failures.ts";
 import { earned, evidenceFor } from "../earned.ts";
 
 afterEach(() => vi.unstubAllEnvs());

@@ -11,7 +11,7 @@ import {
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { afterEvent, type Attempt, newAttempt } from "../../src/portfolio/attempt.ts";
-import { contradictions } from "../../src/portfolio/contradictions.ts";
+import { contradictions } from "../../src/portfolio/failures.ts";
 import { checkAbilities, hidesStates, mergeAttempts } from "../../src/portfolio/merge-attempts.ts";
 import { forInduction, listObligations } from "../../src/portfolio/obligations/list-obligations.ts";
 import { boundFor, compareResults } from "../../src/portfolio/rank.ts";

@@ -1,6 +1,6 @@
 // The scheduling policy of `prove`, on scripted strategies.
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { ProofResult } from "../../src/proof/prove-options.ts";
+import type { ProofResult } from "../../src/proof/task.ts";
 import type { ProverName } from "../../src/answer/engine-names.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";

@@ -1,6 +1,6 @@
 // A proof through smaller instances claims nothing that holds only for them.
 import { expect, test } from "vitest";
-import type { ProofResult } from "../../src/proof/prove-options.ts";
+import type { ProofResult } from "../../src/proof/task.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { proveModel } from "../../src/portfolio/prove-model.ts";

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { differences } from "../../src/suite/differences.ts";
 import type { Expectation } from "../../src/suite/expectation.ts";
 import { foundOf } from "../../src/suite/found-of.ts";
-import { recordedCount } from "../../src/suite/recorded-count.ts";
+import { recordedCount } from "../../src/suite/found.ts";
 import { recount } from "../../src/suite/recount.ts";
 import { warningsOf } from "../../src/suite/warnings-of.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";

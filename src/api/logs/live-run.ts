@@ -8,9 +8,8 @@ import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import { refusalSentence } from "../../report/index.ts";
-import { unknownProcess } from "../unknown-process.ts";
+import { unknownProcess, StepReader } from "./step-reader.ts";
 import { checkLogOptions } from "./log-options.ts";
-import { StepReader } from "./step-reader.ts";
 import type { Options } from "../options.ts";
 
 /**

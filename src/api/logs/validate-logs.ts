@@ -15,10 +15,9 @@ import type { Model } from "../../frontend/model/index.ts";
 import type { Run } from "../../portfolio/run/options.ts";
 import { refused } from "../../portfolio/run/refused.ts";
 import { checkpoint, tuning } from "../../runtime/index.ts";
-import { unknownProcess } from "../unknown-process.ts";
+import { unknownProcess, StepReader } from "./step-reader.ts";
 import { LogError, type LogFile } from "./log-file.ts";
 import { LogPass } from "./log-pass.ts";
-import { StepReader } from "./step-reader.ts";
 import type { Options } from "../options.ts";
 
 /** The input of `talus trace`. */

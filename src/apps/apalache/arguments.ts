@@ -1,4 +1,4 @@
-// Parses Apalache's command line.
+// Apalache's command line: its arguments and its exit codes.
 import { homedir } from "node:os";
 import { delimiter } from "node:path";
 import { Parser } from "yargs/helpers";
@@ -178,3 +178,9 @@ function parseBoolean(name: string, text: string | undefined): boolean | undefin
   if (!/^(true|yes|1|false|no|0)$/.test(text)) throw new UsageError(`${name} takes true or false, not '${text}'`);
   return text === "true" || text === "yes" || text === "1";
 }
+
+/** Apalache's exit codes. A spec that does not parse is a general error. */
+export const apalacheCodes = { ok: 0, counterexample: 12, evaluation: 75, error: 255 } as const;
+
+/** Returns the last line of a run. */
+export const exitLine = (code: number): string => `EXITCODE: ${code === 0 ? "OK" : `ERROR (${code})`}\n`;

@@ -1,6 +1,6 @@
 // Decides what `talus apalache check` and `simulate` report. Printing is left to `run-apalache.ts`.
 import { type Checked, isCounterexample, type NoError, noErrorIn, type Verdict } from "../../answer/index.ts";
-import { longestBehaviour } from "../../api/longest-behaviour.ts";
+import { longestBehaviour } from "../../api/apalache-queries.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import type { Trace } from "../../core/trace/index.ts";

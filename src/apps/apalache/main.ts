@@ -6,8 +6,7 @@ import { cutCauses } from "../../runtime/cut-causes.ts";
 import { supervise } from "../../runtime/supervise.node.ts";
 import type { DropInMain } from "../cli/drop-ins.ts";
 import { UsageError } from "../cli/usage-error.ts";
-import { apalacheHelp, readApalacheArguments } from "./arguments.ts";
-import { apalacheCodes, exitLine } from "./exit-line.ts";
+import { apalacheHelp, readApalacheArguments, apalacheCodes, exitLine } from "./arguments.ts";
 
 /** Runs an Apalache command line, and returns Apalache's exit code. */
 export const main: DropInMain = async (args, terminal, signals) => {

@@ -11,12 +11,11 @@ import type { Model } from "../../frontend/model/index.ts";
 import { stopwatch } from "../../runtime/index.ts";
 import type { Session } from "../cli/drop-ins.ts";
 import { OutputError, writeOutput } from "../cli/write-output.ts";
-import type { ApalacheRequest } from "./arguments.ts";
-import { apalacheCodes, exitLine } from "./exit-line.ts";
+import { type ApalacheRequest, apalacheCodes, exitLine } from "./arguments.ts";
 import { findOutcome, type Passed } from "./find-outcome.ts";
 import { readApalacheModel } from "./read-apalache-model.ts";
 import { apalacheTraceFiles } from "./trace-files.ts";
-import { violationLine } from "./violation-line.ts";
+import { violatedConjunct } from "../../api/apalache-queries.ts";
 
 /** Everything that the steps of one run share. */
 interface Run extends Session {
@@ -158,4 +157,20 @@ function writeTrace(trace: Trace, verdict: Counterexample | null, number: number
   const paths = files.map(({ name, text }) => write(name, text));
   const numberedPaths = paths.slice(0, paths.length / 2); // the second half are copies without the number
   print(`Check the trace in: ${numberedPaths.join(", ")}`);
+}
+
+/** Returns `State N: state invariant I violated.` Apalache numbers the conjuncts of all invariants of one kind from 0;
+ *  a temporal property is a state invariant after these. */
+function violationLine(verdict: Extract<Verdict, { kind: "violated" }>, model: Model): string {
+  const { of, property, trace } = verdict;
+  const { invariants = [] } = model.request;
+  // a lasso has one more step, which leads back into the loop
+  const steps = trace.loop === undefined ? trace.states.length - 1 : trace.states.length;
+  // a trace invariant is an operator with one parameter, the sequence of states
+  const traceInvariants = invariants.filter((name) => model.lowered?.find(name)?.parameters.length === 1);
+  if (traceInvariants.includes(property))
+    return `State ${steps}: trace invariant ${traceInvariants.indexOf(property)} violated.`;
+  const number = violatedConjunct(verdict, model, traceInvariants);
+  if (of === "action-property") return `State ${steps - 1}: action invariant ${number} violated.`;
+  return `State ${steps}: state invariant ${number} violated.`;
 }

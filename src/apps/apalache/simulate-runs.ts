@@ -2,7 +2,7 @@ import { type Checked, type NoError, noErrorIn } from "../../answer/index.ts";
 import type { Options } from "../../api/options.ts";
 import { sampleWalks } from "../../api/sample-walks.ts";
 import { isUnsupportedByWalks, simulate } from "../../api/simulate.ts";
-import { symbolicRuns } from "../../api/symbolic-runs.ts";
+import { symbolicRuns } from "../../api/apalache-queries.ts";
 import { plural } from "../../base/format-count.ts";
 import type { Trace } from "../../core/trace/index.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";

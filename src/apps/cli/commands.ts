@@ -116,17 +116,11 @@ export const commands: Readonly<Record<CommandName, Command>> = {
   },
   merge: {
     read: async ({ paths }) => {
-      const [{ modelOfRun }, { folderReader }] = await Promise.all([
-        import("../../jobs/merge-run.ts"),
-        import("./jobs/folder-reader.ts"),
-      ]);
+      const { modelOfRun, folderReader } = await import("../../jobs/index.ts");
       return modelOfRun(folderReader(paths[0]));
     },
     ask: async (model, options, { paths }) => {
-      const [{ mergeRun }, { folderReader }] = await Promise.all([
-        import("../../jobs/merge-run.ts"),
-        import("./jobs/folder-reader.ts"),
-      ]);
+      const { mergeRun, folderReader } = await import("../../jobs/index.ts");
       return mergeRun(model, folderReader(paths[0]), options);
     },
   },

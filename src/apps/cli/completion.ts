@@ -4,7 +4,7 @@ import { commands } from "./commands.ts";
 import { type OptionEntry, options, optionsOf } from "./options.ts";
 import { UsageError } from "./usage-error.ts";
 import { commandWord } from "./command-word.ts";
-import { listCommands } from "./list-commands.ts";
+import { listCommands } from "./help.ts";
 
 /** Returns the completion script for a shell. Throws `UsageError` for an unknown shell. */
 export function completionScript(shell: string): string {

@@ -1,11 +1,9 @@
 // Builds the outcome of a run that a time limit, a memory limit or Ctrl-C has killed.
-import type { CommandName } from "../../answer/index.ts";
+import type { CommandName, Checked, Verdict } from "../../answer/index.ts";
 import { essential, plain } from "../../report/index.ts";
-import { type Outcome, withSections } from "./outcome.ts";
-import type { ProfileForms } from "./profile-forms.ts";
-import type { RunOrder } from "./run-messages.ts";
-import { unanswered } from "./unanswered.ts";
-import { diagnosticToJson, renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { type Outcome, withSections, outcomeOf } from "./outcome.ts";
+import type { ProfileForms, RunOrder } from "./run-order.ts";
+import { diagnosticToJson, renderDiagnostics, type Diagnostic } from "../../core/diagnostic/index.ts";
 import { cliDiagnostic } from "./catalogue.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import { noSpan } from "../../base/span.ts";
@@ -16,6 +14,7 @@ import { killedWithin, type Scope } from "../../api/scope.ts";
 import { cutCauses } from "../../runtime/cut-causes.ts";
 import type { CutReason } from "../../runtime/supervised-messages.ts";
 import { whyUnknown } from "../../answer/headline.ts";
+import { unreadModel } from "../../frontend/model/index.ts";
 
 /** The supervisor's record of what the child process reported before it was killed. */
 export interface KnownSoFar {
@@ -112,3 +111,34 @@ const engines: Readonly<Partial<Record<CommandName, string>>> = {
   explore: "explicit",
   simulate: "random-walks",
 };
+
+/** Builds the outcome of a run that ended before its command had an answer. It makes up an empty answer with this
+ *  verdict and the `known` fields, so that the text and the JSON have their usual form. */
+export function unanswered(
+  order: RunOrder,
+  verdict: Verdict,
+  known: Partial<Pick<Checked, "depth" | "engine" | "solver" | "stats" | "obligations">> = {},
+): Outcome {
+  const diagnostics: readonly Diagnostic[] = verdict.kind === "error" ? verdict.diagnostics : [];
+  const model = unreadModel(order.settings.request, diagnostics);
+  const answer: Checked = {
+    kind: "checked",
+    command: order.command,
+    model,
+    problem: null,
+    verdict,
+    others: [],
+    covered: [],
+    findings: [],
+    omissions: [],
+    depth: 0,
+    engine: null,
+    solver: null,
+    warnings: diagnostics,
+    stats: { solverSeconds: 0, terms: 0 },
+    shown: (trace) => trace,
+    details: {},
+    ...known,
+  };
+  return outcomeOf(answer, order, epochMilliseconds());
+}

@@ -1,5 +1,5 @@
-import { ResultStore } from "../../api/result-store.ts";
 import { WarmChild } from "../../runtime/warm-child.node.ts";
+import { tuning } from "../../runtime/tuning.ts";
 
 /** The state that an editor, an MCP server or `--watch` keeps between runs of `induct`. The results are stored in the
  *  parent process, because the child may be killed at any time. */
@@ -11,3 +11,37 @@ export interface InductionSession {
 }
 
 export const newInductionSession = (): InductionSession => ({ results: new ResultStore(), child: new WarmChild() });
+
+/** A cache for the results of `induct`, which a long-lived client keeps between runs; see `KeptResults`. Invariant:
+ *  keys and texts together have at most `maxCharacters`. The oldest entries are dropped first. */
+export class ResultStore {
+  readonly #entries = new Map<string, string>();
+  readonly #maxCharacters: number;
+  #characters = 0;
+
+  constructor(maxCharacters: number = tuning.keptResults.characters) {
+    this.#maxCharacters = maxCharacters;
+  }
+
+  get entries(): ReadonlyMap<string, string> {
+    return this.#entries;
+  }
+
+  add(key: string, text: string): void {
+    this.#delete(key);
+    // A single large entry, such as a sample of states, must not displace all the proofs.
+    if (key.length + text.length > this.#maxCharacters / 2) return;
+    this.#entries.set(key, text);
+    this.#characters += key.length + text.length;
+    for (const oldest of this.#entries.keys()) {
+      if (this.#characters <= this.#maxCharacters) break;
+      this.#delete(oldest);
+    }
+  }
+
+  #delete(key: string): void {
+    const text = this.#entries.get(key);
+    if (text !== undefined) this.#characters -= key.length + text.length;
+    this.#entries.delete(key);
+  }
+}

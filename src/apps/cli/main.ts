@@ -65,10 +65,7 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
       terminal.print((await import("./help.ts")).exitCodesText(terminal.color, terminal.width));
       return exitCodes.ok.code;
     case "code": {
-      const [{ codePage }, { codeText }] = await Promise.all([
-        import("./codes/code-page.ts"),
-        import("./codes/code-text.ts"),
-      ]);
+      const { codePage, codeText } = await import("./codes/code-page.ts");
       const page = codePage(request.code);
       if (page === null)
         throw new UsageError(`unknown diagnostic code ${request.code}`, "docs/guide/codes.md lists them");

@@ -3,7 +3,7 @@ import { commandLine, type GivenOption, optionsOfRequest } from "../../report/in
 import { inDirectory } from "../../base/path.ts";
 import { tuning } from "../../runtime/index.ts";
 import { codeExamples } from "./codes/code-examples.ts";
-import { forecastText } from "./forecast-text.ts";
+import { forecastText } from "./progress.ts";
 import { takesOption } from "./options.ts";
 import type { Settings } from "./settings.ts";
 import { longerTimeout, unknownAdvice } from "./unknown-advice.ts";

@@ -14,7 +14,7 @@ import { directoryOf } from "../../base/path.ts";
 import { renderDiagnostics, hasErrors } from "../../core/diagnostic/index.ts";
 import { inLanguageOf } from "../../core/trace/quint-notation.ts";
 import { nextCommand } from "./next-command.ts";
-import type { RunOrder } from "./run-messages.ts";
+import type { RunOrder } from "./run-order.ts";
 import { formatCount } from "../../base/format-count.ts";
 
 /** What a run leaves to be shown and written, as plain data that crosses from the checking thread to the one that owns

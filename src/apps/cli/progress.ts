@@ -1,6 +1,5 @@
 import { paintFor } from "../../core/diagnostic/index.ts";
 import { epochMilliseconds, repeatEvery } from "../../runtime/clock.ts";
-import { forecastText } from "./forecast-text.ts";
 import { formatCount, formatLargeCount } from "../../base/format-count.ts";
 import type { Reporter, StateProgress, StepProgress } from "../../api/options.ts";
 
@@ -179,4 +178,17 @@ export function toldProgress(length: number, tell: (sentence: string) => void): 
   };
   const now = epochMilliseconds;
   return liveProgress({ length, color: false, write, overwrite: write, now, startedAt: now(), width: () => 200 });
+}
+
+/** Formats the predicted size and duration of a search, as in `8.3M states, 2 min`. A forecast is rough, so the numbers
+ *  are rounded. */
+export function forecastText({ states, seconds }: { readonly states: number; readonly seconds: number }): string {
+  const count = new Intl.NumberFormat("en", { notation: "compact" }).format(states);
+  return `${count} states, ${durationText(seconds)}`;
+}
+
+function durationText(seconds: number): string {
+  if (seconds < 90) return `${Math.max(1, Math.round(seconds))} s`;
+  if (seconds < 90 * 60) return `${Math.round(seconds / 60)} min`;
+  return `${Math.round(seconds / 3600)} h`;
 }

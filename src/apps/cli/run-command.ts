@@ -14,7 +14,7 @@ import { EarlyVerdict } from "./early-verdict.ts";
 import type { Outcome } from "./outcome.ts";
 import { liveProgress, lineProgress, noProgress, type Progress } from "./progress.ts";
 import { runSupervised } from "./run-supervised.ts";
-import type { RunOrder } from "./run-messages.ts";
+import type { RunOrder } from "./run-order.ts";
 import type { Signals } from "./signals.ts";
 import type { Terminal } from "./terminal.ts";
 import { prepareDirectory, resultsFolder, writeInto, wroteText } from "./write-files.ts";
@@ -66,7 +66,7 @@ async function runOnce(
   };
   const blocked = settings.out === null ? null : prepareDirectory(settings.out);
   if (blocked !== null) {
-    const { unanswered } = await import("./unanswered.ts");
+    const { unanswered } = await import("./cut-short.ts");
     return present(unanswered(order, { kind: "error", diagnostics: [blocked] }), settings, terminal);
   }
   const progress = progressFor(order, terminal);

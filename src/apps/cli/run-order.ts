@@ -1,12 +1,12 @@
 // The child's side of a supervised run. `run-supervised.ts` sends it a `RunOrder`, the command with its settings, and
 // receives the messages that it emits.
-import type { Answer } from "../../answer/index.ts";
-import type { Options } from "../../api/options.ts";
+import type { Answer, CommandName, Profile } from "../../answer/index.ts";
+import type { Options, StepProgress } from "../../api/options.ts";
 import { readSpec } from "../../api/read-spec.ts";
-import { scopeOf } from "../../api/scope.ts";
+import { scopeOf, type Scope } from "../../api/scope.ts";
 import { hashOf } from "../../suite/inputs.ts";
 import { invariant } from "../../base/invariant.ts";
-import { restrictDataAccess } from "../../frontend/model/data-access.ts";
+import { restrictDataAccess, type DataAccess } from "../../frontend/model/data-access.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
 import { writingHost } from "../../frontend/model/writing-host.ts";
@@ -15,8 +15,9 @@ import { epochMilliseconds } from "../../runtime/clock.ts";
 import { rememberParsed } from "../language/remember-parsed.ts";
 import { commands } from "./commands.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
-import { profileForms } from "./profile-forms.ts";
-import type { RunMessage, RunOrder } from "./run-messages.ts";
+import type { Settings } from "./settings.ts";
+import { type OutFile, profileFiles, profileJson, profileText } from "../../report/index.ts";
+import type { Model } from "../../frontend/model/index.ts";
 
 interface Supervisor extends Pick<Options, "signal" | "poll"> {
   readonly emit: (message: RunMessage) => void;
@@ -68,4 +69,48 @@ function hostOf({ settings, texts, kept }: RunOrder): FileHost {
 function secondsLeft({ settings, startedAt }: RunOrder): number | undefined {
   const limit = settings.options.timeoutSeconds;
   return limit === undefined ? undefined : Math.max(0.001, limit - (epochMilliseconds() - startedAt) / 1000);
+}
+
+/** The input of the supervised worker. */
+export interface RunOrder {
+  readonly command: CommandName;
+  readonly settings: Settings;
+  readonly color: boolean;
+  readonly width: number;
+  readonly startedAt: number; // milliseconds since 1970
+  /** Texts by path in place of those of the disk: what an editor has not saved. */
+  readonly texts?: Readonly<Record<string, string>>;
+  /** Set if the client keeps the results of `induct`: those that it has. */
+  readonly kept?: ReadonlyMap<string, string>;
+  /** Absent: the spec may read any data. */
+  readonly access?: DataAccess;
+}
+
+/** What the supervised worker reports before its outcome. */
+export type RunMessage =
+  | { readonly kind: "step"; readonly progress: StepProgress }
+  | { readonly kind: "note"; readonly text: string }
+  /** What to show where the run is cut short from now on. */
+  | { readonly kind: "draft"; readonly outcome: Outcome }
+  | { readonly kind: "keep"; readonly key: string; readonly text: string }
+  /** Quint's compiler has started. It has ended when the scope is reported. */
+  | { readonly kind: "compiling" }
+  | { readonly kind: "scope"; readonly scope: Scope | null }
+  /** What `--profile` has measured so far. */
+  | { readonly kind: "profile"; readonly forms: ProfileForms };
+
+/** The measurements of `--profile` so far, in each output format. */
+export interface ProfileForms {
+  readonly text: string;
+  readonly json: readonly unknown[];
+  readonly files: readonly OutFile[];
+}
+
+/** Formats a profile in the child process, so that the supervisor can still show it if the child is killed. */
+function profileForms(profile: Profile, model: Model, order: RunOrder): ProfileForms {
+  return {
+    text: profileText(profile, model, order),
+    json: profileJson(profile, model),
+    files: order.settings.out === null ? [] : profileFiles(profile, model),
+  };
 }

@@ -2,7 +2,7 @@ import { supervise } from "../../runtime/supervise.node.ts";
 import { tuning } from "../../runtime/tuning.ts";
 import type { KnownSoFar } from "./cut-short.ts";
 import type { Outcome } from "./outcome.ts";
-import type { RunMessage, RunOrder } from "./run-messages.ts";
+import type { RunMessage, RunOrder } from "./run-order.ts";
 import type { Signals } from "./signals.ts";
 import type { Reporter } from "../../api/options.ts";
 import type { InductionSession } from "./induction-session.ts";

@@ -8,8 +8,7 @@ import { valueWarningsOfSpec } from "../../frontend/model/value-warnings.ts";
 import { renamedUses } from "../../frontend/module/renamed-uses.ts";
 import { load } from "../../frontend/module/load.ts";
 import type { FileHost } from "../../frontend/module/loaded.ts";
-import { specOf } from "./spec-of.ts";
-import type { Environment } from "./view.ts";
+import { specOf, type Environment } from "./view.ts";
 
 /** Diagnostics, and the source texts that they refer to. */
 export interface Findings {

@@ -5,7 +5,9 @@ import { findAlgorithm } from "../../frontend/pluscal/index.ts";
 import { namesOfConfig } from "./names-of-config.ts";
 import { namesOfModule } from "./names-of-module.ts";
 import type { Occurrence } from "./occurrence.ts";
-import { specOf } from "./spec-of.ts";
+import { lookup } from "../../frontend/lower/module-scope.ts";
+import { directoryOf, inDirectory } from "../../base/path.ts";
+import { moduleOf } from "../../suite/find-cases.ts";
 
 /** The source of files, unsaved editor buffers included, and the parsers for them. */
 export interface Environment {
@@ -68,4 +70,36 @@ function sortUnique(occurrences: readonly Occurrence[]): readonly Occurrence[] {
     occurrences.map((occurrence) => [`${occurrence.span.start} ${occurrence.span.end}`, occurrence]),
   );
   return [...bySpan.values()].sort((a, b) => a.span.start - b.span.start || a.span.end - b.span.end);
+}
+
+/** The number of characters on each side of the cursor in which a word is searched. */
+const wordWindow = 200;
+
+/** Returns the name under the cursor or directly before it, or null. Offsets count UTF-16 code units. */
+export function occurrenceAt({ occurrences }: View, offset: number): Occurrence | null {
+  const underCursor = occurrences.find(({ span }) => span.start <= offset && offset < span.end);
+  return underCursor ?? occurrences.find(({ span }) => span.end === offset) ?? null;
+}
+
+/** Like `occurrenceAt`, but also resolves any word in the module's scope that occurs in a comment, in a PlusCal
+ *  translation, or in a definition that does not parse yet. */
+export function wordAt(view: View, offset: number): Occurrence | null {
+  const { text, path, scopes } = view;
+  const known = occurrenceAt(view, offset);
+  if (known !== null) return known;
+  const [beforeCursor] = /\w*$/.exec(text.slice(Math.max(0, offset - wordWindow), offset)) ?? [""];
+  const start = offset - beforeCursor.length;
+  const [word] = /^\w*/.exec(text.slice(start, start + 2 * wordWindow)) ?? [""];
+  const symbol = lookup(scopes.rootScope(), word, Number.MAX_SAFE_INTEGER)?.symbol;
+  if (symbol === undefined) return null;
+  const span = { file: path, start, end: start + word.length };
+  return { name: word, span, meaning: { kind: "symbol", symbol }, declares: false };
+}
+
+/** Returns the path of the module that a configuration is named after, such as `Lock.tla` for `Lock_Small.cfg`. Returns
+ *  null if the configuration's folder has no such module. */
+export function specOf(config: string, host: FileHost): string | null {
+  const directory = directoryOf(config);
+  const siblings = (host.list?.(directory) ?? []).map((name) => inDirectory(directory, name));
+  return moduleOf(config, new Set(siblings));
 }

@@ -7,6 +7,8 @@ import {
   type TextDocumentClientCapabilities,
   type TextDocumentPositionParams,
   type WorkspaceEdit,
+  type MarkupContent,
+  MarkupKind,
 } from "vscode-languageserver/node";
 import type { Span } from "../../base/span.ts";
 import {
@@ -22,10 +24,16 @@ import {
   type TextEdit,
   type View,
   wordAt,
+  type Description,
 } from "../language/index.ts";
-import { libraryFile } from "./library-file.ts";
-import { hoverContents } from "./markdown.ts";
 import { pathOf, type Workspace } from "./workspace.ts";
+import { escapeMarkdown, markdownBlock } from "../../base/escape.ts";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { userName } from "../../base/platform.node.ts";
+import { version } from "../../report/version.ts";
+import { libraryModules } from "../../frontend/module/library/index.ts";
 
 /** Registers the handlers for requests about the name at a position, such as definition, hover and rename. */
 export function answerNames(
@@ -120,4 +128,39 @@ export function workspaceEdit(edits: readonly TextEdit[], workspace: Workspace):
     changes[uri].push({ range: workspace.range(span), newText: text });
   }
   return { changes };
+}
+
+/** Returns a description in the first of the client's formats. A client that names none takes a string of Markdown. */
+function hoverContents(description: Description, [kind]: readonly MarkupKind[] = []): MarkupContent | string {
+  if (kind === undefined) return markdown(description);
+  if (kind === MarkupKind.Markdown) return { kind, value: markdown(description) };
+  const { code, facts, comment } = description;
+  const value = [code, facts.join(" · "), comment].filter((part) => part !== "").join("\n\n");
+  return { kind: MarkupKind.PlainText, value };
+}
+
+/** Formats a description as Markdown: the TLA+ code, the facts, and the comment verbatim. */
+function markdown({ code, facts, comment }: Description): string {
+  const shown = comment.split(/\r?\n/).map(escapeMarkdown).join("  \n"); // two spaces keep a line break
+  return [markdownBlock(code, "tlaplus"), facts.map(escapeMarkdown).join(" · "), shown]
+    .filter((part) => part !== "")
+    .join("\n\n");
+}
+
+/** Writes a library module such as `<Functions>` to a temporary file for the editor to show, and returns its path.
+ *  Returns null if the module has no source text, or if the file cannot be written. */
+function libraryFile(file: string): string | null {
+  const name = file.slice(1, -1);
+  const text = libraryModules.get(name);
+  if (text === undefined) return null;
+  const folder = join(tmpdir(), `talus-${version}-${userName()}`);
+  const path = join(folder, `${name}.tla`);
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    rmSync(path, { force: true });
+    writeFileSync(path, text, { mode: 0o400 }); // read-only, so that nobody edits it by mistake
+    return path;
+  } catch {
+    return null;
+  }
 }

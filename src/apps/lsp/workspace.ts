@@ -16,7 +16,7 @@ import {
 } from "../language/index.ts";
 import { diskHost } from "../../frontend/model/disk-host.ts";
 import { memoryHost } from "../../frontend/model/memory-host.ts";
-import { modulesBelow } from "./modules-below.ts";
+import { entriesOf, isToolFolder } from "../../suite/find-files.ts";
 
 /** The editor's open documents, overlaid on the disk, and the cached analyses of them. Paths use forward slashes. */
 export class Workspace {
@@ -142,4 +142,21 @@ export function isFile(path: string): boolean {
 
 function uriOf(path: string): string {
   return isFile(path) ? pathToFileURL(path).href : path;
+}
+
+/** The maximum number of folders to scan, since an editor may be opened at the root of a disk. */
+const maxFolders = 1_000;
+
+/** Returns the paths of the `.tla` files in these folders and their subfolders, in breadth-first order. */
+function modulesBelow(folders: readonly string[]): readonly string[] {
+  const queue = [...folders];
+  const found: string[] = [];
+  for (let i = 0; i < Math.min(queue.length, maxFolders); i++) {
+    for (const entry of entriesOf(queue[i])) {
+      const path = `${queue[i]}/${entry.name}`;
+      if (entry.isDirectory() && !isToolFolder(entry.name)) queue.push(path);
+      else if (entry.name.endsWith(".tla")) found.push(path);
+    }
+  }
+  return found;
 }

@@ -5,7 +5,7 @@ import { formatCount } from "../../base/format-count.ts";
 import { actionPlace } from "../../core/trace/index.ts";
 import { timeText, type TlcMessage } from "../../core/trace/tlc-message.ts";
 import type { StateProgress } from "../../api/options.ts";
-import { type ActionCount, outDegree, withUntakenActions } from "../../api/search-counts.ts";
+import { type ActionCount, outDegree, withUntakenActions } from "../../api/searched-graph.ts";
 import { messageCodes } from "./message-codes.ts";
 
 /** Reports the number of distinct initial states. */

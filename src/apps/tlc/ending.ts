@@ -9,11 +9,20 @@ import {
   noErrorIn,
   verdictsOf,
   notChecked,
+  type Counterexample,
+  exitCodeOf,
+  type Success,
+  type Unknown,
+  type Verdict,
 } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { TlcMessage } from "../../core/trace/tlc-message.ts";
 import { messageCodes } from "./message-codes.ts";
-import { verdictMessages } from "./verdict-messages.ts";
+import type { Span } from "../../base/span.ts";
+import { tlcMessage } from "../../report/trace-files.ts";
+import { type Diagnostic, renderDiagnostics } from "../../core/diagnostic/index.ts";
+import { actionPlace } from "../../core/trace/index.ts";
+import { tlcState, traceMessages } from "../../core/trace/to-tlc.ts";
 
 export interface Ending {
   readonly messages: readonly TlcMessage[];
@@ -63,4 +72,100 @@ function successMessage(noError: NoError, answer: Checked): TlcMessage {
   }
   const isSample = noError.kind === "holds" && noError.sampled !== undefined && noError.isExit !== true;
   return { code: messageCodes.success, text: isSample ? `${completed}\n  ${headline(noError)}` : completed };
+}
+
+/** Returns TLC's messages for an error or an `unknown`. With `isDiff`, a trace shows only the changed variables. */
+function verdictMessages(verdict: Exclude<Verdict, Success>, answer: Checked, isDiff: boolean): readonly TlcMessage[] {
+  switch (verdict.kind) {
+    case "unknown":
+      return [unknownMessage(verdict, answer)];
+    case "error": {
+      const errors = verdict.diagnostics.filter(({ severity }) => severity === "error");
+      const messages = errors.map((item) => error(messageCodes.general, withCodeFrame(item, answer), spansOf(item)));
+      if (exitCodeOf(answer) !== exitCodes.spec.code) return messages;
+      return [...messages, error(messageCodes.parsingFailed, "Parsing or semantic analysis failed.")];
+    }
+    case "assumption":
+      return [assumptionMessage(verdict, answer)];
+    default:
+      return counterexampleMessages(verdict, answer, isDiff);
+  }
+}
+
+/** TLC prints no error if its time limit or a signal stops it, and scripts that limit its time look for "Error:". */
+function isStopped(verdict: Verdict): boolean {
+  return verdict.kind === "unknown" && (verdict.reason === "timeout" || verdict.reason === "interrupted");
+}
+
+function unknownMessage(verdict: Unknown, { verdict: first, others, model }: Checked): TlcMessage {
+  const text = headline(verdict);
+  if ([first, ...others].some(isStopped)) return { code: messageCodes.general, text };
+  const { span } = verdict;
+  const location = span === undefined ? "" : actionPlace({ span }, model.sources);
+  if (span === undefined || location === "") return error(messageCodes.general, text);
+  return error(messageCodes.general, `${text}\n  at ${location}`, [span]);
+}
+
+/** The verdict `assumption` covers all checks that have no trace. Its diagnostic says which one failed. */
+function assumptionMessage(verdict: Extract<Verdict, { kind: "assumption" }>, answer: Checked): TlcMessage {
+  const { diagnostic, name } = verdict;
+  const assumption = answer.problem?.program.assumptions.find((item) => item.name === name);
+  const definitions = diagnostic.code === "E535" ? answer.problem?.program.definitions : undefined;
+  const postcondition = definitions?.find((item) => item.name === name);
+  const location = actionPlace(postcondition?.body ?? assumption?.expr ?? diagnostic, answer.model.sources);
+  const spans = spansOf(diagnostic);
+  switch (diagnostic.code) {
+    case "E534":
+      return error(messageCodes.assumptionFalse, `Assumption ${location} is false.`, spans);
+    case "E535":
+      return error(messageCodes.postconditionFalse, `Postcondition ${name} at ${location} is false.`, spans);
+    case "E538": // a _POSSIBLE condition is never true
+      return error(messageCodes.general, headline(verdict), spans);
+    default: {
+      const text = `Evaluating assumption ${location} failed.\n${withCodeFrame(diagnostic, answer)}`;
+      return error(messageCodes.assumptionEvaluationError, text, spans);
+    }
+  }
+}
+
+/** Renders a diagnostic with its code frame, to follow "Error: " or "Warning: ". */
+export function withCodeFrame(diagnostic: Diagnostic, { model }: Pick<Checked, "model">): string {
+  return renderDiagnostics([diagnostic], model.sources, { color: false }).replace(/^(error|warning) /, "");
+}
+
+/** Returns the locations of a diagnostic: its own, and then those of the operators around it. */
+export function spansOf({ span, related = [] }: Diagnostic): readonly Span[] {
+  return [span, ...related.map((other) => other.span)];
+}
+
+function error(code: number, text: string, spans: readonly Span[] = []): TlcMessage {
+  return { code, kind: "error", text, spans };
+}
+
+function counterexampleMessages(verdict: Counterexample, answer: Checked, isDiff: boolean): readonly TlcMessage[] {
+  const trace = answer.shown(verdict.trace);
+  if (verdict.kind === "violated" && verdict.of !== "liveness" && trace.states.length === 1) {
+    const rest = `${verdict.property} is violated by the initial state:\n${tlcState(trace.variables, trace.states[0].values)}`;
+    if (verdict.of === "invariant") return [error(messageCodes.invariantViolatedInitially, `Invariant ${rest}`)];
+    return [error(messageCodes.propertyViolatedInitially, `Property ${rest}`)];
+  }
+  const states = trace.states.length === 0 ? [] : traceMessages(trace, answer.model.sources, isDiff);
+  const spans = "diagnostic" in verdict ? spansOf(verdict.diagnostic) : [];
+  return [error(tlcMessage(verdict).code, counterexampleSentence(verdict, answer), spans), ...states];
+}
+
+function counterexampleSentence(verdict: Counterexample, answer: Checked): string {
+  if (verdict.kind === "assert") {
+    const argument = verdict.diagnostic.message.replace(/^Assert failed: /, "");
+    return `The first argument of Assert evaluated to FALSE; the second argument was:\n${argument}\n${withCodeFrame(verdict.diagnostic, answer)}`;
+  }
+  if (verdict.kind === "evaluation-error") {
+    const subject = verdict.in === "invariant" ? "invariant" : "action property";
+    const first =
+      verdict.in === "next" ? headline(verdict, { brief: true }) : `Evaluating ${subject} ${verdict.property} failed.`;
+    return `${first}\n${withCodeFrame(verdict.diagnostic, answer)}`;
+  }
+  const { code, text } = tlcMessage(verdict);
+  // TLC's versions word this differently, and scripts match one wording, so both are printed
+  return code === messageCodes.temporalPropertyViolated ? `${text}\nError: Temporal properties were violated.\n` : text;
 }

@@ -16,12 +16,11 @@ import { OutputError, prepareOutput, writeOutput } from "../cli/write-output.ts"
 import type { Simulation, TlcRequest } from "./arguments.ts";
 import { closingMessages, coverageMessages, initialMessage, progressMessage } from "./count-messages.ts";
 import { dumpText } from "./dump.ts";
-import { endingOf, generalError } from "./ending.ts";
+import { endingOf, generalError, spansOf, withCodeFrame } from "./ending.ts";
 import { messageCodes } from "./message-codes.ts";
 import { readTlcModel } from "./read-tlc-model.ts";
 import { traceText, walkText } from "./trace-formats.ts";
 import { sanyReport, toolMessages } from "./tool-locations.ts";
-import { spansOf, withCodeFrame } from "./verdict-messages.ts";
 import type { Options } from "../../api/options.ts";
 
 const defaultCheckpointMinutes = 30;

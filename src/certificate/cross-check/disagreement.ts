@@ -1,6 +1,6 @@
 import { InternalError } from "../../base/invariant.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import { statesText } from "../../eval/verdict/states-text.ts";
+import { statesText } from "../../eval/verdict/confirm.ts";
 
 const opening = "the cross-check refutes a symbolic result";
 

@@ -5,8 +5,7 @@ import { createLevelled, evaluationDiagnostic, isUnlistable } from "../../eval/e
 import { NotLifted } from "../../eval/first-order/lifted.ts";
 import { SizeQuestions } from "../../eval/first-order/size-questions.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
-import { createModelValues } from "../../eval/verdict/create-model-values.ts";
-import { wrongWith } from "../../eval/verdict/check-assumptions.ts";
+import { createModelValues, wrongWith } from "../../eval/verdict/check-assumptions.ts";
 import { limitVerdict } from "../../eval/verdict/limit-verdict.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";

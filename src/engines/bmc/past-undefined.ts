@@ -1,7 +1,7 @@
 // Decides the verdict of a bounded search that met an undefined value, such as a CHOOSE without a match; see
 // NOTE(undefined values).
 import type { Problem } from "../../core/ir/ir.ts";
-import type { UndefinedValue } from "../../eval/verdict/undefined-value.ts";
+import type { UndefinedValue } from "../../eval/verdict/error-verdict.ts";
 import { engineDiagnostic } from "../../eval/verdict/catalogue.ts";
 import type { CheckOptions } from "../../eval/verdict/report.ts";
 import { errorIn, type Evidence, evidenceOf } from "../../eval/verdict/evidence.ts";

@@ -40,7 +40,7 @@ import { OpenChecks } from "./open-checks.ts";
 import { raiseLimits } from "./raise-limits.ts";
 import { type RecordEncoding, reviewRecordEncoding } from "./record-growth.ts";
 import { replayModel, TargetSearch, type Unrolling, witnessedStates } from "./target-search.ts";
-import { isAboutUndefined, type UndefinedValue } from "../../eval/verdict/undefined-value.ts";
+import { isAboutUndefined, type UndefinedValue } from "../../eval/verdict/error-verdict.ts";
 import type { RandomRuns } from "./random-runs.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
 import { cover, idsOf, type Reach, safetyOf, untilStopped } from "../../eval/verdict/coverage.ts";

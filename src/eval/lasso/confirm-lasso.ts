@@ -1,8 +1,7 @@
 import { createLevelled, type Moment } from "../explicit/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
-import { ReplayRefused } from "../verdict/confirm.ts";
-import { statesText } from "../verdict/states-text.ts";
+import { ReplayRefused, statesText } from "../verdict/confirm.ts";
 import type { Verdict } from "../verdict/verdict.ts";
 import { judgeLasso, truthOverLasso } from "./judge-lasso.ts";
 

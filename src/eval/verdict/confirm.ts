@@ -7,9 +7,9 @@ import type { Trace } from "../../core/trace/trace.ts";
 import type { Choices } from "../explicit/replay.ts";
 import { errorVerdict } from "./error-verdict.ts";
 import { falseConjunct } from "../problem/false-conjunct.ts";
-import { statesText } from "./states-text.ts";
 import { type Verdict, unknownVerdict } from "./verdict.ts";
 import { kindOfProperty } from "./verdict-words.ts";
+import { printValue } from "../../core/value/print.ts";
 
 /** A counterexample of an engine that the explicit evaluator refuses: one of the two is wrong. */
 export class ReplayRefused extends InternalError {
@@ -93,4 +93,13 @@ export function confirmSteps(problem: Problem, trace: Trace): Verdict | null {
 export function unconfirmed({ states }: Trace, why: string): Verdict {
   const detail = `there is a counterexample that the explicit evaluator cannot confirm: ${why}`;
   return unknownVerdict(detail, states.length - 2);
+}
+
+/** Returns all states of a trace as plain text, for the message of an internal error. */
+export function statesText({ variables, states, loop }: Trace): string {
+  const lines = states.flatMap(({ action, values }, i) => [
+    `State ${i + 1}${action === null ? "" : ` (${action.name})`}:`,
+    ...variables.map((name, v) => `  ${name} = ${printValue(values[v])}`),
+  ]);
+  return [...lines, ...(loop === undefined ? [] : [`Back to state ${loop + 1}`])].join("\n");
 }

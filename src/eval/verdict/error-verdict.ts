@@ -1,5 +1,5 @@
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
-import { isAssertion } from "../explicit/evaluation-error.ts";
+import { isAssertion, isUndefinedValue } from "../explicit/evaluation-error.ts";
 import type { Check } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { limitVerdict } from "./limit-verdict.ts";
@@ -21,3 +21,9 @@ export function errorVerdict(
   if (atLimit !== null) return atLimit;
   return { kind: "evaluation-error", in: placeOfError(check), property: check?.name ?? null, diagnostic, trace };
 }
+
+export type UndefinedValue = Extract<Verdict, { readonly kind: "evaluation-error" }>;
+
+/** Whether the verdict is an evaluation error that `undefinedValues: "skip"` would skip. */
+export const isAboutUndefined = (verdict: Verdict): verdict is UndefinedValue =>
+  verdict.kind === "evaluation-error" && isUndefinedValue(verdict.diagnostic);

@@ -4,7 +4,7 @@ import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { checkBounded } from "../../engines/bmc/check-bounded.ts";
 import { type CheckOptions, type Lemmas, neverDone } from "../../eval/verdict/report.ts";
 import { isCounterexample } from "../../eval/verdict/verdict.ts";
-import { infinityAsLimit } from "../../eval/verdict/infinity-as-limit.ts";
+import { infinityAsLimit } from "../../eval/verdict/limit-verdict.ts";
 import { mapFindings, type Evidence } from "../../eval/verdict/evidence.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
 import type { Problem } from "../../core/ir/ir.ts";

@@ -1,7 +1,7 @@
 // The explicit engine as a strategy: sets up storage, threads and memory, and turns the search's report into an answer.
 import { threadGrant, tuning } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
-import type { Checked, Details, StateGraph } from "../../answer/index.ts";
+import type { Checked, Details } from "../../answer/index.ts";
 import { explore as exploreProblem } from "../../engines/bfs/explore.ts";
 import { openStorage } from "../run/open-storage.node.ts";
 import type { Storage } from "../../engines/bfs/disk/storage.ts";
@@ -104,7 +104,7 @@ async function searchWithStorage(
   const qualified = skipChecks(withMissedStates(await withShorterLasso(problem, report, options, run), gap), skipped);
   const search = { ...report.details.search, whole: isExhaustive(report, verdictsOf(qualified)) };
   if (options.graph !== true) return reported(qualified, { search });
-  const graph = await drawnGraph(problem, verdictOf(qualified));
+  const graph = await (await import("./state-graph.ts")).drawnGraph(problem, verdictOf(qualified));
   const graphWarnings = graph.isWhole ? [] : [runDiagnostic("W781", { states: graph.states.states.length }, noSpan)];
   return reported({ ...qualified, warnings: [...qualified.warnings, ...graphWarnings] }, { search, graph });
 }
@@ -153,15 +153,4 @@ function isExhaustive({ details: { search, isDone } }: ExploreResult, verdicts: 
       (v.kind === "unknown" && v.reason === "incomplete") ||
       (v.kind === "assumption" && search.distinct > 0),
   );
-}
-
-/** Builds and lays out the state graph. That code is loaded only on demand. */
-async function drawnGraph(problem: Problem, verdict: Verdict): Promise<StateGraph> {
-  const [{ stateGraph }, { placeStates }] = await Promise.all([
-    import("./state-graph.ts"),
-    import("./place-states.ts"),
-  ]);
-  const graph = stateGraph(problem, verdict);
-  const places = await placeStates(graph);
-  return places === undefined ? graph : { ...graph, places };
 }

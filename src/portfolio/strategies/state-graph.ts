@@ -1,12 +1,19 @@
-import type { GraphEdge, StateGraph } from "../../answer/index.ts";
+import type { GraphEdge, StateGraph, GraphPlaces } from "../../answer/index.ts";
 import { sameState } from "../../core/value/state-map.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import { EvaluationError } from "../../eval/explicit/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { actionText, type Trace, type TraceState } from "../../core/trace/index.ts";
+import { actionText, type Trace, type TraceState, shorten } from "../../core/trace/index.ts";
 import { traverseGraph } from "../../search/traverse-graph.ts";
 
 const maxStates = 5_000;
+
+/** Builds the state graph, and lays it out if it is small enough. */
+export async function drawnGraph(problem: Problem, verdict: Verdict): Promise<StateGraph> {
+  const graph = stateGraph(problem, verdict);
+  const places = await placeStates(graph);
+  return places === undefined ? graph : { ...graph, places };
+}
 
 /**
  * Returns the first states within the constraints in breadth-first order and the steps between them, with the trace of
@@ -43,4 +50,77 @@ export function stateGraph(problem: Problem, verdict: Verdict): StateGraph {
 function indicesOf({ states, loop }: Trace, nodes: readonly TraceState[]): readonly number[] {
   const path = loop === undefined ? states : [...states, states[loop]];
   return path.map(({ values }) => nodes.findIndex((node) => sameState(node.values, values))).filter((i) => i >= 0);
+}
+
+/** The limits of a readable drawing. */
+const maxDrawnStates = 100;
+const maxDrawnEdges = 400;
+
+/** A state with more variables than this shows only its number. */
+const maxLines = 8;
+const maxCharacters = 34;
+
+/** Estimated sizes of text, in pixels. */
+const stateText = { characterWidth: 7.3, lineHeight: 16, horizontalPadding: 16, verticalPadding: 12 };
+const labelText = { characterWidth: 6.6, height: 14 };
+
+/**
+ * Computes a layered layout of a small graph, in pixels for a font size of 12; undefined if it is too large to read.
+ */
+async function placeStates({ states, edges }: StateGraph): Promise<GraphPlaces | undefined> {
+  if (states.states.length > maxDrawnStates || edges.length > maxDrawnEdges) return undefined;
+  const { graphlib, layout } = await import("@dagrejs/dagre");
+  const graph = new graphlib.Graph();
+  graph.setGraph({ nodesep: 24, ranksep: 48, marginx: 16, marginy: 16 });
+  graph.setDefaultEdgeLabel(() => ({}));
+  const texts = states.states.map(({ values }, i) =>
+    values.length > maxLines
+      ? [String(i + 1)]
+      : values.map((value, v) => `${states.variables[v]} = ${shorten(value, maxCharacters)}`),
+  );
+  texts.forEach((lines, i) => {
+    const { characterWidth, lineHeight, horizontalPadding, verticalPadding } = stateText;
+    const width = horizontalPadding + characterWidth * Math.max(...lines.map((line) => line.length));
+    graph.setNode(String(i), { width, height: verticalPadding + lineHeight * lines.length });
+  });
+  const merged = mergeParallelEdges(edges);
+  for (const { from, to, label } of merged) {
+    const width = labelText.characterWidth * label.length;
+    graph.setEdge(String(from), String(to), { width, height: labelText.height, labelpos: "c" });
+  }
+  layout(graph);
+  const { width = 0, height = 0 } = graph.graph();
+  return {
+    width,
+    height,
+    states: texts.map((lines, i) => ({ ...rectangle(graph.node(String(i))), lines })),
+    edges: merged.map((edge) => {
+      const { points, x = 0, y = 0 } = graph.edge(String(edge.from), String(edge.to));
+      return {
+        ...edge,
+        x,
+        y,
+        points: points.map((p: { x: number; y: number }) => [Math.round(p.x), Math.round(p.y)] as const),
+      };
+    }),
+  };
+}
+
+/** Merges all steps from one state to another into one edge. */
+function mergeParallelEdges(edges: readonly GraphEdge[]): readonly GraphEdge[] {
+  const byEndpoints = new Map<string, GraphEdge>();
+  for (const edge of edges) {
+    const key = `${edge.from} ${edge.to}`;
+    const known = byEndpoints.get(key);
+    byEndpoints.set(key, known === undefined ? edge : { ...edge, label: `${known.label}, ${edge.label}` });
+  }
+  return [...byEndpoints.values()].map((edge) => ({ ...edge, label: truncateLabel(edge.label) }));
+}
+
+const truncateLabel = (label: string): string =>
+  label.length <= maxCharacters ? label : `${label.slice(0, maxCharacters)}…`;
+
+/** Rounds the center and the size of a node. */
+function rectangle({ x, y, width, height }: { x: number; y: number; width: number; height: number }) {
+  return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) };
 }

@@ -5,7 +5,7 @@ import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { equalValues, printValue } from "../../core/value/index.ts";
 import { sameState } from "../../core/value/state-map.ts";
 import type { CandidateQueries } from "../../engines/houdini/candidate-queries.ts";
-import type { ProveOptions } from "../prove-options.ts";
+import type { ProveOptions } from "../task.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { Row } from "../../transforms/integers/scopes.ts";

@@ -12,7 +12,7 @@ import type { Model } from "../../frontend/model/index.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 import type { ProofRun } from "../task.ts";
-import { shareOfRun } from "./share-of-run.ts";
+import { shareOfRun } from "./proved-sizes.ts";
 
 /** Generalizes a certificate for the configured sizes to any size of these sets. The certificate may name the members
  *  of a quorum, whereas the spec's own predicates and the guards of its actions refer to the quorum as a whole. So all

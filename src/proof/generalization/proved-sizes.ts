@@ -5,10 +5,9 @@ import type { AnySize } from "../../eval/verdict/verdict.ts";
 import { createEvaluator } from "../../eval/explicit/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { quantifiedSolver } from "../../solver/index.ts";
-import { type Budget, workwatch } from "../../runtime/index.ts";
+import { type Budget, workwatch, timeoutSignal, tuning } from "../../runtime/index.ts";
 import { printValue } from "../../core/value/index.ts";
 import type { ProofRun } from "../task.ts";
-import { shareOfRun, workOf } from "./share-of-run.ts";
 
 /** The other sizes of constants for which a proof holds. */
 export interface ProvedSizes {
@@ -85,3 +84,15 @@ export async function provedSizes(
     solver.dispose();
   }
 }
+
+/**
+ * Returns the budget of an optional query: the work that an idle machine does in `maxSeconds`, and a quarter of the
+ * remaining time. Its signal is also aborted at the deadline, for solvers that watch only the signal.
+ */
+export function shareOfRun(budget: Budget, maxSeconds: number): Budget {
+  const share = budget.child({ timeShare: 1 / 4, workSeconds: workOf(maxSeconds) });
+  return share.child({ signal: timeoutSignal(share.deadline.left()) });
+}
+
+/** Converts intended seconds to work seconds. It adds the cost of one Z3 query, which is charged in advance. */
+const workOf = (seconds: number): number => seconds * tuning.budgets.margin + tuning.z3.quantifiedQuery;

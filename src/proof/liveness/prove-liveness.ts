@@ -9,7 +9,7 @@ import { lassoOf } from "../../transforms/liveness-to-safety/lasso-of.ts";
 import { type Monitor, monitorsOf, NoMonitor } from "../../transforms/liveness-to-safety/monitor.ts";
 import { withProgress } from "../../transforms/liveness-to-safety/with-progress.ts";
 import { finiteTypes } from "../../transforms/predicates/finite-types.ts";
-import type { ProveOptions as EngineOptions, ProofResult } from "../prove-options.ts";
+import type { ProveOptions as EngineOptions, ProofResult, ProofRun, ProofTask } from "../task.ts";
 import { prove } from "../provers/ic3/prove.ts";
 import { runHoudiniOn } from "../provers/houdini.ts";
 import { statedPredicates } from "../../transforms/predicates/stated-predicates.ts";
@@ -21,7 +21,6 @@ import { takenNames } from "../../frontend/model/index.ts";
 import { type MonitorModule, monitorModule } from "./monitor-module.ts";
 import { sampleOf } from "../../certificate/cross-check/index.ts";
 import { announced } from "../certify.ts";
-import type { ProofRun, ProofTask } from "../task.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 
 /** The certificate of a temporal property, or of a part of it. */

@@ -1,7 +1,7 @@
 // Extends a safety proof to the temporal properties, by the state graph and by the liveness-to-safety reduction.
 import type { Details } from "../../answer/index.ts";
 import { invariant } from "../../base/invariant.ts";
-import type { ProofResult } from "../prove-options.ts";
+import type { ProofResult } from "../task.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { tuning } from "../../runtime/index.ts";
 import type { GraphResult } from "./liveness-by-graph.ts";

@@ -6,7 +6,7 @@ import { untypedVariables } from "../../certificate/induction/candidate-states.t
 import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Expr, NamedExpr, Problem } from "../../core/ir/ir.ts";
 import { typedSystem } from "../../engines/houdini/typed-system.ts";
-import type { ProofResult } from "../prove-options.ts";
+import { type ProofResult, engineOptions, type ProofTask, silenced } from "../task.ts";
 import { settledAtFirst } from "../settled-at-first.ts";
 import { isUnsupported } from "../../eval/symbolic/index.ts";
 import { createMachine } from "../../eval/unrolling/create-machine.ts";
@@ -20,7 +20,6 @@ import { statedPredicates } from "../../transforms/predicates/stated-predicates.
 import { hasWideIntegers } from "../has-wide-integers.ts";
 import { type ProofModule, proofModule } from "../candidates/proof-module.ts";
 import { reportOf } from "../certify.ts";
-import { engineOptions, type ProofTask, silenced } from "../task.ts";
 
 /**
  * Proves the problem if its invariants are already inductive, once each variable has a type. Returns null if they are

@@ -5,7 +5,7 @@ import { expressionKey } from "../../core/ir/expression-key.ts";
 import type { Expr, Problem } from "../../core/ir/ir.ts";
 import { type Concrete, Strengthening, type Turn } from "../../engines/houdini/strengthening.ts";
 import { typedSystem } from "../../engines/houdini/typed-system.ts";
-import type { ProofResult, ProveOptions } from "../prove-options.ts";
+import { type ProofResult, type ProveOptions, engineOptions, type ProofTask, silenced } from "../task.ts";
 import { settledAtFirst } from "../settled-at-first.ts";
 import { StateSample } from "../../engines/simulation/state-sample.ts";
 import { isUnsupported } from "../../eval/symbolic/index.ts";
@@ -20,7 +20,6 @@ import { reportOf } from "../certify.ts";
 import { learnedFrom } from "../candidates/learned.ts";
 import { hasQuorums, minerFor, sampledTypes, specPrinter } from "../candidates/lemma-module.ts";
 import { type SearchTypes, searchTypes } from "../candidates/search-types.ts";
-import { engineOptions, type ProofTask, silenced } from "../task.ts";
 
 /** The lemma languages, tried in turn. A richer one excludes more counterexamples, but more of its clauses hold in the
  *  sample by accident. */

@@ -2,8 +2,7 @@ import type { NamedExpr } from "../../core/ir/ir.ts";
 import { guardPredicates } from "../../transforms/predicates/guard-predicates.ts";
 import { runHoudini } from "./houdini.ts";
 import { prove } from "./ic3/prove.ts";
-import type { ProofResult, ProveOptions } from "../prove-options.ts";
-import { engineOptions, type ProofTask, silenced } from "../task.ts";
+import { type ProofResult, type ProveOptions, engineOptions, type ProofTask, silenced } from "../task.ts";
 
 /**
  * Passes Houdini's lemmas to IC3. The two run side by side in one thread, since IC3 alone proves most models before

@@ -15,10 +15,9 @@ import { reachableSample } from "./reachable-sample.ts";
 import { suggestLemmas } from "./suggest-lemmas.ts";
 import { suggestTypes } from "./suggest-types.ts";
 import { falseLemmas } from "../../answer/lemma-test.ts";
-import { testFailingLemmas } from "./test-failing-lemmas.ts";
+import { testFailingLemmas, type LemmaTester } from "./test-failing-lemmas.ts";
 import type { ProofRun } from "../task.ts";
 import type { InductionTask } from "./pose-induction.ts";
-import type { LemmaTester } from "./test-new-lemmas.ts";
 
 /** Returns the help with an unfinished proof: the tests of failing lemmas, and new lemmas. */
 export async function adviceFor(

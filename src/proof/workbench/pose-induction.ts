@@ -7,11 +7,14 @@ import { asOperand } from "../../eval/problem/as-operand.ts";
 import { typedCandidate, withDefinitions } from "../../certificate/induction/typed-candidate.ts";
 import { annotatedTypes } from "../../frontend/model/annotated-types.ts";
 import { checksOf } from "../../core/ir/checks-of.ts";
-import type { NamedExpr, Problem, Program } from "../../core/ir/ir.ts";
+import type { NamedExpr, Problem, Program, Argument } from "../../core/ir/ir.ts";
 import type { Types } from "../../core/trace/type.ts";
 import { type Model, overridesOf, pose, resolve, takenNames } from "../../frontend/model/index.ts";
 import { runDiagnostic } from "../../portfolio/run/catalogue.ts";
 import { givenFor, including } from "../../frontend/model/read-model.ts";
+import { untypedVariables } from "../../certificate/induction/candidate-states.ts";
+import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import { throughNames } from "../../core/ir/through-names.ts";
 
 /** The names or expressions that the user has given. */
 export interface InductionRequest {
@@ -151,4 +154,21 @@ function statePredicateErrors(
 /** Returns the invariants with these names, without those that come from the configuration's properties. */
 function namedIn(problem: Problem, names: readonly string[]): readonly NamedExpr[] {
   return checksOf(problem, "required", "state").filter((p) => names.includes(p.name));
+}
+
+/** Whether no part of the candidate can assign some variable, so that its states cannot be encoded. A variable without
+ *  a type conjunct may still be assigned, as in `x = 0 \/ x \in S`. */
+export function needsTypes(program: Program, candidate: NamedExpr): boolean {
+  const untyped = untypedVariables(program, candidate);
+  if (untyped.length === 0) return false;
+  const targets = [...reachable(candidate.expr, (e) => evaluatedParts(e, program))]
+    .flatMap(possibleTargets)
+    .map((e) => (e.kind === "lambda" ? e : throughNames(program, e)));
+  return untyped.some(({ id }) => !targets.some((e) => e.kind === "variable" && e.variable === id));
+}
+
+function possibleTargets(e: Argument): readonly Argument[] {
+  if (e.kind === "builtin") return ["=", "\\in", "\\subseteq"].includes(e.operator) ? [e.arguments[0]] : [];
+  if (e.kind === "let") return e.definitions.map(({ body }) => body);
+  return "arguments" in e ? e.arguments : [];
 }

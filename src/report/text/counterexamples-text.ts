@@ -6,8 +6,7 @@ import { describe, type Obligation } from "../../certificate/induction/obligatio
 import { paintFor, type Sources } from "../../core/diagnostic/index.ts";
 import type { NamedExpr } from "../../core/ir/ir.ts";
 import { type Counterexample, isCounterexample } from "../../eval/verdict/verdict.ts";
-import { explainObligation } from "../explain-obligation.ts";
-import { lemmaSentence } from "../lemma-sentence.ts";
+import { explainObligation, lemmaSentence } from "../failing-lemmas.ts";
 import { layoutOf } from "./explain-layout.ts";
 import { whyLines } from "./explain-text.ts";
 import type { Style } from "./style.ts";

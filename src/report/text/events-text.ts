@@ -2,8 +2,7 @@
 import type { Explained } from "../../analysis/explain/index.ts";
 import { inReadingOrder, layoutValue, readableValue, shortAction, type Trace } from "../../core/trace/index.ts";
 import { faultJson, raceJson } from "../explain-json.ts";
-import { faultTitle, type MessageEvent, messageEvents } from "../message-events.ts";
-import { type RaceEvent, raceEvents } from "../race-events.ts";
+import { faultTitle, type MessageEvent, messageEvents, type RaceEvent, raceEvents } from "../step-events.ts";
 import { cut, type Layout, titleOf } from "./explain-layout.ts";
 
 /** Each race as its steps in order; an empty line separates two races. */

@@ -1,14 +1,13 @@
 import { fileAndLine, type Paint, paintFor } from "../../core/diagnostic/index.ts";
 import { firstOpen, isImplication, unfinished } from "../../certificate/induction/obligation.ts";
-import type { Checked, Induction } from "../../answer/answer.ts";
+import type { Checked, Induction, Suggestions } from "../../answer/answer.ts";
 import { within } from "../../answer/headline.ts";
-import { trustedProgram, trustLines } from "../trusted-program.ts";
+import { trustedProgram, trustLines, sizesLines } from "../qualifications.ts";
 import { counterexampleSections } from "./counterexamples-text.ts";
 import { proofLines } from "./proof-table-text.ts";
-import { sizesLines } from "./sizes-lines.ts";
 import type { Style } from "./style.ts";
-import { suggestionLines } from "./suggestion-lines.ts";
 import { essential, plain, type Section } from "./section.ts";
+import { formatCount } from "../../base/format-count.ts";
 
 /** Returns the output of `induct`: whether the candidate is inductive, its obligations, a counterexample for each that
  *  fails, and suggestions. */
@@ -74,4 +73,28 @@ function sentence({ verdict }: Checked, induction: Induction, paint: Paint): str
   const implied = safety.length === 0 ? "" : ` and implies ${safety.map((property) => property.name).join(", ")}`;
   const limits = verdict.kind === "proved" ? within(verdict) : "";
   return paint.good(`${name} is ${kind}${limits}${implied}: it holds in every reachable state${limits}.`);
+}
+
+/** Shows the lemmas that `induct` conjectures, as definitions that can be pasted. A comment names the counterexamples
+ *  that a lemma excludes; consecutive lemmas with the same comment share it. */
+function suggestionLines(suggestions: Suggestions | undefined): readonly string[] {
+  if (suggestions === undefined) return [];
+  const { sampledStates, lemmas, isCutShort } = suggestions;
+  if (lemmas.length === 0) return ["", "The search for conjectures ran out of work before it found one."];
+  const comments = lemmas.map(({ excludes: [first, ...others] }) => {
+    if (first === undefined) return "\\* excludes other counterexamples to the same obligations";
+    const more = others.length === 0 ? "" : `, and ${others.length} more`;
+    const step = first.action === null ? "" : ` under ${first.action}`;
+    return `\\* excludes the counterexample for ${first.conjunct}${step}${more}`;
+  });
+  const states = `${formatCount(sampledStates)} sampled reachable ${sampledStates === 1 ? "state" : "states"}`;
+  return [
+    "",
+    `Conjectures, true in ${states} but not proved. Add one to the spec, and its name to --inv:`,
+    ...lemmas.flatMap(({ name, text }, i) => [
+      ...(comments[i] === comments[i - 1] ? [] : ["", comments[i]]),
+      `${name} == ${text}`,
+    ]),
+    ...(isCutShort ? ["", "The search for further conjectures ran out of work."] : []),
+  ];
 }

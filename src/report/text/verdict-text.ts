@@ -1,17 +1,26 @@
 import type { Span } from "../../base/span.ts";
-import { type Paint, paintFor, renderDiagnostic, renderDiagnostics, renderPlace } from "../../core/diagnostic/index.ts";
-import { type Verdict, isSuccess } from "../../eval/verdict/verdict.ts";
-import type { Checked } from "../../answer/answer.ts";
+import {
+  type Paint,
+  paintFor,
+  renderDiagnostic,
+  renderDiagnostics,
+  renderPlace,
+  type Sources,
+} from "../../core/diagnostic/index.ts";
+import { type Verdict, isSuccess, isCounterexample } from "../../eval/verdict/verdict.ts";
+import type { Checked, Details } from "../../answer/answer.ts";
 import { fairnessSentences, starvationSentences } from "../fairness.ts";
 import { headline, steps, whyUnknown } from "../../answer/headline.ts";
 import { traceOf } from "../to-json.ts";
-import { trustedProgram, trustLines } from "../trusted-program.ts";
-import { sizesLines } from "./sizes-lines.ts";
+import { trustedProgram, trustLines, sizesLines } from "../qualifications.ts";
 import type { Style } from "./style.ts";
-import { searchEndLines } from "./search-end-text.ts";
 import { displayedTrace, lastStepText, traceText } from "./trace-text.ts";
 import { leadSentence } from "../../answer/lead-sentence.ts";
 import { essential, plain, type Section, textOf, traceSections } from "./section.ts";
+import type { SearchEnd } from "../../analysis/explain/index.ts";
+import { shorten } from "../../core/trace/index.ts";
+import { layoutOf } from "./explain-layout.ts";
+import { disabledLines } from "./explain-text.ts";
 
 /** Formats the verdicts of an answer, each with its reason and counterexample. One sentence stands for an `unknown` and
  *  the verdicts after it, where a second headline would read as a success. A `holds` is omitted next to a proof. */
@@ -114,4 +123,46 @@ function isBuiltIn(span: Span): boolean {
 function colorOf(verdict: Verdict, paint: Paint): (text: string) => string {
   if (isSuccess(verdict)) return paint.good;
   return verdict.kind === "unknown" ? paint.warning : paint.error;
+}
+
+/** Explains why a trace-validation spec in TLC's style has stopped. It shows the log entry that the spec cannot match,
+ *  and why the closest actions are disabled. If the search queue is not empty, several states match the log; it then
+ *  says how to check whether any behaviour matches all of it. */
+export function searchEndLines({ queue, next, actions }: SearchEnd, style: Style, sources: Sources): readonly string[] {
+  const layout = layoutOf(style.color, style.width, sources);
+  const entryWidth = 3 * style.width; // about three lines
+  const nextEntry = next === null ? [] : [`  ${next.text} = ${shorten(next.value, entryWidth)}`];
+  if (queue > 0)
+    return [
+      ...nextEntry,
+      `  More than one state matches the log. To check whether any behaviour matches the whole log, write TLCGet("queue") # 0.`,
+    ];
+  const explained = new Set<string>();
+  return [
+    ...(next === null ? [] : [`  No step matches ${next.text}:`, `    ${shorten(next.value, entryWidth)}`]),
+    ...(actions.length === 0 ? [] : ["", ...actions.flatMap((action) => disabledLines(action, layout, explained))]),
+  ];
+}
+
+/** Returns one line with the verdict for each combination of constants. `candidate` names the candidate invariant of
+ *  `induct`, whose verdicts are about that candidate and not about the spec. */
+export function sweepText(sweep: NonNullable<Details["sweep"]>, { color }: Style, candidate: string | null): string {
+  const paint = paintFor(color);
+  const names = sweep.map(({ constants }) => constants.join(", "));
+  const width = Math.max(...names.map((name) => name.length));
+  const lines = sweep.map(({ verdict }, i) => {
+    const text = verdictSentence(verdict, candidate);
+    const trust = "restsOn" in verdict ? " The proof rests on the first-order encoding and Z3." : "";
+    return `${names[i].padEnd(width)}  ${isCounterexample(verdict) ? paint.error(text) : text}${trust}\n`;
+  });
+  return lines.join("");
+}
+
+function verdictSentence(verdict: Verdict, candidate: string | null): string {
+  if (candidate === null) return headline(verdict);
+  if (verdict.kind === "proved") return `${candidate} is an inductive invariant.`;
+  // a single state of the candidate refutes neither initiation nor consecution
+  if (verdict.kind === "violated" && verdict.trace.hypothesis !== undefined && verdict.trace.states.length === 1)
+    return `${candidate} does not imply ${verdict.property}.`;
+  return isCounterexample(verdict) ? `${candidate} is not an inductive invariant.` : headline(verdict);
 }

@@ -1,6 +1,6 @@
 // When a trace spec cannot match a line of its log, `explore` names the line and the conjunct that fails.
 import { expect, test } from "vitest";
-import { searchEndLines } from "../../../src/report/text/search-end-text.ts";
+import { searchEndLines } from "../../../src/report/text/verdict-text.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { explore } from "../../../src/api/index.ts";

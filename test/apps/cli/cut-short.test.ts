@@ -1,8 +1,7 @@
 // The outcome of a run that hits its time or memory limit after a partial result.
 import { expect, test } from "vitest";
-import { outcomeOfCutShort } from "../../../src/apps/cli/cut-short.ts";
+import { outcomeOfCutShort, unanswered } from "../../../src/apps/cli/cut-short.ts";
 import { readOptions } from "../../../src/apps/cli/read-options.ts";
-import { unanswered } from "../../../src/apps/cli/unanswered.ts";
 import { earned } from "../../earned.ts";
 
 // A bounded success stands after the user's time limit. After running out of memory, only a complete one does.

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { EarlyVerdict } from "../../../src/apps/cli/early-verdict.ts";
 import { type Outcome, outcomeOf as outcomeOfAnswer } from "../../../src/apps/cli/outcome.ts";
-import type { RunOrder } from "../../../src/apps/cli/run-messages.ts";
+import type { RunOrder } from "../../../src/apps/cli/run-order.ts";
 import type { Checked } from "../../../src/answer/index.ts";
 import { prove } from "../../../src/portfolio/strategies/prove.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { splitList } from "../../../src/apps/cli/split-list.ts";
+import { splitList } from "../../../src/apps/cli/options/option-value.ts";
 
 test.each<[text: string, items: readonly string[]]>([
   ["A, B,,C ", ["A", "B", "C"]],

@@ -5,7 +5,7 @@ import { explain } from "../../../src/api/explain.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";
 import { replay } from "../../../src/api/replay.ts";
 import { filesOf, pageOfCounterexample, toJson, toText } from "../../../src/report/index.ts";
-import { lemmaSentence } from "../../../src/report/lemma-sentence.ts";
+import { lemmaSentence } from "../../../src/report/failing-lemmas.ts";
 import { problemOfObligation } from "../../../src/analysis/explain/problem-of-obligation.ts";
 import { noSpan } from "../../../src/base/span.ts";
 import { statusOf } from "../../../src/certificate/induction/obligation.ts";

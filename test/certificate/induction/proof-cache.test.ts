@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Checked, LemmaTest } from "../../../src/answer/index.ts";
 import { induct, type InductOptions } from "../../../src/api/induct.ts";
-import { ResultStore } from "../../../src/api/result-store.ts";
+import { ResultStore } from "../../../src/apps/cli/induction-session.ts";
 import { hashOf } from "../../../src/suite/inputs.ts";
 import { statusOf } from "../../../src/certificate/induction/obligation.ts";
 import { spendSeconds } from "../../../src/runtime/index.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../../src/runtime/index.ts";
 import { checkBounded } from "../../../src/engines/bmc/index.ts";
-import { infinityAsLimit } from "../../../src/eval/verdict/infinity-as-limit.ts";
+import { infinityAsLimit } from "../../../src/eval/verdict/limit-verdict.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { withGenerators } from "../../../src/frontend/generate/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";

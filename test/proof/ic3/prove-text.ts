@@ -5,7 +5,7 @@ import { certificateConfig } from "../../../src/certificate/validate/certificate
 import { recheckCertificate } from "../../../src/certificate/validate/recheck-certificate.ts";
 import type { InductReport } from "../../../src/certificate/induction/check-inductive.ts";
 import type { Certificate } from "../../../src/certificate/invariant/certificate-module.ts";
-import type { ProofResult, Turn } from "../../../src/proof/prove-options.ts";
+import type { ProofResult, Turn } from "../../../src/proof/task.ts";
 import { prove } from "../../../src/proof/provers/ic3/prove.ts";
 import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import type { Problem } from "../../../src/core/ir/ir.ts";

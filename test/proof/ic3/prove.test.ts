@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
-import type { Turn } from "../../../src/proof/prove-options.ts";
+import type { Turn } from "../../../src/proof/task.ts";
 import { provingOf } from "./prove-text.ts";
 
 /** The verdict of `prove` in a few words, and the lines of the invariant beyond the shape of the variables. */

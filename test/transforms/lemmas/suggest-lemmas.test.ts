@@ -1,7 +1,7 @@
 // The lemmas that `induct` suggests after a counterexample to induction.
 import { expect, test } from "vitest";
 import { induct as inductWithCache } from "../../../src/api/induct.ts";
-import { ResultStore } from "../../../src/api/result-store.ts";
+import { ResultStore } from "../../../src/apps/cli/induction-session.ts";
 import { hashOf } from "../../../src/suite/inputs.ts";
 import { type Checked, induct, toJson } from "../../../src/index.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";

@@ -1,6 +1,12 @@
-import type { Severity } from "../../../core/diagnostic/diagnostic.ts";
-import { codeEntries } from "./code-entries.ts";
+import type { Severity, Catalogue } from "../../../core/diagnostic/diagnostic.ts";
 import { type CodeExample, codeExamples } from "./code-examples.ts";
+import { apiCatalogue } from "../../../api/catalogue.ts";
+import { cliCatalogue } from "../catalogue.ts";
+import { paintFor } from "../../../core/diagnostic/paint.ts";
+import { wrapWords } from "../../../core/diagnostic/wrap-words.ts";
+
+/** Every diagnostic that Talus can report, by its code. */
+const codeEntries: Catalogue = { ...apiCatalogue, ...cliCatalogue };
 
 /** The documentation of a diagnostic code. */
 export interface CodePage {
@@ -62,4 +68,25 @@ function aboutOf(code: string, severity: Severity, isLimitation: boolean): strin
     case "note":
       return `${area} This note is informational.`;
   }
+}
+
+/** Renders the page of a code for a terminal of `width` columns. The text ends with a line break. */
+export function codeText(
+  { code, severity, message, about, hint, example }: CodePage,
+  color: boolean,
+  width: number,
+): string {
+  const paint = paintFor(color);
+  const mark = { error: paint.error, warning: paint.warning, note: paint.note }[severity];
+  const indented = (text: string): string => text.replaceAll(/^(?=.)/gm, "    ");
+  const parts = [
+    `${mark(`${severity} ${code}`)}: ${paint.strong(message)}`,
+    about,
+    ...(hint === null ? [] : [`${paint.note("hint")}: ${hint}`]),
+  ].map((part) => wrapWords(part, width));
+  const examples =
+    example === null
+      ? []
+      : [paint.strong("Wrong"), indented(example.wrong), paint.strong("Right"), indented(example.right)];
+  return `${[...parts, ...examples].join("\n\n")}\n`;
 }

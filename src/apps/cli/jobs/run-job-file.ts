@@ -2,14 +2,12 @@ import { basename, dirname } from "node:path";
 import { exitCodes } from "../../../answer/exit-code.ts";
 import { buildId } from "../../../base/build-id.ts";
 import { type Diagnostic, renderDiagnostic } from "../../../core/diagnostic/index.ts";
-import { fileOfAnswer, isStopped, readJob, stopFileOf, stopsOthers } from "../../../jobs/job-files.ts";
-import { runJob } from "../../../jobs/run-job.ts";
+import { fileOfAnswer, isStopped, readJob, stopFileOf, stopsOthers, folderReader } from "../../../jobs/job-files.ts";
+import { runJob, sentenceOf } from "../../../jobs/run-job.ts";
 import type { Settings } from "../settings.ts";
 import type { Signals } from "../signals.ts";
 import type { Terminal } from "../terminal.ts";
-import { sentenceOf } from "../../../jobs/sentence-of.ts";
 import { writeInto } from "../write-files.ts";
-import { folderReader } from "./folder-reader.ts";
 import { repeatEvery } from "../../../runtime/clock.ts";
 
 /** The interval at which a job checks whether another one has found an error. */

@@ -3,16 +3,14 @@ import { join } from "node:path";
 import { exitCodeOfErrors, exitCodes } from "../../../answer/exit-code.ts";
 import { type Diagnostic, hasErrors, renderDiagnostics, type Sources } from "../../../core/diagnostic/index.ts";
 import type { OutFile } from "../../../report/index.ts";
-import { continueRun } from "../../../jobs/continue-run.ts";
-import { diagnoseSplit, splitRun } from "../../../jobs/split-run.ts";
+import { continueRun, diagnoseSplit, splitRun } from "../../../jobs/split-run.ts";
 import { diskHost } from "../../../frontend/model/disk-host.ts";
 import { readSpec } from "../../../api/read-spec.ts";
-import { folderReader } from "./folder-reader.ts";
+import { folderReader, obsoleteFiles, readRun, runFile } from "../../../jobs/job-files.ts";
 import type { Settings } from "../settings.ts";
 import type { Terminal } from "../terminal.ts";
 import { resultsFolder, writeInto } from "../write-files.ts";
 import { packedFiles } from "../../../jobs/bundle.ts";
-import { obsoleteFiles, readRun, runFile } from "../../../jobs/job-files.ts";
 
 /** Runs `talus split`: writes the jobs of a check, and returns the exit code. */
 export async function split(settings: Settings, terminal: Terminal): Promise<number> {

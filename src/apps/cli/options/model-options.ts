@@ -1,5 +1,5 @@
 import { type OptionTable, behaviourCommands, modelCommands } from "./option-entry.ts";
-import { combinationsOf } from "../combinations.ts";
+import { combinationsOf } from "./option-value.ts";
 
 const plusCalTexts = ["algorithm", "translation"] as const;
 

@@ -1,7 +1,6 @@
 import type { OptionTable } from "./option-entry.ts";
 import { engineNames, proverNames } from "../../../answer/engine-names.ts";
-import { choice } from "./option-value.ts";
-import { readActors, readFields } from "./log-values.ts";
+import { choice, readActors, readFields } from "./option-value.ts";
 
 /** The coverage criteria of test generation. */
 const coverGoals = ["actions", "pairs", "branches"] as const;

@@ -5,7 +5,7 @@ import { diagnosticToJson, hasErrors, renderDiagnostics, sortDiagnostics } from 
 import { pose } from "../../../frontend/model/index.ts";
 import { memoryHost } from "../../../frontend/model/memory-host.ts";
 import { readIndependentModel, readModel } from "../../../frontend/model/read-model.ts";
-import { check } from "../../../api/check.ts";
+import { check, diagnose } from "../../../api/check.ts";
 import { configure } from "../../../api/configure.ts";
 import { explain } from "../../../api/explain.ts";
 import { explore } from "../../../api/explore.ts";
@@ -15,7 +15,6 @@ import type { PageModel } from "../queries.ts";
 import { serve } from "../serve.ts";
 import { traceHandlers } from "../trace-answers.ts";
 import type { Command, PlaygroundQueries, RunResult } from "./queries.ts";
-import { diagnose } from "../../../api/diagnose.ts";
 import { serveEngines } from "../../../api/serve-engines.ts";
 
 const read = ({ request, files }: PageModel) => readIndependentModel(request, memoryHost(files));

@@ -1,5 +1,10 @@
-import { faultTitle, type MessageEvent, messageEvents } from "../../../report/message-events.ts";
-import { type RaceEvent, raceEvents } from "../../../report/race-events.ts";
+import {
+  faultTitle,
+  type MessageEvent,
+  messageEvents,
+  type RaceEvent,
+  raceEvents,
+} from "../../../report/step-events.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 import type { Shown } from "./shown.ts";
 import { stepTitle } from "./step-title.ts";

@@ -10,7 +10,7 @@ import { provedNames } from "../../../certificate/invariant/proved-names.ts";
 import { checksOf } from "../../../core/ir/checks-of.ts";
 import type { NamedExpr, Problem } from "../../../core/ir/ir.ts";
 import { constraintsOf } from "../../../eval/verdict/restriction.ts";
-import type { ProveOptions } from "../../prove-options.ts";
+import type { ProveOptions } from "../../task.ts";
 
 /** The fields that all certificates of one proof share. */
 export type SharedContent = Omit<CertificateContent, "program" | "named" | "excluded" | "length" | "conjuncts">;

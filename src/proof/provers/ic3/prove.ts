@@ -28,7 +28,7 @@ import { type BitLiteral, type Cube, bitOf, isPositive } from "../../../transfor
 import { Ic3, type Ic3Result } from "../../../engines/ic3/ic3.ts";
 import { kInduction } from "../../../engines/k-induction/k-induction.ts";
 import { hasOperators } from "../../../transforms/text/vocabulary.ts";
-import { defaultTurns, type ProveOptions, type ProofResult } from "../../prove-options.ts";
+import { defaultTurns, type ProveOptions, type ProofResult } from "../../task.ts";
 import { contentOf, inductionCertificate, nameableInvariants, type SharedContent } from "./proof-certificate.ts";
 import { proofMachine } from "../../../transforms/finite-domains/proof-machine.ts";
 import { shapesNearby } from "./shapes-nearby.ts";

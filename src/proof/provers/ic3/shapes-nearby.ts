@@ -10,7 +10,7 @@ import type { Value } from "../../../core/value/value.ts";
 import { silentReporter } from "../../../eval/verdict/report.ts";
 import { errorIn, type Evidence } from "../../../eval/verdict/evidence.ts";
 import type { ExploreResult } from "../../../engines/bfs/explore-options.ts";
-import type { ProveOptions } from "../../prove-options.ts";
+import type { ProveOptions } from "../../task.ts";
 import { strongest } from "../../../eval/verdict/coverage.ts";
 import { evaluation } from "../../../eval/verdict/obligation.ts";
 

@@ -1,8 +1,7 @@
 import { silentReporter } from "../../../eval/verdict/report.ts";
 import { isCounterexample } from "../../../eval/verdict/verdict.ts";
 import { tuning } from "../../../runtime/index.ts";
-import type { ProofResult } from "../../prove-options.ts";
-import type { ProofTask } from "../../task.ts";
+import type { ProofResult, ProofTask } from "../../task.ts";
 
 /** Guided search for an error that is known to be reachable. The bounded search must refute every shorter trace first,
  *  which can take far longer than finding one. */

@@ -1,3 +1,4 @@
+// The queries that only Apalache's command line needs: its notion of deadlock, its simulation, and its numbering.
 import { sampleBehaviours } from "../certificate/cross-check/index.ts";
 import type { Trace } from "../core/trace/index.ts";
 import { type Verdict, unknownVerdict, type Unknown } from "../eval/verdict/verdict.ts";
@@ -6,6 +7,9 @@ import { readModel } from "../frontend/model/read-model.ts";
 import { bounded } from "../portfolio/strategies/bounded.ts";
 import type { Options } from "./options.ts";
 import { pastUndefined } from "../portfolio/strategies/past-undefined.ts";
+import type { Checked } from "../answer/index.ts";
+import type { Expr, Program } from "../core/ir/ir.ts";
+import { createEvaluator, truthOf } from "../eval/explicit/index.ts";
 
 /** `TLCGet("level")` in the scope of any module. */
 export const levelText = '(LET Talus_TLC == INSTANCE TLC IN Talus_TLC!TLCGet("level"))';
@@ -48,4 +52,43 @@ export async function longestBehaviour(model: Model, length: number, options: Op
 
 function undecided(steps: number, { detail, reason }: Unknown): Verdict {
   return unknownVerdict(`could not decide whether any behaviour has ${steps} steps (${detail})`, -1, reason);
+}
+
+/**
+ * Searches up to `runs` random sequences of actions symbolically, so that each covers all data values. Without an
+ * error, the verdict is `unknown` with the cause "walks", and `stats` has the number of `runs` and the length of the
+ * `longest`. A run is a deadlock only if no action is enabled after it, whatever the data.
+ */
+export function symbolicRuns(model: Model, runs: number, options: Options): Promise<Checked> {
+  return bounded(model, { ...options, symbolicRuns: runs });
+}
+
+/** Returns the number by which `talus apalache` names a violation, as Apalache does: the index of the first violated
+ *  conjunct among the conjuncts of all state invariants, or of all action properties, except the `skipped` ones. For
+ *  any other property, it returns the number of these conjuncts. */
+export function violatedConjunct(
+  { of, property, trace }: Extract<Verdict, { kind: "violated" }>,
+  model: Model,
+  skipped: readonly string[],
+): number {
+  const { problem } = pose(model, { traceInvariants: true, undefinedValues: "skip" });
+  if (problem === null) return 0;
+  const isAction = of === "action-property";
+  const [state, next = null] = trace.states.slice(isAction ? -2 : -1).map(({ values }) => values);
+  const evaluator = createEvaluator(problem.program);
+  const conjuncts = problem.checks
+    .filter(({ about, name }) => about === (isAction ? "step" : "state") && !skipped.includes(name))
+    .flatMap((check) => split(problem.program, check.expr).map((expr) => ({ ...check, expr })));
+  const ofProperty = conjuncts.filter(({ name }) => name === property);
+  const violated =
+    ofProperty.find((conjunct) => truthOf(evaluator, conjunct, state, next) === false) ?? ofProperty.at(0);
+  return violated === undefined ? conjuncts.length : conjuncts.indexOf(violated);
+}
+
+/** Splits a formula into conjuncts, through definitions. Unlike `splitConjuncts`, it also distributes `\A`. */
+function split(program: Program, e: Expr): readonly Expr[] {
+  if (e.kind === "and") return e.items.flatMap((item) => split(program, item));
+  if (e.kind === "forall") return split(program, e.body).map((body) => ({ ...e, body }));
+  const isName = e.kind === "apply" && e.arguments.length === 0 && !program.definitions[e.definition].recursive;
+  return isName ? split(program, program.definitions[e.definition].body) : [e];
 }

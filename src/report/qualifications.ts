@@ -1,4 +1,19 @@
-import { temporalOf, type Verdict } from "../../eval/verdict/verdict.ts";
+// The notes that qualify a success: the solver or the encoding that it trusts, and the sizes for which it holds.
+import { type Verdict, temporalOf } from "../eval/verdict/verdict.ts";
+import { isProgram } from "../solver/names.ts";
+
+/** Returns the external solver that a verdict trusts without confirmation, or null. A counterexample needs no trust,
+ *  but the absence of one up to some depth is only the solver's claim. */
+export function trustedProgram(verdict: Verdict, solver: string | null): string | null {
+  const reliesOnSolver =
+    verdict.kind === "holds" || verdict.kind === "proved" || (verdict.kind === "unknown" && verdict.depth >= 0);
+  return reliesOnSolver && solver !== null && isProgram(solver) ? solver : null;
+}
+
+/** Returns the note about a trusted solver that is printed below the verdict. */
+export function trustLines(program: string | null): readonly string[] {
+  return program === null ? [] : [`  This result trusts ${program}: there was not enough time to confirm it.`];
+}
 
 /** Returns the lines that qualify a proof: the set sizes to which it generalizes ("This also holds for any number of
  *  elements in Node, ..."), and whether it rests on the first-order encoding. */
