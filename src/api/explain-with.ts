@@ -1,5 +1,5 @@
 import type { Checked, Details, Replayed } from "../answer/index.ts";
-import { verdictOfTrace } from "../analysis/explain/index.ts";
+import { verdictOfTrace, explainCounterexample } from "../analysis/explain/index.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
 import type { Model } from "../frontend/model/index.ts";
@@ -12,6 +12,10 @@ import { openTrace, replayed } from "./replay.ts";
 import type { CheckOptions } from "./check.ts";
 import type { Options } from "./options.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
+import { withValueOrderOf } from "../frontend/model/value-order.ts";
+import { withExplanation } from "../portfolio/strategies/bounded.ts";
+import { inLanguageOf } from "../core/trace/quint-notation.ts";
+import { problemOfObligation } from "../analysis/explain/problem-of-obligation.ts";
 
 export type ExplainOptions = Pick<Options, Exclude<keyof CheckOptions, "explain" | "profile"> | "trace">;
 
@@ -53,4 +57,31 @@ async function explainSaved(given: Model, path: string, options: ExplainOptions)
     asExplainAnswer(checked("explain", model, problem, report, diagnostics, run, details));
   if (!isCounterexample(verdict)) return answer({});
   return explainVerdict(problem, verdict, model, options, run, (explanation) => answer({ explanation }));
+}
+
+/** Returns the answer of any command with an explanation of its counterexample, if it has one. Nothing is searched
+ *  again. The answer goes to `onDraft` first, so that it survives whatever the explanation costs. */
+export function explainAnswer(answer: Checked, options: Options): Promise<Checked> {
+  // The answer may be about any model of a sweep, and each has its own model values.
+  return withValueOrderOf(answer.model, () => addExplanation(answer, options));
+}
+
+async function addExplanation(answer: Checked, options: Options): Promise<Checked> {
+  const { problem, verdict } = answer;
+  if (problem === null || !isCounterexample(verdict)) return answer;
+  const run = begin(options);
+  options.onDraft?.(answer, run.budget.millisecondsLeft());
+  const { induction } = answer.details;
+  if (induction === undefined) return withExplanation(answer, problem, options, run);
+  // A counterexample to induction is explained against the conjunct that it violates.
+  const failed = induction.obligations.find((obligation) => obligation.answer === "fails");
+  if (failed === undefined || verdict.kind !== "violated") return answer;
+  const explanation: Details["explanation"] = {
+    explained: inLanguageOf(answer.model, () =>
+      explainCounterexample(problemOfObligation(problem, failed, verdict), verdict, answer.model.sources),
+    ),
+    choices: { kind: "unknown", reason: "a counterexample to induction need not start in an initial state" },
+    from: { length: induction.length },
+  };
+  return { ...answer, details: { ...answer.details, explanation } };
 }

@@ -24,18 +24,19 @@ export async function leaveQueue(
   const outage = queue.outage();
   await queue.end();
   const answer = await answering;
-  if (outage === null) return answer;
-  return {
-    ...answer,
-    warnings: [...answer.warnings, jobDiagnostic("W756", { url: shownUrl(url), reason: outage }, noSpan)],
-  };
+  return outage === null ? answer : withLocalWarning(answer, url, outage, "W756");
 }
 
 /** The reason given in W751 when an option rules out a cluster. */
 export const localOnlyReason = "one of the options only works locally";
 
-/** Adds a warning (W751) to a local answer, with the reason why the cluster was not used. */
-export function withLocalWarning(answer: Checked, url: string, reason: string): Checked {
-  const warning = jobDiagnostic("W751", { url: shownUrl(url), reason }, noSpan);
+/** Adds a warning to a local answer, with the reason why the cluster was not used (W751) or was lost (W756). */
+export function withLocalWarning(
+  answer: Checked,
+  url: string,
+  reason: string,
+  code: "W751" | "W756" = "W751",
+): Checked {
+  const warning = jobDiagnostic(code, { url: shownUrl(url), reason }, noSpan);
   return { ...answer, warnings: [...answer.warnings, warning] };
 }

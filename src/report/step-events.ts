@@ -7,10 +7,10 @@ export type MessageFaultJson = Omit<MessageFault, "message" | "overtaker"> & {
   readonly overtaker: { readonly message: string; readonly sent: number; readonly handled: number } | null;
 };
 
-/** One step in the history of a message, by the index of the state that it leads to. */
-export interface MessageEvent {
+/** One step of a race or in the history of a message, by the index of the state that it leads to. */
+export interface StepEvent {
   readonly state: number;
-  readonly verb: "has" | "sends" | "handles" | "loses";
+  readonly verb: "has" | "sends" | "handles" | "loses" | "reads" | "writes" | "restores" | "uses";
   /** The rest of the sentence. */
   readonly text: string;
 }
@@ -23,11 +23,11 @@ export function faultTitle({ handled, lost, overtaker }: MessageFaultJson): stri
 }
 
 /** Describes the steps of a fault in their order, for both the terminal and the HTML page. */
-export function messageEvents({ sent, handled, lost, overtaker }: MessageFaultJson): readonly MessageEvent[] {
+export function messageEvents({ sent, handled, lost, overtaker }: MessageFaultJson): readonly StepEvent[] {
   const it = (state: number): string => (overtaker !== null && state > overtaker.sent ? "the earlier message" : "it");
-  const events: MessageEvent[] = [
+  const events: StepEvent[] = [
     { state: sent, verb: sent === 0 ? "has" : "sends", text: "it" },
-    ...handled.map((state, i): MessageEvent => ({ state, verb: "handles", text: it(state) + (i > 0 ? " again" : "") })),
+    ...handled.map((state, i): StepEvent => ({ state, verb: "handles", text: it(state) + (i > 0 ? " again" : "") })),
   ];
   if (lost !== null) events.push({ state: lost, verb: "loses", text: it(lost) });
   if (overtaker !== null)
@@ -41,16 +41,8 @@ export function messageEvents({ sent, handled, lost, overtaker }: MessageFaultJs
 /** A `Race`, with its values as text. */
 export type RaceJson = Omit<Race, "value" | "written"> & { readonly value: string; readonly written: string | null };
 
-/** One step of a race, by the index of the state that it leads to. */
-export interface RaceEvent {
-  readonly state: number;
-  readonly verb: "reads" | "writes" | "restores" | "uses";
-  /** The rest of the sentence. */
-  readonly text: string;
-}
-
 /** Describes the steps of a race (a stale read) in their order, for both the terminal and the HTML page. */
-export function raceEvents(race: RaceJson): readonly RaceEvent[] {
+export function raceEvents(race: RaceJson): readonly StepEvent[] {
   const { place, read, value, write, written, restore, use, through } = race;
   return [
     { state: read, verb: "reads", text: `${place} = ${value}` },

@@ -2,18 +2,10 @@
 // by point. Input: a problem and limits. Output: what each party says, points of agreement and disagreement, traces.
 // Invariant: the symbolic and the explicit side share no evaluation code. Start reading at `compare.ts`, then
 // `enumerate.ts`; `party.ts` is what a checker says, `opinion.ts` of liveness, `pointsOf` what it is compared in.
-export {
-  type Artefact,
-  type CompareOptions,
-  type Comparison,
-  compareEngines,
-  pointsOf,
-  type Witness,
-} from "./compare.ts";
+export { type Artefact, type Comparison, compareEngines, pointsOf, type Witness } from "./compare.ts";
 export { type Engines, realEngines } from "./engines.ts";
 export { firstOnlyIn, type LostState, lostStateText } from "./lost-state.ts";
 export { behavioursIn, type Opinion, type Opinions, opinionsOf } from "./opinion.ts";
-export { type Enumeration, type EnumerationLimits, type Finding, enumerate } from "./enumerate.ts";
-export { type Fault, faultText } from "./fault.ts";
-export { enumerationParty, type Party, tlcParty } from "./party.ts";
-export { conclusion, parties, type PartyName, type Point } from "./point.ts";
+export { type Enumeration, enumerate } from "./enumerate.ts";
+export { type Party, tlcParty } from "./party.ts";
+export { conclusion, type Point } from "./point.ts";

@@ -1,5 +1,5 @@
-import type { Config, ConstantAssignment, ConstantReplacement } from "../../frontend/config/config.ts";
-import { printValue } from "../../core/value/index.ts";
+import type { Config } from "../../frontend/config/config.ts";
+import { assignmentText, replacementText, section } from "../../frontend/config/trace-config.ts";
 
 /** What the copy of a configuration says differently. */
 export interface ConfigChanges {
@@ -22,8 +22,6 @@ export interface ConfigChanges {
 export function configText(config: Config | null, changes: ConfigChanges): string {
   const names = (list: readonly { readonly text: string }[] | undefined): readonly string[] =>
     (list ?? []).map((name) => name.text);
-  const section = (keyword: string, lines: readonly string[]): readonly string[] =>
-    lines.length === 0 ? [] : [keyword, ...lines.map((line) => `  ${line}`)];
   return [
     ...section("CONSTANTS", [
       ...(config?.constants ?? []).map(assignmentText),
@@ -54,13 +52,4 @@ function behaviour(config: Config | null, changes: ConfigChanges): readonly stri
   if (specification !== null && changes.init === null && changes.next === null)
     return [`SPECIFICATION ${specification}`];
   return [...(init === null ? [] : [`INIT ${init}`]), ...(next === null ? [] : [`NEXT ${next}`])];
-}
-
-function assignmentText(c: ConstantAssignment): string {
-  const parameters = c.arguments === null ? "" : `(${c.arguments.map(printValue).join(", ")})`;
-  return `${c.name.text}${parameters} = ${c.module === null ? "" : `[${c.module.text}] `}${printValue(c.value)}`;
-}
-
-function replacementText(r: ConstantReplacement): string {
-  return `${r.name.text} <- ${r.module === null ? "" : `[${r.module.text}] `}${r.target.text}`;
 }

@@ -6,5 +6,5 @@ export type { StatedActors } from "./actors.ts";
 export { isNamed, type StateMisfit } from "./fits.ts";
 export { type FollowOptions, Follower, type LineAnswer } from "./follower.ts";
 export { followInterleaved, type SearchOrder, type InterleavingResult } from "./follow-interleaved.ts";
-export type { Refusal, Since } from "./refusal.ts";
+export type { Refusal } from "./refusal.ts";
 export type { TimedLine } from "./log-buffer.ts";

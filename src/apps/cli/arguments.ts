@@ -6,6 +6,7 @@ import type { CommandName } from "../../answer/index.ts";
 import { type GivenOptions, type OptionEntry, type OptionName, options, takesOption } from "./options.ts";
 import { UsageError } from "./usage-error.ts";
 import type { Changes } from "./settings.ts";
+import { ownValue } from "../../base/own-value.ts";
 
 /** What the command line asks for. */
 export type Request =
@@ -207,7 +208,7 @@ function checkOptions(command: CommandName, given: GivenOptions): void {
 function unknownOption(name: string, dashes = name.length === 1 ? "-" : "--"): UsageError {
   const meant = isOption(name) ? name : isOption(`no-${name}`) ? `no-${name}` : nearest(name, Object.keys(options))[0];
   const hint =
-    hintIn(foreignOptions, name) ??
+    ownValue(foreignOptions, name) ??
     (meant === undefined ? "talus <command> --help lists the options" : `did you mean --${meant}?`);
   return new UsageError(`unknown option ${dashes}${name}`, hint);
 }
@@ -218,11 +219,7 @@ function unknownCommand(word: string, names: readonly string[]): UsageError {
   const [meant] = nearest(word, names);
   return new UsageError(
     `unknown command '${word}'`,
-    hintIn(foreignCommands, word) ??
+    ownValue(foreignCommands, word) ??
       (meant === undefined ? `the commands are ${names.join(", ")}` : `did you mean talus ${meant}?`),
   );
-}
-
-function hintIn(hints: Readonly<Record<string, string>>, word: string): string | undefined {
-  return Object.hasOwn(hints, word) ? hints[word] : undefined;
 }

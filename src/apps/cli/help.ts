@@ -74,7 +74,7 @@ export function optionHead(name: string, entry: OptionEntry): string {
 
 /** What it does, its choices and its default, on one line. */
 export function optionText(entry: OptionEntry): string {
-  return `${entry.text}${entry.choices === undefined ? "" : `: ${entry.choices.join(", ")}`}${entry.default === null ? "" : ` (default ${entry.default})`}`;
+  return `${entry.text}${entry.choices === undefined ? "" : `: ${entry.choices.join(", ")}`}${entry.default === undefined ? "" : ` (default ${entry.default})`}`;
 }
 
 /** A two-column table under a heading; nothing if it has no rows. `left`: the width of the first column. */

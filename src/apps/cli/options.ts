@@ -8,8 +8,8 @@ import { searchOptions } from "./options/search-options.ts";
 export type { OptionEntry };
 
 const generalOptions = {
-  help: { value: null, text: "show this help", default: null, alias: "h", read: () => ({}) },
-  version: { value: null, text: "show the version", default: null, alias: "V", read: () => ({}) },
+  help: { value: null, text: "show this help", alias: "h", read: () => ({}) },
+  version: { value: null, text: "show the version", alias: "V", read: () => ({}) },
 } as const satisfies OptionTable;
 
 /** Every option of the command line. */

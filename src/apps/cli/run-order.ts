@@ -54,7 +54,7 @@ export async function runOrder(order: RunOrder, { emit, signal, poll }: Supervis
   });
   const answer = await row.ask(model, currentOptions(), settings);
   if (!settings.explain || answer.kind !== "checked") return format(answer);
-  const { explainAnswer } = await import("../../api/explain-answer.ts");
+  const { explainAnswer } = await import("../../api/explain-with.ts");
   return format(await explainAnswer(answer, currentOptions()));
 }
 

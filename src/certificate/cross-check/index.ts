@@ -11,5 +11,5 @@ export { Probe } from "./probe.ts";
 export { type Sample, sampleBehaviours, sampleFor, sampleOf, sampleWith, seededSampleOf } from "./sample.ts";
 export { isSampleWithin } from "./sample-within.ts";
 export { assumptionsHold, testClaim, testInvariant } from "./test-claim.ts";
-export { decodability, type Tested, testFormulas } from "./test-formulas.ts";
+export { decodability, testFormulas } from "./test-formulas.ts";
 export { Walker } from "./walker.ts";

@@ -2,7 +2,7 @@
 // Every pass returns diagnostics of its own catalogue; only `cli/` renders them. Start reading at `diagnostic.ts`, then
 // `render.ts`.
 export type * from "./diagnostic.ts";
-export { diagnosticsOf, hasErrors } from "./diagnostic.ts";
+export { hasErrors } from "./diagnostic.ts";
 export {
   countErrors,
   describePlace,
@@ -10,12 +10,11 @@ export {
   renderDiagnostic,
   renderDiagnostics,
   renderPlace,
-  type RenderOptions,
   sortDiagnostics,
   type Sources,
 } from "./render.ts";
 export { diagnosticToJson, type JsonDiagnostic } from "./json.ts";
 export { paintFor, type Paint } from "./paint.ts";
 export { terminalText, visible } from "./terminal-text.ts";
-export { lineAt, positionOf, type Position } from "./position.ts";
+export { positionOf } from "./position.ts";
 export { wrapWords } from "./wrap-words.ts";

@@ -3,4 +3,3 @@
 // evaluating them is here too, for everyone: parts (`children.ts`), free locals, what a formula leads to
 // (`reaches.ts`).
 export type * from "./ir.ts";
-export { type BuiltinName, builtin } from "./builtins.ts";

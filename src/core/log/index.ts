@@ -6,5 +6,5 @@ export { actionsOf, type FieldRole, isCheckable, type LogLine } from "./log-line
 export { LineReader } from "./line-reader.ts";
 export { isList, isObject, type Json, jsonOf, keyText, nullName, numberText, readJson } from "./json.ts";
 export { type Misfit, misfitsOf, textOf } from "./misfits.ts";
-export { type LogEntry, readLog } from "./read-log.ts";
+export { readLog } from "./read-log.ts";
 export { logOfTrace } from "./log-of-trace.ts";

@@ -4,4 +4,4 @@
 // decide nothing. Only the host writes files. Start reading at `call-outside.ts`.
 export { callOutside, returnsPlainData, environmentValue, withholdEnvironment } from "./call-outside.ts";
 export { fileWriteOf } from "./file-write.ts";
-export { nothingOutside, type Outside, Refusal } from "./outside.ts";
+export { nothingOutside, Refusal } from "./outside.ts";

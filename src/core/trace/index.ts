@@ -2,11 +2,10 @@
 // and `-tool` output. Input: a `Trace` that was replayed. Invariant: `fromItf` reads back the values that `toItf`
 // wrote. Start reading at `trace.ts`, then `print-trace.ts`.
 export type * from "./trace.ts";
-export { type Algorithm, byProcess, inAlgorithm, placesOf } from "./algorithm.ts";
+export { type Algorithm, byProcess, inAlgorithm } from "./algorithm.ts";
 export { changesAt, changeLines, type PlaceChange } from "./change-lines.ts";
 export { type Change, changesOf, placeText } from "./changes.ts";
 export {
-  type ChangingLocations,
   type Collection,
   collectionsOf,
   type Element,
@@ -20,14 +19,14 @@ export { printChanges, shortAction } from "./print-changes.ts";
 export { inReadingOrder } from "./reading-order.ts";
 export { readableAction, readableEquation, readablePlace, readableValue } from "./readable.ts";
 export { shorten } from "./shorten.ts";
-export { actionPlace, actionText, printTrace, type PrintOptions } from "./print-trace.ts";
+export { actionPlace, actionText, printTrace } from "./print-trace.ts";
 export { layoutValue } from "./layout.ts";
 export { toItf, type ItfTrace, valueToItf } from "./to-itf.ts";
-export { fromItf, type ItfResult } from "./from-itf.ts";
-export { toTlaModule, type TlaModuleOptions, undeclaredModelValues } from "./to-tla-module.ts";
+export { fromItf } from "./from-itf.ts";
+export { toTlaModule, undeclaredModelValues } from "./to-tla-module.ts";
 export { toTlaLasso } from "./to-tla-lasso.ts";
-export { toTlcJson, toTlcTool, type TlcRun } from "./to-tlc.ts";
-export { type PackedAction, type PackedTrace, packTrace } from "./pack-trace.ts";
+export { toTlcJson, toTlcTool } from "./to-tlc.ts";
+export { type PackedTrace, packTrace } from "./pack-trace.ts";
 export { unpackTrace } from "./unpack-trace.ts";
 export { type CounterexampleRecord, toRecord } from "./to-record.ts";
 export { unrolled } from "./unrolled.ts";

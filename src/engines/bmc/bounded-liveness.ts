@@ -9,7 +9,7 @@ import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
 import { confirmLasso } from "../../eval/lasso/index.ts";
 import { nothingFair } from "../../eval/verdict/no-states.ts";
-import type { Verdict, Unknown } from "../../eval/verdict/verdict.ts";
+import { type Verdict, type Unknown, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import { type Closing, closingOf, formulaTerm, SymbolicAtoms } from "./bounded-formula.ts";
 import type { Formula } from "../../eval/temporal/formula.ts";
 import { stringsIn } from "../../eval/problem/mentioned-strings.ts";
@@ -175,11 +175,8 @@ export class BoundedLiveness {
     this.#open = this.#open.filter((o) => o.property !== property);
     if (!this.#undecided.has(property.name))
       this.#undecided.set(property.name, {
-        kind: "unknown",
-        depth: 0,
-        reason: "incomplete",
+        ...unknownVerdict(`${property.name} was not checked: ${reason}`, 0),
         ...(cause === undefined ? {} : { cause }),
-        detail: `${property.name} was not checked: ${reason}`,
         span,
       });
   }

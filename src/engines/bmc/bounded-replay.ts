@@ -1,6 +1,6 @@
 // Two guards around the replay of a solver's counterexample. They turn a replay that cannot succeed, for a known
 // reason, into an `unknown` verdict.
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { InternalError } from "../../base/invariant.ts";
 import type { Machine } from "../../eval/symbolic/index.ts";
@@ -9,14 +9,7 @@ import type { Machine } from "../../eval/symbolic/index.ts";
  *  `unknown` up to `depth`. `about` names the check, for the message. */
 export function boundedReplay(about: string, depth: number, replay: () => Verdict): Verdict {
   const detail = `there is a counterexample that the explicit evaluator cannot confirm: too many choices (${about})`;
-  return (
-    metered(tuning.integers.replay * ticksPerSecond, replay).result ?? {
-      kind: "unknown",
-      depth,
-      reason: "incomplete",
-      detail,
-    }
-  );
+  return metered(tuning.integers.replay * ticksPerSecond, replay).result ?? unknownVerdict(detail, depth);
 }
 
 /** Runs a replay. If it fails and the solver's model may have a wrong value for a CHOOSE, returns `unknown` instead of

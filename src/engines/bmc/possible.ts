@@ -3,7 +3,7 @@ import { checksOf } from "../../core/ir/checks-of.ts";
 import type { Check, Problem } from "../../core/ir/ir.ts";
 import { type Machine, type StateSym, type Target, failing, predicate } from "../../eval/symbolic/index.ts";
 import { FALSE, type Term, not } from "../../solver/term/term-table.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
 
 /** What would show that a predicate of _POSSIBLE can be true: the counterexample to its negation. */
 export interface Witness {
@@ -70,14 +70,8 @@ export class PossibleSearch {
     return [...this.#open].map((property): Verdict => {
       const { name, span, about: what } = property;
       if (complete) return { kind: "assumption", name, diagnostic: evaluationDiagnostic("E538", { name, what }, span) };
-      return {
-        kind: "unknown",
-        depth,
-        reason: "incomplete",
-        cause: "bound",
-        detail: `no ${what} within ${depth} ${depth === 1 ? "step" : "steps"} makes ${name} true, as _POSSIBLE requires`,
-        span,
-      };
+      const detail = `no ${what} within ${depth} ${depth === 1 ? "step" : "steps"} makes ${name} true, as _POSSIBLE requires`;
+      return { ...unknownVerdict(detail, depth), cause: "bound", span };
     });
   }
 }

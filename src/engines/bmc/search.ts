@@ -27,7 +27,7 @@ import { BoundedLiveness } from "./bounded-liveness.ts";
 import { trueOfAll } from "../../eval/temporal/true-of-all.ts";
 import type { CheckOptions, Reporter } from "../../eval/verdict/report.ts";
 import type { Untaken } from "../../eval/verdict/untaken.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import { isStackOverflow } from "../../eval/explicit/runtime/failure.ts";
 import { Assertions } from "../../eval/unrolling/assertions.ts";
 import { EncodingCutShort, watchEncoding } from "../../eval/unrolling/watch-encoding.ts";
@@ -431,12 +431,7 @@ export class Search {
 
   #stop(answer: Extract<Answer, { kind: "unknown" }>): false {
     if (this.verdicts.length === 0)
-      this.verdicts.push({
-        kind: "unknown",
-        depth: this.depth,
-        reason: answer.reason,
-        detail: answer.detail ?? "the solver gave no answer",
-      });
+      this.verdicts.push(unknownVerdict(answer.detail ?? "the solver gave no answer", this.depth, answer.reason));
     return false;
   }
 

@@ -4,7 +4,7 @@ import { plural } from "../../base/format-count.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { neverDone, type Reporter } from "../../eval/verdict/report.ts";
 import { errorIn, type Evidence, mapFindings, withdrawn, withOmissions } from "../../eval/verdict/evidence.ts";
-import { isSuccess, type Unknown, type Verdict } from "../../eval/verdict/verdict.ts";
+import { isSuccess, type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import type { Hoisted } from "../../frontend/generate/index.ts";
 import { mayDisable, withRandomChoices } from "../../transforms/random/index.ts";
 import type { Omission } from "../../eval/verdict/omission.ts";
@@ -13,8 +13,6 @@ import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
 /** Runs one search. `isRewritten` means that the problem differs from the original, so the original's lemmas do not
  *  apply and no partial result is final. */
 export type DrawSearch = (problem: Problem, reporter: Reporter, isRewritten: boolean) => Promise<Evidence>;
-
-const unknown = (detail: string): Unknown => ({ kind: "unknown", depth: -1, reason: "incomplete", detail });
 
 /** The omission of an error that the rewritten problem has, but the original may not. */
 const unconfirmed = (detail: string): Omission => ({ reason: "unconfirmed", detail, depth: -1 });
@@ -56,7 +54,7 @@ async function searchRewritten(rewritten: Hoisted, reporter: Reporter, search: D
       const { message, span } = verdict.diagnostic;
       const detail = `for some random values, an action may fail: ${message}`;
       doubts.push(unconfirmed(detail));
-      return { ...unknown(detail), span };
+      return { ...unknownVerdict(detail), span };
     }
     return verdict;
   });

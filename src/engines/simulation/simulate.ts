@@ -6,7 +6,7 @@ import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
 import { type WalkCoverage, noCoverage } from "../../eval/verdict/walk-coverage.ts";
 import { noStates } from "../../eval/verdict/no-states.ts";
 import type { Reporter, StepProgress } from "../../eval/verdict/report.ts";
-import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
+import { isCounterexample, type Verdict, unknownVerdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, type Limit, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
 import { dependsOnOrder, mayFailByOrder } from "../../search/hidden-input.ts";
 import { type SearchTools, searchTools } from "../../search/search-tools.ts";
@@ -45,12 +45,9 @@ export interface SimulateOptions {
 }
 
 /** An error of such walks need not be one of the breadth-first search that they stand in for. */
-const otherOrder: Verdict = {
-  kind: "unknown",
-  depth: -1,
-  reason: "incomplete",
-  detail: "the spec reads registers or statistics that depend on the order of the search, so walks do not apply",
-};
+const otherOrder = unknownVerdict(
+  "the spec reads registers or statistics that depend on the order of the search, so walks do not apply",
+);
 
 /** Takes walks until they have found `maxErrors` errors, and minimizes each trace. When they find none, the verdict is
  *  `unknown`: walks are not a proof. */

@@ -4,27 +4,13 @@
 // Start reading at `evaluator.ts`, then `compile/expr.ts` and `compile/action.ts`; `runtime/` is what generated code
 // calls. `judge.ts` says what is wrong with a state or a step.
 export type { Registers } from "./runtime/machine.ts";
-export {
-  createEvaluator,
-  type Evaluator,
-  type EvaluatorOptions,
-  type InitialState,
-  type Successor,
-  type Visit,
-} from "./evaluator.ts";
-export {
-  EvaluationError,
-  type OperatorCall,
-  isAssertion,
-  isAbandoned,
-  isUndefinedValue,
-  isUnlistable,
-} from "./evaluation-error.ts";
+export { createEvaluator, type Evaluator, type EvaluatorOptions, type Successor } from "./evaluator.ts";
+export { EvaluationError, isAssertion, isAbandoned, isUndefinedValue, isUnlistable } from "./evaluation-error.ts";
 export { evaluationCatalogue, evaluationDiagnostic } from "./catalogue.ts";
 export { createLevelled, type Levelled, type Moment } from "./levelled.ts";
 export { searchConfig } from "./search-config.ts";
 export { Judge, type Tell, truthOf } from "./judge.ts";
-export { replay, type Replayed } from "./replay.ts";
+export { replay } from "./replay.ts";
 export { witnessesIn } from "./witnesses.ts";
 export { type Choices, StepSampler } from "./runtime/step-sampler.ts";
 export { attempt, demand } from "./runtime/demand.ts";

@@ -2,7 +2,7 @@ import { createLevelled, type Moment } from "../explicit/index.ts";
 import type { NamedExpr, Problem } from "../../core/ir/ir.ts";
 import type { Trace } from "../../core/trace/trace.ts";
 import { ReplayRefused, statesText } from "../verdict/confirm.ts";
-import type { Verdict } from "../verdict/verdict.ts";
+import { type Verdict, unknownVerdict } from "../verdict/verdict.ts";
 import { judgeLasso, truthOverLasso } from "./judge-lasso.ts";
 
 /** The verdict for a behaviour that a search says is one of the spec's and violates a property, after an evaluator of
@@ -20,12 +20,8 @@ export function confirmLasso(
   const loop = trace.loop ?? trace.states.length - 1;
   const momentOf = moments && ((state: number): Moment => moments[state - 1] ?? moments[loop]);
   const { evaluator, atLevel } = createLevelled(program, { seed }, momentOf && ((n) => ({ level: momentOf(n).level })));
-  const unknown = (reason: string): Verdict => ({
-    kind: "unknown",
-    depth: 0,
-    reason: "incomplete",
-    detail: `a counterexample to ${property.name} could not be confirmed: ${reason}`,
-  });
+  const unknown = (reason: string): Verdict =>
+    unknownVerdict(`a counterexample to ${property.name} could not be confirmed: ${reason}`, 0);
   const judgement = judgeLasso(problem, evaluator, trace, atLevel);
   if (judgement.kind === "rejected") throw disagreement(property, trace, judgement.reason);
   if (judgement.kind === "undecided") return unknown(judgement.reason);

@@ -5,10 +5,8 @@
 // independent witnesses. Start reading at `sym.ts`, `merge.ts` and `evaluate.ts`; then `action.ts` and `step.ts` for
 // the transition relation, `targets.ts` for what may be wrong with a state or a step, `decode.ts` for the way back.
 export {
-  type Context,
   type Encoded,
   type EncodedPredicate,
-  type Failure,
   type FailureKind,
   type Limits,
   type Machine,
@@ -22,7 +20,7 @@ export {
 export { type Exchange, OrderMatters } from "./actions/first-choice.ts";
 export { createMachine } from "./machine.ts";
 export { evaluate, evaluateBool } from "./evaluate.ts";
-export { type Incomplete, type Step, initialStep, nextStep, rootContext, withState } from "./actions/step.ts";
+export { type Step, initialStep, nextStep, rootContext, withState } from "./actions/step.ts";
 export {
   type Target,
   expansionTargets,

@@ -3,6 +3,3 @@
 // diagnostic says that it is not.
 // Start reading at `config.ts`, `parse-config.ts` and `assemble.ts`; `part.ts` is how formulas are taken apart through
 // names.
-export { assemble } from "./assemble.ts";
-export type { Config, ConstantAssignment, ConstantReplacement, Overrides } from "./config.ts";
-export { parseConfig } from "./parse-config.ts";

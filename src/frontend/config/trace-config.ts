@@ -17,21 +17,21 @@ export function traceConfig(
     ...more,
   ];
   return [
-    ...(constants.length === 0 ? [] : ["CONSTANTS", ...constants.map((line) => `  ${line}`)]),
+    ...section("CONSTANTS", constants),
     ...(property === null
       ? [`INIT ${own("TraceInit")}`, `NEXT ${own("TraceNext")}`, `VIEW ${own("TraceView")}`]
       : [`SPECIFICATION ${own("TraceSpec")}`, "PROPERTIES", `  ${property}`]),
-    ...(property !== null || invariants.length === 0 ? [] : ["INVARIANTS", ...invariants.map((name) => `  ${name}`)]),
-    ...(config === null || config.constraints.length === 0
-      ? []
-      : ["CONSTRAINTS", ...config.constraints.map((c) => `  ${c.text}`)]),
-    ...(config === null || config.actionConstraints.length === 0
-      ? []
-      : ["ACTION_CONSTRAINTS", ...config.actionConstraints.map((c) => `  ${c.text}`)]),
+    ...section("INVARIANTS", property === null ? invariants : []),
+    ...section("CONSTRAINTS", config?.constraints.map((c) => c.text) ?? []),
+    ...section("ACTION_CONSTRAINTS", config?.actionConstraints.map((c) => c.text) ?? []),
     "CHECK_DEADLOCK FALSE",
     "",
   ].join("\n");
 }
+
+/** Returns the lines of a section of a configuration; none if it has no entries. */
+export const section = (keyword: string, entries: readonly string[]): readonly string[] =>
+  entries.length === 0 ? [] : [keyword, ...entries.map((entry) => `  ${entry}`)];
 
 /** `C = v`, `Op(a, b) = v`, as a configuration has it. */
 export function assignmentText(c: ConstantAssignment): string {

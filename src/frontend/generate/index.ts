@@ -2,7 +2,7 @@
 // random operator is the variable of an `\E`, so that both evaluators see a plain choice from a set. `hoist-choices.ts`
 // is the pass for all three. Types need not be written, so the set of `Gen` is inferred from its uses, and a note shows
 // it. Start reading at `with-generators.ts`; `infer.ts` finds types, and `generated-set.ts` their sets.
-export type { ChoiceRules, Sharing } from "./choice-rules.ts";
+export type { ChoiceRules } from "./choice-rules.ts";
 export { emptinessOf } from "./emptiness-of.ts";
 export { type Hoisted, hoistChoices } from "./hoist-choices.ts";
 export { partsUnderEnabled } from "./parts-under-enabled.ts";

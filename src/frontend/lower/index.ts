@@ -2,6 +2,5 @@
 // name is resolved and every INSTANCE expanded, with levels checked. Start reading at `lower.ts`, then NOTE(captured)
 // in `context.ts`.
 export { lower } from "./lower.ts";
-export type { Lowered, UnassignedConstant } from "./lowered.ts";
+export type { Lowered } from "./lowered.ts";
 export { missingConstants, reachableDefinitions } from "./missing-constants.ts";
-export { levelOf } from "./levels.ts";

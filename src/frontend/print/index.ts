@@ -6,4 +6,4 @@
 export { filled, render } from "./doc.ts";
 export { inlineText } from "./inline-text.ts";
 export { type PrintedDefinitions, printDefinitions } from "./print-definitions.ts";
-export { isPrintable, type Printed, printExpression, type PrintOptions, type Unprintable } from "./print-expression.ts";
+export { isPrintable, printExpression, type PrintOptions } from "./print-expression.ts";

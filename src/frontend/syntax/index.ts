@@ -2,7 +2,6 @@
 // `scan` makes tokens, `layOut` gives each its part and brackets junction lists, the `grammar-*` files build the tree,
 // `parse` drives them unit by unit. Names are not resolved here; operators have one spelling in trees. Start reading at
 // `parse.ts`.
-export { syntaxCatalogue } from "./catalogue.ts";
 export { columnCounter } from "./columns.ts";
 export { canonicalOperator } from "./operators.ts";
 export { parse, parseExpression, parseUnits, type ParseResult } from "./parse.ts";

@@ -2,7 +2,7 @@
 import type { Explained } from "../../analysis/explain/index.ts";
 import { inReadingOrder, layoutValue, readableValue, shortAction, type Trace } from "../../core/trace/index.ts";
 import { faultJson, raceJson } from "../explain-json.ts";
-import { faultTitle, type MessageEvent, messageEvents, type RaceEvent, raceEvents } from "../step-events.ts";
+import { faultTitle, type StepEvent, messageEvents, raceEvents } from "../step-events.ts";
 import { cut, type Layout, titleOf } from "./explain-layout.ts";
 
 /** Each race as its steps in order; an empty line separates two races. */
@@ -29,7 +29,7 @@ const separated = (blocks: readonly (readonly string[])[]): readonly string[] =>
   blocks.flatMap((lines, i) => (i === 0 ? lines : ["", ...lines]));
 
 /** An event beyond the last state is the failure itself. */
-function eventLines(events: readonly (RaceEvent | MessageEvent)[], trace: Trace, layout: Layout): readonly string[] {
+function eventLines(events: readonly StepEvent[], trace: Trace, layout: Layout): readonly string[] {
   const { states } = trace;
   const titles = events.map(({ state }) => {
     const action = states[state]?.action;

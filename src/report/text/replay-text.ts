@@ -5,6 +5,7 @@ import type { Replayed } from "../../answer/answer.ts";
 import { assumedSentence, steps } from "../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import { traceText } from "./trace-text.ts";
+import { groupBy } from "../../base/group-by.ts";
 
 type SourcedStyle = Style & { readonly sources: Sources };
 
@@ -108,8 +109,7 @@ function violationLines(
   isInduction: boolean,
 ): readonly string[] {
   const paint = paintFor(context.color);
-  return [...new Set(violations.map((v) => v.property))].flatMap((property) => {
-    const ofProperty = violations.filter((v) => v.property === property);
+  return [...groupBy(violations, (v) => v.property)].flatMap(([property, ofProperty]) => {
     const [first] = ofProperty;
     const kind = first.of === "invariant" ? "Invariant" : "Property";
     const subject = isInduction ? "Conjunct" : kind;

@@ -8,28 +8,24 @@ export const modelOptions = {
   config: {
     value: "FILE",
     text: "a .cfg or Toolbox .launch file (default: SPEC.cfg, MCSPEC.cfg or a CONFIG section of the spec)",
-    default: null,
     commands: modelCommands,
     read: (value) => ({ request: { config: value.text } }),
   },
   main: {
     value: "MODULE",
     text: "the main module of a Quint spec (default: the only one, or the one named after the file)",
-    default: null,
     commands: [...behaviourCommands, "translate"],
     read: (value) => ({ request: { main: value.text } }),
   },
   library: {
     value: "DIR,...",
     text: "add directories to the module search path",
-    default: null,
     repeatable: true,
     read: (value) => ({ request: { libraries: value.list() } }),
   },
   pluscal: {
     value: "TEXT",
     text: "the text to check where a PlusCal algorithm and its translation differ (default: the current one; in doubt, both)",
-    default: null,
     choices: plusCalTexts,
     commands: [...behaviourCommands, "parse", "eval", "test"],
     read: (value) => ({ request: { pluscal: value.choice(plusCalTexts) } }),
@@ -37,7 +33,6 @@ export const modelOptions = {
   const: {
     value: "NAME=VALUE,...",
     text: "override CONSTANTS; each value is an expression or uses config syntax",
-    default: null,
     repeatable: true,
     commands: modelCommands,
     read: (value) => ({ request: { constants: value.list() } }),
@@ -45,7 +40,6 @@ export const modelOptions = {
   sweep: {
     value: "NAME=VALUE,...",
     text: "check every combination of these constant values; give a range (N=2..5) or repeat a name",
-    default: null,
     repeatable: true,
     commands: ["check", "induct", "split"],
     read: (value) => ({ sweep: combinationsOf(value.list()) }),
@@ -53,21 +47,18 @@ export const modelOptions = {
   init: {
     value: "EXPR",
     text: "initial predicate; overrides INIT",
-    default: null,
     commands: [...behaviourCommands, "translate"],
     read: (value) => ({ request: { init: value.text } }),
   },
   next: {
     value: "EXPR",
     text: "next-state relation; overrides NEXT",
-    default: null,
     commands: [...behaviourCommands, "translate"],
     read: (value) => ({ request: { next: value.text } }),
   },
   inv: {
     value: "EXPR,...",
     text: 'invariants, as names or expressions such as "x <= 10"; overrides INVARIANTS',
-    default: null,
     repeatable: true,
     commands: [...behaviourCommands.filter((command) => command !== "tests"), "translate"],
     byCommand: {
@@ -82,7 +73,6 @@ export const modelOptions = {
   temporal: {
     value: "EXPR,...",
     text: "temporal properties; overrides PROPERTIES",
-    default: null,
     repeatable: true,
     commands: ["check", "mutate", "prove", "explore", "compare", "simulate", "replay", "explain", "split", "translate"],
     read: (value) => ({ request: { properties: value.list() } }),
@@ -90,7 +80,6 @@ export const modelOptions = {
   safety: {
     value: "EXPR,...",
     text: "properties that the inductive invariant must imply (default: the invariants of the config)",
-    default: null,
     repeatable: true,
     commands: ["induct", "split"],
     read: (value) => ({ options: { safety: value.list() } }),
@@ -98,14 +87,12 @@ export const modelOptions = {
   cinit: {
     value: "EXPR",
     text: "predicate that initializes the CONSTANTS not assigned in the config",
-    default: null,
     commands: behaviourCommands,
     read: (value) => ({ request: { constantInit: value.text } }),
   },
   "no-deadlock": {
     value: null,
     text: "do not check for deadlock",
-    default: null,
     commands: [
       "check",
       "mutate",
@@ -124,28 +111,24 @@ export const modelOptions = {
   "check-deadlock": {
     value: null,
     text: "check for deadlock, also in a Quint spec or after CHECK_DEADLOCK FALSE",
-    default: null,
     commands: ["check", "mutate", "prove", "explore", "compare", "explain", "simulate", "dfs", "split"],
     read: () => ({ request: { deadlock: true } }),
   },
   mutant: {
     value: "N",
     text: "check only this mutant, and show its trace",
-    default: null,
     commands: ["mutate"],
     read: (value) => ({ options: { mutant: value.count(1) } }),
   },
   threshold: {
     value: "PERCENT",
     text: "fail with exit code 21 if the mutation score is lower",
-    default: null,
     commands: ["mutate"],
     read: (value) => ({ options: { threshold: value.percentage() } }),
   },
   induct: {
     value: "EXPR,...",
     text: "split `talus induct` with this inductive invariant",
-    default: null,
     repeatable: true,
     commands: ["split"],
     read: (value) => ({ options: { candidate: value.list() } }),

@@ -5,14 +5,12 @@ export const resourceOptions = {
   cluster: {
     value: "URL",
     text: "distribute work to `talus worker URL` processes; URL is redis://HOST:PORT, or rediss:// for TLS, with the password in TALUS_REDIS_PASSWORD",
-    default: null,
     commands: ["check", "mutate", "induct"],
     read: (value) => ({ cluster: value.text }),
   },
   "allow-read": {
     value: "DIR,...",
     text: "also let specs read data files under these directories; / allows every file",
-    default: null,
     repeatable: true,
     commands: ["mcp"],
     read: (value) => ({ allowRead: value.list() }),
@@ -20,14 +18,12 @@ export const resourceOptions = {
   "allow-env": {
     value: null,
     text: "let specs read environment variables",
-    default: null,
     commands: ["mcp"],
     read: () => ({ allowEnvironment: true }),
   },
   workers: {
     value: "N",
     text: "number of threads (default: one per processor)",
-    default: null,
     commands: ["check", "mutate", "explain", "prove", "induct", "explore", "simulate", "test", "worker"],
     byCommand: {
       test: { text: "number of models to check in parallel (default: one per processor)" },
@@ -38,14 +34,12 @@ export const resourceOptions = {
   "eager-threads": {
     value: null,
     text: "use all threads from the start; slower, for testing Talus",
-    default: null,
     commands: ["check", "explore"],
     read: () => ({ options: { eagerThreads: true } }),
   },
   timeout: {
     value: "SECONDS",
     text: "time limit; undecided checks are reported as 'unknown'",
-    default: null,
     commands: [...behaviourCommands, "eval", "test", "mcp", "lsp"],
     byCommand: {
       test: { text: "time limit per model", default: "60" },
@@ -58,7 +52,6 @@ export const resourceOptions = {
   memory: {
     value: "MEGABYTES",
     text: "memory budget, excluding Z3 and up to 300 MB of Node overhead (default: 60% of the machine or container)",
-    default: null,
     commands: [...behaviourCommands, "eval", "test", "mcp", "lsp", "worker"],
     byCommand: {
       mcp: { text: "memory budget per call (default: 2048, or 60% of the machine or container if that is less)" },
@@ -68,21 +61,18 @@ export const resourceOptions = {
   disk: {
     value: "MEGABYTES",
     text: "disk limit for spilled states and checkpoints; 0 disables spilling (default: half of the free space)",
-    default: null,
     commands: ["check", "explain", "explore"],
     read: (value) => ({ options: { diskMegabytes: value.count(0) } }),
   },
   spill: {
     value: "DIR",
     text: "spill states that exceed the memory budget to DIR (default: the system's temporary directory)",
-    default: null,
     commands: ["check", "explain", "explore"],
     read: (value) => ({ options: { spillFolder: value.text } }),
   },
   checkpoint: {
     value: "DIR",
     text: "write checkpoints to DIR periodically and on interruption, spill there, and resume from there",
-    default: null,
     commands: ["explore"],
     read: (value) => ({ options: { checkpointFolder: value.text } }),
   },
@@ -96,7 +86,6 @@ export const resourceOptions = {
   "allow-write": {
     value: "DIR,...",
     text: "let the spec write files under these directories (JsonSerialize, CSVWrite, Serialize)",
-    default: null,
     repeatable: true,
     commands: ["explore", "simulate"],
     read: (value) => ({ writable: value.list() }),

@@ -27,14 +27,12 @@ export const searchOptions = {
   "beyond-length": {
     value: null,
     text: "report an error beyond --length as the verdict instead of a warning (the default without --length)",
-    default: null,
     commands: ["check", "explain", "split"],
     read: () => ({ options: { beyondLength: true } }),
   },
   engine: {
     value: "NAME,...",
     text: "engines to run in parallel: bounded, explore, walks, proof, chained, diagrams (default: all; with --solver or --profile, bounded)",
-    default: null,
     repeatable: true,
     commands: ["check", "explain", "split"],
     read: (value) => ({ options: { engines: value.list().map((name) => choice("engine", engineNames, name)) } }),
@@ -42,7 +40,6 @@ export const searchOptions = {
   strategy: {
     value: "NAME,...",
     text: "proof strategies to run in parallel: ic3, guards, houdini, smaller, mining, spacer, inductive, lemmas (default: all that apply)",
-    default: null,
     repeatable: true,
     commands: ["prove"],
     read: (value) => ({
@@ -52,7 +49,6 @@ export const searchOptions = {
   lemma: {
     value: "EXPR,...",
     text: "state predicates to try first as lemmas; each is proved before it is used",
-    default: null,
     repeatable: true,
     commands: ["prove"],
     read: (value) => ({ options: { lemmas: value.list() } }),
@@ -60,7 +56,6 @@ export const searchOptions = {
   "accept-other-builds": {
     value: null,
     text: "trust results from other builds of Talus; counterexamples are still replayed",
-    default: null,
     commands: ["merge"],
     read: () => ({ options: { acceptOtherBuilds: true } }),
   },
@@ -74,7 +69,6 @@ export const searchOptions = {
   continue: {
     value: null,
     text: "continue after a violation and report each one",
-    default: null,
     commands: ["explore", "split"],
     byCommand: { split: { text: "split the timed-out jobs in DIR further, and double their time limit" } },
     read: () => ({ options: { continue: true } }),
@@ -108,21 +102,18 @@ export const searchOptions = {
   view: {
     value: "EXPR",
     text: "expression that distinguishes counterexamples (default: the whole state)",
-    default: null,
     commands: ["check", "induct"],
     read: (value) => ({ options: { view: value.text } }),
   },
   simulate: {
     value: null,
     text: "run random walks like `talus simulate`; --depth sets their length",
-    default: null,
     commands: ["explore"],
     read: () => ({ simulate: true }),
   },
   depth: {
     value: "N",
     text: "limit the search to N steps from the initial states (default: no limit)",
-    default: null,
     commands: ["explore", "tests"],
     read: (value) => ({ options: { depth: value.count(0) } }),
   },
@@ -137,7 +128,6 @@ export const searchOptions = {
   walks: {
     value: "N",
     text: "number of walks (default: while coverage grows, up to --timeout or about a minute; 1000 with --uniform)",
-    default: null,
     commands: ["explore", "simulate"],
     byCommand: { explore: { text: "with --simulate, the number of walks" } },
     read: (value) => ({ options: { walks: value.count(1) } }),
@@ -145,7 +135,6 @@ export const searchOptions = {
   uniform: {
     value: null,
     text: "use uniform random walks instead of guided search",
-    default: null,
     commands: ["explore", "simulate"],
     byCommand: { explore: { text: "with --simulate, use uniform random walks" } },
     read: () => ({ options: { uniform: true } }),
@@ -153,7 +142,6 @@ export const searchOptions = {
   tlc: {
     value: "JAR",
     text: "also run TLC: tla2tools.jar, or a Java class path (default: the environment variable TLA2TOOLS_JAR)",
-    default: null,
     commands: ["compare"],
     read: (value) => ({ options: { tlc: value.text } }),
   },
@@ -177,7 +165,6 @@ export const searchOptions = {
   "no-cross-check": {
     value: null,
     text: "do not test symbolic results against sampled concrete behaviours",
-    default: null,
     commands: ["check", "mutate", "prove", "induct", "explain"],
     read: () => ({ options: { crossCheck: false } }),
   },
@@ -198,7 +185,6 @@ export const searchOptions = {
   field: {
     value: "NAME=ROLE,...",
     text: "role of a log field: action, arguments, process, clock, variable or ignore",
-    default: null,
     repeatable: true,
     commands: ["trace"],
     read: (value) => ({ options: { fields: readFields(value.list()) } }),
@@ -206,7 +192,6 @@ export const searchOptions = {
   actor: {
     value: "ACTION=ARG,...",
     text: "action argument that identifies the process: Send=from, Receive=m.dest, Tick=none",
-    default: null,
     repeatable: true,
     commands: ["trace"],
     read: (value) => ({ options: { actors: readActors(value.list()) } }),
@@ -214,21 +199,18 @@ export const searchOptions = {
   stdin: {
     value: null,
     text: "stream the log from standard input, and print one JSON result per line",
-    default: null,
     commands: ["trace"],
     read: () => ({ stdin: true }),
   },
   fresh: {
     value: null,
     text: "ignore cached results",
-    default: null,
     commands: ["test"],
     read: () => ({ fresh: true }),
   },
   watch: {
     value: null,
     text: "re-run when files change",
-    default: null,
     commands: ["induct", "test"],
     read: () => ({ watch: true }),
   },

@@ -1,10 +1,4 @@
-import {
-  faultTitle,
-  type MessageEvent,
-  messageEvents,
-  type RaceEvent,
-  raceEvents,
-} from "../../../report/step-events.ts";
+import { faultTitle, type StepEvent, messageEvents, raceEvents } from "../../../report/step-events.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 import type { Shown } from "./shown.ts";
 import { stepTitle } from "./step-title.ts";
@@ -14,7 +8,7 @@ export interface Story {
   readonly title: string;
   /** The message, or the location of the race. */
   readonly subject: string;
-  readonly events: readonly (MessageEvent | RaceEvent)[];
+  readonly events: readonly StepEvent[];
 }
 
 export function storiesOf({ faults = [], races = [] }: Shown): readonly Story[] {
