@@ -82,17 +82,21 @@ const fails = (answer: Judged): boolean => !passes(answer) && exitCodeOf(answer)
 function weakerOf<A extends Judged>(first: A, second: A, text: PlusCalText): A {
   const summary = (of: PlusCalText, answer: Judged): string =>
     `the ${of} ${passes(answer) ? "passes" : "is undecided"}`;
-  const aboutSecond = about(second, otherText[text], summary(text, first));
-  if (fails(second)) return aboutSecond;
   const depthOf = (answer: Judged): number => (answer.kind === "checked" ? reach(answer.verdict) : 0);
-  const isSecondWeaker = passes(first) === passes(second) ? depthOf(second) < depthOf(first) : passes(first);
-  const weaker = isSecondWeaker ? aboutSecond : about(first, text, summary(otherText[text], second));
+  const isShallower = passes(first) === passes(second) ? depthOf(second) < depthOf(first) : passes(first);
+  const weaker =
+    fails(second) || isShallower
+      ? about(second, otherText[text], summary(text, first))
+      : about(first, text, summary(otherText[text], second));
   if (weaker.kind !== "checked" || first.kind !== "checked" || second.kind !== "checked") return weaker;
-  return { ...weaker, ...answerForAll(weaker, [first, second]) };
+  return weaker.obligations === undefined ? weaker : { ...weaker, ...answerForAll(weaker, [first, second]) };
 }
 
-const aboutOnly = <A extends Judged>(answer: A, text: PlusCalText): A =>
-  about(answer, text, `the ${otherText[text]} was not checked`);
+/** Returns a failing answer about the first text. No check holds, since the other text may violate it. */
+function aboutOnly<A extends Judged>(answer: A, text: PlusCalText): A {
+  const failed = about(answer, text, `the ${otherText[text]} was not checked`);
+  return failed.kind === "checked" ? { ...failed, ...answerOf({ ...failed, covered: [] }) } : failed;
+}
 
 function about<A extends Judged>(answer: A, text: PlusCalText, other: string): A {
   const warning: Diagnostic = moduleDiagnostic("W218", { text, other }, noSpan);

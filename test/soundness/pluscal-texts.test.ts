@@ -250,6 +250,24 @@ describe("in doubt", () => {
     expect(answer.obligations?.find(({ name }) => name === "Inv")?.result).toMatchObject({ status: "holds", depth: 5 });
   });
 
+  test.each([
+    ["first", 3, 30, { status: "unchecked" }],
+    ["second", 30, 3, { status: "holds", depth: 5 }],
+  ])("an invariant is not proved by the %s text alone, if that fails", async (_, first, second, expected) => {
+    const algorithm = `variable x = 0; fair process (p = 1) { a: while (TRUE) { x := (x + 1) % ${first} } }`;
+    const ring = withoutChecksums(translated(module(algorithm, "Inv == x < 20", "Live == <>(x = 3)")));
+    const text = ring.replace(/(?<=x' = .*)% \d+/, `% ${second}`);
+    // the ring of 3 has a proof of Inv and violates Live; the ring of 30 passes only up to a bound
+    const answer = await withBothTexts(await modelOf(project(text, "Inv PROPERTY Live")), {}, (model) =>
+      (model.request.inDoubt === "algorithm" ? first : second) === 3
+        ? talus.prove(model, { workers: 1 })
+        : talus.check(model, { engines: ["bounded"], length: 5 }),
+    );
+    expect(talus.exitCodeOf(answer)).toBe(13);
+    const results = Object.fromEntries(answer.obligations?.map(({ name, result }) => [name, result]) ?? []);
+    expect(results).toMatchObject({ Live: { status: "violated" }, Inv: expected });
+  });
+
   test("no partial result claims a success before both have passed", async () => {
     const drafts: number[] = [];
     const onDraft = (draft: Checked) => void drafts.push(talus.exitCodeOf(draft));
