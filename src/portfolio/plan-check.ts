@@ -86,11 +86,11 @@ export function goalOf(options: Options): Goal {
 
 /** Returns how many of the `workers` threads a strategy starts with. */
 export function threadsOf(engine: EngineName, options: Options, workers: number): number {
-  const { threads } = strategies[engine];
+  const { threads, maxThreads = workers } = strategies[engine];
   if (threads === "elastic") return workers;
   return onlyFindsViolations({ engine }) && boundOf(options) !== undefined
     ? 1
-    : Math.max(1, Math.floor(threads * workers));
+    : Math.max(1, Math.min(maxThreads, Math.floor(threads * workers)));
 }
 
 /**

@@ -29,6 +29,8 @@ export interface Row {
   readonly splitsBy: readonly ("invariant" | "action" | "seed")[];
   /** The fraction of the threads that it starts with, at least one. "elastic": as many as the scheduler grants. */
   readonly threads: number | "elastic";
+  /** The most threads that it can keep busy. The scheduler lends the rest of its fraction to the elastic strategy. */
+  readonly maxThreads?: number;
   /** The fraction of the memory budget that limits its heap. */
   readonly heap: number;
   /** It needs no solver, so it starts quickly. */
@@ -84,6 +86,7 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     honours: ["encoding", "profile"],
     splitsBy: ["invariant"],
     threads: 3 / 8,
+    maxThreads: 2, // the provers share one, and only the prover of a smaller model gets another
     heap: 1 / 4,
     run: async (model, options) => {
       const { prove } = await import("./strategies/prove.ts");

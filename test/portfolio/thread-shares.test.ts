@@ -89,6 +89,16 @@ test.each([
   expect(maxBusy).toBe(workers);
 });
 
+test("11 of 16 threads search, even if the outlook of the explicit search is open", async () => {
+  const { explicit, maxBusy } = await simulate(16, { seconds: 1000, trend: "growing", threads: 16 });
+  expect(Math.round(explicit) + threadsOf("walks", {}, 16)).toBe(11);
+  expect(maxBusy).toBe(16);
+});
+
+test("the proof holds at most the two threads that it can use", () => {
+  expect([1, 2, 5, 6, 16, 64].map((workers) => threadsOf("proof", {}, workers))).toEqual([1, 1, 1, 2, 2, 2]);
+});
+
 test("a hopeless explicit search yields, until the others end", async () => {
   const forecast = { seconds: 1e9, trend: "growing", threads: 2 } as const;
   expect((await simulate(2, forecast)).explicit).toBeLessThan(0.2);
