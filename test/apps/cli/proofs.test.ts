@@ -290,8 +290,11 @@ test("check has a proof of liveness for a model with too many states to list", a
     "Live == []<>(n = 0)",
   );
   const files = { "Lamps.tla": lamps, "Lamps.cfg": "SPECIFICATION Spec\nPROPERTY Live\n" };
-  const run = await talus.run(["check", "Lamps.tla", "--timeout", "100", "--json"], files);
-  expect(JSON.parse(run.stdout)).toMatchObject({ verdict: "proved", complete: true });
+  const check = ["check", "Lamps.tla", "--timeout", "100", "--json"];
+  const withoutDiagrams = await talus.run([...check, "--engine", "bounded,explore,walks,proof"], files);
+  expect(JSON.parse(withoutDiagrams.stdout)).toMatchObject({ verdict: "proved", complete: true });
+  const plain = await talus.run(check, files);
+  expect([plain.code, JSON.parse(plain.stdout).complete]).toEqual([0, true]);
 });
 
 test("prove --json has the counterexample of a violation, or why nothing is known", async () => {
