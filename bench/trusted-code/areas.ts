@@ -5,18 +5,12 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "portfolio/obligations",
   ],
   merging: [
-    ...["best-of", "contradictions", "join-attempts", "merge-attempts", "rank", "veto-proofs"].map(
+    ...["best-of", "failures", "join-attempts", "merge-attempts", "rank", "veto-proofs"].map(
       (name) => `portfolio/${name}.ts`,
     ),
-    ...[
-      "admit-answer",
-      "conclude-induction",
-      "join-answers",
-      "join-obligations",
-      "merge-run",
-      "migrate-answer",
-      "replay-answer",
-    ].map((name) => `jobs/${name}.ts`),
+    ...["admit-answer", "conclude-induction", "join-answers", "merge-run", "migrate-answer", "replay-answer"].map(
+      (name) => `jobs/${name}.ts`,
+    ),
   ],
   validation: [
     "certificate/validate",
