@@ -11,6 +11,7 @@ const word = {
   active: 6,
   learningPays: 7,
   abandoned: 8,
+  ticksPerState: 9,
 } as const;
 
 /** Greater than the index of any batch. */
@@ -39,7 +40,7 @@ export class SharedSearch {
 
   constructor(
     threads: number,
-    memory: SharedMemory = { control: sharedBuffer(36), tallies: sharedBuffer(8 * stride * threads) },
+    memory: SharedMemory = { control: sharedBuffer(40), tallies: sharedBuffer(8 * stride * threads) },
   ) {
     this.memory = memory;
     this.threads = threads;
@@ -137,6 +138,15 @@ export class SharedSearch {
 
   set learningPays(pays: boolean) {
     Atomics.store(this.#control, word.learningPays, Number(pays));
+  }
+
+  /** The work per state that learned steps must stay below, as the coordinator has measured it. */
+  get ticksPerState(): number {
+    return Atomics.load(this.#control, word.ticksPerState);
+  }
+
+  set ticksPerState(ticks: number) {
+    Atomics.store(this.#control, word.ticksPerState, Math.min(ticks, 2 ** 31 - 1));
   }
 
   /** Whether the set of fingerprints is full, so that helpers have to wait. */

@@ -54,7 +54,7 @@ test("under a grant, the flat rate is not fixed before learning has warmed up", 
 });
 
 test("a helper starts to learn only once that has paid in the coordinator", () => {
-  const team = { learningPays: false };
+  const team = { learningPays: false, ticksPerState: 0 };
   const [coordinator, helper] = [true, false].map((leads) => new Payoff(false, false, team, leads));
   // simulates a state that costs this much work, and returns whether learned steps were used for it
   const expand = (payoff: Payoff, work: number): boolean => {
@@ -71,4 +71,23 @@ test("a helper starts to learn only once that has paid in the coordinator", () =
     false,
     true,
   ]);
+});
+
+test.each([false, true])("a helper adopts the coordinator's cost of a state; under SYMMETRY: %s", (startsLate) => {
+  const team = { learningPays: false, ticksPerState: 0 };
+  const [coordinator, helper] = [true, false].map((leads) => new Payoff(false, startsLate, team, leads));
+  // simulates states that cost this much work each, and counts those for which learned steps were used
+  const expand = (payoff: Payoff, states: number, work: number): number =>
+    Array.from({ length: states }).filter(() => {
+      const isLearned = payoff.begin();
+      spend(work);
+      payoff.end(() => false);
+      return isLearned;
+    }).length;
+  expand(coordinator, (startsLate ? tuning.learning.lateWarmUp : tuning.learning.warmUp) / 100_000, 100_000);
+  expect(expand(coordinator, 1, 1)).toBe(1);
+  expect(expand(helper, 64, 1)).toBe(0);
+  // by the helper's own sample, these states would soon use up its credit
+  expect(expand(helper, 200, 80_000)).toBe(200);
+  expect(expand(helper, 200, 400_000)).toBeLessThan(100);
 });

@@ -1,10 +1,14 @@
 // The cost control of learned steps, the cache of learned-steps.ts. All work is counted in ticks, not in time.
 import { ticksSpent, tuning } from "../../../runtime/index.ts";
 
-/** The flag that all threads share. Only the leading thread writes it. */
+/** The verdict on learning that all threads share. Only the leading thread writes it. */
 interface Team {
   learningPays: boolean;
+  ticksPerState: number;
 }
+
+/** The first states of an ordinary period, which all count for the layout of the vectors. */
+const sampledStates = 64;
 
 /**
  * Decides by counted work whether a thread uses learned steps. They start with a credit, which changes by the work that
@@ -51,7 +55,7 @@ export class Payoff {
 
   /** Whether the last ordinary state is in the sample: the first 64 states of a period, and then every 16th. */
   get isSampled(): boolean {
-    return this.#periodStates < 64 || this.#periodStates % 16 === 0;
+    return this.#periodStates < sampledStates || this.#periodStates % 16 === 0;
   }
 
   /** Called before each state; returns whether to use learned steps for it. */
@@ -117,9 +121,13 @@ export class Payoff {
   #afterOrdinaryState(spent: number): void {
     this.#periodTicks += spent;
     this.#periodStates++;
-    if (this.#periodTicks < this.#pause || !(this.#isLeader || this.#team.learningPays)) return;
+    // the first period of a follower only samples the layout: V8 would optimize code that is about to fall out of use
+    const isCutShort = !this.#isLeader && this.#firstTrial !== null && this.#periodStates >= sampledStates;
+    if ((this.#periodTicks < this.#pause && !isCutShort) || !(this.#isLeader || this.#team.learningPays)) return;
     this.#isOn = true;
     this.#credit = tuning.learning.firstCredit;
-    this.#ticksPerState = Math.floor((tuning.learning.margin * this.#periodTicks) / this.#periodStates);
+    const measured = Math.floor((tuning.learning.margin * this.#periodTicks) / this.#periodStates);
+    this.#ticksPerState = isCutShort ? this.#team.ticksPerState : measured;
+    if (this.#isLeader) this.#team.ticksPerState = measured;
   }
 }

@@ -7,7 +7,7 @@ const [ordinary, loss] = [10_000, 2500];
 
 /** Returns the number of states in each of two trials that lose work, where `reused` of 10 words come from trees. */
 function trialLengths(reused: number): readonly number[] {
-  const payoff = new Payoff(false, false, { learningPays: false }, true);
+  const payoff = new Payoff(false, false, { learningPays: false, ticksPerState: 0 }, true);
   const lengths = [0];
   while (lengths.length < 3) {
     const isOn = payoff.begin();
