@@ -1,6 +1,6 @@
 // Where a file does not show whether its PlusCal algorithm or its translation is current (W216), a success needs both
 // to pass. Every command that can report one goes through `withBothTexts`.
-import { type Checked, exitCodeOf, type Followed } from "../answer/index.ts";
+import { type Checked, type Details, exitCodeOf, type Followed } from "../answer/index.ts";
 import { exitCodes } from "../answer/exit-code.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
@@ -15,6 +15,8 @@ import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
 import { withdrawn } from "../eval/verdict/evidence.ts";
 import { answerForAll, answerOf } from "../portfolio/obligations/answer-of.ts";
+import { isSame, type ObligationResult } from "../eval/verdict/obligation.ts";
+import { isSuccess, unknownVerdict } from "../eval/verdict/verdict.ts";
 
 type Judged = Checked | Followed;
 
@@ -84,18 +86,39 @@ function weakerOf<A extends Judged>(first: A, second: A, text: PlusCalText): A {
     `the ${of} ${passes(answer) ? "passes" : "is undecided"}`;
   const depthOf = (answer: Judged): number => (answer.kind === "checked" ? reach(answer.verdict) : 0);
   const isShallower = passes(first) === passes(second) ? depthOf(second) < depthOf(first) : passes(first);
-  const weaker =
-    fails(second) || isShallower
-      ? about(second, otherText[text], summary(text, first))
-      : about(first, text, summary(otherText[text], second));
+  const isSecondWeaker = fails(second) || isShallower;
+  const weaker = isSecondWeaker
+    ? about(second, otherText[text], summary(text, first))
+    : about(first, text, summary(otherText[text], second));
   if (weaker.kind !== "checked" || first.kind !== "checked" || second.kind !== "checked") return weaker;
-  return weaker.obligations === undefined ? weaker : { ...weaker, ...answerForAll(weaker, [first, second]) };
+  if (weaker.obligations === undefined) return weaker;
+  const details = withWeakerSweep(weaker.details, isSecondWeaker ? first.details : second.details);
+  return { ...weaker, ...answerForAll({ ...weaker, details }, [first, second]) };
 }
 
 /** Returns a failing answer about the first text. No check holds, since the other text may violate it. */
 function aboutOnly<A extends Judged>(answer: A, text: PlusCalText): A {
   const failed = about(answer, text, `the ${otherText[text]} was not checked`);
-  return failed.kind === "checked" ? { ...failed, ...answerOf({ ...failed, covered: [] }) } : failed;
+  if (failed.kind !== "checked") return failed;
+  return { ...failed, ...answerOf({ ...failed, covered: [], details: withWeakerSweep(failed.details, {}) }) };
+}
+
+/** Limits the claims about each combination of a sweep to those about the other text. Errors stay. */
+function withWeakerSweep(details: Details, other: Details): Details {
+  const reason = "the other PlusCal text was not checked";
+  const depthOf = (result: ObligationResult): number =>
+    result.status === "proved" ? Infinity : result.status === "holds" ? result.depth : -1;
+  const sweep = details.sweep?.map((own, i) => {
+    const theirs = other.sweep?.[i] ?? { verdict: unknownVerdict(reason), depth: -1, obligations: [] };
+    const lacksSuccess = isSuccess(own.verdict) && !isSuccess(theirs.verdict);
+    const { verdict, depth } = lacksSuccess || reach(theirs.verdict) < reach(own.verdict) ? theirs : own;
+    const obligations = own.obligations?.map((one) => {
+      const result = theirs.obligations?.find((id) => isSame(id, one))?.result ?? { status: "unchecked", reason };
+      return depthOf(result) < depthOf(one.result) ? { ...one, result } : one;
+    });
+    return { constants: own.constants, verdict, depth, obligations };
+  });
+  return sweep === undefined ? details : { ...details, sweep };
 }
 
 function about<A extends Judged>(answer: A, text: PlusCalText, other: string): A {

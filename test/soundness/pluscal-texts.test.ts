@@ -8,6 +8,7 @@ import { findAlgorithm, translate } from "../../src/frontend/pluscal/index.ts";
 import * as talus from "../../src/index.ts";
 import { modelOf, run } from "../frontend/model/project.ts";
 import { translated, withoutChecksums } from "../frontend/pluscal/translated.ts";
+import { splitAndMerge } from "./counter-model.ts";
 
 const sample = (name: string): string =>
   readFileSync(new URL(`pluscal/${name}.tla`, import.meta.url), "utf8").replace(`MODULE ${name}`, "MODULE M");
@@ -266,6 +267,26 @@ describe("in doubt", () => {
     expect(talus.exitCodeOf(answer)).toBe(13);
     const results = Object.fromEntries(answer.obligations?.map(({ name, result }) => [name, result]) ?? []);
     expect(results).toMatchObject({ Live: { status: "violated" }, Inv: expected });
+  });
+
+  test.each([
+    ["first", "(x + 1) % N", "x - N", { kind: "unknown", depth: -1 }, { status: "unchecked" }],
+    ["second", "x - N", "(x + 1) % N", { kind: "holds", complete: false, depth: 5 }, { status: "holds", depth: 5 }],
+  ])("no combination of a sweep is proved by the %s text alone", async (_, first, second, verdict, result) => {
+    const counter = module(`variable x = 0; { a: while (TRUE) { x := ${first} } }`, "Inv == x < 4");
+    const whole = withoutChecksums(translated(counter.replace("Integers", "Integers\nCONSTANT N")));
+    const model = await modelOf(project(whole.replace(/(?<=x' = ).*/, second), "Inv CONSTANT N = 3"));
+    // the ring of 3 has no error, and that of 5 has one; the other text passes only up to the bound
+    const answer = await splitAndMerge(model, { engines: ["explore"], length: 5, parts: 1 }, undefined, [
+      ["N=3"],
+      ["N=5"],
+    ]);
+    const rows = answer.details.sweep?.map((row) => [row.verdict, row.obligations?.find(({ name }) => name === "Inv")]);
+    expect(talus.exitCodeOf(answer)).toBe(12);
+    expect(rows).toMatchObject([
+      [verdict, { result }],
+      [{ kind: "violated" }, { result: { status: "violated" } }],
+    ]);
   });
 
   test("no partial result claims a success before both have passed", async () => {
