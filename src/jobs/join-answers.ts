@@ -8,7 +8,7 @@ import { compareResults, hasViolation, strengthOf, traceLength } from "../portfo
 import type { Job } from "./job.ts";
 import { modelWarningCodes } from "../portfolio/best-of.ts";
 import { coveredByAll } from "../eval/verdict/covered-by-all.ts";
-import { verdictOf } from "../eval/verdict/conclude.ts";
+import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
 import { type Evidence, withdrawn } from "../eval/verdict/evidence.ts";
 import { distinctIds } from "../eval/verdict/obligation.ts";
 import type { Induction } from "../answer/index.ts";
@@ -56,10 +56,7 @@ export function joinAnswers(parts: readonly Answered[]): Evidence<Details> {
 }
 
 /** Whether the job timed out, so that more time could help. */
-export function hasTimedOut(answer: Evidence<Details>): boolean {
-  const verdict = verdictOf(answer);
-  return verdict.kind === "unknown" && verdict.reason === "timeout";
-}
+export const hasTimedOut = (answer: Evidence<Details>): boolean => unknownIn(answer)?.reason === "timeout";
 
 /** Combines the partial answer of a timed-out job with the merged answer of its parts. */
 export function strongerOf(whole: Evidence<Details>, parts: Evidence<Details>): Evidence<Details> {

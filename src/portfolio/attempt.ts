@@ -11,15 +11,7 @@ import type { Evidence } from "../eval/verdict/evidence.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
 import { tuning } from "../runtime/index.ts";
 import type { Failure, StrategyEvent } from "./strategy.ts";
-import {
-  compareResults,
-  hasViolation,
-  skipsStates,
-  type Strength,
-  strengthOf,
-  traceLength,
-  violatesLiveness,
-} from "./rank.ts";
+import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";
 import { coversBehaviours, strategies } from "./strategies.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { type Coverage, maySkipStates } from "../eval/verdict/coverage.ts";
@@ -165,7 +157,13 @@ function afterProgress<Name extends string>(
   return { ...updated, depth, finished, lastStep: progress };
 }
 
-const isViolated = ({ answer }: Attempt<string>): boolean => hasViolation(answer);
+/** Returns the strength of the strategy's own verdict; "unknown" if it has none yet. */
+const strengthIn = ({ answer }: Attempt<string>): Strength => (answer ? strengthOf(verdictOf(answer)) : "unknown");
+
+const isViolated = (attempt: Attempt<string>): boolean => strengthIn(attempt) === "violated";
+
+/** Whether the strategy has found an error, or that there is none. */
+export const hasResult = (attempt: Attempt<string>): boolean => strengthIn(attempt) !== "unknown";
 
 /** Returns the verdict of the strategy's own evidence; undefined if it has none yet. */
 export const ownVerdict = ({ answer }: Attempt<string>): Verdict | undefined =>
@@ -186,16 +184,13 @@ export const depthOf = (attempts: readonly Attempt[]): number =>
   Math.max(-1, ...attempts.filter((s) => s.isThorough).map((s) => s.depth));
 
 /** Whether the engine has found no error up to a bound. */
-export const isBounded = ({ answer }: Attempt): boolean =>
-  answer !== null && strengthOf(verdictOf(answer)) === "bounded";
+export const isBounded = (attempt: Attempt): boolean => strengthIn(attempt) === "bounded";
 
 /** Whether the strategy found no error, but may have skipped states. */
 export const isInexact = ({ answer }: Attempt): boolean => answer !== null && skipsStates(verdictOf(answer));
 
 /** Returns the length in steps of the strategy's counterexample. */
 export const lengthOf = ({ answer }: Attempt): number => (answer === null ? 0 : traceLength(verdictOf(answer)));
-
-const isLiveness = ({ answer }: Attempt): boolean => answer !== null && violatesLiveness(verdictOf(answer));
 
 /** Returns the attempts that have a result, or one of this strength, the best first. */
 export function ranked<Name extends string>(
@@ -204,7 +199,7 @@ export function ranked<Name extends string>(
 ): readonly Attempt<Name>[] {
   return attempts
     .flatMap((attempt) => (attempt.answer === null ? [] : [{ attempt, result: attempt.answer }]))
-    .filter(({ result }) => strength === undefined || strengthOf(verdictOf(result)) === strength)
+    .filter(({ attempt }) => strength === undefined || strengthIn(attempt) === strength)
     .sort((a, b) => compareResults(a.result, b.result))
     .map(({ attempt }) => attempt);
 }
@@ -225,9 +220,8 @@ function mayAvoidEnumeration(attempt: Attempt, bounded: Attempt | undefined, att
   const error = ownVerdict(attempt);
   if (error?.kind !== "evaluation-error" || !isUnlistable(error.diagnostic)) return false;
   if (bounded === undefined) return false;
-  const isDecided = bounded.answer !== null && strengthOf(verdictOf(bounded.answer)) !== "unknown";
   const hasPassed = bounded.depth >= error.trace.states.length - 1 && bounded.depth >= 0;
-  return bounded.isRunning || isDecided || hasPassed || attempts.some(isBounded);
+  return bounded.isRunning || hasResult(bounded) || hasPassed || attempts.some(isBounded);
 }
 
 /**
@@ -235,9 +229,7 @@ function mayAvoidEnumeration(attempt: Attempt, bounded: Attempt | undefined, att
  * they may concern a feature that only that engine lacks.
  */
 export function refusalIn(attempts: readonly Attempt[]): Evidence<Details> | undefined {
-  return (
-    attempts.find((attempt) => coversBehaviours(attempt) && ownVerdict(attempt)?.kind === "error")?.answer ?? undefined
-  );
+  return attempts.find((s) => coversBehaviours(s) && ownVerdict(s)?.kind === "error")?.answer ?? undefined;
 }
 
 /**
@@ -246,7 +238,8 @@ export function refusalIn(attempts: readonly Attempt[]): Evidence<Details> | und
  */
 export function isShortest(found: Attempt, attempts: readonly Attempt[]): boolean {
   const length = lengthOf(found);
+  const isLasso = found.answer !== null && violatesLiveness(verdictOf(found.answer));
   // the explicit search does not find lassos in order of length
-  const thorough = attempts.filter((s) => s.isThorough && (coversBehaviours(s) || !isLiveness(found)));
+  const thorough = attempts.filter((s) => s.isThorough && (coversBehaviours(s) || !isLasso));
   return length === 0 || thorough.some((s) => s.engine === found.engine || s.depth >= length - 1);
 }

@@ -107,7 +107,7 @@ function progressReporter(
  * Returns a handler that restarts idle strategies after a violation: with a smaller bound if the trace may not be a
  * shortest one, and with its length as the bound to find further counterexamples.
  */
-function traceShortener({ requests, goal, run }: CheckPortfolio): Policy<EngineName>["react"] {
+function traceShortener({ requests, goal, run }: CheckPortfolio): Required<Policy<EngineName>>["react"] {
   const restartedForLength = new Map<EngineName, number>();
   const hasWarmWorker = new Set<EngineName>();
   let shortest = Infinity;

@@ -1,10 +1,10 @@
 // The policy that decides when `check` ends. All times are seconds of the schedule, which count work and not wall time.
 // Each `Attempt` is the current state of one strategy. docs/guide/which-command.md has a table of the budgets.
-import type { Verdict } from "../eval/verdict/verdict.ts";
 import { tuning } from "../runtime/index.ts";
 import {
   type Attempt,
   depthOf,
+  hasResult,
   isBounded,
   isCompact,
   isGrowing,
@@ -24,7 +24,7 @@ import {
   onlyFindsViolations,
   strategies,
 } from "./strategies.ts";
-import { verdictOf } from "../eval/verdict/conclude.ts";
+import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
 import type { Obligation } from "../eval/verdict/obligation.ts";
 import { completed } from "./join-attempts.ts";
 
@@ -72,10 +72,9 @@ function endOfBudget(attempts: readonly Attempt[], goal: Goal): number {
 /** Whether more work cannot improve the answer of a run without a counterexample. */
 function isSettled(attempts: readonly Attempt[], goal: Goal): boolean {
   // a success that was reported as a partial result must not outlive its refutation by the cross-check
-  const hasSuccess = attempts.some((s) => s.answer !== null && strengthOf(verdictOf(s.answer)) !== "unknown");
-  if (attempts.some(isRefuted) && hasSuccess) return true;
+  if (attempts.some(isRefuted) && attempts.some(hasResult)) return true;
   if (attempts.some((s) => isEndedBySpec(ownVerdict(s)))) return true;
-  if (attempts.some((s) => coversStates(s) && overflowsWithinBound(ownVerdict(s), goal))) return true;
+  if (attempts.some((s) => coversStates(s) && overflowsWithinBound(s.answer, goal))) return true;
   if (!needsExplicitSearch(attempts, goal) && attempts.some((s) => isComplete(s, attempts))) return true;
   // with an error beyond the bound, no engine can say more than that the bound holds
   if (attempts.some((s) => s.beyond !== undefined) && attempts.some((s) => isBounded(s) && !isInexact(s))) return true;
@@ -160,21 +159,13 @@ function needsExplicitSearch(attempts: readonly Attempt[], { obligations = [] }:
 
 /** Whether a behaviour within the bound overflows the call stack. No engine can cover the bound then, since the symbolic
  *  ones follow fewer calls, and each further overflow would take seconds. */
-export function overflowsWithinBound(verdict: Verdict | undefined, { length }: Goal): boolean {
-  return verdict?.kind === "unknown" && verdict.cause === "recursion" && verdict.depth + 1 < length;
-}
-
-/** Whether the explicit search has met a recursion that is too deep for the call stack. */
-export function hasOverflowed(attempt: Attempt): boolean {
-  const verdict = ownVerdict(attempt);
-  return coversStates(attempt) && verdict?.kind === "unknown" && verdict.cause === "recursion";
+export function overflowsWithinBound(answer: Attempt["answer"], { length }: Goal): boolean {
+  const unknown = unknownIn(answer);
+  return unknown?.cause === "recursion" && unknown.depth + 1 < length;
 }
 
 /** Whether the engine found no error in any reachable state, but cannot decide some other property. */
-export function hasSeenAll(attempt: Attempt): boolean {
-  const verdict = ownVerdict(attempt);
-  return verdict?.kind === "unknown" && verdict.otherwise === "no error";
-}
+export const hasSeenAll = ({ answer }: Attempt): boolean => unknownIn(answer)?.otherwise === "no error";
 
 /**
  * Whether the engine's answer covers all reachable states. A VIEW hides some from the explicit search, so its answer

@@ -102,7 +102,6 @@ async function search(
       return Math.min(end, Math.min(...violationTimes) + workSeconds / 2);
     },
     weight: (_, name) => weights[name],
-    react: () => {},
   };
   const portfolio = new Portfolio(inlineExecutor({ model, problem, run }), policy, 1, run);
   const options: Options = {

@@ -54,7 +54,6 @@ async function runPortfolio(model: Model, options: MutantOptions): Promise<Check
   const policy: Policy<EngineName> = {
     endsAt: ({ attempts }) => (isOver(attempts) ? 0 : workSeconds),
     weight: ({ seconds }, name) => (name === lead || seconds < concreteHeadStart ? 1 : otherWeights[name]),
-    react: () => {},
   };
   const portfolio = new Portfolio(inlineExecutor({ model, problem, run }), policy, 1, run);
   const strategyOptions: Options = {

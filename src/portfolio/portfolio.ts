@@ -23,7 +23,7 @@ export interface Policy<Name extends string> {
   /** Whether all strategies start now, whatever their delays. */
   readonly isUrgent?: (portfolio: Portfolio<Name>) => boolean;
   /** Called after each event; may start and cancel strategies. */
-  readonly react: (portfolio: Portfolio<Name>, attempt: Attempt<Name>, event: StrategyEvent) => void;
+  readonly react?: (portfolio: Portfolio<Name>, attempt: Attempt<Name>, event: StrategyEvent) => void;
 }
 
 /**
@@ -93,6 +93,6 @@ export class Portfolio<Name extends string> {
     const attempt = event.kind === "note" ? before : afterEvent(before, event, this.seconds, at);
     this.#attempts.set(name, attempt);
     if (isLast(event)) this.cancel(name);
-    this.#policy.react(this, attempt, event);
+    this.#policy.react?.(this, attempt, event);
   }
 }

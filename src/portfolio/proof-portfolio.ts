@@ -12,7 +12,7 @@ import { Pipeline } from "../proof/provers/pipeline.ts";
 import type { ProofResult } from "../proof/task.ts";
 import { tuning } from "../runtime/index.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
-import { type Attempt, ownVerdict, ranked } from "./attempt.ts";
+import { type Attempt, hasResult, ownVerdict, ranked } from "./attempt.ts";
 import { contradictions, failureWarnings, isRefuted } from "./failures.ts";
 import { inlineExecutor, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
 import type { PlainOptions } from "./options.ts";
@@ -167,8 +167,8 @@ function weightOf(engine: string, attempts: readonly Attempt<string>[], proverOf
   if (domains === "needs" && attempts[0].progress?.hasOpenDomains === true) return tuning.prove.idleGuards;
   // an invariant made of the spec's own predicates is more readable than a mined one
   if (candidates === "mined" && running.some((a) => proverOf(a).candidates === "stated" && a.answer === null)) return 1;
-  const hasResult = attempts.some((a) => a.engine === engine && a.answer !== null);
-  return hasResult ? Math.min(1, weight) : weight;
+  const hasAnswer = attempts.some((a) => a.engine === engine && a.answer !== null);
+  return hasAnswer ? Math.min(1, weight) : weight;
 }
 
 /** Prefers the lemmas that include more of the given ones, and then the more numerous ones. `found` wins a tie. */
@@ -188,7 +188,7 @@ function unfinished(reason: "interrupted" | "timeout" | "incomplete"): Evidence 
  */
 function bestProof(attempts: readonly Attempt<string>[], proverOf: ProverOf, { run }: Subject): ProofResult {
   const [main] = attempts;
-  const best = ranked(attempts).find(({ answer }) => answer !== null && strengthOf(verdictOf(answer)) !== "unknown");
+  const best = ranked(attempts).find(hasResult);
   const crash = attempts.find((a) => a.failure?.failure === "bug")?.failure;
   const failure = main.failure ?? (best === undefined ? crash : null);
   if (failure != null) throw failure.error ?? new InternalError(failure.message);

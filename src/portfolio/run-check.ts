@@ -5,7 +5,6 @@ import { noSpan } from "../base/span.ts";
 import type { ModelCopy, Posed } from "../frontend/model/index.ts";
 import { stopwatch, tuning } from "../runtime/index.ts";
 import { defaultMegabytes, heapOfWorker } from "../runtime/memory.node.ts";
-import { verdictOf } from "../eval/verdict/conclude.ts";
 import { replayTrial, type Trial, trial } from "../runtime/trial.ts";
 import { type Attempt, violationsIn } from "./attempt.ts";
 import { runCheckPortfolio } from "./check-portfolio.ts";
@@ -58,7 +57,7 @@ export async function runCheck(
   // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();
   const hasOverflowed = tried?.events.some(
-    (event) => event.kind === "answer" && overflowsWithinBound(verdictOf(event.answer), goal),
+    (event) => event.kind === "answer" && overflowsWithinBound(event.answer, goal),
   );
   const attempts = await runCheckPortfolio({
     requests: tried !== null && hasOverflowed === true ? [tried.request] : requests,

@@ -102,6 +102,12 @@ export const verdictsOf: (evidence: Evidence<unknown>) => readonly Verdict[] = r
 /** Returns the first of `verdictsOf`. */
 export const verdictOf = (evidence: Evidence<unknown>): Verdict => verdictsOf(evidence)[0];
 
+/** Returns the verdict of the evidence if it is `unknown`. */
+export function unknownIn(evidence: Evidence<unknown> | null | undefined): Unknown | undefined {
+  const verdict = evidence && verdictOf(evidence);
+  return verdict?.kind === "unknown" ? verdict : undefined;
+}
+
 const earn = (claim: Claim): Success => claim as Success;
 
 function decide(obligation: Obligation, evidence: Evidence<unknown>): Obligation {

@@ -41,9 +41,8 @@ export async function bounded(given: Model, options: Options = {}): Promise<Chec
   if (problem === null) return refused("check", model, posed.diagnostics, run);
   const report = await search(model, posed, problem, options, run);
   if ("code" in report) return refused("check", model, [...posed.diagnostics, report], run);
-  const base = checked("check", model, problem, report, posed.diagnostics, run);
-  const answer =
-    report.details.isShortest === false ? { ...base, details: { ...base.details, isShortest: false } } : base;
+  const details = report.details.isShortest === false ? { isShortest: false } : {};
+  const answer = checked("check", model, problem, report, posed.diagnostics, run, details);
   return options.explain === true ? withExplanation(answer, problem, options, run) : answer;
 }
 
