@@ -72,20 +72,7 @@ export class SmtLibText {
   }
 
   #integer(root: IntegerTerm): void {
-    const stack = [root];
-    for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
-      const node = this.#table.integers.node(top);
-      const missing =
-        node.kind === "constant" || node.kind === "variable"
-          ? []
-          : [node.a, node.b].filter((i) => !this.#integers.has(i));
-      if (!this.#integers.has(top) && missing.length > 0) {
-        stack.push(...missing);
-        continue;
-      }
-      stack.pop();
-      if (!this.#integers.has(top)) this.#defineInteger(top);
-    }
+    this.#table.integers.defineMissing(root, this.#integers, (i) => this.#defineInteger(i));
   }
 
   #defineInteger(i: IntegerTerm): void {

@@ -93,22 +93,20 @@ export function visitActions(scene: Scene, part: Part, label: Label, visit: (par
     }
     case "box-action":
       return inner(expr.action);
-    case "let":
-    case "local":
-    case "apply":
-    case "apply-local": {
-      const unfolded = isOfLibrary(scene, expr) ? null : unfold(scene.program, part);
-      if (unfolded === null) return visit(part, label);
-      return visitActions(
-        scene,
-        unfolded,
-        expr.kind === "apply" ? { ...label, ...applied(scene, expr, frames) } : label,
-        visit,
-      );
+    default: {
+      const named = behindName(scene, part, label);
+      return named === null ? visit(part, label) : visitActions(scene, named.part, named.label, visit);
     }
-    default:
-      return visit(part, label);
   }
+}
+
+/** Returns the action behind a LET or a name, with its label; null for any other part, and for a library's operator. */
+export function behindName<L extends Label>(scene: Scene, part: Part, label: L): { part: Part; label: L } | null {
+  const { expr, frames } = part;
+  const isName = ["let", "local", "apply", "apply-local"].includes(expr.kind) && !isOfLibrary(scene, expr);
+  const unfolded = isName ? unfold(scene.program, part) : null;
+  if (unfolded === null) return null;
+  return { part: unfolded, label: expr.kind === "apply" ? { ...label, ...applied(scene, expr, frames) } : label };
 }
 
 /** The label that an application gives to the steps of its body. */

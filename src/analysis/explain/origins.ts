@@ -1,5 +1,5 @@
-import { type Frame, type Part, unfold } from "../../frontend/config/part.ts";
-import type { Argument, Expr, LocalDefinition } from "../../core/ir/ir.ts";
+import { defining, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
+import type { Argument, Expr } from "../../core/ir/ir.ts";
 import { applyFunction, equalValues, isFunction, makeTuple, type Value } from "../../core/value/index.ts";
 import { type Read, readsOf } from "./reads.ts";
 import { instancesOf, type Scene, valueOrNull } from "./scene.ts";
@@ -101,18 +101,7 @@ function ofExcept(
       (f, argument) => ({ kind: "select", function: f, argument, span: update.span }),
       e.base,
     );
-    const at: LocalDefinition = {
-      id: update.at,
-      name: "@",
-      parameters: [],
-      body: old,
-      recursive: false,
-      span: update.span,
-    };
-    const inside: Part = {
-      expr: update.value,
-      frames: [...frames, { kind: "definitions", definitions: [at], isLet: false }],
-    };
+    const inside: Part = { expr: update.value, frames: [...frames, defining({ id: update.at, name: "@" }, old)] };
     const found = originsOf(scene, inside, path.slice(keys.length));
     // A place around the update also has what the update leaves.
     return keys.length <= path.length

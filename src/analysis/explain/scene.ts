@@ -1,5 +1,5 @@
 import { spend, ticks, tuning } from "../../runtime/index.ts";
-import { close, type Frame, type Part } from "../../frontend/config/part.ts";
+import { boundTo, close, type Frame, type Part } from "../../frontend/config/part.ts";
 import type { Sources } from "../../core/diagnostic/index.ts";
 import {
   EvaluationError,
@@ -9,7 +9,7 @@ import {
   witnessesIn,
 } from "../../eval/explicit/index.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
-import type { Binding, Expr, LocalDefinition, Program } from "../../core/ir/ir.ts";
+import type { Binding, Expr, Program } from "../../core/ir/ir.ts";
 import { perProgram } from "../../core/ir/per-program.ts";
 import type { Trace, TraceState } from "../../core/trace/index.ts";
 import { differences } from "../../eval/explicit/witnesses.ts";
@@ -110,26 +110,16 @@ export function instancesOf(
   most: number,
 ): readonly Instance[] | null {
   let instances: readonly Instance[] = [{ frames, bound: [] }];
-  for (const { variable, set } of bindings) {
-    const elements = elementsOf(scene, set, frames);
+  for (const binding of bindings) {
+    const elements = elementsOf(scene, binding.set, frames);
     if (elements === null) return null;
     instances = instances
       .slice(0, Math.ceil(most / elements.length))
       .flatMap((i) =>
-        elements.map((value) => {
-          const body: Expr = { kind: "literal", value, span: set.span };
-          const definition: LocalDefinition = {
-            id: variable.id,
-            name: variable.name,
-            parameters: [],
-            body,
-            recursive: false,
-            span: set.span,
-          };
-          const added: Frame[] = [{ kind: "definitions", definitions: [definition], isLet: false }];
-          if (variable.tuple !== null) added.push({ kind: "definitions", definitions: variable.tuple, isLet: true });
-          return { frames: [...i.frames, ...added], bound: [...i.bound, { name: variable.name, value }] };
-        }),
+        elements.map((value) => ({
+          frames: [...i.frames, ...boundTo(binding, value)],
+          bound: [...i.bound, { name: binding.variable.name, value }],
+        })),
       )
       .slice(0, most);
   }

@@ -1,9 +1,8 @@
-import { type Part, unfold } from "../../frontend/config/part.ts";
+import type { Part } from "../../frontend/config/part.ts";
 import type { Expr } from "../../core/ir/ir.ts";
 import { type ActionLabel, readableValue } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/index.ts";
-import { isOfLibrary } from "./because.ts";
-import { applied, type Label } from "./disabled.ts";
+import { behindName, type Label } from "./disabled.ts";
 import { evaluate, instancesOf, type Scene } from "./scene.ts";
 
 /** The part of a next-state relation that a step with this label takes: the action with its arguments bound. A step may
@@ -80,20 +79,9 @@ function visit(scene: Scene, part: Part, label: Path, found: (part: Part, label:
       });
     case "box-action":
       return visit(scene, { expr: expr.action, frames }, label, found);
-    case "let":
-    case "local":
-    case "apply":
-    case "apply-local": {
-      const unfolded = isOfLibrary(scene, expr) ? null : unfold(scene.program, part);
-      if (unfolded === null) return found(part, label);
-      return visit(
-        scene,
-        unfolded,
-        expr.kind === "apply" ? { ...label, ...applied(scene, expr, frames) } : label,
-        found,
-      );
+    default: {
+      const named = behindName(scene, part, label);
+      return named === null ? found(part, label) : visit(scene, named.part, named.label, found);
     }
-    default:
-      return found(part, label);
   }
 }

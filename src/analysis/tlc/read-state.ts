@@ -10,6 +10,7 @@ import {
   modelValue,
   type Value,
 } from "../../core/value/index.ts";
+import { calledName } from "../../frontend/module/compare-definitions.ts";
 
 /** Parses a state as TLC prints it, with a conjunct `x = 1` for each variable, and returns the values of `variables`.
  *  Null if one is missing or is not a finite literal. */
@@ -21,7 +22,7 @@ export function readState(text: string, variables: readonly string[]): readonly 
   for (const conjunct of conjuncts) {
     if (conjunct.kind !== "operator-application" || conjunct.operator.text !== "=") return null;
     const [left, right] = conjunct.arguments;
-    const name = nameIn(left);
+    const name = calledName(left);
     const value = valueOf(right);
     if (name === null || value === null) return null;
     values.set(name, value);
@@ -33,10 +34,6 @@ export function readState(text: string, variables: readonly string[]): readonly 
 export function readDump(text: string, variables: readonly string[]): readonly (readonly Value[])[] | null {
   const states = text.split(/^State \d+:\n/m).slice(1);
   return allOrNull(states.map((state) => readState(state, variables)));
-}
-
-function nameIn(e: ExprNode): string | null {
-  return e.kind === "name" && e.path.length === 1 ? e.path[0].name.text : null;
 }
 
 /** Returns the items if none of them is null, and otherwise null. */
@@ -54,7 +51,7 @@ function valueOf(e: ExprNode): Value | null {
     case "boolean":
       return e.value;
     case "name": {
-      const name = nameIn(e);
+      const name = calledName(e);
       return name === null ? null : modelValue(name);
     }
     case "set": {

@@ -14,6 +14,7 @@ import { fitsLabel, isNamed, isProcess, misfitsOfState } from "./fits.ts";
 import { nearestStates } from "./nearest-states.ts";
 import { onlyActions } from "./only-actions.ts";
 import { type Refusal, refusalOf } from "./refusal.ts";
+import { append } from "../../base/group-by.ts";
 
 export interface FollowOptions {
   /** The maximum number of unlogged steps before each line. Default 0. */
@@ -262,9 +263,7 @@ export class Follower {
   /** Moves on to the next line. It unlinks old candidates from their predecessors, so that memory stays bounded. */
   #advance(candidates: readonly Candidate[]): LineOutcome {
     this.#candidates = candidates;
-    const kept = this.#kept.get(++this.#level) ?? [];
-    kept.push(candidates);
-    this.#kept.set(this.#level, kept);
+    append(this.#kept, ++this.#level, candidates);
     const expired = this.#level - this.#options.kept;
     for (const group of this.#kept.get(expired) ?? []) for (const c of group) c.before = null;
     this.#kept.delete(expired);

@@ -1,6 +1,7 @@
 import type { BuiltinName } from "../../core/ir/builtins.ts";
 import type { Argument, LocalId, Problem, Program, VariableId } from "../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
+import { append } from "../../base/group-by.ts";
 
 const sequenceOperators: readonly BuiltinName[] = ["Append", "Head", "Len", "SelectSeq", "SubSeq", "Tail"];
 
@@ -33,17 +34,12 @@ function findSequences({ program, init, next, checks }: Problem): ReadonlySet<Va
  *  it. */
 function bindingsIn(program: Program, parts: readonly Argument[]): ReadonlyMap<LocalId, readonly Argument[]> {
   const boundTo = new Map<LocalId, Argument[]>();
-  const bind = (id: LocalId, e: Argument): void => {
-    const known = boundTo.get(id);
-    if (known === undefined) boundTo.set(id, [e]);
-    else known.push(e);
-  };
   const locals = new Map(parts.flatMap((e) => (e.kind === "let" ? e.definitions : [])).map((d) => [d.id, d]));
-  for (const { id, body } of locals.values()) bind(id, body);
+  for (const { id, body } of locals.values()) append(boundTo, id, body);
   for (const e of parts) {
     if (e.kind !== "apply" && e.kind !== "apply-local") continue;
     const definition = e.kind === "apply" ? program.definitions[e.definition] : locals.get(e.id);
-    definition?.parameters.forEach(({ id }, i) => bind(id, e.arguments[i]));
+    definition?.parameters.forEach(({ id }, i) => append(boundTo, id, e.arguments[i]));
   }
   return boundTo;
 }

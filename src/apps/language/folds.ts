@@ -1,6 +1,7 @@
 import type { Span } from "../../base/span.ts";
 import { findAlgorithm } from "../../frontend/pluscal/index.ts";
 import type { View } from "./view.ts";
+import { lineIndexOf } from "../../core/diagnostic/position.ts";
 
 /** A range of zero-based lines. Folding hides all but the first. */
 export interface Fold {
@@ -15,11 +16,10 @@ const commentPattern = /^[ \t]*\\\*.*(?:\r?\n[ \t]*\\\*.*)+|\(\*[^]*?\*\)/gm;
 /** Returns the folding ranges: multi-line definitions, expressions, proofs and comments, and the PlusCal translation.
  *  Of several ranges that start on one line, only the longest is kept. */
 export function foldsOf({ text, path, loaded }: View): readonly Fold[] {
-  const starts = lineStarts(text);
   const folds = new Map<number, Fold>(); // by first line
   const add = (from: number, to: number, kind: Fold["kind"]): void => {
-    const start = lineOf(starts, from);
-    const end = lineOf(starts, to);
+    const start = lineIndexOf(text, from);
+    const end = lineIndexOf(text, to);
     if (end > start && (folds.get(start)?.end ?? -1) < end) folds.set(start, { start, end, kind });
   };
   const modules = [loaded.root, ...loaded.modules.values()].filter(({ span }) => span.file === path);
@@ -43,19 +43,4 @@ function* spansIn(trees: readonly unknown[], file: string): Generator<Span> {
     if (!isSpan) stack.push(...Object.values(part));
     else if (part.file === file) yield { file, start: Number(part.start), end: Number(part.end) };
   }
-}
-
-function lineStarts(text: string): readonly number[] {
-  return [0, ...[...text.matchAll(/\r\n|\n|\r/g)].map(({ index, 0: end }) => index + end.length)];
-}
-
-/** Finds the last line that begins at or before `offset`, by binary search. */
-function lineOf(starts: readonly number[], offset: number): number {
-  let low = 0;
-  for (let high = starts.length; low + 1 < high; ) {
-    const middle = (low + high) >> 1;
-    if (starts[middle] <= offset) low = middle;
-    else high = middle;
-  }
-  return low;
 }

@@ -54,6 +54,7 @@ import {
 } from "./obligation.ts";
 import { passesThrough } from "./passes-through.ts";
 import { type Refutable, refute, type RefuteOptions } from "./refute.ts";
+import { append } from "../../base/group-by.ts";
 
 /** What the parts of an induction proof work with. */
 export interface InductionContext {
@@ -355,14 +356,9 @@ export class Induction {
     const { terms } = this.#cx.machine.m;
     const last = this.#steps[this.#steps.length - 1];
     const guards = new Map<string, Term[]>();
-    const add = (name: string, guard: Term): void => {
-      const list = guards.get(name);
-      if (list === undefined) guards.set(name, [guard]);
-      else list.push(guard);
-    };
-    for (const { guard, value } of last.labels) add(value?.name ?? "Next", guard);
+    for (const { guard, value } of last.labels) append(guards, value?.name ?? "Next", guard);
     const rest = terms.and(last.taken, not(terms.any([...guards.values()].flat())));
-    if (rest !== FALSE && (await this.#check([rest])).kind !== "unsat") add("Next", rest);
+    if (rest !== FALSE && (await this.#check([rest])).kind !== "unsat") append(guards, "Next", rest);
     return new Map(
       [...guards].map(([name, list]) => [name, { guard: terms.any(list), ways: grouped(terms, list).map((t) => [t]) }]),
     );

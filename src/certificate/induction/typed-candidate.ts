@@ -2,7 +2,7 @@ import { call, literal, reference } from "../../core/ir/build.ts";
 import type { Definition, DefId, Expr, NamedExpr, Program, Variable } from "../../core/ir/ir.ts";
 import { reachable } from "../../core/ir/reachable.ts";
 import type { Type, Types } from "../../core/trace/type.ts";
-import { domainList, makeSet, modelValue, rangeList, type Value } from "../../core/value/index.ts";
+import { atomsIn, domainList, makeSet, modelValue, rangeList, type Value } from "../../core/value/index.ts";
 import { asOperand } from "../../eval/problem/as-operand.ts";
 import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { definesGen } from "../../frontend/generate/generator.ts";
@@ -192,14 +192,10 @@ function setOfType(program: Program, type: Type, domain: Expr | null = null): Ex
 
 /** The values of Str or of an uninterpreted type: the model values, and the spec's strings of that type. */
 function atomsOf(program: Program, type: string): readonly Value[] {
-  const stringsIn = (value: Value): readonly string[] => {
-    if (typeof value !== "object" || value.kind === "model") return typeof value === "string" ? [value] : [];
-    return (value.kind === "set" ? value.elements : [...domainList(value), ...rangeList(value)]).flatMap(stringsIn);
-  };
   const strings = program.definitions
     .filter(({ span }) => !span.file.startsWith("<"))
     .flatMap(({ body }) => [...reachable(body)])
-    .flatMap((e) => (e.kind === "literal" ? stringsIn(e.value) : []))
-    .filter((text) => typeOfString(text) === type);
+    .flatMap((e) => (e.kind === "literal" ? atomsIn(e.value) : []))
+    .filter((text) => typeof text === "string" && typeOfString(text) === type);
   return [...strings, ...program.modelValues.map((name) => modelValue(name))];
 }

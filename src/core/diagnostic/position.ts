@@ -14,6 +14,12 @@ export interface Line {
  *  a text are counted once for all the places that are asked for one after the other. */
 export function positionOf(text: string, offset: number): Position {
   const at = clamp(text, offset);
+  const line = lineIndexOf(text, at);
+  return { line: line + 1, column: codePoints(text.slice(lineStarts(text)[line], at)) + 1 };
+}
+
+/** Returns the line that holds the offset `at`, counted from 0. */
+export function lineIndexOf(text: string, at: number): number {
   const starts = lineStarts(text);
   let line = 0; // the last whose start is not after the offset
   for (let end = starts.length; line + 1 < end; ) {
@@ -21,7 +27,7 @@ export function positionOf(text: string, offset: number): Position {
     if (starts[middle] <= at) line = middle;
     else end = middle;
   }
-  return { line: line + 1, column: codePoints(text.slice(starts[line], at)) + 1 };
+  return line;
 }
 
 /** By text. A run has few files; the limit is for processes that live longer than one. */

@@ -3,6 +3,7 @@ import { makeFunction, makeInteger, makeRecord, makeSet, makeTuple, modelValue }
 import { isSummaryName } from "../value/summary.ts";
 import type { Value } from "../value/value.ts";
 import type { Hypothesis, Trace } from "./trace.ts";
+import { isJsonObject } from "./from-tlc-json.ts";
 
 /** A trace that was read, or what is wrong with the text, as a phrase after "the trace". */
 export type ItfResult =
@@ -44,7 +45,7 @@ function readTrace(json: unknown, modelValues: readonly string[], environment: R
   const variables = list(root.vars, "has no list 'vars'").map((name) =>
     text(name, "has a variable whose name is not a string"),
   );
-  const meta = isObject(root["#meta"]) ? root["#meta"] : {};
+  const meta = isJsonObject(root["#meta"]) ? root["#meta"] : {};
   const listed = Array.isArray(meta.modelValues)
     ? meta.modelValues.filter((name): name is string => typeof name === "string")
     : modelValues;
@@ -55,7 +56,7 @@ function readTrace(json: unknown, modelValues: readonly string[], environment: R
       if (!Object.hasOwn(fields, name)) throw new Malformed(`has no value for '${name}' in state ${i + 1}`);
       return readValue(fields[name], reader);
     });
-    const witnesses = isObject(fields["#meta"]) ? fields["#meta"].witnesses : undefined;
+    const witnesses = isJsonObject(fields["#meta"]) ? fields["#meta"].witnesses : undefined;
     if (!Array.isArray(witnesses)) return { values, action: null };
     return { values, action: null, witnesses: witnesses.map((value) => readValue(value, reader)) };
   });
@@ -126,12 +127,8 @@ function readSpecial(key: string, content: unknown, reader: Reader): Value {
   }
 }
 
-function isObject(json: unknown): json is { readonly [key: string]: unknown } {
-  return typeof json === "object" && json !== null && !Array.isArray(json);
-}
-
 function object(json: unknown, problem: string): { readonly [key: string]: unknown } {
-  if (!isObject(json)) throw new Malformed(problem);
+  if (!isJsonObject(json)) throw new Malformed(problem);
   return json;
 }
 

@@ -8,6 +8,7 @@ import { printType, type Types } from "./type.ts";
 import type { QuintSpec } from "./quint-notation.ts";
 import { typedItf, type ItfExpr } from "./typed-itf.ts";
 import { isSummaryName } from "../value/summary.ts";
+import { atomsIn } from "../value/apply.ts";
 
 export interface ItfTrace {
   readonly "#meta": { readonly [key: string]: unknown };
@@ -156,27 +157,9 @@ interface Names {
 function collectNames(trace: Trace): Names {
   const names: Names = { models: new Set(), strings: new Set() };
   for (const { values, witnesses = [] } of trace.states)
-    for (const value of [...values, ...witnesses]) addNames(value, names);
+    for (const atom of [...values, ...witnesses].flatMap(atomsIn)) {
+      if (typeof atom === "string") names.strings.add(atom);
+      else if (typeof atom === "object") names.models.add(atom.name);
+    }
   return names;
-}
-
-function addNames(value: Value, names: Names): void {
-  if (typeof value === "string") names.strings.add(value);
-  if (typeof value !== "object") return;
-  switch (value.kind) {
-    case "model":
-      names.models.add(value.name);
-      return;
-    case "set":
-    case "tuple":
-      value.elements.forEach((e) => addNames(e, names));
-      return;
-    case "record":
-      value.fields.forEach((f) => names.strings.add(f));
-      break;
-    case "function":
-      value.keys.forEach((k) => addNames(k, names));
-      break;
-  }
-  value.values.forEach((v) => addNames(v, names));
 }

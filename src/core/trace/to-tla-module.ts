@@ -1,5 +1,5 @@
 import { visible } from "../diagnostic/index.ts";
-import { printValue } from "../value/index.ts";
+import { atomsIn, printValue } from "../value/index.ts";
 import type { Value } from "../value/value.ts";
 import { isIdentifier } from "./identifier.ts";
 import { layoutValue } from "./layout.ts";
@@ -137,14 +137,7 @@ function oneLine(text: string): string {
 
 /** The model values of the trace that the spec does not declare, sorted. */
 export function undeclaredModelValues(trace: Trace, declared: ReadonlySet<string>): readonly string[] {
-  const found = new Set<string>();
-  const visit = (value: Value): void => {
-    if (typeof value !== "object") return;
-    if (value.kind === "model") found.add(printValue(value));
-    if (value.kind === "set" || value.kind === "tuple") value.elements.forEach(visit);
-    if (value.kind === "function") value.keys.forEach(visit);
-    if (value.kind === "record" || value.kind === "function") value.values.forEach(visit);
-  };
-  for (const state of trace.states) state.values.forEach(visit);
+  const models = (value: Value): readonly Value[] => atomsIn(value).filter((atom) => typeof atom === "object");
+  const found = new Set(trace.states.flatMap(({ values }) => values.flatMap(models)).map((model) => printValue(model)));
   return [...found].filter((name) => isIdentifier(name) && !declared.has(name)).sort();
 }

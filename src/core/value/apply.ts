@@ -1,8 +1,10 @@
-import { equalValues } from "./compare.ts";
+import { domainList, equalValues, rangeList } from "./compare.ts";
 import { setOfSorted } from "./construct.ts";
 import { ListIndex, searchSorted } from "./list-index.ts";
 import { FunctionNode, ListNode } from "./nodes.ts";
-import type { FunctionValue, RecordValue, SetValue, TupleValue, Value } from "./value.ts";
+import type { FunctionValue, ModelValue, RecordValue, SetValue, TupleValue, Value } from "./value.ts";
+
+export { domainList, rangeList };
 
 /** Whether the value is a function in TLA+'s sense: sequences and records are. */
 export function isFunction(value: Value): value is FunctionValue | RecordValue | TupleValue {
@@ -70,26 +72,9 @@ export function isElement(value: Value, set: SetValue): boolean {
   return indexOfElement(set, value) >= 0;
 }
 
-/** The arguments of `f`, ascending. */
-export function domainList(f: FunctionValue | RecordValue | TupleValue): readonly Value[] {
-  switch (f.kind) {
-    case "tuple":
-      return f.elements.map((_, i) => i + 1);
-    case "record":
-      return f.fields;
-    case "function":
-      return f.keys;
-  }
-}
-
 /** DOMAIN f. */
 export function domainOf(f: FunctionValue | RecordValue | TupleValue): SetValue {
   return setOfSorted(domainList(f));
-}
-
-/** The values of `f` in step with `domainList`. */
-export function rangeList(f: FunctionValue | RecordValue | TupleValue): readonly Value[] {
-  return f.kind === "tuple" ? f.elements : f.values;
 }
 
 /** What is inside of a value under the keys of `path`; undefined where there is no such place. */
@@ -98,4 +83,18 @@ export function valueAt(value: Value, path: readonly Value[]): Value | undefined
     (v, key) => (typeof v === "object" && isFunction(v) ? applyFunction(v, key) : undefined),
     value,
   );
+}
+
+type Atom = Exclude<Value, object> | ModelValue;
+
+/** Returns the scalars and model values in a value, with repetitions. A function's arguments precede its values. */
+export function atomsIn(value: Value): readonly Atom[] {
+  if (typeof value !== "object" || value.kind === "model") return [value];
+  return (value.kind === "set" ? value.elements : [...domainList(value), ...rangeList(value)]).flatMap(atomsIn);
+}
+
+/** Whether an element, an argument or a value passes the test. Field names and indices are not tested. */
+export function somePart(value: Exclude<Value, Atom>, test: (part: Value) => boolean): boolean {
+  if (value.kind === "set" || value.kind === "tuple") return value.elements.some(test);
+  return (value.kind === "function" && value.keys.some(test)) || value.values.some(test);
 }

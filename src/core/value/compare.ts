@@ -82,12 +82,13 @@ function compareMappings(a: Mapping, b: Mapping, mismatch: Mismatch): number {
   if (a.kind === "tuple" && b.kind === "tuple") return compareLists(a.elements, b.elements, mismatch);
   if (a.kind === "record" && b.kind === "record")
     return compareLists(a.fields, b.fields, mismatch) || compareLists(a.values, b.values, mismatch);
-  const left = keysOf(a);
-  const right = keysOf(b);
-  return compareLists(left, right, mismatch) || compareLists(valuesOf(a), valuesOf(b), mismatch);
+  const left = domainList(a);
+  const right = domainList(b);
+  return compareLists(left, right, mismatch) || compareLists(rangeList(a), rangeList(b), mismatch);
 }
 
-function keysOf(mapping: Mapping): readonly Value[] {
+/** The arguments of a function, ascending. */
+export function domainList(mapping: Mapping): readonly Value[] {
   switch (mapping.kind) {
     case "tuple":
       return mapping.elements.map((_, i) => i + 1);
@@ -98,7 +99,8 @@ function keysOf(mapping: Mapping): readonly Value[] {
   }
 }
 
-function valuesOf(mapping: Mapping): readonly Value[] {
+/** The values of a function, in step with `domainList`. */
+export function rangeList(mapping: Mapping): readonly Value[] {
   return mapping.kind === "tuple" ? mapping.elements : mapping.values;
 }
 

@@ -16,6 +16,6 @@ export {
 export { compareValues, equalValues, isInteger } from "./compare.ts";
 export { fingerprint, hashValue } from "./hash.ts";
 export { exactText, printString, printValue } from "./print.ts";
-export { applyFunction, domainList, domainOf, isElement, isFunction, rangeList, valueAt } from "./apply.ts";
+export { applyFunction, atomsIn, domainList, domainOf, isElement, isFunction, rangeList, valueAt } from "./apply.ts";
 export { shownRecord } from "./withheld.ts";
 export { KindMismatch, strictEqual } from "./strict.ts";

@@ -14,6 +14,7 @@ import {
   type SetValue,
   type Value,
 } from "../../core/value/index.ts";
+import { somePart } from "../../core/value/apply.ts";
 
 /** A parameter set, which may have any number of elements. It consists of model values from the configuration, or of
  *  strings that the spec uses nowhere else. */
@@ -118,16 +119,6 @@ const isSet = (value: Value): value is SetValue => typeof value === "object" && 
 
 /** Whether one of the elements occurs in the value. */
 export function mentions(value: Value, elements: ReadonlySet<Value>): boolean {
-  if (typeof value !== "object") return elements.has(value);
-  switch (value.kind) {
-    case "model":
-      return elements.has(value);
-    case "set":
-    case "tuple":
-      return value.elements.some((v) => mentions(v, elements));
-    case "record":
-      return value.values.some((v) => mentions(v, elements));
-    case "function":
-      return [...value.keys, ...value.values].some((v) => mentions(v, elements));
-  }
+  if (typeof value !== "object" || value.kind === "model") return elements.has(value);
+  return somePart(value, (part) => mentions(part, elements));
 }

@@ -1,6 +1,6 @@
 import { remember } from "../../base/remember.ts";
 import type { Span } from "../../base/span.ts";
-import { close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
+import { boundTo, close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator, witnessesIn } from "../explicit/index.ts";
 import { Instances } from "../temporal/instances.ts";
 import type { Binding, Expr, Program } from "../../core/ir/ir.ts";
@@ -221,20 +221,9 @@ class LassoSemantics {
         const values = this.#evaluator.constant(range);
         if (typeof values !== "object" || values.kind !== "set")
           throw new NoMeaning("a quantifier that does not range over a finite set", set.span);
-        const frameFor = (value: Value): readonly Frame[] => {
-          const literal: Expr = { kind: "literal", value, span: set.span };
-          const bound: Frame = {
-            kind: "definitions",
-            definitions: [
-              { id: variable.id, name: variable.name, parameters: [], body: literal, recursive: false, span: set.span },
-            ],
-            isLet: false,
-          };
-          return variable.tuple === null
-            ? [bound]
-            : [bound, { kind: "definitions", definitions: variable.tuple, isLet: true }];
-        };
-        return scopes.flatMap((scope) => values.elements.map((value) => [...scope, ...frameFor(value)]));
+        return scopes.flatMap((scope) =>
+          values.elements.map((value) => [...scope, ...boundTo({ variable, set }, value)]),
+        );
       },
       [frames],
     );

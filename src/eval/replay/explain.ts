@@ -1,9 +1,9 @@
 import { InternalError } from "../../base/invariant.ts";
 import type { Span } from "../../base/span.ts";
-import { close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
+import { boundTo, close, type Frame, type Part, unfold } from "../../frontend/config/part.ts";
 import type { Diagnostic } from "../../core/diagnostic/diagnostic.ts";
 import { EvaluationError, type Evaluator, isUnlistable } from "../explicit/index.ts";
-import type { Binding, Expr, LocalDefinition } from "../../core/ir/ir.ts";
+import type { Binding, Expr } from "../../core/ir/ir.ts";
 import { printValue, type Value } from "../../core/value/index.ts";
 import { sidesOf } from "./sides.ts";
 
@@ -173,27 +173,15 @@ class Walk {
     use: (instances: readonly Instance[]) => Explanation,
   ): Explanation {
     let instances: readonly Instance[] = [{ frames, within }];
-    for (const { variable, set } of bindings) {
-      const elements = this.#elements(set, frames);
+    for (const binding of bindings) {
+      const elements = this.#elements(binding.set, frames);
       if (elements === null) return this.#leaf(e, frames, within);
       if (instances.length * elements.length > budget) return { ...this.#leaf(e, frames, within), cut: true };
       const extend = (i: Instance): readonly Instance[] =>
-        elements.map((value) => {
-          const bound: LocalDefinition = {
-            id: variable.id,
-            name: variable.name,
-            parameters: [],
-            body: { kind: "literal", value, span: set.span },
-            recursive: false,
-            span: set.span,
-          };
-          const added: Frame[] = [{ kind: "definitions", definitions: [bound], isLet: false }];
-          if (variable.tuple !== null) added.push({ kind: "definitions", definitions: variable.tuple, isLet: true });
-          return {
-            frames: [...i.frames, ...added],
-            within: [...i.within, `${variable.name} = ${shorten(printValue(value))}`],
-          };
-        });
+        elements.map((value) => ({
+          frames: [...i.frames, ...boundTo(binding, value)],
+          within: [...i.within, `${binding.variable.name} = ${shorten(printValue(value))}`],
+        }));
       instances = instances.flatMap(extend);
     }
     return use(instances);

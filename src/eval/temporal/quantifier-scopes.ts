@@ -1,10 +1,10 @@
 import { formatCount } from "../../base/format-count.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
-import type { Binding, LocalDefinition } from "../../core/ir/ir.ts";
+import type { Binding } from "../../core/ir/ir.ts";
 import type { Span } from "../../base/span.ts";
 import { printValue } from "../../core/value/print.ts";
 import type { Value } from "../../core/value/value.ts";
-import { close, type Frame } from "../../frontend/config/part.ts";
+import { boundTo, close, type Frame } from "../../frontend/config/part.ts";
 import { levelOf } from "../../frontend/lower/levels.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../explicit/index.ts";
 
@@ -48,18 +48,4 @@ function elementsOf(evaluator: Evaluator, binding: Binding, frames: readonly Fra
       binding.set.span,
     ),
   );
-}
-
-/** The scope in which a bound variable has this value. */
-function boundTo({ variable, set }: Binding, value: Value): readonly Frame[] {
-  const bound: LocalDefinition = {
-    id: variable.id,
-    name: variable.name,
-    parameters: [],
-    body: { kind: "literal", value, span: set.span },
-    recursive: false,
-    span: set.span,
-  };
-  const frame: Frame = { kind: "definitions", definitions: [bound], isLet: false };
-  return variable.tuple === null ? [frame] : [frame, { kind: "definitions", definitions: variable.tuple, isLet: true }];
 }

@@ -4,6 +4,7 @@ import type { ExprNode, ModuleNode } from "../syntax/tree.ts";
 import { assemble } from "./assemble.ts";
 import type { Config } from "./config.ts";
 import { isRefinement } from "./is-refinement.ts";
+import { namesIn } from "../lower/always-true.ts";
 
 const stateLevel: Level = 1;
 const actionLevel: Level = 2;
@@ -62,10 +63,4 @@ function specificationOf(goal: ExprNode): readonly string[] {
   return goal.kind === "operator-application" && goal.operator.text === "=>"
     ? namesIn(goal.arguments[0]).slice(0, 1)
     : [];
-}
-
-/** Returns the conjuncts of `e` that are plain names. */
-function namesIn(e: ExprNode): readonly string[] {
-  if (e.kind === "junction" && e.operator === "and") return e.items.flatMap(namesIn);
-  return e.kind === "name" && e.path.length === 1 && e.path[0].arguments.length === 0 ? [e.path[0].name.text] : [];
 }

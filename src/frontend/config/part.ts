@@ -1,5 +1,6 @@
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Argument, Binding, Expr, LocalDefinition, LocalId, Parameter, Program } from "../../core/ir/ir.ts";
+import type { Value } from "../../core/value/value.ts";
 
 /** What a formula stands under. `definitions`: a LET, or the parameters of an operator that was seen through, defined
  *  as its arguments; only a LET's definitions are in each other's scope. */
@@ -121,4 +122,16 @@ function withArguments(
       : [{ id, name, parameters: [], body: argument, recursive: false, span: argument.span }];
   });
   return [...frames, { kind: "definitions", definitions, isLet: false }];
+}
+
+/** Returns the frame in which a local stands for `body`. */
+export function defining({ id, name }: Pick<LocalDefinition, "id" | "name">, body: Expr): Frame {
+  const definition = { id, name, parameters: [], body, recursive: false, span: body.span };
+  return { kind: "definitions", definitions: [definition], isLet: false };
+}
+
+/** Returns the frames in which a bound variable has this value. */
+export function boundTo({ variable, set }: Binding, value: Value): readonly Frame[] {
+  const frame = defining(variable, { kind: "literal", value, span: set.span });
+  return variable.tuple === null ? [frame] : [frame, { kind: "definitions", definitions: variable.tuple, isLet: true }];
 }

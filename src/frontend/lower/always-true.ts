@@ -18,7 +18,7 @@ export function claimed(e: ExprNode): readonly string[] {
 }
 
 /** Returns the conjuncts of `e` that are plain names. */
-function namesIn(e: ExprNode): readonly string[] {
+export function namesIn(e: ExprNode): readonly string[] {
   if (e.kind === "junction" && e.operator === "and") return e.items.flatMap(namesIn);
   return e.kind === "name" && e.path.length === 1 && e.path[0].arguments.length === 0 ? [e.path[0].name.text] : [];
 }

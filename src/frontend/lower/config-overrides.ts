@@ -10,6 +10,8 @@ import { nearest } from "../../base/nearest.ts";
 import { canonicalName } from "./operator-names.ts";
 import { ConstantOverrides, type Override } from "./overrides.ts";
 import { innermost, type InstanceSite, type ModuleSymbol, signatureOf } from "./symbol.ts";
+import { atomsIn } from "../../core/value/apply.ts";
+import { groupBy } from "../../base/group-by.ts";
 
 type Assignments = Pick<Config, "constants" | "replacements">;
 type Case = Extract<Override, { kind: "value" }>["cases"][number];
@@ -115,41 +117,13 @@ export function follow(
 
 /** The model values that occur in the config, in order of appearance. */
 export function modelValuesOf(config: Assignments): readonly string[] {
-  const names = new Set<string>();
-  const visit = (value: Value): void => {
-    if (typeof value !== "object") return;
-    switch (value.kind) {
-      case "model":
-        names.add(value.name);
-        return;
-      case "set":
-      case "tuple":
-        value.elements.forEach(visit);
-        return;
-      case "record":
-        value.values.forEach(visit);
-        return;
-      case "function":
-        value.keys.forEach(visit);
-        value.values.forEach(visit);
-        return;
-    }
-  };
-  for (const { arguments: args, value } of config.constants) {
-    args?.forEach(visit);
-    visit(value);
-  }
-  return [...names];
+  const atoms = config.constants.flatMap(({ arguments: args, value }) => [...(args ?? []), value]).flatMap(atomsIn);
+  return [...new Set(atoms.flatMap((atom) => (typeof atom === "object" ? [atom.name] : [])))];
 }
 
 /** Assignments to one constant together: `Op(a) = 1` and `Op(b) = 2` are one table. */
 function grouped(constants: Assignments["constants"]): Iterable<Assignments["constants"]> {
-  const groups = new Map<string, Assignments["constants"][number][]>();
-  for (const assignment of constants) {
-    const key = `${assignment.module?.text ?? ""} ${assignment.name.text}`;
-    groups.set(key, [...(groups.get(key) ?? []), assignment]);
-  }
-  return groups.values();
+  return groupBy(constants, ({ module, name }) => `${module?.text ?? ""} ${name.text}`).values();
 }
 
 /** The symbols that the config means: several where extended modules declare one constant each under the same name. */

@@ -109,7 +109,8 @@ function normalForm(name: string, definitions: ReadonlyMap<string, Unit>, ignore
   return text(definitions.get(name));
 }
 
-function calledName(e: ExprNode): string | null {
+/** Returns the name that the expression uses or applies; null for `I!Op` and for any other expression. */
+export function calledName(e: ExprNode): string | null {
   return e.kind === "name" && e.path.length === 1 ? e.path[0].name.text : null;
 }
 

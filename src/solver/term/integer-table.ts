@@ -98,6 +98,19 @@ export class IntegerTable {
     return this.#nodes[i];
   }
 
+  /** Calls `define`, which must add to `known`, for each unknown term below `root`, operands first. No recursion. */
+  defineMissing(root: IntegerTerm, known: { has(i: IntegerTerm): boolean }, define: (i: IntegerTerm) => void): void {
+    const stack = [root];
+    for (let top = stack.pop(); top !== undefined; top = stack.pop()) {
+      if (known.has(top)) continue;
+      const node = this.node(top);
+      const operands = node.kind === "constant" || node.kind === "variable" ? [] : [node.a, node.b];
+      const missing = operands.filter((i) => !known.has(i));
+      if (missing.length > 0) stack.push(top, ...missing);
+      else define(top);
+    }
+  }
+
   range(i: IntegerTerm): Range {
     return this.#ranges[i];
   }

@@ -84,20 +84,7 @@ export class PacketWriter {
 
   /** The reference of an integer; defines what is missing below it, without recursion. */
   #integer(root: IntegerTerm): number {
-    const stack = [root];
-    for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
-      const node = this.#table.integers.node(top);
-      const missing =
-        node.kind === "constant" || node.kind === "variable"
-          ? []
-          : [node.a, node.b].filter((i) => !this.#integerNumbers.has(i));
-      if (missing.length > 0 && !this.#integerNumbers.has(top)) {
-        stack.push(...missing);
-        continue;
-      }
-      stack.pop();
-      if (!this.#integerNumbers.has(top)) this.#defineInteger(top);
-    }
+    this.#table.integers.defineMissing(root, this.#integerNumbers, (i) => this.#defineInteger(i));
     return this.#known(root);
   }
 

@@ -6,6 +6,7 @@ import { modelValue } from "../../core/value/construct.ts";
 import { hashOf, sameState } from "../../core/value/state-map.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { type Permutation, permute } from "./symmetry.ts";
+import { somePart } from "../../core/value/apply.ts";
 
 /**
  * Returns the `Interchange` of a symmetry group; undefined for an empty group. With it, the evaluator detects
@@ -59,18 +60,8 @@ class GroupInterchange implements Interchange {
    * the set of all such model values, but the order of its parts is not.
    */
   #containsMoved(value: Exclude<Value, boolean | number | bigint | string>): boolean {
-    const some = (list: readonly Value[]): boolean => list.some((part) => this.moves(part));
-    switch (value.kind) {
-      case "model":
-        return this.#moved.has(modelValue(value.name));
-      case "set":
-      case "tuple":
-        return some(value.elements);
-      case "record":
-        return some(value.values);
-      case "function":
-        return some(value.keys) || some(value.values);
-    }
+    if (value.kind === "model") return this.#moved.has(modelValue(value.name));
+    return somePart(value, (part) => this.moves(part));
   }
 
   firsts(values: readonly Value[]): Variants<number> {

@@ -7,6 +7,7 @@ import type { Outcome } from "./outcome.ts";
 import { assume } from "../path.ts";
 import type { Ground, Guarded, Sym } from "../values/sym.ts";
 import { select } from "../values/merge.ts";
+import { mayContain } from "../values/parts.ts";
 
 /** A group of model values that the spec treats alike.
  *
@@ -99,7 +100,7 @@ export function refuseOrder(cx: Context, elements: readonly Guarded<Sym>[]): voi
 /** Returns the symmetric groups whose permutations may reorder the elements of a set. */
 export function reorders({ machine }: Context, elements: readonly { readonly value: Sym }[]): readonly Exchange[] {
   if (elements.length < 2) return [];
-  return machine.exchanges.filter((exchange) => elements.some(({ value }) => mayMove(exchange, value)));
+  return machine.exchanges.filter((exchange) => elements.some(({ value }) => mayContain(value, exchange.moves)));
 }
 
 /** Records that the order of elements matters where `when` holds. */
@@ -114,25 +115,5 @@ export function doubtNames(cx: Context, operand: readonly Guarded<Ground>[]): vo
   for (const exchange of cx.machine.exchanges) {
     const changed = operand.filter(({ value }) => exchange.changes(value.value));
     doubt(cx, [exchange], cx.m.terms.any(changed.map(({ guard }) => guard)));
-  }
-}
-
-/** Whether the symbolic value may contain a value of the group. A lazy set or function is assumed to. */
-function mayMove(exchange: Exchange, s: Sym): boolean {
-  switch (s.kind) {
-    case "ground":
-      return exchange.moves(s.value);
-    case "bool":
-    case "integer":
-      return false;
-    case "choice":
-    case "union":
-      return s.alternatives.some(({ value }) => mayMove(exchange, value));
-    case "set":
-      return s.cells.some(({ value }) => mayMove(exchange, value));
-    case "function":
-      return s.cells.some(({ key, value }) => mayMove(exchange, key) || mayMove(exchange, value));
-    default:
-      return true;
   }
 }

@@ -7,6 +7,7 @@ import { type Context, Unsupported } from "../context.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
 import type { Numbered } from "../operators/numbered-strings.ts";
 import { omit } from "../omit.ts";
+import { mayContain } from "../values/parts.ts";
 
 /** NOTE(fresh strings): a choice from STRING ranges over the strings of the spec, those of earlier choices, and one new
  *  string. Every behaviour is among these up to a renaming of the strings that the spec does not mention.
@@ -61,38 +62,23 @@ export const inspectedNumbered = (span: Span): Unsupported =>
 /** Records that the cells are being sorted, which distinguishes fresh strings. */
 export function orderStrings(cx: Context, cells: readonly Guarded<Sym>[], span: Span): void {
   const fresh = cx.machine.strings?.fresh;
-  if (fresh !== undefined && fresh.size > 0 && cells.some(({ value }) => mayContain(value, fresh)))
+  if (fresh !== undefined && fresh.size > 0 && cells.some(({ value }) => mayContainFresh(value, fresh)))
     inspectStrings(cx, span);
 }
 
 /** Whether `isStrict` is set, and the strings that fresh ones stand for may put these elements in another order. */
 export function hasOpenOrder({ machine: { strings } }: Context, elements: readonly { readonly value: Sym }[]): boolean {
   if (strings?.isStrict !== true || strings.fresh.size === 0) return false;
-  return elements.some(({ value }) => mayContain(value, strings.fresh));
+  return elements.some(({ value }) => mayContainFresh(value, strings.fresh));
 }
 
-/** Whether the symbolic value may contain a fresh string. A lazy set or function is assumed to. */
-function mayContain(sym: Sym, fresh: ReadonlySet<Value>): boolean {
+/** Whether the symbolic value may contain a fresh string. */
+function mayContainFresh(sym: Sym, fresh: ReadonlySet<Value>): boolean {
   const containsFresh = (value: Value): boolean => {
     if (typeof value !== "object" || value.kind === "model") return fresh.has(value);
     return isFunction(value)
       ? domainList(value).some(containsFresh) || rangeList(value).some(containsFresh)
       : value.elements.some(containsFresh);
   };
-  switch (sym.kind) {
-    case "ground":
-      return containsFresh(sym.value);
-    case "bool":
-    case "integer":
-      return false;
-    case "choice":
-    case "union":
-      return sym.alternatives.some(({ value }) => mayContain(value, fresh));
-    case "set":
-      return sym.cells.some(({ value }) => mayContain(value, fresh));
-    case "function":
-      return sym.cells.some(({ key, value }) => mayContain(key, fresh) || mayContain(value, fresh));
-    default:
-      return true;
-  }
+  return mayContain(sym, containsFresh);
 }

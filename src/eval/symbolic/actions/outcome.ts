@@ -12,6 +12,7 @@ import type { SymTable } from "../values/sym-table.ts";
 import type { Range } from "../../../../encodings/integer-encoding.ts";
 import type { Chooser } from "../../../core/ir/positive-binders.ts";
 import { isHuge } from "../operators/intervals.ts";
+import { append, groupBy } from "../../../base/group-by.ts";
 
 /** The action that an outcome belongs to, with guarded arguments. */
 export interface LabelSym {
@@ -152,13 +153,7 @@ export function selectors(m: SymTable, inputs: Inputs, outcomes: readonly Outcom
 
 /** One outcome in place of several that assign the same variables: which of them it is becomes an input. */
 export function joinOutcomes(cx: Context, inputs: Inputs, outcomes: readonly Outcome[]): readonly Outcome[] {
-  const groups = new Map<string, Outcome[]>();
-  for (const o of outcomes) {
-    const key = o.values.map((v) => (v === null ? "0" : "1")).join("");
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [o]);
-    else group.push(o);
-  }
+  const groups = groupBy(outcomes, (o) => o.values.map((v) => (v === null ? "0" : "1")).join(""));
   return [...groups.values()].map((group) => (group.length === 1 ? group[0] : joinGroup(cx, inputs, group)));
 }
 
@@ -193,11 +188,7 @@ function joinGroup(cx: Context, inputs: Inputs, group: readonly Outcome[]): Outc
 function joinLabels(m: SymTable, outcomes: readonly Guarded<Outcome["labels"]>[]): Outcome["labels"] {
   const ways = new Map<LabelSym | null, Term[]>();
   for (const o of outcomes) {
-    for (const { guard, value } of o.value) {
-      const known = ways.get(value) ?? [];
-      ways.set(value, known);
-      known.push(m.terms.and(o.guard, guard));
-    }
+    for (const { guard, value } of o.value) append(ways, value, m.terms.and(o.guard, guard));
   }
   return [...ways].map(([value, guards]) => ({ guard: m.terms.any(guards), value }));
 }

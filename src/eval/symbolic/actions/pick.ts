@@ -16,12 +16,13 @@ import { mostElements } from "../values/most-elements.ts";
 import { inputValue } from "../operators/numbered-strings.ts";
 import type { Inputs, Outcome } from "./outcome.ts";
 import { isSet, partsOf } from "../values/parts.ts";
-import { groupByShape, richShapeOf } from "../values/rich-records.ts";
+import { richShapeOf } from "../values/rich-records.ts";
 import type { FunctionCell, Guarded, Sym } from "../values/sym.ts";
 import { unwindingLimit } from "../unwinding.ts";
 import { requireComparablePicks } from "./comparable-picks.ts";
 import { nextStrings } from "./fresh-strings.ts";
 import { omit } from "../omit.ts";
+import { groupBy } from "../../../base/group-by.ts";
 
 /** An element of `set` that free inputs select: `value`, where `guard` holds. Every element can be selected, and where
  *  the set is empty the guard is false. Lazy sets are not listed: a subset is a bit for each element, a function a
@@ -60,7 +61,7 @@ export function pickRecords(
   cells: readonly Guarded<Sym>[],
   before: Outcome,
 ): readonly (readonly [Guarded<Sym>, Outcome])[] {
-  return [...groupByShape(cells, ({ value }) => richShapeOf(cx.m, value))].flatMap(([shape, group]) =>
+  return [...groupBy(cells, ({ value }) => richShapeOf(cx.m, value))].flatMap(([shape, group]) =>
     shape === null
       ? group.map((cell) => [cell, before] as const)
       : [inputs.along(before, () => pickCell(cx, inputs, group))],

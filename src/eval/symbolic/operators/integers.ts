@@ -8,6 +8,7 @@ import { isInteger, isScalar, partsOf } from "../values/parts.ts";
 import type { Ground, Guarded, IntegerTerm, PlainSym, Sym } from "../values/sym.ts";
 import { type SymTable, fromBigInt } from "../values/sym-table.ts";
 import { exponentsPerUnwinding, unwindingLimit } from "../unwinding.ts";
+import { floorDiv } from "../../../solver/term/interval.ts";
 
 export type Arithmetic = "+" | "-" | "*" | "\\div" | "%" | "^";
 
@@ -111,11 +112,6 @@ function compute(op: Arithmetic, x: bigint, y: bigint, span: Span): bigint | nul
     case "^":
       return y < 0n || (x === 0n && y === 0n) ? null : x ** y;
   }
-}
-
-function floorDiv(x: bigint, y: bigint): bigint {
-  const q = x / y;
-  return q * y !== x && x < 0n !== y < 0n ? q - 1n : q;
 }
 
 function arithmeticTerms(cx: Context, op: Arithmetic, p: PlainSym, q: PlainSym, guard: Term, span: Span): Sym {

@@ -252,23 +252,26 @@ function subsetPart(cx: Context, p: PlainSym, s: Sym, span: Span): Term {
 
 function memberOfFunctions(cx: Context, f: PlainSym, domain: Sym, range: Sym, span: Span): Term {
   const cells = cellsOfFunction(cx.m, f);
-  const terms = cx.m.terms;
   const keys = cx.m.set(cells.map((c) => ({ guard: c.guard, value: c.key })));
-  const sameDomain = equal(cx, keys, domain, span);
-  const inside = under(cx, sameDomain);
+  return hasValuesIn(cx, equal(cx, keys, domain, span), cells, range, span, (c) => c.key);
+}
+
+/** When a function has the right domain and its values are in `range`. They are tested only for such a domain. */
+function hasValuesIn(
+  cx: Context,
+  hasDomain: Term,
+  cells: readonly FunctionCell[],
+  range: Sym,
+  span: Span,
+  keyOf?: (cell: FunctionCell) => Sym,
+): Term {
+  const inside = under(cx, hasDomain);
   if (inside === null) return FALSE;
-  return terms.and(
-    sameDomain,
-    inOrder(
-      cx,
-      cells,
-      (c) => {
-        const present = under(inside, c.guard);
-        return present === null ? TRUE : terms.implies(c.guard, member(present, c.value, range, span));
-      },
-      (c) => c.key,
-    ),
-  );
+  const isInRange = (c: FunctionCell): Term => {
+    const present = under(inside, c.guard);
+    return present === null ? TRUE : cx.m.terms.implies(c.guard, member(present, c.value, range, span));
+  };
+  return cx.m.terms.and(hasDomain, inOrder(cx, cells, isInRange, keyOf));
 }
 
 function memberOfFields(cx: Context, f: PlainSym, fields: readonly (readonly [Ground, Sym])[], span: Span): Term {
@@ -292,17 +295,7 @@ function memberOfFields(cx: Context, f: PlainSym, fields: readonly (readonly [Gr
 
 function memberOfSequences(cx: Context, f: PlainSym, base: Sym, span: Span): Term {
   const cells = cellsOfFunction(cx.m, f);
-  const terms = cx.m.terms;
-  const contiguous = sequenceGuard(cx, f);
-  const inside = under(cx, contiguous);
-  if (inside === null) return FALSE;
-  return terms.and(
-    contiguous,
-    inOrder(cx, cells, (c) => {
-      const present = under(inside, c.guard);
-      return present === null ? TRUE : terms.implies(c.guard, member(present, c.value, base, span));
-    }),
-  );
+  return hasValuesIn(cx, sequenceGuard(cx, f), cells, base, span);
 }
 
 /** When the function's domain is 1..n for some n. Precondition: `f` comes from `withIndices`. */

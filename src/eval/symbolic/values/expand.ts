@@ -18,6 +18,7 @@ import { type ValueSort, comparable, isScalar, isSet, partsOf, sortOf, sortOfPar
 import { emptyPath } from "../path.ts";
 import { richShapeOf } from "./rich-records.ts";
 import type { FunctionCell, Guarded, Lazy, PlainSym, Sym } from "./sym.ts";
+import { append } from "../../../base/group-by.ts";
 
 /** A set of the given cells. A value that is not ground is listed into ground cells where it may be few values only,
  *  so that sets over small universes are rows of bits with keys. Elements that occur twice share a cell. Elements of
@@ -72,17 +73,13 @@ export function listed(cx: Context, cells: readonly Guarded<Sym>[], most: number
 /** Fails where elements are present that TLC cannot compare. */
 export function requireComparable(cx: Context, cells: readonly Guarded<Sym>[], span: Span): void {
   const sorts = new Map<ValueSort, Term[]>();
-  const note = (sort: ValueSort, guard: Term): void => {
-    const list = sorts.get(sort);
-    if (list === undefined) sorts.set(sort, [guard]);
-    else list.push(guard);
-  };
   for (const c of cells) {
     for (const p of partsOf(c.value)) {
       const guard = cx.m.terms.and(c.guard, p.guard);
       const sort = sortOfPart(p.value);
-      if (sort !== null) note(sort, guard);
-      else for (const a of scalarsOf(cx.m, p.value)) note(sortOf(a.value.value), cx.m.terms.and(guard, a.guard));
+      if (sort !== null) append(sorts, sort, guard);
+      else
+        for (const a of scalarsOf(cx.m, p.value)) append(sorts, sortOf(a.value.value), cx.m.terms.and(guard, a.guard));
     }
   }
   if (sorts.size < 2) return;

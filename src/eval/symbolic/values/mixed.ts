@@ -6,10 +6,11 @@ import { countTrue } from "../operators/cardinality.ts";
 import { type Context, fail } from "../context.ts";
 import { equal } from "./equal.ts";
 import { sortOf } from "./parts.ts";
-import { groupByShape, IncomparableRecords, shapeOf } from "./rich-records.ts";
+import { IncomparableRecords, shapeOf } from "./rich-records.ts";
 import type { SymTable } from "./sym-table.ts";
 import type { Span } from "../../../base/span.ts";
 import type { Ground, Guarded, Sym } from "./sym.ts";
+import { groupBy } from "../../../base/group-by.ts";
 
 /** What the values at one place inside of others are: their sorts, and what is inside of them. */
 interface SortTree {
@@ -36,7 +37,7 @@ export function requireAlike(cx: Context, cells: readonly Guarded<Sym>[], span: 
  *  their values are; see NOTE(rich records). Records of different shapes are unequal without an error. */
 export function requireAlikeSymbolic(m: SymTable, cells: readonly Guarded<Sym>[]): void {
   const listed = cells.filter(({ value }) => !hasLazySet(value)); // the others are not expanded in any encoding
-  const groups = groupByShape(listed, ({ value }) => shapeOf(m, value));
+  const groups = groupBy(listed, ({ value }) => shapeOf(m, value));
   for (const [shape, group] of groups) {
     const compared = shape === null ? group : [...group, ...(groups.get(null) ?? [])];
     if (compared.length > 1 && compared.some(({ value }) => value.kind !== "ground") && mayBeMixed(compared))

@@ -72,3 +72,23 @@ export const keyValue = (c: FunctionCell): Value | undefined => (c.key.kind === 
 /** Known to be a sequence, whatever the variables are. */
 export const isSequence = (p: PlainSym): boolean =>
   p.kind === "function" ? p.sequence : p.kind === "ground" && typeof p.value === "object" && p.value.kind === "tuple";
+
+/** Whether some concrete part of the symbolic value may pass the test. A lazy set or function is assumed to. */
+export function mayContain(s: Sym, test: (value: Value) => boolean): boolean {
+  switch (s.kind) {
+    case "ground":
+      return test(s.value);
+    case "bool":
+    case "integer":
+      return false;
+    case "choice":
+    case "union":
+      return s.alternatives.some(({ value }) => mayContain(value, test));
+    case "set":
+      return s.cells.some(({ value }) => mayContain(value, test));
+    case "function":
+      return s.cells.some(({ key, value }) => mayContain(key, test) || mayContain(value, test));
+    default:
+      return true;
+  }
+}

@@ -44,18 +44,3 @@ export function richShapeOf(m: SymTable, sym: Sym): string | null {
   const shape = m.richShapes.size === 0 ? null : shapeOf(m, sym);
   return shape !== null && m.richShapes.has(shape) ? shape : null;
 }
-
-/** Groups cells by their shape, as `shapeFor` gives it, and keeps their order. */
-export function groupByShape<T>(
-  cells: readonly T[],
-  shapeFor: (cell: T) => string | null,
-): ReadonlyMap<string | null, readonly T[]> {
-  const groups = new Map<string | null, T[]>();
-  for (const cell of cells) {
-    const shape = shapeFor(cell);
-    const group = groups.get(shape);
-    if (group === undefined) groups.set(shape, [cell]);
-    else group.push(cell);
-  }
-  return groups;
-}

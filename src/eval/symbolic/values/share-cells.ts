@@ -4,6 +4,7 @@ import type { Guarded, Sym } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
 import { mergeAll } from "./merge.ts";
 import { richShapeOf } from "./rich-records.ts";
+import { append } from "../../../base/group-by.ts";
 
 /** A group of cells that will become one. They have the same form, and no branch has two of them. */
 interface Slot {
@@ -25,12 +26,7 @@ export function shareCells<T>(
 ): readonly ReadonlyMap<Sym, T>[] {
   if (m.terms.integers.variables === 0 && !hasRichRecord(m, columns)) return columns;
   const branchesOfCell = new Map<Sym, number[]>();
-  for (const [i, column] of columns.entries())
-    for (const cell of column.keys()) {
-      const list = branchesOfCell.get(cell) ?? [];
-      branchesOfCell.set(cell, list);
-      list.push(i);
-    }
+  for (const [i, column] of columns.entries()) for (const cell of column.keys()) append(branchesOfCell, cell, i);
   // first fit: each cell joins the first slot that is free in all its branches
   const slots: Slot[] = [];
   for (const [value, ownBranches] of branchesOfCell) {

@@ -2,6 +2,7 @@
 // it in one more update, which applies where its condition `when` holds.
 import type { Guarded, Pointwise, PointwiseForm } from "./sym.ts";
 import type { SymTable } from "./sym-table.ts";
+import { groupBy } from "../../../base/group-by.ts";
 
 type Update = Extract<PointwiseForm, { kind: "except" }>;
 
@@ -31,11 +32,8 @@ export function sharedLength(histories: readonly (readonly Pointwise[])[]): numb
  *  doubling. Precondition: the guards are disjoint. */
 export function joinUpdates(m: SymTable, parts: readonly Guarded<Pointwise>[]): readonly Guarded<Pointwise>[] {
   // the histories, by their constructor
-  const groups = new Map<Pointwise, Guarded<readonly Pointwise[]>[]>();
-  for (const { guard, value } of parts) {
-    const history = historyOf(value);
-    groups.set(history[0], [...(groups.get(history[0]) ?? []), { guard, value: history }]);
-  }
+  const histories = parts.map(({ guard, value }) => ({ guard, value: historyOf(value) }));
+  const groups = groupBy(histories, ({ value }) => value[0]);
   return [...groups.values()].map((group) => {
     const guard = m.terms.any(group.map((part) => part.guard));
     const shared = sharedLength(group.map(({ value }) => value));
