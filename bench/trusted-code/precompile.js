@@ -5,7 +5,7 @@ import { build } from "esbuild";
 
 const imported = ["test", "bench"].flatMap((folder) =>
   readdirSync(folder, { recursive: true })
-    .filter((name) => name.endsWith(".ts"))
+    .filter((name) => /\.[jt]s$/.test(name))
     .flatMap(
       (name) => readFileSync(`${folder}/${name}`, "utf8").match(/(?<=\.\.\/)(?:src|encodings)\/[\w/.-]+\.ts\b/g) ?? [],
     ),
