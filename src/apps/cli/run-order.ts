@@ -86,17 +86,17 @@ export interface RunOrder {
   readonly access?: DataAccess;
 }
 
-/** What the supervised worker reports before its outcome. */
+/** The progress messages of the supervised worker. */
 export type RunMessage =
   | { readonly kind: "step"; readonly progress: StepProgress }
   | { readonly kind: "note"; readonly text: string }
-  /** What to show where the run is cut short from now on. */
+  /** The partial result to show if the run is cut short. */
   | { readonly kind: "draft"; readonly outcome: Outcome }
   | { readonly kind: "keep"; readonly key: string; readonly text: string }
   /** Quint's compiler has started. It has ended when the scope is reported. */
   | { readonly kind: "compiling" }
   | { readonly kind: "scope"; readonly scope: Scope | null }
-  /** What `--profile` has measured so far. */
+  /** The partial profile of `--profile`. */
   | { readonly kind: "profile"; readonly forms: ProfileForms };
 
 /** The measurements of `--profile` so far, in each output format. */
