@@ -7,7 +7,7 @@ import { type Evidence, mapFindings, unanswered } from "../eval/verdict/evidence
 import { copyOf } from "../frontend/model/index.ts";
 import { hasWideIntegers } from "../proof/has-wide-integers.ts";
 import { setsNamedBy } from "../proof/generalization/generalize.ts";
-import { traceByWalks } from "../proof/provers/ic3/trace-by-walks.ts";
+import { traceByWalks } from "../proof/provers/finite/trace-by-walks.ts";
 import { Pipeline } from "../proof/provers/pipeline.ts";
 import type { ProofResult } from "../proof/task.ts";
 import { tuning } from "../runtime/index.ts";

@@ -1,39 +1,11 @@
-import { Sat } from "../../solver/sat/index.ts";
-import { CnfWriter } from "../../solver/cnf.ts";
+import { Clauses } from "../../transforms/finite-domains/clauses.ts";
 import {
   type BadTerm,
   initialStates,
   type TransitionSystem,
 } from "../../transforms/finite-domains/transition-system.ts";
-import { FALSE, TRUE, type Term, nodeKind } from "../../solver/term/term-table.ts";
+import { FALSE, TRUE, nodeKind } from "../../solver/term/term-table.ts";
 import { type Cube, bitLiteral, bitOf, isPositive, sortCube } from "../../transforms/finite-domains/cube.ts";
-
-/** One propositional solver with the terms it knows. */
-class Clauses {
-  readonly sat = new Sat();
-  readonly cnf: CnfWriter;
-
-  constructor(system: TransitionSystem) {
-    this.cnf = new CnfWriter(system.table, {
-      newVariable: () => this.sat.newVariable(),
-      addClause: (c) => this.sat.addClause(c),
-    });
-    for (const t of system.wellFormed) this.cnf.assert(t);
-  }
-
-  /** A literal for a term that may be constant. */
-  literal(t: Term): number {
-    if (t !== TRUE && t !== FALSE) return this.cnf.literal(t);
-    const v = this.sat.newVariable();
-    this.sat.addClause([t === TRUE ? v : -v]);
-    return v;
-  }
-
-  /** The value of a literal in the last model. */
-  isTrue(literal: number): boolean {
-    return this.sat.value(Math.abs(literal)) === literal > 0;
-  }
-}
 
 /** The answer of a query for a predecessor; `core`: which literals of the cube were needed to exclude all. */
 export type Predecessors = { readonly kind: "some" } | { readonly kind: "none"; readonly core: Cube };

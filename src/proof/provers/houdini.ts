@@ -12,7 +12,7 @@ import { settledAtFirst } from "../settled-at-first.ts";
 import { statedLemmas } from "../candidates/given-lemmas.ts";
 import { learnedFrom } from "../candidates/learned.ts";
 import { proofModule } from "../candidates/proof-module.ts";
-import { contentOf } from "./ic3/proof-certificate.ts";
+import { contentOf } from "./finite/proof-certificate.ts";
 
 /** A proof, or at least an invariant. */
 export interface HoudiniResult {

@@ -1,9 +1,10 @@
 import type { VariableId } from "../../core/ir/ir.ts";
 import type { Wrong } from "../../core/ir/wrong.ts";
-import { TRUE, type Term, type TermTable } from "../../solver/term/term-table.ts";
+import { not, TRUE, type Term, type TermTable } from "../../solver/term/term-table.ts";
 import type { StateSym } from "../../eval/symbolic/context.ts";
 import type { Step } from "../../eval/symbolic/actions/step.ts";
 import type { Ground } from "../../eval/symbolic/values/sym.ts";
+import { bitOf, type Cube, isPositive } from "./cube.ts";
 import type { Shape } from "./shape.ts";
 import type { TraceState } from "../../core/trace/trace.ts";
 import type { Assignment } from "../../../encodings/integer-encoding.ts";
@@ -48,6 +49,11 @@ export function initialStates(
 ): readonly Term[] {
   const { conditions, values } = system.initial;
   return [...conditions, ...system.bits.map((b, i) => system.table.iff(b.term, values[i]))].filter((t) => t !== TRUE);
+}
+
+/** Returns the term that holds in the states of a cube. */
+export function cubeTerm({ table, bits }: TransitionSystem, cube: Cube): Term {
+  return table.all(cube.map((l) => (isPositive(l) ? bits[bitOf(l)].term : not(bits[bitOf(l)].term))));
 }
 
 export interface BadTerm {
