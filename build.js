@@ -14,7 +14,7 @@ const root = fileURLToPath(new URL(".", import.meta.url));
 const z3 = "node_modules/z3-solver/build";
 
 /** These start faster from a file of their own than from the common bundle. */
-const smallWorkers = /\/(?:watchdog|z3|sat-helper)-worker\.ts$/;
+const smallWorkers = /\/(?:watchdog|z3)-worker\.ts$/;
 
 /** Writes main.js, index.js (the library), browser.js, a file for each worker thread, and what they share into `outdir`,
  *  which has to be somewhere in the project. */

@@ -56,9 +56,7 @@ export interface PlainOptions {
   readonly timeoutSeconds?: number;
   /** Threads to use. Default: up to one for each processor. */
   readonly workers?: number;
-  /**
-   * `explore` and the bounded search use all threads from the start. It is slower, and meant for tests. Default false.
-   */
+  /** The explicit search uses all threads from the start. It is slower, and meant for tests. Default false. */
   readonly eagerThreads?: boolean;
   /** Memory for states and formulas, shared by all threads. Default: 60 % of the machine's. */
   readonly memoryMegabytes?: number;

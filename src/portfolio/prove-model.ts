@@ -68,9 +68,7 @@ function planOf({ problem, options }: ModelTask, outlook: Outlook): ProofPlan {
   // the portfolio applies these options itself
   const shared = { ...options, timeoutSeconds: undefined, profile: undefined, strategies: undefined };
   const requests = names.map((name): ProofRequest => {
-    // only the bounded search for a trace uses further threads
-    const threads = provers[name].domains === "infers" ? workers - (inWorker === undefined ? 0 : 1) : 1;
-    const own = plainOptions({ ...shared, workers: threads, isChosen: strategies !== undefined });
+    const own = plainOptions({ ...shared, workers: 1, isChosen: strategies !== undefined });
     return { name, prover: provers[name], delay: provers[name].delay(outlook), options: own };
   });
   return { requests, inWorker };

@@ -36,7 +36,6 @@ export interface ProofOptions {
   readonly encoding?: string;
   readonly lemmas?: readonly string[];
   readonly strategies?: readonly string[];
-  readonly workers?: number;
   readonly profile?: boolean;
   readonly besideOthers?: boolean;
 }
@@ -68,7 +67,6 @@ export function engineOptions({ model, problem, options, run, listeners = {} }: 
     budget,
     crossCheck,
     profiler,
-    workers: options.workers,
     besideOthers: options.besideOthers,
     view: problem.view,
     seed: options.seed ?? 1,

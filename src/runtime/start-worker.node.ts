@@ -4,8 +4,6 @@ import { workerFile } from "./worker-file.ts";
 export interface WorkerOptions {
   /** The heap limit. Default: Node's. */
   readonly megabytes?: number | undefined;
-  /** The limit of the young generation, for a worker that allocates little. Default: by the heap limit. */
-  readonly youngMegabytes?: number;
   /** Discard the worker's standard output and error, to which Z3 writes. Default false. */
   readonly isMuted?: boolean;
   /** The message ports inside `data`, which must be transferred. */
@@ -19,12 +17,12 @@ const stackSizeMb = 64;
 export function startWorker(
   name: string | URL,
   data: unknown,
-  { megabytes, youngMegabytes, isMuted = false, ports = [] }: WorkerOptions = {},
+  { megabytes, isMuted = false, ports = [] }: WorkerOptions = {},
 ): Worker {
   return new Worker(typeof name === "string" ? workerFile(name) : name, {
     workerData: data,
     transferList: [...ports],
-    resourceLimits: { stackSizeMb, ...(megabytes === undefined ? {} : heapLimits(megabytes, youngMegabytes)) },
+    resourceLimits: { stackSizeMb, ...(megabytes === undefined ? {} : heapLimits(megabytes)) },
     stdout: isMuted,
     stderr: isMuted,
     execArgv: [],
@@ -32,6 +30,6 @@ export function startWorker(
 }
 
 /** The young generation comes on top of the limit, so a small heap gets less than V8's 48 MB of it. */
-function heapLimits(megabytes: number, young = Math.min(48, Math.ceil(megabytes / 4))): ResourceLimits {
-  return { maxOldGenerationSizeMb: megabytes, maxYoungGenerationSizeMb: young };
+function heapLimits(megabytes: number): ResourceLimits {
+  return { maxOldGenerationSizeMb: megabytes, maxYoungGenerationSizeMb: Math.min(48, Math.ceil(megabytes / 4)) };
 }

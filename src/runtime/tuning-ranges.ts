@@ -21,11 +21,8 @@ const integer = (min: number, max: number): TuningRange => ({ min, max, kind: "i
 /** The first row whose pattern matches the name applies. Null: the constant cannot be set. */
 const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningRange | null])[] = [
   // These describe the machine or a protocol, not a search.
-  [
-    /^(memory|supervisor|pool|queue|tlcProgress)\.|Milliseconds$|Megabytes$|\.graceSeconds$|^team\.maxWaits$/,
-    () => null,
-  ],
-  [/[dD]elays?\b|[wW]armUp$|[aA]lone$|^team\.minVariables$/, () => real(0, never)],
+  [/^(memory|supervisor|pool|queue|tlcProgress)\.|Milliseconds$|Megabytes$|\.graceSeconds$/, () => null],
+  [/[dD]elays?\b|[wW]armUp$|[aA]lone$|^bounded\.minConeVariables$/, () => real(0, never)],
   [/strategies\..*\.weight$|^(mutation|counterexamplesToInduction)\..*[wW]eights\./, () => real(0, 100)],
   [/^memo\.members$/, (usual) => ({ min: 1, max: headroom * usual, kind: "power of two" })],
   // A larger value would exceed a buffer, the memory budget or the range of exact integers.

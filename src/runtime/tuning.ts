@@ -76,8 +76,6 @@ export const ticks = {
   cachedStep: 1,
   /** A message to a solver's thread, with its reply. */
   request: 15_000,
-  /** A job for a helper of a SAT solver, with its result. The caller does not wait for the event loop. */
-  job: 3000,
   /** Z3: its start, one unit of `rlimit` without and with quantifiers, and a fresh context for a quantified query. */
   z3Start: 16_000_000,
   z3Step: 28,
@@ -384,40 +382,8 @@ export const tuning = {
     /** Learned clauses on their way between the main and the feasibility solver: those of a few seconds, a few
      *  megabytes. */
     sharedClauses: 16_000,
-  },
-
-  /** The parallel SAT solver, whose helper threads take jobs from the main one. */
-  team: {
-    /** Work seconds before the helpers start, and then before they get jobs. Until then V8 compiles on the other
-     *  cores. */
-    secondsAlone: 2,
-    startSeconds: 0.2,
-    /** Each helper adds the clauses of all others, so more of them gain little. */
-    maxHelpers: 7,
-    /** The work of one job. Shorter jobs share clauses sooner, but cost more messages and waits. */
-    ticks: 400_000,
-    eagerTicks: 2000,
-    /** During a long query, a job is this share of its work so far, up to `maxTicks`. */
-    jobShare: 0.2,
-    maxTicks: 2_000_000,
-    /** A result is due after this multiple of the job's work, so that the caller rarely waits for the messages. */
-    slack: 1.12,
-    /** The work on one query before it is split: most queries end sooner than a job. */
-    ticksAlone: 100_000,
-    /** Conflicts between two looks at the clock. */
-    conflicts: 2,
-    /** The expected queries, or the branches of one, in a job: enough to fill it. */
-    maxQueries: 24,
-    branches: 3,
-    /** Numbers in the clauses that wait for a helper, beyond which it gets no learned ones. */
-    maxBacklog: 1_000_000,
-    /** A smaller solver searches its whole circuit, which costs less than finding the cone of a query. */
-    minVariables: 3000,
-    /** A helper keeps its clauses in typed arrays. V8's default young generation would double its memory. */
-    youngMegabytes: 6,
-    /** A wait for a helper checks the time limit at this interval. A helper that is silent for a minute has failed. */
-    waitMilliseconds: 100,
-    maxWaits: 600,
+    /** A smaller feasibility solver searches its whole circuit, which costs less than finding the cone of a query. */
+    minConeVariables: 3000,
   },
 
   /** The chained engine: a bounded search in layers, in which each action has an optional turn. */

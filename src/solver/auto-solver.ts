@@ -42,10 +42,6 @@ class AutoSolver implements Solver {
     return this.#solverFor(assumptions).check(assumptions, limits);
   }
 
-  expect(queries: readonly Term[]): void {
-    if (this.#table.integers.variables === 0) this.#current.expect?.(queries);
-  }
-
   #solverFor(terms: readonly Term[]): Solver {
     if (this.#current === this.#propositional && hasIntegers(this.#table, terms, this.#marks)) {
       this.#current = new ArithmeticSolver(this.#table, this.#options);

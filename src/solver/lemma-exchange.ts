@@ -23,7 +23,7 @@ export class LemmaExchange {
    * Adds the clauses of other solvers that rely on at most the first `assertions` assertions, and whose terms are all
    * encoded.
    */
-  importClauses(sat: Pick<Sat, "addLemma">, cnf: CnfWriter, assertions: number): void {
+  importClauses(sat: Sat, cnf: CnfWriter, assertions: number): void {
     const { lemmas, place } = this.#log.since(this.#position, this, assertions);
     this.#position = place;
     for (const { glue, literals } of lemmas) {

@@ -1,8 +1,6 @@
 import { checkpoint, every, stopwatch, workwatch } from "../runtime/index.ts";
 import { invariant } from "../base/invariant.ts";
-import type { ProofSink, SatAnswer } from "./sat/index.ts";
-import type { Helpers } from "./team/helpers.ts";
-import { SatTeam } from "./team/sat-team.ts";
+import { type ProofSink, Sat, type SatAnswer } from "./sat/index.ts";
 import { Evaluator } from "./term/evaluate.ts";
 import { FALSE, not, TRUE, type Term, type TermTable } from "./term/term-table.ts";
 import { CnfWriter } from "./cnf.ts";
@@ -22,8 +20,6 @@ export interface SatOptions {
   readonly isProving?: boolean | undefined;
   /** See the option of `Sat`. It only affects speed, and solvers with integers ignore it. */
   readonly stableFirst?: boolean | undefined;
-  /** Threads that work on the same queries. Proving solvers ignore them. */
-  readonly helpers?: Helpers | undefined;
 }
 
 /** Our own propositional core, in this thread, in slices of search. Integer comparisons are refused with an exception:
@@ -37,7 +33,7 @@ class SatSolver implements Solver {
   readonly #table: TermTable;
   readonly #exchange: LemmaExchange | undefined;
   readonly #checker: ProofChecker | undefined;
-  readonly #sat: SatTeam;
+  readonly #sat: Sat;
   readonly #cnf: CnfWriter;
   readonly #isCheckpointDue = every();
   #assertions = 0;
@@ -45,20 +41,20 @@ class SatSolver implements Solver {
   #checks = 0;
   #clauses = 0;
 
-  constructor(table: TermTable, { lemmas, isProving = false, stableFirst = false, helpers }: SatOptions) {
+  constructor(table: TermTable, { lemmas, isProving = false, stableFirst = false }: SatOptions) {
     this.#table = table;
     if (isProving) this.#checker = new ProofChecker(table);
     else this.#exchange = lemmas && new LemmaExchange(lemmas); // clauses of other solvers have no proof here
-    this.#sat = new SatTeam({
+    this.#sat = new Sat({
       stableFirst,
       lemmas: this.#exchange?.learned,
-      ...(this.#checker === undefined ? { helpers } : { proof: this.#proofFor(this.#checker) }),
+      ...(this.#checker === undefined ? {} : { proof: this.#proofFor(this.#checker) }),
     });
     this.#cnf = new CnfWriter(table, {
       newVariable: () => this.#sat.newVariable(),
-      addClause: (literals, role) => {
+      addClause: (literals) => {
         this.#clauses++;
-        this.#sat.addClause(literals, role);
+        this.#sat.addClause(literals);
       },
     });
   }
@@ -75,12 +71,6 @@ class SatSolver implements Solver {
     this.#assertions++;
     this.#checker?.assert(t);
     this.#cnf.assert(t);
-  }
-
-  expect(queries: readonly Term[]): void {
-    this.#sat.forget();
-    if (!this.#sat.hasHelp) return;
-    this.#sat.expect(queries.filter((t) => t !== TRUE && t !== FALSE).map((t) => () => [this.#cnf.assumption(t)]));
   }
 
   async check(assumptions: readonly Term[], limits: CheckLimits = {}): Promise<Answer> {

@@ -31,7 +31,6 @@ export function selfChecking(solver: Solver): Solver {
       }
       return answer;
     },
-    expect: (queries) => solver.expect?.(queries),
     statistics: () => solver.statistics(),
     dispose: () => solver.dispose(),
   };

@@ -35,8 +35,6 @@ export interface Solver {
   assert(t: Term): void;
   /** Is everything asserted satisfiable together with `assumptions`? One check at a time. */
   check(assumptions: readonly Term[], limits?: CheckLimits): Promise<Answer>;
-  /** Announces the next checks, each of one assumption, so that spare threads can begin them. It changes no answer. */
-  expect?(queries: readonly Term[]): void;
   /** Seconds spent inside `check`, and what the solver counts (conflicts, clauses, ...). */
   statistics(): Readonly<Record<string, number>>;
   dispose(): void;

@@ -9,6 +9,7 @@ import { conclusion, pointsOf } from "../../src/analysis/compare/index.ts";
 import { silentReporter } from "../../src/eval/verdict/report.ts";
 import { printValue } from "../../src/core/value/print.ts";
 import type { Value } from "../../src/core/value/value.ts";
+import { withTuning } from "../override-tuning.ts";
 import { messageSpecArbitrary } from "./message-spec-arbitrary.ts";
 import { problemOf } from "./problem-of.ts";
 import { edgeCases, specArbitrary } from "./spec-arbitrary.ts";
@@ -91,15 +92,14 @@ const [anySpec, messageSpec] = [
 ];
 
 test.each([
-  ["one thread", anySpec, { workers: 1 }, runs],
-  ["a helper thread", anySpec, { workers: 2 }, Math.ceil(runs / 6)],
-  ["rich records", messageSpec, { maxRecords: { base: 0, perStep: 0 } }, Math.ceil(runs / 6)],
+  ["its defaults", anySpec, {}, {}, runs],
+  ["cones of influence", anySpec, {}, { "bounded.minConeVariables": 0 }, Math.ceil(runs / 6)],
+  ["rich records", messageSpec, { maxRecords: { base: 0, perStep: 0 } }, {}, Math.ceil(runs / 6)],
 ])(
   "check with %s and explore say the same of random specs, and accept each other's traces",
-  async (_, specs, settings, numRuns) => {
+  async (_, specs, settings, constants, numRuns) => {
     const options = {
       ...settings,
-      eagerThreads: true,
       length: depth,
       maxErrors: 1,
       view: null,
@@ -116,7 +116,7 @@ test.each([
           spec,
           `${config}INVARIANT Inv\nPROPERTY Step\nCHECK_DEADLOCK ${deadlock ? "TRUE" : "FALSE"}\n`,
         );
-        const comparison = await compareEngines(problem, options, silentReporter);
+        const comparison = await withTuning(constants, () => compareEngines(problem, options, silentReporter));
         const all = pointsOf(comparison);
         expect(
           conclusion(all),

@@ -1,6 +1,5 @@
 import type { Problem } from "../../core/ir/ir.ts";
 import { createSolver, isSolverName, LemmaLog } from "../../solver/index.ts";
-import { Helpers, helperStarter } from "../../solver/team/index.ts";
 import { type Exchange, IncomparableRecords, OrderMatters } from "../../eval/symbolic/index.ts";
 import { createMachine, mostComposites } from "../../eval/unrolling/create-machine.ts";
 import { checkAssumptions } from "../../eval/verdict/check-assumptions.ts";
@@ -15,7 +14,6 @@ import { invariant } from "../../base/invariant.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import { createLevelled } from "../../eval/explicit/levelled.ts";
 import { tuning } from "../../runtime/index.ts";
-import { threadsAtOnce } from "../../runtime/threads-at-once.node.ts";
 import { isClearInPart, pastUndefined, type Searched } from "./past-undefined.ts";
 import { RandomRuns } from "./random-runs.ts";
 import { plural } from "../../base/format-count.ts";
@@ -145,8 +143,7 @@ async function searchWith(
     };
   if (isFree) machine.freeChoices = { latest: FALSE };
   invariant(isSolverName(options.solver), "the solver is one of the known ones");
-  const helpers = helpersFor(options);
-  const sat = { stableFirst: true, helpers, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
+  const sat = { stableFirst: true, lemmas: new LemmaLog(tuning.bounded.sharedClauses) };
   const solver = await createSolver(options.solver, machine.m.terms, sat);
   // a lemma is asserted to be defined, which would hide the states that exceed a limit
   const findLemmas = limits === noUnwinding ? options.findLemmas : undefined;
@@ -155,7 +152,6 @@ async function searchWith(
     await search.run();
   } finally {
     solver.dispose();
-    helpers?.stop();
   }
   // the safety checks may hold while a temporal property exceeds a limit
   const evidence = search.evidence();
@@ -177,21 +173,11 @@ async function searchWith(
     stats: {
       ...counts,
       ...(success === undefined ? {} : search.crossCheck?.confirm(success, search.untaken)),
-      ...(helpers?.overlappedSeconds ? { overlappedWorkSeconds: Number(helpers.overlappedSeconds.toFixed(3)) } : {}),
       ...(richShapes.size === 0 ? {} : { richShapes: richShapes.size }),
       solverSeconds: seconds,
       terms: machine.m.terms.size,
     },
   };
-}
-
-/** Returns the helpers of one search, which start only if it takes long. A profile measures one thread. */
-function helpersFor({ workers = 1, eagerThreads, budget, profiler }: CheckOptions): Helpers | undefined {
-  if (workers < 2 || profiler !== undefined) return undefined;
-  const count = Math.min(workers - 1, tuning.team.maxHelpers);
-  // the solver depends on their results, so even one processor needs a thread for them
-  const start = helperStarter(count, Math.max(1, threadsAtOnce(count + 1, eagerThreads) - 1));
-  return start && new Helpers({ count, start, budget, isEager: eagerThreads });
 }
 
 function report(evidence: Evidence, depth: number, solver: string): Evidence {

@@ -79,7 +79,6 @@ export class Search {
   readonly #problem: Problem;
   readonly #machine: Machine;
   readonly #solver: Solver;
-  readonly #helpers: SatOptions["helpers"];
   readonly #runs: RandomRuns | null;
   readonly #options: SearchOptions;
   readonly #reporter: Reporter;
@@ -101,7 +100,6 @@ export class Search {
     this.#problem = problem;
     this.#machine = machine;
     this.#solver = solver;
-    this.#helpers = sat.helpers;
     this.#runs = runs;
     this.#options = options;
     this.#reporter = reporter;
@@ -294,7 +292,6 @@ export class Search {
     blocked: Term[],
     following: Step | null = null,
   ): Promise<boolean> {
-    await this.#helpers?.prepare();
     const [skipped, others] = [true, undefined].map((isSkipped) => targets.filter((t) => t.isSkipped === isSkipped));
     const isFree = this.#machine.freeChoices !== null;
     if (!isFree && !(await this.#findSkipped(k, skipped, following))) return false;

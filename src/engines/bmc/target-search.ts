@@ -106,7 +106,6 @@ export class TargetSearch {
    *  one that would be costly to find again. */
   async #excludeOneByOne(): Promise<Answer | null> {
     const { machine, assertions } = this.#unrolling;
-    assertions.expect(this.#targets.flatMap(queriesOf));
     for (const target of this.#targets) {
       const violation = await excludeCases(this.#unrolling, target);
       if (violation !== null) return violation;

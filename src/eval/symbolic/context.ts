@@ -92,8 +92,6 @@ export interface Machine {
   /** May these conditions hold together in some behaviour so far? False is a proof. `matters`: more depends on the answer
    *  than the form of one value. */
   feasible: (conditions: readonly Term[], matters?: boolean) => boolean;
-  /** Announces likely calls of `feasible`, so that spare threads can begin them. It changes no meaning. */
-  expect: (queries: () => readonly (readonly Term[])[]) => void;
   /** The truth of each term in a known behaviour in which these conditions hold; null if no known one does. */
   example: (conditions: readonly Term[]) => ((t: Term) => boolean) | null;
   /** Gives `feasible` facts about the states that are evaluated from now on. */

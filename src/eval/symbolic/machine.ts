@@ -29,7 +29,6 @@ export function createMachine(
     unshared: new Set(),
     levels: new WeakMap(),
     feasible: (conditions) => !conditions.includes(FALSE),
-    expect: () => {},
     suppose: () => {},
     example: () => null,
     constantValue: () => null,

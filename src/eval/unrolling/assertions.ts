@@ -24,7 +24,6 @@ export class Assertions {
     this.#feasibility = new Feasibility(machine.m.terms, options);
     this.#window = new StepWindow(machine.m.terms);
     machine.feasible = (conditions, matters) => this.#feasibility.feasible(conditions, matters);
-    machine.expect = (queries) => this.#feasibility.expect(queries);
     machine.example = (conditions) => this.#feasibility.example(conditions);
   }
 
@@ -47,11 +46,6 @@ export class Assertions {
   /** True only if the last steps alone exclude `t`. `topic` names the same query at every depth. */
   refutesLocally(t: Term, topic: string): boolean {
     return !this.#hasIntegers && this.#window.refutes(t, topic);
-  }
-
-  /** Announces the next queries to the solver, apart from those that `refutesLocally` is likely to decide. */
-  expect(queries: readonly { readonly bad: Term; readonly topic: string }[]): void {
-    this.#solver.expect?.(queries.filter(({ topic }) => this.#window.hasFailed(topic)).map(({ bad }) => bad));
   }
 
   /** Asserts that a step is taken, whose inputs are asserted and whose evaluation errors are excluded. Returns the step,

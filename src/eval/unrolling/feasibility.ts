@@ -1,5 +1,6 @@
-import { SatTeam } from "../../solver/team/sat-team.ts";
+import { tuning } from "../../runtime/index.ts";
 import { CnfWriter, type Role } from "../../solver/cnf.ts";
+import { ConeSat } from "../../solver/cone-sat.ts";
 import { LemmaExchange } from "../../solver/lemma-exchange.ts";
 import type { SatOptions } from "../../solver/sat-solver.ts";
 import { FALSE, TRUE, type Term, type TermTable } from "../../solver/term/term-table.ts";
@@ -20,7 +21,7 @@ const patience = { questions: 256, worth: 4, hard: 32 };
  *  value assumes all facts asserted here. */
 export class Feasibility {
   readonly #pool: ModelPool;
-  readonly #sat: SatTeam;
+  readonly #cone: ConeSat;
   readonly #exchange: LemmaExchange | undefined;
   readonly #cnf: CnfWriter;
   readonly #impossible = new Set<Term>();
@@ -29,22 +30,14 @@ export class Feasibility {
   /** `lemmas` is shared with the solver of those queries. Precondition: it is the only other user of the log, gets each fact
    *  before its next query, and its further assertions are permanent and exclude no behaviour. Then each solver may use
    *  all that the other learns. */
-  constructor(table: TermTable, { lemmas, stableFirst = false, helpers }: SatOptions = {}) {
+  constructor(table: TermTable, { lemmas, stableFirst = false }: SatOptions = {}) {
     this.#exchange = lemmas && new LemmaExchange(lemmas);
-    this.#sat = new SatTeam({
-      stableFirst,
-      isFocused: true,
-      helpers,
-      lemmas: this.#exchange?.learned,
-      maxConflicts: conflictLimit,
-      onModel: (value) => this.#addModel(value),
-    });
+    this.#cone = new ConeSat({ stableFirst, lemmas: this.#exchange?.learned }, tuning.bounded.minConeVariables);
     this.#pool = new ModelPool(table);
-    this.#cnf = new CnfWriter(table, this.#sat, true);
+    this.#cnf = new CnfWriter(table, this.#cone, true);
   }
 
   assert(t: Term, as?: Role): void {
-    this.#sat.forget();
     this.#cnf.assert(t, as);
     this.#pool.require(t);
     this.#patience = patience.questions;
@@ -58,34 +51,22 @@ export class Feasibility {
 
   /** False if `conditions` surely contradict each other or the known facts. `matters`: ask even when patience is used up. */
   feasible(conditions: readonly Term[], matters = false): boolean {
-    this.#sat.advance();
     const asked = conditions.filter((t) => t !== TRUE);
-    const known = this.#known(asked, matters);
-    if (known !== null) return known;
+    if (asked.some((t) => t === FALSE || this.#impossible.has(t))) return false;
+    if ((this.#patience === 0 && !matters) || this.#pool.find(asked) !== null) return true;
     const literals = asked.map((t) => this.#cnf.assumption(t));
-    this.#exchange?.importClauses(this.#sat, this.#cnf, Infinity);
-    const answer = this.#sat.solve(literals, { conflicts: conflictLimit });
+    this.#exchange?.importClauses(this.#cone.sat, this.#cnf, Infinity);
+    const answer = this.#cone.solve(literals, { conflicts: conflictLimit });
     this.#exchange?.exportClauses(this.#cnf, 0);
-    if (answer === "sat") this.#addModel((variable) => this.#sat.value(variable));
+    if (answer === "sat") this.#addModel();
     if (answer !== "unsat") {
       this.#patience = Math.max(0, this.#patience - (answer === "sat" ? 1 : patience.hard));
       return true;
     }
     this.#patience = Math.min(patience.questions, this.#patience + patience.worth);
-    const core = this.#sat.core();
+    const core = this.#cone.sat.core();
     if (core.length === 1) this.#impossible.add(asked[literals.indexOf(core[0])]);
     return false;
-  }
-
-  /** Announces queries, so that helpers can begin them. `queries` is called only if there are helpers. */
-  expect(queries: () => readonly (readonly Term[])[]): void {
-    if (!this.#sat.hasHelp) return;
-    this.#sat.expect(
-      queries().map((conditions) => () => {
-        const asked = conditions.filter((t) => t !== TRUE);
-        return this.#known(asked, false) === null ? asked.map((t) => this.#cnf.assumption(t)) : null;
-      }),
-    );
   }
 
   /** A model that was found before, in which `conditions` hold; null if there is none. */
@@ -93,16 +74,10 @@ export class Feasibility {
     return this.#pool.find(conditions);
   }
 
-  /** The answer to a query that does not need the solver, else null. */
-  #known(asked: readonly Term[], matters: boolean): boolean | null {
-    if (asked.some((t) => t === FALSE || this.#impossible.has(t))) return false;
-    return (this.#patience === 0 && !matters) || this.#pool.find(asked) !== null ? true : null;
-  }
-
-  #addModel(value: (variable: number) => boolean): void {
+  #addModel(): void {
     this.#pool.add((node) => {
       const variable = this.#cnf.variableOf(node);
-      return variable !== 0 && value(variable);
+      return variable !== 0 && this.#cone.sat.value(variable);
     });
   }
 }

@@ -41,11 +41,6 @@ export class StepWindow {
     this.#solver?.cnf.assert(term);
   }
 
-  /** Whether `refutes` failed on this topic the last time. */
-  hasFailed(topic: string): boolean {
-    return (this.#failures.get(topic) ?? 0) > 0;
-  }
-
   /** True only if `term` contradicts the assertions. A topic that keeps failing is not tried again. */
   refutes(term: Term, topic: string): boolean {
     const failures = this.#failures.get(topic) ?? 0;

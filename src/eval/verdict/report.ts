@@ -40,10 +40,6 @@ export interface CheckOptions {
   readonly runs?: number | undefined;
   /** False: only a step of Next closes a lasso; absent: any behaviour may stutter forever. */
   readonly stutters?: boolean | undefined;
-  /** The threads that the search may use, its own included; absent: 1. */
-  readonly workers?: number | undefined;
-  /** Use them even for the smallest queries, to test them; absent: no. */
-  readonly eagerThreads?: boolean | undefined;
   /** Measures what expressions cost; absent: nothing does. */
   readonly profiler?: Profiler;
 }

@@ -18,7 +18,6 @@ import { confirmGenerated } from "./confirm-generated.ts";
 import { explainVerdict } from "./explain-verdict.ts";
 import { begin, defaultLength, type Run } from "../run/options.ts";
 import { refused } from "../run/refused.ts";
-import { workersFor } from "../run/workers.ts";
 import { withinRanges } from "./within-ranges.ts";
 import type { Options } from "../options.ts";
 import { hasSummary, summaryReason } from "../../core/value/summary.ts";
@@ -140,8 +139,6 @@ function searchOptions(options: Options, run: Run): Omit<CheckOptions, "budget" 
     choosesUndefined: options.choosesUndefined,
     runs: options.symbolicRuns,
     stutters: options.stutters,
-    workers: workersFor(options.workers, options.memoryMegabytes),
-    eagerThreads: options.eagerThreads,
   };
 }
 

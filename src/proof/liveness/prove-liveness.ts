@@ -140,7 +140,6 @@ function optionsOf(
     ...listeners,
     crossCheck: run.crossCheck,
     budget: run.budget,
-    workers: options.workers,
     view: null,
     seed: options.seed ?? 1,
     solver: "auto",

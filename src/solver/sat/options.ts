@@ -30,6 +30,4 @@ export interface Options {
 export interface Limits {
   readonly conflicts?: number;
   readonly propagations?: number;
-  /** Go on from the trail of the last call, without a restart. Precondition: it had the same assumptions. Default false. */
-  readonly resumes?: boolean;
 }

@@ -2,8 +2,7 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { invariant } from "../../base/invariant.ts";
 import { addLiterals } from "./add-literals.ts";
 import { startAssumptions } from "./assume.ts";
-import { backtrack } from "./backtrack.ts";
-import { fromDimacs, toDimacs } from "./literal.ts";
+import { fromDimacs } from "./literal.ts";
 import { startModes } from "./mode.ts";
 import type { Limits, Options } from "./options.ts";
 import { search } from "./search.ts";
@@ -70,8 +69,7 @@ export class Sat {
     state.core = [];
     if (this.#answer !== "unknown" || state.counters.solves === 1) startModes(state);
     this.#answer = "unsat";
-    if (limits.resumes === true) state.reserveLevels(state.variables + assumptions.length + 2);
-    else if (state.consistent) startAssumptions(state, assumptions);
+    if (state.consistent) startAssumptions(state, assumptions);
     if (state.consistent) this.#answer = search(state, limits);
     if (this.#answer === "sat") {
       if (this.#model.length < state.assignment.values.length)
@@ -86,36 +84,6 @@ export class Sat {
   value(variable: number): boolean {
     invariant(this.#answer === "sat", "a model is asked for after the answer sat");
     return this.#model[variable * 2] > 0;
-  }
-
-  /** A copy of the whole model, as 1 or -1 at twice each variable; 0 for a dormant one. */
-  model(): Int8Array {
-    invariant(this.#answer === "sat", "a model is asked for after the answer sat");
-    return this.#model.slice(0, 2 * this.variables + 2);
-  }
-
-  /** Makes the search try the values of a `model` first. */
-  follow(model: Int8Array): void {
-    const state = this.#state;
-    backtrack(state, Math.min(state.assumptionCount, state.assignment.level));
-    for (let v = 1; 2 * v < model.length; v++) if (model[2 * v] !== 0) state.savedPhases[v] = model[2 * v];
-  }
-
-  /** The first `count` decisions after the assumptions of an unfinished `solve`, or as many as there are. */
-  decisions(count: number): number[] {
-    const { assignment, assumptionCount } = this.#state;
-    const length = Math.max(0, Math.min(count, assignment.level - assumptionCount));
-    return Array.from({ length }, (_, i) => toDimacs(assignment.trail[assignment.levelStart[assumptionCount + 1 + i]]));
-  }
-
-  /** The conflicts of all calls so far. */
-  get conflicts(): number {
-    return this.#state.counters.conflicts;
-  }
-
-  /** The propagations of all calls so far. */
-  get propagations(): number {
-    return this.#state.counters.propagations;
   }
 
   /** Those assumptions of the last `solve`, which answered "unsat", that are enough for the contradiction; empty when

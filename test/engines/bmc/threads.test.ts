@@ -1,13 +1,12 @@
-// The bounded search with helper threads: it finds the same results as alone, deterministically.
+// The bounded search accepts any number of workers, and does the same work with each.
 import { expect, test } from "vitest";
 import { check } from "../../../src/api/check.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
 import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
-import { optionsOf } from "../../../src/portfolio/plan-check.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 
 /** A model of `size` counters, whose invariant Few says that fewer than `limit` are done. A counter needs three steps
- *  to be done. The solver can bound their number only by counting, which makes the queries hard enough to share. */
+ *  to be done. The solver can bound their number only by counting. */
 const counters = (limit: number, size = 4): Model =>
   modelOfLines(
     [
@@ -30,22 +29,16 @@ test.each([1, 2, 8])("%i threads find the same depths, and each run repeats itse
   expect(first.verdict.kind === "violated" && first.verdict.trace.states.length).toBe(7); // two counters need six steps
   expect(second.verdict).toEqual(first.verdict);
   expect(second.stats.workSeconds).toBe(first.stats.workSeconds);
-  expect(second.stats.overlappedWorkSeconds).toBe(first.stats.overlappedWorkSeconds);
-  expect(first.stats.overlappedWorkSeconds > 0).toBe(workers > 1);
 });
 
-test("a short search uses no helper", async () => {
-  const { stats } = await bounded(counters(3), { length: 7, workers: 8 });
-  expect(stats.overlappedWorkSeconds).toBeUndefined();
+test("the search does the same work with any number of workers", async () => {
+  const run = (workers: number) => check(counters(3), { engines: ["bounded"], length: 7, workers, eagerThreads: true });
+  const [alone, withWorkers] = [await run(1), await run(8)];
+  expect(withWorkers.verdict).toMatchObject({ kind: "holds", depth: 7 });
+  expect(withWorkers.stats.workSeconds).toBe(alone.stats.workSeconds);
 });
 
-test("the search has helpers when it runs alone, and none beside other engines", async () => {
-  const { stats } = await check(counters(3), { engines: ["bounded"], length: 7, workers: 2, eagerThreads: true });
-  expect(stats.overlappedWorkSeconds).toBeGreaterThan(0);
-  expect(optionsOf("bounded", { workers: 8 }, 8).workers).toBe(1);
-});
-
-test("a search with helpers can be cancelled, and ends at its time limit", async () => {
+test("a search with several workers can be cancelled, and ends at its time limit", async () => {
   const options = { length: 200, workers: 2, eagerThreads: true };
   const controller = new AbortController();
   const onProgress = ({ depth }: { depth: number }): void => (depth > 4 ? controller.abort() : undefined);

@@ -80,19 +80,13 @@ function walk(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   return walkBranches(ax, e, start);
 }
 
-/** Announces the feasibility queries for whole actions, which follow once all of them are evaluated. */
-function announced(ax: ActionContext, outcomes: readonly Outcome[]): readonly Outcome[] {
-  if (ax.label !== undefined) ax.cx.machine.expect(() => outcomes.map((o) => [o.path.term]));
-  return outcomes;
-}
-
 /** `explore` for an expression that is not taken as one test. */
 export function walkBranches(ax: ActionContext, e: Expr, start: Outcome): readonly Outcome[] {
   switch (e.kind) {
     case "and":
       return conjunction(ax, e.items, start);
     case "or":
-      return e.items.flatMap((item, i) => announced(ax, explore(ax, item, turn(start, i))));
+      return e.items.flatMap((item, i) => explore(ax, item, turn(start, i)));
     case "exists":
       return branch(ax, e, start);
     case "forall":

@@ -180,7 +180,6 @@ function waysThrough(machine: Machine, e: Expr, state: StateSym | null, before: 
     labels: [],
     chosen: before,
   });
-  machine.expect(() => all.map((o) => [o.path.term]));
   const found = all.filter((o) => possible(cx, o.path.term));
   return {
     cx,

@@ -5,7 +5,7 @@ import { inOrder } from "./choose.ts";
 import { type Context, under } from "../context.ts";
 import { bindVariable } from "../bindings.ts";
 import { elementsOf } from "../values/expand.ts";
-import { expectPossibleCells, possibleCells } from "../values/possible-cells.ts";
+import { possibleCells } from "../values/possible-cells.ts";
 import type { Guarded, Sym } from "../values/sym.ts";
 
 /** The cells of the set of each binding. */
@@ -46,9 +46,7 @@ export function forEachCombination(
       for (const [k, b] of bindings.entries()) there = bindVariable(there, b.variable, elements[k], b.set.span);
       return visit(there, sofar);
     }
-    const cells = possibleCells(inside, domains[i]);
-    if (i > 0) expectPossibleCells(inside, cells, domains[i - 1]);
-    for (const cell of cells) {
+    for (const cell of possibleCells(inside, domains[i])) {
       const there = under(inside, cell.guard);
       if (there !== null) descend(there, i - 1, cx.m.terms.and(sofar, cell.guard), [cell.value, ...elements]);
     }

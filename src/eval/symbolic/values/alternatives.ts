@@ -115,7 +115,6 @@ function live<T extends { readonly guard: Term }>(
 ): readonly T[] | null {
   if (rows.length < 2) return rows.length > limit ? null : rows;
   const kept: T[] = [];
-  cx.machine.expect(() => rows.map((row) => [cx.path.term, where, row.guard]));
   for (const row of rows) {
     if (!possible(cx, where, row.guard)) continue;
     if (kept.length === limit) return null;

@@ -1,7 +1,7 @@
 // Prunes a symbolic set before a quantifier visits it. A set consists of cells: possible elements, each with a guard. A
 // cell whose guard contradicts the current path condition need not be encoded.
-import { FALSE, TRUE } from "../../../solver/term/term-table.ts";
-import { type Context, under } from "../context.ts";
+import { TRUE } from "../../../solver/term/term-table.ts";
+import type { Context } from "../context.ts";
 import type { Guarded, Sym } from "./sym.ts";
 
 /** Sets with fewer conditional cells are not filtered. */
@@ -31,10 +31,4 @@ export function possibleCells(cx: Context, cells: readonly Guarded<Sym>[]): read
     unseen = unseen.filter((cell) => !holds(cell.guard));
   }
   return cells;
-}
-
-/** Tells the helper threads which queries `possibleCells` will make first: one under each of the `outer` cells. */
-export function expectPossibleCells(cx: Context, outer: readonly Guarded<Sym>[], inner: readonly Guarded<Sym>[]): void {
-  if (inner.length >= minCells)
-    cx.machine.expect(() => outer.map(({ guard }) => [under(cx, guard)?.path.term ?? FALSE]));
 }

@@ -8,27 +8,8 @@ import type { FunctionCell, FunctionSym, Guarded, Sym } from "./sym.ts";
  *  what is computed from it has many alternatives that cannot be the case; without pruning they multiply from step to
  *  step. */
 export function pruneState(machine: Machine, state: StateSym): StateSym {
-  machine.expect(() => state.flatMap((s) => (s === null ? [] : queriesOf(s, []))));
   const { variables } = machine.program;
   return state.map((s, v) => (s === null ? null : whileEncoding(machine, variables[v], () => prune(machine, s, []))));
-}
-
-/** The queries of `prune` if it leaves every guard as it is. */
-function queriesOf(s: Sym, where: readonly Term[]): readonly (readonly Term[])[] {
-  const ofGuard = (guard: Term): (readonly Term[])[] =>
-    guard === TRUE ? [] : [guard, not(guard)].map((t) => [...where, t]);
-  switch (s.kind) {
-    case "bool":
-      return ofGuard(s.term);
-    case "choice":
-    case "union":
-      return s.alternatives.flatMap((a) => [[...where, a.guard], ...queriesOf(a.value, within(where, a.guard))]);
-    case "set":
-    case "function":
-      return s.cells.flatMap((c) => [...ofGuard(c.guard), ...queriesOf(c.value, within(where, c.guard))]);
-    default:
-      return [];
-  }
 }
 
 /** `s` where all of `where` hold. */

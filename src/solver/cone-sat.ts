@@ -1,6 +1,6 @@
-import { spend, ticks } from "../../runtime/index.ts";
-import { role, type Role } from "../cnf.ts";
-import { type Limits, type Options, Sat, type SatAnswer } from "../sat/index.ts";
+import { spend, ticks } from "../runtime/index.ts";
+import { role, type Role } from "./cnf.ts";
+import { type Limits, type Options, Sat, type SatAnswer } from "./sat/index.ts";
 
 /** The mark of a variable that is always awake. It exceeds every query number, and is still a small integer for V8. */
 const permanent = 2 ** 30 - 1;
@@ -43,7 +43,6 @@ export class ConeSat {
    *  variables. */
   addClause(literals: readonly number[], as: Role): void {
     this.sat.addClause(literals);
-    if (this.#minVariables === Infinity) return;
     if (as !== role.lemma) this.#addDependency(as === role.definition ? Math.abs(literals[0]) : 0, literals);
     // a long lemma, such as "some alternative holds", helps only if all its variables are awake: they form a cycle
     else if (literals.length > 2)
@@ -61,7 +60,7 @@ export class ConeSat {
 
   /** Wakes the cone of the assumptions, puts the rest of the last query's cone to sleep, and solves. */
   solve(assumptions: readonly number[], limits: Limits): SatAnswer {
-    if (limits.resumes !== true && this.sat.variables >= this.#minVariables) {
+    if (this.sat.variables >= this.#minVariables) {
       const previouslyAwake = this.#awake;
       this.#isRestricted = true;
       this.#awake = this.#wake(assumptions, ++this.#query);
