@@ -2,6 +2,7 @@
 import { type EngineName, engineNames } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
+import type { Problem } from "../core/ir/ir.ts";
 import { tuning } from "../runtime/index.ts";
 import { findsMoreErrors, type Goal } from "./end-of-run.ts";
 import { type Options, type PlainOptions, plainOptions } from "./options.ts";
@@ -85,19 +86,19 @@ export function goalOf(options: Options): Goal {
 }
 
 /** Returns how many of the `workers` threads a strategy starts with. */
-export function threadsOf(engine: EngineName, options: Options, workers: number): number {
-  const { threads, maxThreads = workers } = strategies[engine];
+export function threadsOf(engine: EngineName, problem: Problem, options: Options, workers: number): number {
+  const { threads, maxThreads } = strategies[engine];
   if (threads === "elastic") return workers;
-  return onlyFindsViolations({ engine }) && boundOf(options) !== undefined
-    ? 1
-    : Math.max(1, Math.min(maxThreads, Math.floor(threads * workers)));
+  const share = Math.floor(threads * workers);
+  if (share <= 1 || (onlyFindsViolations({ engine }) && boundOf(options) !== undefined)) return 1;
+  return Math.min(share, maxThreads?.(problem) ?? share);
 }
 
 /**
  * Returns the options of a strategy in a portfolio: those of the run, without the ones that it does not honour or that
  * the portfolio applies itself. Random walks continue until the run ends.
  */
-export function optionsOf(engine: EngineName, options: Options, workers: number): PlainOptions {
+export function optionsOf(engine: EngineName, options: Options, threads: number): PlainOptions {
   const ignored = specialNames.filter((option) => !honours(engine, option, true));
   // without the bounded search, nothing else would end the run at the bound
   const { looksBeyond = options.engines?.some((name) => coversBehaviours({ engine: name })) ?? true } = options;
@@ -106,7 +107,7 @@ export function optionsOf(engine: EngineName, options: Options, workers: number)
     ...Object.fromEntries([...ignored, "timeoutSeconds", "explain"].map((name) => [name, undefined])),
     bound: boundOf(options),
     looksBeyond,
-    workers: threadsOf(engine, options, workers),
+    workers: threads,
     walks: Infinity,
     besideOthers: true,
     besideSearch: true,

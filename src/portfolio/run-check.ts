@@ -44,7 +44,9 @@ export async function runCheck(
       ({ name }) =>
         names.includes(name) && (fitsSets() || !coversSets({ engine: name }) || goal.hasListedEngines === true),
     )
-    .map((strategy) => requestOf(strategy, options, workers, memoryMegabytes));
+    .map((strategy) =>
+      requestOf(strategy, options, threadsOf(strategy.name, problem, options, workers), memoryMegabytes),
+    );
   // `elsewhere` also runs each engine on a cluster, and `turn` delays the local start; either rules out the trial
   const tried = elsewhere === undefined && turn === undefined ? await tryExplicitSearch(subject, requests) : null;
   const inWorkers = workerExecutor(copy, heapOfWorker(memoryMegabytes, requests.length));
@@ -97,14 +99,14 @@ export async function runCheck(
 function requestOf(
   strategy: Strategy<EngineName>,
   options: Options,
-  workers: number,
+  threads: number,
   memoryMegabytes: number,
 ): Request<EngineName> {
   const { name } = strategy;
   return {
     strategy,
-    options: { detectsSymmetry: true, ...optionsOf(name, options, workers) },
-    threads: threadsOf(name, options, workers),
+    options: { detectsSymmetry: true, ...optionsOf(name, options, threads) },
+    threads,
     megabytes: heapOfWorker(memoryMegabytes, 1 / strategies[name].heap),
     ...(strategies[name].shortens === true ? { start: "first" } : {}),
   };

@@ -1,8 +1,10 @@
 // The strategies of `check`, one row each. Scheduling, merging and jobs read a row's traits, and never its name.
 import { type EngineName, engineNames } from "../answer/engine-names.ts";
 import type { Checked, Details } from "../answer/index.ts";
+import type { Problem } from "../core/ir/ir.ts";
 import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import type { Model } from "../frontend/model/index.ts";
+import { largeConstants } from "../transforms/resize/large-constants.ts";
 import { withinBound } from "./strategies/length-bound.ts";
 import type { Options } from "./options.ts";
 import type { Strategy } from "./strategy.ts";
@@ -30,7 +32,7 @@ export interface Row {
   /** The fraction of the threads that it starts with, at least one. "elastic": as many as the scheduler grants. */
   readonly threads: number | "elastic";
   /** The most threads that it can keep busy. The scheduler lends the rest of its fraction to the elastic strategy. */
-  readonly maxThreads?: number;
+  readonly maxThreads?: (problem: Problem) => number;
   /** The fraction of the memory budget that limits its heap. */
   readonly heap: number;
   /** It needs no solver, so it starts quickly. */
@@ -86,7 +88,8 @@ export const strategies: Readonly<Record<EngineName, Row>> = {
     honours: ["encoding", "profile"],
     splitsBy: ["invariant"],
     threads: 3 / 8,
-    maxThreads: 2, // the provers share one, and only the prover of a smaller model gets another
+    // the provers share one, and only the prover of a smaller model gets another
+    maxThreads: ({ program }) => (largeConstants(program).length > 0 ? 2 : 1),
     heap: 1 / 4,
     run: async (model, options) => {
       const { prove } = await import("./strategies/prove.ts");

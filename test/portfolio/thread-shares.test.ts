@@ -2,12 +2,23 @@
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
 import type { EngineName } from "../../src/answer/index.ts";
+import type { Problem } from "../../src/core/ir/ir.ts";
 import { type Forecast, silentReporter } from "../../src/eval/verdict/report.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
 import { goalOf, threadsOf } from "../../src/portfolio/plan-check.ts";
 import { checkStrategies } from "../../src/portfolio/strategies.ts";
 import { evidenceFor } from "../earned.ts";
+import { problemOf } from "../fuzz/problem-of.ts";
+import { nodes } from "../soundness/model-of-lines.ts";
+
+/** A model with `size` nodes. With more than four, the proof also tries a smaller model. */
+const withNodes = (size: number): Problem =>
+  problemOf(
+    "---- MODULE M ----\nCONSTANT Node\nVARIABLE x\nInit == x \\in Node\nNext == x' \\in Node\n====",
+    `INIT Init NEXT Next CONSTANT ${nodes(size)}`,
+  );
+const [small, large] = [withNodes(3), withNodes(7)];
 
 interface Threads {
   /** The mean number of threads of the explicit search in the last five seconds. */
@@ -53,7 +64,7 @@ async function simulate(
     requests: checkStrategies.map((strategy) => ({
       strategy,
       options: {},
-      threads: threadsOf(strategy.name, {}, workers),
+      threads: threadsOf(strategy.name, large, {}, workers),
     })),
     goal: goalOf({ timeoutSeconds: 1000 }),
     hidesStates: false,
@@ -91,12 +102,17 @@ test.each([
 
 test("11 of 16 threads search, even if the outlook of the explicit search is open", async () => {
   const { explicit, maxBusy } = await simulate(16, { seconds: 1000, trend: "growing", threads: 16 });
-  expect(Math.round(explicit) + threadsOf("walks", {}, 16)).toBe(11);
+  expect(Math.round(explicit) + threadsOf("walks", large, {}, 16)).toBe(11);
   expect(maxBusy).toBe(16);
 });
 
 test("the proof holds at most the two threads that it can use", () => {
-  expect([1, 2, 5, 6, 16, 64].map((workers) => threadsOf("proof", {}, workers))).toEqual([1, 1, 1, 2, 2, 2]);
+  const counts = [1, 2, 5, 6, 16, 64];
+  expect(counts.map((workers) => threadsOf("proof", large, {}, workers))).toEqual([1, 1, 1, 2, 2, 2]);
+});
+
+test("the bounded search holds one thread, and so does a proof without a smaller model", () => {
+  expect([threadsOf("bounded", large, {}, 64), threadsOf("proof", small, {}, 64)]).toEqual([1, 1]);
 });
 
 test("a hopeless explicit search yields, until the others end", async () => {
