@@ -8,6 +8,16 @@ export const engineNames = ["bounded", "explore", "walks", "proof", "chained", "
 export type EngineName = (typeof engineNames)[number];
 
 /** The strategies of `prove`; `portfolio/provers.ts` has a row for each. */
-export const proverNames = ["ic3", "guards", "houdini", "smaller", "mining", "spacer", "inductive", "lemmas"] as const;
+export const proverNames = [
+  "ic3",
+  "guards",
+  "houdini",
+  "smaller",
+  "mining",
+  "spacer",
+  "inductive",
+  "lemmas",
+  "samples",
+] as const;
 
 export type ProverName = (typeof proverNames)[number];

@@ -112,6 +112,12 @@ export const provers: Readonly<Record<ProverName, Prover>> = {
     candidates: "searched",
     run: async (task) => (await import("../proof/provers/lemmas.ts")).proveByLemmas(task),
   },
+  /** Clauses over the state bits that hold in sampled states. */
+  samples: {
+    delay: () => 3,
+    weight: 3,
+    run: async (task) => (await import("../proof/provers/samples.ts")).proveBySamples(task),
+  },
 };
 
 /** Unless the user chose it, such a prover runs only if integers are wide, so that finite models do not load Z3. */

@@ -74,6 +74,17 @@ export const ticks = {
   assumption: 10,
   /** A bit of a step that IC3 stores, and a test of 32 stored steps. */
   cachedStep: 1,
+  /** Walks on a circuit: one evaluation, four of its gates, and a gate that is specialized to a choice of inputs. */
+  circuit: 2,
+  gates: 1,
+  specializedGate: 1,
+  /** Their sample: a lookup, one word of a new state, a scan for a cube, and eight of its words. */
+  sampleLookup: 4,
+  sampleWord: 2,
+  scan: 6,
+  scannedWords: 1,
+  /** One node of the search for a hitting set. */
+  hittingNode: 10,
   /** A message to a solver's thread, with its reply. */
   request: 15_000,
   /** Z3: its start, one unit of `rlimit` without and with quantifiers, and a fresh context for a quantified query. */
@@ -922,6 +933,18 @@ export const tuning = {
   },
 
   /** `talus prove`. */
+  samples: {
+    first: { moves: 1, seconds: 0.5, states: 100_000, rounds: 20_000 },
+    walks: { skew: 6, phase: 300, patience: 300, rareShare: 0.35, rareCount: 15 },
+    burst: { rounds: 1000, states: 500 },
+    nearMisses: { attempts: 24, window: 50_000, states: 32 },
+    clauses: { nodes: 300, refuters: 24, nearest: 6, rarity: 0.3 },
+    initialStates: 200,
+    maxBits: 2 ** 29,
+    maxGroup: 720,
+    maxSources: 200,
+    trims: 2,
+  },
   prove: {
     /** Terms for closing the finite domains before reachable states are sampled. Closed domains spare IC3 the proof
      *  that no step overflows them, which can double its time; but each round may be several times as large as the

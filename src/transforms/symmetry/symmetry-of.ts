@@ -22,6 +22,8 @@ export interface Symmetry {
   readonly groups: readonly Group[];
   /** The images of a cube under all permutations of the groups; the cube itself comes first. Null: too many. */
   readonly images: (cube: Cube) => readonly Cube[] | null;
+  /** Permutations of the literals that generate all these. */
+  readonly swaps: Exchanges["swaps"];
 }
 
 /** The symmetries of the state bits as plain data. */
@@ -37,6 +39,7 @@ interface Exchanges {
 export const noSymmetry: Symmetry = {
   groups: [],
   images: (cube) => [cube],
+  swaps: [],
 };
 
 export const everywhere: ReadonlySet<Role> = new Set<Role>(["key", "element", "scalar"]);
@@ -92,7 +95,7 @@ export function guessedSymmetries(
       mentioned: system.bits.map((_, bit) => used.map(({ mentioned }) => mentioned(bit))),
       sizes: used.map(({ group }) => group.length),
     };
-    return { groups, images: (cube) => imagesOf(exchanges, cube, most) };
+    return { groups, images: (cube) => imagesOf(exchanges, cube, most), swaps: exchanges.swaps };
   });
 }
 

@@ -1,0 +1,173 @@
+// Infers an inductive invariant from counterexamples to induction and a sample of reachable states.
+//
+// IC3 must prove each clause for a frame before it may keep it, and on consensus protocols learns thousands that hold
+// only up to some depth. Here a clause is kept if no sampled state refutes it, and is proved only once the property
+// rests on it, as in inductive proof slicing (Schultz et al., 2024). A false clause leads, through the clauses that
+// support it, to a reachable state that the sample has missed.
+import { invariant } from "../../base/invariant.ts";
+import { randomFrom } from "../../eval/explicit/runtime/random.ts";
+import { tuning, workwatch } from "../../runtime/index.ts";
+import { type Cube, sortCube } from "../../transforms/finite-domains/cube.ts";
+import type { BadTerm, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import { enumerateMoves } from "./enumerate-moves.ts";
+import { type Lemma, Lemmas, lengthOf } from "./lemmas.ts";
+import { LiteralGroup, type Permutation } from "./literal-group.ts";
+import { Moves } from "./moves.ts";
+import { Separator, type Witness } from "./separator.ts";
+import { StateTable } from "./state-table.ts";
+import { Walks } from "./walks.ts";
+
+export type SampleGuidedResult =
+  /** If the symmetries are real, the negations of the cubes are inductive together and exclude everything bad.
+   *  `isSymmetric`: all images of each cube are among them. */
+  | { readonly kind: "proved"; readonly cubes: readonly Cube[]; readonly isSymmetric: boolean }
+  /** The last state of the path is bad, or has a bad step. Each cube is one state. */
+  | { readonly kind: "error"; readonly bad: BadTerm; readonly path: readonly Cube[] }
+  /** These states are reachable, and a step from each overflows the domains. */
+  | { readonly kind: "overflow"; readonly sources: readonly Cube[] }
+  /** A guessed symmetry does not hold. */
+  | { readonly kind: "asymmetric" };
+
+export interface SampleGuidedProgress {
+  readonly states: number;
+  readonly lemmas: number;
+  readonly queries: number;
+}
+
+export class SampleGuided {
+  readonly #system: TransitionSystem;
+  readonly #random: () => number;
+  readonly #sample: StateTable;
+  readonly #group: LiteralGroup;
+  readonly #moves: Moves;
+  readonly #walks: Walks;
+  readonly #separator: Separator;
+  readonly #lemmas: Lemmas;
+  /** No lemma contains one of the first so many states of the sample. */
+  #tested = 0;
+
+  /** `swaps` generate the guessed symmetries. */
+  constructor(system: TransitionSystem, swaps: readonly Permutation[], seed: number) {
+    this.#system = system;
+    this.#random = randomFrom(seed);
+    this.#sample = new StateTable(system.bits.length);
+    this.#group = new LiteralGroup(system.bits.length, swaps, this.#random);
+    this.#moves = new Moves(system);
+    this.#walks = new Walks(this.#sample, this.#moves, this.#random);
+    this.#separator = new Separator(system, this.#sample, this.#group, this.#random);
+    this.#lemmas = new Lemmas(system, this.#moves);
+  }
+
+  progress(): SampleGuidedProgress {
+    return { states: this.#sample.size, lemmas: this.#lemmas.all.length, queries: this.#lemmas.queries };
+  }
+
+  /** Yields between short pieces of work, so that the caller can end the search. */
+  *run(): Generator<void, SampleGuidedResult> {
+    yield* this.#takeSample();
+    const lemmas = this.#lemmas;
+    for (;;) {
+      if (this.#walks.suspects.size > 0) return this.#examine();
+      const needed = lemmas.needed();
+      const open = needed.filter(({ support }) => support === null);
+      if (open.length === 0)
+        return { kind: "proved", cubes: needed.flatMap(({ cubes }) => cubes), isSymmetric: this.#group.isWhole };
+      const goal = open.reduce((a, b) => (lengthOf(b) < lengthOf(a) ? b : a));
+      const isOpen = (): boolean => goal === lemmas.property || lemmas.all.includes(goal);
+      while (isOpen() && this.#walks.suspects.size === 0 && !lemmas.prove(goal)) {
+        const witness = yield* this.#exclude(lemmas.source(), lemmas.lift(goal.cubes[0]));
+        if (witness !== null && !this.#refute(goal, witness)) return { kind: "asymmetric" };
+        yield;
+      }
+      yield;
+    }
+  }
+
+  /** Collects moves and walks with them, until the sample is large, no longer grows or has a suspect. */
+  *#takeSample(): Generator<void> {
+    const { moves, seconds, states, rounds } = tuning.samples.first;
+    const enumerating = workwatch();
+    for (const _ of enumerateMoves(this.#system, this.#moves)) {
+      if (enumerating() > moves) break;
+      yield;
+    }
+    const walking = workwatch();
+    const sample = this.#sample;
+    // further sources of overflows save rounds of widening
+    let end: number = seconds;
+    for (let size = 0; sample.size > size && sample.size < states && walking() < end; yield) {
+      size = sample.size;
+      this.#walks.run(rounds, states - size);
+      if (this.#walks.suspects.size > 0) end = Math.min(end, 2 * walking());
+    }
+  }
+
+  /** Adds a lemma that excludes a state for the values of these bits. Returns a sampled state with them instead. */
+  *#exclude(state: Cube, bits: readonly number[]): Generator<void, Witness | null> {
+    for (; ; yield) {
+      const found = this.#separator.separate(state, bits);
+      if (!("cube" in found)) return found;
+      const cubes = this.#group.images(found.cube).map(({ literals }) => sortCube(literals));
+      const size = this.#sample.size;
+      this.#walk(this.#nearMisses(cubes));
+      if (cubes.some((cube) => this.#sample.find(cube, 1, size).length > 0)) continue;
+      this.#lemmas.add(cubes);
+      return null;
+    }
+  }
+
+  /** Returns sampled states that miss one of the cubes by one literal. If it is reachable, then likely from these. */
+  #nearMisses(cubes: readonly Cube[]): readonly number[] {
+    const { size } = this.#sample;
+    const { attempts, window, states } = tuning.samples.nearMisses;
+    const below = (count: number): number => Math.floor(this.#random() * count);
+    return cubes[0].flatMap((_, missed) => {
+      const found: number[] = [];
+      for (let i = 0; i < attempts && found.length < states; i++) {
+        const from = below(Math.max(1, size - window));
+        const rest = cubes[below(cubes.length)].toSpliced(missed, 1);
+        found.push(...this.#sample.find(rest, Math.ceil(states / 4), from, Math.min(size, from + window)));
+      }
+      return found;
+    });
+  }
+
+  /** Takes the step by which a sampled state breaks an image of the goal. Returns false if it has none. */
+  #refute(goal: Lemma, { state, by }: Witness): boolean {
+    const lemmas = this.#lemmas;
+    const target = goal.cubes[0]?.map((literal) => by[literal]);
+    if (!lemmas.hasStep(this.#sample.cubeOf(state), target)) return false;
+    if (target === undefined) {
+      this.#walks.suspects.add(state);
+      return true;
+    }
+    const successor = this.#sample.addBits(lemmas.target, state);
+    lemmas.lift(target);
+    this.#walk([successor]);
+    return true;
+  }
+
+  /** Walks on from some states, and drops the lemmas that the sample now refutes. */
+  #walk(starts: readonly number[]): void {
+    const { rounds, states } = tuning.samples.burst;
+    this.#walks.run(starts.length === 0 ? 0 : rounds, states, starts);
+    for (const lemma of this.#lemmas.all)
+      if (lemma.cubes.some((cube) => this.#sample.find(cube, 1, this.#tested).length > 0)) this.#lemmas.drop(lemma);
+    this.#tested = this.#sample.size;
+  }
+
+  /** Returns the first error of the suspects, or else their overflows. */
+  #examine(): SampleGuidedResult {
+    const sample = this.#sample;
+    const suspects = [...this.#walks.suspects];
+    const count = Math.min(suspects.length, tuning.samples.maxSources);
+    const sources = Array.from({ length: count }, (_, i) => suspects[Math.floor((i * suspects.length) / count)]);
+    for (const state of sources) {
+      invariant(this.#lemmas.hasStep(sample.cubeOf(state), undefined), "the solver confirms what a walk has found");
+      const bad = this.#lemmas.bad();
+      if (bad.wrong !== "escape" && bad.wrong !== "impossible")
+        return { kind: "error", bad, path: sample.pathTo(state).map((at) => sample.cubeOf(at)) };
+    }
+    return { kind: "overflow", sources: sources.map((state) => sample.cubeOf(state)) };
+  }
+}

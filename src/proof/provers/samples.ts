@@ -1,0 +1,49 @@
+// The prover that learns clauses from sampled states.
+import { plural } from "../../base/format-count.ts";
+import { SampleGuided } from "../../engines/sample-guided/sample-guided.ts";
+import { endless } from "../../eval/symbolic/index.ts";
+import { every, stopwatch, tuning } from "../../runtime/index.ts";
+import type { State } from "../../search/expander.ts";
+import { Evaluator } from "../../solver/term/evaluate.ts";
+import { bitOf, type Cube, isPositive } from "../../transforms/finite-domains/cube.ts";
+import { cubeTerm, type TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import { engineOptions, type ProofResult, type ProofTask } from "../task.ts";
+import { type ClauseSearch, decided } from "./finite/finite-proof.ts";
+import { proveFinite } from "./finite/prove-finite.ts";
+
+/** Proves the safety properties, or finds a counterexample. */
+export function proveBySamples(task: ProofTask): Promise<ProofResult> {
+  const options = { ...engineOptions(task), induction: 0 };
+  return proveFinite({ ...task.problem, liveness: [] }, options, task.run.reporter, { engine: "samples", run });
+}
+
+const run: ClauseSearch["run"] = async (proof, strengthened, { swaps }) => {
+  const system = strengthened();
+  const elapsed = stopwatch();
+  const isReportDue = every(tuning.progress);
+  const search = new SampleGuided(system, swaps, proof.options.seed ?? 1);
+  const steps = search.run();
+  let step = steps.next();
+  for (; step.done !== true && !(await proof.isOver()); step = steps.next()) {
+    if (!isReportDue()) continue;
+    const { states, lemmas } = search.progress();
+    proof.step(0, `${plural(lemmas, "lemma")} from ${plural(states, "sampled state")}`);
+  }
+  proof.queries += search.progress().queries;
+  proof.seconds += elapsed();
+  if (step.done !== true) return decided(proof.stopped());
+  const result = step.value;
+  if (result.kind === "overflow") {
+    const from = [system.table.any(result.sources.map((source) => cubeTerm(system, source)))];
+    return { kind: "overflow", from, sources: result.sources.map((source) => decode(system, source)) };
+  }
+  if (result.kind !== "error") return result;
+  if (result.bad.wrong === "endless") return decided(proof.unknown(endless));
+  return decided(await proof.counterexample(result.path.length));
+};
+
+/** Returns the one state of a cube. */
+function decode({ table, bits, decode }: TransitionSystem, cube: Cube): State {
+  const set = new Set(cube.filter(isPositive).map((literal) => bits[bitOf(literal)].term >> 1));
+  return decode(new Evaluator(table, { boolean: (node) => set.has(node), integer: () => 0n })).values;
+}
