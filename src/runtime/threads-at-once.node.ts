@@ -11,8 +11,14 @@ let ofMachine: number | undefined;
  */
 export function threadsAtOnce(workers: number, isEager = false): number {
   if (isEager || workers === 1) return workers;
-  const text = process.env.TALUS_MAX_THREADS ?? "";
-  if (!/^([1-9]\d*)?$/.test(text)) throw new RangeError(`TALUS_MAX_THREADS takes a positive integer, not '${text}'`);
+  const error = maxThreadsError();
+  if (error !== null) throw new RangeError(error);
   ofMachine ??= processors();
-  return Math.min(workers, text === "" ? ofMachine : Number(text));
+  return Math.min(workers, Number(process.env.TALUS_MAX_THREADS || ofMachine));
+}
+
+/** Returns what is wrong with `TALUS_MAX_THREADS`; null if it is valid or not set. */
+export function maxThreadsError(): string | null {
+  const text = process.env.TALUS_MAX_THREADS ?? "";
+  return /^([1-9]\d*)?$/.test(text) ? null : `TALUS_MAX_THREADS takes a positive integer, not '${text}'`;
 }

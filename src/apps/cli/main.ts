@@ -2,6 +2,7 @@ import { exitCodes } from "../../answer/exit-code.ts";
 import { errorReport } from "../../report/report.ts";
 import { version } from "../../report/version.ts";
 import { prestartChild, reuseChildren } from "../../runtime/supervise.node.ts";
+import { maxThreadsError } from "../../runtime/threads-at-once.node.ts";
 import { listenForSignals, type Signals } from "./signals.ts";
 import { systemRefusal } from "./system-refusal.ts";
 import { processTerminal, type Terminal } from "./terminal.ts";
@@ -34,6 +35,8 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
 
 async function run(argv: readonly string[], terminal: Terminal, signals: Signals): Promise<number> {
   if (argv.length === 1 && (argv[0] === "--version" || argv[0] === "-V")) return tellVersion(terminal);
+  const wrongLimit = maxThreadsError();
+  if (wrongLimit !== null) throw new UsageError(wrongLimit, "unset it to use all processors");
   const isLocal = !argv.some((word) => word.startsWith("--cluster"));
   if (isLocal && ["check", "prove", "induct", "explore", "explain", "tlc", "apalache"].includes(argv[0]))
     prestartChild();

@@ -105,6 +105,12 @@ test.each<[options: string, environment: Record<string, string>]>([
   expect(engines[1].distinct).toBe(9 ** 6);
 });
 
+test("a wrong TALUS_MAX_THREADS is a usage error", async () => {
+  const run = await talus.run(["check", "Spec.tla"], climb, { environment: { TALUS_MAX_THREADS: "all" } });
+  expect(run.stderr).toContain("TALUS_MAX_THREADS takes a positive integer, not 'all'");
+  expect(run.code).toBe(64);
+});
+
 test("check does not wait for an endless counter", async () => {
   const counter = model(plain, "VARIABLE x", "Init == x = 0", "Next == x' = x + 1", "Low == x >= 0");
   expect(await checked(counter, "--engine bounded,explore")).toMatchObject({
