@@ -330,6 +330,13 @@ export const tuning = {
     maxOverfill: 200,
     /** Traces of a search that continues after violations: each is rebuilt by running the spec, and kept in memory. */
     maxViolations: 100,
+    /** The atoms of liveness, which a thread decides before they are known to be needed. */
+    atoms: {
+      /** The ticks for those of one state or step. */
+      maxTicks: 8_000_000,
+      /** State predicates may take this much on average: for each one, and as a multiple of the expansion's work. */
+      optional: { ticksPerAtom: 2000, perExpansion: 4 },
+    },
   },
 
   /** The forecast of a search's total size, from the sizes of its levels so far. */

@@ -1,6 +1,6 @@
 // Ends a computation that has done too much counted work. One that reaches checkpoints takes a `Budget.child` instead.
 import { LimitReached } from "./limit-reached.ts";
-import { Account, currentAccount, spend, switchTo, ticksOf, ticksPerSecond } from "./work.ts";
+import { Account, currentAccount, observeWork, spend, switchTo, ticksOf, ticksPerSecond, ticksSpent } from "./work.ts";
 
 /** Thrown through a computation to abandon it. Code that catches errors must rethrow it. */
 class OutOfWork extends Error {}
@@ -25,9 +25,8 @@ export function limitWork(account: Account, maxTicks: number, onReached: () => v
   return { isReached, lift: () => void account.observers.delete(observer) };
 }
 
-/** Runs a synchronous computation; undefined if it was abandoned at the account's limit of `maxTicks`. */
-function runWithin<T>(account: Account, maxTicks: number, run: () => T): { readonly result: T } | undefined {
-  const limit = limitWork(account, maxTicks);
+/** Runs a synchronous computation, and lifts the limit; undefined if it was abandoned at that limit. */
+function runWithin<T>(limit: WorkLimit, run: () => T): { readonly result: T } | undefined {
   try {
     return { result: run() };
   } catch (error) {
@@ -45,7 +44,7 @@ export function metered<T>(maxTicks: number, run: () => T): { readonly result?: 
   const own = new Account(null); // without a parent: `outer` is charged once, at the end
   switchTo(own);
   try {
-    const done = runWithin(own, maxTicks, run);
+    const done = runWithin(limitWork(own, maxTicks), run);
     return done === undefined ? { ticks: maxTicks } : { result: done.result, ticks: ticksOf(own) };
   } finally {
     switchTo(outer);
@@ -56,7 +55,14 @@ export function metered<T>(maxTicks: number, run: () => T): { readonly result?: 
 /** Like `metered`, but the work is charged as it is done, so a long computation does not delay the other tasks. Returns
  *  undefined if it was abandoned. */
 export const abandonAfter = <T>(workSeconds: number, run: () => T): T | undefined =>
-  runWithin(currentAccount(), workSeconds * ticksPerSecond, run)?.result;
+  runWithin(limitWork(currentAccount(), workSeconds * ticksPerSecond), run)?.result;
+
+/** Like `abandonAfter`, but muted work counts too. Returns whether the computation has finished. */
+export function finishesWithin(maxTicks: number, run: () => void): boolean {
+  const last = ticksSpent() + maxTicks;
+  const isReached = (): boolean => ticksSpent() > last;
+  return runWithin({ isReached, lift: observeWork(() => (isReached() ? abandon() : undefined)) }, run) !== undefined;
+}
 
 /**
  * Runs a task that may not reach a `checkpoint` in time, and returns null if it exceeds `seconds` of counted work.

@@ -2,12 +2,13 @@ import type { IntList } from "../../../base/int-list.ts";
 import { invariant } from "../../../base/invariant.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
 import { EvaluationError, type Evaluator } from "../../../eval/explicit/index.ts";
-import { spend, ticks, ticksSpent } from "../../../runtime/index.ts";
+import { finishesWithin, spend, ticks, ticksSpent, tuning } from "../../../runtime/index.ts";
 import type { State } from "../../../search/expander.ts";
 import { type AtomPlan, type Group, group } from "./atom-plan.ts";
 
 /** One thread's part of NOTE(atoms): it appends the bits of each state and step to the thread's `Edges`. After an error
- *  it decides that group no more, since errors are slow and tend to recur. */
+ *  it decides that group no more, since errors are slow and tend to recur. Nor does it after too much work: the verdict
+ *  may never need the atom. */
 export class AtomDecider {
   /** The work of the evaluations for the last state and its steps. */
   spent = 0;
@@ -16,6 +17,11 @@ export class AtomDecider {
   readonly #edges: IntList;
   /** By group. */
   readonly #hasFailed = [false, false];
+  readonly #optionalAtoms: number;
+  /** The ticks that the optional atoms may still take. */
+  #credit: number = tuning.bfs.atoms.maxTicks;
+  /** The ticks at the start of the last state. */
+  #stateStart = 0;
   #source: State = [];
   /** The offset of the source state's bits in `#edges`. */
   #sourceAt = 0;
@@ -26,15 +32,25 @@ export class AtomDecider {
     this.#plan = plan;
     this.#evaluator = plan.formulas.evaluator;
     this.#edges = edges;
+    this.#optionalAtoms = plan.families[group.optional].flatMap(({ atoms }) => atoms).length;
   }
 
   /** Appends the bits of a state that is about to be expanded. `source` is called only if it is needed; its result must
    *  stay the same until the last step. `isShared`: several threads are at work. */
   addState(source: () => State, isShared: boolean): void {
+    const { maxTicks, optional } = tuning.bfs.atoms;
+    const now = ticksSpent();
+    const lastExpansion = Math.max(0, now - this.#stateStart - this.spent);
+    this.#stateStart = now;
     this.#sourceAt = this.#append(this.#plan.stateWords);
     this.#enabled.length = this.spent = 0;
-    this.#decide(group.required, source);
-    if (isShared) this.#decide(group.optional, source);
+    this.#decide(group.required, source, maxTicks);
+    if (!isShared) return;
+    const earned = optional.ticksPerAtom * this.#optionalAtoms + optional.perExpansion * lastExpansion;
+    const credit = Math.min(maxTicks, this.#credit + earned);
+    const before = this.spent;
+    this.#decide(group.optional, source, credit);
+    this.#credit = credit - (this.spent - before);
   }
 
   /** Appends the bits of a step from that state. */
@@ -44,25 +60,20 @@ export class AtomDecider {
     const enabled = this.#enabled;
     if (enabled.length === 0) return;
     const next = successor();
-    const before = ticksSpent();
-    spend(enabled.length * ticks.state);
-    try {
+    this.#attempt(group.required, tuning.bfs.atoms.maxTicks, () => {
+      spend(enabled.length * ticks.state);
       for (const atom of enabled) {
         const { expr } = formulas.translator.atoms[atom];
         if (this.#evaluator.step(expr, this.#source, next) === true) this.#set(at, bits[atom]?.bit);
       }
-    } catch (error) {
-      this.#giveUp(group.required, error);
-    }
-    this.spent += ticksSpent() - before;
+    });
   }
 
-  #decide(which: Group, source: () => State): void {
+  #decide(which: Group, source: () => State, maxTicks: number): void {
     const { bits, families, steps } = this.#plan;
     if (this.#hasFailed[which] || families[which].length === 0) return;
     this.#source = source();
-    const before = ticksSpent();
-    try {
+    this.#attempt(which, maxTicks, () => {
       for (const { atoms, trueOnes } of families[which])
         for (const position of this.#elementsOf(trueOnes)) {
           const atom = atoms[Number(position) - 1];
@@ -71,8 +82,17 @@ export class AtomDecider {
           if (step !== undefined) this.#enabled.push(step);
         }
       this.#set(this.#sourceAt, which);
+    });
+  }
+
+  /** Evaluates atoms of a group, and gives the group up if that fails or takes more than `maxTicks`. */
+  #attempt(which: Group, maxTicks: number, evaluate: () => void): void {
+    const before = ticksSpent();
+    try {
+      if (!finishesWithin(maxTicks, evaluate)) this.#giveUp(which);
     } catch (error) {
-      this.#giveUp(which, error);
+      if (!(error instanceof EvaluationError)) throw error;
+      this.#giveUp(which);
     }
     this.spent += ticksSpent() - before;
   }
@@ -84,8 +104,7 @@ export class AtomDecider {
     return set.elements;
   }
 
-  #giveUp(which: Group, error: unknown): void {
-    if (!(error instanceof EvaluationError)) throw error;
+  #giveUp(which: Group): void {
     this.#hasFailed[which] = true;
     if (which === group.required) this.#enabled.length = 0;
     this.#edges.set(this.#sourceAt, this.#edges.at(this.#sourceAt) & ~(1 << which));

@@ -1,9 +1,13 @@
 // The threads of a search decide the atoms of liveness while they expand states. That must change no verdict.
 import { afterEach, expect, test, vi } from "vitest";
+import { IntList } from "../../../../src/base/int-list.ts";
 import { InternalError } from "../../../../src/base/invariant.ts";
 import type { Problem } from "../../../../src/core/ir/ir.ts";
+import { makeSet } from "../../../../src/core/value/construct.ts";
 import { BitRows } from "../../../../src/engines/bfs/bit-rows.ts";
 import type { ExploreOptions } from "../../../../src/engines/bfs/explore-options.ts";
+import { AtomDecider } from "../../../../src/engines/bfs/liveness/atom-decider.ts";
+import { group, planAtoms } from "../../../../src/engines/bfs/liveness/atom-plan.ts";
 import { StateGraph } from "../../../../src/engines/bfs/state-graph.ts";
 import { silentReporter } from "../../../../src/eval/verdict/report.ts";
 import { pose } from "../../../../src/frontend/model/index.ts";
@@ -89,6 +93,32 @@ test("the search for cycles reads no state that several threads have expanded", 
   const read = vi.spyOn(StateGraph.prototype, "read");
   expect((await search(problem, threadsFor(problem))).kind).toBe("holds");
   expect(read.mock.calls.length).toBeLessThan(16); // of 64 states; these are the sample of the self-check
+});
+
+/** True, after the given number of iterations. */
+const slowly = (count: number): string => `(\\A i \\in 1..${count} : i + lamp > 0)`;
+const endlessly = `(\\A j \\in 1..100000 : ${slowly(100_000).replace("i + lamp", "i + j + lamp")})`;
+
+test.each<[fairness: string, property: string, config: string, verdict: string]>([
+  ["TRUE", `lamp = 9 ~> ${endlessly}`, "", "holds"],
+  ["TRUE", "lamp = 9 ~> Cardinality({<<i, j>> : i, j \\in 1..(9000 + lamp)}) > 0", "", "holds"],
+  [`WF_vars(${endlessly} /\\ Blink)`, emptied, "INVARIANT Heavy", "violated"],
+  // ENABLED takes the first disjunct, which is false of the steps of Next
+  [`WF_vars((lamp' = 7 /\\ van' = van) \\/ ${endlessly})`, emptied, "INVARIANT Heavy", "violated"],
+])("with the fairness %s, the verdict on %s does not wait for an atom", async (fairness, property, config, kind) => {
+  const problem = problemWith(fairness, property, config);
+  const verdicts = [await search(problem), await search(problem, threadsFor(problem))];
+  expect(verdicts.map((verdict) => verdict.kind)).toEqual([kind, kind]);
+});
+
+test.each([
+  [10, true],
+  [100_000, false],
+])("whether a thread keeps deciding a predicate of %i iterations is %s", (count, isDecided) => {
+  const edges = new IntList();
+  const decider = new AtomDecider(planAtoms(problemWith("TRUE", `lamp = 9 ~> ${slowly(count)}`), 1), edges);
+  for (let lamp = 0; lamp < 100; lamp++) decider.addState(() => [makeSet([]), lamp], true);
+  expect([0, 99].map((state) => (edges.at(state) & (1 << group.optional)) !== 0)).toEqual([true, isDecided]);
 });
 
 test("an atom that is wrongly decided is an internal error", async () => {
