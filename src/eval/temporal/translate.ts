@@ -1,6 +1,7 @@
 import { remember } from "../../base/remember.ts";
 import { close, type Part, unfold } from "../../frontend/config/part.ts";
 import { EvaluationError, evaluationDiagnostic, type Evaluator } from "../explicit/index.ts";
+import { mayHave } from "../../core/ir/effects.ts";
 import { freeLocals } from "../../core/ir/free-locals.ts";
 import type { Expr, Program } from "../../core/ir/ir.ts";
 import { printValue } from "../../core/value/print.ts";
@@ -19,6 +20,9 @@ export interface Atom {
    *  there. */
   readonly change: "some" | "every" | null;
 }
+
+/** Such an expression has constant level, but its value changes along a behaviour. A computed key may be "level". */
+const readsPosition = mayHave(["level", "queue", "behaviour", "other"]);
 
 type Temporal = Extract<Expr, { kind: "temporal" }>;
 
@@ -55,7 +59,7 @@ export class Translator {
   #part(part: Part, positive: boolean): Formula {
     const closed = close(part);
     const level = this.#instances.levelOf(closed);
-    if (level === 0 && freeLocals(closed).size === 0)
+    if (level === 0 && freeLocals(closed).size === 0 && !readsPosition(this.#program, closed))
       return this.#constant(closed) === positive ? this.table.true : this.table.false;
     if (level <= 1) return this.#atom(closed, false, positive);
     const { expr, frames } = part;

@@ -121,6 +121,15 @@ test.each([
   expect([0, 99].map((state) => (edges.at(state) & (1 << group.optional)) !== 0)).toEqual([true, isDecided]);
 });
 
+test.each([
+  ['<>(TLCGet("level") > 2)', "holds"],
+  ['<>(TLCGet("level") < 1)', "violated"],
+  ['TLCGet("level") = 1 ~> lamp = 9', "violated"],
+  ['LET key == "level" IN TLCGet(key) = 1 ~> lamp = 9', "violated"],
+])("an atom that reads only the level is no constant: %s is %s", async (property, kind) => {
+  expect((await search(problemWith(`${each} WF_vars(Drop(p))`, property))).kind).toBe(kind);
+});
+
 test("an atom that is wrongly decided is an internal error", async () => {
   const { has } = BitRows.prototype;
   vi.spyOn(BitRows.prototype, "has").mockImplementation(function (this: BitRows, row, bit) {
