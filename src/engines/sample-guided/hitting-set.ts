@@ -1,4 +1,5 @@
 import { spend, ticks } from "../../runtime/index.ts";
+import { lowestBit, popCount } from "./words.ts";
 
 /** Returns a cheap set of elements that intersects each of `sets`, by branch and bound. Elements are indexes of `costs`,
  *  and no set is empty. The result is a cheapest one unless the search takes more than `maxNodes` nodes after its first
@@ -31,7 +32,7 @@ export function hittingSet(
       [best, bound] = [[...chosen], cost - 1e-9];
       return;
     }
-    const set = sorted[32 * w + 31 - Math.clz32(open[at + w] & -open[at + w])];
+    const set = sorted[32 * w + lowestBit(open[at + w])];
     let left = 0;
     for (let v = w; v < width; v++) left += popCount(open[at + v]);
     const options: { readonly element: number; readonly gain: number }[] = [];
@@ -71,10 +72,4 @@ function withoutRedundant(
     if (!sets.every((set) => set.some((other) => kept.has(other)))) kept.add(element);
   }
   return [...kept];
-}
-
-function popCount(word: number): number {
-  const pairs = word - ((word >>> 1) & 0x55555555);
-  const nibbles = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
-  return Math.imul((nibbles + (nibbles >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
 }

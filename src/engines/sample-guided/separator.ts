@@ -58,16 +58,15 @@ export class Separator {
     const { nodes, refuters, nearest } = tuning.samples.clauses;
     // for each refuter, the candidates that exclude it
     const sets: (readonly number[])[] = [];
+    const differencesOf = this.#refuters.differences(candidates);
     for (let chosen: readonly number[] = []; ; ) {
       const cube = sortCube(chosen.map((i) => candidates[i]));
       let found = this.#refuters.find(cube, refuters);
       if (found.length === 0) found = this.#witnesses(cube, nearest).map((witness) => this.#addRefuter(witness));
       if (found.length === 0) return { cube };
-      const differences = found
-        .map((refuter) => candidates.flatMap((literal, i) => (this.#refuters.satisfies(refuter, literal) ? [] : [i])))
-        .sort((a, b) => a.length - b.length);
+      const differences = differencesOf(found, nearest);
       if (differences[0].length === 0) return this.#witnesses(candidates, 1)[0];
-      sets.push(...differences.slice(0, nearest));
+      sets.push(...differences);
       const lowerBound = chosen.reduce((sum, i) => sum + costs[i], 0);
       chosen = hittingSet(sets, costs, nodes, lowerBound);
     }

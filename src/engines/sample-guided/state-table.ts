@@ -1,8 +1,6 @@
 import { spend, ticks } from "../../runtime/index.ts";
 import { type BitLiteral, bitLiteral, bitOf, type Cube, isPositive } from "../../transforms/finite-domains/cube.ts";
-
-/** Returns the index of the lowest bit that is set in a word. */
-export const lowestBit = (word: number): number => 31 - Math.clz32(word & -word);
+import { lowestBit, popCount } from "./words.ts";
 
 /** A set of states, numbered in the order of their arrival. Each is stored as a row of bits, to be looked up, and across
  *  the columns of the bits, so that a cube is tested on 32 states at once. */
@@ -78,28 +76,69 @@ export class StateTable {
   /** Returns up to `limit` states that satisfy all literals, no two from one word. It reads the words that hold the
    *  states in `from..to - 1`, the latest first. */
   find(literals: readonly BitLiteral[], limit: number, from = 0, to = this.size): number[] {
-    const { columns, size } = this;
-    // the rarest literals come first, and end most tests
-    const count = (l: BitLiteral): number => (isPositive(l) ? this.#counts[bitOf(l)] : size - this.#counts[bitOf(l)]);
-    const sorted = literals.length > 3 ? literals.toSorted((a, b) => count(a) - count(b)) : literals;
-    if (sorted.length === 0) return to > from ? [to - 1] : [];
-    const padded = (i: number): BitLiteral => sorted[Math.min(i, sorted.length - 1)];
-    const start = (l: BitLiteral): number => bitOf(l) * this.stride;
-    const [a, b, c] = [start(padded(0)), start(padded(1)), start(padded(2))];
-    const [x, y, z] = [-(padded(0) & 1), -(padded(1) & 1), -(padded(2) & 1)];
+    if (literals.length === 0) return to > from ? [to - 1] : [];
+    const { columns, size, stride } = this;
+    const first = from >> 5;
+    const last = (to - 1) >> 5;
+    // four literals are tested without a branch, and in a long scan the rarest
+    const sorted = literals.length > 4 && last - first > 200 ? this.#rarestFirst(literals) : literals;
+    const count = sorted.length;
+    const p = sorted[0];
+    const q = sorted[1 % count];
+    const r = sorted[2 % count];
+    const s = sorted[3 % count];
+    const a = (p >> 1) * stride;
+    const b = (q >> 1) * stride;
+    const c = (r >> 1) * stride;
+    const d = (s >> 1) * stride;
     const found: number[] = [];
-    const [first, last] = [from >> 5, (to - 1) >> 5];
     let w = last;
     let further = 0;
-    for (; w >= first && found.length < limit; w--) {
-      let word = (columns[a + w] ^ x) & (columns[b + w] ^ y) & (columns[c + w] ^ z);
+    for (; w >= first; w--) {
+      let word = (columns[a + w] ^ -(p & 1)) & (columns[b + w] ^ -(q & 1));
+      word &= (columns[c + w] ^ -(r & 1)) & (columns[d + w] ^ -(s & 1));
       if (word === 0) continue;
-      for (let i = 3; i < sorted.length && word !== 0; i++, further++)
-        word &= columns[(sorted[i] >> 1) * this.stride + w] ^ -(sorted[i] & 1);
-      if (word !== 0 && 32 * w + lowestBit(word) < size) found.push(32 * w + lowestBit(word));
+      for (let i = 4; i < count && word !== 0; i++, further++)
+        word &= columns[(sorted[i] >> 1) * stride + w] ^ -(sorted[i] & 1);
+      if (word !== 0 && 32 * w + lowestBit(word) < size && found.push(32 * w + lowestBit(word)) === limit) break;
     }
     spend(ticks.scan + ((last - w + 2 * further) >> 3) * ticks.scannedWords);
     return found;
+  }
+
+  /** Returns a function that returns, for each of the `limit` states that falsify the fewest of the literals, the
+   *  indexes of the literals that it falsifies. */
+  differences(literals: Cube): (states: readonly number[], limit: number) => readonly (readonly number[])[] {
+    const { width } = this;
+    const [mask, values] = [new Int32Array(width), new Int32Array(width)];
+    const indexes = new Int32Array(this.bitCount);
+    for (const [i, literal] of literals.entries()) {
+      const bit = bitOf(literal);
+      mask[bit >> 5] |= 1 << bit;
+      if (isPositive(literal)) values[bit >> 5] |= 1 << bit;
+      indexes[bit] = i;
+    }
+    const falsified = (state: number, w: number): number => (this.rows[state * width + w] ^ values[w]) & mask[w];
+    return (states, limit) => {
+      spend(states.length * (ticks.sampleLookup + width));
+      const counted = states.map((state) => {
+        let count = 0;
+        for (let w = 0; w < width; w++) count += popCount(falsified(state, w));
+        return { state, count };
+      });
+      const nearest = counted.sort((a, b) => a.count - b.count).slice(0, limit);
+      return nearest.map(({ state }) => {
+        const found: number[] = [];
+        for (let w = 0; w < width; w++)
+          for (let word = falsified(state, w); word !== 0; word &= word - 1) found.push(indexes[32 * w + lowestBit(word)]);
+        return found;
+      });
+    };
+  }
+
+  #rarestFirst(literals: readonly BitLiteral[]): readonly BitLiteral[] {
+    const count = (l: BitLiteral): number => (isPositive(l) ? this.#counts[bitOf(l)] : this.size - this.#counts[bitOf(l)]);
+    return literals.toSorted((a, b) => count(a) - count(b));
   }
 
   /** Returns the slot that has the row, or the free one for it. */

@@ -1,7 +1,8 @@
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import type { Gates } from "./gates.ts";
 import type { Move, Moves } from "./moves.ts";
-import { lowestBit, type StateTable } from "./state-table.ts";
+import type { StateTable } from "./state-table.ts";
+import { lowestBit } from "./words.ts";
 
 const lanes = 32;
 /** Pairs of bits are counted in a table of this size, modulo which they may collide. */
