@@ -32,8 +32,8 @@ export interface ProofRequest {
 export interface ProofPlan {
   /** The first is the main strategy. If nothing is decided, the run reports its reason or its failure. */
   readonly requests: readonly ProofRequest[];
-  /** The strategy that gets a worker, if the model can be copied. The others share this thread, and its parser. */
-  readonly inWorker?: string | undefined;
+  /** The strategies that get a worker, if the model can be copied. The others share this thread, and its parser. */
+  readonly inWorkers?: readonly string[];
   /** Called with each complete search result and each proof, while the run still looks for a better one. */
   readonly onKnown?: ((report: ProofResult) => void) | undefined;
 }
@@ -41,15 +41,15 @@ export interface ProofPlan {
 type ProverOf = (attempt: Pick<Attempt<string>, "engine">) => Prover;
 
 /** Joins a run while an error is known to be reachable. The bounded search has this delay to find a shortest trace. */
-export const walks: Prover = { delay: () => 5, weight: 1, run: traceByWalks };
+export const walks: Prover = { schedule: () => tuning.prove.strategies.walks, run: traceByWalks };
 
 /** Runs provers until one has a proof or a counterexample, and returns the best report. */
 export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Promise<ProofResult> {
-  const { requests, inWorker, onKnown } = plan;
+  const { requests, inWorkers = [], onKnown } = plan;
   const { run, problem } = subject;
   const proverOf: ProverOf = ({ engine }) => requests.find(({ name }) => name === engine)?.prover ?? walks;
   const executor: StrategyExecutor = (request, listener) => {
-    const copy = request.strategy.name === inWorker ? copyOf(subject.model) : null;
+    const copy = inWorkers.includes(request.strategy.name) ? copyOf(subject.model) : null;
     return (copy === null ? inlineExecutor(subject) : workerExecutor(copy, heapForHelper()))(request, listener);
   };
   const pipeline = new Pipeline();
@@ -65,8 +65,9 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
   };
   const weight: Policy<string>["weight"] = ({ attempts, seconds }, engine) => {
     const certifier = attempts.find((a) => a.isRunning && seconds < (pauses.get(a.engine) ?? 0));
-    const isPaused = certifier !== undefined && certifier.engine !== engine && engine !== inWorker;
-    return isPaused ? 0 : weightOf(engine, attempts, proverOf);
+    const isPaused = certifier !== undefined && certifier.engine !== engine && !inWorkers.includes(engine);
+    const rivals = attempts.filter((a) => a.engine === engine || !inWorkers.includes(a.engine));
+    return isPaused ? 0 : weightOf(engine, rivals, proverOf);
   };
   // the best inductive lemmas so far, which are reported if there is no proof
   let learned: Learned | undefined;
@@ -92,14 +93,14 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
       portfolio.cancel(mining.name);
       start({ ...mining, options: { ...mining.options, isChosen: true } });
     }
-    // only a proof for any size can improve on a verdict, and guards need the domains that IC3 has failed to find
+    // only a proof for any size can improve on a verdict, and some provers need the domains that IC3 has failed to find
     const isOver = portfolio.attempts.some(isDecided);
     const isUseless = ({ generalizes, domains }: Prover): boolean =>
       isOver ? generalizes !== true : isIc3 && domains === "needs";
     for (const other of portfolio.attempts) if (isUseless(proverOf(other))) portfolio.cancel(other.engine);
   };
   const endsAt: Policy<string>["endsAt"] = ({ attempts }) => endOfProof(attempts, proverOf, problem);
-  const portfolio = new Portfolio<string>(executor, { endsAt, weight, react }, inWorker === undefined ? 1 : 2, run);
+  const portfolio = new Portfolio<string>(executor, { endsAt, weight, react }, 1 + inWorkers.length, run);
   requests.forEach(start);
   return withLearned(bestProof(await portfolio.run(), proverOf, subject));
 }
@@ -127,7 +128,12 @@ function reactToProgress(
   const name = "walks";
   if (isErrorReachable) {
     if (!portfolio.attempts.some((a) => a.engine === name && a.isRunning))
-      start({ name, prover: walks, delay: walks.delay(nothingKnown), options: { seed: requests[0].options.seed } });
+      start({
+        name,
+        prover: walks,
+        delay: walks.schedule(nothingKnown).delay,
+        options: { seed: requests[0].options.seed },
+      });
     onKnown?.(unfinished("incomplete")); // withdraws a success that was already reported
   } else {
     portfolio.cancel(name);
@@ -158,13 +164,13 @@ function endOfProof(attempts: readonly Attempt<string>[], proverOf: ProverOf, pr
 
 /** Returns the weight of a prover's row, or a lower one while it is unlikely to give the answer. */
 function weightOf(engine: string, attempts: readonly Attempt<string>[], proverOf: ProverOf): number {
-  const { weight, domains, candidates } = proverOf({ engine });
+  const { schedule, candidates } = proverOf({ engine });
+  const { weight } = schedule(nothingKnown);
   const running = attempts.filter((a) => a.isRunning && a.engine !== engine);
   if (candidates === "searched") {
     const others = running.reduce((sum, a) => sum + weightOf(a.engine, attempts, proverOf), 0);
     return weight * Math.max(1, others);
   }
-  if (domains === "needs" && attempts[0].progress?.hasOpenDomains === true) return tuning.prove.idleGuards;
   // an invariant made of the spec's own predicates is more readable than a mined one
   if (candidates === "mined" && running.some((a) => proverOf(a).candidates === "stated" && a.answer === null)) return 1;
   const hasAnswer = attempts.some((a) => a.engine === engine && a.answer !== null);

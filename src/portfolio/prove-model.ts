@@ -32,7 +32,7 @@ export async function proveModel(
   { isForAll = false, onKnown }: ProveModelOptions = {},
 ): Promise<ProofResult> {
   const { problem, options, run } = task;
-  const plan = planOf(task, await outlookOf(task));
+  const plan = planOf(task, await outlookOf(task), isForAll);
   const report = await runProofPortfolio(task, { ...plan, onKnown });
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
   const { all, allSmaller, attempt } = tuning.prove.generalizing;
@@ -40,7 +40,7 @@ export async function proveModel(
   const best = await generalize(limited, report, isForAll);
   // If the invariants were inductive as written (the engine "induction"), an inferred invariant may hold for more
   // sizes, so the other provers get a turn.
-  const requests = plan.requests.filter(({ prover }) => prover.candidates !== "invariants");
+  const requests = plan.requests.filter(({ prover }) => prover.candidates !== "invariants" && mayGeneralize(prover));
   const countSets = (found: ProofResult): number => proofIn(found)?.anySize?.sets.length ?? 0;
   const coversAllSets = countSets(best) === freeSets(problem.program).length;
   if (report.engine !== "induction" || coversAllSets || requests.length === 0 || hasWideIntegers(problem)) return best;
@@ -49,6 +49,8 @@ export async function proveModel(
   const inferred = await generalize(limited, second, isForAll);
   return countSets(inferred) > countSets(best) || inferred.findings.some(isCounterexample) ? inferred : best;
 }
+
+const mayGeneralize = ({ candidates }: Prover): boolean => candidates !== "bits";
 
 async function outlookOf({ model, problem, options }: ModelTask): Promise<Outlook> {
   const hasLemmas = (options.lemmas?.length ?? 0) > 0;
@@ -59,19 +61,19 @@ async function outlookOf({ model, problem, options }: ModelTask): Promise<Outloo
 }
 
 /** Returns the provers that the user has named, or else those that apply. */
-function planOf({ problem, options }: ModelTask, outlook: Outlook): ProofPlan {
+function planOf({ problem, options }: ModelTask, outlook: Outlook, isForAll: boolean): ProofPlan {
   const { strategies, workers = 1 } = options;
-  const names = proverNames.filter(
-    (name) => strategies?.includes(name) ?? provers[name].applies?.(problem, options) ?? true,
-  );
-  const inWorker = workers > 1 ? names.find((name) => provers[name].generalizes === true) : undefined;
+  const applies = (prover: Prover): boolean =>
+    (!isForAll || mayGeneralize(prover)) && (prover.applies?.(problem, options) ?? true);
+  const names = proverNames.filter((name) => strategies?.includes(name) ?? applies(provers[name]));
+  const inWorkers = names.filter((name, i) => i > 0 && provers[name].isIndependent === true).slice(0, workers - 1);
   // the portfolio applies these options itself
   const shared = { ...options, timeoutSeconds: undefined, profile: undefined, strategies: undefined };
   const requests = names.map((name): ProofRequest => {
     const own = plainOptions({ ...shared, workers: 1, isChosen: strategies !== undefined });
-    return { name, prover: provers[name], delay: provers[name].delay(outlook), options: own };
+    return { name, prover: provers[name], delay: provers[name].schedule(outlook).delay, options: own };
   });
-  return { requests, inWorker };
+  return { requests, inWorkers };
 }
 
 /** Returns the function that runs the two searches for the invariant of a liveness monitor, with the schedule of IC3
@@ -80,7 +82,7 @@ export function monitorPortfolio({ model, run }: Subject): LivenessTask["runSear
   return (problem, limits, searches) => {
     const requests = (["ic3", "houdini"] as const).map((name): ProofRequest => {
       const prover: Prover = { ...provers[name], run: searches[name] };
-      return { name, prover, delay: prover.delay(nothingKnown), options: {} };
+      return { name, prover, delay: prover.schedule(nothingKnown).delay, options: {} };
     });
     return runProofPortfolio({ model, problem, run: { ...run, ...limits } }, { requests });
   };

@@ -8,6 +8,7 @@ import type { Templates } from "../proof/candidates/invariant-search.ts";
 import { proveSmaller } from "../proof/provers/smaller.ts";
 import { Pipeline } from "../proof/provers/pipeline.ts";
 import type { ProofListeners, ProofResult, ProofTask } from "../proof/task.ts";
+import { tuning } from "../runtime/index.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
 import type { PlainOptions } from "./options.ts";
 import type { Run } from "./run/options.ts";
@@ -35,87 +36,105 @@ export interface Outlook {
 
 export const nothingKnown: Outlook = { isWide: false, startsWide: false, hasWideQuorums: false, hasLemmas: false };
 
+interface Schedule {
+  readonly delay: number;
+  readonly weight: number;
+}
+
 /** A row of the table. The policy reads these fields, and never the name. */
 export interface Prover {
   /** Returns null if it does not apply, or finds no proof. */
   readonly run: (task: ProverTask) => Promise<ProofResult | null>;
-  /** Returns the second of the schedule at which it starts. */
-  readonly delay: (outlook: Outlook) => number;
-  /** Its share of the thread, relative to the others. */
-  readonly weight: number;
+  /** Returns the second of the schedule at which it starts, and its share of the thread relative to the others. */
+  readonly schedule: (outlook: Outlook) => Schedule;
   /** Whether it runs unless the user names strategies. Default: always. */
   readonly applies?: (problem: Problem, options: PlainOptions) => boolean;
-  /** "infers": it finds the finite domains of the variables. "needs": it is useless unless they are closed. */
+  /** "infers": it finds the finite domains of the variables. "needs": it is useless if those are not found. */
   readonly domains?: "infers" | "needs";
   /**
    * The source of its candidates: the model's invariants, all predicates that the spec states, templates that hold in
-   * sampled states, or a search from counterexamples to induction.
+   * sampled states, or a search from counterexamples to induction: for quantified lemmas, or for clauses over the state
+   * bits, which hardly ever hold for other sizes.
    */
-  readonly candidates?: "invariants" | "stated" | "mined" | "searched";
-  /** It may replace a proof by one for any size. It shares nothing with the others, so it can take a second thread. */
+  readonly candidates?: "invariants" | "stated" | "mined" | "searched" | "bits";
+  /** It may replace a proof by one for any size. */
   readonly generalizes?: true;
+  /** It shares nothing with the others, so it can take a further thread. */
+  readonly isIndependent?: true;
 }
+
+const rows = tuning.prove.strategies;
+
+const scheduleOf = (row: Schedule & { readonly wideDelay: number }, isWide: boolean): Schedule => ({
+  delay: isWide ? row.wideDelay : row.delay,
+  weight: row.weight,
+});
 
 /** The first row is the main strategy, and the order decides between equally good results. */
 export const provers: Readonly<Record<ProverName, Prover>> = {
   /** IC3 over the state bits. Only this one is profiled, since a profile is of one program. */
   ic3: {
-    delay: () => 0,
-    weight: 1,
+    schedule: () => rows.ic3,
     domains: "infers",
     run: ({ pipeline, run, ...task }) =>
       run.engine(task.problem.program, ({ profiler }) => pipeline.ic3({ ...task, run: { ...run, profiler } })),
   },
-  /** IC3 with the guards of actions as further predicates: a second chance if the first search takes long. */
-  guards: { delay: () => 20, weight: 0.33, domains: "needs", run: (task) => task.pipeline.guards(task) },
+  /** The search that generalizes a proof: IC3 with the guards of actions as further predicates. */
+  guards: {
+    schedule: () => rows.guards,
+    applies: () => false,
+    domains: "needs",
+    run: (task) => task.pipeline.guards(task),
+  },
   /** Houdini over the spec's predicates. It ends soon, so it gets most of the thread meanwhile. */
   houdini: {
-    delay: ({ hasLemmas, startsWide }) => (hasLemmas ? 0 : startsWide ? 0.1 : 2),
-    weight: 3,
+    schedule: ({ hasLemmas, startsWide }) => ({
+      ...scheduleOf(rows.houdini, startsWide),
+      ...(hasLemmas && { delay: 0 }),
+    }),
     candidates: "stated",
     run: (task) => task.pipeline.houdini(task),
   },
   /** All provers, on a model with smaller constants. */
   smaller: {
-    delay: () => 0.5,
-    weight: 1,
+    schedule: () => rows.smaller,
     applies: ({ program }, { profile }) => profile !== true && largeConstants(program).length > 0,
     generalizes: true,
+    isIndependent: true,
     run: async (task) => proveSmaller(task, (await import("./prove-model.ts")).proveModel),
   },
   /** Houdini over mined candidates with up to 0, 1 and then 2 premises; then Spacer with the inductive ones. */
   mining: {
-    delay: ({ startsWide }) => (startsWide ? 0.6 : 2.5),
-    weight: 6,
+    schedule: ({ startsWide }) => scheduleOf(rows.mining, startsWide),
     candidates: "mined",
     run: (task) => overIntegers(task, [0, 1, 2]),
   },
   /** Spacer with only a type invariant, for models on which Houdini is slow. */
   spacer: {
-    delay: ({ startsWide }) => (startsWide ? 8.1 : 10),
-    weight: 2,
+    schedule: ({ startsWide }) => scheduleOf(rows.spacer, startsWide),
     run: (task) => overIntegers(task, ["types"]),
   },
   /** Tests whether the invariants are inductive as written. Its budget is small, so it gets the thread. IC3 goes first
    *  if it can: it runs the same test, and also finds unreachable actions. */
   inductive: {
-    delay: ({ isWide }) => (isWide ? 0 : 0.5),
-    weight: 30,
+    schedule: ({ isWide }) => scheduleOf(rows.inductive, isWide),
     candidates: "invariants",
     run: async (task) => (await import("../proof/provers/inductive.ts")).proveInductive(task), // loads the parser
   },
   /** Quantified lemmas that exclude one counterexample to induction after another. It starts once the others have found
    *  nearly all of their proofs, and its weight is relative to all of them together. */
   lemmas: {
-    delay: ({ hasWideQuorums }) => (hasWideQuorums ? 6 : 30),
-    weight: 1,
+    schedule: ({ hasWideQuorums }) => scheduleOf(rows.lemmas, hasWideQuorums),
     candidates: "searched",
     run: async (task) => (await import("../proof/provers/lemmas.ts")).proveByLemmas(task),
   },
-  /** Clauses over the state bits that hold in sampled states. */
+  /** Clauses over the state bits that hold in sampled states. It starts once IC3 has found the easy proofs. */
   samples: {
-    delay: () => 3,
-    weight: 3,
+    schedule: ({ isWide }) => scheduleOf(rows.samples, isWide),
+    applies: (_, { profile }) => profile !== true,
+    domains: "needs",
+    candidates: "bits",
+    isIndependent: true,
     run: async (task) => (await import("../proof/provers/samples.ts")).proveBySamples(task),
   },
 };

@@ -940,26 +940,55 @@ export const tuning = {
   },
 
   /** `talus prove`. */
+  /** The prover that learns from sampled states. */
   samples: {
+    /** The first sample: the work for enumerating moves and for walks, its size, and the rounds without a new state
+     *  that end it. */
     first: { moves: 1, seconds: 0.5, states: 100_000, rounds: 20_000 },
+    /** For `phase` rounds, each action has the weight 1, `skew` or its square. A lane restarts after `patience` without
+     *  a new state, where a move that no lane can take counts 1 and any other 8. `rareShare` of the restarts are at
+     *  states that were among the first `rareCount` with some pair of literals. */
     walks: { skew: 6, phase: 300, patience: 300, rareShare: 0.35, rareCount: 15 },
-    burst: { rounds: 1000, states: 500 },
-    nearMisses: { attempts: 24, window: 50_000, states: 32 },
-    clauses: { nodes: 300, refuters: 24, nearest: 6, rarity: 0.3 },
+    /** The walks that test a new clause, or that follow a refutation. */
+    burst: { rounds: 1000, states: 200 },
+    /** For each literal of a new clause: the starts of these walks, and the windows of the sample that are searched for
+     *  them. */
+    nearMisses: { states: 32, attempts: 24, window: 50_000 },
+    /** Each round of the search for a clause looks at `refuters` states, must from then on exclude the `nearest`, and
+     *  visits `nodes` hitting sets. A literal costs 1, and `rarity` for each halving of the states that it allows. */
+    clauses: { refuters: 48, nearest: 6, nodes: 100, rarity: 0.4 },
+    /** Further ones are sampled when they refute a clause. */
     initialStates: 200,
+    /** Walks add no states beyond this size of the sample, which takes about 200 MB. */
     maxBits: 2 ** 29,
+    /** Each scan of the sample is repeated for each permutation. */
     maxGroup: 720,
+    /** The states with an overflow that are passed on to widen the domains. */
     maxSources: 200,
+    /** Attempts to prove a lemma without one of the open lemmas in its unsat core. */
     trims: 2,
+    /** The work of the bounded search for a trace that is shorter than the walk's. */
+    shortestTrace: 3,
   },
   prove: {
     /** Terms for closing the finite domains before reachable states are sampled. Closed domains spare IC3 the proof
      *  that no step overflows them, which can double its time; but each round may be several times as large as the
      *  last. */
     firstTurnTerms: 65_000,
-    /** The weight of `guards` while IC3's domains are open: guards are not used there, so it would repeat IC3's
-     *  work. */
-    idleGuards: 0.01,
+    /** The second at which each prover starts, and its share of the thread. `wideDelay` applies instead to a model with
+     *  large or unbounded integers. `portfolio/provers.ts` has the reasons. */
+    strategies: {
+      ic3: { delay: 0, weight: 1 },
+      guards: { delay: 20, weight: 0.33 },
+      houdini: { delay: 2, wideDelay: 0.1, weight: 3 },
+      smaller: { delay: 0.5, weight: 1 },
+      mining: { delay: 2.5, wideDelay: 0.6, weight: 6 },
+      spacer: { delay: 10, wideDelay: 8.1, weight: 2 },
+      inductive: { delay: 0.5, wideDelay: 0, weight: 30 },
+      lemmas: { delay: 30, wideDelay: 6, weight: 1 },
+      samples: { delay: 3, wideDelay: 10, weight: 2 },
+      walks: { delay: 5, weight: 1 },
+    },
     /** SAT conflicts for each query of the k-induction that precedes IC3. */
     inductionConflicts: 2000,
     /** A longer invariant is hard to read, and worth a wait for another strategy. */

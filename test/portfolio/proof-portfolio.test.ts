@@ -27,7 +27,7 @@ interface Script {
 
 const requestFor = (name: ProverName, run: Prover["run"]): Request => ({
   name,
-  prover: { ...provers[name], weight: 1, run },
+  prover: { ...provers[name], schedule: () => ({ delay: 0, weight: 1 }), run },
   delay: 0,
   options: {},
 });

@@ -20,7 +20,7 @@ export class Moves {
   /** Over the bits alone: the state may have successors, and it is bad whatever the inputs are. */
   readonly isWithin: Term;
   readonly isBad: Term;
-  /** The variable nodes that are no state bits, ascending. */
+  /** The variable nodes other than the state bits, ascending. */
   readonly inputs: readonly number[];
   readonly #system: TransitionSystem;
   readonly #bits: ReadonlyMap<number, number>;

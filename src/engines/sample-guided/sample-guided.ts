@@ -5,10 +5,11 @@
 // rests on it, as in inductive proof slicing (Schultz et al., 2024). A false clause leads, through the clauses that
 // support it, to a reachable state that the sample has missed.
 import { invariant } from "../../base/invariant.ts";
+import type { Wrong } from "../../core/ir/wrong.ts";
 import { randomFrom } from "../../eval/explicit/runtime/random.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import { type Cube, sortCube } from "../../transforms/finite-domains/cube.ts";
-import type { BadTerm, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import { enumerateMoves } from "./enumerate-moves.ts";
 import { type Lemma, Lemmas, lengthOf } from "./lemmas.ts";
 import { LiteralGroup, type Permutation } from "./literal-group.ts";
@@ -22,7 +23,7 @@ export type SampleGuidedResult =
    *  `isSymmetric`: all images of each cube are among them. */
   | { readonly kind: "proved"; readonly cubes: readonly Cube[]; readonly isSymmetric: boolean }
   /** The last state of the path is bad, or has a bad step. Each cube is one state. */
-  | { readonly kind: "error"; readonly bad: BadTerm; readonly path: readonly Cube[] }
+  | { readonly kind: "error"; readonly wrong: Wrong | "endless"; readonly path: readonly Cube[] }
   /** These states are reachable, and a step from each overflows the domains. */
   | { readonly kind: "overflow"; readonly sources: readonly Cube[] }
   /** A guessed symmetry does not hold. */
@@ -164,9 +165,9 @@ export class SampleGuided {
     const sources = Array.from({ length: count }, (_, i) => suspects[Math.floor((i * suspects.length) / count)]);
     for (const state of sources) {
       invariant(this.#lemmas.hasStep(sample.cubeOf(state), undefined), "the solver confirms what a walk has found");
-      const bad = this.#lemmas.bad();
-      if (bad.wrong !== "escape" && bad.wrong !== "impossible")
-        return { kind: "error", bad, path: sample.pathTo(state).map((at) => sample.cubeOf(at)) };
+      const { wrong } = this.#lemmas.bad();
+      if (wrong !== "escape" && wrong !== "impossible")
+        return { kind: "error", wrong, path: sample.pathTo(state).map((at) => sample.cubeOf(at)) };
     }
     return { kind: "overflow", sources: sources.map((state) => sample.cubeOf(state)) };
   }

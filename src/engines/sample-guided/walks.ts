@@ -25,6 +25,8 @@ export class Walks {
   /** The time at which each lane last found a new state. */
   readonly #foundAt = new Int32Array(lanes);
   #time = 0;
+  /** The lanes whose states satisfy the constraints. */
+  #within = 0;
   readonly #pairs = new Uint8Array(pairSlots);
   /** States that were among the first with some pair of literals. They lead to the corners of the state space. */
   readonly #rare: number[] = [];
@@ -82,9 +84,6 @@ export class Walks {
     }
     this.#within = this.#isWithin.run(this.#words);
   }
-
-  /** The lanes whose states satisfy the constraints. */
-  #within = 0;
 
   #load(lane: number, state: number): void {
     const { rows, width } = this.#sample;

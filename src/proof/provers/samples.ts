@@ -10,6 +10,7 @@ import { cubeTerm, type TransitionSystem } from "../../transforms/finite-domains
 import { engineOptions, type ProofResult, type ProofTask } from "../task.ts";
 import { type ClauseSearch, decided } from "./finite/finite-proof.ts";
 import { proveFinite } from "./finite/prove-finite.ts";
+import { traceAlong } from "./finite/trace-along.ts";
 
 /** Proves the safety properties, or finds a counterexample. */
 export function proveBySamples(task: ProofTask): Promise<ProofResult> {
@@ -38,8 +39,11 @@ const run: ClauseSearch["run"] = async (proof, strengthened, { swaps }) => {
     return { kind: "overflow", from, sources: result.sources.map((source) => decode(system, source)) };
   }
   if (result.kind !== "error") return result;
-  if (result.bad.wrong === "endless") return decided(proof.unknown(endless));
-  return decided(await proof.counterexample(result.path.length));
+  const { wrong } = result;
+  if (wrong === "endless") return decided(proof.unknown(endless));
+  const path = result.path.map((state) => decode(system, state));
+  const isCertain = wrong.kind !== "deadlock" || wrong.doubtful !== true;
+  return decided((await traceAlong(proof, path)) ?? (await proof.counterexample(path.length - 1, isCertain)));
 };
 
 /** Returns the one state of a cube. */

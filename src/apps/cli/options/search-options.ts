@@ -39,7 +39,7 @@ export const searchOptions = {
   },
   strategy: {
     value: "NAME,...",
-    text: "proof strategies to run in parallel: ic3, guards, houdini, smaller, mining, spacer, inductive, lemmas (default: all that apply)",
+    text: "proof strategies to run in parallel: ic3, guards, houdini, smaller, mining, spacer, inductive, lemmas, samples (default: all that apply)",
     repeatable: true,
     commands: ["prove"],
     read: (value) => ({
