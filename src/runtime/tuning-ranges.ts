@@ -32,7 +32,10 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/[gG]rowth$|^bounded\.recordRetryFactor$|^guided\.growth\.(factor|resolution)$/, (usual) => real(1.001, 4 * usual)],
   [/^scheduler\./, (usual) => real(usual / 10, 10 * usual)],
   // Work seconds, though their defaults may be whole numbers.
-  [/^(budgets|support|vacuity|z3)\.|[qQ]uery$|\.seconds\b|\.validation$/, (usual) => real(0.001, headroom * usual)],
+  [
+    /^(budgets|support|vacuity|z3)\.|^samples\.(shortestTrace|first\.moves)$|[qQ]uery$|\.seconds\b|\.validation$/,
+    (usual) => real(0.001, headroom * usual),
+  ],
 ];
 
 /** Returns the range of the constant `name`, such as `memo.trial`, whose default is `usual`; null if it is fixed.

@@ -142,7 +142,7 @@ test.each<[string, Script, string, number]>([
   expect(Math.round(worked())).toBe(work);
 });
 
-test("every prover takes part in check", async () => {
+test("every prover but guards, which only generalizes, takes part in check", async () => {
   onTestFinished(() => void vi.restoreAllMocks());
   const spies = Object.values(provers).map((prover) =>
     vi.spyOn(prover, "run").mockImplementation(requestOf({ name: "ic3", seconds: 200, clauses: 1 }).prover.run),
@@ -150,5 +150,7 @@ test("every prover takes part in check", async () => {
   const lines = ["CONSTANT Node VARIABLE s", "Init == s = {}", "Next == \\E n \\in Node : s' = s \\union {n}"];
   const model = modelOfLines(lines, "INIT Init NEXT Next CONSTANT Node = {a, b, c, d, e, f}");
   await prove(model, { workers: 1, besideOthers: true, crossCheck: false });
-  expect(spies.map(({ mock }) => mock.calls.length)).toEqual(spies.map(() => 1));
+  expect(spies.map(({ mock }) => mock.calls.length)).toEqual(
+    Object.keys(provers).map((name) => (name === "guards" ? 0 : 1)),
+  );
 });

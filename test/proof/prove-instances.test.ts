@@ -42,7 +42,7 @@ const roots = {
   parameterized: `VARIABLES x, y\nM(T) == INSTANCE Inner WITH S <- T\n${forwarded("M(S)!")}`,
 };
 /** For each strategy, a spec that it can prove. */
-const inners = { guards: ballot, houdini: stated, mining: counters };
+const inners = { guards: ballot, houdini: stated, mining: counters, samples: ballot };
 
 /** Pairs of a strategy and a kind of instance. */
 const rows = [
@@ -57,6 +57,10 @@ const rows = [
   ["mining", "named"],
   ["mining", "renaming"],
   ["mining", "parameterized"],
+  ["samples", "named"],
+  ["samples", "renaming"],
+  ["samples", "LOCAL"],
+  ["samples", "parameterized"],
 ] as const;
 
 test.each(rows)("%s proves a spec behind a %s instance", async (strategy, kind) => {
@@ -66,7 +70,8 @@ test.each(rows)("%s proves a spec behind a %s instance", async (strategy, kind) 
     "Inner.tla": `---- MODULE Inner ----\n${inners[strategy]}\n====`,
   };
   const model = readModel({ spec: "Root.tla" }, memoryHost(files));
-  const { verdict } = await prove(model, { strategies: [strategy], workers: 1 });
+  // clauses over the state bits do not generalize, so the attempt is skipped
+  const { verdict } = await prove(model, { strategies: [strategy], workers: 1, besideOthers: strategy === "samples" });
   expect(verdict).toMatchObject({ kind: "proved", ...(strategy === "guards" && { anySize: { sets: ["S"] } }) });
 });
 

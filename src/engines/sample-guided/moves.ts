@@ -2,7 +2,7 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { cone } from "../../solver/term/cone.ts";
 import { FALSE, nodeKind, TRUE, type Term } from "../../solver/term/term-table.ts";
 import type { Clauses } from "../../transforms/finite-domains/clauses.ts";
-import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import type { BadTerm, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import { Gates } from "./gates.ts";
 
 /** The steps of a system under one assignment of its inputs. That selects one branch of Next, so the gates are few. */
@@ -53,9 +53,10 @@ export class Moves {
     const open = dependents([...step, ...bad.map(({ term }) => term)]);
     const isClosed = (t: Term): boolean => !open.has(t >> 1);
     this.isWithin = table.all(step.filter(isClosed));
-    this.isBad = table.any(bad.filter((b) => b.about === "state" && isClosed(b.term)).map(({ term }) => term));
+    const isOfState = ({ about, term }: BadTerm): boolean => about === "state" && isClosed(term);
+    this.isBad = table.any(bad.filter(isOfState).map(({ term }) => term));
     this.#step = table.all(step.filter((t) => !isClosed(t)));
-    this.#badStep = table.any(bad.filter((b) => b.about === "step").map(({ term }) => term));
+    this.#badStep = table.any(bad.filter((b) => !isOfState(b)).map(({ term }) => term));
     const nodes = [...dependents([...given, ...step, this.#step, this.#badStep, ...bad.map(({ term }) => term)])];
     this.inputs = nodes.filter((node) => table.kind(node) === nodeKind.variable);
     this.#gates = Int32Array.from(nodes.filter((node) => table.kind(node) !== nodeKind.variable));

@@ -160,7 +160,8 @@ export class SampleGuided {
   /** Returns the first error of the suspects, or else their overflows. */
   #examine(): SampleGuidedResult {
     const sample = this.#sample;
-    const suspects = [...this.#walks.suspects];
+    // the oldest comes first, since what follows an evaluation error need not be a state
+    const suspects = [...this.#walks.suspects].sort((a, b) => a - b);
     const count = Math.min(suspects.length, tuning.samples.maxSources);
     const sources = Array.from({ length: count }, (_, i) => suspects[Math.floor((i * suspects.length) / count)]);
     for (const state of sources) {

@@ -57,6 +57,7 @@ const strategies = fc.oneof(
   { weight: 7, arbitrary: fc.constant(undefined) },
   { weight: 7, arbitrary: fc.constant(["ic3"] as const) },
   { weight: 2, arbitrary: fc.constantFrom(["guards"] as const, ["houdini"] as const) },
+  { weight: 2, arbitrary: fc.constant(["samples"] as const) },
 );
 
 test("no layout of a model changes or weakens its verdict", async () => {

@@ -6,6 +6,8 @@ import { readModel } from "../../../src/frontend/model/read-model.ts";
 import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { begin } from "../../../src/portfolio/run/options.ts";
 import { Pipeline } from "../../../src/proof/provers/pipeline.ts";
+import { proveBySamples } from "../../../src/proof/provers/samples.ts";
+import { withTuning } from "../../override-tuning.ts";
 import { indexSetArbitrary } from "../../fuzz/index-set-arbitrary.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { enumerate } from "./enumerate.ts";
@@ -141,6 +143,33 @@ test("functions over named sets are proved where enumeration finds nothing bad",
   );
   expect(answers.get("proved")).toBeGreaterThan(runs / 3);
   expect(answers.get("violated")).toBeGreaterThan(runs / 10);
+}, 3_600_000);
+
+/** Without walks, each false lemma must be refuted through those that support it. */
+const samplings = fc.constantFrom(
+  {},
+  { "samples.maxBits": 1, "samples.initialStates": 1 },
+  { "samples.first.states": 3, "samples.burst.states": 2, "samples.clauses.nodes": 1, "samples.maxGroup": 1 },
+);
+
+test("clauses from sampled states are a proof where enumeration finds nothing bad", async () => {
+  const answers = new Map<string, number>();
+  await fc.assert(
+    fc.asyncProperty(fc.oneof(problems, indexSetArbitrary()), samplings, async ({ spec, config }, sampling) => {
+      const model = readModel({ spec: "Spec.tla" }, memoryHost({ "Spec.tla": spec, "Spec.cfg": config }));
+      const { problem } = pose(model);
+      if (problem === null) return expect.unreachable(spec);
+      const expected = enumerate(problem, 4000);
+      if (expected.kind === "large") return;
+      const task = { model, problem, options: {}, run: begin({}) };
+      const verdict = verdictOf(await withTuning(sampling, () => proveBySamples(task)));
+      answers.set(verdict.kind, (answers.get(verdict.kind) ?? 0) + 1);
+      expectSame(verdict, expected, `${spec}\n${config}`);
+    }),
+    { numRuns: runs },
+  );
+  expect(answers.get("proved")).toBeGreaterThan(runs / 3);
+  expect(answers.get("violated")).toBeGreaterThan(runs / 20);
 }, 3_600_000);
 
 /** Expects the verdict that enumeration gives. */
