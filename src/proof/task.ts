@@ -13,7 +13,7 @@ import { type Model, takenNames, writtenExpressions, type WrittenExpressions } f
 import { type Budget, tuning } from "../runtime/index.ts";
 import { announced } from "./certify.ts";
 import type { Learned } from "../answer/answer.ts";
-import { defaultSystemLimits, type SystemLimits } from "../transforms/finite-domains/build-system.ts";
+import type { SystemLimits } from "../transforms/finite-domains/build-system.ts";
 import type { InductReport } from "../certificate/induction/check-inductive.ts";
 import type { EngineDetails, Evidence } from "../eval/verdict/evidence.ts";
 import type { Certificate, CertificateSubject } from "../certificate/invariant/certificate-module.ts";
@@ -94,10 +94,12 @@ export interface ProofListeners {
 export interface ProveOptions extends Omit<CheckOptions, "length" | "maxErrors">, ProofListeners {
   /** Validates a certificate from its text, independently of the search that found it. */
   readonly recheck: (certificate: Certificate, options: RecheckOptions) => Promise<InductReport>;
-  /** The budgets for the two methods of finding finite domains; default `defaultTurns`. */
+  /** The budgets for the two methods of finding finite domains; default `defaultTurns()`. */
   readonly turns?: readonly Turn[];
-  /** The number of reachable states that are sampled to seed the domains; default `maxSampledStates`. */
+  /** The number of reachable states that are enumerated to seed the domains; 0 also disables random walks. */
   readonly states?: number;
+  /** Whether the search needs only a circuit. Sampled domains then suffice, and no states are enumerated. */
+  readonly needsOnlyCircuit?: boolean;
   /** The maximum k of the k-induction that precedes IC3; 0 disables it. Default 1. */
   readonly induction?: number;
   /** The names of the root module, which the certificate must avoid. */
@@ -131,8 +133,18 @@ export interface Turn {
 }
 
 /** The two methods alternate, with growing budgets. If Next bounds the variables, closed domains are usually found on a
- *  small budget; if it does not, the search for them would use any budget. */
-export const defaultTurns: readonly Turn[] = [
-  { limits: { ...defaultSystemLimits, terms: tuning.prove.firstTurnTerms }, queries: 5000 },
-  { limits: defaultSystemLimits, queries: 300_000 },
-];
+ *  small budget; if it does not, the search for them would use any budget. The sample is taken after
+ *  the first turn, and `sampledBits` are its state bits. */
+export function defaultTurns(sampledBits = Infinity): readonly Turn[] {
+  const { limits, closing, queries } = tuning.domains;
+  const { first, second } = closing;
+  const within = (terms: number, large: SystemLimits["large"]): SystemLimits => ({ ...limits, terms, large });
+  return [
+    { limits: within(first.terms, { bits: first.largeBits, terms: first.largeTerms }), queries: 0 },
+    {
+      limits: within(second.terms, { bits: second.excess * sampledBits, terms: second.largeTerms }),
+      queries: queries.first,
+    },
+    { limits, queries: queries.all },
+  ];
+}

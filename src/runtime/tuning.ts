@@ -439,8 +439,8 @@ export const tuning = {
     maxSlots: 2000,
     /** The initial states, and the successors of a sampled state, are enumerated. */
     maxEnumerated: 100_000,
-    /** Walks that collect values are cheaper than a domain overflow, which encodes Next again. `length` is a mean. */
-    walks: { min: 0.05, max: 0.25, length: 100, starts: 100 },
+    /** Walks that collect values are cheaper than a domain overflow, which encodes Next again. */
+    walks: { min: 0.05, max: 0.25, starts: 100 },
     /** A gate whose diagram takes more steps than this is deferred. */
     maxGateSteps: 500,
     /** The orders come from this many groupings, each shortened for a while. They start until translating them has
@@ -556,6 +556,37 @@ export const tuning = {
     attemptsPerStep: 30,
   },
 
+  /** The finite domains of the provers. */
+  domains: {
+    /** Domains are probably unbounded after this many rounds of closing, or with more state bits. */
+    limits: { rounds: 60, bits: 4000 },
+    /** The same for widenings. A queue or a log needs as many as its maximum length. */
+    maxWidenings: 60,
+    /** Terms for closing the domains, before and after the sample. Closed domains spare IC3 the proof that no step
+     *  overflows them, which can double its time. Large ones rarely close: those with more than `largeBits`, and later
+     *  those with `excess` times the bits of the sample. */
+    closing: {
+      first: { terms: 20_000, largeBits: 150, largeTerms: 5000 },
+      second: { terms: 130_000, excess: 1.5, largeTerms: 65_000 },
+    },
+    /** Queries on open domains, before and after closing them without a budget. */
+    queries: { first: 5000, all: 300_000 },
+    /** A larger sample gives no circuit that a prover could decide. The values of one slot are excluded in pairs. */
+    sample: { maxLabels: 1000, maxSlots: 4000 },
+    /** A widening restarts the search, so walks are cheaper. */
+    walks: { min: 0.15, max: 0.75 },
+    /** The mean number of steps of a walk, also for decision diagrams. */
+    walkLength: 100,
+    /** The breadth-first search: its work at first, and when a proof has searched for `delay` or has failed. States
+     *  beyond `maxDepth` mean that something keeps growing, such as a history. */
+    enumeration: { seconds: { first: 0.2, all: 12 }, delay: 3, maxStates: 150_000, maxDepth: 300, bytes: 2 ** 28 },
+    /** The successors that the solver supplies for one widening, if a step has too many values to enumerate. */
+    examples: 32,
+    /** A variable counts as unbounded if the sample outgrows its limits in at least `minWidenings` steps. No proof is
+     *  possible then, and IC3 looks for an error for `seconds`. */
+    unbounded: { minWidenings: 8, seconds: 5 },
+  },
+
   /** IC3. */
   ic3: {
     /** The steps that are kept to answer satisfiable queries, in blocks of 32. */
@@ -569,8 +600,6 @@ export const tuning = {
   budgets: {
     /** One evaluation in a call of the library may take this long although its time limit has passed. */
     lateEvaluation: 0.25,
-    /** The explicit search whose states suggest finite domains: enough for 150,000 states of most specs. */
-    sampleStates: 12,
     /** Whether Init allows values outside the ranges of `Gen`; without an answer all values are generated. */
     withinRanges: 60,
     /** The choices that force a counterexample; the rest of the explanation is shown before. */
@@ -971,10 +1000,6 @@ export const tuning = {
     shortestTrace: 3,
   },
   prove: {
-    /** Terms for closing the finite domains before reachable states are sampled. Closed domains spare IC3 the proof
-     *  that no step overflows them, which can double its time; but each round may be several times as large as the
-     *  last. */
-    firstTurnTerms: 65_000,
     /** The second at which each prover starts, and its share of the thread. `wideDelay` applies instead to a model with
      *  large or unbounded integers. `portfolio/provers.ts` has the reasons. */
     strategies: {

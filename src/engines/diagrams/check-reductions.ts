@@ -8,7 +8,7 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { close, type Part, unfoldFully } from "../../frontend/config/part.ts";
 import { tuning } from "../../runtime/index.ts";
 import { declaredPermutations } from "../../transforms/symmetry/symmetry.ts";
-import { ConcreteSteps } from "./concrete-steps.ts";
+import { ConcreteSteps } from "../../search/concrete-steps.ts";
 import { pathToError } from "./find-errors.ts";
 import { ZERO } from "./node-table.ts";
 import { incomplete } from "./pace.ts";

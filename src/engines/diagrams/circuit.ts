@@ -22,7 +22,7 @@ import { spend, ticks } from "../../runtime/index.ts";
 import { disjuncts } from "../../solver/term/disjuncts.ts";
 import { FALSE, nodeKind, not, type Term, type TermTable, TRUE } from "../../solver/term/term-table.ts";
 import { proofMachine } from "../../transforms/finite-domains/proof-machine.ts";
-import type { Domains, Slot } from "./domains.ts";
+import type { Domains, Slot } from "../../search/domains.ts";
 import { SymbolicState, type Update } from "./symbolic-state.ts";
 
 /** One branch through Next. Its terms are over the current state and over inputs, which stand for its choices. */

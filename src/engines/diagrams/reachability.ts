@@ -3,8 +3,8 @@ import { Unsupported } from "../../eval/symbolic/index.ts";
 import { abandonAfter, LimitReached, tuning, workwatch } from "../../runtime/index.ts";
 import type { State } from "../../search/expander.ts";
 import { Circuit } from "./circuit.ts";
-import type { ConcreteSteps } from "./concrete-steps.ts";
-import { Domains } from "./domains.ts";
+import type { ConcreteSteps } from "../../search/concrete-steps.ts";
+import { Domains } from "../../search/domains.ts";
 import { candidateOrders, extendedOrder, type Order } from "./orders.ts";
 import { Relations } from "./relations.ts";
 import { Saturation } from "./saturation.ts";
@@ -34,10 +34,10 @@ export class Reachability {
   constructor(steps: ConcreteSteps, initial: readonly State[], memoryBytes: number) {
     this.#steps = steps;
     this.#memoryBytes = memoryBytes;
-    this.domains = new Domains(steps.tools.problem.program.variables);
+    this.domains = new Domains(steps.tools.problem.program.variables, tuning.diagrams);
     for (const state of initial) this.domains.add(state);
     this.initial = initial.map((state) => this.domains.encode(state)).filter((vector) => vector !== null);
-    steps.widen(this.domains, initial);
+    steps.widen(this.domains, initial, tuning.diagrams.walks);
     const circuit = this.#encode();
     const orders = candidateOrders(this.domains, circuit);
     const worked = workwatch();
@@ -81,7 +81,7 @@ export class Reachability {
       Array.from({ length }, () => domains.decode(sets.draw(sets.image(root, test), this.#steps.random))),
     );
     const before = domains.version;
-    this.#steps.widen(domains, sources);
+    this.#steps.widen(domains, sources, tuning.diagrams.walks);
     if (domains.version === before) return "stuck";
     const circuit = this.#encode();
     const relations = this.#translate(circuit, extendedOrder(sets.order, domains, circuit));

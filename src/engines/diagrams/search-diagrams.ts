@@ -11,7 +11,7 @@ import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Budget, stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
 import { hasEffect, symmetryError, viewError } from "./check-reductions.ts";
-import { ConcreteSteps } from "./concrete-steps.ts";
+import { ConcreteSteps } from "../../search/concrete-steps.ts";
 import { findError, pathToError } from "./find-errors.ts";
 import { checkLiveness, leftOpen } from "./liveness/check-liveness.ts";
 import { LivenessSearch } from "./liveness/liveness-search.ts";

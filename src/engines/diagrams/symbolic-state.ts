@@ -21,7 +21,7 @@ import {
   type Label,
   type Slot,
   split,
-} from "./domains.ts";
+} from "../../search/domains.ts";
 
 /** A state in terms of the current one. */
 export interface Update {

@@ -3,8 +3,8 @@ import { Disagreement } from "../../certificate/cross-check/disagreement.ts";
 import { Judge } from "../../eval/explicit/index.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import type { State } from "../../search/expander.ts";
-import type { ConcreteSteps } from "./concrete-steps.ts";
-import type { Domains } from "./domains.ts";
+import type { ConcreteSteps } from "../../search/concrete-steps.ts";
+import type { Domains } from "../../search/domains.ts";
 import { leadInto } from "./lead-into.ts";
 import type { Diagram } from "./state-sets.ts";
 

@@ -2,21 +2,25 @@ import { UnboundedInteger } from "../../../encodings/unsupported.ts";
 import { invariant } from "../../base/invariant.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Machine, type Step, initialStep, isUnsupported } from "../../eval/symbolic/index.ts";
+import { tuning } from "../../runtime/index.ts";
 import { FALSE } from "../../solver/term/term-table.ts";
 import { assemble } from "./assemble.ts";
 import { genericStep, growAll, withListedSets } from "./generic-step.ts";
-import { type Shape, countBits, emptyShape, sameShape } from "./shape.ts";
+import { type GrowthHistory, grownVariables, steadiestVariable } from "./growth-history.ts";
+import { type Shape, emptyShape, totalBits } from "./shape.ts";
 import type { TransitionSystem } from "./transition-system.ts";
 
 export interface SystemLimits {
   /** Rounds of widening before a shape counts as growing without bound. */
   readonly rounds: number;
   readonly bits: number;
-  /** So many new terms are enough for now; absent: no limit. */
+  /** No round begins that is expected to exceed so many new terms in all; absent: no limit. */
   readonly terms?: number;
+  /** A lower limit on the terms, for domains that have more than so many bits. */
+  readonly large?: { readonly bits: number; readonly terms: number };
 }
 
-export const defaultSystemLimits: SystemLimits = { rounds: 60, bits: 4000 };
+export const defaultSystemLimits: SystemLimits = tuning.domains.limits;
 
 /** Shapes that have grown for some rounds. */
 export interface Growth {
@@ -24,7 +28,10 @@ export interface Growth {
   readonly initial: Step;
   readonly start: readonly Shape[];
   readonly shapes: readonly Shape[];
-  readonly rounds: number;
+  /** For each round so far, the variables that grew. */
+  readonly history: GrowthHistory;
+  /** The forecast for the next round. */
+  readonly nextTerms: number;
 }
 
 export type BuildResult =
@@ -68,28 +75,43 @@ export async function buildSystem(
     growth ??= await initialShapes(machine, problem);
     if (growth.shapes.some((s) => countAlternatives(s) === 0))
       return { kind: "unbounded", variable: null, reason: "there is no initial state", growth: null, goesOn: false };
-    const before = machine.m.terms.size;
-    for (;;) {
-      if (await stop(growth.rounds)) return { kind: "stopped" };
-      const { initial, shapes, rounds }: Growth = growth;
+    const { terms } = machine.m;
+    const { terms: maxTerms = Infinity, large } = most;
+    const growing = ({ history, shapes }: Growth, goesOn: boolean): BuildResult => {
+      const { name } = problem.program.variables[steadiestVariable(history, shapes)];
+      return unbounded(name, growsWithoutEnd(name), goesOn);
+    };
+    for (const first = terms.size; ; ) {
+      const { initial, shapes, history, nextTerms }: Growth = growth;
+      if (await stop(history.length)) return { kind: "stopped" };
+      const before = terms.size;
+      const bits: number = totalBits(shapes);
+      const allowed = large !== undefined && bits > large.bits ? large.terms : maxTerms;
+      if (before - first + nextTerms > allowed) return growing(growth, true);
       const generic = genericStep(machine, problem, shapes);
       const grown: readonly Shape[] =
         generic.step.taken === FALSE
           ? shapes
           : await growAll(machine, problem, shapes, generic.step.state, generic.known);
-      const growing = grown.findIndex((shape, v) => !sameShape(shape, shapes[v]));
-      if (growing < 0) return { kind: "system", system: assemble(machine, problem, initial, generic) };
-      const { name } = problem.program.variables[growing];
-      const bits = grown.reduce((n, s) => n + countBits(s), 0);
-      if (rounds >= most.rounds || bits > most.bits) return unbounded(name, growsWithoutEnd(name), false);
-      growth = { ...growth, shapes: grown, rounds: rounds + 1 };
-      if (machine.m.terms.size - before > (most.terms ?? Infinity)) return unbounded(name, growsWithoutEnd(name), true);
+      const variables = grownVariables(shapes, grown);
+      if (variables.length === 0) return { kind: "system", system: assemble(machine, problem, initial, generic) };
+      growth = {
+        ...growth,
+        shapes: grown,
+        history: [...history, variables],
+        nextTerms: forecastTerms(terms.size - before, bits, totalBits(grown)),
+      };
+      if (history.length >= most.rounds || totalBits(grown) > most.bits) return growing(growth, false);
     }
   } catch (error) {
     if (!isUnsupported(error)) throw error;
     return unbounded(null, error.message, false, error instanceof UnboundedInteger);
   }
 }
+
+/** The terms of a step grow about quadratically with its state bits. The offset stands for its constant part. */
+const forecastTerms = (terms: number, bits: number, nextBits: number): number =>
+  terms * ((nextBits + 32) / (bits + 32)) ** 2;
 
 async function initialShapes(machine: Machine, problem: Problem): Promise<Growth> {
   invariant(problem.init !== null && problem.next !== null, "there is an initial predicate and a next-state relation");
@@ -101,7 +123,7 @@ async function initialShapes(machine: Machine, problem: Problem): Promise<Growth
     initial.state,
     [...initial.inputs, initial.taken],
   );
-  return { initial, start: shapes, shapes, rounds: 0 };
+  return { initial, start: shapes, shapes, history: [], nextTerms: 0 };
 }
 
 /** What is wrong with a variable whose shape does not stop growing, and what would help. */

@@ -1,12 +1,12 @@
-import { cellsOfFunction, cellsOfSet } from "../../eval/symbolic/values/cells.ts";
 import { isFunction, isSequence, partsOf } from "../../eval/symbolic/values/parts.ts";
 import type { PlainSym, Sym } from "../../eval/symbolic/values/sym.ts";
 import type { SymTable } from "../../eval/symbolic/values/sym-table.ts";
-import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { matchElements, matchKeys } from "./match-members.ts";
 import { scalarsIn } from "./scalars-in.ts";
 import type { FunctionShape, SetShape, Shape } from "./shape.ts";
 
-/** When `s` is not of the shape. What could not make a shape grow counts as outside of it. */
+/** When `s` is not of the shape. A lazy value or a wide integer counts as outside of it. */
 export function escapes(m: SymTable, shape: Shape, s: Sym): Term {
   return m.terms.any(partsOf(s).map((p) => m.terms.and(p.guard, partEscapes(m, shape, p.value))));
 }
@@ -21,30 +21,22 @@ function partEscapes(m: SymTable, shape: Shape, p: PlainSym): Term {
 }
 
 function setEscapes(m: SymTable, shape: SetShape, p: PlainSym): Term {
-  const cells = cellsOfSet(m, p);
-  const guards = new Map(cells.map((c) => [c.value, c.guard]));
-  const elements = new Set<Sym>(shape.elements.map((e) => e.element));
-  return m.terms.any([
-    ...cells.filter((c) => !elements.has(c.value)).map((c) => c.guard),
-    ...shape.elements.filter((e) => e.sure).map((e) => not(guards.get(e.element) ?? FALSE)),
-  ]);
+  const elements = shape.elements.map((e) => e.element);
+  const { guards, others } = matchElements(m, p, elements);
+  return m.terms.any([...others, ...guards.filter((_, i) => shape.elements[i].sure).map(not)]);
 }
 
 function functionEscapes(m: SymTable, shape: FunctionShape, p: PlainSym): Term {
-  const cells = new Map<Sym, { readonly guard: Term; readonly value: Sym }>(
-    cellsOfFunction(m, p).map((c) => [c.key, c]),
-  );
+  const keys = shape.cells.map((c) => c.key);
+  const { matches, others } = matchKeys(m, p, keys);
   const found: Term[] = [];
   let before: Term = TRUE;
-  for (const { key, sure, value } of shape.cells) {
-    const cell = cells.get(key);
-    cells.delete(key);
-    const guard = cell?.guard ?? FALSE;
-    if (cell !== undefined) found.push(m.terms.and(guard, escapes(m, value, cell.value)));
+  for (const [i, { sure, value }] of shape.cells.entries()) {
+    const guard = m.terms.any(matches[i].map((c) => c.guard));
+    for (const cell of matches[i]) found.push(m.terms.and(cell.guard, escapes(m, value, cell.value)));
     if (sure) found.push(not(guard));
     if (shape.sequence && !isSequence(p)) found.push(m.terms.and(guard, not(before)));
     before = guard;
   }
-  for (const c of cells.values()) found.push(c.guard);
-  return m.terms.any(found);
+  return m.terms.any([...found, ...others]);
 }

@@ -89,10 +89,8 @@ export async function growAll(
       grown.push(await grow(machine.m, shapes[v], s, TRUE, possible));
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error;
-      throw new Unsupported(
-        `variable ${problem.program.variables[v].name}: ${error.message}`,
-        problem.program.variables[v].span,
-      );
+      const { name, span } = problem.program.variables[v];
+      throw Object.assign(new Unsupported(`variable ${name}: ${error.message}`, span), { cause: error });
     }
   }
   solver.dispose();

@@ -31,6 +31,13 @@ export interface FunctionShape {
 
 export const emptyShape: Shape = { scalars: [], set: null, function: null };
 
+/** The elements of a set or the keys of a function cannot be enumerated, like messages that carry logs. */
+export class TooManyMembers extends Unsupported {
+  constructor(what: string) {
+    super(`${what} with too many possible values`, noSpan);
+  }
+}
+
 /** Can a condition hold in some step from a state of the shapes so far? */
 export type Possible = (t: Term) => Promise<boolean>;
 
@@ -85,7 +92,7 @@ async function growSet(
   }
   const cells = new Map<Ground, Term>();
   for (const c of cellsOfSet(m, p)) {
-    if (c.value.kind !== "ground") throw new Unsupported("a set has elements with too many possible values", noSpan);
+    if (c.value.kind !== "ground") throw new TooManyMembers("a set has elements");
     cells.set(c.value, c.guard);
   }
   const elements: { element: Ground; sure: boolean }[] = [];
@@ -116,7 +123,7 @@ async function growFunction(
 ): Promise<FunctionShape> {
   const cells = new Map(
     cellsOfFunction(m, p).map((c) => {
-      if (c.key.kind !== "ground") throw new Unsupported("a function has keys with too many possible values", noSpan);
+      if (c.key.kind !== "ground") throw new TooManyMembers("a function has keys");
       return [c.key, { ...c, key: c.key }] as const;
     }),
   );
@@ -181,3 +188,6 @@ export function countBits(s: Shape): number {
     s.function === null ? 0 : s.function.cells.reduce((n, c) => n + (c.sure ? 0 : 1) + countBits(c.value), 0);
   return (classes <= 1 ? 0 : classes === 2 ? 1 : classes) + set + cells;
 }
+
+/** Returns the number of state bits of all variables. */
+export const totalBits = (shapes: readonly Shape[]): number => shapes.reduce((n, shape) => n + countBits(shape), 0);

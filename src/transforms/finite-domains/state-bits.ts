@@ -1,9 +1,9 @@
 import type { VariableId } from "../../core/ir/ir.ts";
-import { cellsOfFunction, cellsOfSet } from "../../eval/symbolic/values/cells.ts";
 import { isFunction, isSet, partsOf } from "../../eval/symbolic/values/parts.ts";
 import type { FunctionCell, Ground, Guarded, PlainSym, Sym } from "../../eval/symbolic/values/sym.ts";
 import type { SymTable } from "../../eval/symbolic/values/sym-table.ts";
 import { FALSE, TRUE, type Term, not } from "../../solver/term/term-table.ts";
+import { matchElements, matchKeys } from "./match-members.ts";
 import { scalarsIn } from "./scalars-in.ts";
 import type { FunctionShape, SetShape, Shape } from "./shape.ts";
 import type { Fact, StateBit } from "./transition-system.ts";
@@ -152,12 +152,11 @@ function extractSet(
   context: Term,
   bits: Term[],
 ): void {
-  const columns = sets.map(
-    (s) => new Map(s.value.kind === "lazy" ? [] : cellsOfSet(m, s.value).map((c) => [c.value, c.guard])),
-  );
-  for (const { element, sure } of shape.elements) {
+  const elements = shape.elements.map((e) => e.element);
+  const columns = sets.map((s) => (s.value.kind === "lazy" ? null : matchElements(m, s.value, elements).guards));
+  for (const [e, { sure }] of shape.elements.entries()) {
     if (sure) continue;
-    const found = m.terms.any(sets.map((s, i) => m.terms.and(s.guard, columns[i].get(element) ?? FALSE)));
+    const found = m.terms.any(sets.map((s, i) => m.terms.and(s.guard, columns[i]?.[e] ?? FALSE)));
     bits.push(m.terms.and(context, found));
   }
 }
@@ -170,12 +169,12 @@ function extractFunction(
   bits: Term[],
 ): void {
   const { terms } = m;
-  const columns = functions.map((f) => new Map<Sym, FunctionCell>(cellsOfFunction(m, f.value).map((c) => [c.key, c])));
-  for (const { key, sure, value } of shape.cells) {
-    const present = functions.flatMap((f, i) => {
-      const cell = columns[i].get(key);
-      return cell === undefined ? [] : [{ guard: terms.and(f.guard, cell.guard), value: cell.value }];
-    });
+  const keys = shape.cells.map((c) => c.key);
+  const columns = functions.map((f) => matchKeys(m, f.value, keys).matches);
+  for (const [k, { sure, value }] of shape.cells.entries()) {
+    const present = functions.flatMap((f, i) =>
+      columns[i][k].map((cell) => ({ guard: terms.and(f.guard, cell.guard), value: cell.value })),
+    );
     const defined = terms.any(present.map((p) => p.guard));
     if (!sure) bits.push(terms.and(context, defined));
     extract(m, value, present, sure ? context : terms.and(context, defined), bits);

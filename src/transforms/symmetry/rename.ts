@@ -93,7 +93,8 @@ export function keyOf(b: StateBit, image: Image): string {
   }
 }
 
-function rename(map: ReadonlyMap<Value, Value>, v: Value): Value {
+/** Returns the value with each key of the map replaced, at any depth. */
+export function rename(map: ReadonlyMap<Value, Value>, v: Value): Value {
   const other = map.get(v);
   if (other !== undefined) return other;
   if (typeof v !== "object" || v.kind === "model") return v;

@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { check } from "../../../src/api/check.ts";
 import { Circuit } from "../../../src/engines/diagrams/circuit.ts";
-import { ConcreteSteps } from "../../../src/engines/diagrams/concrete-steps.ts";
+import { ConcreteSteps } from "../../../src/search/concrete-steps.ts";
 import { Saturation } from "../../../src/engines/diagrams/saturation.ts";
 import { SymbolicState } from "../../../src/engines/diagrams/symbolic-state.ts";
 import { diagrams } from "../../../src/portfolio/strategies/diagrams.ts";

@@ -20,7 +20,7 @@ import { nothingFair } from "../../../eval/verdict/no-states.ts";
 import type { Unknown, Verdict } from "../../../eval/verdict/verdict.ts";
 import type { State } from "../../../search/expander.ts";
 import { FALSE, not, TRUE } from "../../../solver/term/term-table.ts";
-import type { ConcreteSteps } from "../concrete-steps.ts";
+import type { ConcreteSteps } from "../../../search/concrete-steps.ts";
 import { pathToError } from "../find-errors.ts";
 import { ZERO } from "../node-table.ts";
 import type { Reachability } from "../reachability.ts";

@@ -84,6 +84,7 @@ export class FiniteProof {
   #stateBits: number | null = null;
   seconds = 0;
   readonly #search: ClauseSearch;
+  #interrupt: (() => Promise<boolean>) | undefined;
   #engine: string;
   hasOpenDomains = false;
   /** The system of the current search, and the lemmas that it assumes. */
@@ -129,7 +130,7 @@ export class FiniteProof {
   /** Whether the search has to end. Others work in between. */
   async isOver(): Promise<boolean> {
     if (this.#isCheckpointDue()) await checkpoint(this.options.budget.signal);
-    return this.options.budget.spent() !== null;
+    return this.options.budget.spent() !== null || (await this.#interrupt?.()) === true;
   }
 
   /** Returns the system with a state bit for each of the predicates that clauses may mention. */
@@ -141,8 +142,8 @@ export class FiniteProof {
     return whole;
   }
 
-  /** Runs the search on fixed finite domains, first with symmetry. */
-  async decide(given: TransitionSystem): Promise<Decided | Overflow> {
+  /** Runs the search on fixed finite domains, first with symmetry. It polls `interrupt`, and true stops it. */
+  async decide(given: TransitionSystem, interrupt?: () => Promise<boolean>): Promise<Decided | Overflow> {
     const strengthened = this.#withLemmas(given);
     const system = strengthened();
     this.#stateBits = system.bits.length;
@@ -154,7 +155,10 @@ export class FiniteProof {
     const integers = integerGroups(this.problem, this.#spoken.definitions, system.bits);
     for (const attempt of guessedSymmetries(this.#spoken.program, system, integers)) {
       this.options.onCertifying?.(false);
-      const result = await this.#search.run(this, strengthened, attempt);
+      this.#interrupt = interrupt;
+      const result = await this.#search.run(this, strengthened, attempt).finally(() => {
+        this.#interrupt = undefined;
+      });
       if (result.kind === "asymmetric") continue;
       if (result.kind === "decided") return result;
       if (result.kind === "overflow")

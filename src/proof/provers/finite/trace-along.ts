@@ -1,6 +1,6 @@
 import { equalValues } from "../../../core/value/compare.ts";
 import { checkBounded } from "../../../engines/bmc/check-bounded.ts";
-import { ConcreteSteps } from "../../../engines/diagrams/concrete-steps.ts";
+import { ConcreteSteps } from "../../../search/concrete-steps.ts";
 import { minimizeVerdict } from "../../../engines/simulation/minimize-verdict.ts";
 import { isUnsupported } from "../../../eval/symbolic/index.ts";
 import { evidenceOf } from "../../../eval/verdict/evidence.ts";

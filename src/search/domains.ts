@@ -1,10 +1,11 @@
-// Splits states into slots, the variables of the diagrams, and collects the values of each from concrete states.
-import { domainList, isFunction, makeFunction, makeSet, rangeList, type Value } from "../../core/value/index.ts";
-import type { Variable } from "../../core/ir/ir.ts";
-import { StateMap } from "../../core/value/state-map.ts";
-import { Unsupported } from "../../eval/symbolic/index.ts";
-import { spend, ticks, tuning } from "../../runtime/index.ts";
-import type { State } from "../../search/expander.ts";
+// Splits states into slots, and collects the values of each from concrete states. The slots are the variables of the
+// decision diagrams, and the provers derive their state bits from them.
+import { domainList, isFunction, makeFunction, makeSet, rangeList, type Value } from "../core/value/index.ts";
+import type { Variable } from "../core/ir/ir.ts";
+import { StateMap } from "../core/value/state-map.ts";
+import { Unsupported } from "../eval/symbolic/index.ts";
+import { spend, ticks } from "../runtime/index.ts";
+import type { State } from "./expander.ts";
 
 export const absent = Symbol("absent");
 export const aSet = Symbol("set");
@@ -44,17 +45,27 @@ export function split(value: Value): { label: Label; keys: readonly Value[]; val
   return { label: aSet, keys: value.elements, values: value.elements.map(() => true) };
 }
 
+/** Domains beyond these sizes are probably unbounded. */
+export interface DomainLimits {
+  readonly maxLabels: number;
+  readonly maxSlots: number;
+}
+
 /** The smallest domains that cover the added states. A vector holds the index of a label for each slot, by its id. */
 export class Domains {
   readonly slots: Slot[] = [];
   readonly roots: readonly Slot[];
   /** Increases whenever the domains grow. */
   version = 0;
+  /** The version at which each variable last grew. */
+  readonly grownAt: number[] = [];
+  readonly #limits: DomainLimits;
   #hasStates = false;
   /** The value that was last added to each slot: successive states share most of theirs. */
   readonly #latest: Value[] = [];
 
-  constructor(variables: readonly Variable[]) {
+  constructor(variables: readonly Variable[], limits: DomainLimits) {
+    this.#limits = limits;
     this.roots = variables.map((variable) => this.#newSlot(variable, []));
   }
 
@@ -63,12 +74,16 @@ export class Domains {
     return this.slots.filter(({ labels }) => labels.length > 1);
   }
 
-  /** Returns whether the domains grew. Throws `Unsupported` if they become too large. */
+  /** Returns whether the domains grew. Throws `DomainsTooLarge`. */
   add(state: State): boolean {
     // a work limit may throw from `spend`, which must not leave a state half added
     spend(ticks.slot * this.roots.length + this.slots.length);
     const before = this.version;
-    for (const [i, root] of this.roots.entries()) this.#add(root, state[i]);
+    for (const [i, root] of this.roots.entries()) {
+      const { version } = this;
+      this.#add(root, state[i]);
+      if (this.version !== version) this.grownAt[i] = this.version;
+    }
     this.#hasStates = true;
     return this.version !== before;
   }
@@ -122,13 +137,13 @@ export class Domains {
 
   #addLabel(slot: Slot, label: Label): void {
     if (slot.labels.includes(label)) return;
-    if (slot.labels.push(label) > tuning.diagrams.maxLabels) throw tooLarge(slot.variable);
+    if (slot.labels.push(label) > this.#limits.maxLabels) throw new DomainsTooLarge(slot.variable);
     this.version++;
     for (const { members } of slot.composites.values()) for (const member of members) this.#addLabel(member, absent);
   }
 
   #newMember(parent: Slot, { members, byKey }: Composite, key: Value): Slot {
-    if (roomAfter(key, tuning.diagrams.maxSlots) < 0) throw tooLarge(parent.variable);
+    if (roomAfter(key, this.#limits.maxSlots) < 0) throw new DomainsTooLarge(parent.variable);
     const slot = this.#newSlot(parent.variable, [...parent.path, key]);
     members.push(slot);
     byKey.set([key], slot);
@@ -138,7 +153,7 @@ export class Domains {
   #newSlot(variable: Variable, path: readonly Value[]): Slot {
     const labels = this.#hasStates ? [absent] : [];
     const slot = { id: this.slots.length, variable, path, labels, composites: new Map() };
-    if (this.slots.push(slot) > tuning.diagrams.maxSlots) throw tooLarge(variable);
+    if (this.slots.push(slot) > this.#limits.maxSlots) throw new DomainsTooLarge(variable);
     return slot;
   }
 }
@@ -149,5 +164,9 @@ function roomAfter(value: Value, room: number): number {
   return [...keys, ...values].reduce<number>((left, part) => (left < 0 ? left : roomAfter(part, left)), room - 1);
 }
 
-const tooLarge = ({ name, span }: Variable): Unsupported =>
-  new Unsupported(`${name} has too many values for decision diagrams`, span);
+/** A variable has outgrown the `DomainLimits`. Only decision diagrams report this message. */
+export class DomainsTooLarge extends Unsupported {
+  constructor({ name, span }: Variable) {
+    super(`${name} has too many values for decision diagrams`, span);
+  }
+}
