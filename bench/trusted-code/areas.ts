@@ -18,7 +18,7 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     ...["problem-difference", "program-comparison", "same-node"].map((name) => `core/ir/${name}.ts`),
     "proof/certify.ts",
   ],
-  "proof checker": ["solver/proof-checker.ts"],
+  "proof checker": ["solver/proof-checker.ts", "solver/translation-checker.ts"],
   "cross-check": [
     "certificate/cross-check",
     "certificate/induction/cross-check-any-size.ts",

@@ -9,7 +9,8 @@ export type Role = (typeof role)[keyof typeof role];
 /** Where clauses go: signed variable numbers from 1 on. */
 export interface ClauseSink {
   newVariable(): number;
-  addClause(literals: number[], role: Role): void;
+  /** `fact`: the conjunct of an asserted term that the clause states. A definition has none. */
+  addClause(literals: number[], role: Role, fact?: Term): void;
 }
 
 const positive = 1; // the clauses "variable implies gate"
@@ -71,9 +72,10 @@ export class CnfWriter {
           this.#sink.addClause(
             this.#conjuncts(node).map((part) => this.#use(not(part))),
             as,
+            next,
           );
       } else {
-        this.#sink.addClause(next === FALSE ? [] : [this.#use(next)], as);
+        this.#sink.addClause(next === FALSE ? [] : [this.#use(next)], as, next);
       }
     }
     this.#writePending();

@@ -3,16 +3,20 @@
 import { spend, ticks } from "../runtime/index.ts";
 import { growInt32, growInt8 } from "../base/grow.ts";
 import { invariant } from "../base/invariant.ts";
-import { nodeKind, not, TRUE, type Term, type TermTable } from "./term/term-table.ts";
+import { not, TRUE, type Term, type TermTable } from "./term/term-table.ts";
+import { TranslationChecker } from "./translation-checker.ts";
 
 /** Checks the clauses that a propositional solver derives from asserted terms, one by one, by reverse unit propagation
- *  (Goldberg and Novikov, DATE'03). Clauses consist of terms, and the checker reads the meaning of a term from the table. So
- *  neither the solver nor the translation into clauses has to be trusted. Cost: about the time of the solver's search. */
+ *  (Goldberg and Novikov, DATE'03). Clauses consist of terms, and the original ones are checked against the table. So
+ *  neither the solver nor the translation into clauses has to be trusted. Cost: less than the solver's search. */
 export class ProofChecker {
   readonly #table: TermTable;
+  readonly #translation: TranslationChecker;
   /** The value of each term: 1 true, -1 false, 0 unassigned. */
   #values = new Int8Array(2048);
-  #isDefined = new Int8Array(1024); // 1 for each node whose clauses have been added
+  /** For each node, the number of the last hint that had it. */
+  #stamps = new Int32Array(1024);
+  #stamp = 0;
   /** For each term, the clauses to visit when it becomes false. */
   readonly #watches: number[][] = [];
   /** The clause arena. A clause is its number of terms (0 once it is deleted) followed by the terms. The first two are
@@ -29,51 +33,26 @@ export class ProofChecker {
 
   constructor(table: TermTable) {
     this.#table = table;
+    this.#translation = new TranslationChecker(table);
     this.#reserve();
     this.#assign(TRUE);
   }
 
-  /** Asserts the term permanently. */
+  /** Asserts the term permanently. It takes effect through the clauses of its translation. */
   assert(term: Term): void {
-    this.define(term);
-    this.#add([term]);
+    this.#translation.assert(term);
   }
 
-  /** Adds the Tseitin clauses that define all gates below the term. */
-  define(term: Term): void {
+  /** Adds a clause of the translation. Throws `InternalError` unless `TranslationChecker` accepts it. */
+  translate(clause: readonly Term[], fact?: Term): void {
+    invariant(this.#translation.accepts(clause, fact), "every clause of the translation follows from the terms");
     this.#reserve();
-    const table = this.#table;
-    const stack = [term >> 1];
-    for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
-      if (this.#isDefined[node] === 1) continue;
-      this.#isDefined[node] = 1;
-      const kind = table.kind(node);
-      if (kind !== nodeKind.and && kind !== nodeKind.xor && kind !== nodeKind.ite) continue;
-      const gate = (node * 2) as Term; // the positive literal of a node
-      const [a, b] = [table.first(node), table.second(node)];
-      stack.push(a >> 1, b >> 1);
-      if (kind === nodeKind.and) {
-        this.#add([not(gate), a]);
-        this.#add([not(gate), b]);
-        this.#add([gate, not(a), not(b)]);
-        continue;
-      }
-      // `a xor b` is `IF a THEN ~b ELSE b`
-      const [then, otherwise] = kind === nodeKind.xor ? [not(b), b] : [b, table.third(node)];
-      this.#add([not(gate), not(a), then]);
-      this.#add([gate, not(a), not(then)]);
-      this.#add([not(gate), a, otherwise]);
-      this.#add([gate, a, not(otherwise)]);
-      if (kind === nodeKind.xor) continue;
-      stack.push(otherwise >> 1);
-      this.#add([not(gate), then, otherwise]); // these two are redundant, but propagation needs them
-      this.#add([gate, not(then), not(otherwise)]);
-    }
+    this.#add(clause);
   }
 
   /** Adds a clause of the solver. Throws `InternalError` if its negation does not propagate to a contradiction. */
-  derive(clause: readonly Term[]): void {
-    invariant(this.implies(clause), "every clause that the solver learns follows from those before");
+  derive(clause: readonly Term[], hint?: readonly Term[]): void {
+    invariant(this.implies(clause, hint), "every clause that the solver learns follows from those before");
     const offset = this.#add(clause);
     if (offset === 0) return;
     const key = sum(clause);
@@ -93,11 +72,20 @@ export class ProofChecker {
     known.splice(i, 1);
   }
 
-  /** Whether unit propagation refutes the negation of the clause. */
-  implies(clause: readonly Term[]): boolean {
+  /** Whether unit propagation refutes the negation of the clause. A first attempt propagates only to the nodes of
+   *  `hint`, which spares it most of the circuit. The hint affects only the cost. */
+  implies(clause: readonly Term[], hint?: readonly Term[]): boolean {
     if (this.#isRefuted) return true;
+    this.#reserve();
+    if (hint === undefined) return this.#refutes(clause, 0);
+    const stamp = ++this.#stamp;
+    for (const term of hint) this.#stamps[term >> 1] = stamp;
+    return this.#refutes(clause, stamp) || this.#refutes(clause, 0);
+  }
+
+  #refutes(clause: readonly Term[], minStamp: number): boolean {
     const permanentCount = this.#trail.length;
-    const isImplied = clause.some((term) => !this.#assign(not(term))) || !this.#propagate();
+    const isImplied = clause.some((term) => !this.#assign(not(term))) || !this.#propagate(minStamp);
     while (this.#trail.length > permanentCount) {
       const term = this.#trail.pop() ?? TRUE;
       this.#values[term] = 0;
@@ -137,8 +125,9 @@ export class ProofChecker {
     return true;
   }
 
-  /** Runs unit propagation. Returns false on a conflict. */
-  #propagate(): boolean {
+  /** Runs unit propagation, and assigns only nodes with at least this stamp. Returns false on a conflict. */
+  #propagate(minStamp = 0): boolean {
+    const stamps = this.#stamps;
     const values = this.#values;
     const words = this.#words;
     while (this.#propagated < this.#trail.length) {
@@ -163,11 +152,11 @@ export class ProofChecker {
             words[next] = falsified;
             continue;
           }
-          isConsistent = this.#assign(other);
+          if (values[other] < 0 || stamps[other >> 1] >= minStamp) isConsistent = this.#assign(other);
         }
         watches[kept++] = offset;
       }
-      watches.length = kept;
+      while (watches.length > kept) watches.pop(); // several times as fast as setting the length
       if (!isConsistent) return false;
     }
     return true;
@@ -182,7 +171,7 @@ export class ProofChecker {
     const { size } = this.#table;
     while (this.#watches.length < 2 * size) this.#watches.push([]);
     this.#values = growInt8(this.#values, 2 * size);
-    this.#isDefined = growInt8(this.#isDefined, size);
+    this.#stamps = growInt32(this.#stamps, size);
   }
 }
 

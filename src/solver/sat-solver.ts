@@ -52,19 +52,23 @@ class SatSolver implements Solver {
     });
     this.#cnf = new CnfWriter(table, {
       newVariable: () => this.#sat.newVariable(),
-      addClause: (literals) => {
+      addClause: (literals, _, fact) => {
         this.#clauses++;
+        this.#checker?.translate(this.#termsOf(literals), fact);
         this.#sat.addClause(literals);
       },
     });
   }
 
   #proofFor(checker: ProofChecker): ProofSink {
-    const termsOf = (clause: readonly number[]): readonly Term[] => clause.map((literal) => this.#cnf.termOf(literal));
     return {
-      add: (clause) => checker.derive(termsOf(clause)),
-      delete: (clause) => checker.delete(termsOf(clause)),
+      add: (clause, involved) => checker.derive(this.#termsOf(clause), involved && this.#termsOf(involved)),
+      delete: (clause) => checker.delete(this.#termsOf(clause)),
     };
+  }
+
+  #termsOf(literals: readonly number[]): readonly Term[] {
+    return literals.map((literal) => this.#cnf.termOf(literal));
   }
 
   assert(t: Term): void {
@@ -79,11 +83,7 @@ class SatSolver implements Solver {
     if (assumptions.includes(FALSE)) return { kind: "unsat", core: [FALSE] };
     const elapsed = stopwatch();
     const terms = new Map<number, Term>();
-    for (const t of assumptions) {
-      if (t === TRUE) continue;
-      this.#checker?.define(t);
-      terms.set(this.#cnf.assumption(t), t);
-    }
+    for (const t of assumptions) if (t !== TRUE) terms.set(this.#cnf.assumption(t), t);
     this.#checks++;
     this.#exchange?.importClauses(this.#sat, this.#cnf, this.#assertions);
     try {
@@ -92,7 +92,7 @@ class SatSolver implements Solver {
       if (answer === "spent") return budgetSpent;
       if (answer !== "unsat") return { kind: "unknown", reason: answer };
       const core = this.#sat.core().map((literal) => terms.get(literal) ?? FALSE);
-      invariant(this.#checker?.implies(core.map(not)) ?? true, "the answer unsat has a proof");
+      invariant(this.#checker?.implies(core.map(not), []) ?? true, "the answer unsat has a proof");
       return { kind: "unsat", core };
     } finally {
       this.#exchange?.exportClauses(this.#cnf, this.#assertions);

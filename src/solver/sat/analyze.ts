@@ -3,6 +3,7 @@ import { marksOffset, positionOffset, reasonOffset, variableShift } from "./assi
 import { bumpAnalyzed } from "./bump.ts";
 import { glueIn, headerSize, learnedFlag, usedFlag, usefulGlue, withGlue } from "./clause-arena.ts";
 import { minimize } from "./minimize.ts";
+import { dimacsOf } from "./proof.ts";
 import { strengthenWithBinaries } from "./strengthen.ts";
 import type { State } from "./state.ts";
 
@@ -10,7 +11,7 @@ import type { State } from "./state.ts";
 export const seenMark = 1;
 
 /** Derives from a conflict above level 0 the clause in `state.learned`, with its glue and the level to jump to. Bumps
- *  the variables that took part. */
+ *  the variables that took part, and adds the clause to the proof. */
 export function analyze(state: State, conflict: number): void {
   deriveFirstUip(state, conflict);
   const glue = state.levelsSize - 1;
@@ -21,7 +22,15 @@ export function analyze(state: State, conflict: number): void {
   state.counters.literalsKept += state.learnedSize;
   placeSecondWatch(state);
   bumpAnalyzed(state);
+  state.proof?.add(dimacsOf(state.learned, 0, state.learnedSize), involvedVariables(state));
   clearMarks(state);
+}
+
+function involvedVariables({ analyzed, analyzedSize, minimized, minimizedSize }: State): readonly number[] {
+  const variables: number[] = [];
+  for (let i = 0; i < analyzedSize; i++) variables.push(analyzed[i]);
+  for (let i = 0; i < minimizedSize; i++) variables.push(minimized[i]);
+  return variables;
 }
 
 function deriveFirstUip(state: State, conflict: number): void {

@@ -41,7 +41,11 @@ export function decideAssumptions(state: State): boolean {
 /** The assumptions from which the clauses imply the negation of `failed`, with `failed` itself. */
 function failedAssumptions(state: State, failed: number): number[] {
   markForDecisions(state, failed);
-  const core = [failed, ...decisionsBehind(state)].map(toDimacs);
-  state.proof?.add(core.map((literal) => -literal));
+  const involved = state.proof === undefined ? undefined : [];
+  const core = [failed, ...decisionsBehind(state, involved)].map(toDimacs);
+  state.proof?.add(
+    core.map((literal) => -literal),
+    involved,
+  );
   return core;
 }

@@ -20,14 +20,16 @@ export function markClause(state: State, reason: number): void {
   }
 }
 
-/** The decisions, as the true literals, that imply the marked variables' values; latest first. Clears the marks. */
-export function decisionsBehind(state: State): number[] {
+/** The decisions, as the true literals, that imply the marked variables' values; latest first. Clears the marks, and
+ *  appends the variables on the way to `involved`. */
+export function decisionsBehind(state: State, involved?: number[]): number[] {
   const { trail, variables, levelStart, level, trailSize } = state.assignment;
   const found: number[] = [];
   const start = level === 0 ? trailSize : levelStart[1];
   for (let i = trailSize - 1; i >= start; i--) {
     const at = (trail[i] >> 1) << variableShift;
     if (variables[at + marksOffset] === 0) continue;
+    involved?.push(trail[i] >> 1);
     const reason = variables[at + reasonOffset];
     if (reason === 0) found.push(trail[i]);
     else markClause(state, reason);

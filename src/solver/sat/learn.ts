@@ -9,7 +9,6 @@ import { subsumeEagerly } from "./subsume-eagerly.ts";
 /** Jumps back to where the clause in `state.learned` becomes unit, adds it and assigns its literal 0. */
 export function learn(state: State): void {
   const { learned, learnedSize, learnedGlue } = state;
-  state.prove(learned, 0, learnedSize);
   if (state.options.lemmas !== undefined) tellOthers(state, state.options.lemmas);
   backtrack(state, state.jumpLevel);
   const literal = learned[0];

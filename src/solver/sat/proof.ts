@@ -5,7 +5,8 @@ import { toDimacs } from "./literal.ts";
  *  `solve` fails under assumptions, the clause of the negated core is added. The array is reused: copy what is to be
  *  kept. */
 export interface ProofSink {
-  add(literals: readonly number[]): void;
+  /** `involved`, if present, lists variables to which the propagation can be restricted. */
+  add(literals: readonly number[], involved?: readonly number[]): void;
   delete(literals: readonly number[]): void;
 }
 
