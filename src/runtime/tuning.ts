@@ -631,6 +631,19 @@ export const tuning = {
   },
 
   /** Minimizing the counterexamples of `induct`, and testing the failing lemmas on reachable states. */
+  /** Machine-made invariants. */
+  clauses: {
+    /** With so many conjuncts that are clauses, an induction first tries each ground clause for all actions at once. */
+    minConjuncts: 24,
+    /** Conflicts of such a query. After more, the conjunct is proved action by action. */
+    conflicts: 2000,
+    /** From so many ground clauses on, minimizing asks about one clause of each orbit, and has a budget of work. */
+    many: 500,
+    /** That budget, for each stage: this share of the work so far, and at least `seconds`. */
+    minimizing: { seconds: 1, share: 0.1 },
+    /** An invariant with more conjuncts is not tried for other sizes: Z3 would only use up the budget. */
+    maxGeneralized: 64,
+  },
   counterexamplesToInduction: {
     /** The search for an initial state, whose values a counterexample prefers. */
     initialState: 0.2,

@@ -17,6 +17,8 @@ export interface Broken {
   readonly wrong: Term;
   /** The condition that it cannot be evaluated, regardless of the earlier conjuncts. */
   readonly error: Term;
+  /** With `error`, it covers every state in which the conjunct does not evaluate to TRUE. */
+  readonly untrue: Term;
   /** The conjuncts before it. */
   readonly preceding: readonly NamedExpr[];
   /** The failures that are only limits of the evaluator. A model that meets one is not a counterexample. */
@@ -56,6 +58,7 @@ export function brokenConjuncts(machine: Machine, candidate: NamedExpr, state: S
       conjunct,
       wrong,
       error: fails,
+      untrue: not(holds),
       preceding: all.slice(0, i),
       doubts: [...ownDoubts, ...unreached.filter(({ guard }) => guard !== FALSE)],
       false: terms.and(not(holds), not(fails)),

@@ -38,6 +38,7 @@ import { splitConjuncts } from "../../eval/problem/split-conjuncts.ts";
 import { type Broken, brokenConjuncts, grouped, isDoubt, type Split } from "./broken-conjuncts.ts";
 import { assumedBy, candidateStates, isInfinite } from "./candidate-states.ts";
 import type { InductOptions } from "./check-inductive.ts";
+import { ClauseProver } from "./clause-prover.ts";
 import type { Path } from "./cross-check-first-order.ts";
 import { type Claim, decide } from "./decide.ts";
 import type { FiniteSupport, Query } from "./finite-support.ts";
@@ -84,7 +85,10 @@ interface Taken {
 const excluded: Answer = { kind: "unsat", core: [FALSE] };
 
 /** An obligation that is not decided; it fails where all of `bad` hold. */
-interface Asked extends Claim, Refutable, Query {}
+interface Asked extends Claim, Refutable, Query {
+  /** The conjunct that `bad` violates. */
+  readonly broken?: Broken;
+}
 
 /** One of the three parts of an induction proof, over the terms of one machine. Obligations are collected for as long as
  *  nothing more is asserted, and then answered. NOTE(witness): which of them the solver has seen before
@@ -152,7 +156,7 @@ export class Induction {
   /** P /\ Next => P', with P in as many states as k says. Comes back with the actions that no state of P allows, where
    *  each action is looked at by itself. */
   async consecution(): Promise<readonly NamedAction[]> {
-    const { problem, machine, options } = this.#cx;
+    const { problem, machine, options, solver } = this.#cx;
     invariant(problem.next !== null, "there is a next-state relation");
     await this.#appendCandidate();
     for (let k = 1; ; k++) {
@@ -175,13 +179,16 @@ export class Induction {
     await this.#within(before, this.#last());
     const possible = options.perAction ? await this.#actions() : new Map<string, Taken>();
     const actions = options.perAction ? [...possible] : [[null, { guard: TRUE, ways: [] }] as const];
-    for (const broken of this.#broken(options.candidate)) {
+    const conjuncts = this.#broken(options.candidate);
+    for (const broken of conjuncts) {
       for (const [action, { guard, ways }] of actions) {
         const question: Question = { kind: "consecution", conjunct: broken.conjunct, action, steps: 0 };
         this.#ask(question, broken, guard === TRUE ? [] : [guard], this.#fromCandidate(), ways);
       }
     }
-    await this.settle();
+    await this.settle(
+      new ClauseProver(machine, solver.name, conjuncts, (cube, limits) => this.#check(cube, solver, limits)),
+    );
     await this.#crossCheck("anywhere");
     this.#testFormulas(this.#steps, false);
     if (!options.perAction || (options.share?.rest ?? 0) > 0) return []; // another job looks at the actions
@@ -373,11 +380,11 @@ export class Induction {
     });
     const bad = [...where, this.#cx.machine.m.terms.or(wrong, broken.false)];
     const splits = [cases, ways].filter((parts) => parts.length > 1);
-    this.#open.push({ question, bad, error, preceding, splits, claimOf, doubts, problem });
+    this.#open.push({ question, bad, broken, error, preceding, splits, claimOf, doubts, problem });
   }
 
   /** Decides what was asked and is not decided. */
-  async settle(): Promise<void> {
+  async settle(clauses?: ClauseProver): Promise<void> {
     const asked = this.#open;
     this.#open = [];
     if (asked.length === 0) return;
@@ -391,7 +398,7 @@ export class Induction {
       if (result !== null) known.set(one, result);
     }
     const fresh = own.filter((one) => !known.has(one));
-    const answers = await decide(fresh, async ({ question }, terms, limits) => {
+    const answers = await decide(fresh, async ({ question, broken }, terms, limits) => {
       if (terms.includes(FALSE)) return excluded;
       reporter.step({
         depth: this.#steps.length - 1,
@@ -400,6 +407,7 @@ export class Induction {
         phase: describe(question, options.candidate.name),
         solver: solver.name,
       });
+      if (broken !== undefined && (await clauses?.proves(broken))) return excluded;
       return this.#check(terms, solver, limits);
     });
     for (const one of asked) {
