@@ -7,6 +7,7 @@ import { begin } from "../../src/portfolio/run/options.ts";
 import { proveModel } from "../../src/portfolio/prove-model.ts";
 import { proveSmaller } from "../../src/proof/provers/smaller.ts";
 import { verdictOf } from "../../src/eval/verdict/conclude.ts";
+import { withTuning } from "../override-tuning.ts";
 
 /** Runs `prove` on a spec with `size` elements in Node. With 0, the spec defines Node itself. */
 async function proofOf(body: readonly string[], size: number, more = ""): Promise<Checked> {
@@ -37,6 +38,11 @@ test("a proof for a few nodes holds for thirty", async () => {
   expect(toJson(answer)).toMatchObject({ verdict: "proved", restsOn: "first-order-encoding" });
   expect(toText(answer, { color: false, width: 100 })).toContain("rests on the first-order encoding");
   expect(sizesOf(answer)).toEqual({ sets: ["Node"], quorums: [] });
+});
+
+test("an invariant with many conjuncts is proved for the configured size only", async () => {
+  const answer = await withTuning({ "clauses.maxGeneralized": 1 }, () => proofOf(keys, 3));
+  expect([answer.verdict.kind, sizesOf(answer)]).toEqual(["proved", undefined]);
 });
 
 test("strings that the spec names nowhere else are like model values", async () => {

@@ -1,11 +1,13 @@
-import { spend, ticks } from "../../runtime/index.ts";
+import { spend, ticks, tuning, workwatch } from "../../runtime/index.ts";
 import { bind, call, implication, junction, local } from "../../core/ir/build.ts";
 import type { Binding, Expr } from "../../core/ir/ir.ts";
 import type { TransitionSystem, StateBit } from "../../transforms/finite-domains/transition-system.ts";
 import { type Clause, clauseOf, guarded, saying } from "./clause.ts";
 import { type CertificateContent, type Certificate, type Conjuncts, certificateModule } from "./certificate-module.ts";
-import { type Cube, bitOf, subsumes, isPositive } from "../../transforms/finite-domains/cube.ts";
-import { Cover, Folder, type Unit, singleUnit } from "./fold.ts";
+import { type Cube, bitOf, isPositive } from "../../transforms/finite-domains/cube.ts";
+import { closeUnits } from "./close-units.ts";
+import { Cover } from "./cover.ts";
+import { Folder, type Unit, singleUnit } from "./fold.ts";
 import { Minimizer } from "./minimize.ts";
 import { joinValues } from "./join-values.ts";
 import type { NameSupply } from "../../transforms/text/name-supply.ts";
@@ -25,6 +27,10 @@ export interface CertificateInput extends Omit<CertificateContent, "excluded" | 
   readonly isReadable: boolean;
   /** False: the clauses are to be written as they are by now. */
   readonly hasTime: () => boolean;
+  /** With many cubes: the work for each stage that simplifies them. Folding has no limit: it speeds up validation. */
+  readonly workSeconds?: number;
+  /** No cube has a literal that could be dropped. */
+  readonly areShortest?: boolean | undefined;
 }
 
 /** Writes a module that extends the spec and defines the inductive invariant: the shape of each variable, and clauses.
@@ -48,47 +54,76 @@ export function certificate(input: CertificateInput): Certificate | null {
   return certificateModule({ ...input, excluded: input.cubes, length: 1, conjuncts });
 }
 
+/** Begins a stage of minimizing. The result tells whether it may go on. */
+function stage({ cubes, hasTime, workSeconds = Infinity }: CertificateInput): () => boolean {
+  if (cubes.length < tuning.clauses.many) return hasTime;
+  const worked = workwatch();
+  return () => hasTime() && worked() < workSeconds;
+}
+
 /** The clauses without those that the rest does without. */
-function plainUnits({ system, cubes, hasTime }: CertificateInput): readonly Unit[] | null {
-  const needed = new Minimizer(system, hasTime).minimize(cubes.map((cube) => [cube]));
+function plainUnits(input: CertificateInput): readonly Unit[] | null {
+  const { system, cubes } = input;
+  const needed = new Minimizer(system).minimize(
+    cubes.map((cube) => [cube]),
+    stage(input),
+  );
   return needed === null ? null : needed.map((i) => singleUnit(cubes[i]));
 }
 
 /** The clauses, shortened, folded, and without those that the rest does without. */
 function readableUnits(input: CertificateInput, words: Vocabulary): readonly Unit[] | null {
   const { system, cubes, symmetry, hasTime } = input;
-  const minimizer = new Minimizer(system, hasTime);
-  const strong = withoutSubsumed(minimizer.strengthen(withoutSubsumed(cubes), symmetry.images));
+  const minimizer = new Minimizer(system);
+  const given = withoutSubsumed(cubes);
+  const strong =
+    input.areShortest === true ? given : withoutSubsumed(minimizer.strengthen(given, symmetry.images, stage(input)));
   const folder = new Folder(system, words, symmetry.groups, hasTime);
-  const units = folder.fold(withoutSubsumed(joinValues(system, strong)));
-  const left = minimizer.minimize(units.map((u) => u.cubes));
+  const units = folder.fold(withoutSubsumed(joinValues(system, strong))).map((unit) => unit.cubes);
+  const closed = cubes.length < tuning.clauses.many ? null : closeUnits(units, symmetry.images);
+  const groups = closed?.map((unit) => unit.cubes) ?? units;
+  const left = minimizer.minimize(
+    groups,
+    stage(input),
+    closed?.map((unit) => unit.representatives),
+  );
   if (left === null) return null;
-  const needed = left.flatMap((u) => units[u].cubes);
+  const needed = left.flatMap((u) => groups[u]);
   const narrow = withoutSubsumed(
-    joinValues(system, new Simplifier(system, needed).narrow(needed, symmetry.images, hasTime)),
+    joinValues(system, new Simplifier(system, needed).narrow(needed, symmetry.images, stage(input))),
   );
   const cover = new Cover(narrow);
   const simplifier = new Simplifier(system, narrow);
   const relaxed = (unit: Unit): Unit => (unit.equality === null ? folder.relax(unit, cover) : unit);
-  return withoutImplied(folder.fold(narrow).map((unit) => (hasTime() ? relaxed(simplifier.equate(unit)) : unit)));
+  const folded = folder.fold(narrow);
+  const mayPolish = stage(input);
+  return withoutImplied(folded.map((unit) => (mayPolish() ? relaxed(simplifier.equate(unit)) : unit)));
 }
 
 function withoutSubsumed(cubes: readonly Cube[]): readonly Cube[] {
-  const sorted = [...new Map(cubes.map((c) => [c.join(), c])).values()].sort(
-    (a, b) => a.length - b.length || (a.join() < b.join() ? -1 : 1),
+  const sorted = [...new Map(cubes.map((c) => [c.join(), c]))].sort(
+    ([p, a], [q, b]) => a.length - b.length || (p < q ? -1 : 1),
   );
-  return sorted.filter((c, i) => !sorted.slice(0, i).some((d) => subsumes(d, c)));
+  const cover = new Cover();
+  const kept: Cube[] = [];
+  for (const [, cube] of sorted) {
+    if (cover.covers(cube)) continue;
+    cover.add(cube);
+    kept.push(cube);
+  }
+  return kept;
 }
 
 /** Drops units whose clauses all follow from single clauses of others that stay. */
 function withoutImplied(units: readonly Unit[]): readonly Unit[] {
-  let kept = units;
+  const cover = new Cover(units.flatMap((unit) => unit.cubes));
+  const dropped = new Set<Unit>();
   for (const unit of [...units].sort((a, b) => a.cubes.length - b.cubes.length)) {
-    const others = kept.filter((u) => u !== unit);
-    const cover = new Cover(others.flatMap((u) => u.cubes));
-    if (unit.cubes.every((c) => cover.covers(c))) kept = others;
+    for (const cube of unit.cubes) cover.remove(cube);
+    if (unit.cubes.every((cube) => cover.covers(cube))) dropped.add(unit);
+    else for (const cube of unit.cubes) cover.add(cube);
   }
-  return kept;
+  return units.filter((unit) => !dropped.has(unit));
 }
 
 function unitExpr(system: TransitionSystem, unit: Unit, words: Vocabulary, supply: NameSupply): Expr {

@@ -7,14 +7,8 @@ import { makeSet } from "../../core/value/construct.ts";
 import { printValue } from "../../core/value/print.ts";
 import type { SetValue, Value } from "../../core/value/value.ts";
 import { clauseKey, clauseOf } from "./clause.ts";
-import {
-  type BitLiteral,
-  type Cube,
-  bitOf,
-  isPositive,
-  sortCube,
-  subsumes,
-} from "../../transforms/finite-domains/cube.ts";
+import { Cover } from "./cover.ts";
+import { type BitLiteral, type Cube, bitOf, isPositive, sortCube } from "../../transforms/finite-domains/cube.ts";
 import { placeKey } from "../../transforms/finite-domains/place.ts";
 import { Renamer } from "../../transforms/symmetry/rename.ts";
 import { assignments, everywhere } from "../../transforms/symmetry/symmetry-of.ts";
@@ -60,6 +54,8 @@ export class Folder {
   readonly #indices: readonly Domain[];
   /** The `clauseKey` of each cube that has been an instance. */
   readonly #keys = new Map<string, string>();
+  /** The units of earlier calls, by cube and plan. */
+  readonly #units = new Map<string, Unit>();
 
   readonly #hasTime: () => boolean;
 
@@ -107,19 +103,25 @@ export class Folder {
       );
       const count = variables.reduce((n, v) => n * v.domain.values.length, 1);
       if (count > mostInstances) continue;
+      const key = `${cube.join()} ${plan.map((d) => [...this.#models, ...this.#indices].indexOf(d)).join()}`;
+      const known = this.#units.get(key);
+      if (known?.cubes.every((instance) => cover.covers(instance))) return known;
       const maps = assignments(
         plan.map((d) => variables.filter((v) => v.domain === d).map((v) => v.value)),
         plan.map((d) => d.values),
       );
-      const cubes: Cube[] = [];
+      const originals: (readonly BitLiteral[])[] = [];
       for (const map of maps) {
-        const instance = this.#instance(cube, plan, map);
-        if (instance === null || !cover.covers(instance)) break;
-        cubes.push(instance);
+        const literals = this.#renamed(cube, plan, map);
+        if (literals === null || !cover.covers(sortCube(literals))) break;
+        originals.push(literals);
       }
-      if (maps.length === 1 || cubes.length < maps.length) continue;
-      const originals = maps.map((map) => this.#renamed(cube, plan, map)).filter((c) => c !== null);
-      return { cube, variables, different, cubes, originals, equality: null };
+      if (maps.length === 1 || originals.length < maps.length) continue;
+      const cubes = originals.map(sortCube);
+      if (!maps.every((map, i) => this.#readsAs(cube, plan, map, cubes[i]))) continue;
+      const unit = { cube, variables, different, cubes, originals, equality: null };
+      this.#units.set(key, unit);
+      return unit;
     }
     return null;
   }
@@ -143,17 +145,22 @@ export class Folder {
     const literals = this.#renamed(cube, plan, map);
     if (literals === null) return null;
     const image = sortCube(literals);
+    return this.#readsAs(cube, plan, map, image) ? image : null;
+  }
+
+  /** Whether substituting the values in the expression of `cube` gives that of `image`. */
+  #readsAs(cube: Cube, plan: readonly Domain[], map: ReadonlyMap<Value, Value>, image: Cube): boolean {
     const replace: Vocabulary["replace"] = (v, role) => {
       const other = map.get(v);
       const isVariable = other !== undefined && plan.some((d) => d.roles.has(role) && d.values.includes(v));
       return isVariable ? literal(other) : undefined;
     };
     spend((cube.length + image.length) * ticks.firstOrderExpr);
-    if ([...map].every(([v, other]) => v === other)) return image;
+    if ([...map].every(([v, other]) => v === other)) return true;
     const id = image.join();
     const key = this.#keys.get(id) ?? clauseKey(clauseOf(this.#system, image, this.#words));
     this.#keys.set(id, key);
-    return key === clauseKey(clauseOf(this.#system, cube, { ...this.#words, replace })) ? image : null;
+    return key === clauseKey(clauseOf(this.#system, cube, { ...this.#words, replace }));
   }
 
   #renamed(cube: Cube, plan: readonly Domain[], map: ReadonlyMap<Value, Value>): readonly BitLiteral[] | null {
@@ -214,21 +221,6 @@ function equalised(
   return rows
     .filter((row) => row[pair[0]] === row[pair[1]] && different.every(([a, b]) => row[a] !== row[b]))
     .map((row) => new Map(variables.map((v, i) => [v.value, row[i]])));
-}
-
-/** Does a clause follow from one of a set of clauses? */
-export class Cover {
-  readonly #cubes: readonly Cube[];
-  readonly #keys: ReadonlySet<string>;
-
-  constructor(cubes: readonly Cube[]) {
-    this.#cubes = cubes;
-    this.#keys = new Set(cubes.map((c) => c.join()));
-  }
-
-  covers(cube: Cube): boolean {
-    return this.#keys.has(cube.join()) || this.#cubes.some((c) => subsumes(c, cube));
-  }
 }
 
 const domain = (values: readonly Value[], roles: ReadonlySet<Role>): Domain => ({

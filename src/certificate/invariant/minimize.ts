@@ -7,7 +7,8 @@ import { type BitLiteral, type Cube, bitOf, isPositive } from "../../transforms/
 /** Questions after which an inductive invariant is left as it is. */
 const mostQueries = 6000;
 
-/** Makes an inductive invariant smaller, with the same questions that would check it. */
+/** Makes an inductive invariant smaller, with the same questions that would check it. A method returns what it has
+ *  once `hasTime` is false. */
 export class Minimizer {
   readonly #step = new Sat();
   readonly #init = new Sat();
@@ -17,12 +18,9 @@ export class Minimizer {
   readonly #kept: number;
   readonly #bad: readonly { readonly literal: number; readonly about: "state" | "step" }[];
   readonly #stepHolds: number;
-  readonly #hasTime: () => boolean;
   #queries = 0;
 
-  /** `hasTime` false: what remains to be done is left. */
-  constructor(system: TransitionSystem, hasTime: () => boolean) {
-    this.#hasTime = hasTime;
+  constructor(system: TransitionSystem) {
     const step = writer(this.#step, system);
     const init = writer(this.#init, system);
     for (const t of system.inputs) step.cnf.assert(t);
@@ -38,13 +36,17 @@ export class Minimizer {
 
   /** Shorter clauses that are inductive relative to all of them, `images` with each; one with too many images (null)
    *  stays as it is. */
-  strengthen(cubes: readonly Cube[], images: (cube: Cube) => readonly Cube[] | null): readonly Cube[] {
+  strengthen(
+    cubes: readonly Cube[],
+    images: (cube: Cube) => readonly Cube[] | null,
+    hasTime: () => boolean,
+  ): readonly Cube[] {
     const all = this.#step.newVariable();
     for (const cube of cubes) this.#exclude(all, cube);
     const found = new Map<string, Cube>();
     const done = new Set<string>();
     for (const cube of [...cubes].sort((a, b) => a.length - b.length)) {
-      if (done.has(cube.join()) || this.#queries > mostQueries / 2 || !this.#hasTime()) continue;
+      if (done.has(cube.join()) || this.#queries > mostQueries / 2 || !hasTime()) continue;
       images(cube)?.forEach((c) => done.add(c.join()));
       const shorter = this.#shortened(cube, all);
       if (shorter.length === cube.length) continue;
@@ -77,33 +79,39 @@ export class Minimizer {
   }
 
   /** The numbers of the units that are left when those which nothing needs are dropped, one after the other: what
-   *  remains is inductive and excludes all that is bad. Null: that is not so of all units together. */
-  minimize(units: readonly (readonly Cube[])[]): readonly number[] | null {
+   *  remains is inductive and excludes all that is bad. Null: that is not so of all units together. `goals`: for each unit,
+   *  the cubes whose queries stand for all of its own. */
+  minimize(units: readonly (readonly Cube[])[], hasTime: () => boolean, goals = units): readonly number[] | null {
     const switches = units.map((cubes) => {
       const active = this.#step.newVariable();
       for (const cube of cubes) this.#exclude(active, cube);
       return active;
     });
-    const ask: Ask = (goal, active) => this.#needed(goal, units, switches, active);
+    const unitOf = new Map(switches.map((s, u) => [s, u]));
+    const ask: Ask = (goal, active) =>
+      this.#needed(
+        goal,
+        goals,
+        [...active].map((u) => switches[u]),
+        unitOf,
+      );
     const needs = Needs.of(units.length, this.#bad.length, ask);
     if (needs === null) return null;
     const order = units.map((_, u) => u).sort((a, b) => units[b][0].length - units[a][0].length);
     for (const u of order) {
-      if (this.#queries > mostQueries || !this.#hasTime()) break;
+      if (this.#queries > mostQueries || !hasTime()) break;
       needs.drop(u);
     }
     return needs.active();
   }
 
-  /** Which of the active units exclude the goal (unit, or a bad state after the last unit); null if they do not. */
+  /** Which of the units that are `on` exclude the goal (unit, or a bad state after the last unit); null if they do not. */
   #needed(
     goal: number,
     units: readonly (readonly Cube[])[],
-    switches: readonly number[],
-    active: ReadonlySet<number>,
+    on: readonly number[],
+    unitOf: ReadonlyMap<number, number>,
   ): ReadonlySet<number> | null {
-    const on = [...active].map((u) => switches[u]);
-    const unitOf = new Map(switches.map((s, u) => [s, u]));
     const questions =
       goal < units.length
         ? units[goal].map((cube) => [this.#kept, ...this.#primed(cube)])

@@ -15,7 +15,11 @@ import { traceAlong } from "./finite/trace-along.ts";
 /** Proves the safety properties, or finds a counterexample. */
 export function proveBySamples(task: ProofTask): Promise<ProofResult> {
   const options = { ...engineOptions(task), induction: 0, needsOnlyCircuit: true };
-  return proveFinite({ ...task.problem, liveness: [] }, options, task.run.reporter, { engine: "samples", run });
+  return proveFinite({ ...task.problem, liveness: [] }, options, task.run.reporter, {
+    engine: "samples",
+    hasShortestClauses: true,
+    run,
+  });
 }
 
 const run: ClauseSearch["run"] = async (proof, strengthened, { swaps }) => {

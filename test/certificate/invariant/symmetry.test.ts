@@ -6,6 +6,7 @@ import { Minimizer } from "../../../src/certificate/invariant/minimize.ts";
 import { guessedSymmetries } from "../../../src/transforms/symmetry/symmetry-of.ts";
 import { createMachine } from "../../../src/eval/symbolic/index.ts";
 import { buildSystem } from "../../../src/transforms/finite-domains/build-system.ts";
+import { withTuning } from "../../override-tuning.ts";
 import { provingOf } from "../../proof/ic3/prove-text.ts";
 
 /** Readers request books, and a slip links a reader to a book. The clauses mention values of all three sets. */
@@ -47,7 +48,10 @@ describe("IC3 with symmetry", () => {
     const [{ images }] = guessedSymmetries(problem.program, built.system, [], limit);
     const result = await new Ic3(built.system, { images, stop: () => Promise.resolve(false) }).run();
     if (result.kind !== "proved") return expect.unreachable(`the invariant holds, and not: ${result.kind}`);
-    const needed = new Minimizer(built.system, () => true).minimize(result.cubes.map((c) => [c]));
+    const needed = new Minimizer(built.system).minimize(
+      result.cubes.map((c) => [c]),
+      () => true,
+    );
     expect(needed, "the clauses are inductive").not.toBeNull();
     expect(result.isSymmetric).toBe(isSymmetric);
   });
@@ -127,4 +131,13 @@ test.each<[string, string, string, readonly string[]]>([
   ],
 ])("clauses that differ by %s are written as one", async (_, spec, constants, expected) => {
   expect(await clausesOf(spec, constants)).toEqual(expected);
+});
+
+test.each([0.001, 1])("many clauses are minimized by orbits, and stay inductive if that gets %s s", async (seconds) => {
+  const { prove, notes } = provingOf(library, config);
+  const overrides = { "clauses.many": 1, "clauses.minimizing.seconds": seconds, "clauses.minimizing.share": 0.001 };
+  const { verdict, details } = await withTuning(overrides, () => prove());
+  expect(verdict.kind).toBe("proved");
+  expect(details.certificate?.text).toContain("\\A r \\in Reader, b \\in Book");
+  expect(notes.join()).not.toContain("rejected");
 });

@@ -50,7 +50,12 @@ test.each([
     const result = await ic3Of(system, { strengthened }).run();
     expect(result.kind).toBe(kind);
     if (result.kind === "proved")
-      expect(new Minimizer(system, () => true).minimize(result.cubes.map((c) => [c]))).not.toBeNull();
+      expect(
+        new Minimizer(system).minimize(
+          result.cubes.map((c) => [c]),
+          () => true,
+        ),
+      ).not.toBeNull();
     if (result.kind === "reachable") expect(system.bad).toContain(result.bad);
   }
 });

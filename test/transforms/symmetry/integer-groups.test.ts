@@ -49,7 +49,12 @@ test.each(["1..3", "{1, 2, 3}", "Listed"])("exchanging the nodes %s saves querie
   await plain.run();
   const result = await reduced.run();
   if (result.kind !== "proved") return expect.unreachable(result.kind);
-  expect(new Minimizer(system, () => true).minimize(result.cubes.map((cube) => [cube]))).not.toBeNull();
+  expect(
+    new Minimizer(system).minimize(
+      result.cubes.map((cube) => [cube]),
+      () => true,
+    ),
+  ).not.toBeNull();
   expect(reduced.progress().queries).toBeLessThan(plain.progress().queries);
   expect(exchangesOf(problem)).toEqual([]);
 });

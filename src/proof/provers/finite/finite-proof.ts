@@ -57,6 +57,8 @@ export interface Overflow {
 export interface ClauseSearch {
   /** The engine that a report names. */
   readonly engine: string;
+  /** Whether a reachable state violates each of its clauses once a literal is dropped. */
+  readonly hasShortestClauses?: boolean;
   /** `system` returns the system with the lemmas that have arrived so far. */
   readonly run: (
     proof: FiniteProof,
@@ -176,11 +178,14 @@ export class FiniteProof {
   async #write(system: TransitionSystem, cubes: readonly Cube[], symmetry: Symmetry): Promise<ProofResult | null> {
     const { deadline } = this.options.budget.child({ timeShare: 1 / 2 });
     const hasTime = (): boolean => !deadline.expired();
+    const { seconds, share } = tuning.clauses.minimizing;
+    const workSeconds = Math.max(seconds, share * this.#clocks.worked());
+    const limits = { hasTime, workSeconds, areShortest: this.#search.hasShortestClauses };
     for (const isReadable of [true, false]) {
       this.options.onCertifying?.(true);
       this.step(0, "certificate");
       const { program, definitions: named } = this.#spoken;
-      const cert = certificate({ ...this.#content(system), program, named, cubes, symmetry, isReadable, hasTime });
+      const cert = certificate({ ...this.#content(system), program, named, cubes, symmetry, isReadable, ...limits });
       const report = cert === null ? null : await this.#certify(system, cert);
       if (report !== null) return report;
     }
