@@ -318,7 +318,7 @@ export class Unsupported extends Error {
   }
 }
 
-/** An \E over a huge interval occurs in a guard; the action has to choose its witness by an input. */
+/** An \E over a huge interval, or over too many subsets, occurs in a guard: an input has to choose its witness. */
 export class NeedsWitness extends Unsupported {}
 
 /** Thrown where an operator is nested more than `limits.recursion` deep. */

@@ -3,7 +3,7 @@
 // as a formula over the state alone.
 import { project } from "../../../solver/term/project.ts";
 import { replace } from "../../../solver/term/replace.ts";
-import { FALSE, TRUE, type Term, not } from "../../../solver/term/term-table.ts";
+import { FALSE, TRUE, type Term, type TermTable, not } from "../../../solver/term/term-table.ts";
 import { type Age, dependsOnYounger } from "../../../solver/term/younger.ts";
 import type { Machine } from "../context.ts";
 import type { Inputs } from "./outcome.ts";
@@ -27,10 +27,10 @@ export const canEliminate = ({ limits }: Machine, { cut, isInfinite }: Inputs): 
   !cut && (!isInfinite || limits.unwinding > 0);
 
 /** Eliminates the inputs: returns the condition on the state under which some inputs make one of the conditions true.
- *  Returns null if that takes too long. */
-export function eliminate(machine: Machine, choice: Choice): Term | null {
+ *  Returns null if that takes too long. `known` implies the result. */
+export function eliminate(machine: Machine, choice: Choice, known: Term = FALSE): Term | null {
   if (hasChosenSince(machine, choice.age)) return null;
-  const { term, isComplete } = inExamples(machine, choice);
+  const { term, isComplete } = inExamples(machine, choice, known);
   if (isComplete) return term;
   const { terms } = machine.m;
   const body = terms.and(terms.any(choice.conditions), terms.all(choice.constraints));
@@ -47,9 +47,10 @@ const maxExamples = 64;
  *  is false, so that `term` is exact. */
 export function inExamples(
   { m: { terms }, feasible, example }: Machine,
-  { conditions, constraints, inputs, age }: Choice,
+  choice: Choice,
   known: Term = FALSE,
 ): { readonly term: Term; readonly isComplete: boolean } {
+  const { conditions, constraints } = choice;
   let term = known;
   for (let i = 0; i < maxExamples; i++) {
     const uncovered = [not(term), terms.any(conditions), ...constraints];
@@ -57,16 +58,23 @@ export function inExamples(
     const truth = example(uncovered);
     const satisfied = truth === null ? undefined : conditions.find(truth);
     if (truth === null || satisfied === undefined) break;
-    // a term without its lowest bit, the sign, is the index of its variable
-    const booleans = new Map(inputs.map((input) => [input >> 1, truth(input) ? TRUE : FALSE]));
-    const instance = replace(
-      terms,
-      terms.all([satisfied, ...constraints]),
-      { booleans, integers: new Map() },
-      () => undefined,
-    );
-    if (dependsOnYounger(terms, instance, age)) break; // an integer was chosen
+    const instance = instanceOf(terms, choice, satisfied, truth);
+    if (instance === null) break;
     term = terms.or(term, instance);
   }
   return { term, isComplete: false };
+}
+
+/** Returns the condition under which these values of the inputs satisfy `condition`; null if an integer is chosen. */
+export function instanceOf(
+  terms: TermTable,
+  { constraints, inputs, age }: Choice,
+  condition: Term,
+  truth: (input: Term) => boolean,
+): Term | null {
+  // a term without its lowest bit, the sign, is the index of its variable
+  const booleans = new Map(inputs.map((input) => [input >> 1, truth(input) ? TRUE : FALSE]));
+  const body = terms.all([condition, ...constraints]);
+  const instance = replace(terms, body, { booleans, integers: new Map() }, () => undefined);
+  return dependsOnYounger(terms, instance, age) ? null : instance;
 }

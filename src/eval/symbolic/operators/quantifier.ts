@@ -14,6 +14,7 @@ import type { Sym } from "../values/sym.ts";
 import { isHuge } from "./intervals.ts";
 import { isEnumerable } from "../values/enumerate-interval.ts";
 import { isInfinite } from "../values/infinite.ts";
+import { mostElements } from "../values/most-elements.ts";
 import { unwindingLimit } from "../unwinding.ts";
 import { excuse, isUndefined, onlyIf, undefinedSince } from "../undefined-values.ts";
 
@@ -41,7 +42,8 @@ export function evaluateQuantifier(cx: Context, e: Quantifier): Term {
 /** Quantifier elimination over huge or infinite sets. It fails if the body may fail, or is not linear in the variable.
  *  Returns null if the sets are to be enumerated, and throws `Unsupported` if they cannot be. */
 function eliminated(cx: Context, e: Quantifier, sets: readonly Sym[], test?: (inside: Context) => Term): Term | null {
-  if (!sets.some((set) => isHuge(cx.m, set) || (cx.machine.limits.unwinding > 0 && isInfinite(set)))) return null;
+  if (!sets.some((set) => isHuge(cx.m, set) || (cx.machine.limits.unwinding > 0 && isInfinite(set))))
+    return sets.some((set) => hasTooManySubsets(cx, set)) ? overSubsets(cx, e, test) : null;
   const reason = "a quantifier ranges over an interval that is too large to enumerate";
   if (e.kind === "exists" && cx.prefersWitness?.has(e.bindings[0].variable.id)) throw new NeedsWitness(reason, e.span);
   const decided = someChoice(cx, e, test);
@@ -49,6 +51,22 @@ function eliminated(cx: Context, e: Quantifier, sets: readonly Sym[], test?: (in
   if (sets.every((set) => isEnumerable(cx, set, e.span))) return null;
   unwindingLimit(cx); // it also lets the body multiply the variable by a constant
   throw new Unsupported(reason, e.span);
+}
+
+/** Whether `set` is SUBSET S of a set that depends on the state, such as some of the messages, and is too large. */
+const hasTooManySubsets = ({ m, machine }: Context, set: Sym): boolean =>
+  set.kind === "lazy" &&
+  set.set.kind === "powerset" &&
+  set.set.base.kind === "set" &&
+  mostElements(m, set) > machine.limits.enumeration;
+
+/** An action chooses the subset by inputs. Elsewhere they are eliminated, and the largest subset is tried first: it
+ *  decides a monotone body, such as that of a quorum. */
+function overSubsets(cx: Context, e: Quantifier, test?: (inside: Context) => Term): Term | null {
+  if (e.kind === "exists" && cx.prefersWitness?.has(e.bindings[0].variable.id))
+    throw new NeedsWitness("a set of subsets is too large to enumerate", e.span);
+  const decided = someChoice(cx, e, test, true);
+  return decided !== null && e.kind === "forall" ? not(decided) : decided;
 }
 
 function evaluateListed(cx: Context, e: Quantifier, sets: readonly Sym[]): Term {

@@ -5,7 +5,7 @@ import { ageOf } from "../../../solver/term/younger.ts";
 import { pickElement } from "../actions/pick-element.ts";
 import { bindVariable } from "../bindings.ts";
 import { type Context, mayFail, under } from "../context.ts";
-import { canEliminate, eliminate } from "../actions/eliminate.ts";
+import { canEliminate, eliminate, instanceOf } from "../actions/eliminate.ts";
 import { evaluateBool } from "../evaluate.ts";
 import { Inputs } from "../actions/outcome.ts";
 
@@ -13,6 +13,7 @@ type Quantifier = Extract<Expr, { kind: "forall" | "exists" }>;
 
 /** Returns the condition that some choice of elements decides a quantifier, by making the body of \E true or that of \A
  *  false. Fresh solver variables (`Inputs`) choose the elements, and are then eliminated. `test` encodes the body.
+ *  `triesLargest` begins with the choice in which all inputs are true.
  *
  *  Returns null if the elimination takes too long, or if something may fail, because the order of the elements then
  *  decides which error TLC reports. */
@@ -20,6 +21,7 @@ export function someChoice(
   cx: Context,
   e: Quantifier,
   test = (inside: Context): Term => evaluateBool(inside, e.body),
+  triesLargest = false,
 ): Term | null {
   const { terms } = cx.m;
   const age = ageOf(terms); // all variables made from here on are eliminated
@@ -35,10 +37,7 @@ export function someChoice(
   const body = test(inside);
   if (mayFail(cx, isolated.failures) || !canEliminate(cx.machine, inputs)) return null;
   const decides = terms.all([areInSets, e.kind === "exists" ? body : not(body)]);
-  return eliminate(cx.machine, {
-    conditions: [decides],
-    constraints: inputs.constraints,
-    inputs: inputs.made,
-    age,
-  });
+  const choice = { conditions: [decides], constraints: inputs.constraints, inputs: inputs.made, age };
+  const largest = triesLargest ? instanceOf(terms, choice, decides, () => true) : null;
+  return eliminate(cx.machine, choice, largest ?? FALSE);
 }
