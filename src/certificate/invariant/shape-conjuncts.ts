@@ -1,6 +1,7 @@
 import { noSpan as span } from "../../base/span.ts";
 import { bind, call, chain, field, implication, literal, local, select, tupled } from "../../core/ir/build.ts";
 import type { Binding, BoundVariable, Expr, VariableId } from "../../core/ir/ir.ts";
+import { maxListedKeys } from "../../core/ir/lazy-functions.ts";
 import { isField } from "../../core/ir/value-expression.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import type { Ground } from "../../eval/symbolic/values/sym.ts";
@@ -161,6 +162,9 @@ function functionSets(f: FunctionShape, own: ShapeNames): readonly Expr[] {
     call("UNION", bind("map", [{ variable, set }], call("->", domain, range)));
   if (isByLength)
     return [union(call("..", literal(1), local(variable)), call("..", literal(sure), literal(cells.length)))];
+  // `forMembership` recognizes only an enumeration
+  if (!f.sequence && sure === 0 && cells.length > maxListedKeys)
+    return [union(local(variable), call("SUBSET", enumeration(keysOf(cells).map((key) => valueExpr(key, own)))))];
   if (!f.sequence) return [union(local(variable), subsets(cells, "d", own))];
   return own.domains(f).map((some) => call("->", enumeration(keysOf(some).map(literal)), range));
 }

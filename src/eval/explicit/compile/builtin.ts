@@ -13,7 +13,7 @@ import { compileBounds, loopOver } from "./loops.ts";
 import { compileMember } from "./member.ts";
 import { typeOfBuiltin } from "./static-type.ts";
 import { readDomain } from "./track-reads.ts";
-import { lazyFunctions } from "../../../core/ir/lazy-functions.ts";
+import { forMembership, lazyFunctions } from "../../../core/ir/lazy-functions.ts";
 import { readChanged, readExcess } from "./track-sets.ts";
 import { skipsUndefined } from "./undefined-values.ts";
 import { compileJunction } from "./logic.ts";
@@ -29,8 +29,8 @@ const operators: { readonly [N in BuiltinName]: keyof typeof helpers | Compile }
   "~": (e, context) => ({ code: `!${condition(operand(e, 0), context, "~")}`, type: "bool" }),
   "=>": compileImplication,
   "<=>": compileEquivalence,
-  "\\in": (e, context) => compileMember(operand(e, 0), operand(e, 1), e, context),
-  "\\notin": (e, context) => negated(compileMember(operand(e, 0), operand(e, 1), e, context)),
+  "\\in": (e, context) => compileMember(operand(e, 0), forMembership(operand(e, 1)), e, context),
+  "\\notin": (e, context) => negated(compileMember(operand(e, 0), forMembership(operand(e, 1)), e, context)),
   "\\subseteq": compileSubset,
   "\\union": compileChange,
   "\\intersect": "intersect",

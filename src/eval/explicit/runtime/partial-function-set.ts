@@ -5,7 +5,7 @@ import type { Value } from "../../../core/value/value.ts";
 import type { Site } from "./failure.ts";
 import { set } from "./force.ts";
 import { LazySet, type Outcome } from "./lazy.ts";
-import type { AnySet } from "./lazy-sets.ts";
+import { type AnySet, textOf, wrongKind } from "./lazy-sets.ts";
 import { areMembers, memberOf } from "./members.ts";
 
 /** The functions into `range` whose domain is in `domains`. It counts as infinite, so it only tests membership. */
@@ -21,11 +21,11 @@ class PartialFunctionSet extends LazySet {
   }
 
   text(): string {
-    return "the functions of Gen";
+    return `UNION {[d -> ${textOf(this.#range)}] : d \\in ${textOf(this.#domains)}}`;
   }
 
   has(value: Value, site: Site): boolean {
-    if (typeof value !== "object" || !isFunction(value)) return false;
+    if (typeof value !== "object" || !isFunction(value)) return wrongKind(value, this, site);
     const hasDomain = memberOf(setOfSorted(domainList(value)), this.#domains, site);
     return hasDomain && areMembers(rangeList(value), this.#range, site);
   }

@@ -129,7 +129,9 @@ function memberLazy(cx: Context, x: PlainSym, set: LazySet, span: Span): Term {
     case "partial": {
       if (!isFunction(x)) return refuse(cx, x, span);
       const keys = cx.m.set(cellsOfFunction(cx.m, x).map((c) => ({ guard: c.guard, value: c.key })));
-      return cx.m.terms.and(member(cx, keys, set.domains, span), memberOfFunctions(cx, x, keys, set.range, span));
+      const hasDomain = member(cx, keys, set.domains, span);
+      const there = under(cx, hasDomain);
+      return there === null ? FALSE : cx.m.terms.and(hasDomain, memberOfFunctions(there, x, keys, set.range, span));
     }
     case "records":
       return isFunction(x)

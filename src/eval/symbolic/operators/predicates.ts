@@ -3,6 +3,7 @@
 import type { Span } from "../../../base/span.ts";
 import type { PredicateName } from "../../../core/ir/builtins.ts";
 import type { Expr } from "../../../core/ir/ir.ts";
+import { forMembership } from "../../../core/ir/lazy-functions.ts";
 import { isSettableKey } from "../../../core/ir/register-key.ts";
 import { FALSE, TRUE, type Term, not } from "../../../solver/term/term-table.ts";
 import { bagIn, isBag, isSubBag } from "./bags.ts";
@@ -100,7 +101,7 @@ function negated(rule: Rule<Term>): Rule<Term> {
  *  defined, but they need not be comparable with each other. */
 function isMember(cx: Context, e: BuiltinExpr): Term {
   const x = valueOf(cx, e, 0);
-  const set = operand(e, 1);
+  const set = forMembership(operand(e, 1));
   if (set.kind !== "set") return memberOfExpression(cx, x, set, e.span);
   let found: Term = FALSE;
   let inside: Context | null = cx;
