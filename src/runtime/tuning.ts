@@ -566,13 +566,13 @@ export const tuning = {
      *  overflows them, which can double its time. Large ones rarely close: those with more than `largeBits`, and later
      *  those with `excess` times the bits of the sample. */
     closing: {
-      first: { terms: 20_000, largeBits: 150, largeTerms: 5000 },
+      first: { terms: 40_000, largeBits: 150, largeTerms: 5000 },
       second: { terms: 130_000, excess: 1.5, largeTerms: 65_000 },
     },
     /** Queries on open domains, before and after closing them without a budget. */
     queries: { first: 5000, all: 300_000 },
     /** A larger sample gives no circuit that a prover could decide. The values of one slot are excluded in pairs. */
-    sample: { maxLabels: 1000, maxSlots: 4000 },
+    sample: { maxLabels: 1000, maxSlots: 4000, maxNesting: 64 },
     /** A widening restarts the search, so walks are cheaper. */
     walks: { min: 0.15, max: 0.75 },
     /** The mean number of steps of a walk, also for decision diagrams. */
@@ -582,9 +582,10 @@ export const tuning = {
     enumeration: { seconds: { first: 0.2, all: 12 }, delay: 3, maxStates: 150_000, maxDepth: 300, bytes: 2 ** 28 },
     /** The successors that the solver supplies for one widening, if a step has too many values to enumerate. */
     examples: 32,
-    /** A variable counts as unbounded if the sample outgrows its limits in at least `minWidenings` steps. No proof is
-     *  possible then, and IC3 looks for an error for `seconds`. */
-    unbounded: { minWidenings: 8, seconds: 5 },
+    /** A variable counts as unbounded if the sample outgrows its limits in at least `minWidenings` steps, or if a part
+     *  with more than `minValues` still grows in each of `rounds` further rounds of walks. IC3 then looks for an error
+     *  for `seconds`. */
+    unbounded: { minWidenings: 8, minValues: 32, rounds: 2, seconds: 5 },
   },
 
   /** IC3. */

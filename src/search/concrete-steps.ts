@@ -92,8 +92,9 @@ export class ConcreteSteps implements Visitor {
   }
 
   /** Widens the domains by the successors of some states, and by random walks for as long as these find new values.
-   *  A walk prefers a successor with a new value, and may restart at any such state. */
-  widen(domains: Domains, from: readonly State[], walks: Walks): void {
+   *  A walk prefers a successor with a new value, and may restart at any such state. Returns the error that ended
+   *  the walks, if any. */
+  widen(domains: Domains, from: readonly State[], walks: Walks): Claim | null {
     const { random } = this;
     const { min, max, restarts = [], coversExcluded = false, onWidened } = walks;
     const starts = [...restarts, ...from];
@@ -119,11 +120,12 @@ export class ConcreteSteps implements Visitor {
         onWidened?.(widening);
       }
       // beyond an error, values often grow without bound
-      const isWrong = error !== null || (widening.length > 0 && this.expand(state).error !== null);
-      this.hasMetError ||= isWrong;
-      if (isWrong && starts.length > given) return;
+      const wrong = error ?? (widening.length > 0 ? this.expand(state).error : null);
+      this.hasMetError ||= wrong !== null;
+      if (wrong !== null && (starts.length > given || unexpanded.length === 0)) return wrong;
       state = this.#draw(state, states, weights);
     }
+    return null;
   }
 
   /** Draws a successor that changes the state. Steps that change the same variables have a common weight, which is

@@ -34,6 +34,8 @@ export interface Composite {
   sure: ReadonlySet<Slot>;
   /** Whether every such function is a sequence. Its members are then in order. */
   isSequence: boolean;
+  /** The keys of the value that was added last, and their slots. */
+  latest: { readonly keys: readonly Value[]; readonly members: readonly Slot[] };
 }
 
 export const keyOf = ({ path }: Slot): Value => path[path.length - 1];
@@ -49,6 +51,8 @@ export function split(value: Value): { label: Label; keys: readonly Value[]; val
 export interface DomainLimits {
   readonly maxLabels: number;
   readonly maxSlots: number;
+  /** The keys in the path of a slot. Default: any number. */
+  readonly maxNesting?: number;
 }
 
 /** The smallest domains that cover the added states. A vector holds the index of a label for each slot, by its id. */
@@ -123,9 +127,15 @@ export class Domains {
     if (typeof label !== "symbol") return;
     const known = slot.composites.get(label);
     const isSequence = typeof value === "object" && value.kind === "tuple";
-    const composite: Composite = known ?? { members: [], byKey: new StateMap(), sure: new Set(), isSequence };
+    const composite: Composite = known ?? {
+      members: [],
+      byKey: new StateMap(),
+      sure: new Set(),
+      isSequence,
+      latest: { keys: [], members: [] },
+    };
     slot.composites.set(label, composite);
-    const members = keys.map((key) => composite.byKey.get([key]) ?? this.#newMember(slot, composite, key));
+    const members = this.#membersAt(slot, composite, keys);
     for (const [i, member] of members.entries()) this.#add(member, values[i]);
     const sure = known === undefined ? members : members.filter((member) => known.sure.has(member));
     if (sure.length === composite.sure.size && (isSequence || !composite.isSequence)) return;
@@ -133,6 +143,19 @@ export class Domains {
     composite.isSequence &&= isSequence;
     composite.sure = new Set(sure);
     for (const member of composite.members) if (!composite.sure.has(member)) this.#addLabel(member, absent);
+  }
+
+  /** Returns the slots of some keys. A step changes few elements of a set, so most need no lookup. */
+  #membersAt(slot: Slot, composite: Composite, keys: readonly Value[]): readonly Slot[] {
+    const { latest } = composite;
+    let next = 0;
+    const members = keys.map((key) => {
+      if (latest.keys[next] !== key && latest.keys[next + 1] === key) next++;
+      if (latest.keys[next] === key) return latest.members[next++];
+      return composite.byKey.get([key]) ?? this.#newMember(slot, composite, key);
+    });
+    composite.latest = { keys, members };
+    return members;
   }
 
   #addLabel(slot: Slot, label: Label): void {
@@ -143,7 +166,8 @@ export class Domains {
   }
 
   #newMember(parent: Slot, { members, byKey }: Composite, key: Value): Slot {
-    if (roomAfter(key, this.#limits.maxSlots) < 0) throw new DomainsTooLarge(parent.variable);
+    const { maxSlots, maxNesting = Infinity } = this.#limits;
+    if (parent.path.length >= maxNesting || roomAfter(key, maxSlots) < 0) throw new DomainsTooLarge(parent.variable);
     const slot = this.#newSlot(parent.variable, [...parent.path, key]);
     members.push(slot);
     byKey.set([key], slot);

@@ -23,6 +23,7 @@ function outcomeOf({ verdict, stats }: Checked) {
 function withoutWalks() {
   vi.spyOn(ConcreteSteps.prototype, "widen").mockImplementation(function (this: ConcreteSteps, domains, from) {
     for (const state of from) for (const successor of this.expand(state, false).states) domains.add(successor);
+    return null;
   });
 }
 

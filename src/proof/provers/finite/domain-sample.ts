@@ -21,8 +21,6 @@ import type { ProveOptions } from "../../task.ts";
 export class DomainSample {
   /** Whether it has the values of all reachable states. */
   isComplete = false;
-  /** Whether it has outgrown its limits, so that no circuit can cover it. */
-  isTooLarge = false;
   /** The variables that grew, for each expansion or level that brought new values. */
   readonly history: (readonly number[])[] = [];
   readonly #problem: Problem;
@@ -31,6 +29,9 @@ export class DomainSample {
   /** The states within the constraints that brought new values. Walks restart from them. */
   readonly #novel: State[] = [];
   #steps: ConcreteSteps | undefined;
+  /** Whether it has outgrown its limits, and whether the walks suggest that it would. */
+  #hasOverflowed = false;
+  #keepsGrowing = false;
   /** The version of the domains at the last entry of `history`. */
   #recorded = 0;
 
@@ -45,6 +46,11 @@ export class DomainSample {
     };
     this.#options = options;
     this.#domains = new Domains(program.variables, tuning.domains.sample);
+  }
+
+  /** Whether it is too large for a circuit, or probably would be. */
+  get isTooLarge(): boolean {
+    return this.#hasOverflowed || (this.#keepsGrowing && !this.isComplete);
   }
 
   /** Searches breadth first. Returns the evidence of an error or of a complete search, and otherwise null. */
@@ -72,9 +78,29 @@ export class DomainSample {
   }
 
   /** Expands the reachable states `sources`, and takes random walks for as long as they find new values. Returns false
-   *  if there were too many initial states or successors, or if the spec has effects. */
+   *  if the initial states or some successors cannot be enumerated, or if the spec has effects. */
   walk(sources: readonly State[]): boolean {
-    if (this.isComplete || !isResumable(this.#problem)) return this.isComplete;
+    if (this.isComplete || this.isTooLarge || !isResumable(this.#problem)) return this.isComplete;
+    const { minValues, rounds } = tuning.domains.unbounded;
+    for (let round = 0; round <= rounds; round++) {
+      const before = Math.max(minValues, this.#longestRange());
+      const hasWalked = this.#walkRound(round === 0 ? sources : []);
+      if (this.#longestRange() <= before) return hasWalked;
+    }
+    this.#keepsGrowing = true;
+    return false;
+  }
+
+  /** Returns the most values of one scalar, or elements of one sequence. */
+  #longestRange(): number {
+    return this.#domains.slots.reduce((most, { labels, composites }) => {
+      const functions = composites.get(aFunction);
+      const grows = functions?.isSequence === true && functions.sure.size < functions.members.length;
+      return Math.max(most, labels.length, grows ? functions.members.length : 0);
+    }, 0);
+  }
+
+  #walkRound(sources: readonly State[]): boolean {
     const { walks } = tuning.domains;
     const domains = this.#domains;
     const onWidened = (states: readonly State[]): void => {
@@ -89,8 +115,8 @@ export class DomainSample {
         if (initial.length === 0) return false;
       }
       const from = sources.length > 0 ? sources : this.#novel.slice(-1);
-      this.#steps.widen(domains, from, { ...walks, restarts: this.#novel, coversExcluded: true, onWidened });
-      return true;
+      const settings = { ...walks, restarts: this.#novel, coversExcluded: true, onWidened };
+      return this.#steps.widen(domains, from, settings)?.kind !== "evaluation-error";
     };
     return this.#sampling(() => abandonAfter(2 * walks.max, run) ?? false);
   }
@@ -103,10 +129,10 @@ export class DomainSample {
   /** Runs something that adds states, and returns false if that meets a limit. */
   #sampling(run: () => boolean): boolean {
     try {
-      return !this.isTooLarge && run();
+      return !this.#hasOverflowed && run();
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error;
-      this.isTooLarge = error instanceof DomainsTooLarge;
+      this.#hasOverflowed = error instanceof DomainsTooLarge;
       return false;
     }
   }

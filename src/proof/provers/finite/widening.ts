@@ -160,10 +160,13 @@ export class Widening {
     const joined = shapes.map((_, v) => joinAll([this.#shapes, shapes, ...sampled].map((all) => all[v])));
     if (grownVariables(this.#shapes, joined).length > 0)
       this.#shapes = isComplete ? joined : symmetricShapes(machine.m, problem.program, this.#growth.start, joined);
+    if (isComplete) this.unbounded = undefined;
     if (!isTooLarge || isComplete || this.unbounded !== undefined) return;
     if (history.length < tuning.domains.unbounded.minWidenings) return;
-    this.unbounded = this.#growing(steadiestVariable(history, this.#sample.shapes(machine.m)));
-    reporter.note(`No finite domains: ${this.unbounded.reason}.`);
+    const variable = steadiestVariable(history, this.#sample.shapes(machine.m));
+    this.unbounded = this.#growing(variable);
+    const { name } = problem.program.variables[variable];
+    reporter.note(`${name} keeps growing in the sampled states: a CONSTRAINT on it may make the model finite.`);
   }
 
   #growing(variable: number): Obstacle {
