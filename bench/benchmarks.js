@@ -12,6 +12,7 @@ export const benchmarks = {
   generate: { about: "accountable safety of Ethereum's 3SF, with Gen" },
   prove: { about: "proofs of the TLA+ Examples" },
   protocols: { about: "proofs of the protocols of Endive or Recomp-Verify" },
+  consensus: { about: "proofs of Raft and Paxos variants, and of held-out protocols" },
   "integer-proofs": { about: "proofs over unbounded integers" },
   invariants: { about: "induct on published inductive invariants, and on mutants" },
   witness: { about: "cvc5 on Z3's unsat answers, and TLC on certificates" },
