@@ -2,6 +2,11 @@ import { invariant } from "../../base/invariant.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import { cone } from "../../solver/term/cone.ts";
 import { nodeKind, type Term, type TermTable } from "../../solver/term/term-table.ts";
+import type { StateBit } from "../../transforms/finite-domains/transition-system.ts";
+
+/** Returns the state bit of each of their variable nodes. */
+export const bitsByNode = (bits: readonly StateBit[]): ReadonlyMap<number, number> =>
+  new Map(bits.map(({ term }, bit) => [term >> 1, bit]));
 
 /** Terms over the state bits alone, compiled to be evaluated in 32 states at once: one in each bit of a word. */
 export class Gates {
@@ -11,7 +16,6 @@ export class Gates {
   readonly #outputs: Int32Array;
   readonly #words: Int32Array;
 
-  /** `bits` has the state bit of each variable node. */
   constructor(table: TermTable, bits: ReadonlyMap<number, number>, outputs: readonly Term[]) {
     const nodes = cone(table, outputs);
     const indexes = new Map<number, number>();

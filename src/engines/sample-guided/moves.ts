@@ -3,7 +3,7 @@ import { cone } from "../../solver/term/cone.ts";
 import { FALSE, nodeKind, TRUE, type Term } from "../../solver/term/term-table.ts";
 import type { Clauses } from "../../transforms/finite-domains/clauses.ts";
 import type { BadTerm, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
-import { Gates } from "./gates.ts";
+import { bitsByNode, Gates } from "./gates.ts";
 
 /** The steps of a system under one assignment of its inputs. That selects one branch of Next, so the gates are few. */
 export interface Move {
@@ -37,7 +37,7 @@ export class Moves {
   constructor(system: TransitionSystem) {
     const { table, bits, step, bad } = system;
     this.#system = system;
-    this.#bits = new Map(bits.map(({ term }, bit) => [term >> 1, bit]));
+    this.#bits = bitsByNode(bits);
     const given = [...system.inputs, ...system.kept, ...system.next, ...system.labels.map(({ guard }) => guard)];
     const dependents = (roots: readonly Term[]): ReadonlySet<number> => {
       const found = new Set<number>();

@@ -10,6 +10,7 @@ import { randomFrom } from "../../eval/explicit/runtime/random.ts";
 import { tuning, workwatch } from "../../runtime/index.ts";
 import { type Cube, sortCube } from "../../transforms/finite-domains/cube.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
+import type { Knowledge } from "./carry-over.ts";
 import { enumerateMoves } from "./enumerate-moves.ts";
 import { type Lemma, Lemmas, lengthOf } from "./lemmas.ts";
 import { LiteralGroup, type Permutation } from "./literal-group.ts";
@@ -38,6 +39,9 @@ export interface SampleGuidedProgress {
 export class SampleGuided {
   readonly #system: TransitionSystem;
   readonly #random: () => number;
+  readonly #frontier: readonly number[];
+  /** The cubes of an earlier search that have not been taken over yet. */
+  readonly #untried: Cube[];
   readonly #sample: StateTable;
   readonly #group: LiteralGroup;
   readonly #moves: Moves;
@@ -47,11 +51,13 @@ export class SampleGuided {
   /** No lemma contains one of the first so many states of the sample. */
   #tested = 0;
 
-  /** `swaps` generate the guessed symmetries. */
-  constructor(system: TransitionSystem, swaps: readonly Permutation[], seed: number) {
+  /** `swaps` generate the guessed symmetries. `earlier` is the knowledge of another search, over this system's bits. */
+  constructor(system: TransitionSystem, swaps: readonly Permutation[], seed: number, earlier?: Knowledge) {
     this.#system = system;
     this.#random = randomFrom(seed);
-    this.#sample = new StateTable(system.bits.length);
+    this.#frontier = earlier?.frontier ?? [];
+    this.#untried = [...(earlier?.cubes ?? [])];
+    this.#sample = earlier?.sample ?? new StateTable(system.bits.length);
     this.#group = new LiteralGroup(system.bits.length, swaps, this.#random);
     this.#moves = new Moves(system);
     this.#walks = new Walks(this.#sample, this.#moves, this.#random);
@@ -63,10 +69,19 @@ export class SampleGuided {
     return { states: this.#sample.size, lemmas: this.#lemmas.all.length, queries: this.#lemmas.queries };
   }
 
+  knowledge(): Knowledge {
+    const cubes = [...this.#lemmas.all.map(({ cubes }) => cubes[0]), ...this.#untried];
+    return { system: this.#system, sample: this.#sample, frontier: [...this.#walks.suspects], cubes };
+  }
+
   /** Yields between short pieces of work, so that the caller can end the search. */
   *run(): Generator<void, SampleGuidedResult> {
     yield* this.#takeSample();
     const lemmas = this.#lemmas;
+    for (; this.#untried.length > 0 && this.#walks.suspects.size === 0; yield)
+      for (const cube of this.#untried.splice(0, 1))
+        if (!this.#separator.isReached(cube)) lemmas.add(this.#orbit(cube));
+    this.#tested = this.#sample.size;
     for (;;) {
       if (this.#walks.suspects.size > 0) return this.#examine();
       const needed = lemmas.needed();
@@ -94,11 +109,13 @@ export class SampleGuided {
     }
     const walking = workwatch();
     const sample = this.#sample;
+    const maxSize = sample.size + states;
+    if (this.#frontier.length > 0) this.#walks.run(rounds, states, this.#frontier);
     // further sources of overflows save rounds of widening
     let end: number = seconds;
-    for (let size = 0; sample.size > size && sample.size < states && walking() < end; yield) {
+    for (let size = 0; sample.size > size && sample.size < maxSize && walking() < end; yield) {
       size = sample.size;
-      this.#walks.run(rounds, states - size);
+      this.#walks.run(rounds, maxSize - size);
       if (this.#walks.suspects.size > 0) end = Math.min(end, 2 * walking());
     }
   }
@@ -108,13 +125,17 @@ export class SampleGuided {
     for (; ; yield) {
       const found = this.#separator.separate(state, bits);
       if (!("cube" in found)) return found;
-      const cubes = this.#group.images(found.cube).map(({ literals }) => sortCube(literals));
+      const cubes = this.#orbit(found.cube);
       const size = this.#sample.size;
       this.#walk(this.#nearMisses(cubes));
       if (cubes.some((cube) => this.#sample.find(cube, 1, size).length > 0)) continue;
       this.#lemmas.add(cubes);
       return null;
     }
+  }
+
+  #orbit(cube: Cube): readonly Cube[] {
+    return this.#group.images(cube).map(({ literals }) => sortCube(literals));
   }
 
   /** Returns sampled states that miss one of the cubes by one literal. If it is reachable, then likely from these. */

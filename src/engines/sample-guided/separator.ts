@@ -72,6 +72,11 @@ export class Separator {
     }
   }
 
+  /** Whether an image of the cube contains an initial or a sampled state. */
+  isReached(cube: Cube): boolean {
+    return this.#witnesses(cube, 1).length > 0;
+  }
+
   /** A literal that few states satisfy makes a weak clause, so it costs more. */
   #cost(literal: BitLiteral): number {
     const values = Math.max(2, this.#siblings[bitOf(literal)].length);

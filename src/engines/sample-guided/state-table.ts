@@ -66,6 +66,11 @@ export class StateTable {
     return Array.from({ length: this.bitCount }, (_, i) => bitLiteral(i, this.satisfies(state, bitLiteral(i, true))));
   }
 
+  /** Returns the state from which this one was first reached; -1 for none. */
+  parentOf(state: number): number {
+    return this.#parents[state];
+  }
+
   /** Returns the path by which a state was first reached. */
   pathTo(state: number): readonly number[] {
     const path: number[] = [];
@@ -130,14 +135,16 @@ export class StateTable {
       return nearest.map(({ state }) => {
         const found: number[] = [];
         for (let w = 0; w < width; w++)
-          for (let word = falsified(state, w); word !== 0; word &= word - 1) found.push(indexes[32 * w + lowestBit(word)]);
+          for (let word = falsified(state, w); word !== 0; word &= word - 1)
+            found.push(indexes[32 * w + lowestBit(word)]);
         return found;
       });
     };
   }
 
   #rarestFirst(literals: readonly BitLiteral[]): readonly BitLiteral[] {
-    const count = (l: BitLiteral): number => (isPositive(l) ? this.#counts[bitOf(l)] : this.size - this.#counts[bitOf(l)]);
+    const count = (l: BitLiteral): number =>
+      isPositive(l) ? this.#counts[bitOf(l)] : this.size - this.#counts[bitOf(l)];
     return literals.toSorted((a, b) => count(a) - count(b));
   }
 

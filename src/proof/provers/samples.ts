@@ -1,5 +1,6 @@
 // The prover that learns clauses from sampled states.
 import { plural } from "../../base/format-count.ts";
+import { carryOver, type Knowledge } from "../../engines/sample-guided/carry-over.ts";
 import { SampleGuided } from "../../engines/sample-guided/sample-guided.ts";
 import { endless } from "../../eval/symbolic/index.ts";
 import { every, stopwatch, tuning } from "../../runtime/index.ts";
@@ -8,13 +9,22 @@ import { Evaluator } from "../../solver/term/evaluate.ts";
 import { bitOf, type Cube, isPositive } from "../../transforms/finite-domains/cube.ts";
 import { cubeTerm, type TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import { engineOptions, type ProofResult, type ProofTask } from "../task.ts";
-import { type ClauseSearch, decided } from "./finite/finite-proof.ts";
+import { type ClauseSearch, decided, type FiniteProof } from "./finite/finite-proof.ts";
 import { proveFinite } from "./finite/prove-finite.ts";
 import { traceAlong } from "./finite/trace-along.ts";
 
 /** Proves the safety properties, or finds a counterexample. */
 export function proveBySamples(task: ProofTask): Promise<ProofResult> {
   const options = { ...engineOptions(task), induction: 0, needsOnlyCircuit: true };
+  let known: Knowledge | undefined;
+  const run: ClauseSearch["run"] = async (proof, strengthened, { swaps }) => {
+    const system = strengthened();
+    const earlier = known?.system.table === system.table ? carryOver(proof.machine.m, known, system) : undefined;
+    const search = new SampleGuided(system, swaps, options.seed ?? 1, earlier);
+    const result = await runSearch(proof, system, search);
+    known = search.knowledge();
+    return result;
+  };
   return proveFinite({ ...task.problem, liveness: [] }, options, task.run.reporter, {
     engine: "samples",
     hasShortestClauses: true,
@@ -22,11 +32,13 @@ export function proveBySamples(task: ProofTask): Promise<ProofResult> {
   });
 }
 
-const run: ClauseSearch["run"] = async (proof, strengthened, { swaps }) => {
-  const system = strengthened();
+async function runSearch(
+  proof: FiniteProof,
+  system: TransitionSystem,
+  search: SampleGuided,
+): ReturnType<ClauseSearch["run"]> {
   const elapsed = stopwatch();
   const isReportDue = every(tuning.progress);
-  const search = new SampleGuided(system, swaps, proof.options.seed ?? 1);
   const steps = search.run();
   let step = steps.next();
   for (; step.done !== true && !(await proof.isOver()); step = steps.next()) {
@@ -48,7 +60,7 @@ const run: ClauseSearch["run"] = async (proof, strengthened, { swaps }) => {
   const path = result.path.map((state) => decode(system, state));
   const isCertain = wrong.kind !== "deadlock" || wrong.doubtful !== true;
   return decided((await traceAlong(proof, path)) ?? (await proof.counterexample(path.length - 1, isCertain)));
-};
+}
 
 /** Returns the one state of a cube. */
 function decode({ table, bits, decode }: TransitionSystem, cube: Cube): State {

@@ -53,8 +53,7 @@ export class ScoreHeap {
 
   /** Makes the variable's score the highest. */
   raise(variable: number): void {
-    let highest = 0;
-    for (let i = 0; i < this.size; i++) highest = Math.max(highest, this.scores[this.#heap[i]]);
+    const highest = this.size === 0 ? 0 : this.scores[this.top()];
     this.scores[variable] = highest + this.increment;
     const place = this.places[variable];
     if (place >= 0) this.#up(place);
