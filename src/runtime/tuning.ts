@@ -988,6 +988,8 @@ export const tuning = {
     /** The first sample: the work for enumerating moves and for walks, its size, and the rounds without a new state
      *  that end it. */
     first: { moves: 1, seconds: 0.5, states: 100_000, rounds: 20_000 },
+    /** The share of the later work that goes to further moves. */
+    movesShare: 0.25,
     /** For `phase` rounds, each action has the weight 1, `skew` or its square. A lane restarts after `patience` without
      *  a new state, where a move that no lane can take counts 1 and any other 8. `rareShare` of the restarts are at
      *  states that were among the first `rareCount` with some pair of literals. */

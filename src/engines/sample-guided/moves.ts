@@ -96,26 +96,35 @@ export class Moves {
   /** Returns literals of the chosen inputs that determine the move. */
   relevantInputs(): readonly Term[] {
     const { inputs, kept, next, table } = this.#system;
-    const isConstant = (t: Term): boolean => this.chosen(t) >> 1 === 0;
+    const images = this.#images;
     // Selectors are younger than the choices on their branch, and one that is false makes all those irrelevant. So of
     // two reasons for a constant, the one with the younger inputs is taken.
-    const ages = new Int32Array(this.#images.length);
-    const reasons = (node: number): readonly Term[] => {
-      const [a, b, c] = this.#operands(node);
-      if (c !== undefined) return isConstant(a) ? [a, this.chosen(a) === TRUE ? b : c] : [a, b, c];
-      const [isA, isB] = [this.chosen(a) === FALSE, this.chosen(b) === FALSE];
-      if (table.kind(node) === nodeKind.xor || !(isA || isB)) return [a, b];
-      return [isA && (!isB || ages[a >> 1] >= ages[b >> 1]) ? a : b];
-    };
-    spend(this.#gates.length * ticks.term);
+    const ages = new Int32Array(images.length);
+    // for each gate, a bit for each operand that it depends on
+    const reasons = new Uint8Array(images.length);
+    spend(this.#gates.length * 2 * ticks.specializedGate);
     for (const node of this.inputs) ages[node] = node;
-    for (const node of this.#gates)
-      if (this.#images[node] >> 1 === 0)
-        ages[node] = reasons(node).reduce((age, t) => Math.min(age, ages[t >> 1]), ages.length);
-    const isRelevant = new Uint8Array(ages.length);
-    for (const t of [this.#step, ...kept, ...next, ...inputs.filter((t) => !isConstant(t))]) isRelevant[t >> 1] = 1;
-    for (const node of this.#gates.toReversed())
-      if (isRelevant[node] === 1) for (const t of reasons(node)) isRelevant[t >> 1] = 1;
+    for (const node of this.#gates) {
+      const a = table.first(node);
+      const b = table.second(node);
+      const kind = table.kind(node);
+      const isA = this.chosen(a) === FALSE;
+      const isB = this.chosen(b) === FALSE;
+      if (kind === nodeKind.ite) reasons[node] = isA ? 0b101 : this.chosen(a) === TRUE ? 0b011 : 0b111;
+      else if (kind === nodeKind.xor || !(isA || isB)) reasons[node] = 0b011;
+      else reasons[node] = isA && (!isB || ages[a >> 1] >= ages[b >> 1]) ? 0b001 : 0b010;
+      const first = (reasons[node] & 1) === 0 ? images.length : ages[a >> 1];
+      ages[node] = (reasons[node] & 2) === 0 ? first : Math.min(first, ages[b >> 1]);
+    }
+    const isRelevant = new Uint8Array(images.length);
+    const open = inputs.filter((t) => this.chosen(t) !== TRUE);
+    for (const t of [this.#step, ...kept, ...next, ...open]) isRelevant[t >> 1] = 1;
+    for (const node of this.#gates.toReversed()) {
+      if (isRelevant[node] === 0) continue;
+      isRelevant[table.first(node) >> 1] |= reasons[node] & 1;
+      isRelevant[table.second(node) >> 1] |= (reasons[node] >> 1) & 1;
+      isRelevant[table.third(node) >> 1] |= reasons[node] >> 2;
+    }
     return this.inputs.filter((node) => isRelevant[node] === 1).map((node) => (2 * node + this.#images[node]) as Term);
   }
 

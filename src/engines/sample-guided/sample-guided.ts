@@ -48,6 +48,9 @@ export class SampleGuided {
   readonly #walks: Walks;
   readonly #separator: Separator;
   readonly #lemmas: Lemmas;
+  readonly #enumeration: Generator<void>;
+  /** The work seconds of the enumeration; Infinity once it has ended. */
+  #enumerated = 0;
   /** No lemma contains one of the first so many states of the sample. */
   #tested = 0;
 
@@ -60,6 +63,7 @@ export class SampleGuided {
     this.#sample = earlier?.sample ?? new StateTable(system.bits.length);
     this.#group = new LiteralGroup(system.bits.length, swaps, this.#random);
     this.#moves = new Moves(system);
+    this.#enumeration = enumerateMoves(system, this.#moves);
     this.#walks = new Walks(this.#sample, this.#moves, this.#random);
     this.#separator = new Separator(system, this.#sample, this.#group, this.#random);
     this.#lemmas = new Lemmas(system, this.#moves);
@@ -76,6 +80,7 @@ export class SampleGuided {
 
   /** Yields between short pieces of work, so that the caller can end the search. */
   *run(): Generator<void, SampleGuidedResult> {
+    const worked = workwatch();
     yield* this.#takeSample();
     const lemmas = this.#lemmas;
     for (; this.#untried.length > 0 && this.#walks.suspects.size === 0; yield)
@@ -93,6 +98,7 @@ export class SampleGuided {
       while (isOpen() && this.#walks.suspects.size === 0 && !lemmas.prove(goal)) {
         const witness = yield* this.#exclude(lemmas.source(), lemmas.lift(goal.cubes[0]));
         if (witness !== null && !this.#refute(goal, witness)) return { kind: "asymmetric" };
+        yield* this.#enumerate(tuning.samples.movesShare * worked());
         yield;
       }
       yield;
@@ -102,11 +108,7 @@ export class SampleGuided {
   /** Collects moves and walks with them, until the sample is large, no longer grows or has a suspect. */
   *#takeSample(): Generator<void> {
     const { moves, seconds, states, rounds } = tuning.samples.first;
-    const enumerating = workwatch();
-    for (const _ of enumerateMoves(this.#system, this.#moves)) {
-      if (enumerating() > moves) break;
-      yield;
-    }
+    yield* this.#enumerate(moves);
     const walking = workwatch();
     const sample = this.#sample;
     const maxSize = sample.size + states;
@@ -117,6 +119,14 @@ export class SampleGuided {
       size = sample.size;
       this.#walks.run(rounds, maxSize - size);
       if (this.#walks.suspects.size > 0) end = Math.min(end, 2 * walking());
+    }
+  }
+
+  /** Continues to enumerate moves until that has taken so many work seconds in all. */
+  *#enumerate(seconds: number): Generator<void> {
+    for (; this.#enumerated < seconds; yield) {
+      const worked = workwatch();
+      this.#enumerated += this.#enumeration.next().done === true ? Infinity : worked();
     }
   }
 
