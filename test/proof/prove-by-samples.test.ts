@@ -100,7 +100,10 @@ Inv == ${invariant}`;
   const options = engineOptions({ model, problem, options: {}, run: begin({}) });
   const reporter = { ...silentReporter, note: (text: string) => notes.push(text) };
   const clocks = { elapsed: () => 0, worked: () => 0 };
-  const proof = new FiniteProof(problem, options, reporter, clocks, Infinity, { engine: "", run: expect.unreachable });
+  const proof = new FiniteProof(problem, options, reporter, clocks, Infinity, {
+    engine: "",
+    run: () => expect.unreachable(),
+  });
   const path = Array.from({ length: 151 }, (_, x) => [x, 0]);
   const result = await withTuning({ "samples.shortestTrace": 0.001 }, () => traceAlong(proof, path));
   const verdict = verdictOf(result ?? expect.unreachable());

@@ -7,7 +7,7 @@ import type { Verdict } from "../../../src/eval/verdict/verdict.ts";
 import { begin } from "../../../src/portfolio/run/options.ts";
 import { Pipeline } from "../../../src/proof/provers/pipeline.ts";
 import { proveBySamples } from "../../../src/proof/provers/samples.ts";
-import { withTuning } from "../../override-tuning.ts";
+import { type Overrides, withTuning } from "../../override-tuning.ts";
 import { indexSetArbitrary } from "../../fuzz/index-set-arbitrary.ts";
 import { specArbitrary } from "../../fuzz/spec-arbitrary.ts";
 import { enumerate } from "./enumerate.ts";
@@ -146,7 +146,7 @@ test("functions over named sets are proved where enumeration finds nothing bad",
 }, 3_600_000);
 
 /** Without walks, each false lemma must be refuted through those that support it. */
-const samplings = fc.constantFrom(
+const samplings = fc.constantFrom<Overrides>(
   {},
   { "samples.maxBits": 1, "samples.initialStates": 1 },
   { "samples.first.states": 3, "samples.burst.states": 2, "samples.clauses.nodes": 1, "samples.maxGroup": 1 },
