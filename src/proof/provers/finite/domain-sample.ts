@@ -111,7 +111,7 @@ export class DomainSample {
       this.#steps ??= new ConcreteSteps(this.#problem, this.#options.seed ?? 1);
       if (this.#novel.length + sources.length === 0) {
         const initial = abandonAfter(walks.min, () => this.#steps?.expand(null, false).states) ?? [];
-        onWidened(initial.filter((state) => domains.add(state)));
+        onWidened(initial.filter((state, i) => domains.add(state) || i === 0));
         if (initial.length === 0) return false;
       }
       const from = sources.length > 0 ? sources : this.#novel.slice(-1);
