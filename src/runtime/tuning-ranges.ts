@@ -23,6 +23,8 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   // These describe the machine or a protocol, not a search.
   [/^(memory|supervisor|pool|queue|tlcProgress)\.|Milliseconds$|Megabytes$|\.graceSeconds$/, () => null],
   [/[dD]elays?\b|[wW]armUp$|[aA]lone$|^bounded\.minConeVariables$/, () => real(0, never)],
+  // The provers share a thread, in which a weight of 0 is a pause.
+  [/^prove\.strategies\..*\.weight$/, () => real(0.01, 100)],
   [/strategies\..*\.weight$|^(mutation|counterexamplesToInduction)\..*[wW]eights\./, () => real(0, 100)],
   [/^memo\.members$/, (usual) => ({ min: 1, max: headroom * usual, kind: "power of two" })],
   // A larger value would exceed a buffer, the memory budget or the range of exact integers.
