@@ -37,6 +37,7 @@ const rows = [
   "UNION n",
   "[k \\in s |-> i] \\in UNION {[d -> {1, 2}] : d \\in SUBSET {0, 1, 3, 4, 5, 6, 7, 8, 9, 10, 11}}",
   "i \\in UNION {[d -> {1, 2}] : d \\in SUBSET {0, 1, 3, 4, 5, 6, 7, 8, 9, 10, 11}}",
+  "<<>> \\in UNION {[d -> IF b THEN s ELSE j] : d \\in SUBSET {0, 1, 3, 4, 5, 6, 7, 8, 9, 10, 11}}",
   "Cardinality(s)",
   "Cardinality(s \\union t)",
   "Cardinality(SUBSET s)",

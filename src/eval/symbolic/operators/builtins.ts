@@ -131,7 +131,7 @@ function bigUnion(cx: Context, e: BuiltinExpr): Sym {
     return cx.m.lazy({
       kind: "partial",
       domains: evaluate(cx, functions.domains),
-      range: evaluate(cx, functions.range),
+      range: evaluateSet(cx, functions.range),
     });
   const sets = operand(e, 0);
   if (sets.kind === "map") {
