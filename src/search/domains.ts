@@ -1,7 +1,7 @@
 // Splits states into slots, and collects the values of each from concrete states. The slots are the variables of the
 // decision diagrams, and the provers derive their state bits from them.
 import { domainList, isFunction, makeFunction, makeSet, rangeList, type Value } from "../core/value/index.ts";
-import type { Variable } from "../core/ir/ir.ts";
+import type { Variable, VariableId } from "../core/ir/ir.ts";
 import { StateMap } from "../core/value/state-map.ts";
 import { Unsupported } from "../eval/symbolic/index.ts";
 import { spend, ticks } from "../runtime/index.ts";
@@ -190,7 +190,10 @@ function roomAfter(value: Value, room: number): number {
 
 /** A variable has outgrown the `DomainLimits`. Only decision diagrams report this message. */
 export class DomainsTooLarge extends Unsupported {
-  constructor({ name, span }: Variable) {
+  readonly variable: VariableId;
+
+  constructor({ id, name, span }: Variable) {
     super(`${name} has too many values for decision diagrams`, span);
+    this.variable = id;
   }
 }

@@ -212,3 +212,18 @@ test.each([
     detail: `${name} is unbounded; bound it with a guard in Next or a CONSTRAINT`,
   });
 });
+
+test("a bounded counter is not called unbounded when another variable outgrows the sample in one step", async () => {
+  const spec = specOf(String.raw`VARIABLES x, y
+Init == x = 0 /\ y = 0
+Next == (x < 12 /\ x' = x + 1 /\ y' = y) \/ (x = 12 /\ y' \in 1..30 /\ x' = x)
+Inv == y > 0 => x > 5`);
+  const ranges: number[][] = [];
+  const run: ClauseSearch["run"] = async (proof, system) => {
+    ranges.push(system().shapes.map(({ scalars }) => scalars.length));
+    return decided(proof.stopped());
+  };
+  const small = { "domains.sample.maxLabels": 20, "domains.closing.first.terms": 1 };
+  await withTuning(small, () => withCircuits(spec, run));
+  expect(ranges).toEqual([[13, 31]]);
+});

@@ -1,6 +1,6 @@
 // The finite domains ("shapes", one for each variable) that sampled reachable states suggest to a prover.
 import { withoutChecks } from "../../../core/ir/checks-of.ts";
-import type { Problem } from "../../../core/ir/ir.ts";
+import type { Problem, VariableId } from "../../../core/ir/ir.ts";
 import { compareValues } from "../../../core/value/compare.ts";
 import { isResumable } from "../../../engines/simulation/is-resumable.ts";
 import { Unsupported } from "../../../eval/symbolic/index.ts";
@@ -29,8 +29,8 @@ export class DomainSample {
   /** The states within the constraints that brought new values. Walks restart from them. */
   readonly #novel: State[] = [];
   #steps: ConcreteSteps | undefined;
-  /** Whether it has outgrown its limits, and whether the walks suggest that it would. */
-  #hasOverflowed = false;
+  /** The variable with which it has outgrown its limits, and whether the walks suggest that it would. */
+  #overflowed: VariableId | undefined;
   #keepsGrowing = false;
   /** The version of the domains at the last entry of `history`. */
   #recorded = 0;
@@ -50,7 +50,14 @@ export class DomainSample {
 
   /** Whether it is too large for a circuit, or probably would be. */
   get isTooLarge(): boolean {
-    return this.#hasOverflowed || (this.#keepsGrowing && !this.isComplete);
+    return this.#overflowed !== undefined || (this.#keepsGrowing && !this.isComplete);
+  }
+
+  /** Whether it became too large gradually. A variable that gets many values at once is large, but may be bounded. */
+  get seemsUnbounded(): boolean {
+    const variable = this.#overflowed;
+    const widenings = this.history.filter((grown) => variable === undefined || grown.includes(variable));
+    return this.isTooLarge && !this.isComplete && widenings.length >= tuning.domains.unbounded.minWidenings;
   }
 
   /** Searches breadth first. Returns the evidence of an error or of a complete search, and otherwise null. */
@@ -129,10 +136,10 @@ export class DomainSample {
   /** Runs something that adds states, and returns false if that meets a limit. */
   #sampling(run: () => boolean): boolean {
     try {
-      return !this.#hasOverflowed && run();
+      return this.#overflowed === undefined && run();
     } catch (error) {
       if (!(error instanceof Unsupported)) throw error;
-      this.#hasOverflowed = error instanceof DomainsTooLarge;
+      if (error instanceof DomainsTooLarge) this.#overflowed = error.variable;
       return false;
     }
   }

@@ -161,8 +161,7 @@ export class Widening {
     if (grownVariables(this.#shapes, joined).length > 0)
       this.#shapes = isComplete ? joined : symmetricShapes(machine.m, problem.program, this.#growth.start, joined);
     if (isComplete) this.unbounded = undefined;
-    if (!isTooLarge || isComplete || this.unbounded !== undefined) return;
-    if (history.length < tuning.domains.unbounded.minWidenings) return;
+    if (!this.#sample.seemsUnbounded || this.unbounded !== undefined) return;
     const variable = steadiestVariable(history, this.#sample.shapes(machine.m));
     this.unbounded = this.#growing(variable);
     const { name } = problem.program.variables[variable];
