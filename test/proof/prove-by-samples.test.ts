@@ -112,3 +112,17 @@ Inv == ${invariant}`;
   expect(notes).toEqual(["A random walk found the trace. It may not be a shortest one."]);
   expect(await traceAlong(proof, path.toSpliced(7, 1))).toBeNull();
 });
+
+test("the time limit ends a hard query", async () => {
+  // the pigeonhole principle has only exponential resolution proofs
+  const body = String.raw`VARIABLES x, f
+Init == x = 0 /\ f \in [1..12 -> 1..11]
+Next == x' = 1 /\ f' = f
+Inv == x = 1 => \E i, j \in 1..12 : i < j /\ f[i] = f[j]`;
+  const { verdict } = await prove(modelOf(body, ""), {
+    strategies: ["samples"],
+    besideOthers: true,
+    timeoutSeconds: 2,
+  });
+  expect(verdict).toMatchObject({ kind: "unknown", reason: "timeout" });
+});

@@ -4,7 +4,7 @@ import { Clauses } from "../../transforms/finite-domains/clauses.ts";
 import type { TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import type { Moves } from "./moves.ts";
 
-/** Adds one move for each iteration, taking the actions in turn, and ends when none has a further one. */
+/** Adds at most one move in each iteration, taking the actions in turn, and ends when none has a further one. */
 export function* enumerateMoves(system: TransitionSystem, moves: Moves): Generator<void> {
   const { table, inputs, step, labels } = system;
   const clauses = new Clauses(system);
@@ -16,7 +16,7 @@ export function* enumerateMoves(system: TransitionSystem, moves: Moves): Generat
     for (const action of open) {
       moves.resetInputs(clauses);
       for (const variable of variables) clauses.sat.prefer(variable);
-      if (clauses.sat.solve([action]) === "sat") {
+      if (yield* clauses.isSatisfiable([action])) {
         moves.choose(clauses);
         clauses.sat.addClause(moves.relevantInputs().map((t) => clauses.literal(not(t))));
       } else open.delete(action);

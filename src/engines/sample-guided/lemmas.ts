@@ -69,9 +69,9 @@ export class Lemmas {
 
   /** Proves a lemma relative to all, and records its support. Returns false if there is a counterexample to induction,
    *  which is then the current step. */
-  prove(goal: Lemma): boolean {
+  *prove(goal: Lemma): Generator<void, boolean> {
     const broken = this.#breaking(goal.cubes[0]);
-    let support = this.#core(broken, this.all);
+    let support = yield* this.#core(broken, this.all);
     if (support === null) return false;
     // each open lemma of the support is a further goal, so try to do without the longest
     const isSettled = (lemma: Lemma): boolean => lemma === goal || lemma.support !== null;
@@ -79,18 +79,15 @@ export class Lemmas {
     for (const doubtful of open.reverse().slice(0, tuning.samples.trims)) {
       const others: Set<Lemma> = new Set(support);
       if (!others.delete(doubtful)) continue;
-      support =
-        this.#core(
-          broken,
-          this.all.filter((lemma) => isSettled(lemma) || others.has(lemma)),
-        ) ?? support;
+      const fewer = this.all.filter((lemma) => isSettled(lemma) || others.has(lemma));
+      support = (yield* this.#core(broken, fewer)) ?? support;
     }
     goal.support = support;
     return true;
   }
 
   /** Whether a step from this state enters the cube, or without a cube is bad. If so, it is then the current step. */
-  hasStep(source: Cube, target: Cube | undefined): boolean {
+  hasStep(source: Cube, target: Cube | undefined): Generator<void, boolean> {
     return this.#solve([...signed(this.#bits, source), ...this.#breaking(target)]);
   }
 
@@ -130,16 +127,16 @@ export class Lemmas {
   }
 
   /** Returns those of the lemmas that contradict the assumptions; null if all together do not. */
-  #core(assumptions: readonly number[], lemmas: readonly Lemma[]): readonly Lemma[] | null {
-    if (this.#solve([...assumptions, ...lemmas.map(({ activation }) => activation)])) return null;
+  *#core(assumptions: readonly number[], lemmas: readonly Lemma[]): Generator<void, readonly Lemma[] | null> {
+    if (yield* this.#solve([...assumptions, ...lemmas.map(({ activation }) => activation)])) return null;
     const core = new Set(this.#clauses.sat.core());
     return lemmas.filter(({ activation }) => core.has(activation));
   }
 
-  #solve(assumptions: readonly number[]): boolean {
+  #solve(assumptions: readonly number[]): Generator<void, boolean> {
     this.queries++;
     this.#moves.resetInputs(this.#clauses);
-    return this.#clauses.sat.solve(assumptions) === "sat";
+    return this.#clauses.isSatisfiable(assumptions);
   }
 }
 

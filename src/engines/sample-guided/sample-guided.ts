@@ -88,16 +88,16 @@ export class SampleGuided {
         if (!this.#separator.isReached(cube)) lemmas.add(this.#orbit(cube));
     this.#tested = this.#sample.size;
     for (;;) {
-      if (this.#walks.suspects.size > 0) return this.#examine();
+      if (this.#walks.suspects.size > 0) return yield* this.#examine();
       const needed = lemmas.needed();
       const open = needed.filter(({ support }) => support === null);
       if (open.length === 0)
         return { kind: "proved", cubes: needed.flatMap(({ cubes }) => cubes), isSymmetric: this.#group.isWhole };
       const goal = open.reduce((a, b) => (lengthOf(b) < lengthOf(a) ? b : a));
       const isOpen = (): boolean => goal === lemmas.property || lemmas.all.includes(goal);
-      while (isOpen() && this.#walks.suspects.size === 0 && !lemmas.prove(goal)) {
+      while (isOpen() && this.#walks.suspects.size === 0 && !(yield* lemmas.prove(goal))) {
         const witness = yield* this.#exclude(lemmas.source(), lemmas.lift(goal.cubes[0]));
-        if (witness !== null && !this.#refute(goal, witness)) return { kind: "asymmetric" };
+        if (witness !== null && !(yield* this.#refute(goal, witness))) return { kind: "asymmetric" };
         yield* this.#enumerate(tuning.samples.movesShare * worked());
         yield;
       }
@@ -165,10 +165,10 @@ export class SampleGuided {
   }
 
   /** Takes the step by which a sampled state breaks an image of the goal. Returns false if it has none. */
-  #refute(goal: Lemma, { state, by }: Witness): boolean {
+  *#refute(goal: Lemma, { state, by }: Witness): Generator<void, boolean> {
     const lemmas = this.#lemmas;
     const target = goal.cubes[0]?.map((literal) => by[literal]);
-    if (!lemmas.hasStep(this.#sample.cubeOf(state), target)) return false;
+    if (!(yield* lemmas.hasStep(this.#sample.cubeOf(state), target))) return false;
     if (target === undefined) {
       this.#walks.suspects.add(state);
       return true;
@@ -189,14 +189,15 @@ export class SampleGuided {
   }
 
   /** Returns the first error of the suspects, or else their overflows. */
-  #examine(): SampleGuidedResult {
+  *#examine(): Generator<void, SampleGuidedResult> {
     const sample = this.#sample;
     // the oldest comes first, since what follows an evaluation error need not be a state
     const suspects = [...this.#walks.suspects].sort((a, b) => a - b);
     const count = Math.min(suspects.length, tuning.samples.maxSources);
     const sources = Array.from({ length: count }, (_, i) => suspects[Math.floor((i * suspects.length) / count)]);
     for (const state of sources) {
-      invariant(this.#lemmas.hasStep(sample.cubeOf(state), undefined), "the solver confirms what a walk has found");
+      const isBad = yield* this.#lemmas.hasStep(sample.cubeOf(state), undefined);
+      invariant(isBad, "the solver confirms what a walk has found");
       const { wrong } = this.#lemmas.bad();
       if (wrong !== "escape" && wrong !== "impossible")
         return { kind: "error", wrong, path: sample.pathTo(state).map((at) => sample.cubeOf(at)) };

@@ -3,6 +3,9 @@ import { Sat } from "../../solver/sat/index.ts";
 import { FALSE, TRUE, type Term } from "../../solver/term/term-table.ts";
 import type { TransitionSystem } from "./transition-system.ts";
 
+/** The conflicts between two yields. Few queries have as many. */
+const slice = { conflicts: 2000 };
+
 /** A SAT solver over the well-formed states of a system, with the terms that it knows. */
 export class Clauses {
   readonly sat = new Sat();
@@ -22,6 +25,14 @@ export class Clauses {
     const v = this.sat.newVariable();
     this.sat.addClause([t === TRUE ? v : -v]);
     return v;
+  }
+
+  /** Whether the assumptions are satisfiable. It yields during a hard query, so that the caller can abandon it. */
+  *isSatisfiable(assumptions: readonly number[]): Generator<void, boolean> {
+    for (; ; yield) {
+      const answer = this.sat.solve(assumptions, slice);
+      if (answer !== "unknown") return answer === "sat";
+    }
   }
 
   /** The value of a literal in the last model. */
