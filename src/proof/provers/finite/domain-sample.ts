@@ -45,7 +45,9 @@ export class DomainSample {
       postcondition: null,
     };
     this.#options = options;
-    this.#domains = new Domains(program.variables, tuning.domains.sample);
+    const { sample } = tuning.domains;
+    const maxSlots = Math.max(sample.maxSlots, program.variables.length);
+    this.#domains = new Domains(program.variables, { ...sample, maxSlots });
   }
 
   /** Whether it is too large for a circuit, or probably would be. */
