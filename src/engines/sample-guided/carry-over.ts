@@ -6,9 +6,9 @@ import { extractBits } from "../../transforms/finite-domains/state-bits.ts";
 import type { StateBit, TransitionSystem } from "../../transforms/finite-domains/transition-system.ts";
 import { bitsByNode, Gates } from "./gates.ts";
 import { StateTable } from "./state-table.ts";
-import { lowestBit } from "./words.ts";
+import { lowestBit } from "../../base/words.ts";
 
-/** What a search has found out about a system. */
+/** The sample and the lemmas of a search. */
 export interface Knowledge {
   readonly system: TransitionSystem;
   readonly sample: StateTable;

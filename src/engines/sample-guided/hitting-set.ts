@@ -1,5 +1,5 @@
 import { spend, ticks } from "../../runtime/index.ts";
-import { lowestBit, popCount } from "./words.ts";
+import { lowestBit, popCount } from "../../base/words.ts";
 
 /** Returns a cheap set of elements that intersects each of `sets`, by branch and bound. Elements are indexes of `costs`,
  *  and no set is empty. The result is a cheapest one unless the search takes more than `maxNodes` nodes after its first

@@ -29,7 +29,7 @@ export class Moves {
   readonly #badStep: Term;
   /** The gates that depend on inputs, ascending. */
   readonly #gates: Int32Array;
-  /** What each node has become under the last inputs. */
+  /** The cofactor of each node for the last inputs. */
   readonly #images: Int32Array;
   readonly #known = new Set<string>();
   readonly #actions = new Map<string | undefined, Move[]>();

@@ -1,6 +1,6 @@
 import { spend, ticks } from "../../runtime/index.ts";
 import { type BitLiteral, bitLiteral, bitOf, type Cube, isPositive } from "../../transforms/finite-domains/cube.ts";
-import { lowestBit, popCount } from "./words.ts";
+import { lowestBit, popCount } from "../../base/words.ts";
 
 /** A set of states, numbered in the order of their arrival. Each is stored as a row of bits, to be looked up, and across
  *  the columns of the bits, so that a cube is tested on 32 states at once. */

@@ -2,7 +2,7 @@ import { spend, ticks, tuning } from "../../runtime/index.ts";
 import type { Gates } from "./gates.ts";
 import type { Move, Moves } from "./moves.ts";
 import type { StateTable } from "./state-table.ts";
-import { lowestBit } from "./words.ts";
+import { lowestBit } from "../../base/words.ts";
 
 const lanes = 32;
 /** Pairs of bits are counted in a table of this size, modulo which they may collide. */

@@ -1,5 +1,6 @@
 // All sets of atoms and of rows in this file are bit vectors, with 32 bits in each word of an Int32Array: item `i` is
 // in word `i >> 5`. JavaScript takes shift counts modulo 32, so `1 << i` is its bit within that word.
+import { lowestBit } from "../../base/words.ts";
 import { spend } from "../../runtime/index.ts";
 
 /** Returns bit `i` of a vector, as 0 or 1. */
@@ -137,6 +138,3 @@ export class TruthTable {
     return allowed.map((word, k) => word & (best[k] ^ bad[k]));
   }
 }
-
-/** Returns the position of the lowest set bit. `word &= word - 1` clears that bit. */
-const lowestBit = (word: number): number => 31 - Math.clz32(word & -word);

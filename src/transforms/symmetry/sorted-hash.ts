@@ -2,7 +2,8 @@ import { hashEntry, hashValue, secondWord } from "../../core/value/hash.ts";
 import type { ModelValue, Value } from "../../core/value/value.ts";
 import { spend, ticks } from "../../runtime/index.ts";
 import type { Permutation } from "./generate-group.ts";
-import { lowestBit, type Summary, ValueSummaries } from "./value-summaries.ts";
+import { lowestBit } from "../../base/words.ts";
+import { type Summary, ValueSummaries } from "./value-summaries.ts";
 
 /** The number of images whose hashes a value keeps. */
 const maxImages = 32;

@@ -1,3 +1,4 @@
+import { lowestBit } from "../../base/words.ts";
 import { modelValue } from "../../core/value/construct.ts";
 import { functionSeed, hashEntry, hashValue, secondWord, setSeed } from "../../core/value/hash.ts";
 import { Hashed } from "../../core/value/nodes.ts";
@@ -123,8 +124,6 @@ export class ValueSummaries {
     }
   }
 }
-
-export const lowestBit = (bits: number): number => 31 - Math.clz32(bits & -bits);
 
 /** A weak hash suffices: a collision of signatures is only one more tie. */
 function scramble(word: number): number {

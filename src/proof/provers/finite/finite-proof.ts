@@ -69,7 +69,7 @@ export interface ClauseSearch {
 
 export const decided = (report: ProofResult): Decided => ({ kind: "decided", report });
 
-/** What all parts of one proof share. */
+/** The shared state of one proof over finite domains. */
 export class FiniteProof {
   readonly given: Problem;
   /** The same with counters that do not count: the invariant says that these are integers. */
@@ -79,7 +79,7 @@ export class FiniteProof {
   readonly reporter: Reporter;
   readonly #clocks: Clocks;
   readonly machine: Machine;
-  /** What clauses speak of. */
+  /** The vocabulary of the clauses: the variables and any further predicates. */
   #spoken: Omit<WithPredicates, "system">;
   readonly #isCheckpointDue = every();
   queries = 0;
@@ -91,7 +91,7 @@ export class FiniteProof {
   hasOpenDomains = false;
   /** The system of the current search, and the lemmas that it assumes. */
   #assumed: Assumed | null = null;
-  /** What failed in the last text that was refused, and the text. */
+  /** The failed obligation of the last rejected certificate, and its text. */
   #refused = "";
 
   constructor(
