@@ -1,7 +1,6 @@
-import { Sat } from "../../solver/sat/index.ts";
-import { CnfWriter } from "../../solver/cnf.ts";
+import type { Sat } from "../../solver/sat/index.ts";
+import { Clauses } from "../../transforms/finite-domains/clauses.ts";
 import { type TransitionSystem, initialStates } from "../../transforms/finite-domains/transition-system.ts";
-import { FALSE, TRUE, type Term } from "../../solver/term/term-table.ts";
 import { type BitLiteral, type Cube, bitOf, isPositive } from "../../transforms/finite-domains/cube.ts";
 
 /** Questions after which an inductive invariant is left as it is. */
@@ -10,8 +9,8 @@ const mostQueries = 6000;
 /** Makes an inductive invariant smaller, with the same questions that would check it. A method returns what it has
  *  once `hasTime` is false. */
 export class Minimizer {
-  readonly #step = new Sat();
-  readonly #init = new Sat();
+  readonly #step: Sat;
+  readonly #init: Sat;
   readonly #bits: readonly number[];
   readonly #next: readonly number[];
   readonly #initBits: readonly number[];
@@ -21,8 +20,10 @@ export class Minimizer {
   #queries = 0;
 
   constructor(system: TransitionSystem) {
-    const step = writer(this.#step, system);
-    const init = writer(this.#init, system);
+    const step = new Clauses(system);
+    const init = new Clauses(system);
+    this.#step = step.sat;
+    this.#init = init.sat;
     for (const t of system.inputs) step.cnf.assert(t);
     for (const t of initialStates(system)) init.cnf.assert(t);
     const { table } = system;
@@ -205,17 +206,4 @@ class Needs {
     }
     return [reached, support];
   }
-}
-
-interface Written {
-  readonly cnf: CnfWriter;
-  readonly literal: (t: Term) => number;
-}
-
-function writer(sat: Sat, system: TransitionSystem): Written {
-  const cnf = new CnfWriter(system.table, { newVariable: () => sat.newVariable(), addClause: (c) => sat.addClause(c) });
-  for (const t of system.wellFormed) cnf.assert(t);
-  const constant = sat.newVariable();
-  sat.addClause([constant]);
-  return { cnf, literal: (t) => (t === TRUE ? constant : t === FALSE ? -constant : cnf.literal(t)) };
 }

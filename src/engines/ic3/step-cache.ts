@@ -1,3 +1,4 @@
+import { lowestBit } from "../../base/words.ts";
 import { spend, ticks, tuning } from "../../runtime/index.ts";
 import { bitOf, type Cube, isPositive } from "../../transforms/finite-domains/cube.ts";
 
@@ -68,7 +69,7 @@ export class StepCache {
 
   #stepsOf(block: number, mask: number): readonly number[] {
     const steps: number[] = [];
-    for (let rest = mask; rest !== 0; rest &= rest - 1) steps.push(32 * block + 31 - Math.clz32(rest & -rest));
+    for (let rest = mask; rest !== 0; rest &= rest - 1) steps.push(32 * block + lowestBit(rest));
     return steps.filter((step) => step < this.#levels.length);
   }
 }

@@ -1,10 +1,9 @@
 import type { NamedExpr, VariableId } from "../../../core/ir/ir.ts";
 import { mentionedVariables } from "../../../core/ir/mentioned-variables.ts";
 import { isUnsupported, type Machine, predicate } from "../../../eval/symbolic/index.ts";
-import { CnfWriter } from "../../../solver/cnf.ts";
-import { Sat } from "../../../solver/sat/index.ts";
 import { FALSE, not, type Term, TRUE } from "../../../solver/term/term-table.ts";
 import { tuning } from "../../../runtime/index.ts";
+import { Clauses } from "../../../transforms/finite-domains/clauses.ts";
 import type { TransitionSystem } from "../../../transforms/finite-domains/transition-system.ts";
 
 /** A system whose states satisfy some lemmas. */
@@ -38,9 +37,7 @@ export function assumeLemmas(
       throw error;
     }
   };
-  const sat = new Sat();
-  const cnf = new CnfWriter(system.table, { newVariable: () => sat.newVariable(), addClause: (c) => sat.addClause(c) });
-  for (const term of system.wellFormed) cnf.assert(term);
+  const { sat, cnf } = new Clauses(system);
   const limits = { conflicts: tuning.prove.inductionConflicts };
   const isImplied = (term: Term | null): boolean =>
     term === TRUE || (term !== null && term !== FALSE && sat.solve([-cnf.literal(term)], limits) === "unsat");
