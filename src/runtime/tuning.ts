@@ -1044,8 +1044,9 @@ export const tuning = {
      *  arithmetic. */
     houdiniAlone: 60,
     /** The search for a proof of any size. With less for an `attempt`, a few queries that Z3 cannot decide use it up.
-     *  On a smaller model only such a proof is of use, so it gets more. */
-    generalizing: { attempt: 10, all: 40, allSmaller: 120 },
+     *  On a smaller model only such a proof is of use, so it gets more. `outlook` is for finding out whether the spec
+     *  has a first-order encoding. */
+    generalizing: { outlook: 2, attempt: 10, all: 40, allSmaller: 120 },
     /** The state graph for temporal properties. This work is lost on a large model. */
     stateGraph: { seconds: 2, bytes: 2 ** 28 },
     /** The work of the decision diagrams, if the graph is too large. */

@@ -15,6 +15,7 @@ import {
   strictEqual,
   type Value,
 } from "../../core/value/index.ts";
+import { spend, ticks } from "../../runtime/index.ts";
 import { all, any, choose, type Formula, iff, no, not, yes } from "./formula.ts";
 
 /** Thrown if the first-order encoding gives no result, usually because it does not support an expression. The message
@@ -140,6 +141,7 @@ export function cases(branches: readonly Branch[]): Lifted {
       ? value.branches.map((branch) => ({ when: all([when, branch.when]), value: branch.value }))
       : [{ when, value }],
   );
+  spend(ticks.symbolicValue * flat.length);
   const possible = flat.filter(({ when }) => when !== no);
   const certain = possible.find(({ when }) => when === yes);
   if (certain !== undefined) return certain.value;
@@ -349,6 +351,7 @@ export const foreignMember = (v: Single): Formula =>
 
 /** Returns the formula that two values are equal. Throws NotLifted if TLC could not compare them. */
 export function same(a: Lifted, b: Lifted): Formula {
+  spend(ticks.symbolicValue);
   if (a.kind === "cases" && b.kind === "cases" && a.code !== undefined && a.code.sort === b.code?.sort)
     return a.code.term === b.code.term ? yes : `(= ${a.code.term} ${b.code.term})`;
   if (a.kind === "cases") return test(a, (v) => same(v, b));

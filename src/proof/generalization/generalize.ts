@@ -40,7 +40,8 @@ export async function generalize(task: ProofTask, report: ProofResult, isForAll:
   const isLong = clausesOf(report) > readableClauses;
   const { program, next } = task.problem;
   const mayListQuorums = (isLong || report.engine === "ic3") && next !== null && choosesQuorums(program, next);
-  const outlook = mayListQuorums ? await sizesOf(task, report, { provesNothing: true }) : null;
+  const onlyEncode = { provesNothing: true, maxSeconds: generalizing.outlook };
+  const outlook = mayListQuorums ? await sizesOf(task, report, onlyEncode) : null;
   if (outlook === null || outlook.possible.length === 0) return generalizeFrom(task, report, searchWithGuards);
   const guarded = await searchWithGuards();
   if (guarded !== null && isRefuted(guarded)) return guarded;
@@ -117,7 +118,7 @@ export function withSize(problem: Problem, report: ProofResult, { anySize, stats
 export async function sizesOf(
   { model, problem, run }: ProofTask,
   report: ProofResult,
-  options: Pick<SizeOptions, "provesNothing"> = {},
+  options: Pick<SizeOptions, "provesNothing" | "maxSeconds"> = {},
 ): Promise<ProvedSizes | null> {
   const { certificate } = report.details;
   if (certificate?.length !== 1 || proofIn(report) === undefined) return null;
