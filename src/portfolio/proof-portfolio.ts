@@ -55,14 +55,12 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
   const pipeline = new Pipeline();
   // for each prover that is certifying an invariant, the second at which the others resume
   const pauses = new Map<string, number>();
-  const start = ({ name, prover, delay, options }: ProofRequest): void => {
-    const onCertifying = (isCertifying: boolean): void => {
-      const { min, factor } = tuning.prove.pause;
-      if (!isCertifying) pauses.delete(name);
-      else if (!pauses.has(name)) pauses.set(name, portfolio.seconds + Math.max(min, factor * portfolio.seconds));
-    };
-    portfolio.add({ strategy: strategyOf(name, prover, pipeline, onCertifying), options }, delay);
+  const onCertifying = (name: string, isCertifying: boolean): void => {
+    const { min, factor } = tuning.prove.pause;
+    pauses.set(name, isCertifying ? portfolio.seconds + Math.max(min, factor * portfolio.seconds) : 0);
   };
+  const start = ({ name, prover, delay, options }: ProofRequest): void =>
+    portfolio.add({ strategy: strategyOf(name, prover, pipeline), options }, delay);
   const weight: Policy<string>["weight"] = ({ attempts, seconds }, engine) => {
     const certifier = attempts.find((a) => a.isRunning && seconds < (pauses.get(a.engine) ?? 0));
     const isPaused = certifier !== undefined && certifier.engine !== engine && !inWorkers.includes(engine);
@@ -77,6 +75,8 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
       : { ...result, details: { ...result.details, learned } };
   const react: Policy<string>["react"] = (_, attempt, event) => {
     if (event.kind === "note") return run.reporter.note(event.text);
+    if (event.kind === "progress" && event.progress.isCertifying !== undefined)
+      return onCertifying(attempt.engine, event.progress.isCertifying);
     if (event.kind === "progress") return reactToProgress(portfolio, event.progress, run.reporter, plan, start);
     if ("answer" in event && strengthOf(verdictOf(event.answer)) === "complete" && !knowsOfError(portfolio))
       onKnown?.(event.answer);
@@ -85,7 +85,8 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
       if (portfolio.attempts.every((a) => a.answer === null || verdictOf(a.answer).kind === "unknown"))
         onKnown?.(withLearned(unfinished("incomplete")));
     }
-    if (attempt.isRunning) return;
+    // once the budget is spent, all remaining events arrive, and one of them may be a proof
+    if (attempt.isRunning || run.budget.spent() !== null) return;
     const mining = requests.find(({ prover }) => prover.candidates === "mined");
     const isIc3 = proverOf(attempt).domains === "infers";
     // mining has ended at once if the random walks of `hasWideIntegers` have missed the unbounded values

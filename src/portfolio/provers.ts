@@ -153,17 +153,17 @@ const noProof = unanswered("incomplete", "this strategy found no proof");
 const refutation: StepProgress = { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true };
 
 /** Returns the strategy that runs a prover. Its partial results are complete searches, and for `prove` also lemmas. */
-export function strategyOf(
-  name: string,
-  prover: Prover,
-  pipeline = new Pipeline(),
-  onCertifying?: ProofListeners["onCertifying"],
-): Strategy {
+export function strategyOf(name: string, prover: Prover, pipeline = new Pipeline()): Strategy {
   const run: Strategy["run"] = async ({ model, problem, options, run, onPartial }) => {
     const progress: ProofListeners =
       options.besideOthers === true
         ? { onRefuted: () => run.reporter.step(refutation) }
         : { onLearned: (learned) => onPartial({ ...noProof, details: { learned } }) };
+    let wasCertifying = false;
+    const onCertifying = (isCertifying: boolean): void => {
+      if (isCertifying !== wasCertifying) run.reporter.step({ depth: 0, seconds: 0, terms: 0, isCertifying });
+      wasCertifying = isCertifying;
+    };
     const listeners = { ...progress, onSeen: onPartial, onCertifying };
     return (await prover.run({ model, problem: problem(), options, run, listeners, pipeline })) ?? noProof;
   };

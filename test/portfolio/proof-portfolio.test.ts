@@ -7,7 +7,7 @@ import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type ProofRequest as Request, runProofPortfolio, walks } from "../../src/portfolio/proof-portfolio.ts";
 import { prove } from "../../src/portfolio/strategies/prove.ts";
-import { type Prover, provers } from "../../src/portfolio/provers.ts";
+import { type Prover, proverNamed, provers } from "../../src/portfolio/provers.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { checkpoint, spendSeconds, workwatch } from "../../src/runtime/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
@@ -52,12 +52,13 @@ function requestOf({ name, seconds, clauses, text = "", certifies: [from, to] = 
 async function reportOf(
   requests: readonly Request[],
   invariants: readonly string[] = [],
+  signal?: AbortSignal,
 ): Promise<WithVerdict<ProofResult>> {
   const text = '---- MODULE Spec ----\nVARIABLE x\nNode == {"a", "b"}\nInit == x = 0\nNext == x\' = x\n====\n';
   const model = readModel({ spec: "Spec.tla", invariants }, memoryHost({ "Spec.tla": text }));
   const { problem } = pose(model);
   if (problem === null) return expect.unreachable();
-  return runProofPortfolio({ model, problem, run: begin({}) }, { requests }).then(withVerdict);
+  return runProofPortfolio({ model, problem, run: begin({ signal }) }, { requests }).then(withVerdict);
 }
 
 /** Returns the name of the strategy whose proof is reported. The first script is that of the main strategy. */
@@ -108,6 +109,29 @@ test("guided search finds the trace of a reachable error if the prover takes too
   };
   const { verdict } = await reportOf([requestFor("ic3", run)], ["x # 0"]);
   expect(verdict.kind).toBe("violated");
+});
+
+test("a proof that still waits for its round counts when the run is cut off", async () => {
+  const limit = new AbortController();
+  const ahead: Prover["run"] = async (task) => {
+    const proof = await requestOf({ name: "samples", seconds: 0, clauses: 1 }).prover.run(task);
+    spendSeconds(50);
+    setImmediate(() => limit.abort());
+    return proof;
+  };
+  const requests = [requestOf({ name: "ic3", seconds: 1e6, clauses: 1 }), requestFor("samples", ahead)];
+  const { verdict, engine } = await reportOf(requests, [], limit.signal);
+  expect([verdict.kind, engine]).toEqual(["proved", "samples"]);
+});
+
+test("a prover in a worker announces its certification by events, once for each change", async () => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  const script = requestOf({ name: "samples", seconds: 1, clauses: 1, certifies: [0.3, 0.6] });
+  vi.spyOn(provers.samples, "run").mockImplementation(script.prover.run);
+  const seen: unknown[] = [];
+  const reporter = { note: () => {}, step: ({ isCertifying }) => seen.push(isCertifying) };
+  await proverNamed("samples").run({ problem: () => null, options: {}, run: { ...begin({}), reporter } });
+  expect(seen).toEqual([true, false]);
 });
 
 const searches = ["ic3", "guards", "houdini"] as const;

@@ -78,6 +78,8 @@ export interface StepProgress {
   readonly hasOpenDomains?: boolean;
   /** Only for the scheduler, and in place of a step: a round of Houdini has refuted candidates. */
   readonly hasRefutedCandidates?: true;
+  /** Likewise: a prover begins to print and validate an invariant, or with false returns to its search. */
+  readonly isCertifying?: boolean;
   /** True: an error is reachable, and its trace is being sought. This vetoes all proofs until false withdraws it. */
   readonly isErrorReachable?: boolean;
   /** In a portfolio: the engine that reports. */
