@@ -81,10 +81,13 @@ export class Gates {
 
   /** Returns the operands that determine a gate. Of two false conjuncts, it takes one that is needed anyway or cheap. */
   #reasons(gate: number, prices: Float64Array, isNeeded: Uint8Array): readonly number[] {
-    const [kind, a, b, c] = this.#code.subarray(4 * gate, 4 * gate + 4);
+    const code = this.#code;
+    const kind = code[4 * gate];
     if (kind <= nodeKind.variable) return [];
+    const a = code[4 * gate + 1];
+    const b = code[4 * gate + 2];
     const holds = (operand: number): boolean => read(this.#words, operand) !== 0;
-    if (kind === nodeKind.ite) return [a >> 1, (holds(a) ? b : c) >> 1];
+    if (kind === nodeKind.ite) return [a >> 1, (holds(a) ? b : code[4 * gate + 3]) >> 1];
     if (kind === nodeKind.xor || (holds(a) && holds(b))) return [a >> 1, b >> 1];
     const price = (operand: number): number => (isNeeded[operand >> 1] === 1 ? 0 : prices[operand >> 1]);
     return [(holds(a) || (!holds(b) && price(b) < price(a)) ? b : a) >> 1];
