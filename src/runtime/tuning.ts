@@ -642,7 +642,8 @@ export const tuning = {
     many: 500,
     /** That budget, for each stage: this share of the work so far, and at least `seconds`. */
     minimizing: { seconds: 1, share: 0.1 },
-    /** An invariant with more conjuncts is not tried for other sizes: Z3 would only use up the budget. */
+    /** An invariant from samples with more conjuncts is not tried for other sizes: Z3 would only use up the budget.
+     *  IC3's long invariants often just list the quorums, and do generalize. */
     maxGeneralized: 64,
   },
   counterexamplesToInduction: {

@@ -10,13 +10,14 @@ import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 import { withTuning } from "../override-tuning.ts";
 
 /** Runs `prove` on a spec with `size` elements in Node. With 0, the spec defines Node itself. */
-async function proofOf(body: readonly string[], size: number, more = ""): Promise<Checked> {
+async function proofOf(body: readonly string[], size: number, more = "", options = {}): Promise<Checked> {
   const nodes = Array.from({ length: size }, (_, i) => `n${i + 1}`).join(", ");
   const texts: Readonly<Record<string, string>> = {
     "Spec.tla": ["---- MODULE Spec ----", "EXTENDS Integers, FiniteSets", ...body, "====", ""].join("\n"),
     "Spec.cfg": `INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n${size === 0 ? "" : `CONSTANT Node = {${nodes}}\n`}${more}`,
   };
-  return prove(await readFiles({ spec: "Spec.tla" }, { read: (path) => texts[path] ?? null }), { timeoutSeconds: 120 });
+  const model = await readFiles({ spec: "Spec.tla" }, { read: (path) => texts[path] ?? null });
+  return prove(model, { timeoutSeconds: 120, ...options });
 }
 
 /** Returns the sets that may have any size according to a proof, and the kind of any other verdict. */
@@ -40,9 +41,13 @@ test("a proof for a few nodes holds for thirty", async () => {
   expect(sizesOf(answer)).toEqual({ sets: ["Node"], quorums: [] });
 });
 
-test("an invariant with many conjuncts is proved for the configured size only", async () => {
-  const answer = await withTuning({ "clauses.maxGeneralized": 1 }, () => proofOf(keys, 3));
-  expect([answer.verdict.kind, sizesOf(answer)]).toEqual(["proved", undefined]);
+test.each([
+  ["ic3", { sets: ["Node"], quorums: [] }],
+  ["samples", undefined],
+])("an invariant of %s with many conjuncts holds for the sizes %j", async (strategy, sizes) => {
+  const options = { strategies: [strategy] };
+  const answer = await withTuning({ "clauses.maxGeneralized": 1 }, () => proofOf(keys, 3, "", options));
+  expect([answer.verdict.kind, sizesOf(answer)]).toEqual(["proved", sizes]);
 });
 
 test("strings that the spec names nowhere else are like model values", async () => {

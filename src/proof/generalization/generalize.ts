@@ -58,7 +58,7 @@ async function generalizeFrom(
   report: ProofResult,
   searchAgain: () => Promise<ProofResult | null>,
 ): Promise<ProofResult> {
-  if (clausesOf(report) > tuning.clauses.maxGeneralized) return report;
+  if (report.engine === "samples" && clausesOf(report) > tuning.clauses.maxGeneralized) return report;
   const { problem, run } = task;
   const sizes = await sizesOf(task, report);
   if (sizes === null) return report;
