@@ -1,4 +1,4 @@
-import { stopwatch, workwatch } from "../../../runtime/index.ts";
+import { stopwatch, tuning, workwatch } from "../../../runtime/index.ts";
 import { plural } from "../../../base/format-count.ts";
 import { InternalError, invariant } from "../../../base/invariant.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
@@ -44,13 +44,17 @@ export async function proveFinite(
 /** Alternates between closing the domains under Next, and searching on open ones. */
 async function findDomains(proof: FiniteProof): Promise<ProofResult> {
   const { turns, needsOnlyCircuit = false } = proof.options;
-  const stop = (round: number): Promise<boolean> => {
+  const worked = workwatch();
+  let widening: Widening | undefined;
+  let enumerated: ProofResult | null | undefined;
+  const stop = async (round: number): Promise<boolean> => {
+    // the next round of a slow closing may never end, so the enumeration looks for an error first
+    if (worked() > tuning.domains.enumeration.delay) enumerated ??= await widening?.enumerate();
     proof.step(0, `inferring finite domains, round ${round}`);
-    return proof.isOver();
+    return enumerated != null || proof.isOver();
   };
   proof.step(0, "inferring finite domains");
   let growth: Growth | null = null;
-  let widening: Widening | undefined;
   let goesOn = true;
   for (const turn of (turns ?? defaultTurns()).keys()) {
     const sampledBits = widening?.sampledBits;
@@ -60,7 +64,7 @@ async function findDomains(proof: FiniteProof): Promise<ProofResult> {
       const found = limits.terms === undefined ? await widening?.enumerate() : null;
       if (found != null) return found;
       const built: BuildResult = await buildSystem(proof.machine, proof.problem, stop, limits, growth);
-      if (built.kind === "stopped") return proof.stopped();
+      if (built.kind === "stopped") return enumerated ?? proof.stopped();
       proof.hasOpenDomains = built.kind !== "system";
       if (built.kind === "system") return orEnumerated(await onClosedDomains(proof, built.system), widening);
       if (built.growth === null) return proof.unknown(built.reason, built.isUnbounded);
