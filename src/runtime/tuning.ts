@@ -577,8 +577,8 @@ export const tuning = {
     walks: { min: 0.15, max: 0.75 },
     /** The mean number of steps of a walk, also for decision diagrams. */
     walkLength: 100,
-    /** The breadth-first search: its work at first, and when closing or a search has taken `delay` or has failed.
-     *  States beyond `maxDepth` mean that something keeps growing, such as a history. */
+    /** The breadth-first search: its work at first, and when a proof has taken `delay` or has failed. States
+     *  beyond `maxDepth` mean that something keeps growing, such as a history. */
     enumeration: { seconds: { first: 0.2, all: 12 }, delay: 3, maxStates: 150_000, maxDepth: 300, bytes: 2 ** 28 },
     /** The successors that the solver supplies for one widening, if a step has too many values to enumerate. */
     examples: 32,

@@ -121,6 +121,11 @@ export class FiniteProof {
     return this.machine.isTooDeep;
   }
 
+  /** Whether it has worked for so long that an enumeration of the states is worth its cost. */
+  get isSlow(): boolean {
+    return this.#clocks.worked() > tuning.domains.enumeration.delay;
+  }
+
   /** Reports a complete search. With held counters it is of an abstraction, so its depth is not the spec's diameter. */
   searchedAll(found: Evidence): void {
     if (mayHideDeadlock(this.given, this.counters)) return;

@@ -1,4 +1,4 @@
-import { stopwatch, tuning, workwatch } from "../../../runtime/index.ts";
+import { stopwatch, workwatch } from "../../../runtime/index.ts";
 import { plural } from "../../../base/format-count.ts";
 import { InternalError, invariant } from "../../../base/invariant.ts";
 import type { Problem } from "../../../core/ir/ir.ts";
@@ -44,12 +44,11 @@ export async function proveFinite(
 /** Alternates between closing the domains under Next, and searching on open ones. */
 async function findDomains(proof: FiniteProof): Promise<ProofResult> {
   const { turns, needsOnlyCircuit = false } = proof.options;
-  const worked = workwatch();
   let widening: Widening | undefined;
   let enumerated: ProofResult | null | undefined;
   const stop = async (round: number): Promise<boolean> => {
     // the next round of a slow closing may never end, so the enumeration looks for an error first
-    if (worked() > tuning.domains.enumeration.delay) enumerated ??= await widening?.enumerate();
+    if (proof.isSlow) enumerated ??= await widening?.enumerate();
     proof.step(0, `inferring finite domains, round ${round}`);
     return enumerated != null || proof.isOver();
   };

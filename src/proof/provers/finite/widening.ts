@@ -81,7 +81,7 @@ export class Widening {
         const open = openSystem(proof.machine, proof.problem, this.#growth.initial, shapes, this.#sample.isComplete);
         let isInterrupted = false;
         const found = await proof.decide(open.system, async () => {
-          if ((this.#searched?.() ?? 0) > tuning.domains.enumeration.delay) await this.#enumerateAll();
+          if (proof.isSlow) await this.#enumerateAll();
           isInterrupted = this.#error !== null || this.#shapes !== shapes || this.#isFutile();
           return isInterrupted;
         });
