@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { readTable } from "../corpus/table.ts";
 import { readModels } from "../deep/models.ts";
 import { models as integerModels } from "../integers/models.ts";
 import { groups } from "../invariants/rows.ts";
@@ -52,6 +53,11 @@ export function partsOf(root: string): readonly Part[] {
     const folders = rows.map((row) => row.split("\t")[0].replace("/", "+"));
     return part(name, minutes, `reach --checkouts $DIR --tlc $TLC_SERIAL --part ${set}`, folders);
   };
+  const consensus = (name: string, minutes: number, table: string, options: string): Part => {
+    const rows = readTable(join(root, "bench/consensus", table));
+    const folders = rows.map(({ repository, folder }) => join(repository.replace("/", "+"), folder));
+    return part(name, minutes, `consensus --checkouts $DIR ${options}`, folders);
+  };
   const integers = integerModels.flatMap(({ folder }) => folder ?? []);
   const invariants = Object.values(groups).flatMap((rows) => rows.map(({ folder }) => folder));
   const quint = "informalsystems+quint";
@@ -64,6 +70,7 @@ export function partsOf(root: string): readonly Part[] {
     deep("deep", 17, "development", "--tlc $TLC_SERIAL guided check tlc"),
     inCheckout("endive", 3, "protocols --checkout", "will62794+endive"),
     speed("industry", 3, "bounded"),
+    consensus("consensus", 14, "models.tsv", "--timeout 120"),
     inCheckout("examples", 12, "prove --examples", "tlaplus+Examples"),
     reach("reach-held-out", 5, "reserved"),
     withApalache(part("quint", 1, `quint speed $DIR/${quint} --limit 40`, quintSpecs), 3, "--apalache"),
@@ -86,6 +93,7 @@ export function partsOf(root: string): readonly Part[] {
       "large --checkouts $DIR --held-out",
       heldOut.map((line) => line.split(" ")[0]),
     ),
+    consensus("consensus-held-out", 32, "held-out.tsv", "--held-out"),
     part("disk", 12, "disk --only spill-membership|large-shift"),
   ];
 }

@@ -36,7 +36,8 @@ test("the parts run the benchmarks whose commands the page shows", () => {
 });
 
 test("a run continues after a failure, lists its omissions, and keeps the checkouts", async () => {
-  const tables = ["bench/deep/models.tsv", "bench/survey/models.tsv", "bench/speed/apalache-lines.tsv"];
+  const names = ["deep/models", "survey/models", "speed/apalache-lines", "consensus/models", "consensus/held-out"];
+  const tables = names.map((name) => `bench/${name}.tsv`);
   const copy = temporaryFolder({
     ...Object.fromEntries(tables.map((path) => [path, read(path)])),
     "bench/run.js": 'console.log(require("node:fs").readFileSync(process.argv.at(-1) + "/result", "utf8"));',
