@@ -129,8 +129,10 @@ test("a prover in a worker announces its certification by events, once for each 
   const script = requestOf({ name: "samples", seconds: 1, clauses: 1, certifies: [0.3, 0.6] });
   vi.spyOn(provers.samples, "run").mockImplementation(script.prover.run);
   const seen: unknown[] = [];
-  const reporter = { note: () => {}, step: ({ isCertifying }) => seen.push(isCertifying) };
-  await proverNamed("samples").run({ problem: () => null, options: {}, run: { ...begin({}), reporter } });
+  const run = begin({ onProgress: ({ isCertifying }) => void seen.push(isCertifying) });
+  const model = modelOfLines(["VARIABLE x", "Init == x = 0", "Next == x' = x"], "INIT Init NEXT Next");
+  const problem = () => pose(model).problem ?? expect.unreachable();
+  await proverNamed("samples").run({ model, problem, options: {}, run, onPartial: () => {} });
   expect(seen).toEqual([true, false]);
 });
 

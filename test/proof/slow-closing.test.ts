@@ -16,7 +16,7 @@ test("the enumeration finds an error before a slow closing of the domains goes o
     "domains.enumeration.delay": 0,
   };
   const notes: string[] = [];
-  const options = { workers: 1, strategies: ["ic3"], onNote: (text: string) => notes.push(text) };
+  const options = { workers: 1, strategies: ["ic3" as const], onNote: (text: string) => notes.push(text) };
   const model = modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv");
   const { verdict } = await withTuning(slowClosing, () => prove(model, options));
   // IC3 would announce its transition system
