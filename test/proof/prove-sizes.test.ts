@@ -46,7 +46,7 @@ test.each([
   ["samples", undefined],
 ])("an invariant of %s with many conjuncts holds for the sizes %j", async (strategy, sizes) => {
   const options = { strategies: [strategy] };
-  const answer = await withTuning({ "clauses.maxGeneralized": 1 }, () => proofOf(keys, 3, "", options));
+  const answer = await withTuning({ "clauses.maxGeneralized": 1 }, () => proofOf(keys, 4, "", options));
   expect([answer.verdict.kind, sizesOf(answer)]).toEqual(["proved", sizes]);
 });
 
