@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readTable } from "../corpus/table.ts";
 import { readModels } from "../deep/models.ts";
@@ -6,6 +5,7 @@ import { models as integerModels } from "../integers/models.ts";
 import { groups } from "../invariants/rows.ts";
 import { heldOut } from "../large/models.ts";
 import { protocols } from "../quint/cases.ts";
+import { models as scalingModels } from "../scaling/models.ts";
 import { suites } from "../speed/suites.ts";
 
 /** One run of another benchmark. */
@@ -47,17 +47,18 @@ export function partsOf(root: string): readonly Part[] {
     return part(name, minutes, `deep --checkouts $DIR --only ^${set}$ ${searches}`, folders);
   };
   const reach = (name: string, minutes: number, set: string): Part => {
-    const lines = readFileSync(join(root, "bench/survey/models.tsv"), "utf8").split("\n");
-    const rows = lines.slice(1).filter((line) => line !== "");
+    const rows = readTable(join(root, "bench/survey/models.tsv"));
     // `reach` verifies the revisions of both sets
-    const folders = rows.map((row) => row.split("\t")[0].replace("/", "+"));
+    const folders = rows.map(({ repository }) => repository.replace("/", "+"));
     return part(name, minutes, `reach --checkouts $DIR --tlc $TLC_SERIAL --part ${set}`, folders);
   };
-  const consensus = (name: string, minutes: number, table: string, options: string): Part => {
+  const consensus = (name: string, minutes: number, table: string, ...options: readonly string[]): Part => {
     const rows = readTable(join(root, "bench/consensus", table));
     const folders = rows.map(({ repository, folder }) => join(repository.replace("/", "+"), folder));
-    return part(name, minutes, `consensus --checkouts $DIR ${options}`, folders);
+    return part(name, minutes, ["consensus --checkouts $DIR", ...options].join(" "), folders);
   };
+  const scaling = "scaling --checkouts $DIR --tlc $TLC_CLASSPATH --workers 1,2,16";
+  const scalingSpecs = scalingModels.map(({ spec }) => spec);
   const integers = integerModels.flatMap(({ folder }) => folder ?? []);
   const invariants = Object.values(groups).flatMap((rows) => rows.map(({ folder }) => folder));
   const quint = "informalsystems+quint";
@@ -70,7 +71,7 @@ export function partsOf(root: string): readonly Part[] {
     deep("deep", 17, "development", "--tlc $TLC_SERIAL guided check tlc"),
     inCheckout("endive", 3, "protocols --checkout", "will62794+endive"),
     speed("industry", 3, "bounded"),
-    consensus("consensus", 14, "models.tsv", "--timeout 120"),
+    consensus("consensus", 14, "models.tsv"),
     inCheckout("examples", 12, "prove --examples", "tlaplus+Examples"),
     reach("reach-held-out", 5, "reserved"),
     withApalache(part("quint", 1, `quint speed $DIR/${quint} --limit 40`, quintSpecs), 3, "--apalache"),
@@ -94,6 +95,8 @@ export function partsOf(root: string): readonly Part[] {
       heldOut.map((line) => line.split(" ")[0]),
     ),
     consensus("consensus-held-out", 32, "held-out.tsv", "--held-out"),
+    part("scaling", 30, scaling, scalingSpecs),
+    part("scaling-held-out", 25, `${scaling} --held-out`, scalingSpecs),
     part("disk", 12, "disk --only spill-membership|large-shift"),
   ];
 }
