@@ -29,6 +29,12 @@ test.concurrent.for(pages)("%s shows the current output of its commands", { time
   await expect(renewed).toMatchFileSnapshot(guide + name);
 });
 
+test("the README's output is from the first guide page", ({ expect }) => {
+  const output = /^```console\n([^]*?)^```$/m.exec(readFileSync(`${guide}../../README.md`, "utf8"))?.[1];
+  expect(output).toContain("$ talus prove");
+  expect(readFileSync(`${guide}first-ten-minutes.md`, "utf8")).toContain(output);
+});
+
 test("the README's picture shows the current counterexample of the first guide page", async ({ expect }) => {
   const [, spec] = /^```tla\n([^]*?)^```$/m.exec(readFileSync(`${guide}first-ten-minutes.md`, "utf8")) ?? ["", ""];
   const words = ["check", "Lock.tla", "--const", "Client={c1,c2,c3}", "--inv", "Mutex", "--engine", "bounded", "-q"];
