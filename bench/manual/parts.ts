@@ -3,7 +3,7 @@ import { readTable } from "../corpus/table.ts";
 import { readModels } from "../deep/models.ts";
 import { models as integerModels } from "../integers/models.ts";
 import { groups } from "../invariants/rows.ts";
-import { heldOut } from "../large/models.ts";
+import { heldOut, heldOutLiveness } from "../large/models.ts";
 import { protocols } from "../quint/cases.ts";
 import { models as scalingModels } from "../scaling/models.ts";
 import { suites } from "../speed/suites.ts";
@@ -35,7 +35,7 @@ const withApalache = (own: Part, minutes: number, options: string): Part => ({
   apalache: { line: `${options} $APALACHE`, minutes },
 });
 
-/** Returns the parts of docs/benchmarks.md by priority. The first five give the README's table. */
+/** Returns the parts of docs/benchmarks.md by priority. */
 export function partsOf(root: string): readonly Part[] {
   const speed = (name: string, minutes: number, line: string): Part => {
     const folders = suites[line.split(" ")[0]].pairs(root).map(({ folder }) => folder);
@@ -56,6 +56,10 @@ export function partsOf(root: string): readonly Part[] {
     const rows = readTable(join(root, "bench/consensus", table));
     const folders = rows.map(({ repository, folder }) => join(repository.replace("/", "+"), folder));
     return part(name, minutes, ["consensus --checkouts $DIR", ...options].join(" "), folders);
+  };
+  const large = (name: string, minutes: number, options: string, lines: readonly string[]): Part => {
+    const specs = lines.map((line) => line.split(" ")[0]);
+    return part(name, minutes, `large --checkouts $DIR ${options}`, specs);
   };
   const scaling = "scaling --checkouts $DIR --tlc $TLC_CLASSPATH --workers 1,2,16";
   const scalingSpecs = scalingModels.map(({ spec }) => spec);
@@ -88,12 +92,8 @@ export function partsOf(root: string): readonly Part[] {
     deep("deep-held-out", 11, "held-out", "guided check"),
     reach("reach", 12, "development"),
     part("large", 2, "large --checkouts $DIR", ["tlaplus+Examples"]),
-    part(
-      "large-held-out",
-      36,
-      "large --checkouts $DIR --held-out",
-      heldOut.map((line) => line.split(" ")[0]),
-    ),
+    large("liveness-held-out", 12, "--liveness --seconds 45", heldOutLiveness),
+    large("large-held-out", 36, "--held-out", heldOut),
     consensus("consensus-held-out", 32, "held-out.tsv", "--held-out"),
     part("scaling", 30, scaling, scalingSpecs),
     part("scaling-held-out", 25, `${scaling} --held-out`, scalingSpecs),
