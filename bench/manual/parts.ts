@@ -11,7 +11,7 @@ import { suites } from "../speed/suites.ts";
 /** One run of another benchmark. */
 export interface Part {
   readonly name: string;
-  /** Estimated wall time on two cores, without Apalache. */
+  /** Estimated wall time on two fast cores, without Apalache. */
   readonly minutes: number;
   /** Arguments of `run.js`, separated by spaces. `$DIR` stands for the checkouts, `$APALACHE` for Apalache's launcher,
    *  and `$TLC_CLASSPATH`, `$TLC_SERIAL` and `$TLC_PARALLEL` for TLC: its class path, and a script for each collector. */
