@@ -1,8 +1,10 @@
+import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { isInRange } from "../../src/runtime/tuning-ranges.ts";
 import { ticks, tuning, tuningTable } from "../../src/runtime/tuning.ts";
 import { module, talus } from "../apps/cli/talus.ts";
 import { withTuning } from "../override-tuning.ts";
+import { root, sourceFiles } from "../tidy/sources.ts";
 
 test("each default is within its range", () => {
   const outside = [...tuningTable().constants].filter(([, { usual, range }]) => range && !isInRange(usual, range));
@@ -18,6 +20,18 @@ test("overrides nest, and end with their action", async () => {
     [1, usual[1]],
   ]);
   expect(read()).toEqual(usual);
+});
+
+// A module may be imported on first use. If that is under an override, its copy would outlast the override.
+test("no module copies a constant while it loads", () => {
+  const isEntry = (path: string) => /(worker|main)\.ts$/.test(path); // it would run when imported
+  const readers = sourceFiles(["src", "encodings"], [".ts"])
+    .filter(({ path, text }) => /\b(tuning|ticks)\b/.test(text) && !isEntry(path))
+    .map(({ path }) => path);
+  const words = ["--import", "./test/native-sources.js", "test/runtime/reads-at-load.js", ...readers];
+  const reads = JSON.parse(execFileSync(process.execPath, words, { cwd: root, encoding: "utf8" }));
+  // these are read for constant values, which are the same under any override
+  expect(reads).toEqual(["construct.ts ticks.element", "flow.ts valueFlow.maxNesting", "flow.ts valueFlow.maxSize"]);
 });
 
 test.each([

@@ -44,23 +44,21 @@ interface Attempt {
   readonly hasCore: boolean;
 }
 
-const { shortQuery, longQuery } = tuning.integerProofs;
-const usualQuery = tuning.z3.quantifiedQuery;
-const ownLemmaOnly: Attempt = { lemmas: "own", seconds: shortQuery, hasCore: false };
-const allLemmas: Attempt = { lemmas: "all", seconds: usualQuery, hasCore: false };
+const ownLemmaOnly = (): Attempt => ({ lemmas: "own", seconds: tuning.integerProofs.shortQuery, hasCore: false });
+const allLemmas = (): Attempt => ({ lemmas: "all", seconds: tuning.z3.quantifiedQuery, hasCore: false });
 /** The attempts of each round. Later rounds retry the goals that are still open, with more work. */
 const rounds = {
-  short: [
-    ownLemmaOnly,
-    { lemmas: "related", seconds: shortQuery, hasCore: true },
-    { lemmas: "all", seconds: shortQuery, hasCore: true },
+  short: () => [
+    ownLemmaOnly(),
+    { lemmas: "related", seconds: tuning.integerProofs.shortQuery, hasCore: true },
+    { lemmas: "all", seconds: tuning.integerProofs.shortQuery, hasCore: true },
   ],
-  usual: [{ lemmas: "related", seconds: usualQuery, hasCore: true }, allLemmas],
-  long: [
-    { lemmas: "related", seconds: longQuery / 2, hasCore: true },
-    { lemmas: "all", seconds: longQuery, hasCore: false },
+  usual: () => [{ lemmas: "related", seconds: tuning.z3.quantifiedQuery, hasCore: true }, allLemmas()],
+  long: () => [
+    { lemmas: "related", seconds: tuning.integerProofs.longQuery / 2, hasCore: true },
+    { lemmas: "all", seconds: tuning.integerProofs.longQuery, hasCore: false },
   ],
-} as const satisfies Record<string, readonly Attempt[]>;
+} as const satisfies Record<string, () => readonly Attempt[]>;
 
 const noHypothesis: Hypothesis = { types: [], lemmas: [] };
 
@@ -88,7 +86,7 @@ export class GoalProver {
       pool.each(
         goals.filter((goal) => !this.#isProved(goal) && options.budget.spent() === null),
         async (goal, solver) => {
-          const outcome = await this.#prove(goal, rounds[name], solver);
+          const outcome = await this.#prove(goal, rounds[name](), solver);
           this.#outcomes.set(goal, outcome);
           if (outcome.support !== undefined) options.cache?.record([{ ...subjectOf(goal), support: outcome.support }]);
           if (isDue() && options.budget.spent() === null) onProgress();
@@ -106,11 +104,12 @@ export class GoalProver {
     await this.#cx.pool.each([this.#cx.groups], async (groups, solver) => {
       for (const group of groups) {
         const goals = goalsOf(group);
-        const whole = await this.#prove({ ...goals[0], proves: group.together }, [allLemmas], solver);
+        const whole = await this.#prove({ ...goals[0], proves: group.together }, [allLemmas()], solver);
         const isDecided = whole.answer === "holds" || goals.length === 1;
         for (const goal of goals) {
           const shared = { ...whole, seconds: whole.seconds / goals.length };
-          this.#outcomes.set(goal, isDecided ? shared : await this.#prove(goal, [ownLemmaOnly, allLemmas], solver));
+          const outcome = isDecided ? shared : await this.#prove(goal, [ownLemmaOnly(), allLemmas()], solver);
+          this.#outcomes.set(goal, outcome);
           isComplete = this.#isProved(goal);
           if (!isComplete) return;
         }

@@ -9,12 +9,10 @@ import { recordRefuted } from "./record-unsat.ts";
 import { Slices } from "../slices.ts";
 import { SolverThread } from "../threads/solver-thread.ts";
 
-/** The counted work of one step of Z3. */
-const secondsPerStep = ticks.z3QuantifiedStep / ticksPerSecond;
-
 /** Starts Z3 for quantified formulas in its own thread, which runs until `signal` is aborted or the solver is disposed
  *  of. A query throws if the thread has crashed. */
 export async function quantifiedSolver(signal: AbortSignal, options: Z3Options = {}): Promise<QuantifiedSolver> {
+  const secondsPerStep = ticks.z3QuantifiedStep / ticksPerSecond;
   spend(ticks.z3Start);
   await checkpoint(signal);
   const start = await z3Thread(options);
