@@ -2,7 +2,7 @@ import { type Deadline, deadlineIn } from "./clock.ts";
 import { LimitReached } from "./limit-reached.ts";
 import { nextTurn } from "./next-turn.ts";
 import { tuning } from "./tuning.ts";
-import { currentAccount, ticksOf, ticksPerSecond } from "./work.ts";
+import { currentAccount, observeWork, ticksOf, ticksPerSecond } from "./work.ts";
 
 /** Starts a stopwatch for counted work. The result returns the work seconds that the calling task has done since. */
 export function workwatch(): () => number {
@@ -118,15 +118,15 @@ export class Budget {
 
 /** Returns a signal that is aborted with `signal`, or after the calling task has done `seconds` of work. */
 function signalAfterWork(signal: AbortSignal, seconds: number): AbortSignal {
-  const { observers } = currentAccount();
   const workSeconds = workwatch();
   const spent = new AbortController();
-  const expire = (): void => {
-    if (workSeconds() < seconds && !signal.aborted) return;
-    observers.delete(expire);
-    spent.abort();
-  };
-  if (seconds < Infinity) observers.add(expire);
+  if (seconds < Infinity) {
+    const stop = observeWork(() => {
+      if (workSeconds() < seconds && !signal.aborted) return;
+      stop();
+      spent.abort();
+    });
+  }
   return linkedSignal(signal, spent.signal);
 }
 

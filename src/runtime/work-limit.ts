@@ -20,9 +20,7 @@ export function abandon(): never {
 export function limitWork(account: Account, maxTicks: number, onReached: () => void = abandon): WorkLimit {
   const last = (account === currentAccount() ? ticksOf(account) : account.ticks) + maxTicks;
   const isReached = (): boolean => account.ticks > last;
-  const observer = (): void => (isReached() ? onReached() : undefined);
-  account.observers.add(observer);
-  return { isReached, lift: () => void account.observers.delete(observer) };
+  return { isReached, lift: account.observe(() => (isReached() ? onReached() : undefined)) };
 }
 
 /** Runs a synchronous computation, and lifts the limit; undefined if it was abandoned at that limit. */

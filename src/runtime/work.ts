@@ -21,11 +21,28 @@ export class Account {
   mutes = 0;
   /** The ticks that were not charged because of those calls. */
   mutedTicks = 0;
-  /** Called at each settlement. One may block the thread, or throw to abandon the work. */
-  readonly observers = new Set<() => void>();
+  /** A list, since an observer may come and go with each state: a long-lived `Set` would then fill the old generation
+   *  with its discarded tables. */
+  readonly #observers: (() => void)[] = [];
 
   constructor(parent: Account | null) {
     this.parent = parent;
+  }
+
+  /** Calls `observer` at each settlement, until the returned function is called. It may block the thread, or throw to
+   *  abandon the work. */
+  observe(observer: () => void): () => void {
+    const observers = this.#observers;
+    observers.push(observer);
+    return () => {
+      const index = observers.lastIndexOf(observer);
+      if (index >= 0) observers.splice(index, 1);
+    };
+  }
+
+  /** Calls the current observers, which may remove themselves. */
+  notify(): void {
+    for (const observer of [...this.#observers]) observer();
   }
 }
 
@@ -49,8 +66,7 @@ export function spendSeconds(seconds: number): void {
 
 function settle(): void {
   charge();
-  for (let account: Account | null = current; account !== null; account = account.parent)
-    for (const observer of account.observers) observer();
+  for (let account: Account | null = current; account !== null; account = account.parent) account.notify();
 }
 
 /** Moves the meter's ticks to the current account and its ancestors, and resets the meter. */
@@ -66,11 +82,7 @@ function charge(): void {
 export const currentAccount = (): Account => current;
 
 /** Calls `observer` at each settlement of the calling task, until the returned function is called. */
-export function observeWork(observer: () => void): () => void {
-  const { observers } = current;
-  observers.add(observer);
-  return () => void observers.delete(observer);
-}
+export const observeWork = (observer: () => void): (() => void) => current.observe(observer);
 
 /** Charges work to `account` from now on. */
 export function switchTo(account: Account): void {

@@ -4,7 +4,7 @@ import { type Leftover, noteLeftover, watchLeftovers } from "../base/leftover.ts
 import { absurd } from "../base/invariant.ts";
 import { every, workwatch } from "./budget.ts";
 import type { Listener } from "./executor.ts";
-import { currentAccount } from "./work.ts";
+import { observeWork } from "./work.ts";
 
 /** From the worker of a task to its scheduler. */
 export type WorkerMessage<Event> =
@@ -38,16 +38,14 @@ export async function reportTask<Event>(
 ): Promise<void> {
   const worked = workwatch();
   const isDue = every();
-  const { observers } = currentAccount();
-  const report = (): void => {
+  const stopReporting = observeWork(() => {
     if (!isDue()) return;
     send({ kind: "worked", seconds: worked() });
     wait();
-  };
-  observers.add(report);
+  });
   watchLeftovers((leftover, exists) => send({ kind: "leftover", leftover, exists }));
   await run((event) => send({ kind: "event", event, at: worked() }));
-  observers.delete(report);
+  stopReporting();
 }
 
 /** The scheduler's side of a worker. Nothing reaches the listener after the task has ended, or `close` was called. */
