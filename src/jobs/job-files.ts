@@ -20,7 +20,9 @@ import { idOf, type Job, jobOf, requestOf, plainJson } from "./job.ts";
 import { buildId } from "../base/build-id.ts";
 import { formatVersions, unsupportedFormat } from "../base/stored-formats.ts";
 import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
-import { hasViolation } from "../portfolio/rank.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
+import { endsRun } from "../eval/verdict/ends-run.ts";
+import { coversBehaviours } from "../portfolio/strategies.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -155,8 +157,9 @@ export function isStopped(name: string, job: Job, read: ReadFile): boolean {
   const finder = read(stopFileOf(job))?.trim(); // the file of the job that found the error
   if (finder === undefined || finder === name) return false;
   const other = jobOf(jsonIn(read(finder) ?? ""));
-  const stored = other?.bundle === job.bundle ? readAnswer(finder, other, read) : null;
-  return stored?.build === buildId && hasViolation(stored.answer);
+  if (other?.bundle !== job.bundle) return false;
+  const stored = readAnswer(finder, other, read);
+  return stored?.build === buildId && stopsOthers(other, stored.answer);
 }
 
 /** Returns the files of the folder's run that are obsolete once `files` replace it. An unchanged job keeps its
@@ -174,8 +177,8 @@ export function obsoleteFiles(read: ReadFile, files: readonly OutFile[]): readon
 }
 
 /** Whether this answer makes the other jobs unnecessary. An induction continues, to report every failed obligation. */
-export function stopsOthers(job: Job, answer: Evidence<Details>): boolean {
-  return hasViolation(answer) && job.engine !== "induction";
+export function stopsOthers({ engine }: Job, answer: Evidence<Details>): boolean {
+  return engine !== "induction" && endsRun(verdictOf(answer), coversBehaviours({ engine }));
 }
 
 /** Returns a reader for the files of a folder, which gives null for a missing file. */

@@ -8,7 +8,7 @@ import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
 import type { Forecast, StepProgress } from "../eval/verdict/report.ts";
 import type { Counterexample, Verdict } from "../eval/verdict/verdict.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
-import { isUnlistable } from "../eval/explicit/index.ts";
+import { endsRun } from "../eval/verdict/ends-run.ts";
 import { tuning } from "../runtime/index.ts";
 import type { Failure, StrategyEvent } from "./strategy.ts";
 import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";
@@ -208,18 +208,19 @@ export function ranked<Name extends string>(
 export function violationsIn(attempts: readonly Attempt[]): readonly Attempt[] {
   const bounded = attempts.find(coversBehaviours);
   return ranked(attempts, "violated").filter(
-    (attempt) => attempt === bounded || !mayAvoidEnumeration(attempt, bounded, attempts),
+    (attempt) => isFinal(attempt) || !mayAvoidEnumeration(attempt, bounded, attempts),
   );
 }
 
+const isFinal = (attempt: Attempt): boolean => endsRun(ownVerdict(attempt), coversBehaviours(attempt));
+
 /**
- * Whether the error is only that a set such as Nat cannot be enumerated, while the bounded search, which can choose an
- * element symbolically, may still give an answer.
+ * Whether the bounded search, which can choose an element of a set such as Nat symbolically, may still give an answer.
+ * Precondition: the attempt's error does not end the run by itself.
  */
 function mayAvoidEnumeration(attempt: Attempt, bounded: Attempt | undefined, attempts: readonly Attempt[]): boolean {
   const error = ownVerdict(attempt);
-  if (error?.kind !== "evaluation-error" || !isUnlistable(error.diagnostic)) return false;
-  if (bounded === undefined) return false;
+  if (error?.kind !== "evaluation-error" || bounded === undefined) return false;
   const hasPassed = bounded.depth >= error.trace.states.length - 1 && bounded.depth >= 0;
   return bounded.isRunning || hasResult(bounded) || hasPassed || attempts.some(isBounded);
 }
@@ -229,7 +230,7 @@ function mayAvoidEnumeration(attempt: Attempt, bounded: Attempt | undefined, att
  * they may concern a feature that only that engine lacks.
  */
 export function refusalIn(attempts: readonly Attempt[]): Evidence<Details> | undefined {
-  return attempts.find((s) => coversBehaviours(s) && ownVerdict(s)?.kind === "error")?.answer ?? undefined;
+  return attempts.find((s) => isFinal(s) && ownVerdict(s)?.kind === "error")?.answer ?? undefined;
 }
 
 /**
