@@ -13,7 +13,7 @@ const integration = [
   "test/frontend/{generate,quint}/*.test.ts",
   "test/{analysis,certificate,engines,eval/replay,portfolio,transforms}/**/{command,random,random-liveness,growing-graph,our-specs,claims,mutated-traces}.test.ts",
   "test/released/*.test.ts",
-  "test/runtime/threads-at-once.test.ts",
+  "test/runtime/{call-state,threads-at-once}.test.ts",
   "test/analysis/{export/other-checkers,mutation/mutate}.test.ts",
   "test/{certificate/induction,transforms/liveness-to-safety}/*.test.ts",
   "test/engines/bmc/{cliffs,rich-records,unbounded-data}.test.ts",

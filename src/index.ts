@@ -4,6 +4,7 @@ import { diskHost } from "./frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "./frontend/model/index.ts";
 import { readIndependentModel } from "./frontend/model/read-model.ts";
 import type { FileHost } from "./frontend/module/loaded.ts";
+import { asCall } from "./runtime/index.ts";
 
 export {
   type Answer,
@@ -97,5 +98,5 @@ export type { Value } from "./core/value/value.ts";
  *  with errors is returned like any other: `diagnostics` says what is wrong, and so does every answer about it. */
 export async function readModel(request: ModelRequest, host: FileHost = diskHost()): Promise<Model> {
   const { readSpec } = await import("./api/read-spec.ts");
-  return (await readSpec(request, host, { read: readIndependentModel })).model;
+  return (await asCall(() => readSpec(request, host, { read: readIndependentModel }))).model;
 }

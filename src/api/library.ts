@@ -1,18 +1,20 @@
-// The functions that the npm package exports. The order of model values is global state, but a program may hold many
-// models. So each function here first selects the order of its own model, and then calls its namesake in the API.
+// The functions that the npm package exports. The order of model values and the evaluator's caches are global state,
+// but a program may hold many models. So each function here sets up that state, and then calls its namesake in the API.
 import type { Answer } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
-import { withEvaluationLimit } from "../runtime/index.ts";
+import { asCall, withEvaluationLimit } from "../runtime/index.ts";
 import type { RunOptions } from "./options.ts";
 import * as api from "./index.ts";
 import * as report from "../report/index.ts";
+
+const callOn = <T>(model: Model, work: () => T): T => asCall(() => withValueOrderOf(model, work));
 
 /** Wraps a function whose first argument is a model or an answer, so that it runs with that model's value order. */
 function inValueOrder<Subject extends Model | Answer, Rest extends unknown[], Result>(
   command: (subject: Subject, ...rest: Rest) => Result,
 ): (subject: Subject, ...rest: Rest) => Result {
-  return (subject, ...rest) => withValueOrderOf(modelOf(subject), () => command(subject, ...rest));
+  return (subject, ...rest) => callOn(modelOf(subject), () => command(subject, ...rest));
 }
 
 /** Like `inValueOrder`, for a command that takes options. Their limits also end a long evaluation. */
@@ -46,10 +48,10 @@ export const trace: typeof api.trace = withinLimits(api.trace);
 export const translate: typeof api.translate = withinLimits(api.translate);
 
 export const follow: typeof api.follow = (model, options) => {
-  const following = withValueOrderOf(model, () => api.follow(model, options));
+  const following = callOn(model, () => api.follow(model, options));
   return {
-    accepts: (step) => withValueOrderOf(model, () => following.accepts(step)),
-    behaviour: () => withValueOrderOf(model, () => following.behaviour()),
+    accepts: (step) => callOn(model, () => following.accepts(step)),
+    behaviour: () => callOn(model, () => following.behaviour()),
   };
 };
 

@@ -3,6 +3,7 @@
 // Start reading at `work.ts`, then `budget.ts` and `scheduler.ts`. All tuning constants are in `tuning.ts`.
 // Files named `*.node.ts` need Node and are imported directly.
 export { Budget, checkpoint, every, linkedSignal, workwatch } from "./budget.ts";
+export { asCall, resetBetweenCalls } from "./call-state.ts";
 export { type Deadline, deadlineIn, epochSeconds, repeatEvery, stopwatch, timeoutSignal } from "./clock.ts";
 export { evaluationSecondsLeft, overdueTest, watchEvaluation, withEvaluationLimit } from "./evaluation-limit.ts";
 export { type CutShort, type Limit, LimitReached } from "./limit-reached.ts";

@@ -64,7 +64,7 @@ export class TaskWorker<Event> {
       this.#lease = undefined;
       this.#task?.inbox.died(cause, message);
     };
-    lease.worker
+    lease.events
       .on("message", (message: WorkerMessage<Event> | { readonly kind: "idle" }) => {
         if (message.kind === "leftover") this.#leftovers.note(message);
         if (this.#lease !== lease) return;
@@ -73,7 +73,7 @@ export class TaskWorker<Event> {
         this.#task?.inbox.receive({ kind: "ended" });
         if (task.staysWarm !== true) void this.end();
       })
-      .on("error", (error) => died(isOutOfMemory(error) ? "memory" : "bug", error.message))
+      .on("error", (error: Error) => died(isOutOfMemory(error) ? "memory" : "bug", error.message))
       .on("exit", (code) => died("bug", `a worker ended with code ${code} and no result`));
     return lease;
   }

@@ -1,6 +1,7 @@
 // The parent's side of supervised work. The work runs in a worker thread (`serve-supervisor.node.ts`) of a child
 // process, whose main thread is a watchdog (`watchdog-worker.ts`). The worker sends its events and its result through a
 // pipe. Orders to the child, and crash reports of the watchdog, use Node's IPC channel.
+import { AsyncResource } from "node:async_hooks";
 import { type ChildProcess, spawn } from "node:child_process";
 import type { EventEmitter } from "node:events";
 import { existsSync } from "node:fs";
@@ -69,8 +70,9 @@ export async function supervise<Event, Result>(
     else child.kill("SIGKILL");
   };
   const listen = <T>(source: EventEmitter | null | undefined, event: string, listener: (value: T) => void): void => {
-    source?.on(event, listener);
-    ended.signal.addEventListener("abort", () => source?.off(event, listener));
+    const bound = AsyncResource.bind(listener); // a reused child emits in the context of the call that started it
+    source?.on(event, bound);
+    ended.signal.addEventListener("abort", () => source?.off(event, bound));
   };
   listen(child.stdio[pipe], "data", frameReader(receive));
   listen(child, "message", (crash: Crash) => receive(crash));

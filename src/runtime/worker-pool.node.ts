@@ -1,4 +1,6 @@
 // Worker threads that serve one task after another, so that a program which runs many checks starts them only once.
+import { AsyncResource } from "node:async_hooks";
+import { EventEmitter } from "node:events";
 import { getEnvironmentData, parentPort, setEnvironmentData, type Worker } from "node:worker_threads";
 import { invariant } from "../base/invariant.ts";
 import { IdlePool } from "./idle-pool.ts";
@@ -13,9 +15,11 @@ interface Idle {
   readonly isSmall: boolean;
 }
 
-/** The use of a worker, which runs `serveTasks`. Its owner may add listeners, and must ignore the `Idle` message. */
+/** The use of a worker, which runs `serveTasks`. */
 export interface Lease {
-  readonly worker: Worker;
+  /** The worker's events, in the asynchronous context of the call that leased it. The worker itself emits them in that
+   *  of the call that started it. The owner must ignore the `Idle` message. */
+  readonly events: Pick<EventEmitter, "on">;
   /** Sends a task. Precondition: the worker has finished the previous one. */
   readonly send: (task: unknown, ports?: Parameters<Worker["postMessage"]>[1]) => void;
   /** Returns the worker to the pool if its task ends within `tuning.pool.graceSeconds`, and terminates it otherwise. */
@@ -46,8 +50,14 @@ export function leaseWorker(name: string, megabytes: number): Lease {
   worker
     .on("message", (message: Idle | { readonly kind: "other" }) => message.kind === "idle" && finish(message.isSmall))
     .on("exit", () => finish(false));
+  const events: EventEmitter = new EventEmitter();
+  for (const name of ["message", "error", "exit"])
+    worker.on(
+      name,
+      AsyncResource.bind((value: unknown) => void events.emit(name, value)),
+    );
   return {
-    worker,
+    events,
     send(task, ports) {
       isReusable = new Promise((resolve) => {
         finish = resolve;

@@ -78,8 +78,8 @@ test.each<Row>([
     "explore Ring.tla --config Ring_Sym.cfg --checkpoint checkpoint-symmetry",
     { ...complete, stats: { resumedStates: expect.any(Number), distinct: 37 } },
   ],
-  ["f0578374", "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
   ...["f0578374", "ce6b11e5"].flatMap((release): Row[] => [
+    [release, "merge jobs", { verdict: "unknown", warnings: [{ code: "W753" }] }],
     [release, "test Lock.cfg Lock_Bug.cfg", { code: 0, models: [{ states: 9 }, { verdict: "violated" }] }],
     [
       release,

@@ -1,3 +1,4 @@
+import { resetBetweenCalls } from "../../runtime/index.ts";
 import { domainList, equalValues, rangeList } from "./compare.ts";
 import { setOfSorted } from "./construct.ts";
 import { ListIndex, searchSorted } from "./list-index.ts";
@@ -38,6 +39,9 @@ export function indexOfKey(f: FunctionValue, argument: Value): number {
 
 /** Functions that are built over one set share its list. */
 let recentDomains: readonly { readonly keys: readonly Value[]; readonly index: ListIndex }[] = [];
+resetBetweenCalls(() => {
+  recentDomains = [];
+});
 
 function indexOfDomain(keys: readonly Value[]): ListIndex {
   for (const recent of recentDomains) if (recent.keys === keys) return recent.index;

@@ -1,14 +1,17 @@
-import { spend, ticks } from "../../runtime/index.ts";
+import { resetBetweenCalls, spend, ticks } from "../../runtime/index.ts";
 import { LRUCache } from "lru-cache";
 import { invariant } from "../../base/invariant.ts";
 import { compareValues, type Mismatch } from "./compare.ts";
 import { currentTable } from "./model-value-table.ts";
-import { FunctionNode, ModelNode, RecordNode, ListNode } from "./nodes.ts";
+import { FunctionNode, Hashed, ModelNode, RecordNode, ListNode } from "./nodes.ts";
 import type { FunctionValue, ModelValue, RecordValue, SetValue, TupleValue, Value } from "./value.ts";
 
 export const emptySet: SetValue = new ListNode("set", []);
 export const emptyTuple: TupleValue = new ListNode("tuple", []);
 export const booleanSet: SetValue = new ListNode("set", [false, true]);
+resetBetweenCalls(() => {
+  for (const shared of [emptySet, emptyTuple, booleanSet]) if (shared instanceof Hashed) Hashed.forget(shared);
+});
 
 /** The one model value of that name in the current model; see `ModelValueTable`. */
 export function modelValue(name: string): ModelValue {

@@ -2,7 +2,7 @@
 // comparison of different kinds may be an error in one order of the model values, and never happen in another. While
 // `everyOrder.isOn`, comparisons reject all operands that might fail in some order. They decide that by outlines, which
 // a permutation of model values of one type leaves unchanged.
-import { spend, ticks } from "../../runtime/index.ts";
+import { resetBetweenCalls, spend, ticks } from "../../runtime/index.ts";
 import { modelType } from "./construct.ts";
 import { Hashed } from "./nodes.ts";
 import type { SetValue, Value } from "./value.ts";
@@ -41,10 +41,11 @@ type Position = string | number;
 const interned = new Map<string, Outline>();
 /** Further outlines count as mixed, which bounds the memory. */
 const maxOutlines = 50_000;
+let nextId = 0;
 
 /** The kind of some values, and the outline of their parts at each position. Equal outlines are one object. */
 class Outline {
-  readonly id = interned.size;
+  readonly id = nextId++;
   readonly kind: string;
   readonly parts: ReadonlyMap<Position, Outline>;
   readonly #joins = new Map<Outline, Outline>();
@@ -53,6 +54,11 @@ class Outline {
   constructor(kind: string, parts: ReadonlyMap<Position, Outline>) {
     this.kind = kind;
     this.parts = parts;
+  }
+
+  clearCaches(): void {
+    this.#joins.clear();
+    this.#containers.clear();
   }
 
   /** Returns the outline of the values of both. */
@@ -93,6 +99,14 @@ const mixed = intern("mixed");
 /** No values, or untyped model values, which are comparable with everything. */
 const neutral = intern("neutral");
 const [booleans, integers, strings] = ["boolean", "integer", "string"].map((kind) => intern(kind));
+
+// An outline that an older value still holds stays valid: only `mixed` and `neutral` must be unique.
+resetBetweenCalls(() => {
+  for (const [key, outline] of interned) {
+    outline.clearCaches();
+    if (![mixed, neutral, booleans, integers, strings].includes(outline)) interned.delete(key);
+  }
+});
 
 function outlineOf(value: Value): Outline {
   if (typeof value !== "object")

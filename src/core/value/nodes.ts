@@ -33,6 +33,13 @@ export abstract class Hashed {
     node.#permuted = lanes;
   }
 
+  /** Discards all cached facts about a value that several calls share. */
+  static forget(node: Hashed): void {
+    Hashed.store(node, 0, 0);
+    node.#permuted = null;
+    node.#outline = null;
+  }
+
   static first(node: Hashed): number {
     return node.#first;
   }

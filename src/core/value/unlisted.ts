@@ -1,3 +1,5 @@
+import { resetBetweenCalls } from "../../runtime/index.ts";
+import { setForModel } from "./model-value-table.ts";
 import type { Value } from "./value.ts";
 
 /** A set or function that is not listed, as a part of other values while an expression is evaluated: because it is
@@ -13,16 +15,23 @@ export abstract class Unlisted {
   abstract equals(other: Value): boolean;
 }
 
-/** Has this process made one? Until then nothing looks for them. */
+/** Has a model of the running calls made one? Until then nothing looks for them. */
 export let anyUnlisted = false;
 /** Has it made one that is not even comparable with itself? Then two values are not equal because they are one
  *  object. */
 export let anyIncomparable = false;
 
+resetBetweenCalls(() => {
+  anyUnlisted = false;
+  anyIncomparable = false;
+});
+
 /** To be called wherever one is made. */
 export function noteUnlisted(comparable: boolean): void {
-  anyUnlisted = true;
-  anyIncomparable ||= !comparable;
+  setForModel(comparable ? "unlisted" : "incomparable", () => {
+    anyUnlisted = true;
+    anyIncomparable ||= !comparable;
+  });
 }
 
 /** The value itself, listed if that is possible. */

@@ -13,12 +13,12 @@ export function startExploreHelper(model: Model, megabytes: number): StartHelper
   return (start): HelperThread => {
     const { port1, port2 } = new MessageChannel();
     const data: ExploreWorkerData = { model: copy, start, port: port2 };
-    const { worker, send, release } = leaseWorker("explore-worker", megabytes);
+    const { events, send, release } = leaseWorker("explore-worker", megabytes);
     send(data, [port2]);
     let ended = false;
     const failure = new Promise<never>((_, reject) => {
-      worker.on("error", reject);
-      worker.on("exit", (code) => {
+      events.on("error", reject);
+      events.on("exit", (code: number) => {
         if (!ended)
           reject(new InternalError(`a helper thread lives as long as the search (it ended with code ${code})`));
       });

@@ -357,10 +357,10 @@ function keepByArguments(
   start: Block,
   unit: Unit,
 ): (code: string) => string {
-  const tag = newOperator();
+  const { tag, seed } = newOperator();
   const [slot, known, unmade] = ["slot", "known", "u"].map((prefix) => unit.base.fresh(prefix));
   const isValid = unit.cacheCondition(body);
-  start.line(`const ${slot} = ${isValid === null ? "" : `!${isValid} ? -1 : `}slotOf(${tag}, ${left}, ${right});`);
+  start.line(`const ${slot} = ${isValid === null ? "" : `!${isValid} ? -1 : `}slotOf(${seed}, ${left}, ${right});`);
   start.line(`const ${known} = recalled(${slot}, ${tag}, ${left}, ${right});`);
   start.line(`if (${known} !== undefined) return ${known};`);
   start.line(`const ${unmade} = demand.unmade;`);

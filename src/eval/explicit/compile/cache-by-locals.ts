@@ -14,10 +14,12 @@ export function cacheByLocals(e: Expr, context: CompileContext, generate: (inner
   if (keys === null || keys.length < 1 || keys.length > 2) return generate(context);
   const { unit, block } = context;
   // the expression acts as an operator of its own, whose operands are the locals
-  const operands = [newOperator(), keys[0], keys.at(1) ?? 0].join(", ");
+  const { tag, seed } = newOperator();
+  const locals = `${keys[0]}, ${keys.at(1) ?? 0}`;
+  const operands = `${tag}, ${locals}`;
   // a replay with witnesses skips elements, so it bypasses the cache; the slot -1 stands for that
   const isUsable = [unit.cacheCondition(e) ?? [], "R.pins === null", "R.witnesses === null"].flat().join(" && ");
-  const slot = keep(context, `${isUsable} ? slotOf(${operands}) : -1`, "int").code;
+  const slot = keep(context, `${isUsable} ? slotOf(${seed}, ${locals}) : -1`, "int").code;
   const result = unit.base.fresh("m");
   block.line(`let ${result} = recalled(${slot}, ${operands});`);
   const onMiss = { ...context, block: block.braced(`if (${result} === undefined)`) };

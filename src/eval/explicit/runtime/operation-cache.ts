@@ -2,7 +2,7 @@ import { isFunction, rangeList } from "../../../core/value/apply.ts";
 import { hashValue, knownHash } from "../../../core/value/hash.ts";
 import { anyUnlisted } from "../../../core/value/unlisted.ts";
 import type { Value } from "../../../core/value/value.ts";
-import { tuning } from "../../../runtime/index.ts";
+import { resetBetweenCalls, tuning } from "../../../runtime/index.ts";
 import type { Outcome } from "./lazy.ts";
 
 /** An operation on two values (and a place), whose results are kept; negative numbers are operators of specs. */
@@ -17,9 +17,14 @@ export const cachedOperation = {
 } as const satisfies Readonly<Record<string, CachedOperation>>;
 
 let operators = 0;
+let operatorsOfCall = 0;
 
-/** A number for an operator of a spec. It is negative, because `replace` with its places takes positive ones. */
-export const newOperator = (): number => --operators;
+/** Numbers an operator of a spec. The `tag` is unique in the thread, and negative, because `replace` with its places
+ *  takes positive ones. The `seed` is for `slotOf`: it does not depend on earlier calls, so neither do collisions. */
+export const newOperator = (): { readonly tag: number; readonly seed: number } => ({
+  tag: --operators,
+  seed: --operatorsOfCall,
+});
 
 const size = 1 << 13;
 
@@ -28,6 +33,11 @@ const tags = new Int32Array(size);
 const lefts: unknown[] = new Array<unknown>(size).fill(undefined);
 const rights: unknown[] = new Array<unknown>(size).fill(undefined);
 const results: (Outcome | undefined)[] = new Array<Outcome | undefined>(size).fill(undefined);
+
+resetBetweenCalls(() => {
+  operatorsOfCall = 0;
+  for (const column of [lefts, rights, results]) column.fill(undefined);
+});
 
 /** A number for a value that is cheap to tell from others: a plain one, or one whose hash is known already, as it is
  *  for the parts of a state that was found. 0 for all others, which are not looked up: a value that was just made is

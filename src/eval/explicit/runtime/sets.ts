@@ -1,7 +1,7 @@
 import { emptySet, makeInteger, makeTuple, setOfSorted } from "../../../core/value/construct.ts";
 import { KindMismatch, strictCompare } from "../../../core/value/strict.ts";
 import type { SetValue, Value } from "../../../core/value/value.ts";
-import { spend, ticks } from "../../../runtime/index.ts";
+import { resetBetweenCalls, spend, ticks } from "../../../runtime/index.ts";
 import { evaluationDiagnostic } from "../catalogue.ts";
 import { Failure, failKind, type Site } from "./failure.ts";
 import { finiteSet, force, set, showOutcome } from "./force.ts";
@@ -179,6 +179,7 @@ export function makeTupleOf(list: Value[]): Value {
 }
 
 const intervals = new Map<number, SetValue>();
+resetBetweenCalls(() => intervals.clear());
 
 export function interval(a: Outcome, b: Outcome, site: Site): Outcome {
   const low = integer(a, "..", site);
