@@ -26,11 +26,23 @@ runs:
       with:
         node-version: 22
         package-manager-cache: false
+    # A key can be saved only once, so each use of the action has its own. It restores the last run of the same job.
+    - name: Name the cache
+      id: cache
+      shell: bash
+      env:
+        TALUS_PATHS: ${{ inputs.paths }}
+        TALUS_OPTIONS: ${{ inputs.options }}
+      run: |
+        job=$(printf '%s\n' "$GITHUB_WORKFLOW" "$GITHUB_JOB" "$TALUS_PATHS" "$TALUS_OPTIONS" | cksum)
+        prefix="talus-$RUNNER_OS-${job%% *}-"
+        echo "prefix=$prefix" >> "$GITHUB_OUTPUT"
+        echo "key=$prefix$GITHUB_RUN_ID-$GITHUB_RUN_ATTEMPT-$RANDOM$RANDOM" >> "$GITHUB_OUTPUT"
     - uses: actions/cache/restore@v5
       with:
         path: .talus
-        key: talus-${{ runner.os }}-${{ github.run_id }}-${{ github.run_attempt }}
-        restore-keys: talus-${{ runner.os }}-
+        key: ${{ steps.cache.outputs.key }}
+        restore-keys: ${{ steps.cache.outputs.prefix }}
     - name: Install Talus
       shell: bash
       working-directory: ${{ github.action_path }}
@@ -50,4 +62,4 @@ runs:
       if: always() && hashFiles('.talus/results.json') != ''
       with:
         path: .talus
-        key: talus-${{ runner.os }}-${{ github.run_id }}-${{ github.run_attempt }}
+        key: ${{ steps.cache.outputs.key }}

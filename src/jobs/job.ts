@@ -99,6 +99,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   mutation: "string",
   comparesSteps: "boolean",
   deterministicGuess: "boolean",
+  systemProperties: "strings",
   pluscal: "string",
   inDoubt: "string",
 };

@@ -77,7 +77,7 @@ const inputs: Readonly<Record<Effect, Input | null>> = {
   "write-register": null,
   exit: null,
   config: null,
-  composition: null,
+  property: null,
   random: "random",
   level: "path",
   behaviour: "path",

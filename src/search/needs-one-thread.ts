@@ -30,7 +30,7 @@ const observesSearch = mayHaveOther([
   "print",
   "assert",
   "outside",
-  "composition",
+  "property",
   "level",
   "register",
   "write-register",

@@ -103,3 +103,22 @@ test.each<[machine: string, runner: string, output: RegExp]>([
   run(`${runner}\n${/run: \|\n(.*? fi\n)/s.exec(action)?.[1]}`, { GITHUB_OUTPUT: output, RUNNER_TEMP: folder });
   expect(readFileSync(output, "utf8")).toMatch(expected);
 });
+
+test("two jobs of a workflow save different caches, and each restores its own", () => {
+  const action = readFileSync("action.yml", "utf8");
+  expect(action.match(/key: .*/g)).toEqual(Array(2).fill(expect.stringContaining("steps.cache.outputs.key")));
+  const outputsOf = (env: Readonly<Record<string, string>>): Record<string, string> => {
+    const output = join(folder, "cache-output");
+    writeFileSync(output, "");
+    const first = { GITHUB_JOB: "check", GITHUB_RUN_ID: "1", TALUS_PATHS: "a, b", GITHUB_OUTPUT: output };
+    run(/id: cache.*?run: \|\n(.*?)\n +- /s.exec(action)?.[1] ?? "false", { ...first, ...env });
+    const lines = readFileSync(output, "utf8").trim().split("\n");
+    return Object.fromEntries(lines.map((line) => line.split("=")));
+  };
+  const { key, prefix } = outputsOf({});
+  expect(key).toMatch(new RegExp(`^${prefix}[\\w-]+$`));
+  expect(outputsOf({}).key).not.toBe(key); // as in a matrix
+  expect(outputsOf({ GITHUB_RUN_ID: "2" }).prefix).toBe(prefix);
+  for (const name of ["GITHUB_JOB", "TALUS_PATHS", "TALUS_OPTIONS"])
+    expect(outputsOf({ [name]: "other" }).prefix).not.toBe(prefix);
+});

@@ -73,7 +73,7 @@ function takeJvmOptions(
 function systemProperties(options: readonly string[]): ReadonlyMap<string, string> {
   const properties = new Map<string, string>();
   for (const option of options) {
-    const [, name, value] = /^-D([^=]+)=(.*)$/s.exec(option) ?? [];
+    const [, name, value = ""] = /^-D([^=]+)(?:=(.*))?$/s.exec(option) ?? [];
     if (name !== undefined) properties.set(name, value);
   }
   return properties;

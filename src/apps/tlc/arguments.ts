@@ -14,6 +14,7 @@ export interface TlcRequest {
   readonly libraries: readonly string[];
   /** Jars and options that may supply Java overrides, which Talus does not run. */
   readonly foreignCode: readonly string[];
+  readonly systemProperties: readonly string[];
   /** The directories below which the spec may write files. */
   readonly writable: readonly string[];
   readonly invariants: readonly string[];
@@ -63,7 +64,7 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
   if (specs.length === 0) throw new UsageError("Missing input TLA+ module", "talus tlc -help lists the flags");
   if (specs.length > 1) throw new UsageError(`more than one input files: ${specs.join(" and ")}`);
   parseInteger("-coverage", last("coverage"), 0); // validated only, since coverage is printed once at the end
-  const stopAfter = parseInteger("-Dtlc2.TLC.stopAfter", properties.get("tlc2.TLC.stopAfter"), -1) ?? -1;
+  const stopAfter = parseInteger("-Dtlc2.TLC.stopAfter", properties.get("tlc2.TLC.stopAfter"), -Infinity) ?? 0;
   const interval = Number.parseInt(properties.get("tlc2.TLC.progressInterval") ?? "", 10);
   const simulation = simulationOf(given);
   const hasStack = simulation === null && isDepthFirst(properties);
@@ -74,12 +75,13 @@ export function readTlcArguments(args: readonly string[], env: NodeJS.ProcessEnv
     config: last("config"),
     libraries,
     foreignCode,
+    systemProperties: [...properties].map((property) => property.join("=")),
     writable: [".", ...given("-allow-write").flat()],
     invariants: given("inv").flat(),
     flags,
     workers: workersOf(last("workers")),
     seed: seedOf(last("seed")),
-    timeoutSeconds: stopAfter < 0 ? undefined : stopAfter,
+    timeoutSeconds: stopAfter <= 0 ? undefined : stopAfter,
     progressSeconds: Number.isNaN(interval) ? undefined : Math.max(1, Math.abs(interval)),
     isDepthFirst: hasStack,
     simulation,

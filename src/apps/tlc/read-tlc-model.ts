@@ -16,7 +16,7 @@ export function readTlcModel(request: TlcRequest): Model {
   return { ...model, diagnostics: [...model.diagnostics, ...foreign] };
 }
 
-function readFiles({ spec, config, libraries, writable, invariants, flags }: TlcRequest): Model {
+function readFiles({ spec, config, libraries, writable, invariants, flags, systemProperties }: TlcRequest): Model {
   const host = writingHost(diskHost(), writable);
   /** Returns the path of a file in the first of these folders that has it, or else the name unchanged. */
   const find = (name: string, folders: readonly string[]): string => {
@@ -33,6 +33,7 @@ function readFiles({ spec, config, libraries, writable, invariants, flags }: Tlc
     spec: root,
     config: configPath,
     libraries: ["", ...libraries], // "" is the working directory
+    systemProperties,
     deterministicGuess: true,
     pluscal: "translation",
     ...(flags.has("deadlock") ? { deadlock: false } : {}),

@@ -154,9 +154,5 @@ export const builtinsOf = (module: string | null): readonly BuiltinName[] =>
     .filter(isBuiltin)
     .filter((name) => builtin(name).module === module);
 
-/** The property of TLC's Java machine that makes it compose actions, as TLCGet names it. Both evaluators always do, so
- *  it is "true" here. */
-export const compositionProperty = "-Dtlc2.tool.impl.Tool.cdot";
-
 /** The name by which TLCExt's Trace asks TLCGet for the behaviour so far. */
 export const behaviourName = "TLCExt!Trace";

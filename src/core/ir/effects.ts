@@ -1,7 +1,8 @@
 // The one classification of what a built-in operator reads or does besides computing a value from its arguments.
-import { behaviourName, builtin, type BuiltinName, compositionProperty } from "./builtins.ts";
+import { behaviourName, builtin, type BuiltinName } from "./builtins.ts";
 import type { Argument } from "./ir.ts";
 import { reaches } from "./reaches.ts";
+import { isPropertyKey } from "./system-property.ts";
 
 export type Effect =
   | "print"
@@ -18,7 +19,7 @@ export type Effect =
   | "level"
   | "behaviour"
   | "config"
-  | "composition"
+  | "property"
   | "queue"
   | "statistic"
   /** The clock, a computed key, and every effect that is not classified. */
@@ -36,7 +37,6 @@ const byKey: ReadonlyMap<string, Effect> = new Map([
   ["level", "level"],
   [behaviourName, "behaviour"],
   ["config", "config"],
-  [compositionProperty, "composition"],
   ["queue", "queue"],
   ...["duration", "diameter", "generated", "distinct", "stats"].map((key) => [key, "statistic"] as const),
 ]);
@@ -51,6 +51,7 @@ export function effectOf(e: Argument): Effect | null {
   if (e.operator === "TLCSet") return key === "exit" ? "exit" : "write-register";
   if (key === undefined || (e.operator !== "TLCGet" && e.operator !== "TLCGetOrDefault"))
     return byOperator[e.operator] ?? "other";
+  if (e.operator === "TLCGet" && isPropertyKey(key)) return "property";
   // the key of a register is a number, or a string that starts with "s:"
   return typeof key !== "string" || key.startsWith("s:") ? "register" : (byKey.get(key) ?? "other");
 }

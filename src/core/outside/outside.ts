@@ -10,6 +10,8 @@ export interface Outside {
   readonly environment: ReadonlyMap<string, string>;
   /** Why they may not be read, if so. */
   readonly environmentRefusal?: string | null;
+  /** The system properties of a TLC command line, by name. */
+  readonly properties?: ReadonlyMap<string, string>;
   /** Absent unless the spec may write files. */
   readonly write?: WriteFile | undefined;
 }

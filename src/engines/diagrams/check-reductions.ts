@@ -26,7 +26,7 @@ export function symmetryError(problem: Problem): Verdict | null {
 }
 
 /** Whether the value of an expression may depend on more than the state, or its evaluation may change something. */
-export const hasEffect = mayHaveOther(["print", "assert", "outside", "composition"]);
+export const hasEffect = mayHaveOther(["print", "assert", "outside", "property"]);
 
 /** Returns null if the VIEW has a value in every state of the closed diagram, and otherwise its error or `unknown`. */
 export function viewError(problem: Problem, view: NamedExpr, reachability: Reachability): Verdict | null {

@@ -24,7 +24,7 @@ const readsSearch = mayHave(["exit", "level", "config"]);
 /** Whether the expression may read `TLCGet("level")`. */
 export const readsLevel = mayHave(["level"]);
 
-const harmless: readonly Effect[] = ["print", "assert", "outside", "level", "config", "composition", "exit"];
+const harmless: readonly Effect[] = ["print", "assert", "outside", "level", "config", "property", "exit"];
 
 /** `TLCSet("exit", ...)` is TRUE whatever its argument, which usually reads the clock. */
 const hasEffectOutsideExit = mayHaveOther(harmless, (e, program) =>

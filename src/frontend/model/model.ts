@@ -58,6 +58,8 @@ export interface ModelRequest extends TextChoice {
   readonly primedInit?: boolean;
   /** `Guess` of the module Apalache is CHOOSE, as for TLC. Default false: it is a free choice. */
   readonly deterministicGuess?: boolean;
+  /** The values of `TLCGet("-Dname")`, each as `name=value`. Default: none is set. */
+  readonly systemProperties?: readonly string[];
   /** Set by `mutate`: identifies the change to apply to Next or fairness. See `keyOf` in mutation/operators.ts. */
   readonly mutation?: string;
   /** With `mutation`: a reachable step that only the original or only the mutant allows is an error. */

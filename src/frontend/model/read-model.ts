@@ -137,7 +137,8 @@ function loadSpec(
   const original = recording(withSpec, texts);
   const translation = request.translation === undefined ? null : readTranslation(request.translation, original);
   const found = translation?.source === request.spec ? translation.files : filesOf(request, original);
-  const options = { libraryPaths: request.libraries ?? [], parse: translation?.parse ?? parse, choice: request };
+  const { libraries: libraryPaths = [], systemProperties } = request;
+  const options = { libraryPaths, parse: translation?.parse ?? parse, choice: request, systemProperties };
   const spec = load(found.spec, original, options);
   // a Toolbox model generates a new root module, which extends the spec and is loaded in its place
   const toolbox = toolboxModel(found, spec.loaded, original);

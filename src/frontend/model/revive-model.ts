@@ -26,7 +26,7 @@ export function reviveModel({ model, lowered, texts, disk, environment }: ModelC
   for (const name of order) modelValue(name);
   // cloning keeps object identity, so these literals are nodes of the copied program, and are repaired in place
   for (const literal of composite) Object.assign(literal, { value: revive(literal.value) });
-  const program = { ...copy, outside: outsideOf(model.files.spec, host) };
+  const program = { ...copy, outside: outsideOf(model.files.spec, host, model.request.systemProperties) };
   const find = (name: string): Definition | null => program.definitions[definitions.get(name) ?? -1] ?? null;
   return withoutValueWarnings({ ...model, lowered: { ...rest, program, find }, host });
 }

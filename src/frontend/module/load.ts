@@ -23,7 +23,12 @@ import { isAlwaysBuiltIn, standardModules } from "./standard-modules.ts";
 export function load(
   rootPath: string,
   host: FileHost,
-  options: { readonly libraryPaths?: readonly string[]; readonly parse?: ParseFile; readonly choice?: TextChoice } = {},
+  options: {
+    readonly libraryPaths?: readonly string[];
+    readonly parse?: ParseFile;
+    readonly choice?: TextChoice;
+    readonly systemProperties?: readonly string[] | undefined;
+  } = {},
 ): LoadResult {
   const { libraryPaths = [], parse = parseFile, choice } = options;
   const loader = new Loader(host, [directoryOf(rootPath), ...libraryPaths], (text, file) => parse(text, file, choice));
@@ -35,7 +40,16 @@ export function load(
   const copies = [...modules.values()].filter((module) => module !== root);
   const replaced = new Map(copies.flatMap((copy) => loader.replaceOverridden(copy, definitions)));
   const partial =
-    root === null ? null : { root, modules, sources, placeholders, replaced, outside: outsideOf(rootPath, host) };
+    root === null
+      ? null
+      : {
+          root,
+          modules,
+          sources,
+          placeholders,
+          replaced,
+          outside: outsideOf(rootPath, host, options.systemProperties),
+        };
   return {
     loaded: failed ? null : partial,
     partial,

@@ -6,7 +6,7 @@ import type { FileHost } from "./loaded.ts";
  * Returns the files and environment that the spec in `rootPath` can access. A relative path is looked up in the working
  * directory, and then next to the spec, where TLC is usually run.
  */
-export function outsideOf(rootPath: string, host: FileHost): Outside {
+export function outsideOf(rootPath: string, host: FileHost, properties: readonly string[] = []): Outside {
   const directory = directoryOf(rootPath);
   const nextToSpec = (path: string): readonly string[] =>
     directory !== "" && isRelative(path) ? [inDirectory(directory, path)] : [];
@@ -26,5 +26,6 @@ export function outsideOf(rootPath: string, host: FileHost): Outside {
     environmentRefusal: host.restriction?.environment,
     write: host.write,
     environment: host.environment ?? new Map(),
+    properties: new Map(properties.map((text) => [text.split("=")[0], text.split("=").slice(1).join("=")])),
   };
 }

@@ -1,6 +1,9 @@
 // The system properties of `talus tlc`. The expected exit codes and counts are those of TLC.
 import { expect, test } from "vitest";
 import { readTlcArguments } from "../../../src/apps/tlc/arguments.ts";
+import { check, explore, memoryHost, readModel, toJson } from "../../../src/index.ts";
+import { withTuning } from "../../override-tuning.ts";
+import { temporaryFolder } from "../../temporary-folder.ts";
 import { module } from "../cli/talus.ts";
 import { enterFolder, type Files } from "../in-folder.ts";
 import { tlc } from "./run-line.ts";
@@ -70,4 +73,56 @@ test.each<[options: string, isDepthFirst: boolean, note: string | null]>([
 ])("%s", (options, isDepthFirst, note) => {
   const skipped = note === null ? [] : [expect.stringContaining(note)];
   expect(readTlcArguments([...options.split(" "), "A"], {})).toMatchObject({ isDepthFirst, skipped });
+});
+
+/** A counter from 0 to 3, whose invariant is violated if `condition` holds. */
+const counter = (condition: string, effect = "TRUE"): Files => ({
+  "P.cfg": "INIT Init NEXT Next INVARIANT Inv",
+  "Mode.tla": module("Mode", "LOCAL INSTANCE TLC", 'LOCAL Own == TLCGet("-Dmode")', "Mode == Own"),
+  "P.tla": module(
+    "P",
+    "EXTENDS Naturals, Sequences, TLC",
+    "VARIABLE x",
+    "M == INSTANCE Mode",
+    "Init == x = 0",
+    `Next == x' = (x + 1) % 4 /\\ ${effect}`,
+    `Inv == (${condition}) => x < 3`,
+  ),
+});
+
+test.each<[options: string, condition: string, code: number, effect?: string]>([
+  ["-Dtlc2.TLC.stopAfter=0", "TRUE", 12],
+  ["-Dtlc2.TLC.stopAfter=-5", "TRUE", 12],
+  ["-Dmode=strict", 'TLCGet("-Dmode") = "strict"', 12],
+  ["-Dmode=lax", 'TLCGet("-Dmode") = "strict"', 0],
+  ["-Dmode=lax -Dmode=a=b", 'M!Mode = "a=b"', 12],
+  ["-Dmode", 'M!Mode = ""', 12],
+  ["-Dother=1", 'M!Mode = "-Dmode"', 12],
+  ["-Dm3=on", 'TLCGet("-Dm" \\o ToString(x)) = "on"', 12],
+  ["-Dos.name=Plan9", 'TLCGet("-Dos.name") = "Plan9"', 12],
+  ["-Dmode=strict", 'M!Mode = "strict"', 12, 'TLCSet("-Dother", 1)'],
+  // TLC has an answer for these, which depends on its machine or on the order of its search
+  ["-Dother=1", 'TLCGet("-Dos.name") = "Linux"', 20],
+  ["-Dmode=strict", 'M!Mode = "1"', 20, 'TLCSet("-Dmode", 1)'],
+  ["-Dmode=strict", 'M!Mode = "1"', 20, 'TLCSet("-D" \\o "mode", 1)'],
+])("with %s, the condition %s gives the exit code %i", async (options, condition, code, effect) => {
+  enterFolder(counter(condition, effect));
+  expect((await tlc(`${options} P`)).code).toBe(code);
+});
+
+test.each([["bounded"], ["explore", "walks"]] as const)("the engine %s reads a property", async (...engines) => {
+  const host = memoryHost(counter('M!Mode = "strict" /\\ \\A i \\in 1..9999 : i > x - 9'));
+  const model = await readModel({ spec: "P.tla", systemProperties: ["mode=strict"] }, host);
+  const answer = await withTuning({ "check.trial": 0.001 }, () => check(model, { engines, workers: 2 }));
+  expect(answer.verdict.kind).toBe("violated");
+});
+
+test("a checkpoint depends on the properties that the spec reads, and on no others", async () => {
+  const model = async (...systemProperties: string[]) =>
+    readModel({ spec: "P.tla", systemProperties }, memoryHost(counter('M!Mode = "strict"')));
+  const options = { workers: 1, checkpointFolder: temporaryFolder({}) };
+  await explore(await model("mode=lax", "other=1"), { ...options, depth: 1 });
+  const changed = await explore(await model("mode=strict"), { ...options, resume: true });
+  expect(JSON.stringify(toJson(changed))).toContain("the property -Dmode");
+  expect((await explore(await model("mode=lax"), options)).stats.resumedStates).toBeGreaterThan(0);
 });

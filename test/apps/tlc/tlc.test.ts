@@ -177,7 +177,7 @@ test("an interrupted search is unknown, and -recover finishes it", async () => {
 test.each(["", "PROPERTY P POSTCONDITION Q", "_PERIODIC Q"])("stopAfter prints no error, with %j", async (config) => {
   const more = ["Grow == x' = x + 1 /\\ y' = y", "P == <>(x >= 0)", 'Q == TLCGet("distinct") > 0'];
   enterFolder(ring(`INIT Init NEXT Grow ${config}`, ...more));
-  const { code, output } = await tlc("-Dtlc2.TLC.stopAfter=0 Ring");
+  const { code, output } = await tlc("-Dtlc2.TLC.stopAfter=1 Ring");
   expect([code, output.match(/^(Error|Unknown: the time limit)/gm)]).toEqual([20, ["Unknown: the time limit"]]);
 });
 

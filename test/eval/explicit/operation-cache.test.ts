@@ -79,7 +79,7 @@ test("functions with another value at one place", () => {
 });
 
 test("the result of an EXCEPT is never taken for that of an operator with the same arguments", () => {
-  const operators = Array.from({ length: 16 }, newOperator);
+  const operators = Array.from({ length: 16 }, () => newOperator().tag);
   const f = makeTuple(Array.from({ length: Math.abs(operators[15]) }, () => 0));
   hashValue(f);
   for (let index = 0; index < f.elements.length; index++) {

@@ -2,6 +2,7 @@
 import { isGuess } from "../../../frontend/generate/index.ts";
 import type { Argument, Problem, Program } from "../../../core/ir/ir.ts";
 import { evaluatedParts, reachable } from "../../../core/ir/reachable.ts";
+import { keysOf } from "../../../core/ir/system-property.ts";
 import { modelValue, modelValueOrder } from "../../../core/value/construct.ts";
 import type { Model } from "../../../frontend/model/index.ts";
 import { searchedExpressions } from "../../../search/aspect.ts";
@@ -89,7 +90,13 @@ function inputsOf(model: Model, problem: Problem, options: StorageRequest): Dige
     text === "algorithm" && (status === "stale" || status === "differs") ? [] : [text],
   );
   const choice = { pluscal: texts.length === 0 ? undefined : divergences.map(({ text }) => text), inDoubt: undefined };
-  const settings = { ...overrides, ...choice, seed: options.seed, continue: options.continue || undefined };
+  const settings = {
+    ...overrides,
+    ...choice,
+    systemProperties: undefined,
+    seed: options.seed,
+    continue: options.continue || undefined,
+  };
   const { environment } = problem.program.outside;
   const inputs: readonly (readonly [string, unknown])[] = [
     ["the root module", problem.program.name],
@@ -100,8 +107,18 @@ function inputsOf(model: Model, problem: Problem, options: StorageRequest): Dige
     ["the configuration", files.config === null ? undefined : sources.get(files.config)],
     ...Object.entries(settings).map(([name, value]) => [`the option '${name}'`, value] as const),
     ...environmentNames(problem).map((name) => [`environment variable ${name}`, environment.get(name)] as const),
+    ...readProperties(problem.program).map(([name, value]) => [`the property -D${name}`, value] as const),
   ];
   return inputs.filter(([, data]) => data !== undefined).map(([name, data]) => [name, digestOfData(data)]);
+}
+
+/** Returns the given system properties that the spec may read. A computed key is taken not to name `stopAfter`,
+ *  which a resumed run often changes. */
+function readProperties(program: Program): readonly (readonly [name: string, value: string])[] {
+  const keys = keysOf(program, "TLCGet");
+  const isRead = (name: string): boolean =>
+    keys.includes(`-D${name}`) || (keys.includes(null) && name !== "tlc2.TLC.stopAfter");
+  return [...(program.outside.properties ?? [])].filter(([name]) => isRead(name));
 }
 
 /** Returns the environment variables that the spec may read: all of them, unless every use of IOEnv names one by a

@@ -1,7 +1,8 @@
 import { invariant } from "../../../base/invariant.ts";
 import type { Span } from "../../../base/span.ts";
 import type { Diagnostic } from "../../../core/diagnostic/diagnostic.ts";
-import { behaviourName, compositionProperty } from "../../../core/ir/builtins.ts";
+import { behaviourName } from "../../../core/ir/builtins.ts";
+import { systemProperty } from "../../../core/ir/system-property.ts";
 import type { LocalId, Expr, Program, VariableId } from "../../../core/ir/ir.ts";
 import { isRegisterKey, isSettableKey } from "../../../core/ir/register-key.ts";
 import { callOutside, fileWriteOf, Refusal } from "../../../core/outside/index.ts";
@@ -404,10 +405,9 @@ export class Machine {
     if (isPrimed && key === "level" && this.#enabledDepth > 0)
       failConstruct("E532", "a primed level under ENABLED", site);
     if (primes > 0 && key === behaviourName) failConstruct("E532", "Trace under a prime", site);
-    if (key === compositionProperty) return "true";
     const value =
       typeof key === "string" && !key.startsWith("s:")
-        ? this.#surroundings.statistic(key, this.registers)
+        ? (systemProperty(this.program, key) ?? this.#surroundings.statistic(key, this.registers))
         : this.registers.get(printValue(key))?.value;
     if (value === undefined && key === behaviourName)
       failConstruct("E532", "Trace, which is the behaviour so far,", site);

@@ -1,5 +1,6 @@
 import type { Span } from "../../../base/span.ts";
-import { type BuiltinName, behaviourName, compositionProperty, type PredicateName } from "../../../core/ir/builtins.ts";
+import { type BuiltinName, behaviourName, type PredicateName } from "../../../core/ir/builtins.ts";
+import { systemProperty } from "../../../core/ir/system-property.ts";
 import { FALSE, TRUE, type Term } from "../../../solver/term/term-table.ts";
 import { exactText, printValue } from "../../../core/value/print.ts";
 import { alternativesOf } from "../values/alternatives.ts";
@@ -194,7 +195,8 @@ function concatenation(cx: Context, a: Sym, b: Sym, span: Span): Sym {
 
 /** TLCGet of the level; what else an enumeration knows about itself has no meaning here. */
 function register(cx: Context, name: Sym, span: Span): Sym {
-  if (name.kind === "ground" && name.value === compositionProperty) return cx.m.ground("true");
+  const property = name.kind === "ground" ? systemProperty(cx.machine.program, name.value) : undefined;
+  if (property !== undefined) return cx.m.ground(property);
   if (name.kind === "ground" && name.value === "level" && cx.level !== null) return cx.m.ground(cx.level);
   if (name.kind === "ground" && name.value === behaviourName)
     throw new Unsupported("the operator Trace, which is the behaviour so far, is not supported", span);
