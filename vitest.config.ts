@@ -1,12 +1,26 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { fileTimes } from "./test/file-times.ts";
 
+/** The files of test/soundness that take less than three processor seconds each. */
+const quickSoundness = `
+  action-labels axioms conclude configuration constraints drawn-sets element-order exit-request export-obligations
+  fairness-errors fingerprints first-order first-order-axioms first-use guess held-counters java-overrides
+  lazy-function library-copies merged-results mixed-kinds model-value-order partial-results planted-faults
+  print-output recursion-limit several-models skipped-errors string-order threads tlc-registers truncated-choice
+  undefined-values worker-order
+`.split(/\s+/);
+
+const slowSoundness = readdirSync(new URL("test/soundness", import.meta.url), { recursive: true, encoding: "utf8" })
+  .filter((file) => file.endsWith(".test.ts") && !quickSoundness.includes(file.replace(".test.ts", "")))
+  .map((file) => `test/soundness/${file.replaceAll("\\", "/")}`);
+
 /** Tests that start processes, browsers or servers, or that search for long. */
 const integration = [
-  "test/{editors,fuzz,proof,soundness,specs}/**/*.test.ts",
+  "test/{editors,fuzz,proof,specs}/**/*.test.ts",
+  ...slowSoundness,
   "test/apps/{apalache,cli,lsp,mcp,tlc,web}/*.test.ts",
   "test/{jobs,suite}/*.test.ts",
   "test/api/{browser,documented-examples,licenses}.test.ts",
