@@ -1,4 +1,4 @@
-import type { Checked } from "../answer/index.ts";
+import type { Checked, EngineName } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
 import { strategies } from "../portfolio/strategies.ts";
@@ -6,6 +6,9 @@ import { type Bundle, bundleHost } from "./bundle.ts";
 import { inductionOf, type Job } from "./job.ts";
 import type { Options } from "../api/options.ts";
 import { withdrawn } from "../eval/verdict/evidence.ts";
+import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
+import { deadlineIn } from "../runtime/clock.ts";
+import { failsByRestriction } from "./replay-answer.ts";
 import { answerOf } from "../portfolio/obligations/answer-of.ts";
 
 /** Reads a job's model from its bundle, and runs the job's engine. Returns `unknown` if the spec reads anything outside
@@ -24,7 +27,8 @@ export async function answerJob(
 }
 
 /** Runs the job's engine, with the job's options, on a model that is already read. */
-export async function runEngine({ engine, options }: Job, model: Model, listeners: Options = {}): Promise<Checked> {
+export async function runEngine(job: Job, model: Model, listeners: Options = {}): Promise<Checked> {
+  const { engine, options } = job;
   const common = { ...options, ...listeners, workers: 1, diskMegabytes: 0 }; // one thread for each job
   const { workSeconds } = options;
   const isMutant = workSeconds !== undefined; // only the jobs of mutation testing have a work budget
@@ -32,7 +36,7 @@ export async function runEngine({ engine, options }: Job, model: Model, listener
     const { checkMutant } = await import("../portfolio/mutant-portfolio.ts");
     return checkMutant(model, { ...common, lead: engine, workSeconds });
   }
-  if (engine !== "induction") return strategies[engine].run(model, common);
+  if (engine !== "induction") return runStrategy({ ...job, engine }, model, common);
   // The job decides the obligations whose number is `rest` modulo `of`.
   const { rest = 0, of = 1 } = options;
   return (await import("../api/induct.ts")).induct(model, {
@@ -40,4 +44,24 @@ export async function runEngine({ engine, options }: Job, model: Model, listener
     ...inductionOf(options),
     share: { rest, of },
   });
+}
+
+/** Runs a strategy as `check` does. If the restriction of the first steps cannot be evaluated, the search runs again
+ *  with one step fewer restricted, and so covers a superset of the job's behaviours. */
+async function runStrategy(
+  job: Job & { readonly engine: EngineName },
+  model: Model,
+  options: Options,
+): Promise<Checked> {
+  const deadline = deadlineIn(job.options.timeoutSeconds);
+  for (let part = model; ; ) {
+    const timeoutSeconds = Math.max(0.001, deadline.left() ?? 0);
+    const answer = await strategies[job.engine].run(part, { ...options, timeoutSeconds });
+    const { request } = part;
+    if (!failsByRestriction(part, { ...job, request }, answer)) {
+      const evidence = infinityAsLimit(answer);
+      return evidence === answer ? answer : answerOf(evidence);
+    }
+    part = { ...part, request: { ...request, first: request.first?.slice(0, -1) } };
+  }
 }

@@ -20,9 +20,7 @@ import { idOf, type Job, jobOf, requestOf, plainJson } from "./job.ts";
 import { buildId } from "../base/build-id.ts";
 import { formatVersions, unsupportedFormat } from "../base/stored-formats.ts";
 import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
-import { verdictOf } from "../eval/verdict/conclude.ts";
-import { endsRun } from "../eval/verdict/ends-run.ts";
-import { coversBehaviours } from "../portfolio/strategies.ts";
+import { stopsOthers } from "./join-answers.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -37,8 +35,11 @@ export const jobFile = (number: number): string => `job-${number}.json`;
 export const fileOfJob = (number: number, job: Job): OutFile => ({ name: jobFile(number), text: versioned(job) });
 const answerFile = (job: string): string => `answer-of-${job}`;
 
-/** The marker file that a job writes when it finds an error. Other jobs with the same constants can then stop. */
-export const stopFileOf = ({ request }: Job): string => `error-found-${hashOf(plainJson(request.constants ?? []))}`;
+/** The marker file that a job writes when it finds an error. Other jobs with the same constants and the same PlusCal
+ *  text can then stop. */
+export function stopFileOf({ request: { constants = [], inDoubt } }: Job): string {
+  return `error-found-${hashOf(plainJson(constants) + (inDoubt ?? ""))}`;
+}
 
 const textsFile = (bundle: string): string => `texts-${bundle}.json`;
 
@@ -133,6 +134,12 @@ export function fileOfAnswer(name: string, job: Job, answer: Evidence<Details>):
   return { name: answerFile(name), text };
 }
 
+/** Returns the files that a finished job writes: its answer, and the stop file if that ends the run. */
+export function filesOfAnswer(name: string, job: Job, answer: Evidence<Details>): readonly OutFile[] {
+  const stop = stopsOthers(job, answer) ? [{ name: stopFileOf(job), text: `${name}\n` }] : [];
+  return [fileOfAnswer(name, job, answer), ...stop];
+}
+
 /** An answer and the build that produced it. Format 1 records no build. */
 export interface StoredAnswer {
   readonly answer: StoredEvidence;
@@ -174,11 +181,6 @@ export function obsoleteFiles(read: ReadFile, files: readonly OutFile[]): readon
   });
   const isHash = /^[0-9a-f]+$/.test(run.bundle); // anything else could name a file outside the folder
   return [...jobFiles, ...(isHash ? [textsFile(run.bundle)] : [])].filter((name) => !texts.has(name));
-}
-
-/** Whether this answer makes the other jobs unnecessary. An induction continues, to report every failed obligation. */
-export function stopsOthers({ engine }: Job, answer: Evidence<Details>): boolean {
-  return engine !== "induction" && endsRun(verdictOf(answer), coversBehaviours({ engine }));
 }
 
 /** Returns a reader for the files of a folder, which gives null for a missing file. */

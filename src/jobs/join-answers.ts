@@ -4,12 +4,14 @@ import { joinCoverage } from "../eval/verdict/walk-coverage.ts";
 import type { Details } from "../answer/answer.ts";
 import { type Finding, type Unknown, unknownVerdict } from "../eval/verdict/verdict.ts";
 import { isFirstStepsRestriction } from "../frontend/model/first-steps.ts";
-import { compareResults, hasViolation, strengthOf, traceLength } from "../portfolio/rank.ts";
+import { compareResults, hasViolation } from "../portfolio/rank.ts";
 import type { Job } from "./job.ts";
 import { modelWarningCodes } from "../portfolio/best-of.ts";
 import { coveredByAll } from "../eval/verdict/covered-by-all.ts";
 import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
-import { type Evidence, withdrawn } from "../eval/verdict/evidence.ts";
+import { endsRun } from "../eval/verdict/ends-run.ts";
+import { type Evidence, errorIn } from "../eval/verdict/evidence.ts";
+import { coversBehaviours } from "../portfolio/strategies.ts";
 import { distinctIds } from "../eval/verdict/obligation.ts";
 import type { Induction } from "../answer/index.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
@@ -29,12 +31,13 @@ export function joinAnswers(parts: readonly Answered[]): Evidence<Details> {
   if (job.engine === "induction") return joinObligations(parts.map(({ answer }) => answer));
   const isUnsplit = parts.length === 1 && job.request.first === undefined;
   if (isUnsplit) return firstAnswer;
-  const answers = parts.map((part) => liftPartAnswer(part.job, part.answer));
+  const answers = parts.map((part) => liftPartAnswer(part.answer));
   const lists = answers.map((answer) => answer.asked);
   const asked = lists.includes(undefined) ? undefined : distinctIds(lists.flatMap((list) => list ?? []));
   const joined = { ...coveredByAll(answers), asked };
-  const violated = answers.filter(hasViolation).sort(compareResults).at(0);
-  if (violated !== undefined) return { ...violated, ...joined, omissions: violated.omissions };
+  const final = answers.filter((answer) => stopsOthers(job, answer));
+  const failed = (final.length > 0 ? final : answers.filter(hasViolation)).sort(compareResults).at(0);
+  if (failed !== undefined) return { ...failed, ...joined, omissions: failed.omissions };
   const covered = joined.covered.map((one) => ({
     ...one,
     within: one.within.filter((r) => !isFirstStepsRestriction(r)),
@@ -61,6 +64,7 @@ export const hasTimedOut = (answer: Evidence<Details>): boolean => unknownIn(ans
 /** Combines the partial answer of a timed-out job with the merged answer of its parts. */
 export function strongerOf(whole: Evidence<Details>, parts: Evidence<Details>): Evidence<Details> {
   if (whole.details.induction !== undefined) return joinObligations([parts], whole);
+  if (errorIn(whole) === undefined && errorIn(parts) !== undefined) return parts;
   return compareResults(whole, parts) < 0 ? whole : parts;
 }
 
@@ -87,21 +91,17 @@ function sumWalks(answers: readonly Evidence<Details>[]): Details {
   };
 }
 
-/** Weakens a part's answer to one that is valid for the whole model. A counterexample may not be the shortest, since
- *  another part can have a shorter one. An evaluation error within the restricted first steps becomes `unknown`: the
- *  restriction evaluates one action on the steps of another, which can fail (`"none" = 3`) although the spec does
- *  not. */
-export function liftPartAnswer({ request }: Job, answer: Evidence<Details>): Evidence<Details> {
-  const verdict = verdictOf(answer);
-  if (strengthOf(verdict) !== "violated") return answer;
-  const isEvaluationFailure = verdict.kind === "evaluation-error" || verdict.kind === "assert";
-  const steps = traceLength(verdict);
-  if (!isEvaluationFailure || steps < 1 || steps > (request.first?.length ?? 0))
-    return { ...answer, details: { ...answer.details, isShortest: false } };
-  return withdrawn(answer, "an action cannot be evaluated in one of the first steps");
+/** Returns a part's answer as one about the whole model, in which another part can have a shorter counterexample. */
+export function liftPartAnswer(answer: Evidence<Details>): Evidence<Details> {
+  return hasViolation(answer) ? { ...answer, details: { ...answer.details, isShortest: false } } : answer;
 }
 
-/** An engine that rejects a part leaves the whole undecided. Precondition: the finding is not a violation. */
+/** Whether this answer makes the other jobs unnecessary. An induction continues, to report every failed obligation. */
+export function stopsOthers({ engine }: Job, answer: Evidence<Details>): boolean {
+  return engine !== "induction" && endsRun(verdictOf(answer), coversBehaviours({ engine }));
+}
+
+/** A rejected part that does not end the run leaves the whole undecided. Precondition: the finding is not a violation. */
 function asLimit(finding: Finding): Unknown {
   if (finding.kind === "unknown") return finding;
   const first = finding.kind === "error" ? finding.diagnostics.find((d) => d.severity === "error") : undefined;

@@ -31,6 +31,7 @@ import { likelyText } from "../frontend/model/in-doubt.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
 import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 import type { ObligationId } from "../eval/verdict/obligation.ts";
+import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import { asSample } from "../search/as-sample.ts";
 import { migrateCoverage } from "./migrate-answer.ts";
 
@@ -65,7 +66,9 @@ async function mergeOneText(model: Model, read: ReadFile, options: Options): Pro
     return withValueOrderOf(models[combination], () => {
       const stored = isOwn(job) ? readAnswer(name, job, read) : null;
       if (stored === null) return null;
-      const answer = migrated(stored.answer, job, models[combination]);
+      const evidence = migrated(stored.answer, job, models[combination]);
+      // earlier releases stored an infinite set that could not be enumerated as an error
+      const answer = job.engine === "induction" ? evidence : infinityAsLimit(evidence);
       return admitAnswer(models[combination], { name, job }, { ...stored, answer }, options.acceptOtherBuilds ?? false);
     });
   });

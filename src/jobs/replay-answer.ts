@@ -12,9 +12,10 @@ import { fitTrace, replayTrace } from "../eval/replay/index.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
 import type { Counterexample, Verdict } from "../eval/verdict/verdict.ts";
 import { historyVariable } from "../frontend/config/trace-invariants.ts";
+import { isFirstStepsRestriction } from "../frontend/model/first-steps.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
-import { strengthOf } from "../portfolio/rank.ts";
+import { strengthOf, traceLength } from "../portfolio/rank.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import { inductionOf, type Job } from "./job.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
@@ -27,20 +28,42 @@ export interface ReplayFailure {
 }
 
 /** Replays every counterexample of a job's answer with the explicit evaluator, and returns the failures. */
-export function replayAnswer(
-  model: Model,
-  job: Job,
-  { findings, details }: Evidence<Details>,
-): readonly ReplayFailure[] {
+export function replayAnswer(model: Model, job: Job, answer: Evidence<Details>): readonly ReplayFailure[] {
+  const { details } = answer;
   if (details.induction !== undefined)
     return details.induction.obligations.flatMap(({ kind, counterexamples }) =>
       counterexamples.flatMap((item) => replayInduction(model, job, kind === "initiation", item) ?? []),
     );
-  const errors = [...findings, details.beyond ?? []].flat().filter((item) => strengthOf(item) === "violated");
+  return replayErrors(model, job, errorsIn(answer));
+}
+
+/** Whether the answer has an error that only the job's restriction of the first steps may have caused. It evaluates one
+ *  action on the steps of another, which can fail (`"none" = 3`) although the spec does not. */
+export function failsByRestriction(model: Model, job: Job, answer: Evidence<Details>): boolean {
+  const suspects = errorsIn(answer).filter((error) => isWithinRestriction(job, error));
+  return replayErrors(model, job, suspects).length > 0;
+}
+
+const errorsIn = ({ findings, details }: Evidence<Details>): readonly Verdict[] =>
+  [...findings, details.beyond ?? []].flat().filter((item) => strengthOf(item) === "violated");
+
+function isWithinRestriction({ request: { first = [] } }: Job, error: Verdict): boolean {
+  if (error.kind !== "evaluation-error" && error.kind !== "assert") return false;
+  return traceLength(error) >= 1 && traceLength(error) <= first.length;
+}
+
+/** Replays errors against the whole model, without the job's restriction of the first steps. One that this restriction
+ *  may have caused counts only if the replay confirms it. */
+function replayErrors(model: Model, job: Job, errors: readonly Verdict[]): readonly ReplayFailure[] {
   if (errors.length === 0) return [];
-  // Replay against the whole model, without the job's restriction of the first steps.
   const { problem } = pose({ ...model, request: { ...job.request, first: [] } }, checkAbilities);
-  return problem === null ? [invalidModel] : errors.flatMap((item) => replayVerdict(problem, item) ?? []);
+  if (problem === null) return [invalidModel];
+  return errors.flatMap((error) => {
+    if (error.kind === "evaluation-error" && isFirstStepsRestriction({ name: error.property ?? "" }))
+      return { reason: "the error is in the job's restriction of the first steps", undecided: false };
+    const failure = replayVerdict(problem, error);
+    return failure === null ? [] : { ...failure, undecided: failure.undecided && !isWithinRestriction(job, error) };
+  });
 }
 
 const invalidModel: ReplayFailure = { reason: "the model has errors", undecided: false };
@@ -65,9 +88,10 @@ function replayInduction(model: Model, job: Job, isInitial: boolean, verdict: Ve
   return failure !== null && verdict.kind !== "violated" ? { ...failure, undecided: true } : failure;
 }
 
-/** Returns the claims that Init or Next (null), or one of the checks, cannot be evaluated. */
+/** Returns the claims that one of the checks, or Init or Next (null), cannot be evaluated. Next comes last, since a
+ *  search that stopped at a check has not enumerated the successors, and there may be far too many. */
 function evaluationErrors(checks: readonly Check[]): readonly Wrong[] {
-  return [null, ...checks].map((check) => ({ kind: "evaluation-error", check }));
+  return [...checks, null].map((check) => ({ kind: "evaluation-error", check }));
 }
 
 function claimsOf({ checks }: Problem, verdict: Counterexample): readonly Wrong[] {
@@ -93,14 +117,22 @@ function replayClaims(problem: Problem, verdict: Counterexample, claims: readonl
   }
   const { evaluator, atLevel } = createLevelled(problem.program, { deadlock: problem.checkDeadlock });
   checkAssumptions(problem, evaluator); // they may set registers
+  // Before the first state, only Init can fail.
+  const possible = claims.filter(
+    (claim) => trace.states.length > 0 || (claim.kind === "evaluation-error" && claim.check === null),
+  );
   // Without a claim, only the steps are replayed.
-  const [steps, ...ends] = [null, ...claims].map((claim) => replay(problem, evaluator, trace, claim, atLevel));
+  const steps = replay(problem, evaluator, trace, null, atLevel);
   if (!steps.ok) return failure(steps.reason, steps.undecided);
-  if (ends.some(({ ok }) => ok)) return null;
+  let isUndecided = false;
+  for (const claim of possible) {
+    const end = replay(problem, evaluator, trace, claim, atLevel);
+    if (end.ok) return null;
+    isUndecided ||= end.undecided;
+  }
   // an evaluation error may also come from a VIEW or a temporal formula
   const mayFailElsewhere = "diagnostic" in verdict && (problem.view !== null || problem.liveness.length > 0);
-  const isUndecided = mayFailElsewhere || ends.some((end) => !end.ok && end.undecided);
-  return failure("the error does not occur at the end of the trace", isUndecided);
+  return failure("the error does not occur at the end of the trace", isUndecided || mayFailElsewhere);
 }
 
 /** Returns the trace over the problem's variables. Answers omit the history that trace invariants read. */

@@ -6,13 +6,12 @@ import type { Model } from "../frontend/model/index.ts";
 import { strategies } from "../portfolio/strategies.ts";
 import type { StartEngine } from "../portfolio/remote-executor.ts";
 import type { LastEvent } from "../portfolio/strategy.ts";
-import { disagreementIn, hasTimedOut, joinAnswers, liftPartAnswer, strongerOf } from "./join-answers.ts";
+import { disagreementIn, hasTimedOut, joinAnswers, liftPartAnswer, stopsOthers, strongerOf } from "./join-answers.ts";
 import { type Job, newJob, optionsFor } from "./job.ts";
 import { smallerJobs, splitterOf, spread } from "./split-job.ts";
 import { tuning } from "../runtime/tuning.ts";
 import { leftToOthers } from "../certificate/induction/obligation.ts";
 import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
-import { hasViolation } from "../portfolio/rank.ts";
 
 /** Runs jobs, locally or on a queue. */
 export interface Runner {
@@ -53,8 +52,8 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
       const message = disagreementIn(partAnswer);
       if (message !== null) end({ kind: "failure", failure: "bug", message });
       const isWholeModel = job.request === model.request;
-      const answer = isWholeModel ? partAnswer : liftPartAnswer(job, partAnswer);
-      if (hasViolation(answer)) {
+      const answer = isWholeModel ? partAnswer : liftPartAnswer(partAnswer);
+      if (stopsOthers(job, answer)) {
         finish(answer);
         errorFound.abort();
       }

@@ -9,7 +9,7 @@ import { notChecked } from "../../src/eval/verdict/omission.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import { admitAnswer } from "../../src/jobs/admit-answer.ts";
 import type { Job } from "../../src/jobs/job.ts";
-import { hasTimedOut, joinAnswers, liftPartAnswer, strongerOf, joinObligations } from "../../src/jobs/join-answers.ts";
+import { hasTimedOut, joinAnswers, strongerOf, joinObligations } from "../../src/jobs/join-answers.ts";
 import { replayAnswer } from "../../src/jobs/replay-answer.ts";
 import { counterModel, splitAndMerge } from "../soundness/counter-model.ts";
 import {
@@ -79,7 +79,6 @@ test.each<[Verdict, Verdict, Verdict]>([
   [unknown(4, { reason: "memory" }), bounded(2), unknown(2, { reason: "memory" })],
   [unknown(4, { otherwise: "no error" }), unknown(0), unknown(-1)],
   [unknown(4, { otherwise: "no error" }), unknown(-1), unknown(-1)],
-  [rejection, complete(3), unknown(-1, { detail: "E600" })],
   [violated(0, 1), complete(3), violated(0, 1)],
   [violated(0, 1, 2), deadlock(0, 1), deadlock(0, 1)],
 ])("two parts have one verdict in either order (%#)", (a, b, expected) => {
@@ -110,21 +109,27 @@ test("the whole keeps the omissions, the weakest obligations and the deeper erro
   expect(ends.map((verdict) => hasTimedOut(answerOf(verdict)))).toEqual([true, false, false]);
 });
 
-test.each<[Verdict, boolean]>([
-  [failure(0), true],
-  [failure(0, 1), false],
-  [assertion(0, 1, 2), false],
-  [failure(0, 1, 2, 3), true],
-  [violated(0, 1), true],
-])("an evaluation error within two restricted steps is not one of the spec (%#)", (verdict, isKept) => {
-  const part = { ...job, request: { ...job.request, first: ["A", "B"] } };
-  const answer = answerOf(verdict, { covered: answerOf(bounded(0)).covered });
-  expect(verdictOf(liftPartAnswer(job, answer))).toEqual(verdict);
-  expect(conclude({ obligations: holdsTo(0) }, joinAnswers([{ job: part, answer }]))).toMatchObject({
-    verdict: isKept ? verdict : { kind: "unknown", depth: -1, reason: "incomplete" },
-    obligations: [{ result: { status: !isKept ? "unchecked" : verdict.kind === "violated" ? "violated" : "holds" } }],
-  });
+test("a rejected part ends the run only in the bounded search", () => {
+  const answers = [answerOf(complete(3)), answerOf(rejection)];
+  const verdictWith = (engine: Job["engine"]): Verdict =>
+    verdictOf(joinAnswers(answers.map((answer) => ({ job: { ...job, engine }, answer }))));
+  expect(verdictWith("bounded")).toEqual(rejection);
+  expect(verdictWith("proof")).toMatchObject({ kind: "unknown", detail: "E600" });
+  const timedOut = answerOf(unknown(2, { reason: "timeout" }));
+  expect(verdictOf(strongerOf(timedOut, join(...answers)))).toEqual(rejection);
 });
+
+test.each<Verdict>([failure(0), failure(0, 1), assertion(0, 1, 2), violated(0, 1)])(
+  "an error within two restricted steps is one of the whole job (%#)",
+  (verdict) => {
+    const part = { ...job, request: { ...job.request, first: ["A", "B"] } };
+    const answer = answerOf(verdict, { covered: answerOf(bounded(0)).covered });
+    expect(conclude({ obligations: holdsTo(0) }, joinAnswers([{ job: part, answer }]))).toMatchObject({
+      verdict,
+      obligations: [{ result: { status: verdict.kind === "violated" ? "violated" : "holds" } }],
+    });
+  },
+);
 
 const candidate = { name: "P", expr: literal(true), span: noSpan };
 const open: Obligation = {

@@ -92,7 +92,7 @@ Next == Some \\/ None
   const parts = splitterOf(model)(whole);
   expect(await Promise.all(parts.map(summaryOfJob))).toContain("evaluation-error");
   const answers = await Promise.all(parts.map((job) => runAndSend(job, { ...model, request: job.request })));
-  expect(verdictOf(joinAnswers(answers)).kind).toBe("unknown");
+  expect(verdictOf(joinAnswers(answers))).toMatchObject({ kind: "holds", complete: true });
 });
 
 test("a job's id covers all that its answer depends on, and a job survives serialization", () => {

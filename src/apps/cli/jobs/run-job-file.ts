@@ -2,7 +2,7 @@ import { basename, dirname } from "node:path";
 import { exitCodes } from "../../../answer/exit-code.ts";
 import { buildId } from "../../../base/build-id.ts";
 import { type Diagnostic, renderDiagnostic } from "../../../core/diagnostic/index.ts";
-import { fileOfAnswer, isStopped, readJob, stopFileOf, stopsOthers, folderReader } from "../../../jobs/job-files.ts";
+import { filesOfAnswer, isStopped, readJob, folderReader } from "../../../jobs/job-files.ts";
 import { runJob, sentenceOf } from "../../../jobs/run-job.ts";
 import type { Settings } from "../settings.ts";
 import type { Signals } from "../signals.ts";
@@ -49,11 +49,7 @@ export async function runJobFile({ paths, json }: Settings, terminal: Terminal, 
     return signals.soon.aborted ? exitCodes.unknown.code : exitCodes.ok.code;
   }
 
-  const files = [
-    fileOfAnswer(name, job, answer),
-    ...(stopsOthers(job, answer) ? [{ name: stopFileOf(job), text: `${name}\n` }] : []),
-  ];
-  const writeError = writeInto(folder, files);
+  const writeError = writeInto(folder, filesOfAnswer(name, job, answer));
   if (writeError !== null) reportError(writeError);
   report(sentenceOf(answer));
   return writeError === null ? exitCodes.ok.code : exitCodes.usage.code;

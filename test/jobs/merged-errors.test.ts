@@ -1,0 +1,89 @@
+// Jobs and `merge` give the exit code of `check` where an evaluation fails.
+import { expect, test } from "vitest";
+import { type EngineName, exitCodeOf } from "../../src/answer/index.ts";
+import { check } from "../../src/api/check.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import type { Model } from "../../src/frontend/model/index.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { answerJob } from "../../src/jobs/answer-job.ts";
+import { bundleOf, jobStarter, type Runner } from "../../src/jobs/index.ts";
+import { filesOfAnswer, stopFileOf } from "../../src/jobs/job-files.ts";
+import { plainEvidence } from "../../src/portfolio/plain-evidence.ts";
+import { strategies } from "../../src/portfolio/strategies.ts";
+import { jobFolder } from "./job-folder.ts";
+
+function modelOf(init: string, actions: readonly string[], invariant: string): Model {
+  const spec = `---- MODULE M ----
+EXTENDS Integers, TLC
+VARIABLE x
+Init == ${init}
+${actions.map((action, i) => `A${i} == ${action}`).join("\n")}
+Next == ${actions.map((_, i) => `A${i}`).join(" \\/ ")}
+Inv == ${invariant}
+====`;
+  return readModel({ spec: "M.tla" }, memoryHost({ "M.tla": spec, "M.cfg": "INIT Init\nNEXT Next\nINVARIANT Inv" }));
+}
+
+const account = modelOf("x = 0", ["\\E n \\in Nat : x' = x + n", "\\E n \\in Nat : n <= x /\\ x' = x - n"], "x >= 0");
+const early = ["x \\in {0} /\\ x' = 1", "x' = 0"];
+const incomparable = modelOf("x = 0", ["x' = 3", 'x\' = "none"'], "TRUE");
+const searches: readonly EngineName[] = ["bounded", "explore"];
+
+const rows: readonly [name: string, model: Model, engines: readonly EngineName[], code: number][] = [
+  ["a choice from Nat", account, ["explore", "proof"], 0],
+  ["a choice from Nat that no engine makes", account, ["explore"], 20],
+  ["an error in Init", modelOf("x = 1 \\div 0", early, "x >= 0"), ["bounded"], 75],
+  ["an Assert in Init", modelOf('x = 0 /\\ Assert(x > 0, "")', early, "x >= 0"), searches, 14],
+  ["an error in the first step", modelOf("x = 0", early, "6 \\div (1 - x) > 0"), searches, 76],
+  ["an Assert in the first step", modelOf("x = 0", early, 'Assert(x = 0, "")'), searches, 14],
+  ["an error after the first step", modelOf("x = 0", [...early, "x' = 0 \\div (1 - x)"], "TRUE"), searches, 75],
+  ["actions whose values cannot be compared", incomparable, ["explore"], 0],
+  [
+    "an error in a state with countless successors",
+    modelOf("x = 0", ["\\E s \\in SUBSET (1..70) : x' = IF 1 \\in s THEN 1 ELSE 0"], "1 \\div x > 0"),
+    ["explore"],
+    76,
+  ],
+];
+
+test.each(rows)("%s, in a folder", async (_, model, engines, code) => {
+  for (const isReversed of [false, true]) {
+    const folder = jobFolder(model, { engines, parts: 2 });
+    if (isReversed) folder.subdivide("job-1.json");
+    for (const name of isReversed ? folder.open().reverse() : folder.open()) await folder.run(name);
+    expect(await folder.exitCode()).toBe(code);
+  }
+});
+
+test.each(rows.filter((row) => row[3] !== 20))(
+  "%s, if workers answer before the local run",
+  async (_, model, engines, code) => {
+    const bundle = bundleOf(model);
+    const runner: Runner = { places: 2, run: (job) => answerJob(job, bundle).then(plainEvidence) };
+    const turn = new Promise<void>(() => {});
+    const answer = await check(model, { engines, turn, elsewhere: jobStarter(model, bundle.hash, runner) });
+    expect(exitCodeOf(answer)).toBe(code);
+  },
+);
+
+test.each([
+  ["that Nat cannot be enumerated", account, 1],
+  ["of the restriction to first steps", incomparable, 2],
+])("a stored error %s is not one of the spec", async (_, model, number) => {
+  const folder = jobFolder(model, { engines: ["explore"] });
+  if (number > 1) folder.subdivide("job-1.json");
+  const name = `job-${number}.json`;
+  const { job } = folder.jobIn(name);
+  const stored = await strategies.explore.run({ ...model, request: job.request }, job.options);
+  expect(stored.verdict.kind).toBe("evaluation-error");
+  folder.write(filesOfAnswer(name, job, plainEvidence(stored)));
+  expect(await folder.exitCode()).toBe(20);
+});
+
+test("an error in one text of a PlusCal file does not cancel the jobs of the other", () => {
+  const { job } = jobFolder(account, { engines: ["explore"] }).jobIn("job-1.json");
+  const files = (["algorithm", "translation"] as const).map((inDoubt) =>
+    stopFileOf({ ...job, request: { ...job.request, inDoubt } }),
+  );
+  expect(files[0]).not.toBe(files[1]);
+});
