@@ -1,8 +1,9 @@
 // The entry point of the worker process that checks one model of `talus test`. It emits intermediate results, which the
 // supervisor uses if time or memory runs out later.
-import type { Checked, EngineName } from "../answer/index.ts";
+import type { EngineName } from "../answer/index.ts";
 import { withNewTables } from "../core/value/model-value-table.ts";
-import { isCounterexample } from "../eval/verdict/verdict.ts";
+import type { StepProgress } from "../eval/verdict/report.ts";
+import { isComplete, isCounterexample } from "../eval/verdict/verdict.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
@@ -13,7 +14,8 @@ import { foundOf, withSize } from "./found-of.ts";
 import { inputsOf, WatchedEnvironment } from "./inputs.ts";
 import { needsRecount } from "./found.ts";
 import { recount } from "./recount.ts";
-import { Budget } from "../runtime/index.ts";
+import { type Choice, chooseEngine, hasReached, isFinal, type Measured, type Method, share } from "./choose-engine.ts";
+import { Budget, workwatch } from "../runtime/index.ts";
 import { serveSupervisor, type Supervisor } from "../runtime/serve-supervisor.node.ts";
 import { withBothTexts } from "../api/with-both-texts.ts";
 import { withEveryOrder } from "../api/with-every-order.ts";
@@ -37,19 +39,17 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseRun>
   const { earlier, recorded, timeoutSeconds, memoryMegabytes } = caseRequest;
   const certificate = isInDoubt(model) ? null : (earlier?.certificate ?? null); // it is about one of two texts
   if (certificate !== null && (await revalidate(model, certificate, begin({ timeoutSeconds })))) return "confirmed";
-  const runEngine = (engine: EngineName): Promise<Checked> => runOneEngine(engine, model, caseRequest, emit);
-  let engine = caseRequest.engine ?? "explore";
-  let answer = await runEngine(engine);
-  if (caseRequest.engine === null && answer.verdict.kind === "unknown") {
-    const bounded = await runEngine("bounded");
-    if (bounded.verdict.kind !== "unknown") {
-      engine = "bounded";
-      answer = bounded;
-    }
-  }
+  const runEngine = (method: Method): Promise<Measured> => runOneEngine(method, model, caseRequest, emit);
+  const choice =
+    caseRequest.engine === null
+      ? await chooseEngine(runEngine)
+      : await runEntry(caseRequest.engine, caseRequest.depth, runEngine);
+  const { method, answer } = choice;
   const run = {
     found: foundOf(answer),
-    engine,
+    engine: method.engine,
+    isFinal: choice.isFinal === true || isFinal(answer, method.engine),
+    ...(caseRequest.engine === null ? { chosen: method } : {}),
     // The certificate does not cover temporal properties, so it cannot confirm such a model later.
     certificate: answer.problem?.liveness.length === 0 ? (answer.details.certificate ?? null) : null,
   };
@@ -66,26 +66,65 @@ async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseRun>
   };
 }
 
-function runOneEngine(
+/** Runs the engine of an entry. With a `depth`, the explicit search must first get that far without an error. */
+async function runEntry(
   engine: EngineName,
+  depth: number | null,
+  run: (method: Method) => Promise<Measured>,
+): Promise<Choice> {
+  const method = { engine };
+  if (depth !== null && engine !== "explore") {
+    const { answer } = await run({ engine: "explore", depth });
+    if (!hasReached(answer, depth)) return { method, answer };
+  }
+  return { method, answer: (await run(method)).answer };
+}
+
+async function runOneEngine(
+  method: Method,
   model: Model,
-  { timeoutSeconds, memoryMegabytes, length, walks }: CaseRequest,
+  caseRequest: CaseRequest,
   emit: (run: CaseRun) => void,
-): Promise<Checked> {
+): Promise<Measured> {
+  const { timeoutSeconds, memoryMegabytes, walks } = caseRequest;
+  const { engine, length = caseRequest.length, depth = caseRequest.depth } = method;
   const options: Options = {
     timeoutSeconds,
     memoryMegabytes,
     diskMegabytes: 0,
     onDraft: (partial) => {
-      if (isCounterexample(partial.verdict)) emit({ found: foundOf(partial), engine, inputs: null, certificate: null });
+      if (isCounterexample(partial.verdict))
+        emit({
+          found: foundOf(partial),
+          engine: caseRequest.engine ?? engine,
+          isFinal: isFinal(partial, engine),
+          inputs: null,
+          certificate: null,
+        });
     },
     uniform: true, // recorded expectations assume uniform walks and unminimized traces
     minimize: "none",
     workers: 1, // one thread for each model
     ...(length === null ? {} : { length, walkLength: length, bound: length, looksBeyond: true }),
+    ...(depth === null || engine !== "explore" ? {} : { depth }),
     ...(walks === null ? {} : { walks }),
   };
   // an entry's walks are a simulation in its own right, like TLC's, so they also apply to a spec that reads registers
   const run: Row["run"] = engine === "walks" ? (text, own) => runWalks(text, own, false) : strategies[engine].run;
-  return withBothTexts(model, options, (text, own) => withEveryOrder(text, own, run));
+  let affordableDepth = Infinity; // the least of all texts and orders
+  const measure: Row["run"] = async (text, own) => {
+    const worked = workwatch();
+    let reached = -1;
+    const onProgress = ({ done, depth: finished }: StepProgress): void => {
+      // the explicit search reports the level that it has expanded, and has then checked the states of the next one
+      const checked = engine === "explore" ? finished + 1 : finished;
+      if (done === true && worked() <= share * (own.timeoutSeconds ?? Infinity)) reached = Math.max(reached, checked);
+    };
+    const answer = await run(text, { ...own, onProgress });
+    if (!isComplete(answer.verdict)) affordableDepth = Math.min(affordableDepth, reached);
+    return answer;
+  };
+  const answer = await withBothTexts(model, options, (text, own) => withEveryOrder(text, own, measure));
+  // a search that has seen all states and is still undecided has no depth to record
+  return { answer, affordableDepth: affordableDepth === Infinity ? -1 : affordableDepth };
 }

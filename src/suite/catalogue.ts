@@ -1,3 +1,4 @@
+import { plural } from "../base/format-count.ts";
 import { type Catalogue, diagnosticsOf } from "../core/diagnostic/diagnostic.ts";
 
 /** Diagnostics about `talus.json` and the models of a suite. */
@@ -53,6 +54,12 @@ export const suiteCatalogue = {
     text: (p: { model: string; checks: readonly string[] }) =>
       `${p.model} records only its deadlock, so it passes regardless of: ${p.checks.join(", ")}`,
     hint: "`talus test --update` records the other results",
+  },
+  N747: {
+    severity: "note",
+    text: (p: { model: string; steps: number }) =>
+      `${p.model} is only partly checked: an error after more than ${plural(p.steps, "step")} can go unnoticed`,
+    hint: "without its entry in talus.json, `talus test --update` tries for a complete answer, and goes as deep as `--timeout` allows",
   },
 } as const satisfies Catalogue;
 

@@ -20,6 +20,8 @@ export interface Expectation {
   readonly engine?: EngineName;
   /** The bound of the engine "bounded", or the length of a walk for "walks". */
   readonly length?: number;
+  /** The depth at which the explicit search stops. With another engine, that search runs first. */
+  readonly depth?: number;
   /** The number of walks, for the engine "walks". */
   readonly walks?: number;
   /** The time limit, in seconds. */
@@ -56,6 +58,8 @@ export interface Expectation {
 /** The fields of `withoutDeadlock`. The second run takes its other settings from the entry. */
 export const secondFields = [
   "engine",
+  "length",
+  "depth",
   "verdict",
   "property",
   "steps",
@@ -72,9 +76,9 @@ export type SecondResult = Pick<Expectation, (typeof secondFields)[number]>;
 /** Returns the fields of an entry that say how to run the model, which `--update` keeps. */
 export function settingsOf(expected: Expectation | null): Expectation {
   const { spec, main, init, next, invariants, properties, constants, deadlock } = expected ?? {};
-  const { engine, length, walks, timeout, partial, skip, note } = expected ?? {};
+  const { engine, length, depth, walks, timeout, partial, skip, note } = expected ?? {};
   const model = { spec, main, init, next, invariants, properties, constants, deadlock };
-  return { ...model, engine, length, walks, timeout, partial, skip, note };
+  return { ...model, engine, length, depth, walks, timeout, partial, skip, note };
 }
 
 /** The type of a field: its description for error messages, and a validator. */
@@ -114,6 +118,7 @@ export const fields: Readonly<Record<keyof Expectation, FieldKind>> = {
   deadlock: flag,
   engine: oneOf(engineNames),
   length: count,
+  depth: count,
   walks: count,
   timeout: { words: "a number of seconds", accepts: (v) => typeof v === "number" && v > 0 },
   partial: flag,

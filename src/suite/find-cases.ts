@@ -127,6 +127,13 @@ function completeCases(
         `its folder has no module${module === null ? "" : `, but it fits ${module}`}; ${howToAssign}`,
       );
     });
+  const listed = new Set(cases.map(({ config }) => config));
+  // beside a module, only a manifest keeps a configuration from being a model
+  const unlisted = [...files]
+    .filter((config) => config.endsWith(".cfg") && !listed.has(config) && hasModules(config, files))
+    .filter((config) => given.some((path) => contains(path, config) || path === moduleOf(config, files)))
+    .filter((config) => isTlaConfig(config, host))
+    .map((config) => leftOut(config, "manifest.json does not list it"));
   const withModule = (model: Case): Case => {
     // `--update` pins an inferred module, so a recorded entry without one has lost the module that it was named after
     const { skip, checked } = model.expected ?? {};
@@ -139,7 +146,7 @@ function completeCases(
   const folders = given.flatMap((path) => (kindOf(path) === "folder" ? leftOutFolders(path, new Set(configs)) : []));
   return {
     kept: selected.filter(({ config }) => !copies.has(config)).map(withModule),
-    warnings: [...folders, ...orphans, ...skipped, ...copies.values()],
+    warnings: [...folders, ...orphans, ...unlisted, ...skipped, ...copies.values()],
   };
 }
 
@@ -182,7 +189,7 @@ function mergeCases(
     }
   const manifestFolders: string[] = [];
   for (const path of manifests) {
-    const models = readManifest(path, read(path), files);
+    const models = readManifest(path, read(path));
     if (models === null) continue;
     // A manifest above the given paths hides none of their models.
     if (files.has(path)) manifestFolders.push(folderOf(path));

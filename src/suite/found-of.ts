@@ -6,7 +6,7 @@ import { namedActions } from "../eval/problem/named-actions.ts";
 import { boundLines, checkedLines, uncheckedLines } from "./checked-lines.ts";
 import { valueFlowCatalogue } from "../frontend/value-flow/catalogue.ts";
 import { countReachable } from "./count-reachable.ts";
-import { type Found, foundVerdicts, type Place, vacuities } from "./found.ts";
+import { type Found, foundVerdicts, isLimit, type Place, vacuities } from "./found.ts";
 import { quintCatalogue } from "../frontend/quint/catalogue.ts";
 
 /** Reduces the answer for one model of `talus test` to a `Found`, which is cached and compared with the expectation. */
@@ -49,7 +49,9 @@ export function foundOf(answer: Checked): Found {
       : { quintWarnings: answer.warnings.filter(({ code }) => code in quintCatalogue) }),
     headline: leadSentence(answer),
     text: textOf(answer),
-    isCut: verdict.kind === "unknown" && (verdict.reason !== "incomplete" || details.walks !== undefined),
+    isCut:
+      verdict.kind === "unknown" &&
+      (isLimit(verdict.reason) || (verdict.reason === "incomplete" && details.walks !== undefined)),
     places: Object.fromEntries(places),
   };
 }

@@ -95,6 +95,9 @@ export function nothingFound(headline: string, isCut: boolean): Found {
   return { verdict: "unknown", ...nothing, headline, isCut };
 }
 
+/** Whether a run has ended at its time or memory limit, which `partial` accepts, and not by an interruption. */
+export const isLimit = (reason: string): boolean => reason === "timeout" || reason === "memory";
+
 /** Returns the entry's count; null if it has none. */
 export function recordedCount({ states, symmetric = false }: Expectation): RecordedCount | null {
   return states === undefined ? null : { states, symmetric };

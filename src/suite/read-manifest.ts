@@ -1,13 +1,15 @@
 import { ownValue } from "../base/own-value.ts";
+import { existsSync } from "node:fs";
 import { posix } from "node:path";
 import type { Expectation } from "./expectation.ts";
-import { canonical, folderOf } from "./find-files.ts";
+import { canonical, folderOf, kindOf } from "./find-files.ts";
 import { isObject, jsonIn } from "./read-expectations.ts";
 
 /** A model listed in a manifest, with the run time that the manifest states. */
 export interface ManifestModel {
   readonly config: string;
-  readonly spec: string;
+  /** Null if the manifest names no module. */
+  readonly spec: string | null;
   readonly expected: Expectation;
   readonly seconds: number | null;
 }
@@ -28,9 +30,9 @@ const smokeSeconds = 5;
 const symbolicLength = 5;
 
 /** Returns the models of a `manifest.json` in the format of the TLA+ Examples; null for any other format. A manifest's
- *  paths are relative to its repository's root, so they are matched against `files`, the paths of all existing
- *  files. */
-export function readManifest(path: string, text: string, files: ReadonlySet<string>): readonly ManifestModel[] | null {
+ *  paths are relative to its repository's root, so they are matched against the existing files. A model whose file is
+ *  missing is listed too. */
+export function readManifest(path: string, text: string): readonly ManifestModel[] | null {
   const manifest = jsonIn(text);
   if (!isObject(manifest) || !Array.isArray(manifest["modules"])) return null;
   const folder = folderOf(path);
@@ -38,16 +40,16 @@ export function readManifest(path: string, text: string, files: ReadonlySet<stri
   const resolvePath = (name: unknown): string | null => {
     const parts = typeof name === "string" ? name.split("/") : [];
     const candidates = parts.map((_, i) => canonical(posix.join(folder, ...parts.slice(i))));
-    return candidates.find((candidate) => files.has(candidate)) ?? null;
+    const existing = candidates.find((candidate) => existsSync(candidate) && kindOf(candidate) === "file");
+    return existing ?? candidates.find((candidate) => existsSync(folderOf(candidate) || ".")) ?? null;
   };
   return manifest["modules"].filter(isObject).flatMap((module) => {
     const spec = resolvePath(module["path"]);
     const models: readonly unknown[] = Array.isArray(module["models"]) ? module["models"] : [];
-    return models.filter(isObject).flatMap((model) => {
-      const config = resolvePath(model["path"]);
-      if (spec === null || config === null) return [];
+    return models.filter(isObject).map((model) => {
+      const config = resolvePath(model["path"]) ?? canonical(posix.join(folder, "(a model without a path)"));
       const seconds = secondsOf(model["runtime"]);
-      return [{ config, spec, expected: expectedOf(model, seconds), seconds }];
+      return { config, spec, expected: expectedOf(model, seconds), seconds };
     });
   });
 }

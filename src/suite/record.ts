@@ -73,12 +73,16 @@ function recordOf(model: Tested, path: string): Expectation {
   const needsSpec = spec !== null && (isInferred === true || (span === null && expected !== null));
   return inOrder({
     ...settingsOf(expected),
+    ...model.chosen,
     ...(needsSpec ? { spec: posix.relative(folderOf(path), spec) } : {}),
     engine: engine === "explore" ? undefined : engine,
     ...expectationOf(found),
     withoutDeadlock:
       second !== undefined && isSecondRecordable(model)
         ? inOrder({
+            length: expected?.withoutDeadlock?.length,
+            depth: expected?.withoutDeadlock?.depth,
+            ...second.chosen,
             ...expectationOf(second.found),
             engine: second.engine === engine ? undefined : second.engine,
             checked: undefined, // the entry has these lines

@@ -1,4 +1,4 @@
-import type { EngineName } from "../answer/index.ts";
+import type { Method } from "./choose-engine.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import type { CaseRequest, CaseRun } from "./run-case.ts";
 import { areUnchanged, hashOf } from "./inputs.ts";
@@ -41,15 +41,18 @@ export class ResultCache {
 
   /** Returns the cached result of the same request on unchanged files, or null. The caller must validate a proof's
    *  certificate again. A result is reused under any time limit, except that an "unknown" is not reused under a longer
-   *  one. */
+   *  one, and that a chosen depth needs the same one. */
   find(config: string, caseRequest: CaseRequest, host: FileHost): CaseRun | null {
     const answered = this.#entries.get(config)?.answered ?? null;
     if (answered === null) return null;
     const { run, question, limit } = answered;
+    const isPartialChoice = caseRequest.engine === null && run.found.verdict === "holds" && run.found.steps !== "all";
     if (run.found.verdict === "unknown" && caseRequest.timeoutSeconds > limit) return null;
+    if (isPartialChoice && caseRequest.timeoutSeconds !== limit) return null;
     if (needsRecount(run.found, caseRequest.recorded)) return null;
-    const chosen = run.engine === "bounded" ? "bounded" : "explore"; // used if the request names no engine
-    if (question !== cacheKey(caseRequest, caseRequest.engine ?? chosen)) return null;
+    const { engine } = caseRequest;
+    if (question !== cacheKey(caseRequest, engine === null ? (run.chosen ?? { engine: "explore" }) : { engine }))
+      return null;
     return run.inputs !== null && areUnchanged(run.inputs, host) ? run : null;
   }
 
@@ -60,7 +63,7 @@ export class ResultCache {
     this.#entries.set(config, {
       seconds: Math.round(seconds * 1000) / 1000,
       answered: isFinal
-        ? { question: cacheKey(caseRequest, run.engine), limit: caseRequest.timeoutSeconds, run }
+        ? { question: cacheKey(caseRequest, run.chosen ?? run), limit: caseRequest.timeoutSeconds, run }
         : null,
     });
   }
@@ -73,8 +76,8 @@ export class ResultCache {
   }
 }
 
-function cacheKey({ request, length, walks }: CaseRequest, engine: EngineName): string {
-  return JSON.stringify([request, engine, length, walks]);
+function cacheKey({ request, length, depth, walks }: CaseRequest, method: Method): string {
+  return JSON.stringify([request, method.engine, method.length ?? length, method.depth ?? depth, walks]);
 }
 
 const json = (value: unknown): string => JSON.stringify(value);

@@ -1,7 +1,8 @@
 import { invariant } from "../base/invariant.ts";
 import { supervise } from "../runtime/supervise.node.ts";
 import type { CutReason } from "../runtime/supervised-messages.ts";
-import { nothingFound, type Found, type RecordedCount } from "./found.ts";
+import { completeEngines, maxRuns, type Method, share } from "./choose-engine.ts";
+import { isLimit, nothingFound, type Found, type RecordedCount } from "./found.ts";
 import { whyUnknown } from "../answer/headline.ts";
 import { cutCauses } from "../runtime/cut-causes.ts";
 import type { EngineName } from "../answer/index.ts";
@@ -17,18 +18,35 @@ function cutSentence(reason: CutReason): string {
   return `${whyUnknown(cutCauses[reason]).replace(/^./, (first) => first.toUpperCase())}.`;
 }
 
-/** Checks one model in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that
- *  the other models still run. Returns `caseRequest.earlier` if its certificate is still valid. */
+/** Checks one model. If the request names no engine and the searches leave the model open, the `completeEngines` get a
+ *  turn, each in a process of its own, so that a crash cannot lose the partial result. Returns `caseRequest.earlier` if
+ *  its certificate is still valid. */
 export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Promise<CaseRun> {
+  const searched = await runSupervised(caseRequest, signal);
+  const hasFailed = searched.isFinal === undefined && !searched.found.isCut;
+  if (caseRequest.engine !== null || searched.isFinal === true || hasFailed) return searched;
+  const timeoutSeconds = share * caseRequest.timeoutSeconds;
+  for (const engine of completeEngines) {
+    const run = await runSupervised({ ...caseRequest, engine, timeoutSeconds, earlier: null }, signal);
+    if (run.isFinal === true) return { ...run, chosen: { engine } };
+    if (signal.aborted) return run;
+  }
+  return searched;
+}
+
+/** Runs a request in a supervised process. A time or memory limit gives `unknown`, as does a bug in Talus, so that the
+ *  other models still run. */
+async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal): Promise<CaseRun> {
   const unknownRun = (why: string, isCut: boolean): CaseRun => ({
     found: nothingFound(why, isCut),
     engine: caseRequest.engine ?? "explore",
     inputs: null,
     certificate: null,
   });
-  // The time limit applies to each attempt. A second one is the fallback engine or a recount, or follows an invalid
-  // certificate.
-  const attempts = caseRequest.engine === null || (caseRequest.earlier ?? caseRequest.recorded) !== null ? 2 : 1;
+  // The time limit applies to each attempt. A further one is a recount, or follows an invalid certificate.
+  const { engine, depth, earlier, recorded } = caseRequest;
+  const searches = engine === null ? maxRuns : depth !== null && engine !== "explore" ? 2 : 1;
+  const attempts = searches + ((earlier ?? recorded) === null ? 0 : 1);
   let partial: CaseRun | undefined; // the last result that the worker has emitted
   try {
     const ending = await supervise<CaseRun, CaseResult>("case-worker", caseRequest, {
@@ -40,7 +58,12 @@ export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Pr
         partial = run;
       },
     });
-    if (ending.kind === "cut") return partial ?? unknownRun(cutSentence(ending.reason), ending.reason !== "incomplete");
+    if (ending.kind === "cut") {
+      const isCut = isLimit(ending.reason);
+      // a run without an error has yet to compare its size, which only a limit excuses
+      const isUsable = isCut || !["holds", "unknown"].includes(partial?.found.verdict ?? "unknown");
+      return (isUsable ? partial : undefined) ?? unknownRun(cutSentence(ending.reason), isCut);
+    }
     const run = ending.result === "confirmed" ? caseRequest.earlier : ending.result;
     invariant(run !== null, "only an earlier proof is confirmed");
     return run;
@@ -52,10 +75,12 @@ export async function runCase(caseRequest: CaseRequest, signal: AbortSignal): Pr
 /** The request that the worker of one model receives. */
 export interface CaseRequest {
   readonly request: ModelRequest;
-  /** Null means `explore`, followed by `bounded` if that does not finish. */
+  /** Null leaves the engine and its bounds to `chooseEngine`. */
   readonly engine: EngineName | null;
   /** The bound on the number of steps; null for the engine's default. */
   readonly length: number | null;
+  /** The depth at which the explicit search stops; null for none. */
+  readonly depth: number | null;
   /** The number of random walks; null for the engine's default. */
   readonly walks: number | null;
   /** The limit applies to each engine separately. */
@@ -74,6 +99,10 @@ export type CaseResult = CaseRun | "confirmed";
 export interface CaseRun {
   readonly found: Found;
   readonly engine: EngineName;
+  /** Whether no other engine needs to be tried; absent if the process gave no answer. */
+  readonly isFinal?: boolean;
+  /** Present if the request named no engine. */
+  readonly chosen?: Method;
   /** Null if the result cannot be cached, since another run on the same files may differ. */
   readonly inputs: Inputs | null;
   /** The certificate, if the result is a proof. */

@@ -122,6 +122,7 @@ function hintsFor(model: Tested): readonly string[] {
     ...optionsOfRequest({ ...request, deadlock }),
     ...(deadlock === true ? [["check-deadlock", null] as const] : []),
     ...length,
+    ...(expected?.depth === undefined || engine !== "explore" ? [] : [["depth", String(expected.depth)] as const]),
   ];
   const own = ownCommands[engine];
   const rerun = commandLine(own ?? "check", [spec], own === undefined ? [...options, ["engine", engine]] : options);

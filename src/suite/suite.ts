@@ -1,5 +1,6 @@
 import type { EngineName } from "../answer/index.ts";
 import type { Diagnostic, Sources } from "../core/diagnostic/index.ts";
+import type { Method } from "./choose-engine.ts";
 import type { Case } from "./find-cases.ts";
 import type { Difference } from "./differences.ts";
 import type { Found } from "./found.ts";
@@ -12,6 +13,8 @@ export interface Tested extends Case {
   /** The result of the run. */
   readonly found: Found;
   readonly engine: EngineName;
+  /** For a model without an entry: the engine and the bounds that Talus has chosen. */
+  readonly chosen?: Method | undefined;
   /** The mismatches between the result and the expectation. */
   readonly differences: readonly Difference[];
   /** Warnings about a model that has passed. */

@@ -11,7 +11,7 @@ import { folderOf, kindOf } from "./find-files.ts";
 import { nothingFound, recordedCount } from "./found.ts";
 import { ResultCache } from "./result-cache.ts";
 import type { Suite, Tested } from "./suite.ts";
-import { warningsOf } from "./warnings-of.ts";
+import { depthNotes, warningsOf } from "./warnings-of.ts";
 import { secondCase, withSecondRun } from "./without-deadlock.ts";
 import { stopwatch } from "../runtime/clock.ts";
 import { megabytesOfProcess, processesWithin } from "../runtime/memory.node.ts";
@@ -136,6 +136,7 @@ function requestFor(
     request: { ...requestOf(spec, config, expected), libraries, pluscal },
     engine: expected?.engine ?? (isNew ? null : "explore"),
     length: expected?.length ?? null,
+    depth: expected?.depth ?? null,
     walks: expected?.walks ?? null,
     timeoutSeconds: expected?.timeout ?? timeoutSeconds,
     memoryMegabytes: megabytesOfProcess(memoryMegabytes, workers),
@@ -150,7 +151,7 @@ function withoutRun(testCase: Case): Tested {
   const why =
     skip ??
     (kindOf(fileOf(testCase.config)) === null
-      ? "There is no such file. If that is intended, remove its entry from talus.json."
+      ? `There is no such file. If that is intended, remove its entry from ${testCase.span === null ? "manifest.json" : "talus.json"}.`
       : noModuleText(testCase));
   const found = nothingFound(why, false);
   const common = { ...testCase, found, engine: "explore", seconds: 0, isKnown: false } as const;
@@ -177,7 +178,10 @@ function noModuleText({ config, span, misfit }: Case): string {
 const filesOfDiagnostic = ({ span, related = [] }: Diagnostic): readonly string[] =>
   [span, ...related.map((note) => note.span)].map(({ file }) => file);
 
-function compareWithExpectation(testCase: Case, { found, engine }: CaseRun): Omit<Tested, "seconds" | "isKnown"> {
+function compareWithExpectation(
+  testCase: Case,
+  { found, engine, chosen }: CaseRun,
+): Omit<Tested, "seconds" | "isKnown"> {
   const expected = testCase.expected ?? {};
   const mismatches: readonly Difference[] = differences(expected, found);
   const failure = isUndecided(expected, found) ? "unknown" : "failed";
@@ -187,7 +191,11 @@ function compareWithExpectation(testCase: Case, { found, engine }: CaseRun): Omi
     status,
     found,
     engine,
+    ...(chosen === undefined ? {} : { chosen }),
     differences: mismatches,
-    warnings: status === "passed" ? warningsOf(testCase, found) : [],
+    warnings:
+      status === "passed"
+        ? [...warningsOf(testCase, found), ...depthNotes({ ...testCase, found, engine, chosen })]
+        : [],
   };
 }

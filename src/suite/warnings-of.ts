@@ -5,6 +5,7 @@ import { newlyVacuous, statesWithin } from "./differences.ts";
 import type { Case } from "./find-cases.ts";
 import { deadlockLine, type Found, recordedCount, recountOf } from "./found.ts";
 import { expectationOf } from "./record.ts";
+import type { Tested } from "./suite.ts";
 
 /** Returns the warnings about a model that has passed `talus test`: it is vacuous (W741), its entry in `talus.json`
  *  lacks its size (W742), a part of that entry could not be compared (W743), it needed a recount (W744), or its
@@ -51,4 +52,18 @@ export function uncheckedWarnings(
   return verdict !== "deadlock" && checks.some(isNotable)
     ? [suiteDiagnostic("W745", { model, checks }, span ?? noSpan)]
     : [];
+}
+
+/** Returns N747 if a search has found no error, but has stopped at a bound. */
+export function depthNotes({
+  config: model,
+  span,
+  expected,
+  found: { verdict, steps },
+  engine,
+  chosen,
+}: Pick<Tested, "config" | "span" | "expected" | "found" | "engine" | "chosen">): readonly Diagnostic[] {
+  const isBounded = engine === "bounded" || (chosen?.depth ?? expected?.depth ?? expected?.length) !== undefined;
+  if (verdict !== "holds" || typeof steps !== "number" || !isBounded) return [];
+  return [suiteDiagnostic("N747", { model, steps }, span ?? noSpan)];
 }

@@ -7,7 +7,7 @@ import { settingsOf } from "./expectation.ts";
 import type { Case } from "./find-cases.ts";
 import { isRecordable, isSecondRecordable } from "./record.ts";
 import type { Tested } from "./suite.ts";
-import { uncheckedWarnings } from "./warnings-of.ts";
+import { depthNotes, uncheckedWarnings } from "./warnings-of.ts";
 
 /** Returns the model of the second run. Until its result is recorded, it may be partial, so that it is cached. */
 export function secondCase(model: Case): Case {
@@ -46,7 +46,7 @@ export function afterUpdate(model: Tested): Tested {
   const second = model.withoutDeadlock;
   const isUnrecorded = second !== undefined && !isSecondRecordable(model);
   const warnings = isUnrecorded ? unrecordedWarnings(model) : uncheckedWarnings(model, (second ?? model).found);
-  return { ...model, status: "passed", differences: [], warnings };
+  return { ...model, status: "passed", differences: [], warnings: [...warnings, ...depthNotes(second ?? model)] };
 }
 
 function unrecordedWarnings({ config: model, span, found, withoutDeadlock }: Tested): readonly Diagnostic[] {
