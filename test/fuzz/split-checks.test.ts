@@ -66,7 +66,7 @@ const features: readonly Change[] = [
 
 function filesOf(parts: typeof correct, at: number, deadlock: boolean): Record<string, string> {
   const spec = `---- MODULE M ----
-EXTENDS Integers, FiniteSets, TLC
+EXTENDS Integers, TLC
 VARIABLES x, y
 At == ${at}
 ASSUME ${parts.assumption}
@@ -126,6 +126,8 @@ test("jobs in any order give the exit code of check", async () => {
     const code = exitCodeOf(merged);
     // W752: a job has reached its time limit
     if (code === exitCodes.unknown.code && merged.warnings.some((warning) => warning.code === "W752")) return false;
+    // a part may skip the action at which `check` reaches a limit, and so get to the fault
+    if (expected === exitCodes.unknown.code && "trace" in merged.verdict) return false;
     expect(code, `${files["M.tla"]}\n${files["M.cfg"]}\n${headline(merged.verdict)}`).toBe(expected);
     return expected !== exitCodes.unknown.code;
   });
