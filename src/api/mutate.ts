@@ -10,7 +10,7 @@ import type { Problem } from "../core/ir/ir.ts";
 import { modelDiagnostic } from "../frontend/model/catalogue.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { listMutations } from "../frontend/mutation/list-mutations.ts";
-import { keyOf } from "../frontend/mutation/operators.ts";
+import { isScored, keyOf } from "../frontend/mutation/operators.ts";
 import { readsEnabled } from "../frontend/mutation/reads-enabled.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
 import { skipsStates, strengthOf } from "../portfolio/rank.ts";
@@ -84,7 +84,8 @@ export async function mutateWith(
     const phase = `${decided} of ${mutants.length} mutants: ${counts}`;
     run.reporter.step({ unit: "mutant", depth: decided, phase, seconds: elapsed(), terms: 0 });
     const mutantsPerDraft = Math.ceil(mutants.length / tuning.mutation.drafts);
-    if (decided % mutantsPerDraft === 0) options.onDraft?.(answer(), run.budget.millisecondsLeft());
+    const isScoreReady = decided === mutants.filter(isScored).length;
+    if (decided % mutantsPerDraft === 0 || isScoreReady) options.onDraft?.(answer(), run.budget.millisecondsLeft());
   };
   run.reporter.note(`Checking ${mutants.length} ${mutants.length === 1 ? "mutant" : "mutants"}.`);
   onResult();
@@ -158,16 +159,21 @@ interface Campaign {
 
 /** Checks the mutants in rounds. Those that drop a guard wait for the second round, since the trace of a weakened guard
  *  kills them too. Undecided mutants are then retried on a larger budget: once, or until the time limit. The engine
- *  that completed the original leads for each mutant, with twice the time that it took. */
+ *  that completed the original leads for each mutant, with twice the time that it took. The mutants of IF
+ *  conditions come after all that, so that neither their traces nor their time affect the score. */
 async function checkInRounds(campaign: Campaign, original: Checked, hasTimeLimit: boolean): Promise<void> {
   const { minBudget, growth, maxRetries } = tuning.mutation;
   const winner = original.details.engines?.find(({ verdict }) => verdict && strengthOf(verdict) === "complete");
   const lead = winner?.engine ?? "walks";
   const budget = Math.max(minBudget, 2 * (winner?.seconds ?? 0));
-  await checkRound(campaign, ({ operator }) => operator !== "drop-guard", lead, budget);
-  await checkRound(campaign, ({ status }) => status === "pending", lead, budget);
-  for (let retry = 1; retry <= (hasTimeLimit ? maxRetries : 1); retry++)
-    await checkRound(campaign, ({ status }) => status === "undecided", lead, budget * growth ** retry);
+  for (const scored of [true, false]) {
+    const round = (isDue: (mutant: Mutant) => boolean, workSeconds: number): Promise<void> =>
+      checkRound(campaign, (mutant) => isScored(mutant) === scored && isDue(mutant), lead, workSeconds);
+    await round(({ operator }) => operator !== "drop-guard", budget);
+    await round(({ status }) => status === "pending", budget);
+    for (let retry = 1; retry <= (hasTimeLimit ? maxRetries : 1); retry++)
+      await round(({ status }) => status === "undecided", budget * growth ** retry);
+  }
 }
 
 /** Checks the mutants that are due. It first tries the known counterexamples on each, but only those of earlier rounds,

@@ -15,6 +15,7 @@ import { inAlgorithm } from "../core/trace/algorithm.ts";
 import { toItf } from "../core/trace/index.ts";
 import { isCounterexample } from "../eval/verdict/verdict.ts";
 import type { Model } from "../frontend/model/index.ts";
+import { isScored } from "../frontend/mutation/operators.ts";
 import { version } from "./version.ts";
 
 /** Returns the field `mutation` of a JSON report. */
@@ -27,6 +28,7 @@ export function mutationJson(report: MutationReport, model: Model): unknown {
     killedNothing: idleProperties(report),
     mutants: report.mutants.map(({ span, verdict, ...fields }) => ({
       ...fields,
+      scored: isScored({ ...fields, span }),
       place: describePlace(inSource(span, model), sources),
       text: sources.get(span.file)?.slice(span.start, span.end) ?? "",
       result: verdict && headline(verdict),
@@ -73,6 +75,13 @@ export function strykerReport({ mutants, properties, threshold }: MutationReport
   };
 }
 
+const replacements: Readonly<Partial<Record<Mutant["operator"], string>>> = {
+  "drop-guard": "TRUE",
+  "drop-fairness": "TRUE",
+  "condition-true": "TRUE",
+  "condition-false": "FALSE",
+};
+
 function strykerMutant(
   { id, operator, description, span, status, verdict, killedBy }: Mutant,
   source: string,
@@ -85,9 +94,10 @@ function strykerMutant(
     id: String(id),
     mutatorName: operator,
     description,
-    replacement: operator.startsWith("drop-") ? "TRUE" : `(* ${description} *)`,
+    replacement: replacements[operator] ?? `(* ${description} *)`,
     location: { start, end },
-    status: strykerStatus[status],
+    // the viewers compute a score of their own from all other statuses
+    status: isScored({ operator, span }) ? strykerStatus[status] : "Ignored",
     statusReason: verdict === null ? status : `${status}: ${headline(verdict)}`,
     killedBy,
   };

@@ -6,7 +6,15 @@ import { isPrimed } from "../../core/ir/mentions-prime.ts";
 import { evaluatedParts, reachable } from "../../core/ir/reachable.ts";
 import { reaches } from "../../core/ir/reaches.ts";
 import { sameExpression } from "../../core/ir/same-expression.ts";
-import { isAssertion, keyOf, mutableParts, type Mutation, type MutationOperator, replacementsOf } from "./operators.ts";
+import {
+  isAssertion,
+  isScored,
+  keyOf,
+  mutableParts,
+  type Mutation,
+  type MutationOperator,
+  replacementsOf,
+} from "./operators.ts";
 
 export interface ListedMutation extends Mutation {
   /** For example "drop the guard" or "leave x unchanged". */
@@ -14,7 +22,7 @@ export interface ListedMutation extends Mutation {
 }
 
 /** Returns the mutations of Next in the order of the source, then those of fairness if a property can depend on it.
- *  Standard modules are left alone, and so is `pc` if `hasAlgorithm`: PlusCal's control flow is not in its source. */
+ *  Those of IF conditions come last. Standard modules are left alone, and so is `pc` if `hasAlgorithm`: PlusCal's control flow is not in its source. */
 export function listMutations(problem: Problem, hasAlgorithm: boolean): readonly ListedMutation[] {
   const { program, next, fairness, liveness } = problem;
   if (next === null) return [];
@@ -24,9 +32,11 @@ export function listMutations(problem: Problem, hasAlgorithm: boolean): readonly
   const all = candidates(program, next).filter((item) => !asserted.has(keyOf(item)));
   // a call or return updates more than `pc` in one place
   const jumps = new Set(all.filter(({ original }) => hasAlgorithm && isJump(program, original)).map(keyOf));
+  const inRecursion = recursiveParts(program, next);
   const inNext = all.filter(({ operator, original, span }) => {
     const isUserText = span.file !== "" && !span.file.startsWith("<");
     if (!isUserText || jumps.has(keyOf({ operator, span }))) return false;
+    if (!isScored({ operator, span })) return !inRecursion.has(original);
     if (operator === "drop-guard") return isGuard(original);
     return operator !== "skip-update" || isUpdate(original);
   });
@@ -34,7 +44,8 @@ export function listMutations(problem: Problem, hasAlgorithm: boolean): readonly
     .flatMap((condition) => candidates(program, condition))
     .filter(({ operator }) => operator === "drop-fairness");
   inNext.sort(inSourceOrder);
-  const distinct = new Map([...inNext, ...inFairness].map((item) => [keyOf(item), item]));
+  const ordered = [...inNext.filter(isScored), ...inFairness, ...inNext.filter((item) => !isScored(item))];
+  const distinct = new Map(ordered.map((item) => [keyOf(item), item]));
   return [...distinct.values()].map(({ operator, span, result }) => ({
     operator,
     span,
@@ -59,6 +70,17 @@ function candidates(program: Program, root: Argument): readonly Candidate[] {
     original.kind === "lambda" ? [] : replacementsOf(original, parent).map((item) => ({ ...item, original }));
   const belowRoot = [...reachable(root, parts)].flatMap((e) => parts(e).flatMap((part) => candidatesAt(part, e)));
   return [...candidatesAt(root, null), ...belowRoot];
+}
+
+/** Returns the expressions in recursive definitions, where a constant condition may prevent termination. */
+function recursiveParts(program: Program, next: Expr): ReadonlySet<Argument> {
+  const bodies = [...reachable(next, (e) => evaluatedParts(e, program))].flatMap((e) => {
+    if (e.kind === "function") return e.self === null ? [] : [e.body];
+    const definitions =
+      e.kind === "let" ? e.definitions : e.kind === "apply" ? [program.definitions[e.definition]] : [];
+    return definitions.flatMap(({ recursive, body }) => (recursive ? [body] : []));
+  });
+  return new Set([...new Set(bodies)].flatMap((body) => [...reachable(body)]));
 }
 
 const sideEffects: ReadonlySet<Effect | null> = new Set(["assert", "print", "write-register", "exit"]);
@@ -129,6 +151,10 @@ function describe(program: Program, operator: MutationOperator, result: Expr): s
       return "drop the guard";
     case "drop-fairness":
       return "drop the fairness condition";
+    case "condition-true":
+      return "replace the condition with TRUE";
+    case "condition-false":
+      return "replace the condition with FALSE";
     case "weaken-quantifier":
       return "replace \\A with \\E";
     case "skip-update":

@@ -10,7 +10,12 @@ export type MutationOperator =
   | "shift-comparison" // < becomes <=, and the reverse; likewise > and >=
   | "weaken-quantifier" // \A becomes \E
   | "skip-update" // x' = e or x' \in S becomes UNCHANGED x
-  | "drop-fairness"; // WF or SF becomes TRUE
+  | "drop-fairness" // WF or SF becomes TRUE
+  | "condition-true" // the condition of an IF becomes TRUE
+  | "condition-false";
+
+/** Whether a mutation counts towards the mutation score and its threshold: all do but those of an IF's condition. */
+export const isScored = ({ operator }: Mutation): boolean => !operator.startsWith("condition-");
 
 /** One change to the behaviour of a spec. It applies to every use of its place in the source, in all instances. */
 export interface Mutation {
@@ -39,6 +44,8 @@ export function replacementsOf(e: Expr, parent: Argument | null): readonly (Muta
     return e.operator.endsWith("-fairness") ? [{ operator: "drop-fairness", span, result: dropped }] : [];
   const results: (readonly [operator: MutationOperator, result: Expr])[] =
     parent?.kind === "and" ? [["drop-guard", dropped]] : [];
+  if (parent?.kind === "if" && parent.condition === e && e.kind !== "literal")
+    results.push(["condition-true", dropped], ["condition-false", { kind: "literal", value: false, span }]);
   if (e.kind === "forall") results.push(["weaken-quantifier", { ...e, kind: "exists" }]);
   if (e.kind === "builtin") {
     const [left] = e.arguments;

@@ -1,3 +1,4 @@
+import { plural } from "../../base/format-count.ts";
 import { headline } from "../../answer/headline.ts";
 import type { Checked } from "../../answer/index.ts";
 import {
@@ -7,12 +8,14 @@ import {
   type MutationReport,
   mutationScore,
   outcomeOfMutation,
+  scoredPart,
   withStatus,
 } from "../../answer/mutation.ts";
 import { fileAndLine, paintFor, renderPlace } from "../../core/diagnostic/index.ts";
 import { inAlgorithm } from "../../core/trace/algorithm.ts";
 import { oneLine } from "../../eval/problem/source-text.ts";
 import type { Model } from "../../frontend/model/index.ts";
+import { isScored } from "../../frontend/mutation/operators.ts";
 import { skipsStates } from "../../portfolio/rank.ts";
 import type { Style } from "./style.ts";
 
@@ -30,8 +33,8 @@ export function mutationText(original: Checked, report: MutationReport, style: S
       const rows = mutants.map((mutant) => row(mutant, model, style));
       return [paint.strong(`${title}:`), ...rows].join("\n");
     });
-  const totals = [`Original: ${headline(original.verdict)}`, ...summary(report)].join("\n");
-  return `${[...survivors, ...lists, totals].join("\n\n")}\n`;
+  const ending = [`Original: ${headline(original.verdict)}`, ...summary(report)].join("\n");
+  return `${[...survivors, ...lists, ending].join("\n\n")}\n`;
 }
 
 /** Groups the mutants that did not survive. A mutant is listed under each property that kills it. */
@@ -69,23 +72,32 @@ const labels: Readonly<Record<string, string>> = {
   pending: "not checked before the run ended",
 };
 
-function summary(report: MutationReport): readonly string[] {
-  const { mutants, threshold, properties } = report;
-  if (mutants.length === 0) return ["No mutants: Next has no guard, comparison, \\A or update."];
+/** Returns a line such as `5 mutants: 2 killed, 3 survived.`, or none if there are no mutants. */
+function totals(report: MutationReport, qualifier: string): readonly string[] {
   const counts = mutantStatuses.flatMap((status) => {
     const { length } = withStatus(report, status);
     return length === 0 ? [] : [`${length} ${labels[status] ?? status}`];
   });
+  return counts.length === 0 ? [] : [`${plural(report.mutants.length, "mutant")}${qualifier}: ${counts.join(", ")}.`];
+}
+
+function summary(report: MutationReport): readonly string[] {
+  const { mutants, threshold, properties } = report;
+  if (mutants.length === 0) return ["No mutants: Next has no guard, comparison, \\A or update."];
   const idle = idleProperties(report);
   const outcome = { passed: "is met", failed: "is not met", unknown: "is undecided" }[outcomeOfMutation(report)];
   return [
-    `${mutants.length} ${mutants.length === 1 ? "mutant" : "mutants"}: ${counts.join(", ")}.`,
+    ...totals(scoredPart(report), ""),
+    ...totals(
+      { ...report, mutants: mutants.filter((mutant) => !isScored(mutant)) },
+      " of IF conditions, outside the score",
+    ),
     ...(properties.length === 0 ? ["The configuration names no invariant or temporal property."] : []),
     ...(properties.length < 2
       ? []
       : ["A mutant stops at its first violation; to see what one invariant needs, use --inv."]),
     ...(idle.length === 0 ? [] : [`Properties that killed nothing: ${idle.join(", ")}.`]),
-    ...scoreLines(report),
+    ...scoreLines(scoredPart(report)),
     ...(threshold === undefined ? [] : [`The threshold of ${threshold} % ${outcome}.`]),
   ];
 }

@@ -5,7 +5,17 @@ import { describe, expect, test } from "vitest";
 import { compareEngines, refutes } from "../../../bench/mutate/agreement.ts";
 import { type MutateOptions, mutantModel, mutantsOf, mutateWith } from "../../../src/api/mutate.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { diskHost, exitCodeOf, explore, filesOf, memoryHost, type Model, prove, toText } from "../../../src/index.ts";
+import {
+  diskHost,
+  exitCodeOf,
+  explore,
+  filesOf,
+  memoryHost,
+  type Model,
+  prove,
+  toJson,
+  toText,
+} from "../../../src/index.ts";
 import { checkMutant } from "../../../src/portfolio/mutant-portfolio.ts";
 import type { MutantChecker } from "../../../src/jobs/mutant-checkers.ts";
 import { earned, evidenceFor } from "../../earned.ts";
@@ -47,16 +57,49 @@ const counter = modelOf(
   `${plain} INVARIANTS Small Natural`,
 );
 
+const ofCondition = (text: string): readonly string[] =>
+  ["TRUE", "FALSE"].map((value) => `replace the condition with ${value}: ${text}`);
+
+test("mutants of a PlusCal `if` are checked, and stay outside the score and the threshold", async () => {
+  const algorithm = `(* --algorithm m
+variables owner = 1, value = 0;
+begin Write: with w \\in 1..2 do if w = owner then value := w; end if; end with;
+end algorithm; *)
+Owned == value # 2`;
+  const model = modelOf(algorithm, "SPECIFICATION Spec INVARIANT Owned", "");
+  expect(listed(model)).toEqual(["leave value unchanged: value := w", ...ofCondition("w = owner")]);
+  const answer = await run(model, { threshold: 1 });
+  expect(toJson(answer).mutation).toMatchObject({
+    score: 0,
+    outcome: "failed",
+    killedNothing: [],
+    mutants: [
+      { status: "survived", scored: true },
+      { status: "killed", scored: false },
+      { status: "survived", scored: false },
+    ],
+  });
+  expect(toText(answer, { color: false, width: 100 })).toContain(
+    "1 mutant: 1 survived.\n2 mutants of IF conditions, outside the score: 1 killed, 1 survived.\nMutation score: 0 %.",
+  );
+});
+
 describe("the list of mutants", () => {
   test.each<[next: string, mutants: string[]]>([
     ["LET Step == x' = 1 IN Step /\\ x = 0", ["leave x unchanged: x' = 1", "drop the guard: x = 0"]],
     ["LET ok == x < 1 IN Assert(x = 0 => ~ok, 0) /\\ x' = x", []],
     ["Check(x < 1) /\\ x' = x", []],
-    ["LET n == IF x < 1 THEN 1 ELSE 0 IN Assert(n = 1, 0)", ["replace < with <=: x < 1"]],
+    ["LET n == IF x < 1 THEN 1 ELSE 0 IN Assert(n = 1, 0)", ["replace < with <=: x < 1", ...ofCondition("x < 1")]],
     ["Both(x' = 1)", ["leave x unchanged: x' = 1"]],
     ["Assert(x < 1, 0) /\\ PrintT(x) /\\ x' = x", []],
     ["x' \\in {1}", ["leave x unchanged: x' \\in {1}"]],
-    ["IF \\A i \\in {1} : x = i THEN x' = x ELSE UNCHANGED x", ["replace \\A with \\E: \\A i \\in {1} : x = i"]],
+    [
+      "IF \\A i \\in {1} : x = i THEN x' = x ELSE UNCHANGED x",
+      ["replace \\A with \\E: \\A i \\in {1} : x = i", ...ofCondition("\\A i \\in {1} : x = i")],
+    ],
+    ["IF x = 0 THEN x' = 1 ELSE x' = x", ["leave x unchanged: x' = 1", ...ofCondition("x = 0")]],
+    ["IF TRUE THEN x' = x ELSE x' = x", []],
+    ["LET f[n \\in 0..1] == IF n = 0 THEN 0 ELSE f[0] IN Assert(f[1] = 0, 0) \\/ x = f[1]", []],
   ])("of %s", (next, expected) => {
     expect(listed(modelOf(`Check(c) == Assert(c, 0)\nBoth(A) == A /\\ TRUE\nNext == ${next}`, plain))).toEqual(
       expected,
@@ -70,6 +113,7 @@ describe("the list of mutants", () => {
       'drop the guard: pc[3 - self] = "a"',
       "replace < with <=: n < 1",
       "leave n unchanged: n := n + 1",
+      ...ofCondition("n < 1"),
     ]);
   });
 });
