@@ -89,8 +89,8 @@ async function check(run: Run): Promise<number> {
     onProgress: ({ depth, done }) =>
       done === true && depth <= request.length ? print(`Step ${depth}: searched`) : undefined,
   });
-  // W731 reports a violation beyond the bound, which Apalache would not see
-  const warnings = outcome.warnings.filter(({ code }) => code !== "W731");
+  // W731 reports a violation beyond the bound, which Apalache would not see, and W365 is advice on layout
+  const warnings = outcome.warnings.filter(({ code }) => code !== "W731" && code !== "W365");
   printDiagnostics(warnings, run);
   if (request.outputTraces) {
     const firstNumber = isRandom ? 1 : 0;

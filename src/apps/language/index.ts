@@ -3,7 +3,7 @@
 // `names-of-module.ts`.
 export { callAt } from "./call-at.ts";
 export { claimsOf, configOf, type Claim, modelTexts } from "./claims.ts";
-export { definitionsIn } from "./definitions-in.ts";
+export { definitionsIn } from "../../frontend/syntax/definitions-in.ts";
 export { describe, type Description } from "./describe.ts";
 export { findingsOf, modelOf } from "./findings.ts";
 export { foldsOf } from "./folds.ts";

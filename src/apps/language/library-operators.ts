@@ -1,7 +1,7 @@
 import { builtin, builtinsOf } from "../../core/ir/builtins.ts";
 import { libraryModules } from "../../frontend/module/library/index.ts";
 import { standardModules } from "../../frontend/module/standard-modules.ts";
-import { definitionsIn } from "./definitions-in.ts";
+import { definitionsIn } from "../../frontend/syntax/definitions-in.ts";
 import { docOf } from "./builtin-docs.ts";
 import { commentAt } from "./comment-at.ts";
 

@@ -168,7 +168,7 @@ function walk(model: Model, { mode, walksPerWorker, length, prefix }: Simulation
 /** Prints the warnings, verdicts and statistics, and returns the exit code. */
 function report({ answer, actions }: Sampled, { request: { flags }, print }: Run): number {
   const warnings = answer.warnings
-    .filter(({ severity }) => severity === "warning")
+    .filter(({ severity, code }) => severity === "warning" && code !== "W365") // advice on layout, which TLC has none of
     .map((warning): TlcMessage => {
       const text = withCodeFrame(warning, answer);
       return { code: messageCodes.general, kind: "warning", text, spans: spansOf(warning) };

@@ -5,6 +5,7 @@ import { builtin, isBuiltin } from "../../core/ir/builtins.ts";
 import type { Argument, Expr, LocalId } from "../../core/ir/ir.ts";
 import { syntaxDiagnostic } from "../syntax/catalogue.ts";
 import type { ExprNode, Name, PathStep } from "../syntax/tree.ts";
+import { libraryHome } from "./library-home.ts";
 import { lowerDiagnostic, withHint, withNearest } from "./catalogue.ts";
 import type { Captured, LoweringFrame } from "./context.ts";
 import { boundNames } from "./environment.ts";
@@ -38,7 +39,7 @@ export function resolvePath(
   if (first === undefined) return null;
   let target = resolveName(lowering, frame, first.name.text);
   if (target === null) {
-    reportUnknown(lowering, frame, first.name);
+    reportUnknown(lowering, frame, first.name, first.arguments.length > 0);
     return null;
   }
   const given = new Map<LocalId, Argument>();
@@ -148,7 +149,7 @@ function passOn(lowering: Lowering, frame: LoweringFrame, parameter: Captured, s
 }
 
 /** Reports a name that is not in scope, with the likeliest remedy. */
-export function reportUnknown(lowering: Lowering, frame: LoweringFrame, name: Name): void {
+export function reportUnknown(lowering: Lowering, frame: LoweringFrame, name: Name, isApplied = false): void {
   const key = canonicalName(name.text);
   // known, but what it stands for was refused where it is declared
   if (lookup(frame.scope, key, frame.position) !== null) return;
@@ -159,7 +160,7 @@ export function reportUnknown(lowering: Lowering, frame: LoweringFrame, name: Na
   const said = { name: usualName(name.text) };
   const diagnostic = lowerDiagnostic(isSymbolic(name.text) ? "E221" : "E220", said, name.span);
   const spelling = foreignSpelling(name.text);
-  const module = isBuiltin(key) ? builtin(key).module : null;
+  const module = isBuiltin(key) ? builtin(key).module : libraryHome(key, isApplied);
   if (key === "WF" || key === "SF") lowering.report(syntaxDiagnostic("E136", { operator: key }, name.span));
   else if (spelling !== null) lowering.report({ ...diagnostic, ...spelling });
   else if (module !== null && module !== "TalusFolds") lowering.report(withExtends(diagnostic, module));
@@ -169,7 +170,7 @@ export function reportUnknown(lowering: Lowering, frame: LoweringFrame, name: Na
   }
 }
 
-/** Says which EXTENDS brings a standard operator into scope. Integers stands for Naturals, which it extends. */
+/** Says which EXTENDS brings a standard or library operator into scope. Integers stands for Naturals, which it extends. */
 function withExtends(diagnostic: Diagnostic, home: string): Diagnostic {
   const module = home === "Naturals" ? "Integers" : home;
   return { ...diagnostic, hint: `is EXTENDS ${module} missing?`, repair: { kind: "extend", module } };

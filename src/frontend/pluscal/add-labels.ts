@@ -134,7 +134,7 @@ class Labeller {
         const next = ["call", "return", "goto"].includes(statement.kind) ? `it follows '${statement.kind}'` : null;
         const reassigned = names.find((name) => assigned.has(name));
         if (reassigned === undefined) return { statement, next, assigned: new Set([...assigned, ...names]) };
-        if (inWith) throw refusal(`a second assignment to '${reassigned}'`, statement);
+        if (inWith) throw secondAssignment(reassigned, statement);
         return { statement: this.#requireLabel(statement, assignedTwice(reassigned)), next, assigned: new Set(names) };
       }
     }
@@ -164,6 +164,13 @@ class Labeller {
 
 function assignedTwice(name: string): string {
   return `'${name}' was already assigned in this step`;
+}
+
+/** Two assignments can become one, whereas a second `call` needs a step of its own. */
+function secondAssignment(name: string, statement: Statement): Refusal {
+  const plain = refusal(`a second assignment to '${name}'`, statement);
+  const hint = `assign '${name}' once: join assignments to its parts with ||, or bind the first value in a nested 'with'`;
+  return statement.kind === "assign" ? new Refusal({ ...plain.diagnostic, hint }) : plain;
 }
 
 function refusal(construct: string, statement: Statement): Refusal {

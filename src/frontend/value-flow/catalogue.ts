@@ -50,6 +50,12 @@ export const valueFlowCatalogue = {
       `this formula of ${p.property} is satisfied by every initial state, so it checks no step`,
     hint: "<>P asks for P only once: write []<>P for again and again, or Q ~> P for after each Q",
   },
+  W365: {
+    severity: "warning",
+    text: (p: { isExists: boolean; names: string }) =>
+      `this ${p.isExists ? "disjunct" : "conjunct"} is inside the quantifier over ${p.names}, so it is lost when the set is empty`,
+    hint: "a quantifier extends as far as possible: put it in parentheses, or use a bulleted list",
+  },
 } as const satisfies Catalogue;
 
 export const valueFlowDiagnostic = diagnosticsOf(valueFlowCatalogue);

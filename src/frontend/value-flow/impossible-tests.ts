@@ -5,11 +5,13 @@ import { type Context, SiteCollector } from "./collect-sites.ts";
 import { GaveUp, Interpreter } from "./interpreter.ts";
 import { mismatchedShapes } from "./mismatched-shapes.ts";
 import { missingStrings } from "./missing-strings.ts";
+import { swallowedItems } from "./swallowed-items.ts";
 
 /**
  * Warns of comparisons that can never be true (W360 to W362), such as `pc = "Dnoe"`, in the formulas of a problem and
- * in `others`, and of assignments that parse as guards (W363). Reports nothing if the analysis exceeds the limits of
- * `tuning.valueFlow`. Its work is not charged to a budget, so it changes no verdict.
+ * in `others`, of assignments that parse as guards (W363), and of items that a quantifier swallows (W365). Reports only
+ * the last if the analysis exceeds the limits of `tuning.valueFlow`. Its work is not charged to a budget, so it changes
+ * no verdict.
  */
 export function impossibleTests(
   problem: Problem,
@@ -18,6 +20,8 @@ export function impossibleTests(
 ): readonly Diagnostic[] {
   const { program, init, next, checks, liveness, fairness } = problem;
   if (init === null || next === null) return [];
+  const formulas = [init, next, ...[...checks, ...liveness].map(({ expr }) => expr), ...fairness, ...others];
+  const swallowed = swallowedItems(program, formulas, sources);
   const interpreter = new Interpreter(program);
   const sites = new SiteCollector(interpreter);
   const walk = (e: Expr, assigns: Context["assigns"], property: string | null): void =>
@@ -42,9 +46,10 @@ export function impossibleTests(
       ...missingStrings(interpreter, comparisons, sources),
       ...mismatchedShapes(interpreter, comparisons),
       ...accidentalGuards(interpreter, kept, changed, sources),
+      ...swallowed,
     ]);
   } catch (error) {
-    if (error instanceof GaveUp) return [];
+    if (error instanceof GaveUp) return sortDiagnostics(swallowed);
     throw error;
   }
 }

@@ -81,3 +81,12 @@ test.each([
   const found = findAlgorithm(text);
   expect(found && translate(text, "M.tla", found).diagnostics[0].span.start).toBe(text.indexOf(culprit));
 });
+
+test.each([
+  ["x.a := 1; x.b := 2;", "join assignments to its parts with ||"],
+  ["K: x := 1;", "move the next step out of its body"],
+])("the hint for %j inside 'with'", (body, hint) => {
+  const text = `---- MODULE M ----\n(* ${withProcess(`L: with a \\in {1} do ${body} end with;`)} *)\n====\n`;
+  const found = findAlgorithm(text);
+  expect(found && translate(text, "M.tla", found).diagnostics[0].hint).toContain(hint);
+});

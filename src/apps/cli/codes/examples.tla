@@ -353,6 +353,14 @@ right
   Next == /\ x' = (x /\ y < 1)
           /\ y' = 1 - y
 
+W365
+wrong
+  Next == \E d \in 1..x : (x' = x - d /\ y' = y)
+       \/ (x' = 1 /\ y' = 0)
+right
+  Next == \/ \E d \in 1..x : (x' = x - d /\ y' = y)
+          \/ (x' = 1 /\ y' = 0)
+
 E401
 wrong
   Moved == x' # x
