@@ -75,6 +75,8 @@ export interface LeafJson {
   readonly values: readonly ValueJson[];
   readonly error: string | null;
   readonly note: string;
+  /** For a false `\in` or `\subseteq`: sentences that name the part of the value that is outside its set. */
+  readonly mismatch?: readonly string[];
 }
 
 /** All parts together, for these values of bound variables and `others` more choices of them. */
@@ -254,7 +256,7 @@ function disabledJson({ action, choices, reason }: DisabledAction, sources: Sour
 
 function reasonJson(reason: Reason, sources: Sources, print: Print): ReasonJson {
   if (reason.kind === "leaf") {
-    const { text, truth, values, diagnostic, note, span } = reason;
+    const { text, truth, values, diagnostic, note, span, mismatch } = reason;
     return {
       text,
       truth,
@@ -262,6 +264,7 @@ function reasonJson(reason: Reason, sources: Sources, print: Print): ReasonJson 
       values: values.map((value) => valueJson(value, print)),
       error: diagnostic?.message ?? null,
       note,
+      ...(mismatch && { mismatch }),
     };
   }
   const bound = reason.bound.map((b) => ({ name: b.name, value: print(b.value) }));

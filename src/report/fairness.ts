@@ -1,20 +1,69 @@
 // The sentences that explain a liveness counterexample. The terminal output and the JSON report both use them.
 import { absurd } from "../base/invariant.ts";
-import type { IdleAction, Starvation, WhyFair } from "../analysis/explain/index.ts";
+import type { IdleAction, Starvation, UnfairAction, WhyFair } from "../analysis/explain/index.ts";
 
 /** The maximum number of fairness conditions that get a sentence each. */
 const maxSentences = 5;
+/** The maximum number of actions without fairness that are named. */
+const maxUnfair = 3;
+
+/** A sentence about one action, with its fairness condition if it has one. */
+export interface ActionSentence {
+  readonly sentence: string;
+  readonly idle: IdleAction | null;
+}
+
+/** Returns a sentence for each idle fairness condition, and for the first actions that lack one. Those about the
+ *  starving process come first, and among them those with a remedy: a stronger condition, or else a new one. */
+export function actionSentences(fair: WhyFair): readonly ActionSentence[] {
+  const ranked = ({ starves }: IdleAction | UnfairAction, remedy: number): number =>
+    (starves === true ? 0 : 4) + remedy;
+  const rankOf = (action: UnfairAction): number => ranked(action, action.isStrong ? 2 : 1);
+  // where the behaviour just stops, fairness of Next is the better advice
+  const isCovered = fair.kind === "no fairness" && fair.stops;
+  const unfair = (fair.unfair ?? [])
+    .filter(({ declaration }) => !isCovered || declaration !== undefined)
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .filter((action, i, all) => all.findIndex((other) => kindOf(other) === kindOf(action)) === i)
+    .slice(0, maxUnfair);
+  return [
+    ...unfair.map((action) => ({ sentence: unfairSentence(action), idle: null, rank: rankOf(action) })),
+    ...(fair.kind === "idle" ? fair.actions : []).map((idle) => ({
+      sentence: idleSentence(idle),
+      idle,
+      // a condition without a remedy comes after every one that has one
+      rank: idle.stronger === null ? 8 + ranked(idle, 0) : ranked(idle, 0),
+    })),
+  ].sort((a, b) => a.rank - b.rank);
+}
+
+/** One instance stands for all of an action, or of a PlusCal process. */
+const kindOf = ({ action, declaration }: UnfairAction): string =>
+  declaration ?? action.replace(/(?<=^[\w!]+)\(.*\)$/, "");
+
+function unfairSentence({ action, condition, state, declaration }: UnfairAction): string {
+  const remedy =
+    declaration === undefined
+      ? `${condition} would exclude this behaviour.`
+      : `${condition} would exclude this behaviour. In PlusCal, write \`${declaration.replace(/^fair algorithm$/, "--$&")}\`.`;
+  return `${action} is enabled in state ${state + 1} but never taken, and no fairness condition forces it: ${remedy}`;
+}
 
 /** Returns sentences that explain why the spec's fairness allows a behaviour that violates a liveness property. The
  *  list is empty if the reason is not known. */
 export function fairnessSentences(fair: WhyFair): readonly string[] {
+  const all = actionSentences(fair);
+  const omitted = all.filter(({ idle }) => idle !== null).slice(maxSentences);
+  const sentences = all.filter((one) => !omitted.includes(one)).map(({ sentence }) => sentence);
+  if (omitted.length > 0) return [...sentences, `${omitted.length} more fairness conditions allow it in the same way.`];
+  // the general advice is to edit the SPECIFICATION, which PlusCal generates
+  const isPlusCal = fair.unfair?.some(({ declaration }) => declaration !== undefined) === true;
+  return fair.kind === "no fairness" && isPlusCal ? sentences : [...sentences, ...generalSentences(fair)];
+}
+
+/** Returns the sentences that are about no particular action. */
+function generalSentences(fair: WhyFair): readonly string[] {
   switch (fair.kind) {
-    case "idle": {
-      const { length } = fair.actions;
-      const more =
-        length > maxSentences ? [`${length - maxSentences} more fairness conditions allow it in the same way.`] : [];
-      return [...fair.actions.slice(0, maxSentences).map(idleSentence), ...more];
-    }
     case "taken":
       return ["The fairness conditions allow this behaviour: it takes each of their actions infinitely often."];
     case "no step":
@@ -30,6 +79,7 @@ export function fairnessSentences(fair: WhyFair): readonly string[] {
           : `The model has no fairness condition, so it may repeat these steps forever: ${advice} for each action A that must happen.`,
       ];
     }
+    case "idle":
     case "unknown":
       return [];
     default:
@@ -54,7 +104,7 @@ function missedGoalSentence({ trigger, goal, since, recurs }: Starvation): strin
 }
 
 /** Returns a sentence such as `WF_vars(Receive) allows this behaviour: Receive is disabled in state 3.` */
-export function idleSentence({ condition, action, because, state, stronger }: IdleAction): string {
+function idleSentence({ condition, action, because, state, stronger }: IdleAction): string {
   const reason = because === "disabled" ? "is disabled" : "only stutters";
   const remedy = stronger === null ? "" : ` ${stronger} would exclude it.`;
   return `${condition} allows this behaviour: ${action} ${reason} in state ${state + 1}.${remedy}`;

@@ -6,6 +6,8 @@ import { equalValues, type Value } from "../../core/value/index.ts";
 import { readsOf, readText } from "./reads.ts";
 import { leavesOf, type NamedValue, type Reason } from "./reason.ts";
 import { evaluate, instancesOf, type Scene } from "./scene.ts";
+import { whyNotMember } from "./non-member.ts";
+import { algorithmAt, quote } from "./quote.ts";
 import { sourceText } from "../../eval/problem/source-text.ts";
 
 /** Instances of a quantifier that are looked at. */
@@ -55,7 +57,7 @@ export function because(scene: Scene, part: Part, truth: boolean): Reason {
 /** Several reasons under the name of the operator that they explain. */
 function named(scene: Scene, part: Part, inside: Reason, truth: boolean): Reason {
   if (inside.kind === "leaf") return inside;
-  const name = { text: sourceText(part, scene.sources), truth };
+  const name = { text: quote(scene, part), truth };
   if (inside.named === null && inside.bound.length === 0) return { ...inside, named: name };
   return { kind: "because", named: name, bound: [], parts: [inside], others: 0, passed: inside.passed };
 }
@@ -115,7 +117,7 @@ function quantified(scene: Scene, e: Extract<Expr, { kind: "forall" | "exists" }
     };
   }
   if (truth) return leaf(scene, part); // true of all
-  if (instances.length === 0) return leaf(scene, part, "there is no such element: the set is empty");
+  if (instances.length === 0) return emptyChoice(scene, e, part);
   const each = instances
     .slice(0, 200)
     .map((i) => ({ bound: i.bound, reason: because(scene, { expr: e.body, frames: i.frames }, false) }));
@@ -127,6 +129,17 @@ function quantified(scene: Scene, e: Extract<Expr, { kind: "forall" | "exists" }
       ({ bound, reason }): Reason => ({ kind: "because", named: null, bound, parts: [reason], others: 0, passed: 0 }),
     );
   return parts.length === instances.length ? joined(parts) : ({ ...parts[0], others: instances.length - 1 } as Reason);
+}
+
+/** Explains an `\E` over an empty set. A `with` of PlusCal is quoted without its body. */
+export function emptyChoice(scene: Scene, e: Extract<Expr, { kind: "forall" | "exists" }>, part: Part): Reason {
+  const { file, start } = e.span;
+  const found = leaf(scene, part, "there is no such element: the set is empty");
+  if (algorithmAt(scene, file, start) === null || /^(?:\\E|\\exists|∃)/.test(sourceText(part, scene.sources)))
+    return found;
+  const [{ variable, set }] = e.bindings;
+  const text = `with ${variable.name} \\in ${quote(scene, { expr: set, frames: part.frames })}`;
+  return { ...found, text, note: "the set is empty" };
 }
 
 /** The fewer parts fail, and the later the first of them comes, the nearer is an instance to holding. */
@@ -161,20 +174,19 @@ function ofBuiltin(scene: Scene, e: Extract<Expr, { kind: "builtin" }>, part: Pa
 export function leaf(scene: Scene, part: Part, note = ""): Extract<Reason, { kind: "leaf" }> {
   const value = evaluate(scene, part);
   const reads = readsOf(scene, part);
-  const text = sourceText(part, scene.sources);
+  const text = quote(scene, part);
   const truth = typeof value === "boolean" ? value : null;
   const diagnostic = value instanceof EvaluationError ? value.diagnostic : null;
+  const mismatch = truth === null ? null : whyNotMember(scene, part, truth);
+  const places = reads.map((r) => ({ text: readText(scene, r), value: r.value }));
   return {
     kind: "leaf",
     text,
     span: part.expr.span,
     truth,
-    values: namedValues(
-      scene,
-      part,
-      reads.map((r) => ({ text: readText(scene, r), value: r.value })),
-      truth,
-    ),
+    // the set of a mismatch may be too large to enumerate
+    values: mismatch === null ? namedValues(scene, part, places, truth) : places,
+    ...(mismatch === null ? {} : { mismatch }),
     reads,
     diagnostic,
     note,
@@ -203,12 +215,12 @@ function namedValues(
   for (const operand of operands) {
     if (operand.kind === "lambda") continue;
     const value = evaluate(scene, { expr: operand, frames });
-    const text = sourceText({ expr: operand, frames }, scene.sources);
+    const text = quote(scene, { expr: operand, frames });
     if (value === null || value instanceof EvaluationError || isConstant(operand, scene)) continue;
     // A place says it as well, under the name that the variable has.
     if (!(places.length === 1 && equalValues(places[0].value, value) && operand.kind === "apply")) add({ text, value });
   }
-  const text = sourceText(part, scene.sources);
+  const text = quote(scene, part);
   if (truth !== true || found.length === 0) places.forEach((place) => (place.text === text ? undefined : add(place)));
   return found.filter((f) => `${f.text} = ${readableValue(f.value)}` !== text || truth !== true);
 }

@@ -43,6 +43,8 @@ export interface ChoiceOptions {
   readonly encoding: EncodingName;
   /** Asked before each question to the solver and each step of the unrolling. */
   readonly limits: () => CheckLimits;
+  /** Receives a description of each part of the work, before it is done. */
+  readonly onPhase?: (phase: string) => void;
 }
 
 /** The choices that force the error of a counterexample: from the core of "the trace's choices, and no error", as small
@@ -57,7 +59,8 @@ export async function choicesOf(
   const machine = createMachine(problem.program, options.encoding);
   const solver = await createSolver(options.solver, machine.m.terms);
   try {
-    const unrolling = unroll(problem, machine, verdict, options.limits);
+    const unrolling = unroll(problem, machine, verdict, options.limits, options.onPhase);
+    options.onPhase?.("solving");
     for (const t of unrolling.inputs) solver.assert(t);
     const last = verdict.trace.states.length - 1;
     solver.assert(unrolling.reached[last]);

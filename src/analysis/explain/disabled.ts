@@ -4,7 +4,7 @@ import type { Expr } from "../../core/ir/ir.ts";
 import { readableValue } from "../../core/trace/index.ts";
 import type { Value } from "../../core/value/index.ts";
 import { abandonAfter, tuning } from "../../runtime/index.ts";
-import { because, isOfLibrary, leaf } from "./because.ts";
+import { because, emptyChoice, isOfLibrary, leaf } from "./because.ts";
 import { type Read, readsOf } from "./reads.ts";
 import type { Reason } from "./reason.ts";
 import { evaluate, instancesOf, type Scene } from "./scene.ts";
@@ -26,6 +26,8 @@ export interface DisabledAction {
 
 /** Choices of the arguments of one action that are looked at. */
 const most = 500;
+/** Instances of a quantifier inside an action that are compared. */
+const maxInner = 20;
 
 /** The names around an action. */
 export interface Label {
@@ -174,11 +176,31 @@ function firstFailure(scene: Scene, part: Part, passed: number): Failing | null 
         culprits: [condition, ...inside.culprits],
       };
   }
-  return {
-    passed,
-    reason: speaksOfNext(scene.program, part) ? leaf(scene, part) : because(scene, part, false),
-    culprits: [part],
-  };
+  const reason = speaksOfNext(scene.program, part)
+    ? (ofAlternatives(scene, part) ?? leaf(scene, part))
+    : because(scene, part, false);
+  return { passed, reason, culprits: [part] };
+}
+
+/** Explains a disjunction of actions by all its disjuncts, and an `\E` by the instance that comes nearest. Null for
+ *  any other formula, and if it cannot be evaluated. */
+function ofAlternatives(scene: Scene, part: Part): Reason | null {
+  const { expr, frames } = part;
+  if ((expr.kind !== "or" && expr.kind !== "exists") || isEnabled(scene, [expr], frames) !== false) return null;
+  const whole = { kind: "because", named: null, bound: [], others: 0, passed: 0 } as const;
+  if (expr.kind === "or")
+    return { ...whole, parts: expr.items.flatMap((e) => firstFailure(scene, { expr: e, frames }, 0)?.reason ?? []) };
+  if (expr.kind !== "exists") return null;
+  const instances = instancesOf(scene, expr.bindings, frames, most);
+  if (instances === null) return null;
+  if (instances.length === 0) return emptyChoice(scene, expr, part);
+  const failures = instances.slice(0, maxInner).flatMap(({ bound, frames: scope }) => {
+    const failure = firstFailure(scene, { expr: expr.body, frames: scope }, 0);
+    return failure === null ? [] : [{ bound, ...failure }];
+  });
+  if (failures.length === 0) return null;
+  const { bound, reason } = failures.reduce((a, b) => (b.passed > a.passed ? b : a));
+  return { ...whole, bound, others: instances.length - 1, parts: [reason] };
 }
 
 /** Whether a conjunct speaks of a next state that only the others determine. */

@@ -9,7 +9,7 @@ import { because, leaf } from "./because.ts";
 import { isEnabled, labelText, visitActions } from "./disabled.ts";
 import type { NamedValue, Reason } from "./reason.ts";
 import { evaluate, instancesOf, type Scene } from "./scene.ts";
-import { sourceText } from "../../eval/problem/source-text.ts";
+import { quote } from "./quote.ts";
 import { speaksOfNext } from "./speaks-of-next.ts";
 import { type Read, readsOf } from "./reads.ts";
 
@@ -78,7 +78,7 @@ function described(scene: Scene, { part, path, control }: ErringPart): Erring {
 
 function namedValue(scene: Scene, part: Part): NamedValue | null {
   const value = evaluate(scene, part);
-  const text = sourceText(part, scene.sources);
+  const text = quote(scene, part);
   return value === null || value instanceof EvaluationError || text === "" || text === readableValue(value)
     ? null
     : { text, value };
@@ -125,7 +125,7 @@ class Search {
     const { expr, frames } = part;
     const unfolded = unfold(this.#scene.program, part);
     if (unfolded !== null) {
-      const name = expr.kind === "apply" ? sourceText(part, this.#scene.sources) : "";
+      const name = expr.kind === "apply" ? quote(this.#scene, part) : "";
       return [
         { part: unfolded, control, path: name === "" || name === path[path.length - 1] ? path : [...path, name] },
       ];

@@ -1,6 +1,7 @@
 import type { Sources } from "../../core/diagnostic/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { mentionedVariables } from "../../core/ir/mentioned-variables.ts";
+import { hasSummary } from "../../core/value/summary.ts";
 import type { Counterexample } from "../../eval/verdict/verdict.ts";
 import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { flowOf } from "./flow.ts";
@@ -29,6 +30,16 @@ export function explainBriefly(problem: Problem, verdict: Counterexample, source
   const { variables } = verdict.trace;
   if (relevant === null || relevant.size === 0) return { why, variables };
   return { why, variables: variables.filter((_, index) => relevant.has(index)) };
+}
+
+/** Returns why an invariant or an action property is violated, if that is found at once. Null for other errors, and for
+ *  a trace that omits a variable or a value. */
+export function whyViolated(problem: Problem, verdict: Counterexample, sources: Sources): Why | null {
+  if (verdict.kind !== "violated" || verdict.of === "liveness" || propertyOf(problem, verdict) === null) return null;
+  const { variables, states } = verdict.trace;
+  const isWhole = variables.length === problem.program.variables.length;
+  if (!isWhole || states.slice(-2).some(({ values }) => values.some(hasSummary))) return null;
+  return metered(tuning.budgets.starvation * ticksPerSecond, () => whyOf(problem, verdict, sources)).result ?? null;
 }
 
 /** Returns the indices of the variables that `BriefExplanation.variables` describes. */

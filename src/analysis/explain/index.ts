@@ -3,7 +3,7 @@
 // (NOTE(flow)) and the choices that force it, from a core of the unrolled spec (NOTE(choices));
 // docs/internals/analyses.md. Start reading at `explain-counterexample.ts`, then `because.ts`, `flow.ts`, `choices.ts`.
 export { type Explained, explainCounterexample, explainSoon } from "./explain-counterexample.ts";
-export { explainBriefly } from "./explain-briefly.ts";
+export { explainBriefly, whyViolated } from "./explain-briefly.ts";
 export { type Why, whyLasso } from "./why.ts";
 export { nameSteps } from "./name-steps.ts";
 export type { Delivery } from "./deliveries.ts";
@@ -14,12 +14,13 @@ export type { Race } from "./races.ts";
 export type { Refinement } from "./refinement.ts";
 export type { Starvation } from "./starvation.ts";
 export { verdictOfTrace } from "./verdict-of-trace.ts";
+export type { UnfairAction } from "./unfair-actions.ts";
 export type { IdleAction, WhyFair } from "./why-fair.ts";
 export { type SearchEnd, searchEnd } from "./search-end.ts";
 export { type DisabledAction, disabledActions, type Label } from "./disabled.ts";
 export { makeScene } from "./scene.ts";
 export type { Erring } from "./erring.ts";
-export type { NamedValue, Reason } from "./reason.ts";
+export { leavesOf, type NamedValue, type Reason } from "./reason.ts";
 // `choicesOf` is imported directly: it needs the solvers, which a worker that only prints an answer should not load.
 export type { Choices, ChoicesResult, ForcedState } from "./choices.ts";
 export type { TracePlace } from "./flow.ts";

@@ -34,6 +34,8 @@ export type Reason =
       readonly reads: readonly Read[];
       readonly diagnostic: Diagnostic | null;
       readonly note: string;
+      /** For a false `\in` or `\subseteq`: sentences that name the part of the value that is outside its set. */
+      readonly mismatch?: readonly string[];
     };
 
 /** The leaves of a reason, in their order. */

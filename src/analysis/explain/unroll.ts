@@ -34,6 +34,7 @@ export function unroll(
   machine: Machine,
   verdict: Counterexample,
   limits: () => CheckLimits,
+  onPhase?: (phase: string) => void,
 ): Unrolling {
   const { init, next } = problem;
   invariant(init !== null && next !== null, "a counterexample has an initial predicate and a next-state relation");
@@ -65,6 +66,7 @@ export function unroll(
     const isLast = k === verdict.trace.states.length - 1;
     if (isLast && !looksAhead(verdict)) return { steps, following: null, inputs, reached };
     throwAtLimit(limits());
+    onPhase?.(`unrolling step ${k + 1} of ${verdict.trace.states.length - (looksAhead(verdict) ? 0 : 1)}`);
     const following = add(nextStep(machine, next, step.state));
     if (isLast) return { steps, following, inputs, reached };
     step = following;

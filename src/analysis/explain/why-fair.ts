@@ -10,6 +10,7 @@ import { metered, ticksPerSecond, tuning } from "../../runtime/index.ts";
 import { applied, type DisabledAction, disabledActions } from "./disabled.ts";
 import { readsOf } from "./reads.ts";
 import { evaluate, instancesOf, makeScene, type Scene } from "./scene.ts";
+import { changing, type Loop, type UnfairAction, unfairActions } from "./unfair-actions.ts";
 import { sourceText } from "../../eval/problem/source-text.ts";
 
 /** A fairness condition that allows a loop although its action is not taken there. */
@@ -29,8 +30,10 @@ export interface IdleAction {
   readonly starves?: boolean;
 }
 
-/** Explains why the spec's fairness conditions allow a lasso. */
-export type WhyFair =
+/** Explains why the spec's fairness conditions allow a lasso. `unfair` has the actions that lack one. */
+export type WhyFair = { readonly unfair?: readonly UnfairAction[] } & WhyAllowed;
+
+type WhyAllowed =
   | { readonly kind: "idle"; readonly actions: readonly IdleAction[] }
   /** Each action with a fairness condition is taken in the loop. */
   | { readonly kind: "taken" }
@@ -57,21 +60,45 @@ export function whyFair(
   const { program, fairness } = problem;
   const { states, loop = states.length - 1 } = trace;
   const scenes = states.map(({ values }, i) => makeScene(program, sources, values, null, i + 1)).slice(loop);
-  if (fairness.length === 0) return withoutFairness(problem, scenes, states.length - 1);
-  const conditions = fairness.flatMap((expr) => conditionsIn(scenes[0], { expr, frames: [] }));
-  if (conditions.length === 0 || conditions.includes(null)) return { kind: "unknown" };
   const steps = scenes.map((scene, i) =>
     makeScene(program, sources, scene.values, scenes[(i + 1) % scenes.length].values, loop + i + 1),
   );
+  const forced: Part[] = []; // the actions that already have the advice to make their fairness strong
+  const withUnfair = (why: WhyAllowed): WhyFair => {
+    const isFinal = why.kind === "no step" || (why.kind === "unknown" && fairness.length === 0);
+    const unfair = isFinal ? [] : neglected(problem, { start: loop, states: scenes, steps }, forced, starving);
+    return unfair.length === 0 ? why : { ...why, unfair };
+  };
+  if (fairness.length === 0) return withUnfair(withoutFairness(problem, scenes, states.length - 1));
+  const conditions = fairness.flatMap((expr) => conditionsIn(scenes[0], { expr, frames: [] }));
+  if (conditions.length === 0 || conditions.includes(null)) return withUnfair({ kind: "unknown" });
   const idle = conditions.flatMap((condition) => {
     if (condition === null || isTaken(condition, steps)) return [];
     const action = idleAction(condition, scenes, loop, withParts);
+    if (action?.stronger != null) forced.push(condition.action);
     if (action === null || starving === null) return [action];
     return [{ ...action, starves: isOfProcess(scenes[0], condition.action, starving) }];
   });
   const actions = idle.filter((action) => action !== null).sort((a, b) => rank(a) - rank(b));
-  if (actions.length < idle.length) return { kind: "unknown" };
-  return actions.length === 0 ? { kind: "taken" } : { kind: "idle", actions };
+  if (actions.length < idle.length) return withUnfair({ kind: "unknown" });
+  return withUnfair(actions.length === 0 ? { kind: "taken" } : { kind: "idle", actions });
+}
+
+/** Returns the actions whose fairness would exclude a loop, as many as are found within `tuning.budgets.starvation`.
+ *  A Quint spec gets none, since its fairness is part of its properties. */
+function neglected(
+  { program, next }: Problem,
+  loop: Loop,
+  forced: readonly Part[],
+  starving: string | null,
+): readonly UnfairAction[] {
+  if (next === null || isQuintSpec(program.variables[0]?.span.file ?? "")) return [];
+  const found: UnfairAction[] = [];
+  metered(tuning.budgets.starvation * ticksPerSecond, () => {
+    for (const { part, unfair } of unfairActions(next, loop, allVariables(program), forced))
+      found.push(starving === null ? unfair : { ...unfair, starves: isOfProcess(loop.states[0], part, starving) });
+  });
+  return found;
 }
 
 /** The sort key: actions of the starving process come first, and then those that strong fairness would force. */
@@ -92,7 +119,7 @@ function isOfProcess(scene: Scene, action: Part, process: string): boolean {
 }
 
 /** Explains a lasso of a spec without fairness. `scenes` are the states of the loop, and `last` is its last index. */
-function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], last: number): WhyFair {
+function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], last: number): WhyAllowed {
   const stops = scenes.length === 1;
   if (next === null) return { kind: "unknown" };
   const moves = !stops || canChange(scenes[0], next);
@@ -114,8 +141,7 @@ function withoutFairness({ program, next }: Problem, scenes: readonly Scene[], l
  *  first. */
 function canChange(scene: Scene, next: Expr): boolean | null {
   const { span } = next;
-  const elements = scene.program.variables.map(({ id }): Expr => ({ kind: "variable", variable: id, span }));
-  const body: Expr = { kind: "angle-action", action: next, subscript: { kind: "tuple", elements, span }, span };
+  const body = changing(scene.program, next);
   const search = (): boolean => evaluate(scene, { expr: { kind: "enabled", body, span }, frames: [] }) !== false;
   return metered(tuning.budgets.lastSuccessors * ticksPerSecond, search).result ?? null;
 }

@@ -26,7 +26,8 @@ export interface Outcome {
   /** The answer, for stdout; ends with a line break. */
   readonly text: string;
   readonly sections: readonly Section[];
-  /** The beginning of `text` that can be shown before the run ends: a counterexample, or the headline of a proof. */
+  /** The beginning of `text` that can be shown before the run ends: a counterexample, its explanation, or the headline
+   *  of a proof. */
   readonly early?: string | undefined;
   /** Its traces have states only with `--json`. */
   readonly json: Report;
@@ -65,7 +66,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     messages: told.length === 0 ? "" : `${renderDiagnostics(told, sources, { color, width })}\n\n`,
     text: textOf(sections),
     sections,
-    early: earlyText(answer, order),
+    early: answer.command === "explain" ? settledText(sections) : earlyText(answer, order),
     json: toJson(settings.json ? timed : withoutStates(timed)),
     files:
       directory === null ? [] : isPageOnly ? pageFiles(answer) : filesOf(answer, new Date(startedAt), new Date(now)),
@@ -73,6 +74,12 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     summary: summaryOf(timed),
     next: nextCommand(timed, settings),
   };
+}
+
+/** Returns the part of an explanation that does not wait for a solver. */
+function settledText(sections: readonly Section[]): string | undefined {
+  const late = sections.findIndex(({ isLate }) => isLate === true);
+  return late < 0 ? undefined : textOf(sections.slice(0, late));
 }
 
 function earlyText(answer: Answer, { color, width, settings }: RunOrder): string | undefined {
@@ -103,6 +110,7 @@ function summaryOf(answer: Answer): string {
   if ((search !== undefined || walks !== undefined) && answer.problem?.init === null) return "";
   if (search !== undefined) return `${time}, ${rate(distinct)} distinct states per second, ${memory}`;
   if (walks !== undefined) return `${time}, ${rate(walks.generated)} states generated per second`;
+  if (answer.solver === "no solver" && distinct === 0) return `${time}, ${memory}`;
   if (terms === 0 && distinct > 0) return `${time}, ${formatCount(distinct)} distinct states, ${memory}`;
   return `${time} (${solverSeconds} s in ${answer.solver}), ${formatCount(terms)} ${terms === 1 ? "term" : "terms"}, ${memory}`;
 }

@@ -132,7 +132,8 @@ function describe(progress: StepProgress, length: number | null): string {
     const detail = progress.phase ?? `${formatCount(nodes)} nodes`;
     return `${formatLargeCount(states)} states · ${detail} · ${progress.seconds.toFixed(1)} s`;
   }
-  if (progress.unit === "mutant") return `${progress.phase} · ${progress.seconds.toFixed(1)} s`;
+  if (progress.unit === "mutant" || progress.unit === "explanation")
+    return `${progress.phase} · ${progress.seconds.toFixed(1)} s`;
   if (progress.unit === "line") return `line ${progress.depth} · ${progress.seconds.toFixed(1)} s`;
   const { unit = "step", depth } = progress;
   const step = length === null ? [] : [`step ${depth} of ${length}`];

@@ -72,7 +72,10 @@ async function runOnce(
   const progress = progressFor(order, terminal);
   const early = new EarlyVerdict(terminal);
   const improves = command === "check" || command === "prove";
-  const isWatched = improves && progress !== noProgress && terminal.live && terminal.columns() < Infinity;
+  const isOnScreen = progress !== noProgress && terminal.live && terminal.columns() < Infinity;
+  // the explanation of a saved trace only grows, so a pipe gets the same text in either case
+  const onlyGrows = command === "explain" && settings.options.trace !== undefined && !settings.json;
+  const isWatched = onlyGrows || (isOnScreen && (improves || command === "explain"));
   const stopping = (): void => {
     progress.note("Stopping; press Ctrl-C again to stop immediately.");
     progress.end();

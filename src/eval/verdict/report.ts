@@ -56,7 +56,7 @@ export interface StepProgress {
    *  not known beforehand. */
   readonly depth: number;
   /** "step" where nothing is said. */
-  readonly unit?: "step" | "frame" | "line" | "mutant" | "layer";
+  readonly unit?: "step" | "frame" | "line" | "mutant" | "layer" | "explanation";
   /** Since the check began. */
   readonly seconds: number;
   /** Nodes of the formula so far. */

@@ -1,4 +1,4 @@
-import { tuning, workwatch } from "../../runtime/index.ts";
+import { stopwatch, tuning, workwatch } from "../../runtime/index.ts";
 import { chooseEncoding } from "../../../encodings/index.ts";
 import type { Checked, Details } from "../../answer/index.ts";
 import { type ChoicesResult, explainCounterexample } from "../../analysis/explain/index.ts";
@@ -35,6 +35,9 @@ export async function explainVerdict(
   const workSpent = workwatch();
   const maxWork = run.budget.deadline.left() === null ? tuning.budgets.choices : Infinity;
   const { solver = "auto", encoding = "mixed" } = options;
+  const elapsed = stopwatch();
+  const onPhase = (phase: string): void =>
+    run.reporter.step({ unit: "explanation", depth: 0, phase: `choices: ${phase}`, seconds: elapsed(), terms: 0 });
   let choices: ChoicesResult;
   try {
     choices = await inLanguageOf(model, () =>
@@ -42,6 +45,7 @@ export async function explainVerdict(
         solver: isSolverName(solver) ? solver : "auto",
         encoding: chooseEncoding(encoding, solver),
         limits: () => ({ budget: run.budget, workSeconds: maxWork - workSpent() }),
+        onPhase,
       }),
     );
   } catch (error) {

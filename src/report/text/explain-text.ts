@@ -10,9 +10,10 @@ import type {
   Refinement,
   TracePlace,
   Why,
+  WhyFair,
 } from "../../analysis/explain/index.ts";
 import type { Explanation } from "../../answer/answer.ts";
-import { fairnessSentences, idleSentence, starvationSentences } from "../fairness.ts";
+import { actionSentences, fairnessSentences, starvationSentences } from "../fairness.ts";
 import { steps } from "../../answer/headline.ts";
 import type { Style } from "./style.ts";
 import {
@@ -101,18 +102,23 @@ export function whyLines(why: Why, layout: Layout): readonly string[] {
         : why.actions.flatMap((a) => disabledLines(a, layout, told));
     case "fair":
       return why.fair.kind === "idle"
-        ? why.fair.actions.flatMap((a) => [
-            `  ${idleSentence(a)}`,
-            ...(a.starves === false && a.parts.length > maxOtherParts ? [] : a.parts).flatMap((part) =>
-              disabledLines(part, layout, told),
-            ),
-          ])
+        ? idleLines(why.fair, layout, told)
         : fairnessSentences(why.fair).map((line) => `  ${line}`);
     case "error":
       return why.erring === null
         ? [`  ${why.diagnostic.message}${placeNote(why.diagnostic.span, layout)}`]
         : erringLines(why.erring, why.diagnostic.message, layout, told);
   }
+}
+
+/** Says why each fairness condition is idle. If the likely cause is an action without one, it omits their guards. */
+function idleLines(fair: WhyFair, layout: Layout, told: Set<string>): readonly string[] {
+  const sentences = actionSentences(fair);
+  if (sentences[0].idle === null) return fairnessSentences(fair).map((line) => `  ${line}`);
+  return sentences.flatMap(({ sentence, idle }) => {
+    const parts = idle === null || (idle.starves === false && idle.parts.length > maxOtherParts) ? [] : idle.parts;
+    return [`  ${sentence}`, ...parts.flatMap((part) => disabledLines(part, layout, told))];
+  });
 }
 
 /** The abstract state with what the step changes in it, then the nearest abstract action. */
@@ -181,7 +187,7 @@ function reasonLines(reason: Reason, depth: number, layout: Layout, told: Set<st
   return [
     `${indent}${word(reason.truth, layout)}  ${reason.text}${note}${place}`,
     ...why,
-    ...valueLines(reason.values, depth, layout, told),
+    ...(reason.mismatch?.map((line) => `${indent}${inset}${line}`) ?? valueLines(reason.values, depth, layout, told)),
   ];
 }
 
@@ -231,6 +237,8 @@ interface Section {
   readonly note: string;
   readonly lines: readonly string[];
   readonly isFailure?: true;
+  /** It needs a solver, so a partial result lacks its lines. */
+  readonly isLate?: true;
 }
 
 /** The parts of an explanation, in the order in which they are read: what fails, what it follows from, what forces it.
@@ -262,6 +270,7 @@ export function sections(explained: Explained, choices: ChoicesResult, layout: L
     {
       title: "Choices that force the failure",
       lines: choiceLines(choices, explained, layout),
+      isLate: true,
       note: many
         ? `any behaviour of ${steps(trace.states.length - 1)} with these choices fails; _ is any value`
         : "any initial state with these values fails",
@@ -270,7 +279,7 @@ export function sections(explained: Explained, choices: ChoicesResult, layout: L
 }
 
 /** Where a counterexample ends: `in state 3`. */
-export function whereOf({ verdict }: Explained): string {
+export function whereOf({ verdict }: Pick<Explained, "verdict">): string {
   const { length } = verdict.trace.states;
   if (verdict.kind === "violated" && verdict.of === "action-property" && length > 1)
     return `in the step from state ${length - 1} to state ${length}`;
@@ -293,8 +302,20 @@ export function explanationSections(
   const { paint } = layout;
   const titleOf = ({ title, note }: Section): string =>
     paint.strong(title) + (note === "" ? "" : paint.faint(` (${note})`));
-  return sections(explained, choices, layout).flatMap((section) => [
-    plain("\n"),
-    (section.isFailure === true ? essential : titled)(`${[titleOf(section), ...section.lines].join("\n")}\n`),
-  ]);
+  return sections(explained, choices, layout).flatMap((section) => {
+    const text = `${[titleOf(section), ...section.lines].join("\n")}\n`;
+    return [plain("\n"), { ...(section.isFailure === true ? essential : titled)(text), isLate: section.isLate }];
+  });
+}
+
+/** Returns the section "Failure" alone, as `explanationSections` would begin. */
+export function failureSections(
+  verdict: Explained["verdict"],
+  why: Why,
+  { color, width }: Style,
+  sources: Sources,
+): readonly TextSection[] {
+  const layout = layoutOf(color, width, sources);
+  const title = layout.paint.strong(`Failure ${whereOf({ verdict })}`);
+  return [plain("\n"), essential(`${[title, ...whyLines(why, layout)].join("\n")}\n`)];
 }

@@ -4,6 +4,8 @@ export interface Section {
   readonly text: string;
   /** A client that shortens the answer keeps an "essential" section whole, and the first line of a "titled" one. */
   readonly kind: "essential" | "titled" | "plain";
+  /** A partial result has the final text of the sections before this one, but not of this one. */
+  readonly isLate?: true | undefined;
 }
 
 export const essential = (text: string): Section => ({ text, kind: "essential" });

@@ -17,10 +17,10 @@ import type { Style } from "./style.ts";
 import { displayedTrace, lastStepText, traceText } from "./trace-text.ts";
 import { leadSentence } from "../../answer/lead-sentence.ts";
 import { essential, plain, type Section, textOf, traceSections } from "./section.ts";
-import type { SearchEnd } from "../../analysis/explain/index.ts";
+import { leavesOf, type SearchEnd, whyViolated } from "../../analysis/explain/index.ts";
 import { shorten } from "../../core/trace/index.ts";
 import { layoutOf } from "./explain-layout.ts";
-import { disabledLines } from "./explain-text.ts";
+import { disabledLines, failureSections } from "./explain-text.ts";
 
 /** Formats the verdicts of an answer, each with its reason and counterexample. One sentence stands for an `unknown` and
  *  the verdicts after it, where a second headline would read as a success. A `holds` is omitted next to a proof. */
@@ -61,7 +61,23 @@ function sectionsOf(verdict: Verdict, index: number, answer: Checked, style: Sty
   const shown = format(displayedTrace(answer, trace, style), style, answer.model);
   const footer = `${size}; replayed by the explicit evaluator.${showsOnlyEnd ? " --full shows all of them." : ""}`;
   const states = traceSections(shown, trace.loop !== undefined);
-  return [essential(`${lines.join("\n")}\n\n`), ...states, plain(`\n${paint.faint(footer)}\n`)];
+  const isExplainedLater = isFirst && answer.details.explanation !== undefined;
+  return [
+    essential(`${lines.join("\n")}\n\n`),
+    ...states,
+    plain(`\n${paint.faint(footer)}\n`),
+    ...(isExplainedLater ? [] : causeSections(verdict, answer, style)),
+  ];
+}
+
+/** Shows the failing part of a violated property that has several conjuncts, or that tests membership in a set. */
+function causeSections(verdict: Verdict, { problem, model }: Checked, style: Style): readonly Section[] {
+  if (problem === null || verdict.kind !== "violated") return [];
+  const why = whyViolated(problem, verdict, model.sources);
+  if (why?.kind !== "property" || why.refinement !== undefined) return [];
+  const failing = leavesOf(why.reason).filter(({ truth }) => truth === false);
+  const isNeeded = failing.some(({ mismatch }) => verdict.conjunct !== null || mismatch !== undefined);
+  return isNeeded ? failureSections(verdict, why, style, model.sources) : [];
 }
 
 /** Explains a violated temporal property: the process that starves, why fairness allows it, or where a log ends. */

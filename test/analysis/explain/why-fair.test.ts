@@ -29,6 +29,9 @@ Other == None /\\ []<>(open = 0)
 Passed == <>(count = 1)
 ====`;
 
+const unfair = (kind: "WF" | "SF", action: string, state: number): string =>
+  `${action} is enabled in state ${state} but never taken, and no fairness condition forces it: ${kind}_vars(${action}) would exclude this behaviour.`;
+
 /** `open` lists the value of that variable in each state; `loop` is the state that the last one returns to. */
 test.each<readonly [specification: string, open: readonly number[], loop: number, sentences: readonly string[]]>([
   [
@@ -42,6 +45,7 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     [0, 1],
     0,
     [
+      unfair("SF", "Open(2)", 1),
       "The model has no fairness condition, so it may repeat these steps forever: add WF_vars(A) to its SPECIFICATION for each action A that must happen.",
     ],
   ],
@@ -53,7 +57,12 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     0,
     ["The model has no fairness condition, so it may stutter forever: add WF_vars(Next) to its SPECIFICATION."],
   ],
-  ["Idle", [0, 1], 1, ["WF_vars(Look) allows this behaviour: Look only stutters in state 2."]],
+  [
+    "Idle",
+    [0, 1],
+    1,
+    [unfair("WF", "Close", 2), "WF_vars(Look) allows this behaviour: Look only stutters in state 2."],
+  ],
   [
     "Weak",
     [0, 1],
@@ -65,18 +74,28 @@ test.each<readonly [specification: string, open: readonly number[], loop: number
     [0, 2],
     1,
     [
+      unfair("WF", "Close", 2),
+      unfair("WF", "Pass", 2),
       "WF_vars(Open(1)) allows this behaviour: Open(1) is disabled in state 2.",
       "WF_vars(Open(2)) allows this behaviour: Open(2) is disabled in state 2.",
     ],
   ],
-  ["Strong", [0, 1], 0, ["SF_vars(Pass) allows this behaviour: Pass is disabled in state 1."]],
+  [
+    "Strong",
+    [0, 1],
+    0,
+    [unfair("SF", "Open(2)", 1), "SF_vars(Pass) allows this behaviour: Pass is disabled in state 1."],
+  ],
   [
     "Taken",
     [0, 1],
     0,
-    ["The fairness conditions allow this behaviour: it takes each of their actions infinitely often."],
+    [
+      unfair("SF", "Open(2)", 1),
+      "The fairness conditions allow this behaviour: it takes each of their actions infinitely often.",
+    ],
   ],
-  ["Other", [0], 0, []], // its fairness is neither WF nor SF
+  ["Other", [0], 0, [unfair("WF", "Open(1)", 1)]], // its fairness is neither WF nor SF
 ])("why %s allows the loop of %j back to %i", (specification, open, loop, sentences) => {
   const problem = problemOf(text, `SPECIFICATION ${specification}\nPROPERTY Passed\nCHECK_DEADLOCK FALSE\n`);
   const states = open.map((door) => ({ values: [door, 0], action: null }));

@@ -4,6 +4,7 @@ import { EarlyVerdict } from "../../../src/apps/cli/early-verdict.ts";
 import { type Outcome, outcomeOf as outcomeOfAnswer } from "../../../src/apps/cli/outcome.ts";
 import type { RunOrder } from "../../../src/apps/cli/run-order.ts";
 import type { Checked } from "../../../src/answer/index.ts";
+import { explain } from "../../../src/api/explain.ts";
 import { prove } from "../../../src/portfolio/strategies/prove.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import type { Terminal } from "../../../src/apps/cli/terminal.ts";
@@ -55,4 +56,20 @@ test.each([
   expect(drafts.length).toBeGreaterThan(0);
   expect(shown).toEqual(expected);
   for (const early of shown) expect(outcomeOfAnswer(answer, order, 0).text).toContain(`${early}This also holds`);
+});
+
+test("explain offers the failure before it searches for the choices, and reports that search", async () => {
+  vi.useRealTimers();
+  const lines = ["VARIABLE x", "Init == x = 0", "Next == x' \\in {x, 1}", "Inv == x = 0"];
+  const order = { settings: { ignored: [], out: null, options: {} }, startedAt: 0 } as unknown as RunOrder;
+  const events: string[] = [];
+  const answer = await explain(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"), {
+    engine: "bounded",
+    onDraft: (draft) => void events.push(...[outcomeOfAnswer(draft, order, 0).early ?? []].flat()),
+    onProgress: ({ unit, phase = "" }) => void (unit === "explanation" && events.push(phase)),
+  });
+  const [early, ...phases] = events;
+  expect(early).toContain("Failure in state 2");
+  expect(outcomeOfAnswer(answer, order, 0).text).toContain(`${early}Choices that force the failure`);
+  expect(phases).toEqual(["choices: unrolling step 1 of 1", "choices: solving"]);
 });

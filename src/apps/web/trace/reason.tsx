@@ -192,13 +192,22 @@ function isTrue(reason: ReasonJson): boolean {
 }
 
 function Leaf({ leaf, onPlace }: { readonly leaf: LeafJson; readonly onPlace: OnPlace }) {
-  const { text, truth, place, values, error, note } = leaf;
+  const { text, truth, place, values, error, note, mismatch } = leaf;
   return (
     <div class="leaf">
       <Truth truth={truth} /> <code>{text}</code> <LocationLink place={place} onPlace={onPlace} />
       {note !== "" && <span class="note"> {note}</span>}
       {error !== null && <p>{error}</p>}
-      {truth === true && values.length > 0 ? (
+      {mismatch !== undefined && (
+        <ul class="values">
+          {mismatch.map((sentence) => (
+            <li key={sentence}>
+              <code>{keepArrows(sentence)}</code>
+            </li>
+          ))}
+        </ul>
+      )}
+      {(truth === true || mismatch !== undefined) && values.length > 0 ? (
         <details class="more">
           <summary>values</summary>
           <Values values={values} />
