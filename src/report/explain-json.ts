@@ -13,7 +13,16 @@ import type {
   Why,
   Write,
 } from "../analysis/explain/index.ts";
-import { actionText, changeLines, changesAt, changesOf, placeText, type Trace } from "../core/trace/index.ts";
+import {
+  actionText,
+  changeLines,
+  changesAt,
+  changesOf,
+  inReadingOrder,
+  placeText,
+  shortenAmong,
+  type Trace,
+} from "../core/trace/index.ts";
 import { fairnessSentences, starvationSentences } from "./fairness.ts";
 import type { MessageFaultJson, RaceJson } from "./step-events.ts";
 import { printValue, type Value } from "../core/value/index.ts";
@@ -96,6 +105,8 @@ export interface DisabledJson {
 export interface ValueJson {
   readonly text: string;
   readonly value: string;
+  /** Only on a page: a long value, shortened so that it differs from those beside it. */
+  readonly brief?: string;
 }
 
 /** The `explanation` of the `--json` object; values are TLA+ text. */
@@ -215,7 +226,7 @@ export function whyJson(why: Why, sources: Sources, print: Print = printValue): 
         expression: why.erring?.text ?? null,
         place: describePlace(why.erring?.span ?? why.diagnostic.span, sources),
         path: why.erring?.path ?? [],
-        values: (why.erring?.values ?? []).map((value) => valueJson(value, print)),
+        values: valuesJson(why.erring?.values ?? [], print),
         condition: why.erring?.condition == null ? null : reasonJson(why.erring.condition, sources, print),
       };
   }
@@ -261,7 +272,7 @@ function reasonJson(reason: Reason, sources: Sources, print: Print): ReasonJson 
       text,
       truth,
       place: describePlace(span, sources),
-      values: values.map((value) => valueJson(value, print)),
+      values: valuesJson(values, print),
       error: diagnostic?.message ?? null,
       note,
       ...(mismatch && { mismatch }),
@@ -276,6 +287,14 @@ function reasonJson(reason: Reason, sources: Sources, print: Print): ReasonJson 
   };
 }
 
-function valueJson({ text, value }: NamedValue, print: Print): ValueJson {
-  return { text, value: print(value) };
+const briefWidth = 100;
+
+function valuesJson(values: readonly NamedValue[], print: Print): readonly ValueJson[] {
+  const all = print === printValue ? [] : values.map(({ value }) => inReadingOrder(value));
+  return values.map(({ text, value }, i) => {
+    const whole = { text, value: print(value) };
+    return i in all && whole.value.length > briefWidth
+      ? { ...whole, brief: shortenAmong(all[i], all, briefWidth) }
+      : whole;
+  });
 }

@@ -14,6 +14,7 @@ export type {
   WhyJson,
 } from "./explain-json.ts";
 export { pageOfCounterexample, pageOfTrace, type PagePlace, type TracePage } from "./trace-page.ts";
+export { type CheckRow, type ResultPage, resultPageFiles } from "./result-page.ts";
 export { refusalSentence } from "./refusal-sentence.ts";
 export { profileJson } from "./profile-json.ts";
 export { errorReport, type Report } from "./report.ts";

@@ -14,6 +14,7 @@ import { version } from "./version.ts";
 import { headline } from "../answer/headline.ts";
 import { type PackedTrace, packTrace } from "../core/trace/index.ts";
 import { printValue } from "../core/value/index.ts";
+import { remember } from "../base/remember.ts";
 import { escapeDot } from "../base/escape.ts";
 import { pageTemplate } from "./page-template.node.ts";
 
@@ -44,7 +45,10 @@ function pagesOfFalseLemmas({ model, problem, shown, details }: Checked): readon
   );
 }
 
-function pagesOf(answer: Answer): readonly TracePage[] {
+/** Returns the page of each trace of an answer. */
+export const pagesOf = remember(makePages, new WeakMap<Answer, readonly TracePage[]>());
+
+function makePages(answer: Answer): readonly TracePage[] {
   if (answer.kind === "checked") return counterexamplesOf(answer);
   if (answer.kind !== "replayed" && answer.kind !== "followed") return [];
   const { model, trace } = answer;
@@ -184,7 +188,7 @@ function toDot(name: string, { states: { variables, states }, initial, edges, pa
 
 /** Returns the HTML template with `page` embedded as JSON, or null if the template is not available. The JSON is
  *  escaped so that no text of a spec can close its script element. */
-function fillPage(page: object): string | null {
+export function fillPage(page: object): string | null {
   const template = pageTemplate();
   if (template === null) return null;
   const json = JSON.stringify(page).replaceAll("<", "\\u003c");

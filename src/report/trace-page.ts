@@ -34,6 +34,8 @@ export interface TracePage {
   readonly handled?: readonly (readonly string[])[];
   /** For each process of a PlusCal algorithm, in the order of the domain of `pc`, the variables that it declares. */
   readonly locals?: readonly (readonly string[])[];
+  /** The ids of a PlusCal algorithm's single processes, by their names. */
+  readonly singles?: Readonly<Record<string, string>>;
   /** Columns that ALIAS adds, with the text of their value in each state. */
   readonly aliases: readonly { readonly name: string; readonly values: readonly string[] }[];
   /** The request and files from which the page reloads the model, to answer queries about it. */
@@ -100,6 +102,11 @@ function pageOf(model: Model, trace: Trace, finding: string, shown: (trace: Trac
     locals: byProcess(trace, model.algorithms)
       .slice(1) // the first group has the global variables
       .map(({ declared }) => declared),
+    singles: Object.fromEntries(
+      model.algorithms.flatMap(({ processes }) =>
+        processes.flatMap(({ isSingle, name, id = name }) => (isSingle ? [[name, id]] : [])),
+      ),
+    ),
     fails: false,
     why: null,
     places: [],

@@ -4,6 +4,7 @@ import {
   type OutFile,
   pageFiles,
   type Report,
+  resultPageFiles,
   toJson,
   type Section,
   sectionsOf,
@@ -61,6 +62,8 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     files: settings.out !== null,
     ...(settings.markdown ? { markdown: { date: new Date(startedAt) } } : {}),
   });
+  const files = (): readonly OutFile[] =>
+    isPageOnly ? pageFiles(answer) : filesOf(answer, new Date(startedAt), new Date(now));
   return {
     exitCode: exitCodeOf(answer),
     messages: told.length === 0 ? "" : `${renderDiagnostics(told, sources, { color, width })}\n\n`,
@@ -68,8 +71,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     sections,
     early: answer.command === "explain" ? settledText(sections) : earlyText(answer, order),
     json: toJson(settings.json ? timed : withoutStates(timed)),
-    files:
-      directory === null ? [] : isPageOnly ? pageFiles(answer) : filesOf(answer, new Date(startedAt), new Date(now)),
+    files: directory === null ? [] : [...files(), ...(settings.html ? resultPageFiles(answer) : [])],
     directory,
     summary: summaryOf(timed),
     next: nextCommand(timed, settings),

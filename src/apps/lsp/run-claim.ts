@@ -96,7 +96,7 @@ function answerOf({ json, text, messages, files }: Outcome): ClaimResult {
     verdict: json.verdict,
     headline: first,
     text: [findings, plain].filter((part) => part !== "").join("\n\n"),
-    page: files.find((file) => file.name.endsWith(".html"))?.text ?? null,
+    page: files.find((file) => /(?<!_Result)\.html$/.test(file.name))?.text ?? null,
     brief: summaryOf(json),
   };
 }

@@ -10,6 +10,8 @@ export interface Algorithm {
     readonly name: string;
     /** Whether it is a single process rather than a set of them, so that its variables are not functions. */
     readonly isSingle: boolean;
+    /** The id of a single process, if it is written as one string, number or name. A string has no quotes. */
+    readonly id?: string;
     readonly labels: ReadonlySet<string>;
     readonly variables: readonly string[];
   }[];

@@ -19,6 +19,7 @@ export { printChanges, shortAction } from "./print-changes.ts";
 export { inReadingOrder } from "./reading-order.ts";
 export { readableAction, readableEquation, readablePlace, readableValue } from "./readable.ts";
 export { shorten } from "./shorten.ts";
+export { shortenAmong } from "./shorten-among.ts";
 export { actionPlace, actionText, printTrace } from "./print-trace.ts";
 export { layoutValue } from "./layout.ts";
 export { toItf, type ItfTrace, valueToItf } from "./to-itf.ts";

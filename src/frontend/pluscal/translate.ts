@@ -136,9 +136,10 @@ function ownersIn({ procedures, processes }: Algorithm, withPc: boolean): Transl
       ...(procedures.length > 0 ? ["stack"] : []),
       ...procedures.flatMap(({ parameters, variables }) => names([...parameters, ...variables])),
     ],
-    processes: (processes ?? []).map(({ name, relation, variables, body }) => ({
+    processes: (processes ?? []).map(({ name, relation, id, variables, body }) => ({
       name: name.text,
       isSingle: relation === "=",
+      ...(relation === "=" && id.length === 1 ? { id: id[0].text.replace(/^"(.*)"$/, "$1") } : {}),
       labels: new Set(allStatements(body).flatMap(({ label }) => (label === null ? [] : [label.name]))),
       variables: names(variables),
     })),

@@ -20,10 +20,12 @@ import {
   changeLines,
   changesAt,
   changesOf,
+  inReadingOrder,
   type PlaceChange,
   readablePlace,
   readableValue,
   shortAction,
+  shortenAmong,
   type Trace,
 } from "../../core/trace/index.ts";
 import { printValue, type Value } from "../../core/value/index.ts";
@@ -195,17 +197,30 @@ function word(truth: boolean | null, { paint }: Layout): string {
   return truth === true ? paint.good("holds") : paint.error("fails");
 }
 
+const minValueWidth = 20;
+
 function valueLines(
   values: readonly NamedValue[],
   depth: number,
   layout: Layout,
   told: Set<string>,
 ): readonly string[] {
-  const lines = values
-    .map(({ text, value }) => `${text} = ${readableValue(typedAs(text, value))}`)
-    .filter((line) => !told.has(line));
+  const margin = `${"  ".repeat(depth)}${inset}`;
+  const all = values.map(({ text, value }) => inReadingOrder(typedAs(text, value)));
+  const lines = values.map(({ text }, i) => `${text} = ${printValue(all[i])}`);
+  const cutLines = lines.map((line) => cut(margin + line, layout));
+  // two long values must not be cut before they differ
+  const room = (i: number): number => layout.width - margin.length - values[i].text.length - " = ".length;
+  const visible = (i: number, j: number): string => printValue(all[j]).slice(0, Math.max(0, room(i) - "...".length));
+  const isAmbiguous = (i: number): boolean =>
+    room(i) > minValueWidth &&
+    all.some((_, j) => visible(i, j) === visible(i, i) && printValue(all[j]) !== printValue(all[i]));
+  const shown = lines.flatMap((line, i) => {
+    if (told.has(line)) return [];
+    return isAmbiguous(i) ? `${margin}${values[i].text} = ${shortenAmong(all[i], all, room(i))}` : cutLines[i];
+  });
   lines.forEach((line) => told.add(line));
-  return lines.map((line) => cut(`${"  ".repeat(depth)}${inset}${line}`, layout));
+  return shown;
 }
 
 /** The choices that force the error, one line a state; those that do not matter are left out. */

@@ -5,11 +5,13 @@ import { groupBy } from "../../base/group-by.ts";
 /** Returns one line that lists every check of a run (an "obligation"), grouped by result with the worst first:
  *  `Checks: Safe: violated; TypeOK, no deadlock: proved.` It is empty if there are no checks. */
 export function obligationsText(obligations: readonly Obligation[]): string {
-  const worstFirst = obligations.toSorted((a, b) => rankOf(a) - rankOf(b));
-  const groups = groupBy(worstFirst, resultText);
+  const groups = groupBy(worstFirst(obligations), resultText);
   const parts = [...groups].map(([result, group]) => `${namesOf(group, obligations).join(", ")}: ${result}`);
   return parts.length === 0 ? "" : `Checks: ${parts.join("; ").replaceAll(/\s+/g, " ")}.\n`;
 }
+
+export const worstFirst = (obligations: readonly Obligation[]): readonly Obligation[] =>
+  obligations.toSorted((a, b) => rankOf(a) - rankOf(b));
 
 /** Ranks the worst result first. An unchecked obligation that the command does not require comes last. */
 function rankOf({ required, result }: Obligation): number {
@@ -28,7 +30,7 @@ function namesOf(group: readonly Obligation[], all: readonly Obligation[]): read
   return [...new Set(names)];
 }
 
-function resultText({ name, result }: Obligation): string {
+export function resultText({ name, result }: Obligation): string {
   const within = "within" in result && result.within.length > 0 ? ` within ${result.within.join(" and ")}` : "";
   switch (result.status) {
     case "violated":

@@ -28,7 +28,11 @@ TypeOK == ${claim}
 ====`;
   const cfg = `CONSTANTS a = a b = b ${config} INIT Init NEXT Next INVARIANT TypeOK`;
   const model = await readModel({ spec: "M.tla" }, memoryHost({ "M.tla": spec, "Types.tla": types, "M.cfg": cfg }));
-  const text = toText(await check(model, { engine: "explicit" }), { color: false, width: 100, brief: true });
+  const text = toText(await check(model, { engines: ["explore"], workers: 1 }), {
+    color: false,
+    width: 100,
+    brief: true,
+  });
   expect(text).toContain("Invariant TypeOK is violated");
   const lines = (text.split("Failure in state 1\n")[1] ?? "").split("\n\n")[0];
   return lines.split("\n").flatMap((line) => line.trim() || []);

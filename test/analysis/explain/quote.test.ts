@@ -23,7 +23,7 @@ begin Loop: while TRUE do ${statements} end while;
 end algorithm; *)
 ====`;
   const model = await readModel({ spec: "M.tla" }, memoryHost({ "M.tla": spec, "M.cfg": "SPECIFICATION Spec" }));
-  const text = toText(await explain(model, { engine: "explicit" }), { color: false, width: 100 });
+  const text = toText(await explain(model, { engines: ["explore"], workers: 1 }), { color: false, width: 100 });
   const [, ...failure] = text.split("Failure in state 1\n")[1].split("\n\n")[0].split("\n");
   expect(failure.map((line) => line.replace(/ {2}M\.tla:\d+$/, "").trim())).toEqual(lines);
 });

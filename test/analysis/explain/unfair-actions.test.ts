@@ -19,7 +19,7 @@ function modelOf(body: string, config = "") {
 }
 
 async function sentences(body: string): Promise<readonly string[]> {
-  const answer = await check(await modelOf(body), { engine: "explicit" });
+  const answer = await check(await modelOf(body), { engines: ["explore"], workers: 1 });
   return (toJson(answer) as { fairness?: readonly string[] }).fairness ?? [];
 }
 
@@ -50,7 +50,10 @@ test.each<[condition: string, body: string]>([
 ])("%s comes first, and repairs the spec", async (condition, body) => {
   const [first] = await sentences(body);
   expect(first).toContain(`no fairness condition forces it: ${condition} would exclude this behaviour.`);
-  const repaired = await check(await modelOf(body.replace("/\\ TRUE", `/\\ ${condition}`)), { engine: "explicit" });
+  const repaired = await check(await modelOf(body.replace("/\\ TRUE", `/\\ ${condition}`)), {
+    engines: ["explore"],
+    workers: 1,
+  });
   expect(repaired.verdict.kind).toBe("holds");
 });
 
@@ -60,7 +63,7 @@ test("an action whose fairness is too weak is named once", async () => {
 });
 
 test("explain omits the guards of the idle conditions", async () => {
-  const answer = await explain(await modelOf(instance), { engine: "explicit" });
+  const answer = await explain(await modelOf(instance), { engines: ["explore"], workers: 1 });
   const [, section] = toText(answer, { color: false, width: 200, brief: true }).split("Why the behaviour is fair\n");
   expect(section).toMatch(/^ {2}I!Drive is enabled in state 2 but never taken/);
   expect(section).not.toContain("fails");
@@ -78,7 +81,7 @@ test.each<[declaration: string, declarations: string]>([
   const body = algorithm(declarations);
   expect((await sentences(body))[0]).toContain(`In PlusCal, write \`${declaration}\`.`);
   const repaired = await modelOf(body.replace(declaration.replace("fair ", ""), declaration));
-  expect((await check(repaired, { engine: "explicit" })).verdict.kind).toBe("holds");
+  expect((await check(repaired, { engines: ["explore"], workers: 1 })).verdict.kind).toBe("holds");
 });
 
 test("a process that is fair already gets no such advice", async () => {

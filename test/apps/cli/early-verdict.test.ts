@@ -64,7 +64,7 @@ test("explain offers the failure before it searches for the choices, and reports
   const order = { settings: { ignored: [], out: null, options: {} }, startedAt: 0 } as unknown as RunOrder;
   const events: string[] = [];
   const answer = await explain(modelOfLines(lines, "INIT Init NEXT Next INVARIANT Inv"), {
-    engine: "bounded",
+    engines: ["bounded"],
     onDraft: (draft) => void events.push(...[outcomeOfAnswer(draft, order, 0).early ?? []].flat()),
     onProgress: ({ unit, phase = "" }) => void (unit === "explanation" && events.push(phase)),
   });

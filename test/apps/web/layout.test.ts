@@ -184,8 +184,9 @@ describe.runIf(hasBrowser)("explanations at 1366 x 768", () => {
   test("a double charge marks its stale reads, and shows only the changed field", async () => {
     await show("Payments", "--const Keys={k1}");
     const steps = await texts(".steps li");
-    expect(steps.filter((step) => step.includes("Check"))).toEqual(["6Check(w1)●", "8Check(w2)reads●"]);
-    expect(steps[3]).toBe("4Accept(w1, client → api)●");
+    expect(steps.filter((step) => step.includes("Check"))).toEqual(["6Check(w1)", "8Check(w2)reads"]);
+    expect(steps[3]).toBe("4Accept(w1, client → api)");
+    expect(await texts(".steps .caption")).toEqual(["all contribute to the error"]);
     expect(await visible(".race li")).toBe(3);
     expect(await texts("td.changed summary")).toContain('.pc "charge" "commit"');
     await page.click("td.changed summary:has-text('.pc')");

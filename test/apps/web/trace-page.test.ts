@@ -18,7 +18,7 @@ async function pageOf(files: Files, ...more: readonly string[]): Promise<string>
     ["check", name, "--html", "--engine", "bounded", ...more],
     files,
   );
-  const written = /^Wrote (\S+\.html)$/m.exec(stdout);
+  const written = /^Wrote (\S+\.html),/m.exec(stdout);
   expect(written, stdout + stderr).not.toBeNull();
   return join(directory, written?.[1] ?? "");
 }
@@ -64,6 +64,7 @@ test.runIf(hasBrowser)("the page of a counterexample shows the cause, and finds 
   await page.click("text=What if");
   await page.click(".options >> text=ResetHeartbeats");
   expect(await page.innerText("h1")).toBe("Modified trace: 5 steps.");
+  expect(await page.locator(".state .absent").count()).toBe(0); // the new state has the same model values as keys
   await page.click("text=Continue to the same");
   await page.waitForSelector(".why", { timeout: 60_000 });
   expect(await page.innerText("h1")).toBe("Invariant NoSplitBrain is violated after 8 steps.");
@@ -119,3 +120,80 @@ Never == ~done
   expect(await graph.page.locator(".node.bad").count()).toBe(3);
   expect([...complaints, ...graph.complaints]).toEqual([]);
 });
+
+const poster = (client: string): string => String.raw`---- MODULE Post ----
+EXTENDS Naturals
+(* --algorithm post
+variables inbox = {}, count = 0;
+process client \in {"c1", "c2"} begin Send: ${client} end process;
+process server = "srv" begin Serve: while TRUE do
+  with m \in inbox do inbox := inbox \ {m}; count := count + 1; end with;
+end while; end process;
+end algorithm; *)
+Few == count < 1
+====`;
+const send = 'inbox := inbox \\cup {[from |-> self, op |-> "inc"]};';
+
+test.runIf(hasBrowser).each([
+  ["with pc", send],
+  ["without pc", `while TRUE do ${send} end while;`],
+])("the steps of a single process are on its lane, in an algorithm %s", async (_, client) => {
+  const { page } = await open(addressOf(await pageOf({ "Post.tla": poster(client) }, "--inv", "Few")));
+  await page.click("text=Messages");
+  const lanes = await page.locator(".lanes strong").allInnerTexts();
+  expect([lanes.at(-1), lanes.includes("(global)")]).toEqual(["srv", false]);
+  expect(await page.locator(".message:not(.open)").count()).toBe(1);
+  // every step contributes, so none is marked
+  expect(await page.locator(".steps .mark").count()).toBe(0);
+});
+
+test.runIf(hasBrowser)("a lasso has its closing step, and its loop in the diagram", async () => {
+  const text = String.raw`---- MODULE Echo ----
+VARIABLES net, up
+Start == ~up /\ up' = TRUE /\ net' = net
+Ask == up /\ net = {} /\ net' = {[type |-> "ask", from |-> "a", to |-> "b"]} /\ up' = up
+Take == \E m \in net : net' = net \ {m} /\ up' = up
+Next == Start \/ Ask \/ Take
+Spec == net = {} /\ up = FALSE /\ [][Next]_<<net, up>> /\ WF_<<net, up>>(Next)
+Settles == <>[](net = {})
+====`;
+  const path = await pageOf({ "Echo.tla": text, "Echo.cfg": "SPECIFICATION Spec PROPERTY Settles" });
+  const { page, complaints } = await open(addressOf(path));
+  await page.keyboard.press("End");
+  expect(await page.textContent("[aria-current=step]")).toBe("↺2Take(a → b)");
+  expect(await page.innerText(".diff")).toMatch(/Back to state 2: Take[^]*net: loses/);
+  const backgrounds = `["td.changed", "td.changed del"].map((one) => getComputedStyle(document.querySelector(one)).backgroundColor)`;
+  expect(await page.evaluate(backgrounds)).not.toContain("rgb(217, 242, 223)"); // the green of new values
+  await page.click("text=Messages");
+  expect(await page.locator(".sequence :is(.loop, .closing) .action").allInnerTexts()).toEqual(["Ask", "Take"]);
+  expect(await page.locator(".message:not(.open)").count()).toBe(1);
+  await page.click("text=What if");
+  await page.waitForSelector(".options li");
+  expect(complaints).toEqual([]);
+});
+
+test.runIf(hasBrowser).each([1366, 390])(
+  "at %d pixels, unequal logs differ and the change stays in sight",
+  async (width) => {
+    const padding = Array.from({ length: 40 }, (_, i) => `p${i}`);
+    const text = String.raw`---- MODULE Logs ----
+EXTENDS Naturals, Sequences
+VARIABLES log, term, ${padding.join(", ")}, tick
+Entries(n) == [i \in 1..n |-> [term |-> 1, value |-> "a rather long value"]]
+Init == /\ log = [s \in 1..3 |-> Entries(3 + s)] /\ term = [s \in 1..3 |-> 1] /\ tick = 0
+        /\ ${padding.map((name) => `${name} = 0`).join(" /\\ ")}
+Next == tick' \in 1..30 /\ UNCHANGED <<log, term, ${padding.join(", ")}>>
+Still == tick = 0
+====`;
+    const { page } = await open(addressOf(await pageOf({ "Logs.tla": text }, "--inv", "Still")), { width });
+    expect(new Set(await page.locator(".keys tbody tr:first-child td").allInnerTexts()).size).toBe(3);
+    await page.click("text=What if");
+    await page.click(".options li >> nth=20 >> button");
+    await page.waitForSelector(".options li");
+    const isInItsPane = `(() => {
+    const [cell, pane] = ["td.changed", "main"].map((one) => document.querySelector(one).getBoundingClientRect());
+    return pane.top <= cell.top && cell.bottom <= pane.bottom + 1;
+  })()`;
+    await expect.poll(() => page.evaluate(isInItsPane)).toBe(true);
+  },
+);

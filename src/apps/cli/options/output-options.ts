@@ -73,7 +73,7 @@ export const outputOptions = {
   },
   html: {
     value: null,
-    text: "write each trace as a self-contained interactive HTML page",
+    text: "write the result and each trace as self-contained interactive HTML pages",
     commands: [...traceCommands],
     read: () => ({ html: true }),
   },

@@ -1,11 +1,12 @@
-// The entry point of a stored page: renders the trace, state graph or proof that is embedded in it.
+// The entry point of a stored page: renders the trace, state graph, proof or overview that is embedded in it.
 import { render } from "preact";
-import type { GraphPage, ProofPage, TracePage } from "../../../report/index.ts";
+import type { GraphPage, ProofPage, ResultPage, TracePage } from "../../../report/index.ts";
 import { remember } from "../../../base/remember.ts";
 import type { Ask, TraceQueries } from "../queries.ts";
 import { startEngine } from "../start-engine.ts";
 import { GraphView } from "./graph-view.tsx";
 import { ProofView } from "./proof-view.tsx";
+import { ResultView } from "./result-view.tsx";
 import { TraceView } from "./trace-view.tsx";
 
 /** Returns the data that the page embeds in the element with this id. */
@@ -33,12 +34,15 @@ function traceView(page: TracePage) {
   return <TraceView page={page} ask={ask} />;
 }
 
-function viewOf(page: TracePage | GraphPage | ProofPage) {
+type Page = TracePage | GraphPage | ProofPage | ResultPage;
+
+function viewOf(page: Page) {
+  if ("checks" in page) return <ResultView page={page} traceView={remember(traceView)} />;
   if ("table" in page) return <ProofView page={page} traceView={remember(traceView)} />;
   return "edges" in page ? <GraphView page={page} /> : traceView(page);
 }
 
-const page: TracePage | GraphPage | ProofPage = JSON.parse(textOf("page"));
+const page: Page = JSON.parse(textOf("page"));
 document.title = `${page.spec}: ${page.finding}`;
 const root = document.getElementById("root");
 if (root !== null) render(viewOf(page), root);

@@ -2,6 +2,7 @@
 // adds the message to its collection, and a receiver is a process whose action handles it.
 import { type Collection, collectionsOf, type Element, isPresent, type Trace } from "../../../core/trace/index.ts";
 import { equalValues, printValue, type Value, valueAt } from "../../../core/value/index.ts";
+import type { Actors } from "./actors-of.ts";
 import { columnsOf } from "./columns.ts";
 import type { Ends, Message } from "./messages-of.ts";
 import { fieldOf, isAtom, nameOf } from "./step-title.ts";
@@ -21,11 +22,13 @@ export function messagesByAction(
   trace: Trace,
   ends: Ends,
   handled: readonly (readonly string[])[],
+  actors: Actors,
 ): readonly Message[] {
   const { states } = trace;
   const networks = networksOf(trace);
   const all = networks.flatMap(({ elements }) => elements);
-  const ownerOf = ownersOf(trace, networks);
+  const changerOf = ownersOf(trace, networks);
+  const ownerOf = (step: number): string | null => actors[step] ?? changerOf(step);
   const handles = (step: number, { value, removed }: Element): boolean =>
     handled[step]?.includes(printValue(value)) ??
     (removed === step || (states[step].action?.arguments ?? []).some((one) => equalValues(one.value, value)));

@@ -2,6 +2,7 @@
 // finds the others.
 import { equalValues, printValue, type RecordValue, type Value } from "../../../core/value/index.ts";
 import { receiverField, senderField, type Trace } from "../../../core/trace/index.ts";
+import { type Actors, actorsOf } from "./actors-of.ts";
 import { messagesByAction, networksOf } from "./messages-by-action.ts";
 import { fieldOf } from "./step-title.ts";
 
@@ -44,8 +45,13 @@ function guessEnds({ fields }: RecordValue): Ends | null {
 }
 
 /** Returns the messages in the order in which they are sent. `handled` is that of the `TracePage`. */
-export function messagesOf(trace: Trace, ends: Ends, handled: readonly (readonly string[])[] = []): readonly Message[] {
-  const all = [...addressedMessages(trace, ends, handled), ...messagesByAction(trace, ends, handled)];
+export function messagesOf(
+  trace: Trace,
+  ends: Ends,
+  handled: readonly (readonly string[])[] = [],
+  actors: Actors = actorsOf(trace),
+): readonly Message[] {
+  const all = [...addressedMessages(trace, ends, handled), ...messagesByAction(trace, ends, handled, actors)];
   return all.sort((a, b) => (a.sent ?? 0) - (b.sent ?? 0));
 }
 

@@ -2,6 +2,7 @@ import { useMemo, useState } from "preact/hooks";
 import { printValue, type Value, valueAt } from "../../../core/value/index.ts";
 import { pathOf, type VariableLayout } from "./columns.ts";
 import type { Watch } from "./expressions.tsx";
+import { keepArrows } from "./keep-arrows.tsx";
 import { useKeepInView } from "./keep-in-view.ts";
 import { isSame } from "./processes.ts";
 import { type Run, runsOf } from "./runs.ts";
@@ -13,6 +14,8 @@ interface Row {
   readonly label: string;
   /** `isCause` marks a value on which the failure depends. */
   readonly runs: readonly (Run<string> & { readonly isCause?: boolean })[];
+  /** The value in a state, shortened so that it differs from the other entries of its variable. */
+  readonly textAt?: (state: number) => string;
 }
 
 interface Props {
@@ -97,7 +100,7 @@ function barText(value: string, length: number): string {
   return length < minQuotedRun ? value.replace(/^"(\w*[a-z]\w*)"$/i, "$1") : value;
 }
 
-function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & Pick<Props, "at" | "onStep">) {
+function Timeline({ row: { label, runs, textAt }, at, onStep }: { readonly row: Row } & Pick<Props, "at" | "onStep">) {
   const current = runs.find(({ to }) => at < to);
   return (
     <tr>
@@ -105,7 +108,7 @@ function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & 
         {label}
       </th>
       <td class={`current ${at > 0 && current?.from === at ? "changed" : ""}`} title={current?.value}>
-        {current?.value}
+        {textAt === undefined ? current?.value : keepArrows(textAt(at))}
       </td>
       {runs.map(({ from, to, value, isCause }) => (
         <td key={from} colSpan={to - from} class={`bar ${isCause ? "cause" : ""} ${from > 0 ? "changed" : ""}`}>
@@ -118,9 +121,12 @@ function Timeline({ row: { label, runs }, at, onStep }: { readonly row: Row } & 
   );
 }
 
+/** The width of the value in the selected state, in characters. */
+const currentWidth = 40;
+
 /** Returns a row for each cell of the layout's tables, and one for each other variable. */
 function rowsOf({ trace, places }: Shown, { tables, others }: VariableLayout): readonly Row[] {
-  const rowOf = (variable: number, path: readonly Value[]): Row => {
+  const rowOf = (variable: number, path: readonly Value[], keys: readonly Value[] = []): Row => {
     const key = path.length === 0 ? null : printValue(path[0]);
     const values = trace.states.map((state) => valueAt(state.values[variable], path));
     return {
@@ -128,14 +134,21 @@ function rowsOf({ trace, places }: Shown, { tables, others }: VariableLayout): r
       runs: runsOf(values, isSame).map(({ from, to, value }) => ({
         from,
         to,
-        value: value === undefined ? "–" : shortText(value, 200),
+        value: value === undefined ? "–" : shortText(value, [values[from - 1] ?? value], 200),
         isCause: places.slice(from, to).some((causes) => contributesToFailure(causes, variable, key)),
       })),
+      textAt: (state) => {
+        const value = values[state];
+        const others = keys.flatMap((other) => valueAt(trace.states[state].values[variable], [other]) ?? []);
+        return value === undefined ? "–" : shortText(value, others, currentWidth);
+      },
     };
   };
   return [
     ...tables.flatMap((table) =>
-      table.variables.flatMap((variable) => table.keys.map((key) => rowOf(variable, pathOf(table, variable, key)))),
+      table.variables.flatMap((variable) =>
+        table.keys.map((key) => rowOf(variable, pathOf(table, variable, key), table.keys)),
+      ),
     ),
     ...others.map((variable) => rowOf(variable, [])),
   ];

@@ -1,5 +1,6 @@
 import type { Trace } from "../../../core/trace/index.ts";
 import { equalValues, type Value, valueAt } from "../../../core/value/index.ts";
+import { type Actors, actorsOf } from "./actors-of.ts";
 import { type Columns, columnsOf, isPerProcess } from "./columns.ts";
 import type { Message } from "./messages-of.ts";
 import { isAtom, nameOf } from "./step-title.ts";
@@ -14,12 +15,14 @@ export interface Processes {
 /**
  * Guesses the processes of a trace. TLA+ has no processes, so this is a heuristic, and is used only for display.
  * A process takes part in a step if its entry in a variable changes, if it sends or receives a message, or if it is the
- * first process among the action's arguments.
+ * first process among the action's arguments or the step's actor.
  */
-export function processesOf(trace: Trace, messages: readonly Message[]): Processes {
+export function processesOf(trace: Trace, messages: readonly Message[], actors: Actors = actorsOf(trace)): Processes {
   const groups = columnsOf(trace).filter(({ keys }) => keys.every(isAtom));
   const naturalOrder = new Intl.Collator("en", { numeric: true }).compare;
-  const names = [...new Set(namesOf(trace, groups, messages))].sort(naturalOrder);
+  const names = [...new Set([...namesOf(trace, groups, messages), ...actors.flatMap((actor) => actor ?? [])])].sort(
+    naturalOrder,
+  );
   const perProcess = groups.filter((group) => isPerProcess(group, names));
   const byStep = trace.states.map(({ values, action }, i) => {
     if (i === 0) return new Set(names);
@@ -30,7 +33,7 @@ export function processesOf(trace: Trace, messages: readonly Message[]): Process
       keys.filter((key) => variables.some((variable) => differsAt(variable, key))),
     );
     const named = (action?.arguments ?? []).map(({ value }) => nameOf(value)).filter((name) => names.includes(name));
-    return new Set([...changed.map(nameOf), ...named.slice(0, 1)]);
+    return new Set([...changed.map(nameOf), ...named.slice(0, 1), ...[actors[i] ?? []].flat()]);
   });
   for (const { from, to, sent, received } of messages) {
     if (sent !== null) byStep[sent].add(from);

@@ -228,9 +228,9 @@ function Values({ values }: { readonly values: LeafJson["values"] }) {
   if (values.length === 0) return null;
   return (
     <ul class="values">
-      {values.map(({ text, value }) => (
+      {values.map(({ text, value, brief }) => (
         <li key={text}>
-          <LongText text={`${text} = ${value}`} />
+          <LongText text={`${text} = ${value}`} brief={brief && `${text} = ${brief}`} />
         </li>
       ))}
     </ul>
@@ -238,13 +238,17 @@ function Values({ values }: { readonly values: LeafJson["values"] }) {
 }
 
 /** Shows a long text truncated to one line until the user expands it. */
-function LongText({ text }: { readonly text: string }) {
+function LongText({ text, brief }: { readonly text: string; readonly brief?: string | undefined }) {
   const maxCharacters = 110;
   if (text.length <= maxCharacters) return <code>{keepArrows(text)}</code>;
   return (
     <details>
       <summary>
-        <code class="cut">{text.slice(0, maxCharacters)}…</code>
+        {brief === undefined ? (
+          <code class="cut">{text.slice(0, maxCharacters)}…</code>
+        ) : (
+          <code>{keepArrows(brief)}</code>
+        )}
       </summary>
       <code>{keepArrows(text)}</code>
     </details>

@@ -1,14 +1,15 @@
-import { inReadingOrder, readableValue, shorten, type Trace } from "../../../core/trace/index.ts";
+import { inReadingOrder, readableValue, shorten } from "../../../core/trace/index.ts";
 import { ArrowHead } from "./arrow-head.tsx";
 import { type Filter, showsProcess } from "./filter.ts";
 import { useKeepInView } from "./keep-in-view.ts";
 import type { Ends, Message } from "./messages-of.ts";
 import type { Processes } from "./processes.ts";
 import { nameOf } from "./step-title.ts";
-import { StepLabel } from "./steps.tsx";
+import type { Shown } from "./shown.ts";
+import { loopClass, loopText, StepLabel } from "./steps.tsx";
 
 interface Props {
-  readonly trace: Trace;
+  readonly shown: Shown;
   readonly ends: Ends;
   readonly messages: readonly Message[];
   readonly processes: Processes;
@@ -25,7 +26,7 @@ const colorCount = 6;
 /** A sequence diagram, with a vertical lane for each process and a row for each step. Coordinates are percentages, so
  *  it fits any width. The label of a message stands in a separate column, where nothing can cover it, in the row of the
  *  sending step and in the colour of its arrow. */
-export function Sequence({ trace, ends, messages: all, processes, filter, steps, at, onStep }: Props) {
+export function Sequence({ shown, ends, messages: all, processes, filter, steps, at, onStep }: Props) {
   const container = useKeepInView(".here", "row", [at, filter, all]);
   const messages = all.filter(({ from, to }) => showsProcess(filter, from) || showsProcess(filter, to ?? from));
   const lanes = processes.names.filter(
@@ -58,8 +59,13 @@ export function Sequence({ trace, ends, messages: all, processes, filter, steps,
       </div>
       <div class="rows" style={{ "--rows": rows.length }}>
         {rows.map((i) => (
-          <button type="button" key={i} class={i === at ? "here" : ""} onClick={() => onStep(i)}>
-            <StepLabel trace={trace} index={i} ends={ends} />
+          <button
+            type="button"
+            key={i}
+            class={`${i === at ? "here" : ""} ${i === shown.trace.loop ? "" : loopClass(shown, i)}`}
+            onClick={() => onStep(i)}
+          >
+            <StepLabel shown={shown} index={i} ends={ends} />
             <Labels messages={messages.filter(({ sent }) => (sent ?? 0) === i)} scale={scale} />
           </button>
         ))}
@@ -82,6 +88,7 @@ export function Sequence({ trace, ends, messages: all, processes, filter, steps,
           ))}
         </svg>
       </div>
+      {shown.trace.loop !== undefined && <p class="loop-text">{loopText(shown)}</p>}
     </div>
   );
 }

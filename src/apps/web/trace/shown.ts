@@ -2,7 +2,7 @@ import type { PagePlace, TracePage, WhyJson } from "../../../report/index.ts";
 import { type Trace, unpackTrace } from "../../../core/trace/index.ts";
 
 /** The behaviour on the screen: the trace of a page, unpacked, or one that the user has modified. */
-export interface Shown extends Pick<TracePage, "enabling" | "races" | "faults" | "handled" | "locals"> {
+export interface Shown extends Pick<TracePage, "enabling" | "races" | "faults" | "handled" | "locals" | "singles"> {
   readonly trace: Trace;
   /** The headline above the trace. */
   readonly finding: string;
@@ -14,7 +14,22 @@ export interface Shown extends Pick<TracePage, "enabling" | "races" | "faults" |
   readonly places: readonly (readonly PagePlace[])[];
   /** The fields that ALIAS adds, with their value in each state. */
   readonly aliases: TracePage["aliases"];
+  /** The index of the state that `withClosingStep` has appended. */
+  readonly closing?: number;
 }
+
+/** Appends the step that closes a lasso's loop, so that it can be selected like any other. It leads to a copy of the
+ *  loop's first state. */
+export function withClosingStep(shown: Shown): Shown {
+  const { states, loop, back = null } = shown.trace;
+  if (loop === undefined || loop === states.length - 1) return shown;
+  const trace = { ...shown.trace, states: [...states, { values: states[loop].values, action: back }] };
+  return { ...shown, trace, closing: states.length };
+}
+
+/** Returns the index of the state that a step leads to: the closing step leads back into the loop. */
+export const stateAfter = ({ trace, closing }: Shown, step: number): number =>
+  step === closing ? (trace.loop ?? step) : step;
 
 export function shownOf(page: TracePage): Shown {
   const {
@@ -29,8 +44,22 @@ export function shownOf(page: TracePage): Shown {
     faults = [],
     handled = [],
     locals = [],
+    singles = {},
   } = page;
-  return { trace: unpackTrace(trace), finding, fails, why, places, aliases, enabling, races, faults, handled, locals };
+  return {
+    trace: unpackTrace(trace),
+    finding,
+    fails,
+    why,
+    places,
+    aliases,
+    enabling,
+    races,
+    faults,
+    handled,
+    locals,
+    singles,
+  };
 }
 
 /** Whether the failure depends on a variable, or on its entry `key`. `places` are the causes in one state. */

@@ -90,6 +90,7 @@ function VariableRow({ shown, at, filter, onFilter, variable, paths }: RowProps)
     return { key, before, value, isCause, isChanged: !isSame(before, value) };
   });
   const room = Math.max(minCellWidth, Math.floor(rowWidth / paths.length));
+  const others = cells.flatMap(({ value }) => (value === undefined ? [] : [value]));
   return (
     <tr>
       <th scope="row" class={cells.some(({ isChanged }) => isChanged) ? "changed" : ""}>
@@ -102,7 +103,7 @@ function VariableRow({ shown, at, filter, onFilter, variable, paths }: RowProps)
           title={isCause ? "Contributes to the error" : undefined}
           class={`${isCause ? "cause" : ""} ${isChanged ? "changed" : ""}`}
         >
-          <ValueCell value={value} before={before} room={room} />
+          <ValueCell value={value} before={before} room={room} others={others} />
         </td>
       ))}
     </tr>

@@ -1,8 +1,8 @@
-import { readableAction, type Trace } from "../../../core/trace/index.ts";
+import { readableAction } from "../../../core/trace/index.ts";
 import { Pane } from "../pane.tsx";
 import { useKeepInView } from "./keep-in-view.ts";
 import type { Ends } from "./messages-of.ts";
-import type { Shown } from "./shown.ts";
+import { type Shown, stateAfter } from "./shown.ts";
 import { stepTitle } from "./step-title.ts";
 import { storiesOf } from "./stories.tsx";
 
@@ -20,7 +20,7 @@ const maxWrapped = 24;
 
 /**
  * Lists the steps of a behaviour, with the loop of a lasso. A filled dot marks a step that contributes to the error,
- * and a hollow one a step that only enables later steps.
+ * and a hollow one a step that only enables later steps. If all steps contribute, the caption says so instead.
  */
 export function Steps({ shown, ends, steps, at, onStep }: Props) {
   const { trace, places, enabling = [] } = shown;
@@ -33,24 +33,25 @@ export function Steps({ shown, ends, steps, at, onStep }: Props) {
   // the steps of the first story are labelled with their role in it
   const story = storiesOf(shown).at(0);
   const verbs = new Map(story?.events.map(({ state, verb }) => [state, verb]));
-  const caption =
-    steps.length < states.length
-      ? `${states.length - steps.length} hidden by the filter`
-      : steps.some(isCause) && <Legend hasEnablingSteps={[...decides.values()].includes(false)} />;
+  const allContribute = states.length > 1 && states.every((_, i) => i === 0 || isCause(i));
+  const legend = allContribute
+    ? "all contribute to the error"
+    : steps.some(isCause) && <Legend hasEnablingSteps={[...decides.values()].includes(false)} />;
+  const caption = steps.length < states.length ? `${states.length - steps.length} hidden by the filter` : legend;
   return (
     <Pane title="Steps" class="steps" caption={caption}>
       <div class="scroll" ref={container}>
         <ol class={steps.length <= maxWrapped ? "wrapped" : ""}>
           {steps.map((i) => (
-            <li key={i} class={loop !== undefined && i >= loop ? "loop" : ""}>
+            <li key={i} class={loopClass(shown, i)}>
               <button type="button" aria-current={i === at ? "step" : undefined} onClick={() => onStep(i)}>
-                <StepLabel trace={trace} index={i} ends={ends} />
+                <StepLabel shown={shown} index={i} ends={ends} />
                 {verbs.has(i) && (
                   <span class="verb" title={`${story?.title} ${story?.subject}`}>
                     {verbs.get(i)}
                   </span>
                 )}
-                {(isCause(i) || decides.has(i)) && (
+                {!allContribute && (isCause(i) || decides.has(i)) && (
                   <span
                     class="mark"
                     role="img"
@@ -66,11 +67,24 @@ export function Steps({ shown, ends, steps, at, onStep }: Props) {
       </div>
       {loop !== undefined && (
         <button type="button" class="back" onClick={() => onStep(loop)}>
-          {loop === states.length - 1 ? "Stuttering" : `↺ Back to state ${loop + 1}`}
+          {loopText(shown)}
         </button>
       )}
     </Pane>
   );
+}
+
+/** The class of a step that leads to a state of the loop. */
+export function loopClass({ trace: { loop = Infinity }, closing }: Shown, step: number): string {
+  if (step === closing) return "closing";
+  return step >= loop ? "loop" : "";
+}
+
+/** Says which states of a lasso repeat. */
+export function loopText({ trace: { loop = 0 }, closing }: Shown): string {
+  return closing === undefined
+    ? `Stutters in state ${loop + 1} forever`
+    : `States ${loop + 1} to ${closing} repeat forever`;
 }
 
 function Legend({ hasEnablingSteps }: { readonly hasEnablingSteps: boolean }) {
@@ -91,14 +105,18 @@ function Legend({ hasEnablingSteps }: { readonly hasEnablingSteps: boolean }) {
 const maxUncut = 24;
 
 /** A step on one line. */
-export function StepLabel(props: { readonly trace: Trace; readonly index: number; readonly ends: Ends | null }) {
-  const { trace, index, ends } = props;
+export function StepLabel(props: { readonly shown: Shown; readonly index: number; readonly ends: Ends | null }) {
+  const { shown, index, ends } = props;
+  const { trace } = shown;
   const { action } = trace.states[index];
   const title = stepTitle(action, index, ends, trace.hypothesis !== undefined);
   const name = action?.name ?? title;
   return (
     <span class="step-label" title={action === null ? title : readableAction(action)}>
-      <span class="number">{index + 1}</span>
+      <span class="number">
+        {index === shown.closing && "↺"}
+        {stateAfter(shown, index) + 1}
+      </span>
       <span class="action">{name}</span>
       <span class={`arguments ${title.length - name.length <= maxUncut ? "short" : ""}`}>
         {title.slice(name.length)}

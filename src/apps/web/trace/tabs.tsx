@@ -5,11 +5,12 @@ import { layoutVariables } from "./columns.ts";
 import { ExpressionForm, useWatches, Watches } from "./expressions.tsx";
 import { type Filter, filterVariables } from "./filter.ts";
 import { VariableFilter } from "./filter-controls.tsx";
+import { useKeepInView } from "./keep-in-view.ts";
 import type { Ends, Message } from "./messages-of.ts";
 import { OverTime } from "./over-time.tsx";
 import type { Processes } from "./processes.ts";
 import { MessageFields, Sequence } from "./sequence.tsx";
-import type { Shown } from "./shown.ts";
+import { type Shown, stateAfter } from "./shown.ts";
 import { StateTable } from "./state-table.tsx";
 import { WhatIf } from "./what-if.tsx";
 
@@ -17,7 +18,9 @@ const tabs = ["State", "All states", "Messages", "What if"] as const;
 
 interface Props {
   readonly ask: Ask;
+  /** The behaviour with the closing step of its loop, and without. */
   readonly shown: Shown;
+  readonly unclosed: Shown;
   /** The sender and receiver fields of messages. Null if there are no messages, and so no tab "Messages". */
   readonly ends: Ends | null;
   readonly messages: readonly Message[];
@@ -36,8 +39,9 @@ interface Props {
 
 /** The central pane: four views of the trace under one toolbar. */
 export function Tabs(props: Props) {
-  const { ask, shown, ends, processes, filter, at, onEnds, onFilter } = props;
+  const { ask, unclosed: shown, ends, processes, filter, onEnds, onFilter } = props;
   const { trace } = shown;
+  const at = stateAfter(props.shown, props.at);
   const isNewSimulation = trace.states.length <= 1 && !shown.fails;
   const [tab, setTab] = useState<(typeof tabs)[number]>(isNewSimulation ? "What if" : "State");
   const [watches, addWatch] = useWatches(shown, ask);
@@ -46,15 +50,27 @@ export function Tabs(props: Props) {
     () => filterVariables(filter, unfiltered, trace.variables, processes.names),
     [filter, unfiltered],
   );
+  const container = useKeepInView("td.changed", "row", [props.at, shown, tab]);
   const content = () => {
-    if (tab === "Messages" && ends !== null) return <Sequence {...props} trace={trace} ends={ends} />;
+    if (tab === "Messages" && ends !== null) return <Sequence {...props} ends={ends} />;
     if (tab === "All states")
-      return <OverTime {...props} layout={layout} watches={watches} onlyChanged={filter.only === "changed"} />;
+      return (
+        <OverTime
+          {...props}
+          shown={shown}
+          at={at}
+          layout={layout}
+          watches={watches}
+          onlyChanged={filter.only === "changed"}
+        />
+      );
     return (
-      <div key={tab} class="scroll padded">
-        {tab === "What if" && <WhatIf {...props} trace={trace} fails={shown.fails} />}
-        <Watches watches={watches} at={at} />
-        <StateTable {...props} layout={layout} />
+      <div key={tab} class="state-tab">
+        {tab === "What if" && <WhatIf {...props} trace={trace} at={at} fails={shown.fails} />}
+        <div class="scroll padded" ref={container}>
+          <Watches watches={watches} at={at} />
+          <StateTable {...props} layout={layout} />
+        </div>
       </div>
     );
   };

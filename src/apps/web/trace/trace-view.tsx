@@ -3,13 +3,14 @@ import type { TracePage } from "../../../report/index.ts";
 import { readableAction, type Trace } from "../../../core/trace/index.ts";
 import { Pane, Splitter } from "../pane.tsx";
 import type { Ask } from "../queries.ts";
+import { actorsOf } from "./actors-of.ts";
 import { filterSteps, noFilter } from "./filter.ts";
 import { ProcessFilter } from "./filter-controls.tsx";
 import { keepArrows } from "./keep-arrows.tsx";
 import { type Ends, endsOf, messagesOf } from "./messages-of.ts";
 import { processesOf } from "./processes.ts";
 import { failingPlaces, Why } from "./reason.tsx";
-import { type Shown, shownOf } from "./shown.ts";
+import { type Shown, shownOf, stateAfter, withClosingStep } from "./shown.ts";
 import { type Lines, linesAt, linesOfStep, Source } from "./source.tsx";
 import { stepChanges } from "./step-changes.ts";
 import { stepTitle } from "./step-title.ts";
@@ -31,10 +32,12 @@ export function TraceView({ page, ask }: Props) {
   const [at, setAt] = useState(original.trace.states.length - 1); // the index of the selected state
   const [filter, onFilter] = useState(noFilter);
   const [chosenEnds, onEnds] = useState<Ends | null>(null);
-  const { trace } = shown;
+  const closed = useMemo(() => withClosingStep(shown), [shown]);
+  const { trace } = closed;
+  const actors = useMemo(() => actorsOf(trace, original.singles), [trace]);
   const ends = useMemo(() => chosenEnds ?? endsOf(trace), [trace, chosenEnds]);
-  const messages = useMemo(() => (ends === null ? [] : messagesOf(trace, ends, shown.handled)), [shown, ends]);
-  const processes = useMemo(() => processesOf(trace, messages), [trace, messages]);
+  const messages = useMemo(() => (ends === null ? [] : messagesOf(trace, ends, shown.handled, actors)), [shown, ends]);
+  const processes = useMemo(() => processesOf(trace, messages, actors), [trace, messages]);
   const steps = filterSteps(filter, processes, at);
   const show = (next: Shown): void => {
     setShown(next);
@@ -43,7 +46,7 @@ export function TraceView({ page, ask }: Props) {
   useArrowKeys(steps, at, setAt);
   // a counterexample to induction starts from an assumed state, so no search can reproduce it
   const goal = page.fails && original.trace.hypothesis === undefined ? original.trace : null;
-  const selection = { shown, ends, steps, at, onStep: setAt };
+  const selection = { shown: closed, ends, steps, at, onStep: setAt };
   return (
     <div class="trace-view">
       <header>
@@ -58,13 +61,13 @@ export function TraceView({ page, ask }: Props) {
         <Splitter label="Resize the steps" dimension="width" resizes="previous" />
         <div class="split-column">
           <Tabs
-            {...{ ...selection, ask, messages, processes, filter, onFilter, onEnds }}
+            {...{ ...selection, unclosed: shown, ask, messages, processes, filter, onFilter, onEnds }}
             onPath={(path) => show({ ...modifiedTrace(path), locals: original.locals ?? [] })}
           />
           <Splitter label="Resize the changes" dimension="height" resizes="next" />
-          <Changes trace={trace} at={at} />
+          <Changes shown={closed} at={at} />
           <Splitter label="Resize the spec" dimension="height" resizes="next" />
-          <Dock files={page.files} shown={shown} at={at} onStep={setAt} />
+          <Dock files={page.files} shown={closed} at={at} onStep={setAt} />
         </div>
       </div>
     </div>
@@ -72,7 +75,8 @@ export function TraceView({ page, ask }: Props) {
 }
 
 /** The pane that lists what the step to the selected state changes. */
-function Changes({ trace, at }: { readonly trace: Trace; readonly at: number }) {
+function Changes({ shown, at }: { readonly shown: Shown; readonly at: number }) {
+  const { trace } = shown;
   const changes = useMemo(() => (at === 0 ? [] : stepChanges(trace, at)), [trace, at]);
   const { action } = trace.states[at];
   const title = action === null ? stepTitle(action, at, null, trace.hypothesis !== undefined) : readableAction(action);
@@ -82,7 +86,7 @@ function Changes({ trace, at }: { readonly trace: Trace; readonly at: number }) 
       class="diff"
       caption={
         <span title={title}>
-          State {at + 1}: {title}
+          {at === shown.closing ? "Back to state" : "State"} {stateAfter(shown, at) + 1}: {title}
         </span>
       }
     >

@@ -1,7 +1,7 @@
 // Renders one value of a state, with its changes since the previous state and with long parts folded.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { type Change, changesOf, inReadingOrder, partsOf, placeText, shorten } from "../../../core/trace/index.ts";
+import { type Change, changesOf, inReadingOrder, partsOf, placeText, shortenAmong } from "../../../core/trace/index.ts";
 import { printValue, type Value } from "../../../core/value/index.ts";
 import { keepArrows } from "./keep-arrows.tsx";
 
@@ -11,17 +11,21 @@ const foldWidth = 48;
 const maxChanges = 6;
 /** A function between scalars with up to this many keys is printed as a list of pairs. */
 const maxPairs = 5;
+/** An unfolded part is told apart from this many parts before it and after it. */
+const maxNeighbours = 8;
 
 interface Props {
   readonly value: Value | undefined;
   readonly before?: Value | undefined;
   /** The available width in characters. A longer value is folded. */
   readonly room: number;
+  /** The values in the same row, from which a shortened value must differ visibly. */
+  readonly others: readonly Value[];
 }
 
 /** A value of a state. Where it differs from the one `before`, only the parts that changed are shown until it is
  *  unfolded. */
-export function ValueCell({ value, before, room }: Props) {
+export function ValueCell({ value, before, room, others }: Props) {
   if (value === undefined) return <span class="absent">–</span>;
   const changes = before === undefined ? [] : changesOf(before, value);
   const [first] = changes;
@@ -29,7 +33,7 @@ export function ValueCell({ value, before, room }: Props) {
   const isWhole = first === undefined || (first.path.length === 0 && first.kind === "becomes");
   const summary =
     first === undefined
-      ? keepArrows(fitted(value, room))
+      ? keepArrows(fitted(value, others, room))
       : [
           ...changes.slice(0, maxChanges).map((change, i) => <ChangedPart key={i} change={change} room={room} />),
           changes.length > maxChanges && `and ${changes.length - maxChanges} more`,
@@ -50,16 +54,16 @@ function ChangedPart({ change, room }: { readonly change: Change; readonly room:
 
 /** Shows a change as deleted and inserted text. */
 function ChangeText({ change, room }: { readonly change: Change; readonly room: number }) {
-  const text = (value: Value) => keepArrows(fitted(value, room));
+  const text = (value: Value, ...others: readonly Value[]) => keepArrows(fitted(value, others, room));
   const list = (values: readonly Value[]) => {
-    const listed = values.slice(0, maxChanges).map((value) => fitted(value, room));
+    const listed = values.slice(0, maxChanges).map((value, _, shown) => fitted(value, shown, room));
     return keepArrows(listed.join(", ") + (values.length > maxChanges ? ", ..." : ""));
   };
   switch (change.kind) {
     case "becomes":
       return (
         <>
-          <del>{text(change.before)}</del> <ins>{text(change.after)}</ins>
+          <del>{text(change.before, change.after)}</del> <ins>{text(change.after, change.before)}</ins>
         </>
       );
     case "new":
@@ -83,6 +87,8 @@ function Folded({ value, children }: { readonly value: Value; readonly children:
   const { parts } = partsOf(value);
   if (parts.length === 0) return <span class="value">{children}</span>;
   const isSequence = typeof value === "object" && value.kind === "tuple";
+  const neighbours = (i: number) =>
+    parts.slice(Math.max(0, i - maxNeighbours), i + maxNeighbours + 1).map((part) => part.value);
   return (
     <details class="value" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{children}</summary>
@@ -93,7 +99,7 @@ function Folded({ value, children }: { readonly value: Value; readonly children:
               <span key="label" class="path">
                 {keepArrows(isSequence ? `${i + 1}: ` : label)}
               </span>,
-              keepArrows(shorten(part, foldWidth)),
+              keepArrows(shortenAmong(part, neighbours(i), foldWidth)),
             ];
             return (
               <li key={i}>{printValue(part).length <= foldWidth ? line : <Folded value={part}>{line}</Folded>}</li>
@@ -110,12 +116,14 @@ const fits = (value: Value, room: number): boolean =>
   textOf(value).length <= (pairsOf(value) === null ? room : 3 * room);
 
 /** Prints a value, shortened if it does not fit. */
-const fitted = (value: Value, room: number): string =>
-  fits(value, room) ? textOf(value) : shorten(inReadingOrder(value), room);
+const fitted = (value: Value, others: readonly Value[], room: number): string =>
+  fits(value, room) ? textOf(value) : shortText(value, others, room);
 
-/** The value on one line of about `width` characters. */
-export function shortText(value: Value, width: number): string {
-  return pairsOf(value) ?? shorten(inReadingOrder(value), width);
+/** The value on one line of about `width` characters, with the parts that tell it from `others`. */
+export function shortText(value: Value, others: readonly Value[], width: number): string {
+  const pairs = pairsOf(value);
+  if (pairs !== null && pairs.length <= 3 * width) return pairs;
+  return shortenAmong(inReadingOrder(value), others.map(inReadingOrder), width);
 }
 
 /** Prints a value. A small function between scalars is printed as `s1→0, s2→3`. */

@@ -1,8 +1,9 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { TracePage } from "../../../report/index.ts";
 import { sameState } from "../../../core/value/state-map.ts";
-import { inReadingOrder, shorten, type Trace, type TraceState } from "../../../core/trace/index.ts";
+import { inReadingOrder, reviveTrace, shorten, type Trace, type TraceState } from "../../../core/trace/index.ts";
 import type { Ask } from "../queries.ts";
+import { keepArrows } from "./keep-arrows.tsx";
 import type { Ends } from "./messages-of.ts";
 import { stepChanges } from "./step-changes.ts";
 import { stepTitle } from "./step-title.ts";
@@ -71,7 +72,7 @@ export function WhatIf({ ask, trace, at, fails, ends, onPath }: Props) {
                 <strong>{title}</strong>
                 {isNextIn(trace, length, state) && " (this trace)"}
               </span>
-              <small title={changes.join("\n")}>{changes.join("; ")}</small>
+              <small title={changes.join("\n")}>{keepArrows(changes.join("; "))}</small>
             </button>
           </li>
         ))}
@@ -86,7 +87,7 @@ function useSuccessors(ask: Ask, path: Trace): readonly TraceState[] | string {
   const [found, setFound] = useState<{ readonly path: Trace; readonly states: readonly TraceState[] | string }>();
   useEffect(() => {
     ask("next", path).then(
-      (states) => setFound({ path, states }),
+      (states) => setFound({ path, states: reviveTrace({ variables: path.variables, states }).states }),
       (error: Error) => setFound({ path, states: `Cannot enumerate the successors: ${error.message}` }),
     );
   }, [ask, path]);
