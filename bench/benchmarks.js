@@ -16,6 +16,7 @@ export const benchmarks = {
   "integer-proofs": { about: "proofs over unbounded integers" },
   invariants: { about: "induct on published inductive invariants, and on mutants" },
   witness: { about: "cvc5 on Z3's unsat answers, and TLC on certificates" },
+  policy: { about: "the scheduling policy of check, replayed on recordings or measured", library: true },
   load: { about: "the portfolio's answers and times, idle and under load" },
   scaling: {
     about: "explicit search on 1 to 16 cores beside TLC, measured or predicted",

@@ -5,7 +5,7 @@ import type { Model, ModelRequest } from "./frontend/model/index.ts";
 import { readIndependentModel } from "./frontend/model/read-model.ts";
 import { withValueOrderOf } from "./frontend/model/value-order.ts";
 import type { Checked, Replayed } from "./answer/index.ts";
-import { bounded } from "./portfolio/strategies/bounded.ts";
+import { bounded } from "./api/bounded.ts";
 import { type ExplainOptions, explainWith } from "./api/explain-with.ts";
 import type { BoundedOptionName, OptionsOf } from "./api/options.ts";
 

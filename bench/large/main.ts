@@ -12,7 +12,7 @@ const usage = `usage: npm run bench -- large --checkouts DIR [--held-out | --liv
 const tunings: ReadonlyMap<string, string> = new Map([
   ["both", ""],
   ["diagrams", "symmetry.detected.delay=1e9"],
-  ["symmetry", "check.strategies.diagrams.delay=1e9,check.temporal.diagrams.delay=1e9"],
+  ["symmetry", "check.weights.diagrams=1e-9,check.temporalWeights.diagrams=1e-9"],
 ]);
 
 /** The command line. Returns the exit code: 0, 1 if a run gives no answer, 64 for wrong usage. */

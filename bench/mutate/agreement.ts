@@ -1,6 +1,7 @@
 import { headline } from "../../src/answer/index.ts";
 import type { Verdict } from "../../src/eval/verdict/verdict.ts";
 import type { Model } from "../../src/frontend/model/index.ts";
+import { runRow } from "../../src/portfolio/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { reach, strengthOf, traceLength, violatesLiveness } from "../../src/portfolio/rank.ts";
 import { Budget } from "../../src/runtime/index.ts";
@@ -18,7 +19,7 @@ export async function compareEngines(model: Model, workSeconds: number): Promise
   for (const name of ["explore", "bounded", "proof"] as const) {
     const { signal } = new Budget().child({ workSeconds: workSeconds });
     const options = { signal, workers: 1, besideOthers: true, findVacuous: false, crossCheck: false, length: 8 };
-    answers.push({ name, verdict: (await strategies[name].run(model, options)).verdict });
+    answers.push({ name, verdict: (await runRow(strategies[name], model, options)).verdict });
   }
   const [explicit, ...symbolic] = answers.map(({ verdict }) => ["violated", "complete"].includes(strengthOf(verdict)));
   return {

@@ -111,6 +111,8 @@ export interface Details {
   }[];
   /** From `check` with a `length`: an error beyond that bound. It is not the verdict. */
   readonly beyond?: Counterexample;
+  /** From `check` and `prove`: one counterexample for each further check that was found to fail. */
+  readonly furtherErrors?: readonly Counterexample[];
   /** From `check` with several engines: the result of each. */
   readonly engines?: readonly EngineSummary[];
   /** From `check` with several engines: whether the counterexample is known to be a shortest one. */

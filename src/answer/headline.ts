@@ -25,7 +25,7 @@ function finding(verdict: Verdict, brief: boolean): string {
     case "holds":
       if (verdict.isProved === true) return proof(verdict);
       if (verdict.isExit === true)
-        return 'The postcondition holds; the spec ended the search with TLCSet("exit", TRUE).';
+        return `The postcondition holds; the spec ended ${verdict.isDepthFirst === true ? "a depth-first" : "the"} search with TLCSet("exit", TRUE).`;
       if (verdict.sampled !== undefined)
         return `No error in the visited states${within(verdict)}.${exception(verdict)}`;
       if (verdict.depth < 0) return "Nothing was checked: no state satisfies the initial predicate.";

@@ -1,7 +1,8 @@
 import type { Checked } from "../answer/index.ts";
 import { copyOf, type Model, pose, resolve } from "../frontend/model/index.ts";
 import { strategies } from "../portfolio/strategies.ts";
-import { withBound } from "../portfolio/strategies/length-bound.ts";
+import { runAlone, withExpressions } from "../portfolio/run-alone.ts";
+import type { Strategy } from "../portfolio/strategy.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
 import { boundOf, chooseEngines, givenOptions } from "../portfolio/plan-check.ts";
 import { runCheck } from "../portfolio/run-check.ts";
@@ -10,11 +11,10 @@ import { begin } from "../portfolio/run/options.ts";
 import { refused } from "../portfolio/run/refused.ts";
 import type { Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
-import { pastUndefined } from "../portfolio/strategies/past-undefined.ts";
+import { pastUndefined } from "./past-undefined.ts";
 import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { withEveryOrder } from "./with-every-order.ts";
-import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 
 export type CheckOptions = OptionsOf<
@@ -32,7 +32,7 @@ export type CheckOptions = OptionsOf<
 >;
 
 /** Runs a portfolio of engines and returns the strongest result: a violation with a shortest trace, no error in any
- *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. `endOfRun`
+ *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. The policy
  *  decides when the run ends. */
 export async function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
   return withBothTexts(model, options, (text, own) =>
@@ -46,8 +46,7 @@ export async function check(model: Model, options: CheckOptions = {}): Promise<C
 async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promise<Checked> {
   const run = begin(options);
   const { view } = options;
-  const model =
-    view === undefined ? given : await (await import("../portfolio/strategies/bounded.ts")).withView(given, options);
+  const model = await withExpressions(given, options);
   const posed = pose(model, checkAbilities, view === undefined ? [] : [view]);
   const { problem } = posed;
   if (problem === null) return refused("check", model, posed.diagnostics, run);
@@ -61,16 +60,17 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
   const copy = copyOf(model); // for the workers; null if the model cannot be sent to another thread
   const bound = boundOf(options);
   const explained = async (answer: Checked): Promise<Checked> => {
-    // The bounded search explains its own counterexample.
-    if (options.explain !== true || answer.details.explanation !== undefined) return answer;
-    const { withExplanation } = await import("../portfolio/strategies/bounded.ts");
-    return withExplanation(answer, problem, options, run);
+    if (options.explain !== true) return answer;
+    return (await import("./with-explanation.ts")).withExplanation(answer, options, run);
   };
   const isSingleLocalEngine = names.length === 1 && options.elsewhere === undefined;
   if (isSingleLocalEngine || problem.init === null || copy === null) {
     // No portfolio is needed, or none is possible: run the first engine on this thread.
-    const evidence = infinityAsLimit(await strategies[names[0]].run(model, { ...engineOptions, bound }));
-    return explained(withWarnings(answerOf(withBound({ ...evidence, command: "check" }, bound))));
+    const row = strategies[names[0]];
+    const strategy = await row.load();
+    const alone: Strategy = { ...strategy, run: async (task) => infinityAsLimit(await strategy.run(task)) };
+    const answer = await runAlone(row.command, alone, model, { ...engineOptions, bound }, bound);
+    return explained(withWarnings({ ...answer, command: "check" }));
   }
   // Validate the view and the spill folder now, because the engine that reads them may start too late to reject them.
   const viewErrors = model.lowered === null ? [] : resolve(model.lowered, "view", view ?? null).diagnostics;

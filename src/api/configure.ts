@@ -21,7 +21,7 @@ import { valueWarningsOfSpec } from "../frontend/model/value-warnings.ts";
 import { parse } from "../frontend/syntax/parse.ts";
 import { printValue } from "../core/value/index.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
-import { bounded } from "../portfolio/strategies/bounded.ts";
+import { bounded } from "./bounded.ts";
 import { chooseSamples } from "./choose-samples.ts";
 import { type Constant, draftConfig, type Draft } from "./draft-config.ts";
 import { begin, type Run } from "../portfolio/run/options.ts";

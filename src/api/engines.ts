@@ -1,2 +1,2 @@
 // What clients may know about the engines of `check`.
-export { coversStates, mainEngines, onlyFindsViolations } from "../portfolio/strategies.ts";
+export { mainEngines, onlyFindsViolations } from "../portfolio/strategies.ts";

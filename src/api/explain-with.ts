@@ -13,7 +13,7 @@ import type { CheckOptions } from "./check.ts";
 import type { Options } from "./options.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { withValueOrderOf } from "../frontend/model/value-order.ts";
-import { withExplanation } from "../portfolio/strategies/bounded.ts";
+import { withExplanation } from "./with-explanation.ts";
 import { inLanguageOf } from "../core/trace/quint-notation.ts";
 import { problemOfObligation } from "../analysis/explain/problem-of-obligation.ts";
 
@@ -72,7 +72,7 @@ async function addExplanation(answer: Checked, options: Options): Promise<Checke
   const run = begin(options);
   options.onDraft?.(answer, run.budget.millisecondsLeft());
   const { induction } = answer.details;
-  if (induction === undefined) return withExplanation(answer, problem, options, run);
+  if (induction === undefined) return withExplanation(answer, options, run);
   // A counterexample to induction is explained against the conjunct that it violates.
   const failed = induction.obligations.find((obligation) => obligation.answer === "fails");
   if (failed === undefined || verdict.kind !== "violated") return answer;

@@ -1,6 +1,7 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { explore as runExplore } from "../portfolio/strategies/explore.ts";
+import { runAlone } from "../portfolio/run-alone.ts";
+import { explore as strategy } from "../portfolio/strategies/explore.ts";
 import type { OptionsOf } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { withEveryOrder } from "./with-every-order.ts";
@@ -32,5 +33,7 @@ export type ExploreOptions = OptionsOf<
 /** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. With one worker, the
  *  order of the search is always the same. */
 export function explore(model: Model, options: ExploreOptions = {}): Promise<Checked> {
-  return withBothTexts(model, options, (text, own) => withEveryOrder(text, own, runExplore));
+  return withBothTexts(model, options, (text, own) =>
+    withEveryOrder(text, own, (one, given) => runAlone("explore", strategy, one, given)),
+  );
 }

@@ -1,6 +1,7 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { prove as runProve } from "../portfolio/strategies/prove.ts";
+import { runAlone } from "../portfolio/run-alone.ts";
+import { prove as strategy } from "../portfolio/strategies/prove.ts";
 import type { OptionsOf } from "./options.ts";
 import { withBothTexts } from "./with-both-texts.ts";
 import { withEveryOrder } from "./with-every-order.ts";
@@ -12,5 +13,7 @@ export type ProveOptions = OptionsOf<
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
 export function prove(model: Model, options: ProveOptions = {}): Promise<Checked> {
-  return withBothTexts(model, options, (text, own) => withEveryOrder(text, own, runProve));
+  return withBothTexts(model, options, (text, own) =>
+    withEveryOrder(text, own, (one, given) => runAlone("prove", strategy, one, given)),
+  );
 }

@@ -4,7 +4,6 @@ import { asOperand } from "../eval/problem/as-operand.ts";
 import { constraintsOf, restrictionsOf } from "../eval/verdict/restriction.ts";
 import type { Restriction, Unknown } from "../eval/verdict/verdict.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
-import { coversStates } from "../portfolio/strategies.ts";
 import { forInduction, listObligations } from "../portfolio/obligations/list-obligations.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Options } from "./options.ts";
@@ -34,7 +33,7 @@ export function scopeOf(command: CommandName, model: Model, options: Options): S
   const parts = options.candidate ?? [];
   const candidate = parts.length === 1 ? parts[0] : parts.map(asOperand).join(" /\\ ");
   const safety = options.safety ?? listed.filter(({ kind }) => kind === "invariant").map(({ name }) => name);
-  const hasSearch = options.engines?.some((engine) => coversStates({ engine })) ?? true;
+  const hasSearch = options.engines?.includes("explore") ?? true;
   const mayEnumerate = command === "explore" || (command === "check" && hasSearch);
   return {
     obligations: command === "induct" ? forInduction(listed, { candidate, safety }) : listed,

@@ -1,6 +1,7 @@
 import type { Checked } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
-import { simulate as runSimulate } from "../portfolio/strategies/simulate.ts";
+import { runAlone } from "../portfolio/run-alone.ts";
+import { simulate as strategy } from "../portfolio/strategies/simulate.ts";
 import type { OptionsOf } from "./options.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
 import { withBothTexts } from "./with-both-texts.ts";
@@ -23,7 +24,7 @@ export type SimulateOptions = OptionsOf<
 /** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, and
  *  `details.coverage` says how much the walks have seen. The same seed and number of workers take the same walks. */
 export function simulate(model: Model, options: SimulateOptions = {}): Promise<Checked> {
-  return withBothTexts(model, options, runSimulate);
+  return withBothTexts(model, options, (one, given) => runAlone("simulate", strategy, one, given));
 }
 
 /** Whether walks gave up on a model that a symbolic search may decide, such as one with a set that cannot be

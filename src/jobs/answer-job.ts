@@ -1,6 +1,7 @@
 import type { Checked, EngineName } from "../answer/index.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
+import { runRow } from "../portfolio/run-alone.ts";
 import { strategies } from "../portfolio/strategies.ts";
 import { type Bundle, bundleHost } from "./bundle.ts";
 import { inductionOf, type Job } from "./job.ts";
@@ -56,7 +57,7 @@ async function runStrategy(
   const deadline = deadlineIn(job.options.timeoutSeconds);
   for (let part = model; ; ) {
     const timeoutSeconds = Math.max(0.001, deadline.left() ?? 0);
-    const answer = await strategies[job.engine].run(part, { ...options, timeoutSeconds });
+    const answer = await runRow(strategies[job.engine], part, { ...options, timeoutSeconds });
     const { request } = part;
     if (!failsByRestriction(part, { ...job, request }, answer)) {
       const evidence = infinityAsLimit(answer);

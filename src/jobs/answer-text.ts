@@ -1,6 +1,7 @@
 // The text form in which a job's answer travels through a file or a queue.
-import type { Details } from "../answer/index.ts";
-import { revived } from "../portfolio/plain-evidence.ts";
+import type { Checked, Details } from "../answer/index.ts";
+import { distinctIds } from "../eval/verdict/obligation.ts";
+import { revived } from "../portfolio/revive-evidence.ts";
 import { isObject } from "../suite/read-expectations.ts";
 import { plainJson } from "./job.ts";
 import { isError, type Verdict } from "../eval/verdict/verdict.ts";
@@ -10,6 +11,14 @@ import { migrateFindings } from "./migrate-answer.ts";
 
 /** The evidence of a job. If an earlier release has stored it, it has `legacy` verdicts in place of coverage. */
 export type StoredEvidence = Evidence<Details> & { readonly legacy?: readonly Verdict[] };
+
+/** Returns the part of a job's answer that is sent and stored: its evidence, and the obligations that it was asked. */
+export function storedPart(answer: Checked): Evidence<Details> {
+  const { covered, findings, omissions, refuted, obligations, depth, engine, solver, warnings, stats, details } =
+    answer;
+  const asked = obligations && distinctIds(obligations);
+  return { covered, findings, omissions, refuted, asked, depth, engine, solver, warnings, stats, details };
+}
 
 /** Serializes evidence as JSON, in the form of an answer with verdicts. They hold the errors, so only the `limits` among
  *  the findings are stored again. A bigint becomes `{$integer}`, and a map `{$map}`. */

@@ -11,7 +11,6 @@ import { coveredByAll } from "../eval/verdict/covered-by-all.ts";
 import { unknownIn, verdictOf } from "../eval/verdict/conclude.ts";
 import { endsRun } from "../eval/verdict/ends-run.ts";
 import { type Evidence, errorIn } from "../eval/verdict/evidence.ts";
-import { coversBehaviours } from "../portfolio/strategies.ts";
 import { distinctIds } from "../eval/verdict/obligation.ts";
 import type { Induction } from "../answer/index.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
@@ -98,7 +97,7 @@ export function liftPartAnswer(answer: Evidence<Details>): Evidence<Details> {
 
 /** Whether this answer makes the other jobs unnecessary. An induction continues, to report every failed obligation. */
 export function stopsOthers({ engine }: Job, answer: Evidence<Details>): boolean {
-  return engine !== "induction" && endsRun(verdictOf(answer), coversBehaviours({ engine }));
+  return engine !== "induction" && endsRun(verdictOf(answer), engine === "bounded");
 }
 
 /** A rejected part that does not end the run leaves the whole undecided. Precondition: the finding is not a violation. */

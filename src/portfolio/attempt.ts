@@ -6,13 +6,21 @@
 import type { Details, EngineName } from "../answer/index.ts";
 import { isDisagreement } from "../certificate/cross-check/disagreement.ts";
 import type { Forecast, StepProgress } from "../eval/verdict/report.ts";
-import type { Counterexample, Verdict } from "../eval/verdict/verdict.ts";
+import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import { endsRun } from "../eval/verdict/ends-run.ts";
-import { tuning } from "../runtime/index.ts";
 import type { Failure, StrategyEvent } from "./strategy.ts";
-import { compareResults, skipsStates, type Strength, strengthOf, traceLength, violatesLiveness } from "./rank.ts";
-import { coversBehaviours, strategies } from "./strategies.ts";
+import {
+  compareResults,
+  hasViolation,
+  skipsStates,
+  type Strength,
+  strengthOf,
+  traceLength,
+  violatesLiveness,
+} from "./rank.ts";
+import type { Outlook } from "./outlook.ts";
+import { strategies } from "./strategies.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { type Coverage, maySkipStates } from "../eval/verdict/coverage.ts";
 
@@ -24,6 +32,8 @@ export interface Attempt<Name extends string = EngineName> {
   readonly isRestarted?: boolean;
   /** Its best answer so far. It may give several: when it is restarted, or when it continues beyond the bound. */
   readonly answer: Evidence<Details> | null;
+  /** Every counterexample of its results, including those that a later one has replaced. */
+  readonly found: readonly Counterexample[];
   /** The coverage of its partial results that needs no bound. */
   readonly proved: readonly Coverage[];
   /** A counterexample that it found beyond the bound. */
@@ -39,14 +49,13 @@ export interface Attempt<Name extends string = EngineName> {
    */
   readonly lastStep: StepProgress | null;
   readonly forecast: Forecast | null;
-  /** When its Houdini last refuted candidates, in seconds of the schedule. */
-  readonly refutedAt?: number;
+  /** Its latest outlook, and the second of the schedule in which it reported that. */
+  readonly outlook: Outlook;
+  readonly outlookAt: number;
   /** The work seconds that it had spent at its last event. */
   readonly spent: number;
   /** The number of steps that it has finished without an error; -1 if not even the initial states. */
   readonly depth: number;
-  /** For each finished depth, the work seconds that it had spent by then. */
-  readonly finished: readonly number[];
   /** Whether it searches depth by depth and checks every state on the way. */
   readonly isThorough: boolean;
   /** When it gave its first answer or failed, in seconds of the schedule; 0 until then. */
@@ -63,9 +72,11 @@ export function bareAttempt<Name extends string>(engine: Name): Attempt<Name> {
     progress: null,
     lastStep: null,
     forecast: null,
+    found: [],
     proved: [],
     depth: -1,
-    finished: [],
+    outlook: { trend: "open" },
+    outlookAt: 0,
     isThorough: false,
     seconds: 0,
     spent: 0,
@@ -86,19 +97,24 @@ export function newAttempt(engine: EngineName, hasView = false): Attempt {
  */
 export function afterEvent<Name extends string>(
   attempt: Attempt<Name>,
-  event: Exclude<StrategyEvent, { kind: "note" }>,
+  event: StrategyEvent,
   seconds: number,
   spent = seconds,
 ): Attempt<Name> {
   switch (event.kind) {
+    case "note":
+      return attempt;
     case "progress":
-      return event.progress.hasRefutedCandidates === true
-        ? { ...attempt, refutedAt: seconds, spent }
-        : afterProgress(attempt, event.progress, spent);
+      return event.progress.hasRefutedCandidates === true ? attempt : afterProgress(attempt, event.progress, spent);
+    case "outlook":
+      // a search repeats the depths of its trial run; until it is past them, the trial's outlook is better
+      return attempt.engine === "explore" && (attempt.progress?.depth ?? 0) < attempt.depth
+        ? attempt
+        : { ...attempt, outlook: event.outlook, outlookAt: seconds };
     case "bound":
-      return afterPartialResult(attempt, event.answer, seconds);
+      return afterPartialResult(withFound(attempt, event.answer), event.answer, seconds);
     case "answer":
-      return afterAnswer(attempt, event.answer, seconds);
+      return afterAnswer(withFound(attempt, event.answer), event.answer, seconds);
     case "failure": {
       // a refuted search has missed behaviours, so its steps do not show that a trace is a shortest one
       const isThorough = attempt.isThorough && !isDisagreement(event.message);
@@ -107,16 +123,31 @@ export function afterEvent<Name extends string>(
   }
 }
 
+const withFound = <Name extends string>(attempt: Attempt<Name>, { findings }: Evidence<Details>): Attempt<Name> => ({
+  ...attempt,
+  found: [...findings.filter(isCounterexample), ...attempt.found],
+});
+
+/** Whether the attempt keeps its counterexample: it was restarted for a shorter one, and this result has no better one. */
+const keepsViolation = (attempt: Attempt<string>, result: Evidence<Details>): boolean =>
+  attempt.answer !== null &&
+  isViolated(attempt) &&
+  compareResults(attempt.answer, result) < 0 &&
+  (attempt.isRestarted === true || !hasViolation(result));
+
 function afterPartialResult<Name extends string>(
   attempt: Attempt<Name>,
   partial: Evidence<Details>,
   seconds: number,
 ): Attempt<Name> {
-  const proofs = partial.covered.filter((coverage) => coverage.extent === "all" && !maySkipStates(coverage));
+  const proofs = partial.covered.filter(
+    (coverage) => coverage.isDepthFirst === true || (coverage.extent === "all" && !maySkipStates(coverage)),
+  );
   const updated = { ...attempt, proved: [...attempt.proved, ...proofs] };
-  return strengthOf(verdictOf(partial)) === "unknown"
-    ? { ...updated, beyond: partial.details.beyond ?? attempt.beyond }
-    : { ...updated, answer: partial, seconds: isViolated(attempt) ? attempt.seconds : seconds };
+  const strength = strengthOf(verdictOf(partial));
+  if (strength === "unknown") return { ...updated, beyond: partial.details.beyond ?? attempt.beyond };
+  if (keepsViolation(attempt, partial)) return updated;
+  return { ...updated, answer: partial, seconds: isViolated(attempt) ? attempt.seconds : seconds };
 }
 
 function afterAnswer<Name extends string>(
@@ -133,8 +164,7 @@ function afterAnswer<Name extends string>(
   const ended = { ...attempt, beyond, isRunning: false, isThorough, depth: Math.max(attempt.depth, depth) };
   if (attempt.answer === null) return { ...ended, answer, seconds };
   if (strengthOf(verdict) === "unknown") return ended; // keep the earlier answer
-  // it was restarted for a shorter trace, and found none
-  if (isViolated(attempt) && strengthOf(verdict) !== "violated") return ended;
+  if (keepsViolation(attempt, answer)) return ended;
   return { ...ended, answer, seconds: isViolated(attempt) ? attempt.seconds : seconds };
 }
 
@@ -153,8 +183,7 @@ function afterProgress<Name extends string>(
     spent,
   };
   if (done !== true || unit === "frame" || depth <= attempt.depth) return updated;
-  const finished = [...attempt.finished, ...Array.from({ length: depth - attempt.depth }, () => spent)];
-  return { ...updated, depth, finished, lastStep: progress };
+  return { ...updated, depth, lastStep: progress };
 }
 
 /** Returns the strength of the strategy's own verdict; "unknown" if it has none yet. */
@@ -169,15 +198,9 @@ export const hasResult = (attempt: Attempt<string>): boolean => strengthIn(attem
 export const ownVerdict = ({ answer }: Attempt<string>): Verdict | undefined =>
   answer === null ? undefined : verdictOf(answer);
 
-/** Whether the strategy is a guided search whose coverage still grows. */
-export const isGrowing = ({ isRunning, progress }: Attempt): boolean =>
-  isRunning && progress?.coverage?.guided?.isGrowing === true;
-
-/** Whether the strategy is building a decision diagram that is far smaller than its set of states. */
-export function isCompact({ isRunning, progress }: Attempt): boolean {
-  const diagram = isRunning ? progress?.diagram : undefined;
-  return diagram !== undefined && diagram.states >= tuning.diagrams.minStatesPerNode * diagram.nodes;
-}
+/** Returns the attempt of the bounded search, which alone sees past a VIEW and chooses from sets such as Nat. */
+export const boundedIn = (attempts: readonly Attempt[]): Attempt | undefined =>
+  attempts.find(({ engine }) => engine === "bounded");
 
 /** Returns the depth up to which some strategy has checked all behaviours, or -1. */
 export const depthOf = (attempts: readonly Attempt[]): number =>
@@ -206,13 +229,13 @@ export function ranked<Name extends string>(
 
 /** Returns the attempts that have found an error of the spec, the best first. */
 export function violationsIn(attempts: readonly Attempt[]): readonly Attempt[] {
-  const bounded = attempts.find(coversBehaviours);
+  const bounded = boundedIn(attempts);
   return ranked(attempts, "violated").filter(
     (attempt) => isFinal(attempt) || !mayAvoidEnumeration(attempt, bounded, attempts),
   );
 }
 
-const isFinal = (attempt: Attempt): boolean => endsRun(ownVerdict(attempt), coversBehaviours(attempt));
+const isFinal = (attempt: Attempt): boolean => endsRun(ownVerdict(attempt), attempt.engine === "bounded");
 
 /**
  * Whether the bounded search, which can choose an element of a set such as Nat symbolically, may still give an answer.
@@ -241,6 +264,6 @@ export function isShortest(found: Attempt, attempts: readonly Attempt[]): boolea
   const length = lengthOf(found);
   const isLasso = found.answer !== null && violatesLiveness(verdictOf(found.answer));
   // the explicit search does not find lassos in order of length
-  const thorough = attempts.filter((s) => s.isThorough && (coversBehaviours(s) || !isLasso));
+  const thorough = attempts.filter((s) => s.isThorough && (s.engine === "bounded" || !isLasso));
   return length === 0 || thorough.some((s) => s.engine === found.engine || s.depth >= length - 1);
 }

@@ -1,22 +1,22 @@
 // An executor starts a strategy somewhere, in this thread or in a worker, and passes its events to a listener.
-import type { Problem } from "../core/ir/ir.ts";
-import type { Model, ModelCopy } from "../frontend/model/index.ts";
+import type { ModelCopy } from "../frontend/model/index.ts";
 import { withholdEnvironment } from "../core/outside/index.ts";
-import type { Run } from "./run/options.ts";
 import type { Executor } from "../runtime/executor.ts";
 import { uncounted } from "../runtime/index.ts";
 import { TaskWorker } from "../runtime/run-in-worker.node.ts";
 import { type Body, runInline } from "../runtime/run-inline.ts";
-import { revived } from "./plain-evidence.ts";
-import { emitEvents, type Strategy, type StrategyEvent } from "./strategy.ts";
+import { revived } from "./revive-evidence.ts";
+import { runStrategy, type Strategy, type StrategyEvent, type Subject } from "./strategy.ts";
 import type { PlainOptions } from "./options.ts";
 
 /** A request to start a strategy once. */
 export interface Request<Name extends string = string> {
-  readonly strategy: Strategy<Name>;
+  readonly name: Name;
+  /** Returns the strategy, if it runs in this thread. A worker finds it by its name. */
+  readonly load: () => Promise<Strategy>;
   readonly options: PlainOptions;
-  /** The number of processors that it occupies; default 1. */
-  readonly threads?: number;
+  /** The number of processors that it occupies; default 1. "elastic": those that its outlook asks for. */
+  readonly threads?: number | "elastic";
   /** The limit of its worker's heap, if not the executor's. */
   readonly megabytes?: number;
   /**
@@ -29,25 +29,11 @@ export interface Request<Name extends string = string> {
 
 export type StrategyExecutor<Name extends string = string> = Executor<Request<Name>, StrategyEvent>;
 
-/** The model of a portfolio, and the run that it belongs to. */
-export interface Subject {
-  readonly model: Model;
-  readonly problem: Problem;
-  readonly run: Run;
-}
-
 /** Returns the computation of a strategy in this thread. */
-export function bodyOf({ model, problem, run }: Subject, { strategy, options }: Request): Body<StrategyEvent> {
+export function bodyOf(subject: Subject, { load, options }: Request): Body<StrategyEvent> {
+  const { run } = subject;
   return (emit, signal) =>
-    emitEvents(emit, (reporter, onPartial) =>
-      strategy.run({
-        model,
-        problem: () => problem,
-        options,
-        run: { ...run, budget: run.budget.child({ signal }), reporter },
-        onPartial,
-      }),
-    );
+    runStrategy(load, () => ({ ...subject, run: { ...run, budget: run.budget.child({ signal }) } }), options, emit);
 }
 
 /** Returns an executor that interleaves strategies in this thread. */
@@ -75,7 +61,7 @@ const deathEvent = (failure: "memory" | "bug", message: string): StrategyEvent =
  */
 export function workerExecutor(model: ModelCopy, megabytes: number): StrategyExecutor & { end(): Promise<void> } {
   const warmWorkers = new Map<string, TaskWorker<StrategyEvent>>();
-  const execute: StrategyExecutor = ({ strategy: { name }, options, start, megabytes: heap }, listener) => {
+  const execute: StrategyExecutor = ({ name, options, start, megabytes: heap }, listener) => {
     const data: WorkerRequest = { name, model, options };
     const emit = (event: StrategyEvent, at?: number): void => {
       if (!("answer" in event)) return listener.emit(event, at);

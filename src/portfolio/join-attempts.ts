@@ -2,8 +2,16 @@
 import type { Details } from "../answer/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { isSuccess } from "../eval/verdict/verdict.ts";
-import { conclude, verdictOf } from "../eval/verdict/conclude.ts";
-import { cover, type Coverage, decides, maySkipStates, narrowed, safetyOf } from "../eval/verdict/coverage.ts";
+import { verdictOf } from "../eval/verdict/conclude.ts";
+import {
+  cover,
+  type Coverage,
+  decides,
+  maySkipStates,
+  narrowed,
+  safetyOf,
+  strongest,
+} from "../eval/verdict/coverage.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import {
   evaluation,
@@ -19,10 +27,12 @@ import { strengthOf } from "./rank.ts";
 
 /** Returns the coverage that a strategy lends to the answer of another. It excludes `evaluation`, which gives a verdict
  *  its form: that must fit the engine and the certificate of the answer. */
-function lentBy(attempt: Attempt, hasError: boolean): readonly Coverage[] {
+function lentBy(attempt: Attempt, hasError: boolean, to: Evidence<Details>): readonly Coverage[] {
   const all = [...(attempt.answer?.covered ?? []), ...(attempt.failure?.failure === "bug" ? [] : attempt.proved)];
   const isUsable = (coverage: Coverage, id: ObligationId): boolean => {
     if (id.kind === "evaluation" || !decides(coverage, id)) return false;
+    // beside a bounded answer, this would pass a run whose other checks no search has followed to the end of the log
+    if (coverage.isDepthFirst === true) return strongest(to.covered, evaluation)?.extent === "all";
     // once an error is known, a search that may have skipped states is not trusted
     return !maySkipStates(coverage) || (!hasError && (coverage.extent === "all" || !isAboutBehaviours(id)));
   };
@@ -36,9 +46,13 @@ export function completed(attempts: readonly Attempt[], obligations: readonly Ob
     const { answer } = attempt;
     if (answer === null || answer.findings.length > 0 || obligations.length === 0) return attempt;
     if (answer.omissions.length === 0 || answer.omissions.some(omitsBehaviours)) return attempt;
-    const covered = [...answer.covered, ...attempts.flatMap((other) => lentBy(other, hasError))];
+    const covered = [...answer.covered, ...attempts.flatMap((other) => lentBy(other, hasError, answer))];
     const joined = { ...answer, covered, omissions: [] };
-    return isSuccess(conclude({ obligations }, joined).verdict) ? { ...attempt, answer: joined } : attempt;
+    const isCovered = (id: Obligation): boolean => {
+      const coverage = strongest(covered, id);
+      return !id.required || (coverage !== undefined && decides(coverage, id));
+    };
+    return isSuccess(verdictOf(joined)) && obligations.every(isCovered) ? { ...attempt, answer: joined } : attempt;
   });
 }
 
@@ -49,7 +63,7 @@ export function joinedCoverage(
   problem: Problem,
 ): readonly Coverage[] {
   const isViolated = strengthOf(verdictOf(best)) === "violated";
-  const lent = attempts.flatMap((attempt) => lentBy(attempt, isViolated || best.details.beyond !== undefined));
+  const lent = attempts.flatMap((attempt) => lentBy(attempt, isViolated || best.details.beyond !== undefined, best));
   // after a violation, the depths of the other engines depend on timing, so they are left out
   if (isViolated)
     return [

@@ -9,15 +9,10 @@ import { isCounterexample, type Restriction, isComplete } from "../eval/verdict/
 import { type Model, pose } from "../frontend/model/index.ts";
 import type { LemmaSearch } from "../proof/workbench/test-failing-lemmas.ts";
 import { tuning, withWorkLimit } from "../runtime/index.ts";
-import { depthOf, newAttempt, violationsIn } from "./attempt.ts";
-import { mergeAttempts, hidesStates } from "./merge-attempts.ts";
-import { endOfRun } from "./end-of-run.ts";
-import { inlineExecutor } from "./executors.ts";
-import type { Options } from "./options.ts";
-import { optionsOf } from "./plan-check.ts";
-import { type Policy, Portfolio } from "./portfolio.ts";
 import type { Run } from "./run/options.ts";
-import { checkStrategies, coversBehaviours, coversStates, isAuxiliary, isProver } from "./strategies.ts";
+import { checkInline, inlineOptions } from "./check-inline.ts";
+import type { Request } from "./executors.ts";
+import { requestOf } from "./plan-check.ts";
 import type { Strategy } from "./strategy.ts";
 import { unanswered } from "../eval/verdict/evidence.ts";
 import { silentReporter } from "../eval/verdict/report.ts";
@@ -91,42 +86,27 @@ async function search(
   const model: Model = { ...given, request: { ...given.request, invariants, properties: [] }, problem };
   const run: Run = { ...outer, reporter: silentReporter };
   const { length, headStart, weights, overrun } = tuning.counterexamplesToInduction.test;
-  const goal = { length, asksFor: "all", hasTimeLimit: true, maxErrors: 1 } as const;
-  const policy: Policy<EngineName> = {
-    endsAt: ({ attempts }) => {
-      const end = endOfRun(attempts, goal);
-      if (only !== undefined && depthOf(attempts) >= only.depth) return 0;
-      const violationTimes = violationsIn(attempts).map(({ seconds }) => seconds);
-      if (violationTimes.length === 0) return Math.min(end, workSeconds);
-      // half the budget again, to find a shorter trace
-      return Math.min(end, Math.min(...violationTimes) + workSeconds / 2);
-    },
-    weight: (_, name) => weights[name],
-  };
-  const portfolio = new Portfolio(inlineExecutor({ model, problem, run }), policy, 1, run);
-  const options: Options = {
-    length,
-    beyondLength: true,
-    diskMegabytes: 0,
-    minimize: "quick",
-    findVacuous: false,
-    crossCheck: run.crossCheck,
-  };
-  for (const strategy of checkStrategies) {
-    const attempt = newAttempt(strategy.name, hidesStates(problem));
-    if (isProver(attempt) || isAuxiliary(attempt) || (only !== undefined && only.engine !== strategy.name)) continue;
-    const delay = coversBehaviours(attempt) && only === undefined ? headStart : 0;
-    const limited = coversBehaviours(attempt) ? strategy : abandonedAfter(strategy, overrun * workSeconds);
-    portfolio.add({ strategy: limited, options: optionsOf(strategy.name, options, 1) }, delay, attempt);
-  }
-  return mergeAttempts(model, pose(model), await portfolio.run(), run);
+  const options = { ...inlineOptions, length, beyondLength: true, crossCheck: run.crossCheck };
+  const names = (["bounded", "explore", "walks"] as const).filter((name) => (only?.engine ?? name) === name);
+  const rows = names.map((name) => {
+    const request = requestOf(name, options);
+    return name === "bounded"
+      ? { request, seat: { weight: weights[name], delay: headStart } }
+      : { request: abandonedAfter(request, overrun * workSeconds), seat: { weight: weights[name] } };
+  });
+  const limits = { length, workSeconds, shortening: workSeconds / 2, depth: only?.depth };
+  return checkInline({ model, problem, run }, pose(model), rows, limits);
 }
 
 /** Imposes a hard work limit on a strategy. An explicit search yields only between states or walks, and a lemma over
  *  the subsets of a growing set can take minutes in one of them. */
-function abandonedAfter(strategy: Strategy<EngineName>, seconds: number): Strategy<EngineName> {
+function abandonedAfter(request: Request<EngineName>, seconds: number): Request<EngineName> {
   const abandoned = unanswered("interrupted", "out of work");
-  return { ...strategy, run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned };
+  const limited = (strategy: Strategy): Strategy => ({
+    ...strategy,
+    run: async (task) => (await withWorkLimit(seconds, () => strategy.run(task))) ?? abandoned,
+  });
+  return { ...request, load: () => request.load().then(limited) };
 }
 
 /**
@@ -143,7 +123,7 @@ function unrefuted(
     status: isComplete(verdict) ? "true" : "unrefuted",
     depth,
     engine: details.engines?.find((summary) => depth > 0 && summary.depth === depth)?.engine,
-    states: details.engines?.find(coversStates)?.states?.distinct ?? 0,
+    states: details.engines?.find(({ engine }) => engine === "explore")?.states?.distinct ?? 0,
     walks: details.coverage?.walks ?? 0,
     within: within ?? ("within" in verdict ? (verdict.within ?? []) : []),
   };

@@ -1,23 +1,17 @@
-import { withBound } from "./strategies/length-bound.ts";
 import type { Checked } from "../answer/index.ts";
 import { InternalError } from "../base/invariant.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Abilities, Model, Posed } from "../frontend/model/index.ts";
-import { aliasOf } from "./run/apply-alias.ts";
 import type { Run } from "./run/options.ts";
+import { checked } from "./run/checked.ts";
 import { refused } from "./run/refused.ts";
-import { unchecked } from "./run/unchecked.ts";
 import { bestOf } from "./best-of.ts";
 import type { Attempt } from "./attempt.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
 import { failureWarnings, contradictions } from "./failures.ts";
-import { crossCheckWarnings } from "./run/cross-check-warnings.ts";
-import { trivialEventualities } from "./run/trivial-eventualities.ts";
-import { withQuintAdvice } from "./run/quint-wording.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
-import { answerOf } from "./obligations/answer-of.ts";
 import { joinedCoverage } from "./join-attempts.ts";
 
 /** The features that `check` supports when it runs all engines. */
@@ -41,22 +35,25 @@ export function mergeAttempts(
   const best = bestOf(attempts, run.budget.spent() ?? "budget", obligations);
   const bug = attempts.find(({ failure }) => failure?.failure === "bug")?.failure;
   if (best.engine === null && bug != null) throw new InternalError(bug.message);
-  const evidence = { ...best, covered: joinedCoverage(best, attempts, problem), asked: undefined };
-  const verdict = verdictOf(evidence);
-  const warnings = withoutDuplicates([
-    ...posed.diagnostics,
-    ...unchecked("check", model, problem, verdict),
+  const evidence = { ...best, covered: joinedCoverage(best, attempts, problem) };
+  const warnings = [
     // W340 reports an unused replacement, but an engine that ignores --view cannot tell that it is unused
     ...best.warnings.filter(({ code }) => code !== "W340"),
-    ...failureWarnings(attempts, verdict),
+    ...failureWarnings(attempts, verdictOf(evidence)),
     ...contradictions(attempts),
-    ...trivialEventualities(model, problem),
-    ...crossCheckWarnings(evidence, problem),
-  ]);
-  const about = { kind: "checked", command: "check", model, problem, obligations, shown: aliasOf(problem) } as const;
-  return answerOf(
-    withBound(withQuintAdvice({ ...evidence, ...about, warnings, stats: run.measured(best.stats) }), bound),
+  ];
+  const whole = { ...run, isPartial: false, profile: () => undefined };
+  const answer = checked(
+    "check",
+    model,
+    problem,
+    { ...evidence, warnings },
+    posed.diagnostics,
+    whole,
+    best.details,
+    bound,
   );
+  return { ...answer, warnings: withoutDuplicates(answer.warnings) };
 }
 
 /** Whether the explicit search may skip states of this problem. */

@@ -4,11 +4,12 @@ import { noSpan } from "../base/span.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { tuning } from "../runtime/index.ts";
-import { findsMoreErrors, type Goal } from "./end-of-run.ts";
+import { findsMoreErrors, type Goal } from "./standing.ts";
+import type { Request } from "./executors.ts";
 import { type Options, type PlainOptions, plainOptions } from "./options.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
 import { defaultLength } from "./run/options.ts";
-import { coversBehaviours, mainEngines, onlyFindsViolations, type SpecialOption, strategies } from "./strategies.ts";
+import { inPortfolio, mainEngines, onlyFindsViolations, type SpecialOption, strategies } from "./strategies.ts";
 
 /** The command-line flag and the default of each option that only some engines honour. */
 const special: Readonly<Record<SpecialOption, { readonly flag: string; readonly default?: unknown }>> = {
@@ -41,10 +42,9 @@ export function chooseEngines(options: Options): {
   const exclusive =
     options.engines === undefined ? given.find((name) => name === "solver" || name === "profile") : undefined;
   const { memoryMegabytes = Infinity, elsewhere } = options;
-  const hasRoom = elsewhere === undefined && memoryMegabytes >= tuning.check.auxiliary.minMegabytes;
+  const hasRoom = elsewhere === undefined && memoryMegabytes >= tuning.check.auxiliaryMegabytes;
   const defaultEngines = hasRoom ? engineNames : mainEngines;
-  const names =
-    options.engines ?? defaultEngines.filter((engine) => exclusive === undefined || coversBehaviours({ engine }));
+  const names = options.engines ?? defaultEngines.filter((engine) => exclusive === undefined || engine === "bounded");
   const ignored = given.filter((option) => !names.some((engine) => honours(engine, option, names.length > 1)));
   return {
     names,
@@ -101,7 +101,7 @@ export function threadsOf(engine: EngineName, problem: Problem, options: Options
 export function optionsOf(engine: EngineName, options: Options, threads: number): PlainOptions {
   const ignored = specialNames.filter((option) => !honours(engine, option, true));
   // without the bounded search, nothing else would end the run at the bound
-  const { looksBeyond = options.engines?.some((name) => coversBehaviours({ engine: name })) ?? true } = options;
+  const { looksBeyond = options.engines?.includes("bounded") ?? true } = options;
   return plainOptions({
     ...options,
     ...Object.fromEntries([...ignored, "timeoutSeconds", "explain"].map((name) => [name, undefined])),
@@ -112,4 +112,16 @@ export function optionsOf(engine: EngineName, options: Options, threads: number)
     besideOthers: true,
     besideSearch: true,
   });
+}
+
+/** Returns the request that starts a row in a portfolio, with `threads` threads at first. */
+export function requestOf(name: EngineName, options: Options, threads = 1): Request<EngineName> {
+  const row = strategies[name];
+  const isElastic = row.threads === "elastic";
+  return {
+    name,
+    load: () => inPortfolio(row),
+    options: optionsOf(name, options, threads),
+    threads: isElastic ? "elastic" : threads,
+  };
 }

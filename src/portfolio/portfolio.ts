@@ -1,29 +1,16 @@
 import { invariant } from "../base/invariant.ts";
-import type { Run } from "./run/options.ts";
-import { Scheduler } from "../runtime/scheduler.ts";
+import { Scheduler, type SchedulerOptions } from "../runtime/scheduler.ts";
 import { afterEvent, type Attempt, bareAttempt } from "./attempt.ts";
 import type { Request, StrategyExecutor } from "./executors.ts";
+import { type Decision, decide, type Seat, type Standing } from "./policy.ts";
 import { isLast, type StrategyEvent } from "./strategy.ts";
 import { vetoProofs } from "./veto-proofs.ts";
 
-/**
- * The scheduling decisions of a portfolio. They may read the attempts and the time of the schedule, but never a clock.
- */
-export interface Policy<Name extends string> {
-  /** Returns the second of the schedule at which the run is over: 0 for now, `Infinity` for not yet. */
-  readonly endsAt: (portfolio: Portfolio<Name>) => number;
-  /** Returns the current weight of a strategy. */
-  readonly weight: (portfolio: Portfolio<Name>, name: Name) => number;
-  /** Returns the threads that an elastic strategy can use now; undefined for one that keeps those of its options. */
-  readonly elasticThreads?: (portfolio: Portfolio<Name>, name: Name) => number | undefined;
-  /** Returns the processors whose work the next round waits for; default: all. */
-  readonly processors?: (portfolio: Portfolio<Name>) => number;
-  /** Whether more threads may run than there are processors. */
-  readonly isEager?: boolean;
-  /** Whether all strategies start now, whatever their delays. */
-  readonly isUrgent?: (portfolio: Portfolio<Name>) => boolean;
-  /** Called after each event; may start and cancel strategies. */
-  readonly react?: (portfolio: Portfolio<Name>, attempt: Attempt<Name>, event: StrategyEvent) => void;
+/** The question of a run. It may read the attempts, but never a clock. */
+export interface Question<Name extends string> extends Omit<SchedulerOptions, "processors"> {
+  readonly standingOf: (attempts: readonly Attempt<Name>[]) => Standing;
+  /** Called after each event; may start strategies. */
+  readonly react?: (attempt: Attempt<Name>, event: StrategyEvent) => void;
 }
 
 /**
@@ -33,15 +20,17 @@ export interface Policy<Name extends string> {
 export class Portfolio<Name extends string> {
   readonly #scheduler: Scheduler<StrategyEvent>;
   readonly #executor: StrategyExecutor<Name>;
-  readonly #policy: Policy<Name>;
+  readonly #question: Question<Name>;
   readonly #attempts = new Map<Name, Attempt<Name>>();
-  readonly #cancels = new Map<Name, () => void>();
+  readonly #seats = new Map<Name, { readonly seat: Seat; readonly cancel: () => void; hasStarted: boolean }>();
+  /** The standing after the last event, and the decision that follows from it at a second of the schedule. */
+  #standing: Standing | undefined;
+  #decided: { readonly seconds: number; readonly decision: Decision } | undefined;
 
-  constructor(executor: StrategyExecutor<Name>, policy: Policy<Name>, workers: number, run: Pick<Run, "budget">) {
-    const processors = (): number => policy.processors?.(this) ?? Infinity;
-    this.#scheduler = new Scheduler({ workers, isEager: policy.isEager, processors, budget: run.budget });
+  constructor(executor: StrategyExecutor<Name>, question: Question<Name>) {
+    this.#scheduler = new Scheduler({ ...question, processors: () => this.decision.processors });
     this.#executor = executor;
-    this.#policy = policy;
+    this.#question = question;
   }
 
   /** The attempts in the order in which their strategies were added, with `vetoProofs` applied. */
@@ -54,45 +43,81 @@ export class Portfolio<Name extends string> {
     return this.#scheduler.seconds;
   }
 
-  /**
-   * Schedules a strategy to start after `delay` seconds. `attempt` is its initial state, such as that of an earlier
-   * start.
-   */
-  add(request: Request<Name>, delay: number, attempt = bareAttempt(request.strategy.name)): void {
-    const { strategy } = request;
-    const elasticThreads = (): number | undefined => this.#policy.elasticThreads?.(this, strategy.name);
-    this.#attempts.set(strategy.name, { ...attempt, isRunning: true });
-    const cancel = this.#scheduler.add({
-      delay,
-      isUrgent: () => this.#policy.isUrgent?.(this) === true,
-      start: (listener) => this.#executor(request, listener),
-      weight: () => this.#policy.weight(this, strategy.name),
-      threads: () => elasticThreads() ?? request.threads ?? 1,
-      isElastic: elasticThreads() !== undefined,
-      onEvent: (event, at) => this.#receive(strategy.name, event, at),
+  get standing(): Standing {
+    this.#standing ??= this.#question.standingOf(this.attempts);
+    return this.#standing;
+  }
+
+  get decision(): Decision {
+    const { seconds } = this;
+    if (this.#decided?.seconds === seconds) return this.#decided.decision;
+    const runners = [...this.#seats].map(([name, { seat, hasStarted }]) => {
+      const { outlook, outlookAt } = this.#attemptOf(name);
+      return { ...seat, name, hasStarted, outlook, since: outlookAt };
     });
-    this.#cancels.set(strategy.name, cancel);
+    // one worker follows the schedule for two
+    this.#decided = { seconds, decision: decide(runners, this.standing, seconds, Math.max(2, this.#question.workers)) };
+    return this.#decided.decision;
+  }
+
+  /** Adds a strategy, whose delay counts from now. `attempt` is its initial state, such as that of an earlier start. */
+  add(request: Request<Name>, seat: Seat, attempt = bareAttempt(request.name)): void {
+    const { name, threads = 1 } = request;
+    this.#update({ ...attempt, isRunning: true });
+    const cancel = this.#scheduler.add({
+      delay: 0,
+      start: (listener) => {
+        seated.hasStarted = true;
+        return this.#executor(request, listener);
+      },
+      weight: () => this.decision.weights.get(name) ?? 0,
+      threads: () => (threads === "elastic" ? (this.#attemptOf(name).outlook.threads ?? 1) : threads),
+      isElastic: threads === "elastic",
+      onEvent: (event, at) => this.#receive(name, event, at),
+    });
+    const seated = { seat: { ...seat, delay: this.seconds + (seat.delay ?? 0) }, cancel, hasStarted: false };
+    this.#seats.set(name, seated);
   }
 
   /** Ends a strategy that can add nothing, if it is running. Its attempt keeps what it has found. */
   cancel(name: Name): void {
     const attempt = this.#attempts.get(name);
-    if (attempt?.isRunning === true) this.#attempts.set(name, { ...attempt, isRunning: false, seconds: this.seconds });
-    this.#cancels.get(name)?.();
+    if (attempt === undefined || !this.#seats.has(name)) return;
+    this.#seats.get(name)?.cancel();
+    this.#seats.delete(name);
+    this.#update(attempt.isRunning ? { ...attempt, isRunning: false, seconds: this.seconds } : attempt);
   }
 
   /** Returns the attempts after all strategies have stopped. Those that were cut off have `isRunning`. */
   async run(): Promise<readonly Attempt<Name>[]> {
-    await this.#scheduler.run(() => this.#policy.endsAt(this));
+    this.#cancelUseless();
+    await this.#scheduler.run(() => this.decision.endsAt);
     return this.attempts;
   }
 
   #receive(name: Name, event: StrategyEvent, at: number): void {
-    const before = this.#attempts.get(name);
-    invariant(before !== undefined, "a strategy that emits was added");
-    const attempt = event.kind === "note" ? before : afterEvent(before, event, this.seconds, at);
-    this.#attempts.set(name, attempt);
+    const attempt = afterEvent(this.#attemptOf(name), event, this.seconds, at);
+    this.#update(attempt);
     if (isLast(event)) this.cancel(name);
-    this.#policy.react?.(this, attempt, event);
+    // once the budget is spent, all remaining events arrive, and one of them may be an answer
+    if (this.#question.budget.spent() === null) this.#cancelUseless();
+    this.#question.react?.(attempt, event);
+  }
+
+  #cancelUseless(): void {
+    const { useless = [] } = this.standing;
+    for (const name of [...this.#seats.keys()]) if (useless.includes(name)) this.cancel(name);
+  }
+
+  #update(attempt: Attempt<Name>): void {
+    this.#attempts.set(attempt.engine, attempt);
+    this.#standing = undefined;
+    this.#decided = undefined;
+  }
+
+  #attemptOf(name: Name): Attempt<Name> {
+    const attempt = this.#attempts.get(name);
+    invariant(attempt !== undefined, "a strategy that runs was added");
+    return attempt;
   }
 }

@@ -1,4 +1,4 @@
-// The scheduling policy of `prove`. It reads the rows of `provers.ts`. All times are seconds of the schedule.
+// Runs the rows of `provers.ts` as a portfolio, and says what such a run is waiting for.
 import type { Details, Learned } from "../answer/answer.ts";
 import { InternalError } from "../base/invariant.ts";
 import type { Problem } from "../core/ir/ir.ts";
@@ -14,9 +14,12 @@ import { tuning } from "../runtime/index.ts";
 import { heapForHelper } from "../runtime/memory.node.ts";
 import { type Attempt, hasResult, ownVerdict, ranked } from "./attempt.ts";
 import { contradictions, failureWarnings, isRefuted } from "./failures.ts";
-import { inlineExecutor, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
+import { inlineExecutor, type StrategyExecutor, workerExecutor } from "./executors.ts";
 import type { PlainOptions } from "./options.ts";
-import { type Policy, Portfolio } from "./portfolio.ts";
+import type { Standing } from "./policy.ts";
+import { Portfolio } from "./portfolio.ts";
+import { graceAfter, settled } from "./standing.ts";
+import type { StrategyEvent, Subject } from "./strategy.ts";
 import { nothingKnown, type Prover, strategyOf } from "./provers.ts";
 import { strengthOf } from "./rank.ts";
 import type { Finding } from "../eval/verdict/verdict.ts";
@@ -49,23 +52,23 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
   const { run, problem } = subject;
   const proverOf: ProverOf = ({ engine }) => requests.find(({ name }) => name === engine)?.prover ?? walks;
   const executor: StrategyExecutor = (request, listener) => {
-    const copy = inWorkers.includes(request.strategy.name) ? copyOf(subject.model) : null;
+    const copy = inWorkers.includes(request.name) ? copyOf(subject.model) : null;
     return (copy === null ? inlineExecutor(subject) : workerExecutor(copy, heapForHelper()))(request, listener);
   };
   const pipeline = new Pipeline();
-  // for each prover that is certifying an invariant, the second at which the others resume
-  const pauses = new Map<string, number>();
-  const onCertifying = (name: string, isCertifying: boolean): void => {
-    const { min, factor } = tuning.prove.pause;
-    pauses.set(name, isCertifying ? portfolio.seconds + Math.max(min, factor * portfolio.seconds) : 0);
-  };
-  const start = ({ name, prover, delay, options }: ProofRequest): void =>
-    portfolio.add({ strategy: strategyOf(name, prover, pipeline), options }, delay);
-  const weight: Policy<string>["weight"] = ({ attempts, seconds }, engine) => {
-    const certifier = attempts.find((a) => a.isRunning && seconds < (pauses.get(a.engine) ?? 0));
-    const isPaused = certifier !== undefined && certifier.engine !== engine && !inWorkers.includes(engine);
-    const rivals = attempts.filter((a) => a.engine === engine || !inWorkers.includes(a.engine));
-    return isPaused ? 0 : weightOf(engine, rivals, proverOf);
+  const start = ({ name, prover, delay, options }: ProofRequest): void => {
+    // an invariant made of the spec's own predicates is more readable than a mined one
+    const stated = requests.find((other) => other.prover.candidates === "stated");
+    const yieldsTo = prover.candidates === "mined" ? stated?.name : undefined;
+    const { weight } = prover.schedule(nothingKnown);
+    const seat = {
+      delay,
+      weight,
+      yieldsTo,
+      isRelative: prover.candidates === "searched",
+      hasWorker: inWorkers.includes(name),
+    };
+    portfolio.add({ name, load: async () => strategyOf(prover, pipeline), options }, seat);
   };
   // the best inductive lemmas so far, which are reported if there is no proof
   let learned: Learned | undefined;
@@ -73,10 +76,9 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
     learned === undefined || verdictOf(result).kind !== "unknown"
       ? result
       : { ...result, details: { ...result.details, learned } };
-  const react: Policy<string>["react"] = (_, attempt, event) => {
+  const react = (attempt: Attempt<string>, event: StrategyEvent): void => {
     if (event.kind === "note") return run.reporter.note(event.text);
-    if (event.kind === "progress" && event.progress.isCertifying !== undefined)
-      return onCertifying(attempt.engine, event.progress.isCertifying);
+    if (event.kind === "progress" && event.progress.isCertifying !== undefined) return;
     if (event.kind === "progress") return reactToProgress(portfolio, event.progress, run.reporter, plan, start);
     if ("answer" in event && strengthOf(verdictOf(event.answer)) === "complete" && !knowsOfError(portfolio))
       onKnown?.(event.answer);
@@ -94,14 +96,9 @@ export async function runProofPortfolio(subject: Subject, plan: ProofPlan): Prom
       portfolio.cancel(mining.name);
       start({ ...mining, options: { ...mining.options, isChosen: true } });
     }
-    // only a proof for any size can improve on a verdict, and some provers need the domains that IC3 has failed to find
-    const isOver = portfolio.attempts.some(isDecided);
-    const isUseless = ({ generalizes, domains }: Prover): boolean =>
-      isOver ? generalizes !== true : isIc3 && domains === "needs";
-    for (const other of portfolio.attempts) if (isUseless(proverOf(other))) portfolio.cancel(other.engine);
   };
-  const endsAt: Policy<string>["endsAt"] = ({ attempts }) => endOfProof(attempts, proverOf, problem);
-  const portfolio = new Portfolio<string>(executor, { endsAt, weight, react }, 1 + inWorkers.length, run);
+  const standingOf = (attempts: readonly Attempt<string>[]): Standing => standingOfProof(attempts, proverOf, problem);
+  const portfolio = new Portfolio(executor, { workers: 1 + inWorkers.length, budget: run.budget, standingOf, react });
   requests.forEach(start);
   return withLearned(bestProof(await portfolio.run(), proverOf, subject));
 }
@@ -142,40 +139,32 @@ function reactToProgress(
   reporter.step({ ...progress, isErrorReachable });
 }
 
-/** Returns the second at which the run ends: 0 for now, `Infinity` for not yet. */
-function endOfProof(attempts: readonly Attempt<string>[], proverOf: ProverOf, problem: Problem): number {
-  const { readableClauses, minWait, maxWait, houdiniAlone } = tuning.prove;
+/** A run ends on an error or a proof, unless that is hard to read or names elements of a set. Then it waits a while for
+ *  a proof from a smaller model. */
+function standingOfProof(attempts: readonly Attempt<string>[], proverOf: ProverOf, problem: Problem): Standing {
+  const { long, generalizing } = tuning.policy.grace;
   const [main] = attempts;
-  if (main.failure !== null || attempts.some(isRefuted)) return 0;
+  if (main.failure !== null || attempts.some(isRefuted)) return settled;
+  const running = attempts.filter(({ isRunning }) => isRunning);
+  const namesOf = (test: (prover: Prover) => boolean): readonly string[] =>
+    running.filter((a) => test(proverOf(a))).map(({ engine }) => engine);
   const decided = attempts.filter(isDecided);
   if (decided.length === 0) {
-    const isHoudini = (a: Attempt<string>): boolean => a !== main && proverOf(a).candidates === "stated";
-    const isHoudiniLast = attempts.every((a) => !a.isRunning || isHoudini(a));
-    return isHoudiniLast ? Math.max(...attempts.map((a) => a.seconds)) + houdiniAlone : Infinity;
+    const lacksDomains = attempts.some((a) => !a.isRunning && proverOf(a).domains === "infers");
+    const useless = namesOf(({ domains }) => lacksDomains && domains === "needs");
+    // Houdini alone has a limit, since Z3 may never end on nonlinear arithmetic
+    const isHoudiniLast = running.every((a) => a !== main && proverOf(a).candidates === "stated");
+    const grace = { since: Math.max(...attempts.map(({ seconds }) => seconds)), seconds: long.max };
+    return { awaits: "an answer", useless, ...(isHoudiniLast && { grace }) };
   }
-  // an invariant that is hard to read, or names elements of a set, waits a while for one from a smaller model
   const isFinal = ({ answer }: Attempt<string>): boolean =>
     answer !== null &&
-    (answer.details.certificate?.clauses ?? 0) <= readableClauses &&
+    (answer.details.certificate?.clauses ?? 0) <= tuning.prove.readableClauses &&
     setsNamedBy(answer, problem).length === 0;
-  if (decided.some(isFinal) || !attempts.some((a) => a.isRunning && proverOf(a).generalizes === true)) return 0;
-  const decidedAt = Math.min(...decided.map((a) => a.seconds));
-  return decidedAt + Math.min(maxWait, Math.max(minWait, 2 * decidedAt));
-}
-
-/** Returns the weight of a prover's row, or a lower one while it is unlikely to give the answer. */
-function weightOf(engine: string, attempts: readonly Attempt<string>[], proverOf: ProverOf): number {
-  const { schedule, candidates } = proverOf({ engine });
-  const { weight } = schedule(nothingKnown);
-  const running = attempts.filter((a) => a.isRunning && a.engine !== engine);
-  if (candidates === "searched") {
-    const others = running.reduce((sum, a) => sum + weightOf(a.engine, attempts, proverOf), 0);
-    return weight * Math.max(1, others);
-  }
-  // an invariant made of the spec's own predicates is more readable than a mined one
-  if (candidates === "mined" && running.some((a) => proverOf(a).candidates === "stated" && a.answer === null)) return 1;
-  const hasAnswer = attempts.some((a) => a.engine === engine && a.answer !== null);
-  return hasAnswer ? Math.min(1, weight) : weight;
+  const useless = namesOf(({ generalizes }) => generalizes !== true);
+  if (decided.some(isFinal) || useless.length === running.length) return settled;
+  const grace = graceAfter(Math.min(...decided.map(({ seconds }) => seconds)), generalizing);
+  return { awaits: "a more general proof", useless, grace };
 }
 
 /** Prefers the lemmas that include more of the given ones, and then the more numerous ones. `found` wins a tie. */

@@ -8,10 +8,10 @@ import { generalize } from "../proof/generalization/generalize.ts";
 import type { LivenessTask } from "../proof/liveness/prove-liveness.ts";
 import type { ProofResult } from "../proof/task.ts";
 import { tuning } from "../runtime/index.ts";
-import type { Subject } from "./executors.ts";
+import type { Subject } from "./strategy.ts";
 import { type Options, plainOptions } from "./options.ts";
 import { type ProofPlan, type ProofRequest, runProofPortfolio } from "./proof-portfolio.ts";
-import { nothingKnown, type Outlook, type Prover, provers } from "./provers.ts";
+import { nothingKnown, type Prover, provers, type Traits } from "./provers.ts";
 import { proofIn } from "../eval/verdict/evidence.ts";
 
 /** A model to prove. `options.workers` is the number of threads that the proof may use; default 1. */
@@ -32,7 +32,7 @@ export async function proveModel(
   { isForAll = false, onKnown }: ProveModelOptions = {},
 ): Promise<ProofResult> {
   const { problem, options, run } = task;
-  const plan = planOf(task, await outlookOf(task), isForAll);
+  const plan = planOf(task, await traitsOf(task), isForAll);
   const report = await runProofPortfolio(task, { ...plan, onKnown });
   if (options.besideOthers === true) return report; // `check` does not wait for other sizes
   const { all, allSmaller, attempt } = tuning.prove.generalizing;
@@ -52,7 +52,7 @@ export async function proveModel(
 
 const mayGeneralize = ({ candidates }: Prover): boolean => candidates !== "bits";
 
-async function outlookOf({ model, problem, options }: ModelTask): Promise<Outlook> {
+async function traitsOf({ model, problem, options }: ModelTask): Promise<Traits> {
   const hasLemmas = (options.lemmas?.length ?? 0) > 0;
   if (!hasWideIntegers(problem)) return { ...nothingKnown, hasLemmas };
   const { hasQuorums } = await import("../proof/candidates/lemma-module.ts");
@@ -61,7 +61,7 @@ async function outlookOf({ model, problem, options }: ModelTask): Promise<Outloo
 }
 
 /** Returns the provers that the user has named, or else those that apply. */
-function planOf({ problem, options }: ModelTask, outlook: Outlook, isForAll: boolean): ProofPlan {
+function planOf({ problem, options }: ModelTask, traits: Traits, isForAll: boolean): ProofPlan {
   const { strategies, workers = 1 } = options;
   const applies = (prover: Prover): boolean =>
     (!isForAll || mayGeneralize(prover)) && (prover.applies?.(problem, options) ?? true);
@@ -71,7 +71,7 @@ function planOf({ problem, options }: ModelTask, outlook: Outlook, isForAll: boo
   const shared = { ...options, timeoutSeconds: undefined, profile: undefined, strategies: undefined };
   const requests = names.map((name): ProofRequest => {
     const own = plainOptions({ ...shared, workers: 1, isChosen: strategies !== undefined });
-    return { name, prover: provers[name], delay: provers[name].schedule(outlook).delay, options: own };
+    return { name, prover: provers[name], delay: provers[name].schedule(traits).delay, options: own };
   });
   return { requests, inWorkers };
 }

@@ -11,6 +11,7 @@ import type { ProofListeners, ProofResult, ProofTask } from "../proof/task.ts";
 import { tuning } from "../runtime/index.ts";
 import { largeConstants } from "../transforms/resize/large-constants.ts";
 import type { PlainOptions } from "./options.ts";
+import { outlookOfProver } from "./outlook.ts";
 import type { Run } from "./run/options.ts";
 import type { Strategy } from "./strategy.ts";
 import { unanswered } from "../eval/verdict/evidence.ts";
@@ -23,7 +24,7 @@ export interface ProverTask extends ProofTask {
 }
 
 /** The facts about a model that decide which provers go first. */
-export interface Outlook {
+export interface Traits {
   /** It has large or unbounded integers, where IC3 rarely succeeds. */
   readonly isWide: boolean;
   /** The first steps of a walk already have such integers. */
@@ -34,7 +35,7 @@ export interface Outlook {
   readonly hasLemmas: boolean;
 }
 
-export const nothingKnown: Outlook = { isWide: false, startsWide: false, hasWideQuorums: false, hasLemmas: false };
+export const nothingKnown: Traits = { isWide: false, startsWide: false, hasWideQuorums: false, hasLemmas: false };
 
 interface Schedule {
   readonly delay: number;
@@ -46,7 +47,7 @@ export interface Prover {
   /** Returns null if it does not apply, or finds no proof. */
   readonly run: (task: ProverTask) => Promise<ProofResult | null>;
   /** Returns the second of the schedule at which it starts, and its share of the thread relative to the others. */
-  readonly schedule: (outlook: Outlook) => Schedule;
+  readonly schedule: (traits: Traits) => Schedule;
   /** Whether it runs unless the user names strategies. Default: always. */
   readonly applies?: (problem: Problem, options: PlainOptions) => boolean;
   /** "infers": it finds the finite domains of the variables. "needs": it is useless if those are not found. */
@@ -153,26 +154,26 @@ const noProof = unanswered("incomplete", "this strategy found no proof");
 const refutation: StepProgress = { depth: 0, seconds: 0, terms: 0, hasRefutedCandidates: true };
 
 /** Returns the strategy that runs a prover. Its partial results are complete searches, and for `prove` also lemmas. */
-export function strategyOf(name: string, prover: Prover, pipeline = new Pipeline()): Strategy {
-  const run: Strategy["run"] = async ({ model, problem, options, run, onPartial }) => {
+export function strategyOf(prover: Prover, pipeline = new Pipeline()): Strategy {
+  const run: Strategy["run"] = async ({ model, problem, options, run, emit }) => {
     const progress: ProofListeners =
       options.besideOthers === true
         ? { onRefuted: () => run.reporter.step(refutation) }
-        : { onLearned: (learned) => onPartial({ ...noProof, details: { learned } }) };
+        : { onLearned: (learned) => emit({ ...noProof, details: { learned } }) };
     let wasCertifying = false;
     const onCertifying = (isCertifying: boolean): void => {
       if (isCertifying !== wasCertifying) run.reporter.step({ depth: 0, seconds: 0, terms: 0, isCertifying });
       wasCertifying = isCertifying;
     };
-    const listeners = { ...progress, onSeen: onPartial, onCertifying };
-    return (await prover.run({ model, problem: problem(), options, run, listeners, pipeline })) ?? noProof;
+    const listeners = { ...progress, onSeen: emit, onCertifying };
+    return (await prover.run({ model, problem, options, run, listeners, pipeline })) ?? noProof;
   };
-  return { name, run };
+  return { run, outlook: outlookOfProver };
 }
 
 /** Returns the strategy of a worker, which receives only its name. */
 export function proverNamed(wanted: string): Strategy {
   const row = Object.entries(provers).find(([name]) => name === wanted);
   invariant(row !== undefined, "a worker runs a strategy of the table");
-  return strategyOf(...row);
+  return strategyOf(row[1]);
 }

@@ -1,4 +1,4 @@
-import { type Verdict, type Counterexample, isComplete, isSuccess } from "../eval/verdict/verdict.ts";
+import { type Verdict, type Counterexample, isComplete, isCounterexample, isSuccess } from "../eval/verdict/verdict.ts";
 import type { Details } from "../answer/index.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
@@ -38,6 +38,12 @@ export function boundFor(verdict: Counterexample): number {
   return (verdict.trace.loop ?? steps) === steps ? steps : steps + 1;
 }
 
+/** Sets the depth of a result whose engine does not search depth by depth to that of its counterexample, if it has one. */
+export function withTraceDepth(result: Evidence<Details>): Evidence<Details> {
+  const depth = (result.findings.find(isCounterexample)?.trace.states.length ?? 0) - 1;
+  return depth < 0 ? result : { ...result, depth, details: { ...result.details, isShortest: depth === 0 } };
+}
+
 /** Returns the depth up to which there is no error: `Infinity` for a complete verdict, -1 if nothing is known. */
 export function reach(verdict: Verdict): number {
   if (strengthOf(verdict) === "complete") return Infinity;
@@ -69,15 +75,15 @@ export function compareResults(a: Evidence<Details>, b: Evidence<Details>): numb
 }
 
 /**
- * Returns the sort key; smaller is better. In order: the stronger verdict, the shorter trace, safety before liveness,
+ * Returns the sort key; smaller is better. In order: the stronger verdict, safety before liveness, the shorter trace,
  * the exact search, the greater depth, more obligations, more sets of any size, the shorter invariant.
  */
 function keyOf(evidence: Evidence<Details>): readonly number[] {
   const verdict = verdictOf(evidence);
   return [
     strengths.indexOf(strengthOf(verdict)),
-    traceLength(verdict),
     Number(violatesLiveness(verdict)),
+    traceLength(verdict),
     Number(skipsStates(verdict)),
     -reach(verdict),
     strengthOf(verdict) === "complete" ? -obligationsIn(evidence.covered).length : 0,

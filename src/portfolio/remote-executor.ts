@@ -32,7 +32,7 @@ export function alsoRemote(local: StrategyExecutor<EngineName>, remote: StartEng
     };
     // after the local run has ended, it owes no more work, so the schedule does not wait for it
     const running = local(request, { emit, worked: listener.worked, ended: () => listener.worked(Infinity) });
-    const endRemote = remote(request.strategy.name, request.options, emit, awaited);
+    const endRemote = remote(request.name, request.options, emit, awaited);
     return { ...running, stop: async () => void (await Promise.all([running.stop(), endRemote()])) };
   };
 }

@@ -1,6 +1,6 @@
 // The entry point of `check` with several engines. It decides where each engine runs, passes on partial results, and
 // completes the final answer. `check-portfolio.ts` schedules the engines, and `merge-attempts.ts` merges their results.
-import type { Checked, Completion, EngineName } from "../answer/index.ts";
+import { type Checked, type Completion, type EngineName, engineNames } from "../answer/index.ts";
 import { noSpan } from "../base/span.ts";
 import type { ModelCopy, Posed } from "../frontend/model/index.ts";
 import { stopwatch, tuning } from "../runtime/index.ts";
@@ -9,16 +9,16 @@ import { replayTrial, type Trial, trial } from "../runtime/trial.ts";
 import { type Attempt, violationsIn } from "./attempt.ts";
 import { runCheckPortfolio } from "./check-portfolio.ts";
 import { mergeAttempts, hidesStates } from "./merge-attempts.ts";
-import { findsMoreErrors, overflowsWithinBound } from "./end-of-run.ts";
-import { bodyOf, type Request, type StrategyExecutor, type Subject, workerExecutor } from "./executors.ts";
+import { findsMoreErrors, overflowsWithinBound } from "./standing.ts";
+import { bodyOf, type Request, type StrategyExecutor, workerExecutor } from "./executors.ts";
 import type { Options } from "./options.ts";
-import { boundOf, goalOf, optionsOf, threadsOf } from "./plan-check.ts";
+import { boundOf, goalOf, requestOf, threadsOf } from "./plan-check.ts";
 import { isEndedBySpec, type Strength, strengthOf } from "./rank.ts";
 import { afterTurn, alsoRemote } from "./remote-executor.ts";
 import { runDiagnostic } from "./run/catalogue.ts";
 import { workersFor } from "./run/workers.ts";
-import { checkStrategies, coversSets, coversStates, isProver, strategies } from "./strategies.ts";
-import type { Strategy, StrategyEvent } from "./strategy.ts";
+import { strategies } from "./strategies.ts";
+import type { StrategyEvent, Subject } from "./strategy.ts";
 import { listObligations } from "./obligations/list-obligations.ts";
 import { beyondSafety } from "./run/skip-checks.ts";
 
@@ -38,14 +38,16 @@ export async function runCheck(
   const { memoryMegabytes = defaultMegabytes(), elsewhere, turn } = options;
   const workers = workersFor(options.workers, memoryMegabytes);
   const goal = { ...goalOf(options), obligations: listObligations("check", model, problem) };
-  const fitsSets = (): boolean => beyondSafety({ ...problem, liveness: [] }).length === 0;
-  const requests = checkStrategies
-    .filter(
-      ({ name }) =>
-        names.includes(name) && (fitsSets() || !coversSets({ engine: name }) || goal.hasListedEngines === true),
-    )
-    .map((strategy) =>
-      requestOf(strategy, options, threadsOf(strategy.name, problem, options, workers), memoryMegabytes),
+  // the diagrams cannot complete a model with a check of the search itself, such as a POSTCONDITION
+  const skipsDiagrams = goal.hasListedEngines !== true && beyondSafety({ ...problem, liveness: [] }).length > 0;
+  const requests = engineNames
+    .filter((name) => names.includes(name) && !(name === "diagrams" && skipsDiagrams))
+    .map(
+      (name): Request<EngineName> => ({
+        ...requestOf(name, { detectsSymmetry: true, ...options }, threadsOf(name, problem, options, workers)),
+        megabytes: heapOfWorker(memoryMegabytes, 1 / strategies[name].heap),
+        ...(strategies[name].shortens === true && { start: "first" }),
+      }),
     );
   // `elsewhere` also runs each engine on a cluster, and `turn` delays the local start; either rules out the trial
   const tried = elsewhere === undefined && turn === undefined ? await tryExplicitSearch(subject, requests) : null;
@@ -59,7 +61,7 @@ export async function runCheck(
   // for each strength, a stopwatch that started with the first partial result of that strength
   const knownSince = new Map<Strength, () => number>();
   const hasOverflowed = tried?.events.some(
-    (event) => event.kind === "answer" && overflowsWithinBound(event.answer, goal),
+    (event) => event.kind === "answer" && overflowsWithinBound({ engine: "explore", answer: event.answer }, goal),
   );
   const attempts = await runCheckPortfolio({
     requests: tried !== null && hasOverflowed === true ? [tried.request] : requests,
@@ -95,23 +97,6 @@ export async function runCheck(
   };
 }
 
-/** Returns the request for the first start of a strategy, with its share of the threads and the memory. */
-function requestOf(
-  strategy: Strategy<EngineName>,
-  options: Options,
-  threads: number,
-  memoryMegabytes: number,
-): Request<EngineName> {
-  const { name } = strategy;
-  return {
-    strategy,
-    options: { detectsSymmetry: true, ...optionsOf(name, options, threads) },
-    threads,
-    megabytes: heapOfWorker(memoryMegabytes, 1 / strategies[name].heap),
-    ...(strategies[name].shortens === true ? { start: "first" } : {}),
-  };
-}
-
 /**
  * Runs the explicit search briefly in this thread; if that finishes it, it needs no worker. Returns null if there was
  * no trial.
@@ -120,7 +105,7 @@ async function tryExplicitSearch(
   subject: Subject,
   requests: readonly Request<EngineName>[],
 ): Promise<(Trial<StrategyEvent> & { readonly request: Request<EngineName> }) | null> {
-  const request = requests.find(({ strategy }) => coversStates({ engine: strategy.name }));
+  const request = requests.find(({ name }) => name === "explore");
   if (request === undefined) return null;
   const body = bodyOf(subject, { ...request, options: { ...request.options, workers: 1, diskMegabytes: 0 } });
   const tried = await trial(tuning.check.trial, body, subject.run.budget.signal);
@@ -140,8 +125,8 @@ const isConclusive = (event: StrategyEvent | undefined): boolean =>
 function completionOf({ verdict }: Checked, attempts: readonly Attempt[], workers: number): Completion | undefined {
   if (isEndedBySpec(verdict) || verdict.kind === "error" || !["bounded", "unknown"].includes(strengthOf(verdict)))
     return undefined;
-  const forecast = attempts.find((a) => coversStates(a) && a.answer?.details.search?.whole !== true)?.forecast;
-  const spent = attempts.find(coversStates)?.spent ?? 0;
+  const { forecast: latest, answer, spent = 0 } = attempts.find(({ engine }) => engine === "explore") ?? {};
+  const forecast = answer?.details.search?.whole === true ? null : latest;
   if (forecast != null && forecast.trend !== "growing" && forecast.seconds <= tuning.check.maxAdvisedSeconds) {
     // the forecast does not apply to `explore`, which detects no symmetry
     if (attempts.some(({ progress }) => progress?.states?.detectedPermutations !== undefined))
@@ -149,5 +134,5 @@ function completionOf({ verdict }: Checked, attempts: readonly Attempt[], worker
     const seconds = (forecast.seconds + spent) / Math.min(workers, forecast.threads);
     return { command: "explore", forecast: { states: forecast.states, seconds } };
   }
-  return { command: attempts.some((a) => isProver(a) && a.isRunning) ? "prove" : "check" };
+  return { command: attempts.some((a) => a.engine === "proof" && a.isRunning) ? "prove" : "check" };
 }

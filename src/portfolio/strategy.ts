@@ -1,28 +1,50 @@
-import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
+// The protocol of all strategies: the engines of `check` and the provers of `prove`, in a portfolio, alone or in a job.
+// A strategy takes a task, and emits evidence and its outlook. It never sees the answer of its run.
 import type { Details } from "../answer/index.ts";
-import type { Evidence } from "../eval/verdict/evidence.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
-import type { Model } from "../frontend/model/index.ts";
-import type { Run } from "./run/options.ts";
+import { type Evidence, evidenceOf } from "../eval/verdict/evidence.ts";
+import type { Reporter, StepProgress } from "../eval/verdict/report.ts";
+import { type Model, type Posed, pose } from "../frontend/model/index.ts";
+import { workwatch } from "../runtime/index.ts";
 import { isOutOfMemory } from "../runtime/is-out-of-memory.ts";
-import type { PlainOptions } from "./options.ts";
+import type { Options } from "./options.ts";
+import type { Judge, Outlook } from "./outlook.ts";
+import type { Run } from "./run/options.ts";
+
+export type Result = Evidence<Details>;
+
+/** A model with its problem, and the run that checks it. */
+export interface Subject {
+  readonly model: Model;
+  readonly problem: Problem;
+  readonly run: Run;
+}
 
 /** The input of a strategy. Each strategy gets a `run` with a budget and a reporter of its own. */
-export interface Task {
-  readonly model: Model;
-  /** Returns the problem of the model. A worker builds it only on demand. */
-  readonly problem: () => Problem;
-  readonly options: PlainOptions;
-  readonly run: Run;
-  /** Called with a partial result, which the strategy then tries to improve. */
-  readonly onPartial: (result: Evidence<Details>) => void;
+export interface Task extends Subject {
+  readonly posed: Posed;
+  readonly options: Options;
+  /** Takes a partial result, which the strategy then tries to improve. */
+  readonly emit: (partial: Result) => void;
+  /** The explicit search emits a result once it has covered `options.length` steps. */
+  readonly reportsBound?: boolean;
 }
 
-/** A row of the strategy table: an engine with the reductions that precede it. */
-export interface Strategy<Name extends string = string> {
-  readonly name: Name;
-  readonly run: (task: Task) => Promise<Evidence<Details>>;
+/** An engine with the reductions that precede it. */
+export interface Strategy {
+  /** Returns the problem as this strategy can check it. Default: the problem of its portfolio. */
+  readonly pose?: (model: Model, options: Options) => Posed;
+  readonly run: (task: Task) => Promise<Result>;
+  /** Judges its prospects by its own progress. Default: they stay open. */
+  readonly outlook?: Judge;
 }
+
+/** Returns the result of a strategy that cannot check its model at all. */
+export const rejection = (diagnostics: readonly Diagnostic[]): Result => ({
+  ...evidenceOf([{ kind: "error", diagnostics }]),
+  warnings: diagnostics,
+});
 
 /** Why a strategy has no result. `error` is the exception, if it threw one. */
 export interface Failure {
@@ -35,8 +57,9 @@ export interface Failure {
 export type StrategyEvent =
   | { readonly kind: "progress"; readonly progress: StepProgress }
   | { readonly kind: "note"; readonly text: string }
-  | { readonly kind: "bound"; readonly answer: Evidence<Details> }
-  | { readonly kind: "answer"; readonly answer: Evidence<Details> }
+  | { readonly kind: "outlook"; readonly outlook: Outlook }
+  | { readonly kind: "bound"; readonly answer: Result }
+  | { readonly kind: "answer"; readonly answer: Result }
   | ({ readonly kind: "failure" } & Failure);
 
 /** An event after which the strategy emits no other. */
@@ -47,7 +70,7 @@ export const isLast = (event: StrategyEvent): event is LastEvent => event.kind =
 /** Turns everything that a computation reports, returns or throws into events. Never rejects. */
 export async function emitEvents(
   emit: (event: StrategyEvent) => void,
-  compute: (reporter: Reporter, onPartial: Task["onPartial"]) => Promise<Evidence<Details>>,
+  compute: (reporter: Reporter, emitPartial: Task["emit"]) => Promise<Result>,
 ): Promise<void> {
   const reporter: Reporter = {
     step: (progress) => emit({ kind: "progress", progress }),
@@ -61,4 +84,29 @@ export async function emitEvents(
       emit({ kind: "failure", failure: "nesting", message: "an expression or value is nested too deeply", error });
     else emit({ kind: "failure", failure: isOutOfMemory(error) ? "memory" : "bug", message: error.message, error });
   }
+}
+
+/** Loads and runs a strategy of a portfolio, in the calling thread. Never rejects. */
+export function runStrategy(
+  load: () => Promise<Strategy>,
+  subjectOf: () => Omit<Subject, "problem"> & Partial<Subject>,
+  options: Options,
+  emit: (event: StrategyEvent) => void,
+): Promise<void> {
+  const spent = workwatch();
+  return emitEvents(emit, async (reporter, emitPartial) => {
+    const { model, problem, run } = subjectOf();
+    const strategy = await load();
+    const posed = strategy.pose?.(model, options) ?? pose({ ...model, problem: problem ?? model.problem });
+    if (posed.problem === null) return rejection(posed.diagnostics);
+    let outlook: Outlook = { trend: "open" };
+    const step = (progress: StepProgress): void => {
+      reporter.step(progress);
+      const changed = strategy.outlook?.(progress, spent(), outlook);
+      outlook = changed ?? outlook;
+      if (changed !== undefined) emit({ kind: "outlook", outlook });
+    };
+    const own = { ...run, reporter: { ...reporter, step } };
+    return strategy.run({ model, posed, problem: posed.problem, options, run: own, emit: emitPartial });
+  });
 }

@@ -101,7 +101,10 @@ export function profileFiles(profile: Profile, { name, sources, algorithms }: Mo
 function counterexamples(answer: Checked, times: Times): readonly OutFile[] {
   const { command, verdict, others, shown, details } = answer;
   // `explain` explains only the first counterexample
-  const verdicts = command === "explain" && details.explanation !== undefined ? [verdict] : [verdict, ...others];
+  const verdicts =
+    command === "explain" && details.explanation !== undefined
+      ? [verdict]
+      : [verdict, ...others, ...(details.furtherErrors ?? [])];
   return traceFiles(verdicts, shown, contextOf(answer, answer.problem?.init ?? null, times));
 }
 

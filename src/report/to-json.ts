@@ -131,7 +131,10 @@ function checksField(obligations: Checked["obligations"]): Partial<Report> {
 function searchFields(answer: Checked): Partial<Report> {
   const { verdict, others, details, stats } = answer;
   const checkpoint = details.search?.checkpoint;
-  const found = stats.violations === undefined ? null : [verdict, ...others].filter(isCounterexample);
+  const found =
+    (stats.violations ?? details.furtherErrors) === undefined
+      ? null
+      : [verdict, ...others, ...(details.furtherErrors ?? [])].filter(isCounterexample);
   return {
     ...(checkpoint === undefined ? {} : { checkpoint }),
     ...(found === null ? {} : { counterexamples: found.map((item) => counterexampleJson(item, answer)) }),

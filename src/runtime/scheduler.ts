@@ -9,9 +9,7 @@ export interface Entry<Event> {
   readonly start: (listener: Listener<Event>) => Running;
   /** Seconds of the schedule before it starts; it starts sooner if nothing else runs. */
   readonly delay: number;
-  /** Whether it starts now, whatever its delay. */
-  readonly isUrgent?: () => boolean;
-  /** Returns its share of the processors, relative to the other tasks; 0 pauses an inline task. */
+  /** Returns its share of the processors, relative to the other tasks; 0 defers its start, and pauses an inline task. */
   readonly weight: () => number;
   /** Returns the threads that it can use; default 1. */
   readonly threads?: () => number;
@@ -134,7 +132,7 @@ export class Scheduler<Event> {
     const earliestStart = Math.min(...all.map((task) => task.startsAt));
     const now = this.#started.length > 0 ? this.seconds : Math.max(this.seconds, earliestStart);
     for (const task of all)
-      if (task.running === null && (task.startsAt <= now || task.entry.isUrgent?.() === true)) this.#start(task);
+      if (task.running === null && task.startsAt <= now && task.entry.weight() > 0) this.#start(task);
     const inline = this.#started.filter((task) => task.running?.isInline);
     const inWorkers = this.#started.filter((task) => !task.running?.isInline);
     assignWork(inline, 1);

@@ -25,7 +25,7 @@ const rows: readonly (readonly [names: RegExp, range: (usual: number) => TuningR
   [/[dD]elays?\b|[wW]armUp$|[aA]lone$|^bounded\.minConeVariables$/, () => real(0, never)],
   // The provers share a thread, in which a weight of 0 is a pause.
   [/^prove\.strategies\..*\.weight$/, () => real(0.01, 100)],
-  [/strategies\..*\.weight$|^(mutation|counterexamplesToInduction)\..*[wW]eights\./, () => real(0, 100)],
+  [/^(check|mutation|counterexamplesToInduction)\..*[wW]eights\./, () => real(1e-9, 100)],
   [/^memo\.members$/, (usual) => ({ min: 1, max: headroom * usual, kind: "power of two" })],
   // A larger value would exceed a buffer, the memory budget or the range of exact integers.
   [/^bfs\.maxOverfill$|^guided\.sampleRange\.bits$|^logs\.maxRecordCharacters$/, (usual) => integer(1, usual)],

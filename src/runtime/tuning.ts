@@ -661,7 +661,7 @@ export const tuning = {
       headStart: 0.2,
       length: 10,
       /** A lemma that survives a few steps is usually refuted by a long walk, or not at all. */
-      weights: { walks: 1, explore: 0.5, bounded: 0.5, proof: 0, chained: 0, diagrams: 0 },
+      weights: { walks: 1, explore: 0.5, bounded: 0.5 },
       /** A search is abandoned after this multiple of the work. The schedule gives it at most so much. */
       overrun: 1.5,
       /** The shares that these weights and the head start give. The sample of `lemmas.suggest` is worth the walks of
@@ -852,75 +852,48 @@ export const tuning = {
 
   // Portfolios
 
-  /** The portfolio of `talus check`. */
+  /** The scheduling policy of all portfolios; `portfolio/policy.ts` applies it. */
+  policy: {
+    /** The factor by which the trend of its outlook scales a strategy's weight. */
+    factors: { stalled: 0.25, promising: 3, finishing: 24 },
+    /** An explicit search is in reach if it is forecast to need at most this much work, and finishing if that is `soon`
+     *  times its work so far. Between the two amounts of work in `trusted`, it is promising whatever its forecast. */
+    forecast: { inReach: 600, soon: 8, trusted: { from: 1.5, to: 10 } },
+    /** The second up to which an undecided run waits: for guided search or diagrams that grow, for IC3 or a search in
+     *  reach, and for a search whose levels shrink. For Houdini, it is `renewal` times its work so far. */
+    patience: { sample: 55, search: 90, converging: 1200, renewal: 4 },
+    /** A run with an answer waits for a better one: `factor` times as long as it has taken, within limits. The wait is long
+     *  for a complete answer, unless a length is given. */
+    grace: {
+      short: { factor: 0.25, min: 1, max: 10 },
+      long: { factor: 1, min: 7.5, max: 60 },
+      view: { factor: 0.25, min: 3, max: 10 },
+      generalizing: { factor: 2, min: 1.5, max: 10 },
+    },
+    /** The other provers pause while one certifies its invariant: for `factor` times the run so far, and at least `min`. */
+    pause: { min: 10, factor: 3 },
+  },
+
+  /** The portfolio of `check`. */
   check: {
     /** The explicit search first runs this long without a worker: about the cost of starting one. */
     trial: 0.1,
-    /** If the spec ends its own search, the explicit search first tries each order for this long. */
-    untilExit: { breadthFirst: 0.5, depthFirst: 12.5 },
+    /** If the spec ends its own search at the end of a log of at most `maxLines`, the explicit search first tries each
+     *  order for this long. */
+    untilExit: { breadthFirst: 0.5, depthFirst: 12.5, maxLines: 1_000_000 },
     /** Its cost per state is sampled for this long before it takes further threads. */
     sample: 0.2,
-    /** When each strategy starts, unless there are threads for all, and its relative share of the processors. */
-    strategies: {
-      bounded: { delay: 0.7, weight: 0.8 },
-      explore: { delay: 0, weight: 0.6 },
-      /** They wait a round for the answer of the trial. */
-      walks: { delay: 0.05, weight: 1 },
-      proof: { delay: 0.15, weight: 1.4 },
-      chained: { delay: 2, weight: 0.25 },
-      diagrams: { delay: 1.5, weight: 0.6 },
-    },
-    /** These rows apply instead if there is a temporal property: the diagrams decide one more often than a proof. */
-    temporal: { diagrams: { delay: 0.05, weight: 1.4 }, proof: { delay: 2.5, weight: 1.4 } },
-    /** The factor by which an outlook scales a weight. A leading search gets four fifths of the processors. */
-    outlooks: { poor: 0.25, promising: 4, leading: 24 },
-    /** The further delay of the strategies that the trial has shown to be unlikely winners. */
-    yieldDelay: 0.6,
-    /** An auxiliary strategy gives most of its answers within `work`. It needs a worker of its own, which a smaller
-     *  memory budget cannot spare. */
-    auxiliary: { work: 3, minMegabytes: 1500 },
-    /** By then both searches have shown how their steps grow. */
-    forecastAfter: 3,
-    /** The forecast is rough, so the bounded search yields only if it needs this many times as long. */
-    farBehind: 1.5,
-    /** The explicit search leads once it needs at most this many times the run so far: the others have had their
-     *  chance. */
-    lead: 3,
-    /** A forecast beyond this is hopeless. */
-    hopeless: 3600,
+    /** Each strategy's share of the threads, relative to the others. */
+    weights: { bounded: 1, explore: 2.5, walks: 1.2, proof: 1.2, chained: 0.15, diagrams: 1.5 },
+    /** These replace them if there is a temporal property, and if the user gives a length. */
+    temporalWeights: { diagrams: 2 },
+    lengthWeights: { bounded: 4 },
+    /** A strategy starts once its share amounts to this much work. */
+    warmUp: 0.05,
+    /** A smaller memory budget cannot spare the workers of the auxiliary strategies. */
+    auxiliaryMegabytes: 1500,
     /** An incomplete answer recommends the explicit search if it is forecast to end within this time, a day. */
     maxAdvisedSeconds: 86_400,
-    /**
-     * Once the bound is covered, the others get as long again, within these limits: a user waits for a stronger answer,
-     * but not long.
-     */
-    minBeyondBound: 5,
-    maxBeyondBound: 60,
-    /**
-     * The minimum budget for showing that no trace is shorter, and for looking beyond a given length; otherwise they
-     * get as long as the run so far. Their code is mostly cold, and takes two or three times its counted work.
-     */
-    minExtraWork: 1,
-    /** The budget for finding a shorter trace. The error is known by then, so the wait must be short. */
-    maxShortening: 10,
-    /** The extensions of an undecided run: the second up to which it waits for a strategy that makes progress. */
-    extensions: {
-      /** Guided search, while its coverage grows. */
-      maxGuided: 55,
-      /** Decision diagrams, while they are compact. */
-      maxDiagrams: 55,
-      /**
-       * The explicit search, by the trend of its levels. It gets `until` if it is forecast to need at most `maxLeft`.
-       */
-      converging: { maxLeft: 600, until: 1200 },
-      slowing: { maxLeft: 300, until: 200 },
-      growing: { maxLeft: 300, until: 90 },
-      /** IC3 decides a finite system in the end, so it gets this much work. Houdini ends too: each round that refutes
-       *  candidates lets the run last `afterHoudini` times as long, for the next round or the validation. */
-      proof: { work: 55, until: 90, afterHoudini: 2.5 },
-      /** Any other proof, or a search that is probably endless, lengthens the run by this factor. */
-      uncertain: 1.5,
-    },
     /**
      * The fraction of the memory budget for the explicit search's states: while it grows, and once it is likely to end.
      */
@@ -973,10 +946,10 @@ export const tuning = {
     /** With a time limit. The last budget is about an hour. */
     maxRetries: 5,
     /** Only the concrete searches run for this long: they kill most mutants before a solver has a formula. */
-    concreteHeadStart: 0.2,
+    headStart: 0.2,
     /** The weights of the engines other than the one that decided the original. A mutant may have infinitely many
      *  states, or a deep bug. */
-    otherWeights: { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1, chained: 0, diagrams: 0 },
+    otherWeights: { proof: 0.5, walks: 0.15, explore: 0.1, bounded: 0.1 },
     /** Comparing a survivor's steps with the original's gets the effort of its check again, and at least this. */
     minComparison: 1,
     /** Partial reports in a run, in case it is killed. Each holds all traces so far. */
@@ -1035,15 +1008,6 @@ export const tuning = {
     inductionConflicts: 2000,
     /** A longer invariant is hard to read, and worth a wait for another strategy. */
     readableClauses: 7,
-    /** The wait for a proof of any size is twice the effort so far, within these limits. */
-    minWait: 1.5,
-    maxWait: 10,
-    /** The other provers pause while one certifies its invariant: for `factor` times the effort so far, and at least
-     *  `min`. Then they resume, since Z3 may never finish a validation. */
-    pause: { min: 10, factor: 3 },
-    /** The time for Houdini to find a lemma after all other strategies have given up: Z3 may never end on nonlinear
-     *  arithmetic. */
-    houdiniAlone: 60,
     /** The search for a proof of any size. With less for an `attempt`, a few queries that Z3 cannot decide use it up.
      *  On a smaller model only such a proof is of use, so it gets more. `outlook` is for finding out whether the spec
      *  has a first-order encoding. */

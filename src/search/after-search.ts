@@ -38,8 +38,10 @@ export function afterSearch(finished: Finished): Pick<Evidence, "findings" | "co
   const due = isDue && problem.postcondition !== null ? [problem.postcondition] : [];
   const wrong = due.flatMap((wanted) => postcondition(finished, wanted) ?? []);
   const findings = wrong.length > 0 ? wrong : impossible(finished);
-  const met = [...idsOf("postcondition", due), ...idsOf("possible", checksOf(problem, "possible"))];
-  return evidenceOf(findings, findings.length > 0 || met.length === 0 ? [] : [cover(met, reach)]);
+  const reached = checksOf(problem, "possible").filter((_, i) => (finished.possible[i] ?? 0) > 0);
+  const met = [...idsOf("postcondition", wrong.length > 0 ? [] : due), ...idsOf("possible", reached)];
+  const isOpen = findings.length > 0 && reach.extent !== "all";
+  return evidenceOf(findings, isOpen || met.length === 0 ? [] : [cover(met, reach)]);
 }
 
 /** Whether a POSTCONDITION is all that the problem asks, so that a search may end wherever the spec says. */

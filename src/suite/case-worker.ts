@@ -1,13 +1,15 @@
 // The entry point of the worker process that checks one model of `talus test`. It emits intermediate results, which the
 // supervisor uses if time or memory runs out later.
-import type { EngineName } from "../answer/index.ts";
+import type { Checked, EngineName } from "../answer/index.ts";
 import { withNewTables } from "../core/value/model-value-table.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
 import { isComplete, isCounterexample } from "../eval/verdict/verdict.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
-import { type Row, runWalks, strategies } from "../portfolio/strategies.ts";
+import { runRow } from "../portfolio/run-alone.ts";
+import { walks as walksOf } from "../portfolio/strategies/simulate.ts";
+import { strategies } from "../portfolio/strategies.ts";
 import { revalidate } from "../certificate/validate/revalidate.ts";
 import type { CaseRequest, CaseResult, CaseRun } from "./run-case.ts";
 import { foundOf, withSize } from "./found-of.ts";
@@ -110,9 +112,9 @@ async function runOneEngine(
     ...(walks === null ? {} : { walks }),
   };
   // an entry's walks are a simulation in its own right, like TLC's, so they also apply to a spec that reads registers
-  const run: Row["run"] = engine === "walks" ? (text, own) => runWalks(text, own, false) : strategies[engine].run;
+  const row = { ...strategies[engine], ...(engine === "walks" && { load: async () => walksOf(false) }) };
   let affordableDepth = Infinity; // the least of all texts and orders
-  const measure: Row["run"] = async (text, own) => {
+  const measure = async (text: Model, own: Options): Promise<Checked> => {
     const worked = workwatch();
     let reached = -1;
     const onProgress = ({ done, depth: finished }: StepProgress): void => {
@@ -120,7 +122,7 @@ async function runOneEngine(
       const checked = engine === "explore" ? finished + 1 : finished;
       if (done === true && worked() <= share * (own.timeoutSeconds ?? Infinity)) reached = Math.max(reached, checked);
     };
-    const answer = await run(text, { ...own, onProgress });
+    const answer = await runRow(row, text, { ...own, onProgress });
     if (!isComplete(answer.verdict)) affordableDepth = Math.min(affordableDepth, reached);
     return answer;
   };

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { filesOf } from "../../src/report/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { bounded } from "../../src/portfolio/strategies/bounded.ts";
+import { bounded } from "../portfolio/alone.ts";
 import { explore } from "../../src/api/index.ts";
 
 const spec = [

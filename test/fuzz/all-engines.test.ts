@@ -6,7 +6,7 @@ import { type Checked, engineNames } from "../../src/answer/index.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { check } from "../../src/api/check.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
+import { explore } from "../portfolio/alone.ts";
 import { specArbitrary } from "./spec-arbitrary.ts";
 import { isLong } from "../long-checks.ts";
 

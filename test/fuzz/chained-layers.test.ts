@@ -7,7 +7,7 @@ import { printValue, type Value } from "../../src/core/value/index.ts";
 import { createEvaluator, EvaluationError } from "../../src/eval/explicit/index.ts";
 import { Judge } from "../../src/eval/explicit/judge.ts";
 import { isCounterexample } from "../../src/eval/verdict/verdict.ts";
-import { chained } from "../../src/portfolio/strategies/chained.ts";
+import { chained } from "../portfolio/alone.ts";
 import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";
 import { isLong } from "../long-checks.ts";
 
@@ -66,7 +66,7 @@ test.each([
     fc.record({ bound: fc.constantFrom(3, 4, 2, 1), deadlock: fc.boolean(), isMinimized: fc.boolean() }),
     async ({ spec, config }, { bound, deadlock, isMinimized }) => {
       const model = modelOf(spec, config, deadlock);
-      const { verdict, problem } = await chained(model, { minimize: isMinimized ? "quick" : "none" }, bound);
+      const { verdict, problem } = await chained(model, { minimize: isMinimized ? "quick" : "none", bound });
       if (problem === null) throw new Error(`this model has errors:\n${spec}`);
       const errors = [...errorsWithin(problem, bound)];
       if (!isCounterexample(verdict)) {

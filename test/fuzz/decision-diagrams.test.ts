@@ -3,8 +3,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isCounterexample } from "../../src/eval/verdict/verdict.ts";
-import { diagrams } from "../../src/portfolio/strategies/diagrams.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
+import { diagrams, explore } from "../portfolio/alone.ts";
 import { isLong } from "../long-checks.ts";
 import { withTuning } from "../override-tuning.ts";
 import { messageSpecs, modelOf, specsWithChecks } from "./checked-spec-arbitrary.ts";

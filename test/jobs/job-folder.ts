@@ -6,7 +6,7 @@ import { answerJob } from "../../src/jobs/answer-job.ts";
 import { filesOfAnswer, isStopped, readJob } from "../../src/jobs/job-files.ts";
 import { mergeRun, modelOfRun } from "../../src/jobs/merge-run.ts";
 import { continueRun, splitRun } from "../../src/jobs/split-run.ts";
-import { plainEvidence } from "../../src/portfolio/plain-evidence.ts";
+import { storedPart } from "../../src/jobs/answer-text.ts";
 import type { OutFile } from "../../src/report/index.ts";
 
 /** Splits a check into a folder in memory, and returns the commands that work on it. Its jobs run in this thread. */
@@ -33,7 +33,7 @@ export function jobFolder(model: Model, options: Options) {
       const { job, bundle } = jobIn(name);
       if (isStopped(name, job, read)) return false;
       const answer = await answerJob({ ...job, options: { ...job.options, walks: 50 } }, bundle);
-      write(filesOfAnswer(name, job, plainEvidence(answer)));
+      write(filesOfAnswer(name, job, storedPart(answer)));
       return true;
     },
     /** Lets a job time out, and runs `split --continue`. */

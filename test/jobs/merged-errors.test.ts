@@ -8,7 +8,8 @@ import { readModel } from "../../src/frontend/model/read-model.ts";
 import { answerJob } from "../../src/jobs/answer-job.ts";
 import { bundleOf, jobStarter, type Runner } from "../../src/jobs/index.ts";
 import { filesOfAnswer, stopFileOf } from "../../src/jobs/job-files.ts";
-import { plainEvidence } from "../../src/portfolio/plain-evidence.ts";
+import { storedPart } from "../../src/jobs/answer-text.ts";
+import { runRow } from "../../src/portfolio/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { jobFolder } from "./job-folder.ts";
 
@@ -59,7 +60,7 @@ test.each(rows.filter((row) => row[3] !== 20))(
   "%s, if workers answer before the local run",
   async (_, model, engines, code) => {
     const bundle = bundleOf(model);
-    const runner: Runner = { places: 2, run: (job) => answerJob(job, bundle).then(plainEvidence) };
+    const runner: Runner = { places: 2, run: (job) => answerJob(job, bundle).then(storedPart) };
     const turn = new Promise<void>(() => {});
     const answer = await check(model, { engines, turn, elsewhere: jobStarter(model, bundle.hash, runner) });
     expect(exitCodeOf(answer)).toBe(code);
@@ -74,9 +75,9 @@ test.each([
   if (number > 1) folder.subdivide("job-1.json");
   const name = `job-${number}.json`;
   const { job } = folder.jobIn(name);
-  const stored = await strategies.explore.run({ ...model, request: job.request }, job.options);
+  const stored = await runRow(strategies.explore, { ...model, request: job.request }, job.options);
   expect(stored.verdict.kind).toBe("evaluation-error");
-  folder.write(filesOfAnswer(name, job, plainEvidence(stored)));
+  folder.write(filesOfAnswer(name, job, storedPart(stored)));
   expect(await folder.exitCode()).toBe(20);
 });
 

@@ -19,6 +19,7 @@ import {
   spread,
 } from "../../src/jobs/index.ts";
 import { runEngine } from "../../src/jobs/answer-job.ts";
+import { runRow } from "../../src/portfolio/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { strengthOf } from "../../src/portfolio/rank.ts";
 import { verdictOf } from "../../src/eval/verdict/conclude.ts";
@@ -84,7 +85,7 @@ Next == Some \\/ None
   const model = readModel({ spec: "M.tla" }, memoryHost({ "M.tla": text }));
   const whole = newJob({ bundle: "", request: model.request, engine: "explore", options: { timeoutSeconds: 60 } });
   const summaryOfJob = async (job: Job): Promise<string> => {
-    const { verdict } = await strategies.explore.run({ ...model, request: job.request }, job.options);
+    const { verdict } = await runRow(strategies.explore, { ...model, request: job.request }, job.options);
     return verdict.kind;
   };
   expect(await summaryOfJob(whole)).toBe("holds");
@@ -135,7 +136,7 @@ Next == (\\E n \\in 1..2 : Add(n)) \\/ Double
 ====`;
     const request = { spec: "M.tla", invariants: ["x < 4"], deadlock: false, first: ["Add", "Double"] };
     const model = readModel(request, memoryHost({ "M.tla": text }));
-    const { verdict } = await strategies[engine].run(model, { timeoutSeconds: 60 });
+    const { verdict } = await runRow(strategies[engine], model, { timeoutSeconds: 60 });
     const actions = "trace" in verdict ? verdict.trace.states.map(({ action }) => action?.name ?? null) : [];
     expect(actions).toEqual([null, "Add", "Double"]);
   },

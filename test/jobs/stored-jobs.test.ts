@@ -10,7 +10,7 @@ import { type Checked, memoryHost, type OutFile } from "../../src/index.ts";
 import { module } from "../apps/cli/talus.ts";
 import type { Options } from "../../src/api/options.ts";
 import type { Combination } from "../../src/api/sweep.ts";
-import { plainEvidence } from "../../src/portfolio/plain-evidence.ts";
+import { storedPart } from "../../src/jobs/answer-text.ts";
 
 /** Data files. Their contents are canaries, which show whether a file was packed into the jobs. */
 const data = { token: '"canary-token"', "a.json": '"canary-a"', "b.json": '"canary-b"' };
@@ -48,7 +48,7 @@ function jobIn(files: readonly OutFile[], name: string): Exclude<ReturnType<type
 /** Runs the first job, and adds its answer to the files. In the answer's text, `from` is replaced by `to`. */
 async function answered(files: readonly OutFile[], from: string = "", to: string = ""): Promise<readonly OutFile[]> {
   const { job, bundle } = jobIn(files, "job-1.json");
-  const { name, text } = fileOfAnswer("job-1.json", job, plainEvidence(await answerJob(job, bundle)));
+  const { name, text } = fileOfAnswer("job-1.json", job, storedPart(await answerJob(job, bundle)));
   expect(text).toContain(from);
   return [...files, { name, text: text.replaceAll(from, to) }];
 }

@@ -1,7 +1,7 @@
 // The scheduling policy of `check`, on scripted engines. "4s: violation 7" means that an engine finds a violation of 7
 // steps in second 4; `scripted-check.ts` lists all events. The engines are the bounded search, the explicit search
 // ("explore"), random walks, the provers and chained layers. The default bound is 10 steps, and the expected times
-// follow from `tuning.check`.
+// follow from `tuning.policy`.
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { tuning } from "../../src/runtime/index.ts";
 import { type Outcome, type RunOptions, run, type Script, slow } from "./scripted-check.ts";
@@ -67,21 +67,27 @@ test.each<Case>([
   { what: "a proof ends the run", script: { proof: ["3s: proved"] }, verdict: "proved", seconds: 3 },
   {
     what: "a VIEW may hide an error that the bounded search finds",
-    script: { explore: ["3s: complete-with-view 12"], bounded: ["6s: violation 2"] },
+    script: { explore: ["3s: complete-with-view 12"], bounded: ["5s: violation 2"] },
     verdict: "violated 2",
-    seconds: 6,
+    seconds: 5,
   },
   {
     what: "a complete search under a VIEW counts once the bounded search has ended",
-    script: { explore: ["3s: complete-with-view 12"], bounded: ["6s: holds 10"] },
+    script: { explore: ["3s: complete-with-view 12"], bounded: ["5s: holds 10"] },
+    verdict: "holds 12",
+    seconds: 5,
+  },
+  {
+    what: "a complete search under a VIEW waits only a short while for the bounded search",
+    script: { explore: ["3s: complete-with-view 12"] },
     verdict: "holds 12",
     seconds: 6,
   },
   {
-    what: "once the bound is covered, the other engines get at least 5 seconds more",
+    what: "once the bound is covered, the other engines get at least 7.5 seconds more",
     script: { bounded: ["1s: holds 10"] },
     verdict: "holds 10",
-    seconds: 6,
+    seconds: 9,
   },
   {
     what: "once the bound is covered, the other engines get as long again",
@@ -99,13 +105,13 @@ test.each<Case>([
     what: "the verdict has the greatest depth of any search",
     script: { bounded: ["1s: holds 10"], explore: ["2s: step 14"] },
     verdict: "holds 14",
-    seconds: 6,
+    seconds: 9,
   },
   {
     what: "the explicit search can cover the bound too",
     script: { explore: ["7s: holds-so-far 10", "9s: step 11", "300s: complete 20"] },
     verdict: "holds 11",
-    seconds: 14,
+    seconds: 15,
   },
   {
     what: "the explicit search goes on beyond the bound to a complete answer",
@@ -117,13 +123,13 @@ test.each<Case>([
     what: "the explicit search keeps its partial result if it runs out of memory",
     script: { explore: ["7s: holds-so-far 10", "9s: out-of-memory"] },
     verdict: "holds 10",
-    seconds: 14,
+    seconds: 15,
   },
   {
     what: "a set that walks cannot enumerate beyond the bound is not an error",
     script: { explore: ["7s: holds-so-far 10", "300s: complete 20"], walks: ["8s: unenumerable 20"] },
     verdict: "holds 10",
-    seconds: 14,
+    seconds: 15,
   },
   {
     what: "a violation that is found in the extra time counts",
@@ -204,7 +210,7 @@ describe("growing coverage of the walks", () => {
   const growing: Script = { ...slow, bounded: ["1s: holds 10"], walks: ["1s: coverage-grows"], proof: ["1s: unknown"] };
 
   test("extends an undecided run up to a cap", async () => {
-    expect((await run(growing)).seconds).toBe(tuning.check.extensions.maxGuided);
+    expect((await run(growing)).seconds).toBe(tuning.policy.patience.sample);
   });
 
   test("extends the run only while it lasts", async () => {
@@ -231,8 +237,8 @@ test("the depth of an explicit search under a VIEW does not count", async () => 
 test.each<{ readonly what: string; readonly script: Script; readonly outcome: Outcome }>([
   {
     what: "idle engines are restarted to look for a shorter one",
-    script: { bounded: ["1s: holds 10", "5s: violation 15"], walks: ["3s: violation 30", "4s: violation 20"] },
-    outcome: { verdict: "violated 15", seconds: 5, restarts: ["bounded 29", "walks 29", "walks 19"] },
+    script: { bounded: ["1s: holds 10", "3.8s: violation 15"], walks: ["3s: violation 30", "3.4s: violation 20"] },
+    outcome: { verdict: "violated 15", seconds: 4, restarts: ["bounded 29", "walks 29", "walks 19"] },
   },
   {
     what: "only the bounded search finds a shortest lasso",
@@ -241,8 +247,8 @@ test.each<{ readonly what: string; readonly script: Script; readonly outcome: Ou
   },
   {
     what: "an engine that finds no shorter trace keeps its own",
-    script: { bounded: ["3s: maybe-longer 7", "4s: holds 6"] },
-    outcome: { verdict: "violated 7 or fewer", seconds: 6, restarts: ["bounded 6"] },
+    script: { bounded: ["3s: maybe-longer 7", "3.5s: holds 6"] },
+    outcome: { verdict: "violated 7 or fewer", seconds: 4, restarts: ["bounded 6"] },
   },
   {
     what: "the search for a shorter one gets at least a second",
@@ -255,14 +261,14 @@ test.each<{ readonly what: string; readonly script: Script; readonly outcome: Ou
     outcome: { verdict: "violated 20 or fewer", seconds: 7, restarts: [] },
   },
   {
-    what: "the search for a shorter one gets as long as the run so far",
-    script: { explore: ["2s: step 10"], walks: ["3s: violation 30"] },
-    outcome: { verdict: "violated 30 or fewer", seconds: 6, restarts: ["walks 29"] },
+    what: "the search for a shorter one gets a quarter of the run so far",
+    script: { explore: ["2s: step 10"], walks: ["12s: violation 30"] },
+    outcome: { verdict: "violated 30 or fewer", seconds: 15, restarts: ["walks 29"] },
   },
   {
     what: "the search for a shorter one gets at most 10 seconds",
-    script: { bounded: ["2s: step 4"], walks: ["30s: violation 40", "35s: violation 30"] },
-    outcome: { verdict: "violated 30 or fewer", seconds: 40, restarts: ["walks 39", "walks 29"] },
+    script: { bounded: ["2s: step 4"], walks: ["50s: violation 40", "55s: violation 30"] },
+    outcome: { verdict: "violated 30 or fewer", seconds: 60, restarts: ["walks 39", "walks 29"] },
   },
 ])("a long trace: $what", async ({ script, outcome }) => {
   expect(await run({ ...slow, ...script })).toEqual(outcome);
@@ -329,7 +335,7 @@ test("an error that is known to be reachable vetoes a complete search, with or w
   expect((await run(ending("out-of-memory"))).verdict).toMatch(/^unknown/);
 });
 
-/** The bound is covered in second 1. Unless an engine makes progress, the run then ends in second 6. */
+/** The bound is covered in second 1. Unless an engine makes progress, the run then ends in second 8.5. */
 const boundCovered: Script = { ...slow, bounded: ["1s: holds 10"], proof: ["1s: unknown"] };
 
 test.each<Case>([
@@ -343,7 +349,7 @@ test.each<Case>([
     what: "no explicit search that is forecast to need over 10 minutes",
     script: { explore: ["2s: forecast 700 converging", "200s: complete 40"] },
     verdict: "holds 10",
-    seconds: 6,
+    seconds: 9,
   },
   {
     what: "an explicit search whose levels grow, if it may end soon",
@@ -365,10 +371,10 @@ test.each<Case>([
   },
   { what: "IC3 on a finite system", script: { proof: ["2s: frame 3", "50s: proved"] }, verdict: "proved", seconds: 50 },
   {
-    what: "IC3 until it has used up its work",
-    script: { proof: ["2s: frame 3", "60s: frame 4", "80s: proved"] },
+    what: "IC3, but only until second 90",
+    script: { proof: ["2s: frame 3", "60s: frame 4", "100s: proved"] },
     verdict: "holds 10",
-    seconds: 60,
+    seconds: 90,
   },
   {
     what: "Houdini while it refutes candidates",
@@ -377,19 +383,19 @@ test.each<Case>([
     seconds: 40,
   },
   {
-    what: "Houdini until 2.5 times the second of its last refutation",
+    what: "Houdini until four times its work at its last refutation",
     script: { proof: ["8s: candidates-refuted", "40s: proved"] },
     verdict: "holds 10",
-    seconds: 20,
+    seconds: 32,
   },
   {
-    what: "an explicit search with hundreds of growing levels, but only half as long again",
-    script: { explore: ["2s: forecast 100 growing", "3s: step 300", "60s: complete 900"] },
+    what: "no explicit search with hundreds of growing levels",
+    script: { explore: ["2s: step 300", "3s: forecast 100 growing", "60s: complete 900"] },
     verdict: "holds 300",
     seconds: 9,
   },
   {
-    what: "a proof that reports no progress, but only half as long again",
+    what: "no proof that reports no progress",
     script: { proof: ["50s: proved"] },
     verdict: "holds 10",
     seconds: 9,
@@ -398,11 +404,11 @@ test.each<Case>([
   expect(await run({ ...boundCovered, ...script })).toEqual({ verdict, seconds, restarts: [] });
 });
 
-test("with a given length and no time limit, a converging search gets a second or as long again", async () => {
-  const script: Script = { ...boundCovered, explore: ["1s: forecast 20 converging", "20s: complete 40"] };
-  const late: Script = { ...script, bounded: ["4s: holds 10"] };
+test("with a given length and no time limit, a converging search gets a second or a quarter more", async () => {
+  const script: Script = { ...boundCovered, explore: ["1s: forecast 200 converging", "20s: complete 40"] };
+  const late: Script = { ...script, bounded: ["8s: holds 10"] };
   const outcomes = [await run(script, { length: 10 }), await run(late, { length: 10 })];
-  expect(outcomes.map(({ seconds }) => seconds)).toEqual([2, 8]);
+  expect(outcomes.map(({ seconds }) => seconds)).toEqual([2, 10]);
   expect((await run(script, { length: 10, timeoutSeconds: 30 })).verdict).toBe("holds 40");
 });
 
@@ -416,4 +422,9 @@ test("for several counterexamples the run waits for the bounded search, and rest
   const far: Script = { ...slow, explore: ["2s: violation 14"], bounded: ["1s: holds 10", "5s: violation 14"] };
   expect(await run(near, { maxErrors: 2 })).toMatchObject({ seconds: 30, restarts: [] });
   expect(await run(far, { maxErrors: 2 })).toMatchObject({ seconds: 5, restarts: ["bounded 14"] });
+});
+
+test("a safety violation leads, even if the search for a shorter trace finds a shorter lasso", async () => {
+  const script: Script = { ...slow, bounded: ["1s: holds 10", "3.5s: lasso 1"], walks: ["3s: violation 19"] };
+  expect(await run(script)).toMatchObject({ verdict: "violated 19 or fewer" });
 });

@@ -3,7 +3,7 @@ import { expect, test, vi } from "vitest";
 import { invariant } from "../../src/base/invariant.ts";
 import { copyOf } from "../../src/frontend/model/index.ts";
 import { workerExecutor } from "../../src/portfolio/executors.ts";
-import { checkStrategies } from "../../src/portfolio/strategies.ts";
+import { strategies } from "../../src/portfolio/strategies.ts";
 import { ticksSpent } from "../../src/runtime/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 import { verdictOf } from "../../src/eval/verdict/conclude.ts";
@@ -11,13 +11,12 @@ import { verdictOf } from "../../src/eval/verdict/conclude.ts";
 test("receiving a worker's trace counts no work in the main thread", async () => {
   const lines = ["VARIABLE s", "Init == s = {0}", "Next == s' = s \\cup {Cardinality(s)}", "P == 5 \\notin s"];
   const copy = copyOf(modelOfLines(lines, "INIT Init NEXT Next INVARIANT P"));
-  const strategy = checkStrategies.find(({ name }) => name === "walks");
-  invariant(copy !== null && strategy !== undefined, "walks can run in a worker");
+  invariant(copy !== null, "walks can run in a worker");
   const verdicts: string[] = [];
   const before = ticksSpent();
   await new Promise<void>((ended) =>
     workerExecutor(copy, 512)(
-      { strategy, options: { workers: 1 } },
+      { name: "walks", load: strategies.walks.load, options: { workers: 1 } },
       {
         emit: (event) => event.kind === "answer" && verdicts.push(verdictOf(event.answer).kind),
         worked: () => {},
@@ -45,7 +44,7 @@ test("a restart reuses the strategy's worker, and the work of first starts and o
         work = at;
       };
       const listener = { emit, worked: () => {}, ended: () => ended(work) };
-      executor({ strategy: checkStrategies[0], options: {}, start }, listener).allow(Infinity);
+      executor({ name: "bounded", load: strategies.bounded.load, options: {}, start }, listener).allow(Infinity);
     });
   const [cold, warm, coldAgain, warmAgain] = [
     await workOf("first"),

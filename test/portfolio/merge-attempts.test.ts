@@ -155,11 +155,11 @@ test("engines give an obligation the strongest result, parts the weakest, and a 
   expect(resultOf(coveredByAll(parts))).toBe("all/CONSTRAINT C/VIEW V");
 });
 
-test("results are ranked by strength, length of the trace, exactness and depth", () => {
+test("results are ranked by strength, safety, length of the trace, exactness and depth", () => {
   const results = [
     violated(0, 1),
-    lasso("L", 0),
     violated(0, 1, 2),
+    lasso("L", 0),
     proved({ anySize: { sets: ["S"], quorums: [] } }),
     complete(1, { within: [within[0]] }),
     complete(1, { within }),

@@ -6,8 +6,9 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { type ProofRequest as Request, runProofPortfolio, walks } from "../../src/portfolio/proof-portfolio.ts";
-import { prove } from "../../src/portfolio/strategies/prove.ts";
+import { prove } from "./alone.ts";
 import { type Prover, proverNamed, provers } from "../../src/portfolio/provers.ts";
+import { runStrategy } from "../../src/portfolio/strategy.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { checkpoint, spendSeconds, workwatch } from "../../src/runtime/index.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
@@ -128,12 +129,15 @@ test("a prover in a worker announces its certification by events, once for each 
   onTestFinished(() => void vi.restoreAllMocks());
   const script = requestOf({ name: "samples", seconds: 1, clauses: 1, certifies: [0.3, 0.6] });
   vi.spyOn(provers.samples, "run").mockImplementation(script.prover.run);
-  const seen: unknown[] = [];
-  const run = begin({ onProgress: ({ isCertifying }) => void seen.push(isCertifying) });
+  const seen: string[] = [];
   const model = modelOfLines(["VARIABLE x", "Init == x = 0", "Next == x' = x"], "INIT Init NEXT Next");
-  const problem = () => pose(model).problem ?? expect.unreachable();
-  await proverNamed("samples").run({ model, problem, options: {}, run, onPartial: () => {} });
-  expect(seen).toEqual([true, false]);
+  await runStrategy(
+    async () => proverNamed("samples"),
+    () => ({ model, run: begin({}) }),
+    {},
+    (event) => event.kind === "outlook" && seen.push(event.outlook.trend),
+  );
+  expect(seen).toEqual(["concluding", "open"]);
 });
 
 const searches = ["ic3", "guards", "houdini"] as const;

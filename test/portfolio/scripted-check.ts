@@ -4,18 +4,25 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { required } from "../../src/portfolio/obligations/list-obligations.ts";
 import { counterModel } from "../soundness/counter-model.ts";
 import { vi } from "vitest";
-import type { Details, EngineName } from "../../src/answer/index.ts";
+import { type Details, type EngineName, engineNames } from "../../src/answer/index.ts";
 import { noSpan } from "../../src/base/span.ts";
 import { noCoverage } from "../../src/eval/verdict/walk-coverage.ts";
 import { type StepProgress, silentReporter } from "../../src/eval/verdict/report.ts";
 import type { Counterexample, Verdict } from "../../src/eval/verdict/verdict.ts";
 import type { Evidence } from "../../src/eval/verdict/evidence.ts";
 import { bestOf } from "../../src/portfolio/best-of.ts";
-import { isLast, type StrategyEvent } from "../../src/portfolio/strategy.ts";
+import {
+  type Outlook,
+  outlookOfDiagrams,
+  outlookOfProof,
+  outlookOfSearch,
+  outlookOfWalks,
+} from "../../src/portfolio/outlook.ts";
+import { isLast, type Strategy, type StrategyEvent } from "../../src/portfolio/strategy.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
-import { goalOf } from "../../src/portfolio/plan-check.ts";
-import { checkStrategies, mainEngines } from "../../src/portfolio/strategies.ts";
+import { goalOf, requestOf } from "../../src/portfolio/plan-check.ts";
+import { mainEngines } from "../../src/portfolio/strategies.ts";
 import { Budget, linkedSignal, tuning } from "../../src/runtime/index.ts";
 import { earned, evidenceFor } from "../earned.ts";
 import { joinedCoverage } from "../../src/portfolio/join-attempts.ts";
@@ -56,7 +63,7 @@ function progressOf(name: string, argument: number, trendText: string | undefine
     case "forecast": {
       // "forecast 30 slowing": the explicit search needs 30 more work seconds. A bare "forecast" withdraws it.
       const trend = (["growing", "slowing", "converging"] as const).find((known) => known === trendText);
-      const forecast = trend === undefined ? null : { states: 1, seconds: argument, trend, threads: 1 };
+      const forecast = trend === undefined ? null : { states: 1, seconds: argument, trend, threads: 64 };
       return { ...progress, depth: 1, forecast };
     }
     case "coverage-grows": // guided search still finds new kinds of states
@@ -156,6 +163,13 @@ export interface Outcome {
   readonly restarts: readonly string[];
 }
 
+const outlooks: Readonly<Record<string, Strategy["outlook"]>> = {
+  explore: outlookOfSearch,
+  walks: outlookOfWalks,
+  proof: outlookOfProof,
+  diagrams: outlookOfDiagrams,
+};
+
 /** Runs the policy of `check` on scripted strategies. The caller must have installed fake timers. */
 export async function run(script: Script, options: RunOptions = {}): Promise<Outcome> {
   const { timeoutSeconds, interruptAt = Infinity, hasView = false, length: bound, maxErrors } = options;
@@ -165,15 +179,25 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
   let seconds = 0;
   const running = new Set<() => void>();
   // Each strategy has a processor, and works exactly as fast as the schedule.
-  const executor: StrategyExecutor = ({ strategy: { name }, options: { length, walkLength } }, listener) => {
+  const executor: StrategyExecutor = ({ name, options: { length, walkLength } }, listener) => {
     const events = pending[name] ?? [];
+    let before: Outlook = { trend: "open" };
+    let depth = 0;
     const began = seconds + warmUp;
     starts.push(`${name} ${length ?? walkLength ?? ""}`.trim());
     const work = () => {
       // the strategy runs two rounds ahead, so that the scheduler never waits for it
       while (running.has(work) && events.length > 0 && events[0].at <= seconds + 2 * round) {
         const [{ at, event }] = events.splice(0, 1);
-        listener.emit(event, at - began);
+        depth = Math.max(depth, event.kind === "progress" ? event.progress.depth : 0);
+        listener.emit(
+          event.kind === "progress" ? { ...event, progress: { ...event.progress, depth } } : event,
+          at - began,
+        );
+        const outlook =
+          event.kind === "progress" ? outlooks[name]?.({ ...event.progress, depth }, at, before) : undefined;
+        before = outlook ?? before;
+        if (outlook !== undefined) listener.emit({ kind: "outlook", outlook }, at - began);
         if (isLast(event)) running.delete(work);
       }
       listener.worked(seconds + 2 * round - began);
@@ -190,9 +214,9 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
     for (const work of running) work();
   };
   const attempts = await runCheckPortfolio({
-    requests: checkStrategies.map((strategy) => ({
-      strategy,
-      options: strategy.name === "bounded" ? { length: 10, bound } : {},
+    requests: engineNames.map((name) => ({
+      ...requestOf(name, {}),
+      options: name === "bounded" ? { length: 10, bound } : {},
     })),
     goal: {
       ...goalOf({ length: bound, timeoutSeconds, maxErrors }),
@@ -200,7 +224,7 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
     },
     hidesStates: hasView,
     executor,
-    workers: checkStrategies.length,
+    workers: 64,
     run: {
       budget: new Budget({ signal: linkedSignal(abort.signal, abort.signal, afterRound), timeoutSeconds }),
       reporter: silentReporter,

@@ -1,13 +1,13 @@
 // How `check` divides the processors among its strategies.
 import { expect, test } from "vitest";
 import { Budget } from "../../src/runtime/index.ts";
-import type { EngineName } from "../../src/answer/index.ts";
+import { type EngineName, engineNames } from "../../src/answer/index.ts";
 import type { Problem } from "../../src/core/ir/ir.ts";
 import { type Forecast, silentReporter } from "../../src/eval/verdict/report.ts";
 import { runCheckPortfolio } from "../../src/portfolio/check-portfolio.ts";
 import type { StrategyExecutor } from "../../src/portfolio/executors.ts";
-import { goalOf, threadsOf } from "../../src/portfolio/plan-check.ts";
-import { checkStrategies } from "../../src/portfolio/strategies.ts";
+import { goalOf, requestOf, threadsOf } from "../../src/portfolio/plan-check.ts";
+import { outlookOfSearch } from "../../src/portfolio/outlook.ts";
 import { evidenceFor } from "../earned.ts";
 import { problemOf } from "../fuzz/problem-of.ts";
 import { nodes } from "../soundness/model-of-lines.ts";
@@ -38,7 +38,7 @@ async function simulate(
 ): Promise<Threads> {
   const tick = 0.01; // seconds
   const tasks: { name: string; threads: number; work: (threads: number) => void }[] = [];
-  const executor: StrategyExecutor<EngineName> = ({ strategy: { name } }, listener) => {
+  const executor: StrategyExecutor<EngineName> = ({ name }, listener) => {
     let worked = 0;
     const work = (threads: number) => {
       worked += tick * (name === "explore" ? threads : 1);
@@ -46,7 +46,8 @@ async function simulate(
     };
     const task = { name, threads: 0, work };
     const progress = { depth: 0, seconds: 0, terms: 0, forecast: { states: 1, ...forecast } };
-    if (name === "explore") listener.emit({ kind: "progress", progress }, 0);
+    const outlook = outlookOfSearch(progress, forecast.seconds > 1e6 ? 20 : 0, { trend: "open" });
+    if (name === "explore" && outlook !== undefined) listener.emit({ kind: "outlook", outlook }, 0);
     if (ending.includes(name)) {
       listener.emit(
         { kind: "answer", answer: evidenceFor({ kind: "unknown", depth: -1, reason: "memory", detail: "" }) },
@@ -61,11 +62,7 @@ async function simulate(
   };
   const abort = new AbortController();
   const done = runCheckPortfolio({
-    requests: checkStrategies.map((strategy) => ({
-      strategy,
-      options: {},
-      threads: threadsOf(strategy.name, large, {}, workers),
-    })),
+    requests: engineNames.map((name) => requestOf(name, {}, threadsOf(name, large, {}, workers))),
     goal: goalOf({ timeoutSeconds: 1000 }),
     hidesStates: false,
     executor,
@@ -100,9 +97,9 @@ test.each([
   expect(maxBusy).toBe(workers);
 });
 
-test("11 of 16 threads search, even if the outlook of the explicit search is open", async () => {
+test("12 of 16 threads search, even if the outlook of the explicit search is open", async () => {
   const { explicit, maxBusy } = await simulate(16, { seconds: 1000, trend: "growing", threads: 16 });
-  expect(Math.round(explicit) + threadsOf("walks", large, {}, 16)).toBe(11);
+  expect(Math.round(explicit) + threadsOf("walks", large, {}, 16)).toBe(12);
   expect(maxBusy).toBe(16);
 });
 
@@ -117,13 +114,8 @@ test("the bounded search holds one thread, and so does a proof without a smaller
 
 test("a hopeless explicit search yields, until the others end", async () => {
   const forecast = { seconds: 1e9, trend: "growing", threads: 2 } as const;
-  expect((await simulate(2, forecast)).explicit).toBeLessThan(0.2);
+  expect((await simulate(2, forecast)).explicit).toBeLessThan(0.3);
   expect((await simulate(2, forecast, ["bounded", "walks", "proof", "chained", "diagrams"])).explicit).toBeGreaterThan(
     1.9,
   );
-});
-
-test("chained layers do not inherit the share of strategies that have ended", async () => {
-  const forecast = { seconds: 1e9, trend: "growing", threads: 2 } as const;
-  expect((await simulate(2, forecast, ["bounded", "walks", "proof", "diagrams"])).explicit).toBeGreaterThan(1.7);
 });

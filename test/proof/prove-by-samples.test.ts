@@ -5,7 +5,7 @@ import { pose } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
-import { prove } from "../../src/portfolio/strategies/prove.ts";
+import { prove } from "../portfolio/alone.ts";
 import { FiniteProof } from "../../src/proof/provers/finite/finite-proof.ts";
 import { traceAlong } from "../../src/proof/provers/finite/trace-along.ts";
 import { engineOptions } from "../../src/proof/task.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { prove } from "../../src/portfolio/strategies/prove.ts";
+import { prove } from "../portfolio/alone.ts";
 
 const color = `---- MODULE Spec ----
 LOCAL Color == {"red", "green"}

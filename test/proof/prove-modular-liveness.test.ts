@@ -3,8 +3,7 @@
 import { expect, test } from "vitest";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
-import { prove } from "../../src/portfolio/strategies/prove.ts";
+import { explore, prove } from "../portfolio/alone.ts";
 
 const moduleOf = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;
 

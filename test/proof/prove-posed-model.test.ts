@@ -4,8 +4,7 @@ import type { Checked } from "../../src/answer/index.ts";
 import type { ModelRequest } from "../../src/frontend/model/index.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
-import { prove } from "../../src/portfolio/strategies/prove.ts";
+import { explore, prove } from "../portfolio/alone.ts";
 import type { Options } from "../../src/portfolio/options.ts";
 
 const moduleOf = (name: string, body: string): string => `---- MODULE ${name} ----\n${body}\n====\n`;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { prove } from "../../src/portfolio/strategies/prove.ts";
+import { prove } from "../portfolio/alone.ts";
 import { withTuning } from "../override-tuning.ts";
 import { modelOfLines } from "../soundness/model-of-lines.ts";
 

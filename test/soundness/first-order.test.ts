@@ -6,7 +6,7 @@ import { holdForAll } from "../../src/eval/first-order/hold-for-all.ts";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { checksOf } from "../../src/core/ir/checks-of.ts";
 import { type Model, pose } from "../../src/frontend/model/index.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
+import { explore } from "../portfolio/alone.ts";
 import { quantifiedSolver } from "../../src/solver/index.ts";
 import { modelOfLines, nodes } from "./model-of-lines.ts";
 

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { engineNames, exitCodeOf } from "../../src/answer/index.ts";
 import { toJson } from "../../src/report/index.ts";
 import { check } from "../../src/api/check.ts";
+import { runRow } from "../../src/portfolio/run-alone.ts";
 import { onlyFindsViolations, strategies } from "../../src/portfolio/strategies.ts";
 import { talus } from "../apps/cli/talus.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
@@ -23,7 +24,9 @@ test.each(errors)("all engines agree on the bound of %s", async (_, text, config
   for (const engine of engineNames)
     for (const looksBeyond of [false, true]) {
       const resultAt = async (bound: number): Promise<number> =>
-        exitCodeOf(await strategies[engine].run(model, { length: bound, bound, looksBeyond, walks: 1, workers: 1 }));
+        exitCodeOf(
+          await runRow(strategies[engine], model, { length: bound, bound, looksBeyond, walks: 1, workers: 1 }),
+        );
       const codeWithoutError = onlyFindsViolations({ engine }) ? 20 : 0; // unknown, or success
       expect([await resultAt(minBound - 1), await resultAt(minBound)], engine).toEqual([codeWithoutError, code]);
     }

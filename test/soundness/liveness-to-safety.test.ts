@@ -2,8 +2,7 @@
 import { expect, test } from "vitest";
 import { createEvaluator } from "../../src/eval/explicit/index.ts";
 import { pose } from "../../src/frontend/model/index.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
-import { prove } from "../../src/portfolio/strategies/prove.ts";
+import { explore, prove } from "../portfolio/alone.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { proveByProgress, proveLiveness } from "../../src/proof/liveness/prove-liveness.ts";
 import { monitorsOf } from "../../src/transforms/liveness-to-safety/monitor.ts";

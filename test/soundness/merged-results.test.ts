@@ -6,12 +6,13 @@ import { toText } from "../../src/index.ts";
 import { fileOfAnswer, readJob } from "../../src/jobs/index.ts";
 import { prove } from "../../src/api/prove.ts";
 import { jobStarter } from "../../src/jobs/start-jobs.ts";
-import { afterEvent, isShortest, newAttempt } from "../../src/portfolio/attempt.ts";
+import { afterEvent, type Attempt, isShortest, newAttempt } from "../../src/portfolio/attempt.ts";
 import { checkAbilities, mergeAttempts } from "../../src/portfolio/merge-attempts.ts";
 import { pose } from "../../src/frontend/model/index.ts";
 import { begin } from "../../src/portfolio/run/options.ts";
 import { goalOf } from "../../src/portfolio/plan-check.ts";
-import { endOfRun } from "../../src/portfolio/end-of-run.ts";
+import { decide } from "../../src/portfolio/policy.ts";
+import { type Goal, standingOf } from "../../src/portfolio/standing.ts";
 import { counterModel, splitAndMerge } from "./counter-model.ts";
 import { earned, evidenceFor } from "../earned.ts";
 
@@ -76,6 +77,18 @@ test("merges and sweeps say when a proof rests on the first-order encoding", asy
     expect(toText(answer, { color: false, width: 120 })).toContain("rests on the first-order encoding");
 });
 
+function endOfRun(attempts: readonly Attempt[], goal: Goal) {
+  const running = attempts.filter(({ isRunning }) => isRunning);
+  const runners = running.map(({ engine, outlook }) => ({
+    name: engine,
+    weight: 1,
+    hasStarted: true,
+    outlook,
+    since: 0,
+  }));
+  return decide(runners, standingOf(attempts, goal), 0, 2).endsAt;
+}
+
 test("walks get a finite budget once every other strategy has given up", () => {
   const proof = afterEvent(newAttempt("proof"), { kind: "answer", answer: evidenceFor(unknown("unsupported")) }, 1);
   const goal = goalOf({});
@@ -95,13 +108,12 @@ test("a search that runs out of memory beyond its bound gives the verdict and th
 });
 
 test("the original of `mutate` does not wait for a converging search", () => {
-  const forecast = { states: 1e7, seconds: 500, trend: "converging", threads: 1 } as const;
   const passed = evidenceFor(earned({ kind: "holds", depth: 10, complete: false }));
   const attempts = [
     afterEvent(newAttempt("bounded"), { kind: "answer", answer: passed }, 1),
-    { ...newAttempt("explore"), forecast },
+    { ...newAttempt("explore"), outlook: { trend: "finishing" as const, until: 1200 } },
   ];
-  // the explicit search is forecast to need 500 seconds, and `mutate` turns `waitsForSearch` off
+  // the explicit search is forecast to end, and `mutate` turns `waitsForSearch` off
   expect(endOfRun(attempts, goalOf({}))).toBeGreaterThan(500);
   expect(endOfRun(attempts, goalOf({ waitsForSearch: false }))).toBeLessThan(60);
 });

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../src/api/check.ts";
 import { dfs } from "../../src/api/dfs.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
+import { explore } from "../portfolio/alone.ts";
 import { counterModel } from "./counter-model.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";

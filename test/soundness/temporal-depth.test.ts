@@ -17,7 +17,7 @@ Leaves == <>(x > 0)
 async function depthOf(checks: string): Promise<number> {
   const files = { "Spec.tla": spec, "Spec.cfg": `SPECIFICATION Spec ${checks}` };
   const model = await readModel({ spec: "Spec.tla" }, memoryHost(files));
-  const soonOver = { "check.minBeyondBound": 1, "check.maxBeyondBound": 1, "check.extensions.uncertain": 1 };
+  const soonOver = { "policy.grace.long.min": 1, "policy.grace.long.max": 1 };
   const { verdict } = await withTuning(soonOver, () => check(model, { engines: ["bounded", "explore"], workers: 1 }));
   if (verdict.kind !== "holds" || verdict.complete) return expect.unreachable(`${verdict.kind} is no bounded success`);
   return verdict.depth;

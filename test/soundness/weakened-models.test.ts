@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { EngineName } from "../../src/answer/index.ts";
 import { check, explore, memoryHost, type Model, readModel } from "../../src/index.ts";
+import { runRow } from "../../src/portfolio/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { checkedLines } from "../../src/suite/checked-lines.ts";
 import { differences } from "../../src/suite/differences.ts";
@@ -34,7 +35,7 @@ const modelOf = (spec: string, config: string): Promise<Model> =>
 
 /** Checks the model with one engine, and returns what `talus test` would compare with its entry. */
 async function run(engine: EngineName, spec: string, config = safety): Promise<Found> {
-  const answer = await strategies[engine].run(await modelOf(spec, config), { workers: 1, walks: 2, length: 3 });
+  const answer = await runRow(strategies[engine], await modelOf(spec, config), { workers: 1, walks: 2, length: 3 });
   return withSize(foundOf(answer), answer);
 }
 

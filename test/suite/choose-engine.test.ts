@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
+import { runRow } from "../../src/portfolio/run-alone.ts";
 import { strategies } from "../../src/portfolio/strategies.ts";
 import { chooseEngine, type Method } from "../../src/suite/choose-engine.ts";
 
@@ -13,10 +14,12 @@ test.each<[explicit: number, bounded: number, method: Method, depth: number | nu
   [3, 7, { engine: "bounded", length: 7 }, 7],
   [0, 0, { engine: "explore" }, null],
 ])("the explicit search affords %i steps, and the bounded one %i", async (explicit, bounded, method, steps) => {
-  const unfinished = await strategies.explore.run(model, { signal: AbortSignal.abort(), workers: 1 });
+  const unfinished = await runRow(strategies.explore, model, { signal: AbortSignal.abort(), workers: 1 });
   const chosen = await chooseEngine(async ({ engine, length, depth }) => ({
     answer:
-      (length ?? depth) === undefined ? unfinished : await strategies[engine].run(model, { length, depth, workers: 1 }),
+      (length ?? depth) === undefined
+        ? unfinished
+        : await runRow(strategies[engine], model, { length, depth, workers: 1 }),
     affordableDepth: engine === "explore" ? explicit : bounded,
   }));
   expect(chosen.method).toEqual(method);

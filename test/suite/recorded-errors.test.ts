@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
+import { explore } from "../portfolio/alone.ts";
 import { differences, isUndecided } from "../../src/suite/differences.ts";
 import type { Expectation } from "../../src/suite/expectation.ts";
 import type { Case } from "../../src/suite/find-cases.ts";

@@ -10,7 +10,7 @@ import { recount } from "../../src/suite/recount.ts";
 import { warningsOf } from "../../src/suite/warnings-of.ts";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
+import { explore } from "../portfolio/alone.ts";
 import { Budget } from "../../src/runtime/index.ts";
 import { module, talus } from "../apps/cli/talus.ts";
 

@@ -2,8 +2,7 @@
 import { expect, test } from "vitest";
 import { memoryHost } from "../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../src/frontend/model/read-model.ts";
-import { bounded } from "../../src/portfolio/strategies/bounded.ts";
-import { explore } from "../../src/portfolio/strategies/explore.ts";
+import { bounded, explore } from "../portfolio/alone.ts";
 import { differences } from "../../src/suite/differences.ts";
 import type { Found } from "../../src/suite/found.ts";
 import { foundOf } from "../../src/suite/found-of.ts";

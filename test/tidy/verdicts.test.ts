@@ -12,10 +12,9 @@ test("only `conclude` casts to a success", () => {
   ]);
 });
 
-test("`conclude` is called only to build an answer, and to test whether engines complete each other", () => {
+test("`conclude` is called only to build an answer", () => {
   expect(filesWith(/import \{[^}]*\bconclude\b/).toSorted()).toEqual([
     "api/scope.ts",
-    "portfolio/join-attempts.ts",
     "portfolio/obligations/answer-of.ts",
   ]);
 });

@@ -1,5 +1,4 @@
 import type { CommandName } from "../../answer/index.ts";
-import { coversStates } from "../../api/engines.ts";
 import { isQuintSpec } from "../../base/path.ts";
 import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
@@ -54,7 +53,7 @@ const rules: readonly Rule[] = [
   },
   {
     commands: ["check", "explain"],
-    when: ({ options }) => options.engines?.some((engine) => coversStates({ engine })) === false,
+    when: ({ options }) => options.engines?.includes("explore") === false,
     ignores: ["disk", "spill"],
     reason: "without the engine explore",
   },

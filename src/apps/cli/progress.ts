@@ -96,6 +96,9 @@ export function lineProgress(options: ProgressOptions): Progress {
 type Running = Map<string | undefined, StepProgress>;
 
 function update(running: Running, progress: StepProgress): void {
+  // only the latest plan holds
+  if (progress.plan !== undefined)
+    for (const [engine, one] of running) running.set(engine, { ...one, plan: undefined });
   if (progress.ended === true) running.delete(progress.engine);
   else
     running.set(progress.engine, {
@@ -104,13 +107,15 @@ function update(running: Running, progress: StepProgress): void {
     });
 }
 
-/** One engine in full; several briefly, and without their units if the line has no room for all. */
+/** One engine in full; several briefly, with the leader first. Without room for all, it drops units, then the others. */
 function statusLine(running: readonly StepProgress[], { now, startedAt, length, width }: ProgressOptions): string {
   const seconds = (now() - startedAt) / 1000;
+  const plan = running.find((one) => one.plan !== undefined)?.plan;
   const named = ({ engine }: StepProgress, text: string): string => (engine === undefined ? text : `${engine} ${text}`);
-  // while a portfolio waits for the explicit search, its forecast matters more than the others' progress
-  const leader = running.find(({ engine, forecast }) => engine !== undefined && forecast?.trend === "converging");
-  if (leader !== undefined) return named(leader, describe({ ...leader, seconds }, length));
+  const leader = running.find(({ engine }) => engine === plan?.leader);
+  const waiting = plan === undefined ? [] : [`waiting for ${plan.awaits}`];
+  // the forecast of an explicit search that leads matters more than the others' progress
+  if (leader?.forecast?.trend === "converging") return named(leader, describe({ ...leader, seconds }, length));
   if (running.length === 1) return named(running[0], describe({ ...running[0], seconds }, length));
   const compact = new Intl.NumberFormat("en", { notation: "compact" }).format;
   const brief = ({ states, phase, unit = "step", depth, diagram }: StepProgress): string =>
@@ -119,10 +124,14 @@ function statusLine(running: readonly StepProgress[], { now, startedAt, length, 
         ? `${unit} ${depth}`
         : `${compact(diagram.nodes)} nodes`
       : `${compact(phase === undefined ? states.distinct : states.generated)} states`;
-  const line = (shorten: (text: string) => string, separator: string): string =>
-    [...running.map((one) => named(one, shorten(brief(one)))), `${seconds.toFixed(0)} s`].join(separator);
-  const full = line((text) => text, " · ");
-  return full.length < width() ? full : line((text) => text.replace(/^[a-z]+ | [a-z]+$/, ""), ", ");
+  const ordered = leader === undefined ? running : [leader, ...running.filter((one) => one !== leader)];
+  const line = (shown: readonly StepProgress[], shorten: (text: string) => string, separator: string): string => {
+    const parts = shown.map((one) => named(one, `${one === leader ? "leads: " : ""}${shorten(brief(one))}`));
+    return [...parts, ...waiting, `${seconds.toFixed(0)} s`].join(separator);
+  };
+  const bare = (text: string): string => text.replace(/^[a-z]+ | [a-z]+$/, "");
+  const fitting = [line(ordered, (text) => text, " · "), line(ordered, bare, ", ")].find((one) => one.length < width());
+  return fitting ?? (leader === undefined ? line(ordered, bare, ", ") : line([leader], (text) => text, " · "));
 }
 
 function describe(progress: StepProgress, length: number | null): string {

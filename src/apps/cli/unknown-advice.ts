@@ -1,5 +1,5 @@
 import { type Checked, type CommandName, type EngineSummary, type Unknown, unmet } from "../../answer/index.ts";
-import { coversStates, mainEngines, onlyFindsViolations } from "../../api/engines.ts";
+import { mainEngines, onlyFindsViolations } from "../../api/engines.ts";
 import { commandLine, optionsOfRequest } from "../../report/index.ts";
 import { takesOption } from "./options.ts";
 import type { Options } from "../../api/options.ts";
@@ -60,7 +60,7 @@ function unsupportedAdvice({ verdict, others, obligations, details }: Checked): 
 function decidingEngines({ details, obligations }: Checked): readonly EngineSummary[] {
   const needsSearch = unmet(obligations).some(({ kind }) => kind === "postcondition");
   return (details.engines ?? []).filter((summary) =>
-    needsSearch ? coversStates(summary) : !onlyFindsViolations(summary),
+    needsSearch ? summary.engine === "explore" : !onlyFindsViolations(summary),
   );
 }
 

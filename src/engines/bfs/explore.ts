@@ -39,7 +39,7 @@ import {
   safetyOf,
   untilStopped,
 } from "../../eval/verdict/coverage.ts";
-import { type Evidence, evidenceOf, mapFindings } from "../../eval/verdict/evidence.ts";
+import { type Evidence, evidenceOf, isAboutSearch, mapFindings } from "../../eval/verdict/evidence.ts";
 import { evaluation } from "../../eval/verdict/obligation.ts";
 import { asSample } from "../../search/as-sample.ts";
 
@@ -210,17 +210,28 @@ function finalReport(
   const isClean = findings.every(({ kind }) => kind === "unknown");
   const seen = isDone && isClean ? vacuityOf(problem, search.reach, search.statistics()) : null;
   warnings.push(...(seen?.findings ?? []));
+  const isSafe = isDone && findings.every(isAfterSearch);
   const searched =
     findings.length === 0
       ? [cover(safetyOf(problem), reach), ...ended.covered]
-      : untilStopped(problem, findings, reach.within);
+      : isSafe
+        ? [cover(safetyOf(problem), reach)]
+        : untilStopped(problem, findings, reach.within);
   const result = report(findings, warnings, search.statistics(), seen?.untaken);
   return {
     ...result,
-    covered: [...searched, ...(isClean ? [...after.covered, ...(exit === undefined ? [] : ended.covered)] : [])],
+    covered: [
+      ...searched,
+      ...(isClean || isSafe ? after.covered : []),
+      ...(isClean && exit !== undefined ? ended.covered : []),
+    ],
     details: { ...result.details, isDone },
   };
 }
+
+/** Whether the error is one of the search as a whole or of its graph, so that it says nothing against safety. */
+const isAfterSearch = (finding: Verdict): boolean =>
+  finding.kind === "assumption" ? isAboutSearch(finding) : finding.kind === "violated" && finding.of === "liveness";
 
 /** Whether the levels so far answer all that the bounded search would. */
 function decidesBound(problem: Problem, search: BreadthFirstSearch): boolean {

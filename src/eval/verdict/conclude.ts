@@ -118,7 +118,8 @@ function decide(obligation: Obligation, evidence: Evidence<unknown>): Obligation
       return obligation.result.status === "unchecked"
         ? obligation.result
         : { status: "unchecked", reason: "no engine decided it" };
-    if (!isAboutBehaviours(obligation)) return { status: "proved", within: [] };
+    if (!isAboutBehaviours(obligation))
+      return { status: "proved", within: coverage.isDepthFirst === true ? ["a depth-first search"] : [] };
     const within = [
       ...coverage.within.filter((one) => !isFirstStepsRestriction(one)).map((one) => restrictionText([one])),
       ...(coverage.sampled === undefined ? [] : ["the visited states"]),
@@ -164,6 +165,7 @@ function successOf(covered: readonly Coverage[], isBesideOpen: boolean): Success
     complete: reach === Infinity,
     ...(reach === Infinity && main.basis.kind === "fixpoint" ? { isProved: true } : {}),
     ...(main.extent === "exit" ? { isExit: true } : {}),
+    ...(main.isDepthFirst === true ? { isDepthFirst: true } : {}),
     ...named("temporal", temporal),
     ...scope,
   });

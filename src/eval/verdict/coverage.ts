@@ -14,6 +14,8 @@ export interface Coverage extends Reach {
   readonly sampled?: string;
   /** The engine has omitted behaviours, so this decides only assumptions. */
   readonly hasGaps?: true;
+  /** It comes from the depth-first turn of `check`. */
+  readonly isDepthFirst?: true;
 }
 
 export interface Reach {

@@ -84,6 +84,8 @@ export interface StepProgress {
   readonly isErrorReachable?: boolean;
   /** In a portfolio: the engine that reports. */
   readonly engine?: string;
+  /** In `check`: the engine with the largest share, and what the run is waiting for, such as "a shorter trace". */
+  readonly plan?: { readonly leader: string; readonly awaits: string };
   /** In a portfolio: this engine has stopped, and reports no more. */
   readonly ended?: true;
 }

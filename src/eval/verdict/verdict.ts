@@ -32,6 +32,8 @@ export type Claim =
       readonly isProved?: true;
       /** The spec has ended the search, and only its POSTCONDITION was asked. */
       readonly isExit?: true;
+      /** That search was depth first. */
+      readonly isDepthFirst?: true;
       readonly within?: readonly Restriction[];
       // complete: no state is left beyond the bound; temporal: properties of whole behaviours that hold; except: what was
       // left out

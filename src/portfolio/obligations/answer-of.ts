@@ -11,7 +11,6 @@ import {
   type Obligation,
 } from "../../eval/verdict/obligation.ts";
 import { required } from "./list-obligations.ts";
-import { plainEvidence } from "../plain-evidence.ts";
 import { limitTexts } from "../../answer/headline.ts";
 import { isError } from "../../eval/verdict/verdict.ts";
 
@@ -44,7 +43,7 @@ export function answerOf(given: Unconcluded, isPartial = false): Checked {
  * and details; each obligation has the weakest coverage of any.
  */
 export function answerForAll(worst: Checked, all: readonly Checked[]): Checked {
-  const joined = coveredByAll(all.map(plainEvidence));
+  const joined = coveredByAll(all.map((one) => ({ ...one, asked: one.obligations })));
   const covered = joined.covered.map((one) => withSharedBasis(worst, all, one));
   const obligations = distinctObligations(all.flatMap((answer) => answer.obligations ?? []));
   return answerOf({ ...worst, ...joined, covered, obligations });

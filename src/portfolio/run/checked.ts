@@ -1,10 +1,12 @@
-import type { Checked, CommandName, Details } from "../../answer/index.ts";
+import { type Checked, type CommandName, type Details, headline } from "../../answer/index.ts";
+import { noSpan } from "../../base/span.ts";
 import type { Diagnostic } from "../../core/diagnostic/index.ts";
 import { searchEnd, whyLasso } from "../../analysis/explain/index.ts";
-import type { Verdict } from "../../eval/verdict/verdict.ts";
+import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
 import type { Problem } from "../../core/ir/ir.ts";
 import { type Model, pose } from "../../frontend/model/index.ts";
 import { aliasOf } from "./apply-alias.ts";
+import { runDiagnostic } from "./catalogue.ts";
 import type { Run } from "./options.ts";
 import { unchecked } from "./unchecked.ts";
 import type { Obligation } from "../../eval/verdict/obligation.ts";
@@ -19,7 +21,8 @@ import { answerOf, type Unconcluded } from "../obligations/answer-of.ts";
 
 /**
  * Builds the answer of a command from an engine's evidence, and from the model and its `diagnostics`. Only `untaken` is
- * copied from the engine's details; the command passes all others in `details`.
+ * copied from the engine's details; the command passes all others in `details`. `bound` is the length that the user has
+ * given to `check`.
  */
 export function checked(
   command: CommandName,
@@ -29,6 +32,7 @@ export function checked(
   diagnostics: readonly Diagnostic[],
   run: Run,
   details: Details = {},
+  bound?: number,
 ): Checked {
   const { covered, findings, omissions, refuted, depth, engine, solver, warnings, stats } = evidence;
   const { untaken } = evidence.details;
@@ -58,10 +62,19 @@ export function checked(
   };
   if (command === "export") return answerOf(known);
   const obligations = obligationsOf(known, problem);
-  const answer = answerOf({ ...withQuintAdvice(withQuintErrors(known)), obligations }, run.isPartial);
+  const answer = answerOf({ ...withBound(withQuintAdvice(withQuintErrors(known)), bound), obligations }, run.isPartial);
   if (run.isPartial) return answer;
   const trivial = trivialEventualities(model, problem);
   return { ...answer, warnings: [...answer.warnings, ...trivial, ...crossCheckWarnings(answer, problem)] };
+}
+
+/** Records the user's bound for the conclusion. A longer violation becomes W731, unless there is one within the bound. */
+function withBound(evidence: Unconcluded, bound: number | undefined): Unconcluded {
+  if (bound === undefined) return evidence;
+  const { beyond, ...details } = evidence.details;
+  if (beyond === undefined || evidence.findings.some(isCounterexample)) return { ...evidence, bound, details };
+  const warning = runDiagnostic("W731", { bound, error: headline(beyond).replace(/\.$/, "") }, noSpan);
+  return { ...evidence, bound, warnings: [...evidence.warnings, warning] };
 }
 
 function obligationsOf(

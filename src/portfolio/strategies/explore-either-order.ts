@@ -1,66 +1,66 @@
 // A trace specification ends its search once it has matched the whole log, and asks its POSTCONDITION whether it has.
 // If lines of the log allow several steps, a breadth-first search visits all their combinations first.
-import type { Checked } from "../../answer/index.ts";
-import { effectOf, mayHave } from "../../core/ir/effects.ts";
-import type { Problem } from "../../core/ir/ir.ts";
-import { reaches } from "../../core/ir/reaches.ts";
-import { errorIn } from "../../eval/verdict/evidence.ts";
-import { type Model, pose } from "../../frontend/model/index.ts";
-import { Budget, tuning } from "../../runtime/index.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import { mayHave } from "../../core/ir/effects.ts";
+import { narrowed } from "../../eval/verdict/coverage.ts";
+import { withdrawn } from "../../eval/verdict/evidence.ts";
+import { isCounterexample } from "../../eval/verdict/verdict.ts";
+import { tuning } from "../../runtime/index.ts";
+import { asksOnlyPostcondition } from "../../search/after-search.ts";
 import { searchedExpressions } from "../../search/aspect.ts";
-import type { Options } from "../options.ts";
+import { asksIfLogMatches } from "../../search/asks-if-log-matches.ts";
+import type { Result, Strategy, Task } from "../strategy.ts";
 import { explore } from "./explore.ts";
+import { withinBound, withOptions } from "./length-bound.ts";
+
+/** The explicit search of `check`. */
+export const exploreEitherOrder: Strategy = {
+  ...explore,
+  run: (task) => withinBound(task, search, (own) => explore.run(withOptions(own, { depth: own.options.bound }))),
+};
 
 /**
- * The explicit search of `check`. It is `explore`, unless the spec ends its own search and that takes long. Then a
- * depth-first search gets a turn, and counts only if the spec ends it and the POSTCONDITION holds. Otherwise the
- * breadth-first search starts again.
+ * Searches breadth first. If that takes long and `asksIfLogMatches` holds, a depth-first search gets a turn. It skips
+ * states, so it decides only the POSTCONDITION. If anything else is to be checked, the breadth-first search starts again.
  */
-export async function exploreEitherOrder(model: Model, options: Options): Promise<Checked> {
-  const { problem } = pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] });
-  if (problem === null || options.profile === true || !mayTryDepthFirst(problem)) return explore(model, options);
-  const budget = new Budget(options);
-  const remaining = (): Options => ({ ...options, timeoutSeconds: budget.deadline.left() ?? undefined });
-  /** Returns the answer of a limited search if it counts, and only then prints its output. */
-  const attempt = async (
-    workSeconds: number,
-    own: Options,
-    counts: (answer: Checked) => boolean,
-  ): Promise<Checked | null> => {
-    const notes: string[] = [];
-    const { signal } = budget.child({ workSeconds });
-    const answer = await explore(model, { ...remaining(), ...own, signal, onNote: (text) => notes.push(text) });
-    if (!counts(answer) && budget.spent() === null) return null;
-    for (const text of notes) options.onNote?.(text);
-    return answer;
-  };
+async function search(task: Task): Promise<Result> {
+  const { problem, options, emit } = task;
+  if (options.profile === true || !asksIfLogMatches(problem)) return explore.run(task);
   const { breadthFirst, depthFirst } = tuning.check.untilExit;
-  return (
-    (await attempt(breadthFirst, {}, hasEnded)) ??
-    (await attempt(depthFirst, { depthFirst: true, onBound: undefined }, isAccepted)) ??
-    explore(model, remaining())
-  );
+  const first = await limited(task, breadthFirst);
+  const isCut = first.result.findings.some((one) => one.kind === "unknown" && one.reason === "interrupted");
+  if (!isCut || task.run.budget.spent() !== null) return first.kept();
+  const checks = checksOf(problem, "restriction");
+  const unchecked = {
+    ...task,
+    problem: { ...problem, checks, liveness: [], checkDeadlock: false },
+    reportsBound: false,
+  };
+  const { result, kept } = await limited(withOptions(unchecked, { depthFirst: true }), depthFirst);
+  if (result.findings.some(isCounterexample)) return { ...kept(), details: { ...result.details, isShortest: false } };
+  const covered = result.covered.map((coverage) => ({ ...coverage, isDepthFirst: true as const }));
+  const matched = narrowed(covered, ({ kind }) => kind === "postcondition").filter(({ extent }) => extent === "exit");
+  if (matched.length > 0) {
+    const asserts = searchedExpressions(problem).some((e) => mayAssert(problem.program, e));
+    const isAll = asksOnlyPostcondition(problem) && checksOf(problem, "possible").length === 0 && !asserts;
+    if (isAll) return { ...kept(), covered };
+    emit({ ...withdrawn(result, "a depth-first search decides only the POSTCONDITION"), covered: matched });
+  }
+  return explore.run(task);
 }
 
-const hasEnded = ({ findings }: Checked): boolean =>
-  !findings.some((finding) => finding.kind === "unknown" && finding.reason === "interrupted");
+const mayAssert = mayHave(["assert"]);
 
-function isAccepted(answer: Checked): boolean {
-  const hasPostcondition = answer.covered.some(({ obligations }) =>
-    obligations.some(({ kind }) => kind === "postcondition"),
-  );
-  return hasPostcondition && errorIn(answer) === undefined && (answer.details.search?.queue ?? 0) > 0;
+/** Runs a search for `workSeconds`. Its output is printed only if its result is `kept`. */
+async function limited(task: Task, workSeconds: number): Promise<{ result: Result; kept: () => Result }> {
+  const { budget, reporter } = task.run;
+  const notes: string[] = [];
+  const note = (text: string): void => void notes.push(text);
+  const run = { ...task.run, budget: budget.child({ workSeconds }), reporter: { ...reporter, note } };
+  const result = await explore.run({ ...task, run });
+  const kept = (): Result => {
+    for (const text of notes) reporter.note(text);
+    return result;
+  };
+  return { result, kept };
 }
-
-/** A search that ends by the clock or its statistics has no goal to reach, and written files cannot be taken back. */
-function mayTryDepthFirst(problem: Problem): boolean {
-  const { program, postcondition } = problem;
-  if (postcondition === null) return false;
-  const searched = searchedExpressions(problem);
-  const all = [...searched, postcondition.expr, ...program.assumptions.map(({ expr }) => expr)];
-  return searched.some((e) => exitsAtGoal(program, e)) && !all.some((e) => writesFile(program, e));
-}
-
-const writesFile = mayHave(["write-file"]);
-const readsStatistics = mayHave(["statistic", "other"]);
-const exitsAtGoal = reaches((e, program) => effectOf(e) === "exit" && !readsStatistics(program, e));

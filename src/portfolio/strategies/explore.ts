@@ -1,60 +1,61 @@
-// The explicit engine as a strategy: sets up storage, threads and memory, and turns the search's report into an answer.
+// The explicit engine as a strategy: sets up storage, threads and memory, and qualifies the search's report.
 import { threadGrant, tuning } from "../../runtime/index.ts";
 import { withoutChecks } from "../../core/ir/checks-of.ts";
-import type { Checked, Details } from "../../answer/index.ts";
+import type { Details } from "../../answer/index.ts";
 import { explore as exploreProblem } from "../../engines/bfs/explore.ts";
 import { openStorage } from "../run/open-storage.node.ts";
 import type { Storage } from "../../engines/bfs/disk/storage.ts";
 import type { ExploreResult } from "../../engines/bfs/explore-options.ts";
-import { type Diagnostic, hasErrors } from "../../core/diagnostic/index.ts";
+import { hasErrors } from "../../core/diagnostic/index.ts";
 import type { Verdict } from "../../eval/verdict/verdict.ts";
 import { type Evidence, mapFindings, withOmissions } from "../../eval/verdict/evidence.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { type Model, pose } from "../../frontend/model/index.ts";
+import { pose } from "../../frontend/model/index.ts";
 import { noSpan } from "../../base/span.ts";
 import { runDiagnostic } from "../run/catalogue.ts";
-import { checked } from "../run/checked.ts";
 import { defaultMegabytes, startExploreHelper } from "../run/machine.node.ts";
-import { begin, defaultLength, type Run } from "../run/options.ts";
-import { refused } from "../run/refused.ts";
+import { defaultLength, type Run } from "../run/options.ts";
 import { maxSearchThreads, workersFor } from "../run/workers.ts";
 import type { Options } from "../options.ts";
 import { verdictOf, verdictsOf } from "../../eval/verdict/conclude.ts";
+import { outlookOfSearch } from "../outlook.ts";
+import { rejection, type Result, type Strategy, type Task } from "../strategy.ts";
 import { skipChecks } from "../run/skip-checks.ts";
 
-/** Runs an explicit-state breadth-first search, as TLC does. `details.search` has TLC's counts. */
-export async function explore(model: Model, options: Options = {}): Promise<Checked> {
-  const run = begin(options);
-  const { problem, diagnostics } = pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] });
-  if (problem === null) return refused("explore", model, diagnostics, run);
+/** An explicit-state breadth-first search, as in TLC. `details.search` has TLC's counts. With `continue`, it emits the
+ *  violations so far. */
+export const explore = {
+  pose: (model) => pose(model, { checks: ["POSTCONDITION", "_POSSIBLE"] }),
+  run: searchStates,
+  outlook: outlookOfSearch,
+} satisfies Strategy;
+
+async function searchStates(task: Task): Promise<Result> {
+  const { model, posed, problem, options } = task;
   const storage = openStorage(model, problem, { ...options, seed: options.seed ?? 1 });
-  const allDiagnostics = [...diagnostics, ...storage.diagnostics];
-  if (hasErrors(storage.diagnostics)) return refused("explore", model, allDiagnostics, run);
-  const answer = await searchWithStorage(storage, model, allDiagnostics, options, run).catch((error: unknown) => {
+  if (hasErrors(storage.diagnostics)) return rejection([...posed.diagnostics, ...storage.diagnostics]);
+  const result = await searchWithStorage(storage, task).catch((error: unknown) => {
     storage.close?.(false);
     throw error;
   });
-  const { search } = answer.details;
-  const hasCheckpoint = storage.close?.(isFinished(answer)) === true;
-  if (!hasCheckpoint || search === undefined) return answer;
-  return { ...answer, details: { ...answer.details, search: { ...search, checkpoint: options.checkpointFolder } } };
+  const { search } = result.details;
+  const hasCheckpoint = storage.close?.(isFinished(result)) === true;
+  if (!hasCheckpoint || search === undefined) return result;
+  return { ...result, details: { ...result.details, search: { ...search, checkpoint: options.checkpointFolder } } };
 }
 
 /** Whether resuming could add nothing: no state is left, or a counterexample has ended the search. */
-function isFinished({ verdict, others, details: { search } }: Checked): boolean {
+function isFinished({ findings, details: { search } }: Result): boolean {
   const endsSearch = (v: Verdict): boolean =>
     "trace" in v && (v.kind !== "violated" || search?.violations === undefined);
-  return (search?.whole === true && search.distinct > 0) || [verdict, ...others].some(endsSearch);
+  return (search?.whole === true && search.distinct > 0) || findings.some(endsSearch);
 }
 
 /** Runs the search on opened storage. `gap` is the reason why a resumed checkpoint lacks some states, if it does. */
 async function searchWithStorage(
-  { problem, disk, checkpoints, gap }: Storage,
-  model: Model,
-  diagnostics: readonly Diagnostic[],
-  options: Options,
-  run: Run,
-): Promise<Checked> {
+  { problem, diagnostics, disk, checkpoints, gap }: Storage,
+  { model, options, run, emit, reportsBound = false }: Task,
+): Promise<Result> {
   const { memoryMegabytes = defaultMegabytes() } = options;
   const workers = searchThreads(options, memoryMegabytes, run);
   const bytes = (share: number): number => Math.floor(share * memoryMegabytes * 2 ** 20);
@@ -66,15 +67,18 @@ async function searchWithStorage(
       ? { grant, secondsAlone: tuning.check.sample, bytesWhileGrowing: bytes(growing) }
       : { secondsAlone: options.workers === undefined ? tuning.secondsAlone : 0 };
   const startHelper = startExploreHelper(model, Math.max(tuning.memory.minHeap, memoryMegabytes / workers));
-  const { onBound, length: steps = defaultLength } = options;
+  const { length: steps = defaultLength } = options;
   // the checks that this search does not perform, and that thus keep its verdict from being a success
   const skipped = {
     ...withoutChecks(problem, "possible"),
     liveness: [],
     postcondition: problem.init === null ? problem.postcondition : null,
   };
-  const reported = (qualified: Evidence, details: Details, isPartial = run.isPartial): Checked =>
-    checked("explore", model, problem, qualified, diagnostics, { ...run, isPartial }, details);
+  const reported = (result: Evidence, details: Details = {}): Result => ({
+    ...result,
+    warnings: [...diagnostics, ...result.warnings],
+    details: { ...details, untaken: result.details.untaken },
+  });
   const report = await run.engine(problem.program, (common) =>
     exploreProblem(
       problem,
@@ -92,11 +96,9 @@ async function searchWithStorage(
         checkpoints,
         onInitialStates: options.onInitialStates,
         maxViolations: options.continue === true ? (options.maxErrors ?? tuning.bfs.maxViolations) : undefined,
-        onViolations: (partial) => options.onDraft?.(reported(partial, {}), run.budget.millisecondsLeft()),
+        onViolations: (partial) => emit(reported(partial)),
         seed: options.seed ?? 1,
-        ...(onBound === undefined
-          ? {}
-          : { bound: { steps, tell: (seen) => onBound(reported(skipChecks(seen, skipped), {}, true)) } }),
+        ...(reportsBound && { bound: { steps, tell: (seen) => emit(reported(skipChecks(seen, skipped))) } }),
       },
       run.reporter,
     ),

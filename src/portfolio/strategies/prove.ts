@@ -1,18 +1,15 @@
 // The prover as a strategy: proves safety, then the temporal properties, and attaches the certificates.
-import type { Checked, Details } from "../../answer/index.ts";
+import type { Details } from "../../answer/index.ts";
 import type { Problem } from "../../core/ir/ir.ts";
-import { type Model, pose } from "../../frontend/model/index.ts";
+import { type Model, type Posed, pose } from "../../frontend/model/index.ts";
 import { certificateText } from "../../certificate/validate/certificate-text.ts";
 import { theoremOfCertificate } from "../../certificate/tlaps/theorem-of.ts";
-import { checked } from "../run/checked.ts";
 import { crossChecked } from "../../certificate/cross-check/cross-checked.ts";
 import type { Certificate } from "../../certificate/invariant/certificate-module.ts";
 import type { ProofResult } from "../../proof/task.ts";
-import { begin } from "../run/options.ts";
 import { afterCompleteSearch, withBehaviours, type WithBehaviours } from "../../proof/liveness/temporal-properties.ts";
 import { lemmaErrors, refutedLemmas } from "../../proof/candidates/given-lemmas.ts";
 import { monitorPortfolio, proveModel } from "../prove-model.ts";
-import { refused } from "../run/refused.ts";
 import { workersFor } from "../run/workers.ts";
 import { withVeto } from "../veto-proofs.ts";
 import type { Options } from "../options.ts";
@@ -20,22 +17,28 @@ import { type Evidence, proofIn, withOmissions } from "../../eval/verdict/eviden
 import { infinityAsLimit } from "../../eval/verdict/limit-verdict.ts";
 import { verdictOf } from "../../eval/verdict/conclude.ts";
 import { notChecked } from "../../eval/verdict/omission.ts";
+import { outlookOfProof } from "../outlook.ts";
+import type { Result, Strategy, Task } from "../strategy.ts";
+import { completeOrBounded } from "./length-bound.ts";
 import { beyondSafety } from "../run/skip-checks.ts";
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
-export async function prove(given: Model, options: Options = {}): Promise<Checked> {
-  const { run, veto } = withVeto(begin(options));
-  const model = await withLemmas(given, options.lemmas);
-  const { problem, diagnostics } = problemToProve(model, options);
-  if (problem === null) return refused("prove", model, diagnostics, run);
+export const prove: Strategy = {
+  pose: problemToProve,
+  run: (task) => completeOrBounded(task, runProvers),
+  outlook: outlookOfProof,
+};
+
+async function runProvers({ model, problem, options, run: outer, emit }: Task): Promise<Result> {
+  const { run, veto } = withVeto(outer);
   const workers = options.profile === true ? 1 : workersFor(options.workers);
-  // cross-checks a result, and turns it into the command's answer
-  const answer = ({ report, certificates }: WithBehaviours, details: Details): Checked => {
+  // cross-checks a result, and adds the checks that it has skipped
+  const answer = ({ report, certificates }: WithBehaviours, details: Details): Result => {
     const result = infinityAsLimit(crossChecked(problem, report, run));
     const qualified = withOmissions(result, notChecked(skippedChecks(problem, report, options)));
     const liveness = certificates.length === 0 ? {} : { liveness: certificates };
-    return checked("prove", model, problem, qualified, diagnostics, run, { ...details, ...liveness });
+    return { ...qualified, details: { ...details, ...liveness, untaken: qualified.details.untaken } };
   };
   const detailsOf = (certificate: Certificate): Details => ({
     certificate: { ...certificate, config: certificateText(certificate, problem, model).config },
@@ -44,8 +47,7 @@ export async function prove(given: Model, options: Options = {}): Promise<Checke
     const { certificate } = partial.details;
     if (certificate !== undefined && problem.liveness.length > 0) return; // `withBehaviours` reports them
     const details = certificate === undefined ? learnedIn(partial) : detailsOf(certificate);
-    const draft = answer({ report: partial, certificates: [] }, details);
-    options.onDraft?.(draft, run.budget.millisecondsLeft());
+    emit(answer({ report: partial, certificates: [] }, details));
   };
   const subject = { model, problem, options: { ...options, workers }, run };
   const report = veto(await proveModel(subject, { onKnown: reportPartial }));
@@ -60,9 +62,7 @@ export async function prove(given: Model, options: Options = {}): Promise<Checke
   const details = { ...detailsOf(certificate), ...(theorem === null ? {} : { theorem }) };
   if (problem.liveness.length === 0) return answer({ report, certificates: [] }, details);
   run.reporter.note("Safety is proved. Checking the temporal properties.");
-  const whole = await withBehaviours(report, task, (partial) =>
-    options.onDraft?.(answer(partial, details), run.budget.millisecondsLeft()),
-  );
+  const whole = await withBehaviours(report, task, (partial) => emit(answer(partial, details)));
   return answer({ ...whole, report: veto(whole.report) }, details);
 }
 
@@ -81,21 +81,14 @@ function requestedProblem({ request }: Model, problem: Problem): Problem {
   return request.invariants === undefined || request.properties !== undefined ? problem : { ...problem, liveness: [] };
 }
 
-/** Returns the model with the names and expressions of `--lemma` in scope. */
-async function withLemmas(model: Model, lemmas: readonly string[] = []): Promise<Model> {
-  if (lemmas.length === 0) return model;
-  const { givenFor, including } = await import("../../frontend/model/read-model.ts"); // loads the parser
-  return including(model, [givenFor("--lemma", lemmas)]);
-}
-
 /** Returns the problem to prove, or null after an error in the model or in a lemma. */
-function problemToProve(model: Model, options: Options): Pick<ReturnType<typeof pose>, "problem" | "diagnostics"> {
-  const { problem: posed, diagnostics } = pose(model, {}, options.lemmas);
-  if (posed === null || model.lowered === null) return { problem: null, diagnostics };
+function problemToProve(model: Model, options: Options): Posed {
+  const posed = pose(model, {}, options.lemmas);
+  if (posed.problem === null || model.lowered === null) return { ...posed, problem: null };
   const errors = lemmaErrors(model, options.lemmas);
-  if (errors.length > 0) return { problem: null, diagnostics: [...diagnostics, ...errors] };
-  const problem = options.besideOthers === true ? posed : requestedProblem(model, posed);
-  return { problem, diagnostics: [...diagnostics, ...refutedLemmas(model, problem, options.lemmas)] };
+  if (errors.length > 0) return { ...posed, problem: null, diagnostics: [...posed.diagnostics, ...errors] };
+  const problem = options.besideOthers === true ? posed.problem : requestedProblem(model, posed.problem);
+  return { ...posed, problem, diagnostics: [...posed.diagnostics, ...refutedLemmas(model, problem, options.lemmas)] };
 }
 
 const learnedIn = ({ details: { learned } }: Evidence<Details>): Details => (learned === undefined ? {} : { learned });

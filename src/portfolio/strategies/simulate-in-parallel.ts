@@ -14,7 +14,7 @@ import { heapOfWorker } from "../../runtime/memory.node.ts";
 import { runInline } from "../../runtime/run-inline.ts";
 import { Scheduler } from "../../runtime/scheduler.ts";
 import { workerExecutor } from "../executors.ts";
-import { checkStrategy } from "../strategies.ts";
+import { strategies } from "../strategies.ts";
 import { emitEvents, type Failure, type StrategyEvent } from "../strategy.ts";
 
 /** The threads of a search: the model that the workers read, their number, and their memory budget. */
@@ -65,6 +65,7 @@ export async function simulateInParallel(
   const workerWarnings = new Map<number, SimulateResult["warnings"]>();
   const receive = (thread: number, event: StrategyEvent): void => {
     if (event.kind === "note") return reporter.note(event.text);
+    if (event.kind === "outlook") return;
     if (event.kind === "failure") {
       outcome.failure ??= event;
       return;
@@ -146,8 +147,10 @@ function startWorker(
   { copy, threads, megabytes }: Threads,
   listener: Listener<StrategyEvent>,
 ): Running {
-  const strategy = checkStrategy("walks");
   const besideSearch = mode === "bfs";
   const options = { walks, walkLength: length, seed, uniform, minimize, maxErrors, besideSearch, workers: 1 };
-  return workerExecutor(copy, heapOfWorker(megabytes, threads))({ strategy, options }, listener);
+  return workerExecutor(copy, heapOfWorker(megabytes, threads))(
+    { name: "walks", load: strategies.walks.load, options },
+    listener,
+  );
 }

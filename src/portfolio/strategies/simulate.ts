@@ -1,37 +1,49 @@
-import type { Checked } from "../../answer/index.ts";
 import type { SimulateResult } from "../../engines/simulation/report.ts";
 import { simulate as simulateProblem } from "../../engines/simulation/simulate.ts";
-import { copyOf, type Model, pose } from "../../frontend/model/index.ts";
+import { copyOf } from "../../frontend/model/index.ts";
 import { tuning } from "../../runtime/index.ts";
-import { needsOneThread } from "../../search/needs-one-thread.ts";
-import { checked } from "../run/checked.ts";
-import { begin } from "../run/options.ts";
-import { refused } from "../run/refused.ts";
-import { workersFor } from "../run/workers.ts";
-import type { Options } from "../options.ts";
 import { asSample } from "../../search/as-sample.ts";
+import { needsOneThread } from "../../search/needs-one-thread.ts";
+import type { Options } from "../options.ts";
+import { outlookOfWalks } from "../outlook.ts";
 import { skipChecks } from "../run/skip-checks.ts";
+import { workersFor } from "../run/workers.ts";
+import type { Result, Strategy, Task } from "../strategy.ts";
+import { withinBound, withOptions } from "./length-bound.ts";
 
 /**
- * Searches for a violation with guided random walks, and minimizes its trace. If it finds none, the verdict is
- * `unknown`, since walks are not a proof, and `details.coverage` says how much they covered.
+ * Searches for a violation with guided random walks, and minimizes its trace. Walks cover no obligation, and
+ * `details.coverage` says how much they have seen. It emits the counterexamples so far before minimizing each.
  */
-export async function simulate(model: Model, options: Options = {}, replacesSearch = false): Promise<Checked> {
-  const run = begin(options);
-  const { problem, diagnostics } = pose(model);
-  if (problem === null) return refused("simulate", model, diagnostics, run);
+export const simulate: Strategy = { run: (task) => walk(task, false) };
+
+/** Returns the walks of `check`, whose `length` is the bound of the searches. If they stand in for a search, they report
+ *  only errors that a search would find too. */
+export function walks(replacesSearch: boolean): Strategy {
+  const upTo = (task: Task, length: number | undefined): Promise<Result> =>
+    walk(withOptions(task, { length }), replacesSearch);
+  const run = (task: Task): Promise<Result> => {
+    const { walkLength, bound = Infinity } = task.options;
+    return withinBound(
+      task,
+      (own) => upTo(own, walkLength),
+      (own) => upTo(own, Math.min(bound, walkLength ?? bound)),
+    );
+  };
+  return { run, outlook: outlookOfWalks };
+}
+
+async function walk({ model, problem, options, run, emit }: Task, replacesSearch: boolean): Promise<Result> {
   const { walks, length = tuning.simulate.length, seed = 1, uniform, minimize, besideSearch = false } = options;
   const maxErrors = Math.max(1, options.maxErrors ?? 1);
-  const reported = (report: SimulateResult): Checked => {
+  const reported = (report: SimulateResult): Result => {
     const { coverage } = report.details;
+    const counts = { walks: coverage.walks, longest: coverage.longest, generated: coverage.generated, seed };
     const evidence = skipChecks(asSample(problem, report), { ...problem, postcondition: null });
-    return checked("simulate", model, problem, evidence, diagnostics, run, {
-      walks: { walks: coverage.walks, longest: coverage.longest, generated: coverage.generated, seed },
-      coverage,
-    });
+    return { ...evidence, details: { walks: counts, coverage, untaken: evidence.details.untaken } };
   };
   const mode = besideSearch ? "bfs" : "generate";
-  const onFound = (report: SimulateResult): void => options.onFound?.(reported(report));
+  const onFound = (report: SimulateResult): void => emit(reported(report));
   // walks use neither the VIEW nor the POSTCONDITION
   const threads = needsOneThread({ ...problem, view: null, postcondition: null }) ? 1 : threadsFor(options);
   const copy = threads > 1 ? copyOf(model) : null;

@@ -88,7 +88,10 @@ export function enginesText(
   const { faint } = paintFor(color);
   if (isShortest === true) return "";
   if (isShortest === false) {
-    const depth = Math.max(-1, ...engines.filter(isExhaustive).map((summary) => summary.depth));
+    // the explicit search does not find lassos in order of length
+    const isLasso = verdict.kind === "violated" && verdict.of === "liveness";
+    const searches = engines.filter((summary) => isExhaustive(summary) && (!isLasso || summary.engine === "bounded"));
+    const depth = Math.max(-1, ...searches.map((summary) => summary.depth));
     const known = depth < 0 ? "" : `; there is none within ${steps(depth)}`;
     return `${faint(`A shorter counterexample may exist${known}.`)}\n`;
   }

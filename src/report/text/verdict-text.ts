@@ -23,7 +23,7 @@ import { layoutOf } from "./explain-layout.ts";
 import { disabledLines, failureSections } from "./explain-text.ts";
 
 /** Formats the verdicts of an answer, each with its reason and counterexample. One sentence stands for an `unknown` and
- *  the verdicts after it, where a second headline would read as a success. A `holds` is omitted next to a proof. */
+ *  the verdicts after it, where a second headline would read as a success. A `holds` is omitted next to a proof or an error. */
 export function verdictSections(answer: Checked, style: Style): readonly Section[] {
   const { verdict, others, details, model } = answer;
   if (verdict.kind === "unknown") {
@@ -32,9 +32,13 @@ export function verdictSections(answer: Checked, style: Style): readonly Section
     return [...sectionsOf(verdict, 0, answer, style), ...reasons.map((line) => plain(`${line}\n`))];
   }
   const verdicts = [verdict, ...others];
-  const isCovered = verdicts.some((v) => v.kind === "unknown" || v.kind === "proved");
+  const isCovered = !isSuccess(verdict) || verdicts.some((v) => v.kind === "unknown" || v.kind === "proved");
   const printed = verdicts.filter((v) => !isCovered || v.kind !== "holds");
-  return printed.flatMap((one, i) => [plain(i === 0 ? "" : "\n"), ...sectionsOf(one, i, answer, style)]);
+  const further = (details.furtherErrors ?? []).map((error) => `Also: ${headline(error)}\n`);
+  return [
+    ...printed.flatMap((one, i) => [plain(i === 0 ? "" : "\n"), ...sectionsOf(one, i, answer, style)]),
+    ...(further.length === 0 ? [] : [essential(`${further.join("")}--out DIR writes every trace.\n`)]),
+  ];
 }
 
 export const verdictsText = (answer: Checked, style: Style): string => textOf(verdictSections(answer, style));

@@ -6,7 +6,7 @@ import { codePage, codes } from "../../../src/apps/cli/codes/code-page.ts";
 import { codeExamples } from "../../../src/apps/cli/codes/code-examples.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
+import { explore } from "../../portfolio/alone.ts";
 import { sourceFiles } from "../../tidy/sources.ts";
 import { talus } from "./talus.ts";
 

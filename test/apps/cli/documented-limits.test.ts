@@ -11,7 +11,7 @@ import { LimitReached } from "../../../src/runtime/index.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
+import { bounded } from "../../portfolio/alone.ts";
 import { tuning } from "../../../src/runtime/index.ts";
 import { scratchFolder, shift } from "../../engines/bfs/stored-search.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";

@@ -5,7 +5,7 @@ import { type Outcome, outcomeOf as outcomeOfAnswer } from "../../../src/apps/cl
 import type { RunOrder } from "../../../src/apps/cli/run-order.ts";
 import type { Checked } from "../../../src/answer/index.ts";
 import { explain } from "../../../src/api/explain.ts";
-import { prove } from "../../../src/portfolio/strategies/prove.ts";
+import { prove } from "../../portfolio/alone.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import type { Terminal } from "../../../src/apps/cli/terminal.ts";
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { toText } from "../../../src/report/index.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
+import { explore } from "../../portfolio/alone.ts";
 import { check, module, type Run, type Settings, talus } from "./talus.ts";
 
 const counter = [

@@ -11,7 +11,7 @@ import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 import { type Model, type ModelRequest, pose } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
+import { explore } from "../../portfolio/alone.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 import { intercept, noSpace, resultOf, scratchFolder, shift } from "./stored-search.ts";
 import type { ExploreOptions } from "../../../src/api/explore.ts";

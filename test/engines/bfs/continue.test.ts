@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { type Checked, exitCodeOf, headline } from "../../../src/answer/index.ts";
 import { toJson } from "../../../src/report/index.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
+import { explore } from "../../portfolio/alone.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { shift } from "./stored-search.ts";
 import type { ExploreOptions } from "../../../src/api/explore.ts";

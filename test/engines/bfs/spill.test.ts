@@ -5,7 +5,7 @@ import { headline } from "../../../src/answer/index.ts";
 import { DiskFolder } from "../../../src/engines/bfs/disk/disk-folder.node.ts";
 import { FingerprintSet } from "../../../src/engines/bfs/fingerprint-set.ts";
 import { Helpers } from "../../../src/engines/bfs/helpers.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
+import { explore } from "../../portfolio/alone.ts";
 import { optionsOf } from "../../../src/portfolio/plan-check.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import { intercept, noSpace, resultOf, scratchFolder, shift } from "./stored-search.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../../src/api/check.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
-import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
+import { bounded } from "../../portfolio/alone.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 
 /** A model of `size` counters, whose invariant Few says that fewer than `limit` are done. A counter needs three steps

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { check } from "../../../src/api/check.ts";
 import type { Checked } from "../../../src/answer/index.ts";
 import { printValue } from "../../../src/core/value/index.ts";
-import { chained } from "../../../src/portfolio/strategies/chained.ts";
+import { chained } from "../../portfolio/alone.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 
 /** Summarizes the verdict: the violated property or the kind of error, with the number of steps to it. */
@@ -55,7 +55,7 @@ test.each([
   ["a false assumption", "Stairs", "P == TRUE ASSUME FALSE", safety, "assumption"],
 ])("%s", async (_, next, more, config, expected) => {
   const model = modelOfLines([...stairs, `Next == ${next}`, more], config);
-  expect(outcomeOf(await chained(model, { minimize: "none" }, 6))).toContain(expected);
+  expect(outcomeOf(await chained(model, { minimize: "none", bound: 6 }))).toContain(expected);
 });
 
 // Columns: Init, and the expected outcome. An error of Init has an empty trace, so it comes "after -1" steps.
@@ -132,5 +132,5 @@ test("an interval without a static bound is unwound", async () => {
     "Next == x = 0 /\\ x' \\in 1..999999",
     "P == x > 9 \\/ Cardinality({i * i : i \\in 1..x}) # 7",
   ];
-  expect(outcomeOf(await chained(modelOfLines(lines, safety), {}, 2))).toBe("P after 1");
+  expect(outcomeOf(await chained(modelOfLines(lines, safety), { bound: 2 }))).toBe("P after 1");
 });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { headline } from "../../../src/answer/headline.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
+import { bounded } from "../../portfolio/alone.ts";
 import { dfs } from "../../../src/api/dfs.ts";
 
 const spec = (...lines: readonly string[]): string =>

@@ -5,7 +5,7 @@ import { Circuit } from "../../../src/engines/diagrams/circuit.ts";
 import { ConcreteSteps } from "../../../src/search/concrete-steps.ts";
 import { Saturation } from "../../../src/engines/diagrams/saturation.ts";
 import { SymbolicState } from "../../../src/engines/diagrams/symbolic-state.ts";
-import { diagrams } from "../../../src/portfolio/strategies/diagrams.ts";
+import { diagrams } from "../../portfolio/alone.ts";
 import { toText } from "../../../src/report/index.ts";
 import { withTuning } from "../../override-tuning.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";

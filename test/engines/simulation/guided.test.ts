@@ -8,7 +8,7 @@ import { Abstraction } from "../../../src/engines/simulation/abstraction.ts";
 import { Archive } from "../../../src/engines/simulation/archive.ts";
 import { createEvaluator } from "../../../src/eval/explicit/index.ts";
 import { type Model, pose } from "../../../src/frontend/model/index.ts";
-import { simulate } from "../../../src/portfolio/strategies/simulate.ts";
+import { simulate } from "../../portfolio/alone.ts";
 import { modelOfLines, nodes } from "../../soundness/model-of-lines.ts";
 import type { SimulateOptions } from "../../../src/api/simulate.ts";
 

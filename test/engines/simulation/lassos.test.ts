@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
+import { explore } from "../../portfolio/alone.ts";
 import { sampleWalks } from "../../../src/api/sample-walks.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 

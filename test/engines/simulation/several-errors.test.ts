@@ -5,7 +5,7 @@ import { toJson } from "../../../src/report/index.ts";
 import { Archive } from "../../../src/engines/simulation/archive.ts";
 import { MergedErrors } from "../../../src/engines/simulation/merged-errors.ts";
 import { isCounterexample, type Verdict } from "../../../src/eval/verdict/verdict.ts";
-import { simulate } from "../../../src/portfolio/strategies/simulate.ts";
+import { simulate } from "../../portfolio/alone.ts";
 import { modelOfLines } from "../../soundness/model-of-lines.ts";
 import type { SimulateOptions } from "../../../src/api/simulate.ts";
 

@@ -8,7 +8,7 @@ import { printValue } from "../../../src/core/value/print.ts";
 import type { SetValue, Value } from "../../../src/core/value/value.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
+import { explore } from "../../portfolio/alone.ts";
 
 const atoms: readonly Value[] = [0, 1, 2, 3, 40, -7, 5_000_000_000, 1 + 2 ** 32];
 const names: readonly Value[] = ["a", "b", "ab", "aXb", "aYb", ""];

@@ -4,7 +4,7 @@ import { constantValues } from "../../../src/eval/problem/constant-values.ts";
 import { printValue } from "../../../src/core/value/print.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
+import { bounded } from "../../portfolio/alone.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 
 const moduleOf = (definitions: readonly string[]): string =>

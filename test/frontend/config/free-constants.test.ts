@@ -2,12 +2,9 @@
 import { expect, test } from "vitest";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
-import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
+import { bounded, explore, prove, simulate } from "../../portfolio/alone.ts";
 import { dfs } from "../../../src/api/dfs.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
 import { induct } from "../../../src/api/induct.ts";
-import { prove } from "../../../src/portfolio/strategies/prove.ts";
-import { simulate } from "../../../src/portfolio/strategies/simulate.ts";
 
 /**
  * Runs a bounded search with `--cinit CInit` on a spec without a configuration. Returns the kind of verdict, the values

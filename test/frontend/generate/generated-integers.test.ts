@@ -3,7 +3,7 @@
 import { expect, test, vi } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
+import { bounded } from "../../portfolio/alone.ts";
 import { toText } from "../../../src/report/index.ts";
 import { Budget, tuning } from "../../../src/runtime/index.ts";
 

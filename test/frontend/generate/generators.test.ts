@@ -7,7 +7,7 @@ import { silentReporter } from "../../../src/eval/verdict/report.ts";
 import { withGenerators } from "../../../src/frontend/generate/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
+import { bounded } from "../../portfolio/alone.ts";
 import { problemOf } from "../../fuzz/problem-of.ts";
 import { verdictOf } from "../../../src/eval/verdict/conclude.ts";
 

@@ -6,7 +6,7 @@ import { replay } from "../../../src/api/replay.ts";
 import type { Model } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
+import { bounded } from "../../portfolio/alone.ts";
 
 const r = String.raw;
 const steps = "INIT Init NEXT Next";

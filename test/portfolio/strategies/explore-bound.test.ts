@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Checked } from "../../../src/answer/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
+import { explore } from "../alone.ts";
 
 const text = `---- MODULE Spec ----
 EXTENDS Naturals

@@ -7,7 +7,7 @@ import { copyOf } from "../../../src/frontend/model/index.ts";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
 import { reviveModel } from "../../../src/frontend/model/revive-model.ts";
-import { bounded } from "../../../src/portfolio/strategies/bounded.ts";
+import { bounded } from "../alone.ts";
 import { explore, prove } from "../../../src/api/index.ts";
 import { diskHost } from "../../../src/frontend/model/disk-host.ts";
 

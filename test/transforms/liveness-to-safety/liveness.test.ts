@@ -2,8 +2,7 @@
 import { expect, test } from "vitest";
 import { memoryHost } from "../../../src/frontend/model/memory-host.ts";
 import { readModel } from "../../../src/frontend/model/read-model.ts";
-import { explore } from "../../../src/portfolio/strategies/explore.ts";
-import { prove } from "../../../src/portfolio/strategies/prove.ts";
+import { explore, prove } from "../../portfolio/alone.ts";
 
 /** Two lamps that can be switched on and off, and a counter modulo 3. */
 const spec = `---- MODULE Lamps ----

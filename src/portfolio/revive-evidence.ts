@@ -1,22 +1,12 @@
-import type { Checked, Details, Induction } from "../answer/index.ts";
+import type { Details, Induction } from "../answer/index.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
 import { type Evidence, mapFindings } from "../eval/verdict/evidence.ts";
 import { reviveTrace } from "../core/trace/index.ts";
 import { modelValue } from "../core/value/index.ts";
-import { distinctIds } from "../eval/verdict/obligation.ts";
-
-/** Returns the evidence of an answer as plain data: without the verdict, and without the parts that each thread derives
- *  from the model. */
-export function plainEvidence(answer: Checked): Evidence<Details> {
-  const { covered, findings, omissions, refuted, obligations, depth, engine, solver, warnings, stats, details } =
-    answer;
-  const asked = obligations && distinctIds(obligations);
-  return { covered, findings, omissions, refuted, asked, depth, engine, solver, warnings, stats, details };
-}
 
 /** Rebuilds the values in evidence that another thread has sent as a structured clone. */
 export function revived<R extends Evidence<Details>>(answer: R): R {
-  const { certificate, induction, beyond } = answer.details;
+  const { certificate, induction, beyond, furtherErrors } = answer.details;
   return {
     ...mapFindings(answer, reviveVerdict),
     details: {
@@ -30,6 +20,7 @@ export function revived<R extends Evidence<Details>>(answer: R): R {
             },
           }),
       ...(beyond === undefined ? {} : { beyond: { ...beyond, trace: reviveTrace(beyond.trace) } }),
+      ...(furtherErrors && { furtherErrors: furtherErrors.map((one) => ({ ...one, trace: reviveTrace(one.trace) })) }),
       ...(induction === undefined ? {} : { induction: reviveInduction(induction) }),
     },
   };

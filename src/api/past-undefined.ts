@@ -1,10 +1,10 @@
-import { type Checked, headline, isAboutUndefined } from "../../answer/index.ts";
-import { noSpan } from "../../base/span.ts";
-import type { Model } from "../../frontend/model/index.ts";
-import type { Options } from "../options.ts";
-import { runDiagnostic } from "../run/catalogue.ts";
-import { begin, defaultLength } from "../run/options.ts";
-import { strategies } from "../strategies.ts";
+import { type Checked, headline, isAboutUndefined } from "../answer/index.ts";
+import { noSpan } from "../base/span.ts";
+import type { Model } from "../frontend/model/index.ts";
+import type { Options } from "./options.ts";
+import { runDiagnostic } from "../portfolio/run/catalogue.ts";
+import { begin, defaultLength } from "../portfolio/run/options.ts";
+import { strategies } from "../portfolio/strategies.ts";
 
 /** Returns the length, in states, of the trace to an undefined value; null if no verdict has one. */
 function statesToUndefined({ verdict, others }: Checked): number | null {
@@ -34,7 +34,7 @@ export async function pastUndefined(
   const isLengthFixed = options.length !== undefined && options.beyondLength !== true;
   const length = Math.max(options.length ?? defaultLength, isLengthFixed ? 0 : traceStates);
   const timeoutSeconds = budget.deadline.left() ?? undefined;
-  const second = await strategies.bounded.run(model, { ...options, length, timeoutSeconds });
+  const second = await (await import("./bounded.ts")).bounded(model, { ...options, length, timeoutSeconds });
   const { verdict } = second;
   if (verdict.kind !== "unknown" || verdict.reason !== "incomplete" || verdict.depth >= traceStates) return second;
   const reason = headline(verdict, { brief: true }).replace(/\.$/, "");

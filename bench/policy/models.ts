@@ -1,0 +1,24 @@
+import { readFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+
+export interface PolicyModel {
+  /** Its line of `models.tsv`, from 1. */
+  readonly number: number;
+  readonly name: string;
+  readonly isHeldOut: boolean;
+  /** Returns the paths of its spec and its configuration. */
+  readonly filesIn: (checkouts: string) => { readonly spec: string; readonly config: string };
+}
+
+/** Returns the public models on which the policy is recorded. Half are held out, by repository. */
+export function policyModels(root: string): readonly PolicyModel[] {
+  const [, ...lines] = readFileSync(join(root, "bench/policy/models.tsv"), "utf8").trim().split("\n");
+  return lines.map((line, i) => {
+    const [repository, , path, spec, part] = line.split("\t");
+    const filesIn: PolicyModel["filesIn"] = (checkouts) => {
+      const config = resolve(checkouts, repository.replace("/", "+"), path);
+      return { spec: join(dirname(config), spec), config };
+    };
+    return { number: i + 1, name: `${repository}/${path}`, isHeldOut: part === "held-out", filesIn };
+  });
+}

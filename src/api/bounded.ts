@@ -1,0 +1,14 @@
+import type { Checked } from "../answer/index.ts";
+import type { Model } from "../frontend/model/index.ts";
+import { begin } from "../portfolio/run/options.ts";
+import { runAlone } from "../portfolio/run-alone.ts";
+import { bounded as boundedStrategy } from "../portfolio/strategies/bounded.ts";
+import type { Options } from "./options.ts";
+import { withExplanation } from "./with-explanation.ts";
+
+/** Runs the bounded search alone, which is all of `check` in a browser. */
+export async function bounded(model: Model, options: Options = {}): Promise<Checked> {
+  const run = begin(options);
+  const answer = await runAlone("check", boundedStrategy, model, options);
+  return options.explain === true ? withExplanation(answer, options, run) : answer;
+}

@@ -1,0 +1,107 @@
+// The scheduling policy of every portfolio: who gets which share of the threads, and when the run ends. It is pure, and
+// knows no strategy by name. All times are seconds of the schedule, which count work and not wall time.
+import { tuning } from "../runtime/index.ts";
+import type { Outlook } from "./outlook.ts";
+
+/** The place of a strategy in the schedule of one run. */
+export interface Seat {
+  /** Its share of the threads, relative to the others. */
+  readonly weight: number;
+  /** The second before which it does not start, unless nothing else runs; default 0. */
+  readonly delay?: number;
+  /** It counts as stalled while this strategy is running, whose answer is preferred. */
+  readonly yieldsTo?: string;
+  /** Its weight is relative to all others of its thread together. */
+  readonly isRelative?: boolean;
+  /** It runs in a worker. Otherwise it takes turns in the thread of its portfolio. */
+  readonly hasWorker?: boolean;
+  /** It does not start before its share of the threads amounts to this much work, which its warm-up is worth. */
+  readonly warmUp?: number;
+}
+
+/** A strategy that has not ended. */
+export interface Runner extends Seat {
+  readonly name: string;
+  readonly hasStarted: boolean;
+  readonly outlook: Outlook;
+  /** The second in which it reported that outlook. */
+  readonly since: number;
+}
+
+/** What a run is waiting for. `standing.ts` derives it from the evidence. */
+export interface Standing {
+  readonly awaits:
+    | "nothing"
+    | "an answer"
+    | "a complete answer"
+    | "errors that the VIEW hides"
+    | "a shorter trace"
+    | "a more general proof";
+  /** The run waits this long, from the second `since`. Absent: until its strategies or its limits end it. */
+  readonly grace?: { readonly since: number; readonly seconds: number };
+  /** The run also waits while one of these strategies makes progress. */
+  readonly patientWith?: readonly string[];
+  /** The strategies that count as finishing, since the run is waiting for them. */
+  readonly favoured?: readonly string[];
+  /** The strategies that can no longer improve the answer. */
+  readonly useless?: readonly string[];
+}
+
+export interface Decision {
+  /** The weight of each runner in the next round. With 0 it does not start, or pauses. */
+  readonly weights: ReadonlyMap<string, number>;
+  /** The runner with the greatest weight. */
+  readonly leader: string | undefined;
+  /** The processors whose work the round waits for. The others may run ahead on the rest. */
+  readonly processors: number;
+  /** The second at which the run ends: 0 for now, `Infinity` for not yet. */
+  readonly endsAt: number;
+}
+
+/** Decides the next round of a run on `threads` threads, at this second of its schedule. */
+export function decide(runners: readonly Runner[], standing: Standing, seconds: number, threads: number): Decision {
+  const wanted = runners.map((runner) => weightOf(runner, runners, standing));
+  const starts = runners.map(({ hasStarted, delay = 0, warmUp = 0 }, i) =>
+    hasStarted ? 0 : Math.max(delay, (warmUp * sum(wanted)) / (wanted[i] * threads)),
+  );
+  const now = Math.max(seconds, Math.min(...starts)); // if none is due, the earliest go ahead
+  const concluding = runners.find((runner) => seconds < endOfPause(runner));
+  const isPaused = (runner: Runner): boolean => (concluding ?? runner) !== runner && runner.hasWorker !== true;
+  const weights = runners.map((runner, i) => (starts[i] > now || isPaused(runner) ? 0 : wanted[i]));
+  const greatest = Math.max(...weights);
+  const leader = runners[weights.indexOf(greatest)];
+  // the result of a hopeful leader must not wait for the work that the others do on the threads that it cannot use
+  const processors = ((leader?.outlook.threads ?? 1) * sum(weights)) / greatest;
+  return {
+    weights: new Map(runners.map(({ name }, i) => [name, weights[i]])),
+    leader: leader?.name,
+    processors: leader?.hasWorker === true && greatest > leader.weight ? processors : Infinity,
+    endsAt: endOf(runners, standing),
+  };
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
+
+/** Returns the weight of a runner's seat, scaled by its outlook. */
+function weightOf(runner: Runner, runners: readonly Runner[], standing: Standing): number {
+  const { factors } = tuning.policy;
+  const { name, weight, outlook, yieldsTo, isRelative } = runner;
+  const rivals = runners.filter((other) => other !== runner && other.hasWorker !== true);
+  if (isRelative) return weight * Math.max(1, sum(rivals.map((rival) => weightOf(rival, runners, standing))));
+  if (standing.favoured?.includes(name)) return weight * factors.finishing;
+  if (runners.some((other) => other.name === yieldsTo)) return weight * factors.stalled;
+  return outlook.trend === "open" || outlook.trend === "concluding" ? weight : weight * factors[outlook.trend];
+}
+
+/** While a prover certifies its invariant, the others pause. They resume at this second, since Z3 may never finish. */
+function endOfPause({ outlook, since }: Runner): number {
+  const { min, factor } = tuning.policy.pause;
+  return outlook.trend === "concluding" ? since + Math.max(min, factor * since) : 0;
+}
+
+function endOf(runners: readonly Runner[], { awaits, grace, patientWith = [] }: Standing): number {
+  if (awaits === "nothing") return 0;
+  if (grace === undefined) return Infinity;
+  const waits = runners.filter(({ name }) => patientWith.includes(name)).map(({ outlook }) => outlook.until ?? 0);
+  return Math.max(grace.since + grace.seconds, ...waits);
+}
