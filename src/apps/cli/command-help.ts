@@ -114,8 +114,8 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
     summary: "mutation testing: find bugs that the properties would miss",
     about: [
       "Checks the spec, then applies one mutation at a time: drops a guard or a fairness condition, shifts a",
-      "comparison, replaces \\A with \\E, or leaves a variable unchanged. Lists the surviving mutants. --out writes a",
-      "report for Stryker's viewer.",
+      "comparison, replaces \\A with \\E, leaves a variable unchanged, or makes the condition of an IF constant. Lists",
+      "the surviving mutants. --out writes a report for Stryker's viewer.",
     ],
     examples: [
       "talus mutate Spec.tla",

@@ -154,3 +154,13 @@ test("an explanation prints fields in one order, and JSON keeps them sorted", as
   const { explanation } = JSON.parse((await talus.run([...args, "--json"], { "Post.tla": post })).stdout);
   expect(explanation.changes[1].action).toBe('Take([a |-> 2, type |-> "t"])');
 });
+
+test.each([
+  ["explore M.tla --workers 1", true],
+  ["tlc M.tla", false],
+  ["apalache check --length=1 M.tla", false],
+])("talus %s warns of a swallowed disjunct: %s", async (line, warns) => {
+  const spec = module("M", "VARIABLE s", "Init == s = {1}", "Next == \\E d \\in s : s' = {d}", "     \\/ s' = {2}");
+  const { code, stdout, stderr } = await talus.run(line.split(" "), { "M.tla": spec, "M.cfg": "INIT Init NEXT Next" });
+  expect([code, (stdout + stderr).includes("W365")]).toEqual([0, warns]);
+});
