@@ -17,6 +17,7 @@ export {
   headline,
   type Parsed,
   type Replayed,
+  type Stepped,
   type Written,
 } from "./answer/index.ts";
 export {
@@ -43,6 +44,7 @@ export {
   prove,
   replay,
   simulate,
+  step,
   tests,
   toJson,
   toText,
@@ -62,6 +64,7 @@ export type {
   CompareOptions,
   ConfigureOptions,
   DfsOptions,
+  EvaluateOptions,
   ExplainOptions,
   ExploreOptions,
   Accepted,
@@ -73,6 +76,7 @@ export type {
   ReplayOptions,
   RunOptions,
   Step,
+  StepOptions,
   SimulateOptions,
   TestsOptions,
   TraceOptions,

@@ -23,6 +23,7 @@ import type { Value } from "../core/value/value.ts";
 import type { Obligation } from "../eval/verdict/obligation.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { LemmaTest } from "./lemma-test.ts";
+import type { Stepping, TraceValues } from "./stepped.ts";
 import type { MutationReport } from "./mutation.ts";
 import type { Conclusion } from "../eval/verdict/conclude.ts";
 
@@ -39,6 +40,7 @@ export type CommandName =
   | "mutate"
   | "test"
   | "replay"
+  | "step"
   | "trace"
   | "tests"
   | "explain"
@@ -365,8 +367,15 @@ export interface Summary {
 export interface Evaluated extends Common {
   readonly kind: "evaluated";
   readonly expression: string;
-  /** Null if the evaluation failed; the warnings say why. */
+  /** Null if the evaluation failed; the warnings say why. Along a trace, the last value. */
   readonly value: Value | null;
+  /** Present if a whole trace was given. */
+  readonly along?: TraceValues;
+}
+
+/** The result of `step`. */
+export interface Stepped extends Common, Stepping {
+  readonly kind: "stepped";
 }
 
 /** A generated file: the configuration of a spec, or the spec with the translation of its algorithm. */
@@ -382,4 +391,4 @@ export interface Written extends Common {
 }
 
 /** The answer of a command, as data. `toJson`, `headline`, `exitCodeOf` and `filesOf` format it. */
-export type Answer = Checked | Replayed | Followed | Covered | Compared | Parsed | Evaluated | Written;
+export type Answer = Checked | Replayed | Followed | Covered | Compared | Parsed | Evaluated | Written | Stepped;

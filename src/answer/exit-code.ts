@@ -1,7 +1,7 @@
 import { absurd } from "../base/invariant.ts";
 import { type Diagnostic, hasErrors } from "../core/diagnostic/diagnostic.ts";
 import type { Verdict } from "../eval/verdict/verdict.ts";
-import type { Answer } from "./answer.ts";
+import type { Answer, Stepped } from "./answer.ts";
 import { outcomeOfMutation } from "./mutation.ts";
 
 /** Exit codes, as TLC has them where TLC has one. The reference's table is made from this one. */
@@ -27,7 +27,7 @@ export const exitCodes = {
   },
   disagree: {
     code: 21,
-    text: "`compare`: the checkers disagree; `replay`, `trace`: the trace or log is rejected; `test`: a result differs from the expected one; `mutate`: the score is below `--threshold`",
+    text: "`compare`: the checkers disagree; `replay`, `trace`: the trace or log is rejected; `step`: a step is not enabled; `test`: a result differs from the expected one; `mutate`: the score is below `--threshold`",
   },
   evaluationNext: { code: 75, text: "Init or Next fails to evaluate" },
   evaluationInvariant: { code: 76, text: "an invariant fails to evaluate" },
@@ -65,6 +65,8 @@ export function exitCodeOf(answer: Answer): number {
       return (answer.report.cut === null ? exitCodes.ok : exitCodes.unknown).code;
     case "compared":
       return { agree: exitCodes.ok, disagree: exitCodes.disagree, unknown: exitCodes.unknown }[answer.verdict].code;
+    case "stepped":
+      return exitCodeOfSteps(answer);
     case "parsed":
     case "evaluated":
     case "written":
@@ -72,6 +74,12 @@ export function exitCodeOf(answer: Answer): number {
     default:
       return absurd(answer);
   }
+}
+
+function exitCodeOfSteps({ stop }: Stepped): number {
+  if (stop === null) return exitCodes.ok.code;
+  if (stop.kind === "failed") return exitCodeOfVerdict(stop.verdict);
+  return (stop.kind === "disabled" ? exitCodes.disagree : exitCodes.usage).code;
 }
 
 /** The exit code where `verdict` matters most. */

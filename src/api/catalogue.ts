@@ -14,6 +14,7 @@ import { runCatalogue } from "../portfolio/run/catalogue.ts";
 import { syntaxCatalogue } from "../frontend/syntax/catalogue.ts";
 import { valueFlowCatalogue } from "../frontend/value-flow/catalogue.ts";
 import { suiteCatalogue } from "../suite/catalogue.ts";
+import { stepCatalogue } from "./step-catalogue.ts";
 
 /** Every diagnostic that a command can report, by its code. */
 export const apiCatalogue: Catalogue = {
@@ -30,6 +31,7 @@ export const apiCatalogue: Catalogue = {
   ...modelCatalogue,
   ...quintCatalogue,
   ...runCatalogue,
+  ...stepCatalogue,
   ...suiteCatalogue,
   ...jobCatalogue,
 };

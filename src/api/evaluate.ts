@@ -1,4 +1,5 @@
 import type { Evaluated } from "../answer/index.ts";
+import { noSpan } from "../base/span.ts";
 import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
 import { createEvaluator, EvaluationError } from "../eval/explicit/index.ts";
 import { missingConstants } from "../frontend/lower/missing-constants.ts";
@@ -7,17 +8,32 @@ import { givenFor, including } from "../frontend/model/read-model.ts";
 import type { Value } from "../core/value/value.ts";
 import { runDiagnostic } from "../portfolio/run/catalogue.ts";
 import { begin } from "../portfolio/run/options.ts";
+import type { TraceSelection } from "./open-at-state.ts";
 import type { RunOptions } from "./options.ts";
+import { stepDiagnostic } from "./step-catalogue.ts";
+
+export interface EvaluateOptions extends RunOptions, TraceSelection {}
 
 /**
  * Evaluates a constant expression in the scope of the root module, with the constants of the configuration. For a model
  * without a spec (`spec: ""`), the standard modules are in scope. Errors are in the `warnings` of the answer.
  */
-export async function evaluate(given: Model, expression: string, options: RunOptions = {}): Promise<Evaluated> {
-  const run = begin(options);
+export function evaluate(given: Model, expression: string, options?: RunOptions): Promise<Evaluated>;
+/** Evaluates an expression in each state of `trace`, or in each step if it has primes; with `state`, only there. */
+export function evaluate(given: Model, expression: string, options?: EvaluateOptions): Promise<Evaluated>;
+export async function evaluate(given: Model, expression: string, options: EvaluateOptions = {}): Promise<Evaluated> {
+  const { trace, state, ...limits } = options;
+  const run = begin(limits);
+  if (trace !== undefined) {
+    const found = await (await import("./evaluate-along.ts")).evaluateAlong(given, expression, trace, state, run);
+    return { kind: "evaluated", command: "eval", expression, ...found, stats: run.measured({}) };
+  }
   const text = `${expression} `; // a trailing space makes even a plain name count as an expression
   const model = including(given, [givenFor("expression", [text])]);
-  const { value, diagnostics } = valueOf(model, text, run.reporter.note);
+  const { value, diagnostics } =
+    state === undefined
+      ? valueOf(model, text, run.reporter.note)
+      : { value: null, diagnostics: [stepDiagnostic("E786", undefined, noSpan)] };
   return {
     kind: "evaluated",
     command: "eval",

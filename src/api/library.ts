@@ -43,6 +43,7 @@ export const parse: typeof api.parse = withinLimits(api.parse);
 export const prove: typeof api.prove = withinLimits(api.prove);
 export const replay: typeof api.replay = withinLimits(api.replay);
 export const simulate: typeof api.simulate = withinLimits(api.simulate);
+export const step: typeof api.step = withinLimits(api.step);
 export const tests: typeof api.tests = withinLimits(api.tests);
 export const trace: typeof api.trace = withinLimits(api.trace);
 export const translate: typeof api.translate = withinLimits(api.translate);

@@ -38,17 +38,17 @@ interface Saved {
   readonly strict?: Posed["strict"];
 }
 
-/** Reads a trace file; `saved` is null after an error. A counterexample to induction starts in its candidate, unless
+/** Reads a trace file, or takes a trace; `saved` is null after an error. A counterexample to induction starts in its candidate, unless
  *  the request names another Init. */
 export async function openTrace(
   model: Model,
-  path: string,
+  source: string | Trace,
   { undefinedValues }: OptionsOf<"undefinedValues">,
 ): Promise<{ readonly model: Model; readonly saved: Saved | null; readonly diagnostics: readonly Diagnostic[] }> {
   const abilities = { generators: true, undefinedValues };
   const { problem, diagnostics, strict } = pose(model, abilities);
   if (problem === null) return { model, saved: null, diagnostics };
-  const { trace, found } = readFittingTrace(path, model, problem);
+  const { trace, found } = readFittingTrace(source, model, problem);
   // Only a counterexample to induction has a `hypothesis`.
   if (trace?.hypothesis === undefined || model.request.init !== undefined) {
     const saved = trace && {
@@ -90,11 +90,11 @@ export function replayed(
  * and W710.
  */
 function readFittingTrace(
-  path: string,
+  source: string | Trace,
   model: Model,
   problem: Problem,
 ): { readonly trace: Trace | null; readonly found: readonly Diagnostic[] } {
-  const read = readTrace(path, model, problem);
+  const [path, read] = typeof source === "string" ? [source, readTrace(source, model, problem)] : ["trace", source];
   if ("code" in read) return { trace: null, found: [read] };
   const fitted = fitTrace(problem.program, read);
   const extra =

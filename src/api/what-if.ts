@@ -1,22 +1,20 @@
 import { Budget } from "../runtime/index.ts";
-import { directoryOf, inDirectory } from "../base/path.ts";
 import { nameSteps, verdictOfTrace } from "../analysis/explain/index.ts";
 import { checkBounded } from "../engines/bmc/check-bounded.ts";
 import { type Counterexample, isCounterexample, type Verdict, unknownVerdict } from "../eval/verdict/verdict.ts";
-import { createEvaluator, EvaluationError } from "../eval/explicit/index.ts";
+import { createEvaluator } from "../eval/explicit/index.ts";
 import type { Problem } from "../core/ir/ir.ts";
 import { isState } from "../core/ir/is-state.ts";
-import { type Model, type ModelRequest, pose } from "../frontend/model/index.ts";
-import { memoryHost } from "../frontend/model/memory-host.ts";
-import { givenFor, readModel } from "../frontend/model/read-model.ts";
-import type { FileHost } from "../frontend/module/loaded.ts";
+import { type Model, pose } from "../frontend/model/index.ts";
 import { mapFindings } from "../eval/verdict/evidence.ts";
 import { confirmGenerated } from "../portfolio/strategies/confirm-generated.ts";
-import { actionText, type Trace, type TraceState, undeclaredModelValues } from "../core/trace/index.ts";
-import { StateMap } from "../core/value/state-map.ts";
+import type { Trace, TraceState } from "../core/trace/index.ts";
 import type { Value } from "../core/value/value.ts";
 import { verdictOf } from "../eval/verdict/conclude.ts";
 import { silentReporter } from "../eval/verdict/report.ts";
+import { distinctSteps } from "../analysis/stepping/index.ts";
+import { readTraceExpression } from "./trace-expression.ts";
+import { valuesAlong } from "./values-along.ts";
 
 /** The queries with which a user explores alternatives to a trace, for example on its HTML page: which other steps are
  *  possible, whether the error is still reachable after them, and what an expression's value is in each state. */
@@ -45,7 +43,7 @@ export function whatIf(model: Model): WhatIf | null {
   const evaluator = createEvaluator(problem.program);
   const variables = problem.program.variables.map(({ name }) => name);
   const successors: WhatIf["next"] = (before) =>
-    distinct(before === null ? evaluator.initialStates(init) : evaluator.successors(next, before.values));
+    distinctSteps(before === null ? evaluator.initialStates(init) : evaluator.successors(next, before.values));
   return {
     problem,
     next: successors,
@@ -63,17 +61,6 @@ export function whatIf(model: Model): WhatIf | null {
     },
     values: (expression, trace) => valuesOf(model, expression, trace),
   };
-}
-
-/** Keeps each pair of action and state once: the evaluator repeats it for every true disjunct of a guard. */
-function distinct(states: readonly TraceState[]): readonly TraceState[] {
-  const seen = new StateMap<true>();
-  return states.filter(({ values, action }) => {
-    const step = [...values, action === null ? "" : actionText(action)];
-    if (seen.get(step)) return false;
-    seen.set(step, true);
-    return true;
-  });
 }
 
 const searchOptions = (length: number, seconds: number): Parameters<typeof checkBounded>[1] => ({
@@ -115,40 +102,9 @@ function withPrefix({ states }: Trace, verdict: Counterexample): Counterexample 
   };
 }
 
-function valuesOf(given: Model, expression: string, trace: Trace): ReturnType<WhatIf["values"]> {
-  const { states } = trace;
-  const text = `${expression} `; // a trailing space makes even a plain name count as an expression
-  const { lowered, diagnostics } = readModel(...withModelValues(given, trace), [givenFor("expression", [text])]);
-  const definition = lowered?.find(text) ?? null;
-  const firstError = diagnostics.find((d) => d.severity === "error");
-  if (lowered === null || definition === null || firstError !== undefined)
-    return states.map(() => ({ error: firstError?.message ?? "it is not an expression" }));
-  const evaluator = createEvaluator(lowered.program);
-  const last = states.length - 1;
-  return states.map(({ values }, i) => {
-    try {
-      const isAction = definition.level >= 2;
-      if (!isAction) return evaluator.state(definition.body, values);
-      return i === last
-        ? { error: "there is no next state" }
-        : evaluator.step(definition.body, values, states[i + 1].values);
-    } catch (error) {
-      if (error instanceof EvaluationError) return { error: error.diagnostic.message };
-      throw error;
-    }
-  });
-}
-
-/**
- * Returns the request and the host of a module that extends the spec and declares the trace's model values, so that an
- * expression such as `log[s1]` can use them.
- */
-function withModelValues({ request, name, files, lowered, host }: Model, trace: Trace): [ModelRequest, FileHost] {
-  const names = undeclaredModelValues(trace, new Set(lowered?.names ?? []));
-  const spec = inDirectory(directoryOf(request.spec), `${name}_Expression.tla`);
-  const declared = names.length === 0 ? "" : `CONSTANTS ${names.join(", ")}\n`;
-  const text = `---- MODULE ${name}_Expression ----\nEXTENDS ${name}\n${declared}====`;
-  const constants = [...(request.constants ?? []), ...names.map((value) => `${value} = ${value}`)];
-  const config = files.config === null ? {} : { config: files.config };
-  return [{ ...request, ...config, spec, constants }, memoryHost({ [spec]: text }, host)];
+function valuesOf(model: Model, text: string, trace: Trace): ReturnType<WhatIf["values"]> {
+  const { expression, errors } = readTraceExpression(model, trace, { file: "expression", text });
+  if (expression === null) return trace.states.map(() => ({ error: errors[0]?.message ?? "it is not an expression" }));
+  const rows = valuesAlong(expression, trace);
+  return trace.states.map((_, i) => rows[i]?.value ?? { error: rows[i]?.error?.message ?? "there is no next state" });
 }

@@ -261,7 +261,11 @@ function refinementJson(refinement: Refinement, sources: Sources, print: Print):
   };
 }
 
-function disabledJson({ action, choices, reason }: DisabledAction, sources: Sources, print: Print): DisabledJson {
+export function disabledJson(
+  { action, choices, reason }: DisabledAction,
+  sources: Sources,
+  print: Print,
+): DisabledJson {
   return { action, choices, reason: reasonJson(reason, sources, print) };
 }
 

@@ -5,7 +5,7 @@ import { logOfTrace } from "../core/log/index.ts";
 import { inLanguageOf } from "../core/trace/quint-notation.ts";
 import { type Model, textInScope, writtenExpressions } from "../frontend/model/index.ts";
 import { printTrace, toItf } from "../core/trace/index.ts";
-import type { Answer, Checked, Compared, Covered, Induction, Written } from "../answer/answer.ts";
+import type { Answer, Checked, Compared, Covered, Induction, Stepped, Written } from "../answer/answer.ts";
 import { falseLemmas } from "../answer/lemma-test.ts";
 import { makesFormulas } from "./profile-json.ts";
 import { exportFiles } from "./export-files.ts";
@@ -39,6 +39,8 @@ function resultFiles(answer: Answer, started: Date, finished: Date): readonly Ou
       return writtenFiles(answer);
     case "covered":
       return testFiles(answer);
+    case "stepped":
+      return steppedFiles(answer);
     case "checked":
       return checkedFiles(answer, { started, finished });
     default:
@@ -162,6 +164,12 @@ function inductionFiles(answer: Checked, induction: Induction, times: Times): re
   const behaviours = falseLemmas(lemmaTests).map(({ counterexample }) => counterexample);
   const violated = [...invariants, ...safety.map((property) => context.nameOf(property.name))];
   return [...inductive, ...traceFiles(behaviours, answer.shown, { ...context, invariants: violated })];
+}
+
+function steppedFiles({ model, trace }: Stepped): readonly OutFile[] {
+  if (trace.states.length === 0) return [];
+  const itf = toItf(trace, { source: model.request.spec }, model);
+  return [{ name: `${model.name}_Steps.itf.json`, text: `${JSON.stringify(itf, null, 2)}\n` }];
 }
 
 /** Returns each generated behaviour as ITF, and as a log that `talus trace` reads. */

@@ -19,6 +19,7 @@ export { refusalSentence } from "./refusal-sentence.ts";
 export { profileJson } from "./profile-json.ts";
 export { errorReport, type Report } from "./report.ts";
 export { toJson } from "./to-json.ts";
+export { obligationsText } from "./text/obligations-text.ts";
 export { profileText } from "./text/profile-text.ts";
 export type { Style } from "./text/style.ts";
 export { type TextOptions, toText, sectionsOf } from "./text/to-text.ts";

@@ -19,7 +19,7 @@ export interface Report {
     | "evaluated" // of `eval`
     | "configured" // of `init`
     | "translated" // of `translate`
-    | "accepted" // of `replay` and `trace`
+    | "accepted" // of `replay`, `step` and `trace`
     | "rejected"
     | "covered" // of `tests`
     | "agree" // of `compare`

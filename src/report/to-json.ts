@@ -31,6 +31,7 @@ import { profileJson } from "./profile-json.ts";
 import { refusalSentence } from "./refusal-sentence.ts";
 import { type Report, reportOf } from "./report.ts";
 import { trustedProgram } from "./qualifications.ts";
+import { alongFields, steppedFields } from "./step-json.ts";
 import { mutationJson } from "./mutation-json.ts";
 
 /** Returns the JSON report of an answer. A failed Assert is reported as `violated`, with its message as the reason. */
@@ -51,7 +52,9 @@ export function toJson(answer: Answer): Report {
     case "compared":
       return { ...common, ...comparedFields(answer), warnings, stats, points: answer.points };
     case "evaluated":
-      return { ...common, ...evaluatedFields(answer), warnings, stats };
+      return { ...common, ...evaluatedFields(answer), ...alongFields(answer), warnings, stats };
+    case "stepped":
+      return { ...common, ...steppedFields(answer), warnings, stats, ...violationFields(answer, sources) };
     case "written": {
       const { path, text, verdict } = answer;
       const result = text === null ? { reason: firstError(answer.warnings) } : { verdict };
@@ -274,7 +277,7 @@ function obligationsJson({ candidate, obligations }: Induction, { sources }: Che
 }
 
 /** Returns the violations in a replayed trace. A property that was not evaluated because of a limit does not count. */
-const violationsOf = ({ replay }: Replayed): Replayed["replay"]["violations"] =>
+const violationsOf = ({ replay }: Pick<Replayed, "replay">): Replayed["replay"]["violations"] =>
   replay.violations.filter((v) => v.diagnostic?.limit !== true);
 
 function replayedFields(answer: Replayed): Partial<Report> {
@@ -291,7 +294,7 @@ function replayedFields(answer: Replayed): Partial<Report> {
   };
 }
 
-function violationFields(answer: Replayed, sources: Sources): Partial<Report> {
+function violationFields(answer: Pick<Replayed, "replay">, sources: Sources): Partial<Report> {
   const { replay } = answer;
   const failing = (list: readonly FailingConjunct[]): readonly unknown[] => list.map((f) => failingJson(f, sources));
   return {

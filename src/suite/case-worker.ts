@@ -4,6 +4,7 @@ import type { Checked, EngineName } from "../answer/index.ts";
 import { withNewTables } from "../core/value/model-value-table.ts";
 import type { StepProgress } from "../eval/verdict/report.ts";
 import { isComplete, isCounterexample } from "../eval/verdict/verdict.ts";
+import { restrictDataAccess } from "../frontend/model/data-access.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { Model, ModelRequest } from "../frontend/model/index.ts";
 import { readModel } from "../frontend/model/read-model.ts";
@@ -30,6 +31,7 @@ import { begin } from "../portfolio/run/options.ts";
 serveSupervisor(withNewTables(checkCase));
 
 async function checkCase(caseRequest: CaseRequest, { emit }: Supervisor<CaseRun>): Promise<CaseResult> {
+  if (caseRequest.access !== undefined) restrictDataAccess(caseRequest.access);
   const host = diskHost();
   const environment = new WatchedEnvironment();
   for (const [name, value] of host.environment ?? []) environment.set(name, value);

@@ -1,3 +1,4 @@
+import type { DataAccess } from "../frontend/model/data-access.ts";
 import { invariant } from "../base/invariant.ts";
 import { supervise } from "../runtime/supervise.node.ts";
 import type { CutReason } from "../runtime/supervised-messages.ts";
@@ -75,6 +76,8 @@ async function runSupervised(caseRequest: CaseRequest, signal: AbortSignal): Pro
 /** The request that the worker of one model receives. */
 export interface CaseRequest {
   readonly request: ModelRequest;
+  /** Absent: the spec may read any data. */
+  readonly access?: DataAccess;
   /** Null leaves the engine and its bounds to `chooseEngine`. */
   readonly engine: EngineName | null;
   /** The bound on the number of steps; null for the engine's default. */

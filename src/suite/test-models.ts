@@ -1,6 +1,7 @@
 import { posix } from "node:path";
 import { processors } from "../base/platform.node.ts";
 import { type Diagnostic, hasErrors } from "../core/diagnostic/index.ts";
+import type { DataAccess } from "../frontend/model/data-access.ts";
 import { diskHost } from "../frontend/model/disk-host.ts";
 import type { FileHost } from "../frontend/module/loaded.ts";
 import { buildId } from "../base/build-id.ts";
@@ -27,6 +28,8 @@ export interface TestOptions extends Pick<Options, "workers" | "timeoutSeconds" 
   readonly libraries?: readonly string[];
   /** The text to check where a PlusCal algorithm and its translation differ; see `ModelRequest`. */
   readonly pluscal?: "algorithm" | "translation";
+  /** Returns the data that a spec may read. Default: any. */
+  readonly accessFor?: (spec: string) => DataAccess;
   /** The cache of an earlier run: the last text that `onResults` received. */
   readonly results?: string;
   /** Receives the updated cache after each model that was checked. */
@@ -134,6 +137,7 @@ function requestFor(
   const { libraries = [], pluscal, timeoutSeconds = 60, memoryMegabytes } = options;
   return {
     request: { ...requestOf(spec, config, expected), libraries, pluscal },
+    ...(options.accessFor === undefined ? {} : { access: options.accessFor(spec) }),
     engine: expected?.engine ?? (isNew ? null : "explore"),
     length: expected?.length ?? null,
     depth: expected?.depth ?? null,

@@ -62,6 +62,7 @@ const layers: readonly (string | readonly string[])[] = [
   "src/analysis/tlc",
   "src/analysis/compare",
   "src/analysis/explain",
+  "src/analysis/stepping",
   "src/analysis/trace-validation",
   "src/analysis/test-generation",
   "src/analysis/mutation",

@@ -13,7 +13,7 @@ export type { MessageFault } from "./message-faults.ts";
 export type { Race } from "./races.ts";
 export type { Refinement } from "./refinement.ts";
 export type { Starvation } from "./starvation.ts";
-export { verdictOfTrace } from "./verdict-of-trace.ts";
+export { verdictOfTrace, withActions } from "./verdict-of-trace.ts";
 export type { UnfairAction } from "./unfair-actions.ts";
 export type { IdleAction, WhyFair } from "./why-fair.ts";
 export { type SearchEnd, searchEnd } from "./search-end.ts";

@@ -31,19 +31,7 @@ export function verdictOfTrace(problem: Problem, trace: Trace): TraceVerdict {
   const replay = replayTrace(problem, trace);
   if (replay.kind !== "accepted") return { kind: "refused", replay };
   const { evaluator, atLevel } = createLevelled(problem.program);
-  const { loop, states } = trace;
-  const lacksBack = loop !== undefined && loop < states.length - 1 && trace.back == null;
-  atLevel(states.length);
-  const named: Trace = {
-    ...trace,
-    ...(lacksBack ? { back: actionOf(problem, evaluator, states[states.length - 1].values, states[loop]) } : {}),
-    states: trace.states.map((s, i) => {
-      atLevel(i);
-      return i === 0 || s.action !== null
-        ? s
-        : { ...s, action: actionOf(problem, evaluator, trace.states[i - 1].values, s) };
-    }),
-  };
+  const named = withActions(problem, trace, { evaluator, atLevel });
   const wrong = replay.violations.filter((v) => v.diagnostic?.limit !== true);
   const [live] = wrong.filter((v) => v.of === "liveness");
   const first = wrong
@@ -72,6 +60,27 @@ export function verdictOfTrace(problem: Problem, trace: Trace): TraceVerdict {
     ? limitVerdict(limit.diagnostic, limit.state - 1, `${limit.property} was not checked: `)
     : end;
   return unknown === null ? { kind: "fine" } : { kind: "unknown", verdict: unknown };
+}
+
+/** Gives the steps of a saved trace their actions. A step that the spec does not allow gets none. */
+export function withActions(
+  problem: Problem,
+  trace: Trace,
+  { evaluator, atLevel } = createLevelled(problem.program),
+): Trace {
+  const { loop, states } = trace;
+  const lacksBack = loop !== undefined && loop < states.length - 1 && trace.back == null;
+  atLevel(states.length);
+  return {
+    ...trace,
+    ...(lacksBack ? { back: actionOf(problem, evaluator, states[states.length - 1].values, states[loop]) } : {}),
+    states: trace.states.map((s, i) => {
+      atLevel(i);
+      return i === 0 || s.action !== null
+        ? s
+        : { ...s, action: actionOf(problem, evaluator, trace.states[i - 1].values, s) };
+    }),
+  };
 }
 
 /** Whether the last state has no successor, or none that can be evaluated. */

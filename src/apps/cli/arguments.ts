@@ -55,6 +55,7 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
   const config = files.find((file) => /\.(?:cfg|launch)$/.test(file));
   if (config !== undefined) throw configAmongFiles(known, config, files);
   if (known === "trace") return logs(files, given);
+  if (known === "step") return stepping(files, given);
   const trace =
     known === "replay" ? takeTrace(files) : known === "explain" && files.length === 2 ? takeTrace(files) : null;
   const [spec, ...rest] = files.filter((file) => file !== trace);
@@ -69,9 +70,13 @@ export function readArguments(argv: readonly string[], commandNames: readonly Co
   };
 }
 
-/** `talus eval EXPRESSION [SPEC.tla]`, in either order. */
-function evaluation(words: readonly string[], given: GivenOptions): Request {
-  const usage = 'talus eval "1..3", or talus eval EXPRESSION SPEC.tla';
+/** `talus eval EXPRESSION [SPEC.tla [TRACE.itf.json]]`, in any order. */
+function evaluation(all: readonly string[], given: GivenOptions): Request {
+  const usage = 'talus eval "1..3", or talus eval EXPRESSION SPEC.tla [TRACE.itf.json]';
+  // alone with a spec, a word such as `config.json` is an expression
+  const trace =
+    all.length > 2 || all.some((word) => word.endsWith(".itf.json")) ? all.findLast(isTraceFile) : undefined;
+  const words = trace === undefined ? all : all.toSpliced(all.lastIndexOf(trace), 1);
   if (words.length === 0) throw new UsageError("talus eval needs an expression", usage);
   if (words.length > 2)
     throw new UsageError("talus eval takes one expression and one spec: quote the expression", usage);
@@ -79,7 +84,20 @@ function evaluation(words: readonly string[], given: GivenOptions): Request {
   const swapped = first.endsWith(".tla") && !second.endsWith(".tla");
   const [expression, spec] = swapped ? [second, first] : [first, second];
   if (expression === "") throw new UsageError("talus eval needs an expression", usage);
-  return { kind: "run", command: "eval", operands: { request: { spec }, expression }, given };
+  if (trace !== undefined && spec === "") throw new UsageError("talus eval needs the spec of the trace", usage);
+  const options = trace === undefined ? {} : { options: { trace } };
+  return { kind: "run", command: "eval", operands: { request: { spec }, expression, ...options }, given };
+}
+
+const isTraceFile = (word: string): boolean => word.endsWith(".json") || word.startsWith("/dev/");
+
+/** `talus step SPEC.tla [TRACE.itf.json] [STEP...]`. The trace may also come first, as for `replay`. */
+function stepping(words: readonly string[], given: GivenOptions): Request {
+  const [spec, ...rest] = words[0]?.endsWith(".itf.json") ? [words[1], words[0], ...words.slice(2)] : words;
+  if (spec === undefined) throw new UsageError("talus step needs a spec", "talus step SPEC.tla [STEP...]");
+  const trace = rest.find(isTraceFile);
+  const steps = trace === undefined ? rest : rest.toSpliced(rest.indexOf(trace), 1);
+  return { kind: "run", command: "step", operands: { request: { spec }, options: { trace }, steps }, given };
 }
 
 /** The commands whose last word says where jobs are. */

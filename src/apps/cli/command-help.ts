@@ -225,13 +225,34 @@ export const commandHelp: Readonly<Record<CommandName, CommandHelp>> = {
   },
   eval: {
     group: "write",
-    operands: "EXPRESSION [SPEC.tla]",
-    summary: "evaluate a constant expression",
+    operands: "EXPRESSION [SPEC.tla [TRACE.itf.json]]",
+    summary: "evaluate an expression, alone or along a saved trace",
     about: [
       "With a spec, its definitions are in scope and the CONSTANTS take their values from its config. Without one,",
-      "the standard modules are in scope. The expression cannot refer to variables.",
+      "the standard modules are in scope. With a trace, the expression may refer to variables: it is evaluated in",
+      "each state, or in each step if it has primes.",
     ],
-    examples: ['talus eval "1..3"', 'talus eval "Cardinality(Quorum)" Spec.tla --const "Node={n1,n2,n3}"'],
+    examples: [
+      'talus eval "1..3"',
+      'talus eval "Cardinality(Quorum)" Spec.tla --const "Node={n1,n2,n3}"',
+      'talus eval "Len(log[n1])" Spec.tla traces/Spec_Trace1.itf.json',
+    ],
+  },
+  step: {
+    group: "write",
+    operands: "SPEC.tla [TRACE.itf.json] [STEP...]",
+    summary: "take steps, and show the enabled steps and the failing guards",
+    about: [
+      "Starts in an initial state, or in a state of a saved trace. A STEP is an action with or without its arguments,",
+      "the number of an enabled step, or an action formula; NAME#2 is the second step that fits. If there are several",
+      "initial states, the first STEP selects one: Init#2, or a state predicate. Without a STEP, a terminal asks for",
+      "them one by one. The exit code is 0 if all steps were taken, even if an invariant is violated.",
+    ],
+    examples: [
+      "talus step Spec.tla",
+      'talus step Spec.tla "Send(a, b)" "Receive(b)" --out traces',
+      "talus step Spec.tla traces/Spec_Trace1.itf.json --state 3 Timeout",
+    ],
   },
   split: {
     group: "distribute",

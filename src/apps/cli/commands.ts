@@ -82,6 +82,10 @@ export const commands: Readonly<Record<CommandName, Command>> = {
   replay: {
     ask: async (model, options) => (await import("../../api/replay.ts")).replay(model, { trace: "", ...options }),
   },
+  step: {
+    ask: async (model, options, { steps, state }) =>
+      (await import("../../api/step.ts")).step(model, { ...options, steps, state }),
+  },
   trace: {
     ask: async (model, options) => (await import("../../api/trace.ts")).trace(model, { logs: [], ...options }),
   },
@@ -104,8 +108,8 @@ export const commands: Readonly<Record<CommandName, Command>> = {
     ask: async (model, options) => (await import("../../api/translate.ts")).translate(model, options),
   },
   eval: {
-    ask: async (model, options, { expression }) =>
-      (await import("../../api/evaluate.ts")).evaluate(model, expression, options),
+    ask: async (model, options, { expression, state }) =>
+      (await import("../../api/evaluate.ts")).evaluate(model, expression, { ...options, state }),
   },
   split: {
     run: async (settings, terminal) => (await import("./jobs/split.ts")).split(settings, terminal),

@@ -83,6 +83,9 @@ async function run(argv: readonly string[], terminal: Terminal, signals: Signals
     case "run": {
       const settings = readOptions(request.command, request.operands, request.given);
       const row = commands[request.command];
+      const isTerminal = process.stdin.isTTY === true && process.stdout.isTTY === true && !settings.json;
+      if (request.command === "step" && settings.steps.length === 0 && isTerminal)
+        return (await import("./step-prompt.ts")).promptForSteps(settings, terminal, signals);
       if ("ask" in row && !settings.stdin)
         return (await import("./run-command.ts")).runCommand(request.command, settings, terminal, signals);
       if (settings.ignored.length > 0) {

@@ -1,4 +1,4 @@
-import { type Answer, exitCodeOf, exitCodes } from "../../answer/index.ts";
+import { type Answer, type Checked, exitCodeOf, exitCodes } from "../../answer/index.ts";
 import {
   filesOf,
   type OutFile,
@@ -27,6 +27,8 @@ export interface Outcome {
   /** The answer, for stdout; ends with a line break. */
   readonly text: string;
   readonly sections: readonly Section[];
+  /** The result of each check, which a quiet `text` leaves out. */
+  readonly obligations?: Checked["obligations"];
   /** The beginning of `text` that can be shown before the run ends: a counterexample, its explanation, or the headline
    *  of a proof. */
   readonly early?: string | undefined;
@@ -69,6 +71,7 @@ export function outcomeOf(answer: Answer, order: RunOrder, now: number): Outcome
     messages: told.length === 0 ? "" : `${renderDiagnostics(told, sources, { color, width })}\n\n`,
     text: textOf(sections),
     sections,
+    obligations: answer.kind === "checked" && answer.details.mutation === undefined ? answer.obligations : undefined,
     early: answer.command === "explain" ? settledText(sections) : earlyText(answer, order),
     json: toJson(settings.json ? timed : withoutStates(timed)),
     files: directory === null ? [] : [...files(), ...(settings.html ? resultPageFiles(answer) : [])],
@@ -103,7 +106,7 @@ function summaryOf(answer: Answer): string {
   const { wallSeconds, solverSeconds = 0, terms = 0, distinct = 0, peakMegabytes } = answer.stats;
   const rate = (n: number): string => formatCount(Math.round(n / Math.max(wallSeconds, 0.001)));
   const [time, memory] = [`${wallSeconds} s`, `${peakMegabytes} MB`];
-  if (["parsed", "evaluated", "written"].includes(answer.kind) || hasErrors(answer.warnings)) return "";
+  if (["parsed", "evaluated", "written", "stepped"].includes(answer.kind) || hasErrors(answer.warnings)) return "";
   if (answer.kind === "compared") return `${time} (${solverSeconds} s in the solver), ${memory}`;
   if (answer.kind !== "checked" || answer.command === "trace") return `${time}, ${memory}`;
   const { search, walks, engines } = answer.details;

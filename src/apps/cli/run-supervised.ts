@@ -1,5 +1,6 @@
 import { supervise } from "../../runtime/supervise.node.ts";
 import { tuning } from "../../runtime/tuning.ts";
+import type { WarmChild } from "../../runtime/warm-child.node.ts";
 import type { KnownSoFar } from "./cut-short.ts";
 import type { Outcome } from "./outcome.ts";
 import type { RunMessage, RunOrder } from "./run-order.ts";
@@ -12,6 +13,8 @@ interface RunHooks {
   readonly onDraft?: ((outcome: Outcome) => void) | undefined;
   /** Lets `induct` reuse the results and the child process of earlier runs. Other commands ignore it. */
   readonly session?: InductionSession | undefined;
+  /** Keeps the child process for the next run. */
+  readonly warm?: WarmChild | undefined;
 }
 
 /**
@@ -23,7 +26,7 @@ export async function runSupervised(
   order: RunOrder,
   reporter: Reporter,
   signals: Signals,
-  { onDraft, session: givenSession }: RunHooks = {},
+  { onDraft, session: givenSession, warm }: RunHooks = {},
 ): Promise<Outcome> {
   let known: KnownSoFar = { depth: -1, terms: 0, states: null, solver: null, profile: null };
   const { options } = order.settings;
@@ -31,7 +34,7 @@ export async function runSupervised(
   const input = session === undefined ? order : { ...order, kept: session.results.entries };
   const ending = await supervise<RunMessage, Outcome>("run-worker", input, {
     ...signals,
-    warm: session?.child,
+    warm: session?.child ?? warm,
     megabytes: options.memoryMegabytes ?? null,
     timeoutSeconds: options.timeoutSeconds ?? null,
     // the child needs extra time to write a last checkpoint

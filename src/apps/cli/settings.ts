@@ -24,6 +24,9 @@ interface ClientSettings {
   readonly paths: readonly string[];
   /** The operand of `eval`. */
   readonly expression: string;
+  /** The operands of `step` that are not files. */
+  readonly steps: readonly string[];
+  readonly state: number | undefined;
   /** Combinations of constants; empty without a sweep. */
   readonly sweep: readonly (readonly string[])[];
   /** The address of a queue. */
@@ -57,6 +60,8 @@ export const noSettings: Settings = {
   ignored: [],
   paths: [],
   expression: "",
+  steps: [],
+  state: undefined,
   sweep: [],
   cluster: null,
   simulate: false,

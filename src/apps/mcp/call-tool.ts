@@ -14,14 +14,22 @@ import { type Operand, type Tool, tools } from "./tools.ts";
 import { defaultMegabytes } from "../../runtime/memory.node.ts";
 import { epochMilliseconds } from "../../runtime/clock.ts";
 import type { Reporter } from "../../api/options.ts";
-import { plain, textOf, withLead } from "../../report/index.ts";
+import { essential, obligationsText, plain, textOf, withLead } from "../../report/index.ts";
+import type { DataAccess } from "../../frontend/model/data-access.ts";
+import { UsageError } from "../cli/usage-error.ts";
+import { testOutcome } from "./test-outcome.ts";
 
 /** The result of a tool call. The verdict comes first, because an agent reads it first. */
 export interface ToolAnswer {
   readonly verdict: string;
   /** Begins with the sentence that says what was found. */
   readonly answer: string;
+  /** The status of each check, as in the JSON report; absent if the tool decides none. */
+  readonly checks?: unknown;
 }
+
+/** The part of a command's outcome that an agent gets. */
+export type ToolOutcome = Pick<Outcome, "json" | "sections" | "obligations" | "messages" | "files" | "directory">;
 
 /** The arguments of a tool call, as described by `inputSchema`. */
 export type ToolInput = Readonly<Record<string, string | number | boolean | readonly string[]>>;
@@ -55,16 +63,38 @@ export async function callTool(
   const settings = withServerSettings(settingsOfCall(tool, input, folder), server, tool);
   const job = { command, settings, color: false, width: 100, startedAt: epochMilliseconds() };
   // the spec may read data files only below these folders
-  const folders = [...withoutDiskRoots([".", dirname(spec)]), ...server.allowRead, ...roots];
-  const access = { folders, environment: server.allowEnvironment };
-  const outcome = await runSupervised({ ...job, access }, reporter, { soon: signal, now: signal }, { session });
+  const accessFor = (path: string): DataAccess => ({
+    folders: [...withoutDiskRoots([".", dirname(path)]), ...server.allowRead, ...roots],
+    environment: server.allowEnvironment,
+  });
+  const outcome =
+    command === "test"
+      ? await testOutcome(withPaths(settings, roots), accessFor, reporter, signal)
+      : await runSupervised({ ...job, access: accessFor(spec) }, reporter, { soon: signal, now: signal }, { session });
   return answerOf(outcome, folder, results);
+}
+
+/** Without paths, `test` checks the client's roots, or else the working directory. */
+function withPaths(settings: Settings, roots: readonly string[]): Settings {
+  const paths = [settings.paths, roots, withoutDiskRoots(["."])].find((some) => some.length > 0);
+  if (paths === undefined)
+    throw new UsageError("the argument 'paths' is required, since the server has no project folder");
+  return { ...settings, paths };
 }
 
 /** Replaces each path among the arguments by the place where the file is found. */
 function withLocatedPaths(input: ToolInput, roots: readonly string[]): ToolInput {
-  const pathKeys = ["spec", "trace", "config"].filter((key) => key in input);
-  return { ...input, ...Object.fromEntries(pathKeys.map((key) => [key, locate(String(input[key]), roots)])) };
+  const located = ["spec", "trace", "config", "logs", "paths"].flatMap((key) => {
+    const value = input[key];
+    if (value === undefined) return [];
+    return [[key, typeof value === "object" ? value.map((path) => locate(path, roots)) : locate(String(value), roots)]];
+  });
+  return { ...input, ...Object.fromEntries(located) };
+}
+
+function listOf(input: ToolInput, operand: Operand): readonly string[] {
+  const value = input[operand];
+  return typeof value === "object" ? value : [];
 }
 
 function operandOf(input: ToolInput, operand: Operand): string | undefined {
@@ -80,9 +110,12 @@ function settingsOfCall({ command, options }: Tool, input: ToolInput, folder: st
   });
   const writesFiles = optionsOf(command).some(([option]) => option === "out");
   const given: GivenOptions = { ...(writesFiles ? { out: folder } : {}), ...Object.fromEntries(entries) };
+  if (command === "trace" && listOf(input, "logs").length === 0) throw new UsageError("the argument 'logs' is empty");
   const operands = {
     request: { spec: operandOf(input, "spec") ?? "" },
-    options: { trace: operandOf(input, "trace") },
+    options: { trace: operandOf(input, "trace"), ...(command === "trace" ? { logs: listOf(input, "logs") } : {}) },
+    steps: listOf(input, "steps"),
+    paths: listOf(input, "paths"),
     expression: operandOf(input, "expression") ?? "",
   };
   return readOptions(command, operands, given);
@@ -96,20 +129,23 @@ function withServerSettings(settings: Settings, server: Settings, { command }: T
       timeoutSeconds: settings.options.timeoutSeconds ?? server.options.timeoutSeconds ?? limits.timeoutSeconds,
       memoryMegabytes: server.options.memoryMegabytes ?? Math.min(limits.memoryMegabytes, defaultMegabytes()),
     },
-    quiet: command !== "parse", // `parse` lists the definitions only when it is not quiet
+    quiet: command !== "parse" && command !== "step", // these would leave out the definitions and the guards
   });
 }
 
 /** Builds the answer and writes the outcome's files, plus the full text if it is too long for an answer. The answer
  *  ends with the names of these files. */
 function answerOf(
-  { json, sections, messages, files, directory }: Outcome,
+  { json, sections, obligations, messages, files, directory }: ToolOutcome,
   folder: string,
   results: string,
 ): ToolAnswer {
-  const hasErrors = json.verdict === "error" && messages !== ""; // the text only counts the errors
+  // after an error the text only counts the errors, unless it lists the enabled steps
+  const hasErrors = json.verdict === "error" && messages !== "" && json["enabled"] === undefined;
   const separator = textOf(sections) === "" ? "" : "\n";
-  const all = hasErrors ? withLead(messages) : [...sections, plain(`${separator}${messages}`)];
+  const all = hasErrors
+    ? withLead(messages)
+    : [...sections, essential(obligationsText(obligations ?? [])), plain(`${separator}${messages}`)];
   const parts = all.map((section) => ({ ...section, text: terminalText(section.text, false) }));
   const whole = textOf(parts).trim();
   const isLong = whole.length > maxAnswerLength;
@@ -122,5 +158,6 @@ function answerOf(
   return {
     verdict: json.verdict,
     answer: [isLong ? shortenAnswer(parts, maxAnswerLength) : whole, ...written].join("\n\n"),
+    ...(obligations === undefined ? {} : { checks: json["checks"] }),
   };
 }

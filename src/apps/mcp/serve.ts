@@ -12,8 +12,9 @@ import type { Signals } from "../cli/signals.ts";
 import { systemRefusal } from "../cli/system-refusal.ts";
 import type { Terminal } from "../cli/terminal.ts";
 import { UsageError } from "../cli/usage-error.ts";
+import { argumentError } from "./argument-error.ts";
 import { callTool, type ToolAnswer, type ToolInput } from "./call-tool.ts";
-import { annotationsOf, inputSchema, tools } from "./tools.ts";
+import { annotationsOf, inputSchema, type Tool, tools } from "./tools.ts";
 import { clientRoots } from "./client-roots.ts";
 
 const instructions = `Talus checks TLA+ specs. Every result starts with a verdict.
@@ -47,7 +48,7 @@ function newServer(settings: Settings): library.McpServer {
   for (const [name, tool] of Object.entries(tools)) {
     const definition = {
       description: tool.about,
-      inputSchema: library.fromJsonSchema<ToolInput>(inputSchema(tool)),
+      inputSchema: library.fromJsonSchema<ToolInput>(inputSchema(tool), validatorOf(tool)),
       annotations: annotationsOf(tool),
     };
     server.registerTool(name, definition, async (input, context) => {
@@ -57,6 +58,20 @@ function newServer(settings: Settings): library.McpServer {
     });
   }
   return server;
+}
+
+/** Replaces the protocol library's validator, whose messages do not name an unknown argument. */
+function validatorOf(tool: Tool): library.jsonSchemaValidator {
+  return {
+    getValidator:
+      <T>() =>
+      (input: unknown) => {
+        const errorMessage = argumentError(tool, input);
+        return errorMessage === null
+          ? { valid: true, data: input as T, errorMessage: undefined } // it has the types of the schema
+          : { valid: false, data: undefined, errorMessage };
+      },
+  };
 }
 
 /** Answers a tool call. An `unknown` or `error` verdict sets `isError`, so that no client takes it for a success. */

@@ -13,7 +13,10 @@ export interface Tool {
   readonly texts?: Readonly<Partial<Record<ToolOption, string>>>;
 }
 
-export type Operand = "spec" | "trace" | "expression";
+export type Operand = "spec" | "trace" | "expression" | (typeof listOperands)[number];
+
+/** The operands that are arrays of strings. */
+const listOperands = ["steps", "logs", "paths"] as const;
 
 /** The options of the tools. An agent reads all descriptions before it starts, so they are few and short. */
 const optionTexts = {
@@ -29,12 +32,18 @@ const optionTexts = {
   full: "list every obligation with the lemmas that it needs, and all variables of each state",
   lemma: "state predicates to try first as lemmas: names or expressions",
   mutant: "check only the mutant with this number, and show its trace",
+  state: "number of a state of the trace, from 1",
+  walks: "number of random walks",
+  seed: "random seed",
+  unlogged: "number of steps that the log may leave out before each line",
+  field: 'roles of log fields, such as "event=action"',
   timeout: "time limit in seconds; undecided checks are reported as unknown",
 } as const;
 
 type ToolOption = keyof typeof optionTexts;
 
 const spec = "path of the module, Spec.tla";
+const savedTrace = "path of a saved trace, Spec_Trace1.itf.json";
 /** The options that select the model, which most tools share. */
 const model = ["config", "const", "inv", "pluscal"] as const;
 
@@ -103,10 +112,47 @@ export const tools: Readonly<Record<string, Tool>> = {
   },
   evaluate: {
     command: "eval",
-    about: "Evaluate a constant TLA+ expression.",
-    operands: { expression: "the expression", spec: `${spec}, whose definitions it uses` },
+    about: "Evaluate a constant TLA+ expression, or a state or action expression along a saved trace.",
+    operands: { expression: "the expression", spec: `${spec}, whose definitions it uses`, trace: savedTrace },
     needs: ["expression"],
-    options: ["config", "const", "timeout"],
+    options: ["config", "const", "state", "timeout"],
+  },
+  step: {
+    command: "step",
+    about:
+      "Take steps from an initial state, or from a state of a saved trace. " +
+      "Returns the state, the enabled steps, and the failing guard of each disabled action.",
+    operands: {
+      spec,
+      steps: 'all steps from the start, such as "Send(a, b)": actions, numbers of enabled steps, or action formulas',
+      trace: savedTrace,
+    },
+    needs: ["spec"],
+    options: [...model, "state", "full", "timeout"],
+    texts: { full: "show every state and every enabled step" },
+  },
+  simulate: {
+    command: "simulate",
+    about: "Search for deep errors with random walks. Finding none is the verdict unknown.",
+    operands: { spec },
+    needs: ["spec"],
+    options: [...model, "no-deadlock", "walks", "length", "seed", "timeout"],
+    texts: { length: "maximum number of steps of a walk" },
+  },
+  trace: {
+    command: "trace",
+    about: "Validate logs of an implementation against the spec, and explain the first rejected line.",
+    operands: { spec, logs: "paths of the logs, as JSON lines" },
+    needs: ["spec", "logs"],
+    options: [...model, "unlogged", "field", "timeout"],
+  },
+  test: {
+    command: "test",
+    about: "Check all models of a project against the results recorded in talus.json.",
+    operands: { paths: "folders, configurations or modules; default: the project" },
+    needs: [],
+    options: ["timeout"],
+    texts: { timeout: "time limit in seconds for each model" },
   },
 };
 
@@ -117,23 +163,38 @@ export function annotationsOf({ command }: Tool): Readonly<Record<string, boolea
   return command === "init" ? { ...hints, idempotentHint: true } : hints;
 }
 
+/** The JSON schema of one argument. */
+interface ArgumentSchema {
+  readonly type: "string" | "number" | "boolean" | "array";
+  readonly items?: { readonly type: "string" };
+  readonly description: string;
+}
+
+const strings = { type: "array", items: { type: "string" } } as const;
+
+/** Returns the schemas of a tool's arguments, by name. */
+export function argumentSchemas(tool: Tool): ReadonlyMap<string, ArgumentSchema> {
+  const operandSchemas = Object.entries(tool.operands).map(([name, description]): [string, ArgumentSchema] => [
+    name,
+    listOperands.some((list) => list === name) ? { ...strings, description } : { type: "string", description },
+  ]);
+  const optionSchemas = tool.options.map((name) => [name, optionSchema(name, tool.texts?.[name])] as const);
+  return new Map([...operandSchemas, ...optionSchemas]);
+}
+
 /** The arguments of a tool, as a JSON schema. */
 export function inputSchema(tool: Tool): Readonly<Record<string, unknown>> {
-  const operandSchemas = Object.entries(tool.operands).map(
-    ([name, description]) => [name, { type: "string", description }] as const,
-  );
-  const optionSchemas = tool.options.map((name) => [name, optionSchema(name, tool.texts?.[name])] as const);
   return {
     type: "object",
-    properties: Object.fromEntries([...operandSchemas, ...optionSchemas]),
+    properties: Object.fromEntries(argumentSchemas(tool)),
     required: tool.needs,
     additionalProperties: false,
   };
 }
 
-function optionSchema(name: ToolOption, description: string = optionTexts[name]): Readonly<Record<string, unknown>> {
+function optionSchema(name: ToolOption, description: string = optionTexts[name]): ArgumentSchema {
   const { value, repeatable }: OptionEntry = options[name];
-  if (repeatable === true) return { type: "array", items: { type: "string" }, description };
+  if (repeatable === true) return { ...strings, description };
   if (value === null) return { type: "boolean", description };
   const isNumeric = value === "K" || value === "N" || value === "SECONDS"; // the placeholders of the help
   return { type: isNumeric ? "number" : "string", description };

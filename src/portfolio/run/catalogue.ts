@@ -34,8 +34,8 @@ export const runCatalogue = {
     hint: "every variable of the spec needs a value in every state",
   },
   E712: {
-    text: () => "the expression depends on the state: talus eval only evaluates constant expressions",
-    hint: "talus check --inv EXPR evaluates it in every state",
+    text: () => "the expression depends on the state, and no trace was given",
+    hint: "talus eval EXPR SPEC.tla TRACE.itf.json evaluates it along a trace, and talus check --inv EXPR in every state",
   },
   E713: {
     text: (p: { path: string }) => `the spec already has a configuration: '${p.path}'`,

@@ -103,7 +103,7 @@ function conjunctLines(failing: FailingConjunct, context: SourcedStyle): readonl
 }
 
 /** Returns a paragraph for each property: in which states it is violated, and what fails in the first of them. */
-function violationLines(
+export function violationLines(
   violations: readonly Violation[],
   context: SourcedStyle,
   isInduction: boolean,

@@ -3,7 +3,7 @@ import { formatLargeCount, plural } from "../../base/format-count.ts";
 import { absurd } from "../../base/invariant.ts";
 import { countErrors, paintFor } from "../../core/diagnostic/index.ts";
 import { isCounterexample, type Verdict } from "../../eval/verdict/verdict.ts";
-import type { Answer, Checked, Explanation, Written } from "../../answer/answer.ts";
+import type { Answer, Checked, Explanation, Stepped, Written } from "../../answer/answer.ts";
 import { exportFiles } from "../export-files.ts";
 import { isNew } from "../out-file.ts";
 import { headline } from "../../answer/headline.ts";
@@ -18,6 +18,8 @@ import { followText } from "./follow-text.ts";
 import { inductionSections } from "./induction-text.ts";
 import { profileText } from "./profile-text.ts";
 import { replayText } from "./replay-text.ts";
+import { stepSections } from "./step-text.ts";
+import { valuesText } from "./values-text.ts";
 import { stateReport } from "./state-report.ts";
 import type { Style } from "./style.ts";
 import { sweepText, verdictSections } from "./verdict-text.ts";
@@ -58,11 +60,12 @@ function answerSections(answer: Answer, options: TextOptions): readonly Section[
       : answer.kind === "checked" && answer.problem === null && answer.verdict.kind === "error";
   if (hasNoResult) return [essential(refusalText(answer, errors, options))];
   if (answer.kind === "checked") return checkedSections(answer, options);
+  if (answer.kind === "stepped") return stepSections(answer, options);
   const isListing = answer.kind === "evaluated" || answer.kind === "written" || answer.kind === "parsed";
   return isListing ? [plain(otherText(answer, options))] : withLead(otherText(answer, options));
 }
 
-function otherText(answer: Exclude<Answer, Checked>, options: TextOptions): string {
+function otherText(answer: Exclude<Answer, Checked | Stepped>, options: TextOptions): string {
   switch (answer.kind) {
     case "replayed":
       return `${replayText(answer, options)}\n`;
@@ -73,6 +76,7 @@ function otherText(answer: Exclude<Answer, Checked>, options: TextOptions): stri
     case "compared":
       return comparisonText(answer, options);
     case "evaluated":
+      if (answer.along !== undefined) return valuesText(answer.along, options);
       return answer.value === null ? "" : `${layoutValue(answer.value, Math.min(options.width, 100)).join("\n")}\n`;
     case "written":
       return answer.verdict === "configured" ? (answer.text ?? "") : translationText(answer);

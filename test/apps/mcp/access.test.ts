@@ -113,3 +113,14 @@ test("a server that starts in the root of the disk reads only below the client's
   expect(await evaluate("project/c.json")).not.toContain("--allow-read");
   expect(await evaluate("cwd-private/d.json")).toContain("--allow-read");
 });
+
+test("the tool test checks the client's roots, with the same limits on data", async () => {
+  const { folder, client } = await start([], "legacy");
+  const verdictOf = async (file: string): Promise<string> => {
+    const lines = ["EXTENDS Json", "VARIABLE x", `Init == x = ${read(file)}`, "Next == x' = x"];
+    writeFileSync(join(folder, "project/Low.tla"), module("Low", ...lines, "Low == TRUE"));
+    return JSON.stringify((await client.callTool({ name: "test", arguments: {} })).structuredContent);
+  };
+  expect(await verdictOf("c.json")).toContain('"verdict":"accepted"');
+  expect(await verdictOf("../cwd-private/d.json")).toMatch(/"verdict":"rejected".*outside the allowed folders/);
+});

@@ -22,6 +22,9 @@ const count = module(
 const files = {
   "Count.tla": count,
   "Count.cfg": "INIT Init\nNEXT Next\nCONSTANT Most = 5\nINVARIANT Fine\n",
+  "Count_Small.cfg": "INIT Init NEXT Next CONSTANT Most = 5 INVARIANT Small",
+  "log.ndjson": '{"n":0}\n{"n":2}\n',
+  "t.json": JSON.stringify({ vars: ["n"], states: [{ n: 0 }, { n: 1 }] }),
   "New.tla": count.replace("Count", "New"),
   "Tank.tla": module(
     "Tank",
@@ -82,8 +85,12 @@ test("the server lists its tools in order, with short descriptions", async () =>
     "mutate",
     "replay",
     "evaluate",
+    "step",
+    "simulate",
+    "trace",
+    "test",
   ]);
-  expect(JSON.stringify(tools).length).toBeLessThan(9_000);
+  expect(JSON.stringify(tools).length).toBeLessThan(14_000);
   expect(client.getInstructions()).toContain('"unknown" is never a success');
 });
 
@@ -100,6 +107,15 @@ test.each<[tool: string, input: Readonly<Record<string, unknown>>, answerStart: 
   ["prove", { spec: "Count.tla" }, "proved\nNo error in any reachable state"],
   ["explain", { spec: "Count.tla", inv: ["Small"] }, "violated\nInvariant Small is violated after 3 steps."],
   ["evaluate", { expression: "Most + 1", spec: "Count.tla" }, "evaluated\n6"],
+  ["evaluate", { expression: "n + 7", spec: "Count.tla", trace: "t.json" }, "evaluated\n1  initial state  7\n2  Next"],
+  ["evaluate", { expression: "n + 7", spec: "Count.tla", trace: "t.json", state: 2 }, "evaluated\n8"],
+  ["step", { spec: "Count.tla", trace: "t.json", steps: ["Next"] }, "accepted\n1 step is enabled in state 3."],
+  ["step", { spec: "Count.tla", steps: ["n' = 2"] }, "rejected\nNo step of the spec from state 1"],
+  ["simulate", { spec: "Count.tla", inv: ["Small"], seed: 2 }, "violated\nInvariant Small is violated"],
+  ["trace", { spec: "Count.tla", logs: ["log.ndjson"] }, "rejected\n"],
+  ["trace", { spec: "Count.tla", logs: ["log.ndjson"], unlogged: 1 }, "accepted\n"],
+  ["test", { paths: ["Count.cfg"] }, "accepted\n"],
+  ["test", { paths: ["Count_Small.cfg"] }, "rejected\n"],
 ])("%s %j", async (name, input, start) => {
   const { text, isError } = await call(name, input);
   const expected = `Verdict: ${start}`;
@@ -115,6 +131,10 @@ test.each<[tool: string, input: Readonly<Record<string, unknown>>, verdict: stri
   ["check", { spec: "Count.tla", length: -1 }, "error", "--length takes an integer of at least 0, not '-1'"],
   ["init", { spec: "Count.tla" }, "error", "error E713: the spec already has a configuration"],
   ["evaluate", { expression: "1 +" }, "error", "error E"],
+  ["step", { spec: "Count.tla", steps: ["7"] }, "error", "7 was not taken.\n\nState 1"],
+  ["simulate", { spec: "Count.tla", walks: 2 }, "unknown", ""],
+  ["trace", { spec: "Count.tla", logs: [] }, "error", "the argument 'logs' is empty"],
+  ["test", { paths: ["gone"] }, "error", "error E"],
 ])("%s %j is not a success", async (name, input, verdict, start) => {
   const reply = await call(name, input);
   const expected = `Verdict: ${verdict}\n${start}`;
@@ -122,10 +142,25 @@ test.each<[tool: string, input: Readonly<Record<string, unknown>>, verdict: stri
   expect([reply.verdict, reply.isError]).toEqual([verdict, true]);
 });
 
-test("unknown arguments are rejected", async () => {
-  const { text, isError } = await call("check", { spec: "Count.tla", depth: 3 });
-  expect(text).toMatch(/^Input validation error/);
-  expect(isError).toBe(true);
+test.each<[input: Readonly<Record<string, unknown>>, message: string]>([
+  [{ spec: "Count.tla", depth: 3 }, "unknown argument 'depth' (the arguments are spec, config, "],
+  [{ spec: "Count.tla", lenght: 3 }, "unknown argument 'lenght' (did you mean 'length'?)"],
+  [{ spec: "Count.tla", inv: "Small" }, "the argument 'inv' must be an array of strings"],
+  [{ spec: "Count.tla", inv: [1] }, "the argument 'inv' must be an array of strings"],
+  [{ length: "3" }, "the argument 'length' must be a number; the argument 'spec' is required"],
+])("the wrong argument in %j is named", async (input, message) => {
+  const { text, isError } = await call("check", input);
+  expect([text, isError]).toEqual([expect.stringMatching(/^Input validation error/), true]);
+  expect(text).toContain(message);
+});
+
+test("an answer has the status of each check, also if it is shortened", async () => {
+  const input = { spec: "Tank.tla", inv: ["BelowRim", "waterLevel >= 0"] };
+  const { structuredContent } = await client.callTool({ name: "explain", arguments: input });
+  expect(structuredContent).toMatchObject({
+    answer: expect.stringMatching(/lines omitted[^]*\nChecks: BelowRim: violated; waterLevel >= 0/),
+    checks: expect.arrayContaining([expect.objectContaining({ name: "BelowRim", status: "violated" })]),
+  });
 });
 
 test("a trace is written to a file, which other tools accept", async () => {

@@ -37,6 +37,13 @@ export const modelOptions = {
     commands: modelCommands,
     read: (value) => ({ request: { constants: value.list() } }),
   },
+  state: {
+    value: "N",
+    text: "start from this state of the trace (default: its last state)",
+    commands: ["step", "eval"],
+    byCommand: { eval: { text: "evaluate only in this state of the trace, or in the step from it" } },
+    read: (value) => ({ state: value.count(1) }),
+  },
   sweep: {
     value: "NAME=VALUE,...",
     text: "check every combination of these constant values; give a range (N=2..5) or repeat a name",
@@ -87,7 +94,7 @@ export const modelOptions = {
   cinit: {
     value: "EXPR",
     text: "predicate that initializes the CONSTANTS not assigned in the config",
-    commands: behaviourCommands,
+    commands: [...behaviourCommands, "eval"],
     read: (value) => ({ request: { constantInit: value.text } }),
   },
   "no-deadlock": {

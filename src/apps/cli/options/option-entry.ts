@@ -40,7 +40,14 @@ export const traceCommands: readonly CommandName[] = [
 ];
 
 /** The commands that examine the behaviours of a model. */
-export const behaviourCommands: readonly CommandName[] = [...traceCommands, "export", "compare", "tests", "split"];
+export const behaviourCommands: readonly CommandName[] = [
+  ...traceCommands,
+  "step",
+  "export",
+  "compare",
+  "tests",
+  "split",
+];
 
 /** The commands that read one model. */
 export const modelCommands: readonly CommandName[] = [...behaviourCommands, "parse", "eval", "init", "translate"];

@@ -39,7 +39,20 @@ export const outputOptions = {
   full: {
     value: null,
     text: "print every variable in each trace state, not only the changed ones",
-    commands: ["check", "mutate", "prove", "induct", "explore", "replay", "explain", "simulate", "dfs", "merge"],
+    commands: [
+      "check",
+      "mutate",
+      "prove",
+      "induct",
+      "explore",
+      "replay",
+      "explain",
+      "simulate",
+      "dfs",
+      "merge",
+      "step",
+    ],
+    byCommand: { step: { text: "print every state of the behaviour, and every enabled step" } },
     read: () => ({ full: true }),
   },
   out: {
@@ -58,8 +71,10 @@ export const outputOptions = {
       "simulate",
       "dfs",
       "merge",
+      "step",
     ],
     byCommand: {
+      step: { text: "write the behaviour to DIR, as SPEC_Steps.itf.json" },
       tests: { text: "write each test to DIR, as ITF and as a log" },
       export: { text: "write the exported model to DIR" },
     },
@@ -68,7 +83,7 @@ export const outputOptions = {
   "typed-itf": {
     value: null,
     text: "encode ITF traces according to the variables' @type annotations, as Apalache does",
-    commands: [...traceCommands, "compare", "tests"],
+    commands: [...traceCommands, "step", "compare", "tests"],
     read: () => ({ request: { typedItf: true } }),
   },
   html: {

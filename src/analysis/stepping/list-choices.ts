@@ -1,0 +1,80 @@
+import { groupBy } from "../../base/group-by.ts";
+import { invariant } from "../../base/invariant.ts";
+import { checksOf } from "../../core/ir/checks-of.ts";
+import type { Problem } from "../../core/ir/ir.ts";
+import { perProgram } from "../../core/ir/per-program.ts";
+import { type ActionLabel, actionText, readableAction, type Trace, type TraceState } from "../../core/trace/index.ts";
+import { compareValues, makeTuple } from "../../core/value/index.ts";
+import { StateMap } from "../../core/value/state-map.ts";
+import { createLevelled } from "../../eval/explicit/index.ts";
+import { nameSteps } from "../explain/index.ts";
+
+/** An enabled step, or an initial state. */
+export interface Choice {
+  /** The text that selects it: `Send(a, b)`, or `Send(a, b)#2` if several have that name. Initial states are `Init`. */
+  readonly step: string;
+  /** The innermost named action; null for an initial state. */
+  readonly action: ActionLabel | null;
+  readonly state: TraceState;
+  /** The names of the constraints that it violates. */
+  readonly outside: readonly string[];
+}
+
+const evaluatorOf = perProgram((program) => createLevelled(program));
+
+/** Returns the successors of the trace's last state, or the initial states if it has none. They are grouped by
+ *  action, and sorted by their arguments. Throws `EvaluationError`. */
+export function listChoices(problem: Problem, { variables, states }: Trace): readonly Choice[] {
+  const { program, init, next } = problem;
+  invariant(init !== null && next !== null, "a problem with steps has Init and Next");
+  const { evaluator, atLevel } = evaluatorOf(program);
+  const last = states.at(-1);
+  atLevel(states.length);
+  const found = last === undefined ? evaluator.initialStates(init) : evaluator.successors(next, last.values);
+  const restrictions = checksOf(problem, "restriction");
+  const outside = ({ values }: TraceState): readonly string[] =>
+    restrictions.flatMap(({ name, about, expr }) => {
+      atLevel(states.length + (about === "step" ? 0 : 1));
+      if (about !== "step") return evaluator.state(expr, values) === true ? [] : [name];
+      return last === undefined || evaluator.step(expr, last.values, values) === true ? [] : [name];
+    });
+  const labelled = last === undefined ? found.map(({ values }) => ({ values, action: null })) : found;
+  const choices = distinctSteps(labelled).map((state) => {
+    const action =
+      last === undefined ? null : nameSteps(problem, { variables, states: [last, state] }).states[1].action;
+    return { step: action === null ? "Init" : readableAction(action), action, state, outside: outside(state) };
+  });
+  const ordered = [...groupBy(choices, ({ action }) => action?.name).values()].flatMap((same) =>
+    same.sort(byArguments),
+  );
+  return [...groupBy(ordered, ({ step }) => step).values()].flatMap((same) =>
+    same.length === 1 ? same : same.map((choice, i) => ({ ...choice, step: `${choice.step}#${i + 1}` })),
+  );
+}
+
+function byArguments(a: Choice, b: Choice): number {
+  const [left, right] = [a, b].map(({ action }) => makeTuple(action?.arguments.map(({ value }) => value) ?? []));
+  return compareValues(left, right);
+}
+
+/** Keeps each pair of action and state once: the evaluator repeats it for every true disjunct of a guard. */
+export function distinctSteps(states: readonly TraceState[]): readonly TraceState[] {
+  const seen = new StateMap<true>();
+  return states.filter(({ values, action }) => {
+    const step = [...values, action === null ? "" : actionText(action)];
+    if (seen.get(step)) return false;
+    seen.set(step, true);
+    return true;
+  });
+}
+
+/** Whether two texts differ only in white space outside strings. */
+export function isSameText(a: string, b: string): boolean {
+  const compact = (text: string): string => text.replace(/("(?:\\.|[^"\\])*")|\s+/g, "$1");
+  return compact(a) === compact(b);
+}
+
+/** Whether `text` is the name of the choice's action, alone or with its arguments. */
+export function isNamed({ action }: Choice, text: string): boolean {
+  return action === null ? text === "Init" : text === action.name || isSameText(text, readableAction(action));
+}
