@@ -89,7 +89,7 @@ function evaluation(all: readonly string[], given: GivenOptions): Request {
   return { kind: "run", command: "eval", operands: { request: { spec }, expression, ...options }, given };
 }
 
-const isTraceFile = (word: string): boolean => word.endsWith(".json") || word.startsWith("/dev/");
+const isTraceFile = (word: string): boolean => /\.json$/i.test(word) || word.startsWith("/dev/");
 
 /** `talus step SPEC.tla [TRACE.itf.json] [STEP...]`. The trace may also come first, as for `replay`. */
 function stepping(words: readonly string[], given: GivenOptions): Request {

@@ -20,6 +20,7 @@ function settingsOf(words: readonly string[]): Settings {
 test.each<[line: string, spec: string, trace: string | undefined, rest: string[]]>([
   ["step M.tla A 2", "M.tla", undefined, ["A", "2"]],
   ["step M.tla t.json A", "M.tla", "t.json", ["A"]],
+  ["step M.tla T.JSON", "M.tla", "T.JSON", []],
   ["step t.itf.json M.tla A", "M.tla", "t.itf.json", ["A"]],
   ["step quint.json t.json", "quint.json", "t.json", []],
   ["eval x M.tla t.json", "M.tla", "t.json", ["x"]],
