@@ -92,6 +92,7 @@ async function runOneEngine(
 ): Promise<Measured> {
   const { timeoutSeconds, memoryMegabytes, walks } = caseRequest;
   const { engine, length = caseRequest.length, depth = caseRequest.depth } = method;
+  const hasDepth = depth !== null && engine === "explore"; // a length would hide the errors between it and the depth
   const options: Options = {
     timeoutSeconds,
     memoryMegabytes,
@@ -109,8 +110,8 @@ async function runOneEngine(
     uniform: true, // recorded expectations assume uniform walks and unminimized traces
     minimize: "none",
     workers: 1, // one thread for each model
-    ...(length === null ? {} : { length, walkLength: length, bound: length, looksBeyond: true }),
-    ...(depth === null || engine !== "explore" ? {} : { depth }),
+    ...(length === null || hasDepth ? {} : { length, walkLength: length, bound: length, looksBeyond: true }),
+    ...(hasDepth ? { depth } : {}),
     ...(walks === null ? {} : { walks }),
   };
   // an entry's walks are a simulation in its own right, like TLC's, so they also apply to a spec that reads registers

@@ -58,6 +58,17 @@ test("an entry of the bounded search passes with a note, and its cached result i
   expect((await rerun(directory)).code).toBe(21);
 });
 
+test("the length of an entry hides no error within its depth", async () => {
+  const entries = [{ engine: "bounded" }, { engine: "walks", walks: 2, partial: true }, { engine: "explore" }, {}];
+  const models = Object.fromEntries(entries.map((entry, i) => [`M_${i}.cfg`, { ...entry, length: 3, depth: 14 }]));
+  const configs = Object.fromEntries(Object.keys(models).map((name) => [name, safety]));
+  const files = { "M.tla": counter("n # 12"), ...configs, "talus.json": JSON.stringify({ models }) };
+  const { code, stdout } = await talus.run(["test", "--workers", "1"], files);
+  expect(stdout).toContain("4 models: 4 failed");
+  expect(stdout).toContain("Inv violated after 12 steps");
+  expect(code).toBe(21);
+});
+
 test("an interruption passes no partial model, whether it has started or not", async () => {
   const endless = module("M", "EXTENDS Naturals", "VARIABLE n", "Init == n = 0", "Next == n' = n + 1");
   const config = "INIT Init\nNEXT Next\n";
