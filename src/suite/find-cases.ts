@@ -10,7 +10,7 @@ import { canonical, contains, filesBelow, folderOf, foldersAround, kindOf } from
 import { type Inferred, inferModule, type Reading } from "./infer-module.ts";
 import { leftOut, leftOutFolders, originalOf } from "./left-out.ts";
 import { expectationFile, type Expectations, readExpectations } from "./read-expectations.ts";
-import { readManifest } from "./read-manifest.ts";
+import { type ManifestModel, readManifest } from "./read-manifest.ts";
 
 /** A model of the suite. */
 export interface Case {
@@ -72,12 +72,14 @@ export function findCases(paths: readonly string[], host: FileHost, reading: Rea
     .filter((path) => quintSpecOf(path) === path && !cases.some(({ spec }) => spec === path))
     .map((path): Case => ({ config: path, spec: path, expected: null, span: null, seconds: null }));
   const selected = [...cases, ...unlisted].filter(isSelected).sort((a, b) => (a.config < b.config ? -1 : 1));
-  const found = [...readings.flatMap((one) => one.diagnostics), ...diagnostics];
+  const isError = ({ severity }: Diagnostic): boolean => severity === "error";
+  const found = [...readings.flatMap((one) => one.diagnostics), ...diagnostics.filter(isError)];
   const unknownLabels = given.filter((path) => fileOf(path) !== path && !cases.some(({ config }) => config === path));
   if (unknownLabels.length > 0) found.push(suiteDiagnostic("E740", { paths: unknownLabels }, noSpan));
   if (selected.length === 0 && found.length === 0) found.push(suiteDiagnostic("E740", { paths }, noSpan));
   const { kept, warnings } = completeCases({ selected, cases, given, files }, host, reading);
-  return { cases: kept, expectations, sources, diagnostics: found, warnings };
+  const ofManifests = diagnostics.filter((one) => !isError(one));
+  return { cases: kept, expectations, sources, diagnostics: found, warnings: [...ofManifests, ...warnings] };
 }
 
 /** The models that the command line selects, among all `cases`. */
@@ -188,12 +190,19 @@ function mergeCases(
       cases.set(config, { config, spec, expected, span, seconds: null });
     }
   const manifestFolders: string[] = [];
+  const listings = new Map<string, Listing>();
   for (const path of manifests) {
-    const models = readManifest(path, read(path));
+    const { models, diagnostics: own } = readManifest(path, read(path));
+    // above the given paths, a file that may be another tool's gets no warning
+    diagnostics.push(...own.filter(({ severity }) => severity === "error" || files.has(path)));
     if (models === null) continue;
     // A manifest above the given paths hides none of their models.
     if (files.has(path)) manifestFolders.push(folderOf(path));
-    for (const { config, spec, expected, seconds } of models) {
+    for (const model of models) {
+      const { config, spec, expected, seconds } = model;
+      const earlier = listings.get(config);
+      if (earlier === undefined) listings.set(config, { ...model, path });
+      else diagnostics.push(...repetitions(earlier, { ...model, path }));
       const existing = cases.get(config);
       diagnostics.push(...contradictions(existing, expected, path));
       cases.set(config, { config, spec, expected, span: null, ...existing, seconds });
@@ -205,6 +214,27 @@ function mergeCases(
     cases.set(config, { config, spec: moduleOf(config, files), expected: null, span: null, seconds: null });
   }
   return { cases: [...cases.values()], diagnostics };
+}
+
+/** A model in the manifest at `path`. */
+interface Listing extends ManifestModel {
+  readonly path: string;
+}
+
+/** Returns E745 if two listings of a model contradict each other, and W740 if the second differs in another way. */
+function repetitions(first: Listing, second: Listing): readonly Diagnostic[] {
+  const { config, path } = second;
+  const contradicts = (field: "verdict" | "states"): boolean => {
+    const [a, b] = [first.expected[field], second.expected[field]];
+    return a !== undefined && b !== undefined && a !== b;
+  };
+  if (contradicts("verdict") || contradicts("states")) {
+    const related = { message: "the other entry", span: { file: first.path, start: 0, end: 0 } };
+    const span = { file: path, start: 0, end: 0 };
+    return [suiteDiagnostic("E745", { model: config }, span, first.path === path ? [] : [related])];
+  }
+  const isSame = first.spec === second.spec && JSON.stringify(first.expected) === JSON.stringify(second.expected);
+  return isSame ? [] : [leftOut(config, `${path} lists it again, and only its first entry is used`)];
 }
 
 /** Returns E745 if a model's entry in `talus.json` expects another verdict than the manifest at `path`. */

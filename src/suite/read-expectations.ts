@@ -55,7 +55,7 @@ export function readExpectations(
  * Returns E741 at the first syntax error. JSON.parse, which threw `original`, gives a position for only some errors.
  * For the others, the text is parsed again with Momoa. An unexpected end is reported at the end of the text.
  */
-function syntaxError(file: string, text: string, original: unknown): Diagnostic {
+export function syntaxError(file: string, text: string, original: unknown): Diagnostic {
   const message = original instanceof Error ? original.message : String(original);
   const [, description = message, position] = /^(.*?)(?: in JSON)? at position (\d+)/.exec(message) ?? [];
   const at = (reason: string, start: number): Diagnostic =>

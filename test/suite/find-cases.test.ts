@@ -14,7 +14,11 @@ let folders = 0;
 /** Writes the files to a fresh folder, and returns the models found in `paths`, or else the diagnostics. A model is
  *  written as "configuration of module", followed by its expectation. A content that is not a string is written as
  *  JSON. */
-function check(files: Readonly<Record<string, unknown>>, paths: readonly string[] = ["."]): readonly string[] {
+function check(
+  files: Readonly<Record<string, unknown>>,
+  paths: readonly string[] = ["."],
+  showsWarnings = false,
+): readonly string[] {
   const root = join(folder, String(folders++));
   mkdirSync(root);
   for (const [name, content] of Object.entries(files)) {
@@ -26,7 +30,7 @@ function check(files: Readonly<Record<string, unknown>>, paths: readonly string[
       .replaceAll(`${root}/`, "")
       .replaceAll(root, ".")
       .replace(/(?<=is not JSON: ).*/, "...");
-  const { cases, diagnostics, sources } = findCases(
+  const { cases, diagnostics, sources, warnings } = findCases(
     paths.map((path) => join(root, path)),
     diskHost(),
   );
@@ -36,6 +40,7 @@ function check(files: Readonly<Record<string, unknown>>, paths: readonly string[
       const location = text === undefined ? "" : `${short(span.file)}:${positionOf(text, span.start).line}: `;
       return `${location}${code} ${short(message)}`;
     });
+  if (showsWarnings) return warnings.map(({ message }) => short(message));
   return cases.map(({ config, spec, expected }) => {
     const expectation = expected === null ? "" : ` ${JSON.stringify(expected)}`;
     return `${short(config)} of ${spec === null ? "nothing" : short(spec)}${expectation}`;
@@ -210,4 +215,49 @@ test.each<[name: string, input: Parameters<typeof check>, diagnostics: readonly 
   ],
 ])("reports an error: %s", (_, [files, paths], expected) => {
   expect(check(files, paths)).toEqual(expected);
+});
+
+/** Returns a manifest of one module. Its models succeed unless they say otherwise. */
+function manifest(path: string, ...models: readonly object[]): object {
+  const usual = { path: "Lock.cfg", runtime: "00:00:01", mode: "exhaustive search", result: "success" };
+  return { modules: [{ path, models: models.map((model) => ({ ...usual, ...model })) }] };
+}
+const holds = (config: string, spec: string): string => `${config} of ${spec} {"verdict":"holds"}`;
+const plain = "a/Lock.cfg of a/Lock.tla";
+const listing = (content: unknown) => ({ "a/Lock.tla": "", "a/Lock.cfg": "", "a/manifest.json": content });
+
+test.each<[name: string, content: unknown, expected: readonly unknown[]]>([
+  [
+    "a missing file with the name of another",
+    manifest("specs/b/Lock.tla", { path: "specs/b/Lock.cfg" }, { path: "specs/b/big/Lock.cfg" }),
+    [holds("a/Lock.cfg", "a/Lock.tla"), holds("a/big/Lock.cfg", "a/Lock.tla")],
+  ],
+  [
+    "a missing folder",
+    manifest("specs/a/big/Lock.tla", { path: "specs/a/big/Lock.cfg" }),
+    [holds("a/big/Lock.cfg", "a/big/Lock.tla")],
+  ],
+  ["two results", manifest("Lock.tla", {}, { result: "safety failure" }), [expect.stringContaining("E745")]],
+  ["two sizes", manifest("Lock.tla", { distinctStates: 1 }, { distinctStates: 2 }), [expect.stringContaining("E745")]],
+  ["a truncated text", JSON.stringify(manifest("Lock.tla", {})).slice(0, -1), [expect.stringContaining("E741")]],
+  ["a misspelt result", manifest("Lock.tla", { result: "safety-failure" }), [expect.stringContaining("E742 'result'")]],
+  ["a misspelt mode", manifest("Lock.tla", { mode: "exhaustive" }), [expect.stringContaining("E742 'mode'")]],
+  [
+    "models that are no list",
+    { modules: [{ path: "Lock.tla", models: {} }] },
+    [expect.stringContaining("E742 'models'")],
+  ],
+  ["a web app", { name: "App", icons: [] }, [plain]],
+  ["a web app with a comment", '{ // mine\n"name": "App" }', [plain]],
+  ["another tool's modules", { modules: [{ type: "data" }] }, [plain]],
+])("a manifest with %s", (_, content, expected) => {
+  expect(check(listing(content))).toEqual(expected);
+});
+
+test.each([
+  ['{"sources": [', "'a/manifest.json' was skipped: it is not JSON"],
+  [{ module: [{ path: "Lock.tla" }] }, `'a/manifest.json' was skipped: it has no list of "modules"`],
+  [manifest("Lock.tla", {}, { mode: "symbolic" }), "'a/Lock.cfg' was skipped: a/manifest.json lists it again"],
+])("an unused part of a manifest gets a warning: %j", (content, warning) => {
+  expect(check(listing(content), ["."], true)).toEqual([expect.stringContaining(warning)]);
 });
