@@ -6,7 +6,7 @@ import type { Model } from "../frontend/model/index.ts";
 import { jobDiagnostic } from "./catalogue.ts";
 import type { Job } from "./job.ts";
 import type { StoredAnswer } from "./job-files.ts";
-import { replayAnswer } from "./replay-answer.ts";
+import { replayAnswer, withFirstError } from "./replay-answer.ts";
 import { type Evidence, unanswered } from "../eval/verdict/evidence.ts";
 import { hasViolation } from "../portfolio/rank.ts";
 
@@ -22,18 +22,19 @@ export interface Admitted {
 export function admitAnswer(
   model: Model,
   { name, job }: { readonly name: string; readonly job: Job },
-  { answer, build }: StoredAnswer,
+  { answer: stored, build }: StoredAnswer,
   acceptOtherBuilds: boolean,
 ): Admitted {
   const isAccepted = build === buildId || acceptOtherBuilds;
   const isTrusted = isAccepted || (build === null && job.build === undefined);
   // A replay that can neither confirm nor refute the error is tolerated only from a trusted build.
-  const failure = replayAnswer(model, job, answer).find(({ undecided }) => !undecided || !isTrusted);
+  const failure = replayAnswer(model, job, stored).find(({ undecided }) => !undecided || !isTrusted);
   if (failure !== undefined)
     return {
       answer: unanswered("incomplete", "a job's counterexample does not replay"),
       warning: jobDiagnostic("W754", { name, reason: failure.reason }, noSpan),
     };
+  const answer = withFirstError(model, job, stored);
   if (isAccepted) return { answer };
   if (isTrusted) return { answer, warning: jobDiagnostic("W755", {}, noSpan) };
   const warning = jobDiagnostic("W753", { other: build ?? "unidentified", own: buildId }, noSpan);

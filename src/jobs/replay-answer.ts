@@ -5,20 +5,21 @@ import { taskOfInduction } from "../api/induct.ts";
 import { checksOf } from "../core/ir/checks-of.ts";
 import type { Check, Expr, Problem } from "../core/ir/ir.ts";
 import type { Wrong } from "../core/ir/wrong.ts";
-import type { Trace } from "../core/trace/index.ts";
+import { type Trace, unrolled } from "../core/trace/index.ts";
 import { makeRecord, makeTuple } from "../core/value/index.ts";
 import { createLevelled, replay } from "../eval/explicit/index.ts";
 import { fitTrace, replayTrace } from "../eval/replay/index.ts";
 import { checkAssumptions } from "../eval/verdict/check-assumptions.ts";
-import type { Counterexample, Verdict } from "../eval/verdict/verdict.ts";
+import { errorVerdict } from "../eval/verdict/error-verdict.ts";
+import { type Counterexample, isCounterexample, type Verdict } from "../eval/verdict/verdict.ts";
 import { historyVariable } from "../frontend/config/trace-invariants.ts";
 import { isFirstStepsRestriction } from "../frontend/model/first-steps.ts";
 import { type Model, pose } from "../frontend/model/index.ts";
 import { checkAbilities } from "../portfolio/merge-attempts.ts";
-import { strengthOf, traceLength } from "../portfolio/rank.ts";
+import { strengthOf, traceLength, withTraceDepth } from "../portfolio/rank.ts";
 import { hiddenInput } from "../search/hidden-input.ts";
 import { inductionOf, type Job } from "./job.ts";
-import type { Evidence } from "../eval/verdict/evidence.ts";
+import { type Evidence, mapFindings } from "../eval/verdict/evidence.ts";
 
 /** The reason why a stored error was not confirmed. `undecided` means that it was not refuted either, for example
  *  because only the original search could reproduce it. */
@@ -42,6 +43,39 @@ export function replayAnswer(model: Model, job: Job, answer: Evidence<Details>):
 export function failsByRestriction(model: Model, job: Job, answer: Evidence<Details>): boolean {
   const suspects = errorsIn(answer).filter((error) => isWithinRestriction(job, error));
   return replayErrors(model, job, suspects).length > 0;
+}
+
+/**
+ * Returns the answer with the first error that the checks of the whole model find on its trace. A job with only some of
+ * the checks runs past the violations of the others, into states in which its own may have no value.
+ */
+export function withFirstError(model: Model, job: Job, answer: Evidence<Details>): Evidence<Details> {
+  const error = answer.findings.find(isCounterexample);
+  const checksIn = ({ invariants, properties }: Job["request"]): string => JSON.stringify([invariants, properties]);
+  const hasAllChecks = checksIn(job.request) === checksIn(model.request);
+  if (error === undefined || hasAllChecks || job.engine === "induction") return answer;
+  const { problem } = pose(model, checkAbilities);
+  const first = problem === null ? null : earlierError(problem, error);
+  if (first === null) return answer;
+  const { fair, starvation, end, ...details } = answer.details; // these explain a lasso
+  const changed = mapFindings(answer, (finding) => (finding === error ? first : finding));
+  return withTraceDepth({ ...changed, details, refuted: undefined });
+}
+
+/** Returns the error that a search of the problem would meet on the trace before this one; null if there is none. */
+function earlierError(problem: Problem, error: Counterexample): Verdict | null {
+  const trace = fitToProblem(problem, error.trace);
+  const violation = trace && replayTrace(problem, trace).violations.find((one) => one.diagnostic?.limit !== true);
+  if (violation == null || violation.check === null) return null;
+  const { of, property, check, diagnostic, state } = violation;
+  const own = "property" in error ? error.property : null;
+  // a state is checked only after its constraints were evaluated
+  const isFirst = own === property || checksOf(problem, "restriction").some(({ name }) => name === own);
+  if (isFirst && error.trace.loop === undefined && state === traceLength(error)) return null;
+  const upTo = { variables: error.trace.variables, states: unrolled(error.trace).states.slice(0, state + 1) };
+  return diagnostic === null
+    ? { kind: "violated", of, property, conjunct: null, trace: upTo }
+    : errorVerdict(check, diagnostic, upTo);
 }
 
 const errorsIn = ({ findings, details }: Evidence<Details>): readonly Verdict[] =>

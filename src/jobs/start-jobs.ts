@@ -8,6 +8,7 @@ import type { StartEngine } from "../portfolio/remote-executor.ts";
 import type { LastEvent } from "../portfolio/strategy.ts";
 import { disagreementIn, hasTimedOut, joinAnswers, liftPartAnswer, stopsOthers, strongerOf } from "./join-answers.ts";
 import { type Job, newJob, optionsFor } from "./job.ts";
+import { withFirstError } from "./replay-answer.ts";
 import { smallerJobs, splitterOf, spread } from "./split-job.ts";
 import { tuning } from "../runtime/tuning.ts";
 import { leftToOthers } from "../certificate/induction/obligation.ts";
@@ -52,7 +53,7 @@ export function jobStarter(model: Model, bundle: string, runner: Runner, left: T
       const message = disagreementIn(partAnswer);
       if (message !== null) end({ kind: "failure", failure: "bug", message });
       const isWholeModel = job.request === model.request;
-      const answer = isWholeModel ? partAnswer : liftPartAnswer(partAnswer);
+      const answer = isWholeModel ? partAnswer : liftPartAnswer(withFirstError(model, job, partAnswer));
       if (stopsOthers(job, answer)) {
         finish(answer);
         errorFound.abort();

@@ -249,8 +249,8 @@ function mayAvoidEnumeration(attempt: Attempt, bounded: Attempt | undefined, att
 }
 
 /**
- * Returns the answer of the bounded search if it rejects the model. Rejections by other engines do not count, because
- * they may concern a feature that only that engine lacks.
+ * Returns an answer that rejects the model: that of the bounded search, or one with a failed evaluation. Other rejections
+ * do not count, because they may concern a feature that only that engine lacks.
  */
 export function refusalIn(attempts: readonly Attempt[]): Evidence<Details> | undefined {
   return attempts.find((s) => isFinal(s) && ownVerdict(s)?.kind === "error")?.answer ?? undefined;

@@ -49,8 +49,11 @@ export function infinityAsLimit<E extends Evidence<unknown>>(evidence: E, before
 function asLimit(finding: Finding, depth: number): Finding | null {
   if (finding.kind !== "evaluation-error" && finding.kind !== "assumption") return null;
   const { code, message, hint, span } = finding.diagnostic;
-  const isUnbounded = code === "E522"; // as in `\E x : P`
-  if (!isUnbounded && !isInfiniteValue(finding.diagnostic)) return null;
-  const detail = isUnbounded && hint !== undefined ? `${message}; ${hint}` : message;
+  if (!isAboutInfinity(finding.diagnostic)) return null;
+  const detail = code === "E522" && hint !== undefined ? `${message}; ${hint}` : message;
   return { kind: "unknown", depth, reason: "incomplete", detail, span };
 }
+
+/** Whether an infinite set or function was enumerated, or a variable has no set, as in `\E x : P`. */
+export const isAboutInfinity = (diagnostic: Diagnostic): boolean =>
+  diagnostic.code === "E522" || isInfiniteValue(diagnostic);

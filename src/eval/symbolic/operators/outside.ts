@@ -18,6 +18,7 @@ export function outsideValue(cx: Context, name: Sym, args: Sym, span: Span): Sym
   inspectStrings(cx, span);
   const results = new Map<Ground, Term>();
   for (const { guard, value } of alternatives) {
+    if (value === cx.m.noValue) continue; // an argument has failed
     invariant(typeof value.value === "object" && value.value.kind === "tuple", "Outside is applied to a sequence");
     const answer = callOutside(name.value, value.value.elements, cx.machine.program.outside);
     if (answer instanceof Refusal) fail(cx, guard, "kind", span);
