@@ -240,10 +240,14 @@ test.each<[name: string, content: unknown, expected: readonly unknown[]]>([
   ["two results", manifest("Lock.tla", {}, { result: "safety failure" }), [expect.stringContaining("E745")]],
   ["two sizes", manifest("Lock.tla", { distinctStates: 1 }, { distinctStates: 2 }), [expect.stringContaining("E745")]],
   ["a truncated text", JSON.stringify(manifest("Lock.tla", {})).slice(0, -1), [expect.stringContaining("E741")]],
-  ["a misspelt result", manifest("Lock.tla", { result: "safety-failure" }), [expect.stringContaining("E742 'result'")]],
-  ["a misspelt mode", manifest("Lock.tla", { mode: "exhaustive" }), [expect.stringContaining("E742 'mode'")]],
   [
-    "models that are no list",
+    "a misspelled result",
+    manifest("Lock.tla", { result: "safety-failure" }),
+    [expect.stringContaining("E742 'result'")],
+  ],
+  ["a misspelled mode", manifest("Lock.tla", { mode: "exhaustive" }), [expect.stringContaining("E742 'mode'")]],
+  [
+    "models that are not a list",
     { modules: [{ path: "Lock.tla", models: {} }] },
     [expect.stringContaining("E742 'models'")],
   ],
