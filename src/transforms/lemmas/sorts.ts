@@ -46,7 +46,13 @@ export class Sort {
     merged.#parent = kept;
     kept.isOrdered ||= merged.isOrdered;
     for (const constant of merged.constants) kept.constants.add(constant);
-    for (const [name, part] of merged.#parts) kept.part(name).unify(part);
+    // a missing part is adopted, since copying a sort that contains itself would never end
+    for (const [name, part] of merged.#parts) {
+      const parts = kept.root.#parts;
+      if (parts.has(name)) kept.part(name).unify(part);
+      else parts.set(name, part);
+    }
+    kept.#collapse();
     return kept.root;
   }
 
