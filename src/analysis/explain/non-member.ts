@@ -170,7 +170,7 @@ function inComponents(
   const explained = wrong.map(({ key, component, set }) => {
     const offender = { value: component, place: readablePlace(place, [key]), depth };
     const { sentences, distance } = outside(scene, offender, set);
-    return { sentences, distance: noun !== "key" && isTag(scene, set) ? distances.tag : distance };
+    return { sentences, distance: (noun === "key" ? null : tagDistance(scene, set)) ?? distance };
   });
   const sentences = [
     ...missing.slice(0, 1).map((key) => `${place} lacks the ${noun} ${name(key)}${andMore(missing)}`),
@@ -183,10 +183,11 @@ function inComponents(
 
 const andMore = ({ length }: readonly unknown[]): string => (length > 1 ? ` (and ${length - 1} more)` : "");
 
-/** Whether a set has one element, and so tells the alternatives of a union apart. */
-function isTag(scene: Scene, set: Part): boolean {
+/** A set that lists its elements tells the alternatives of a union apart, and the shorter it is, the better. Returns
+ *  the distance of a value outside such a set, and null for any other set. */
+function tagDistance(scene: Scene, set: Part): number | null {
   const { expr } = definitionOf(scene, set);
-  return expr.kind === "set" && expr.elements.length === 1;
+  return expr.kind === "set" ? distances.tag - Math.min(expr.elements.length, distances.key) : null;
 }
 
 /** Explains a set that is not a subset of `set`, by its first element outside. That element is called `e`. */

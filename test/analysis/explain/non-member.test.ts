@@ -80,6 +80,11 @@ test.each<[value: string, claim: string, sentences: readonly string[]]>([
     ],
   ],
   [
+    '[type |-> "Ack", src |-> a]',
+    'v \\in [type : {"go", "stop"}] \\cup [type : {"ack"}, src : Node]',
+    ['the nearest alternative for v is [type : {"ack"}, src : Node]', 'v.type = "Ack" is not in {"ack"}'],
+  ],
+  [
     "{[s |-> {<<4>>}]}",
     "v \\subseteq [s : SUBSET Seq(0..1)]",
     ["v contains e = [s |-> {<<4>>}]", "e.s contains e2 = <<4>>", "e2[1] = 4 is not in 0..1"],
