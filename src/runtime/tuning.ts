@@ -855,7 +855,7 @@ export const tuning = {
   /** The scheduling policy of all portfolios; `portfolio/policy.ts` applies it. */
   policy: {
     /** The factor by which the trend of its outlook scales a strategy's weight. */
-    factors: { stalled: 0.25, promising: 3, finishing: 24 },
+    factors: { stalled: 0.25, promising: 5, finishing: 24 },
     /** An explicit search is in reach if it is forecast to need at most this much work, and finishing if that is `soon`
      *  times its work so far. Between the two amounts of work in `trusted`, it is promising whatever its forecast. */
     forecast: { inReach: 600, soon: 8, trusted: { from: 1.5, to: 10 } },

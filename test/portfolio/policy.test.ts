@@ -18,7 +18,7 @@ const worker = { hasStarted: false, hasWorker: true, warmUp: 1 };
 
 test.each<[string, readonly Runner[], number, readonly number[]]>([
   // Columns: the rule, the runners on two threads, the second, and their weights.
-  ["an outlook scales a weight", [runner("a", { outlook: { trend: "promising" } }), runner("b")], 0, [3, 1]],
+  ["an outlook scales a weight", [runner("a", { outlook: { trend: "promising" } }), runner("b")], 0, [5, 1]],
   ["a strategy waits for its delay", [runner("a"), runner("b", { hasStarted: false, delay: 2 })], 1, [1, 0]],
   ["unless nothing else runs", [runner("a", { hasStarted: false, delay: 5 })], 1, [1]],
   ["a worker starts once its share has earned its warm-up", [runner("a"), runner("b", worker)], 1, [1, 1]],

@@ -5,8 +5,8 @@ import { bestAlone, replay, scoreOf } from "../../bench/policy/replay.ts";
 
 test.each([
   // Columns: cores; then the geometric mean and the maximum of `check` over its best engine. Lower them with a gain.
-  [2, 9, 9],
-  [16, 9, 9],
+  [2, 2.1, 6],
+  [16, 1.85, 4.5],
 ])("on %i cores, the policy loses no answer and gets no slower", async (cores, mean, worst) => {
   const runs = [];
   for (const recording of readRecordings(".")) {

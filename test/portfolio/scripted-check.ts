@@ -200,7 +200,7 @@ export async function run(script: Script, options: RunOptions = {}): Promise<Out
         if (outlook !== undefined) listener.emit({ kind: "outlook", outlook }, at - began);
         if (isLast(event)) running.delete(work);
       }
-      listener.worked(seconds + 2 * round - began);
+      listener.worked((seconds + 2 * round - began) * (name === "explore" && seconds > began ? 64 : 1));
       if (!running.has(work)) listener.ended();
     };
     running.add(work);

@@ -23,7 +23,7 @@ async function makeCalls(calls: readonly Call[]): Promise<void> {
   }
   // the answers are printed last, since later calls must not change them either
   const results = made.map(({ answer, exactWork }) => ({ ...toJson(answer), exactWork }));
-  console.log(JSON.stringify(results, (key, value) => (isTimed(key) ? undefined : value)));
+  process.stdout.write(JSON.stringify(results, (key, value) => (isTimed(key) ? undefined : value)));
 }
 
 void makeCalls(JSON.parse(readFileSync(0, "utf8")));
