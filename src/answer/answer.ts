@@ -24,6 +24,7 @@ import type { Obligation } from "../eval/verdict/obligation.ts";
 import type { Evidence } from "../eval/verdict/evidence.ts";
 import type { LemmaTest } from "./lemma-test.ts";
 import type { Stepping, TraceValues } from "./stepped.ts";
+import type { Witness } from "./witness.ts";
 import type { MutationReport } from "./mutation.ts";
 import type { Conclusion } from "../eval/verdict/conclude.ts";
 
@@ -115,6 +116,10 @@ export interface Details {
   readonly beyond?: Counterexample;
   /** From `check` and `prove`: one counterexample for each further check that was found to fail. */
   readonly furtherErrors?: readonly Counterexample[];
+  /** The run has gone on after its errors, to answer each check. */
+  readonly hasKeptGoing?: boolean;
+  /** The result for each of the option `witnesses`. */
+  readonly witnesses?: readonly Witness[];
   /** From `check` with several engines: the result of each. */
   readonly engines?: readonly EngineSummary[];
   /** From `check` with several engines: whether the counterexample is known to be a shortest one. */

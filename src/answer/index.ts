@@ -20,3 +20,4 @@ export { type NoError, noErrorIn, verdictsOf } from "../eval/verdict/conclude.ts
 export { notChecked } from "../eval/verdict/omission.ts";
 export { isAboutUndefined } from "../eval/verdict/error-verdict.ts";
 export type { LemmaTest } from "./lemma-test.ts";
+export type { Witness } from "./witness.ts";

@@ -13,13 +13,15 @@ import type { Options } from "../portfolio/options.ts";
 import type { OptionsOf, BoundedOptionName } from "./options.ts";
 import { pastUndefined } from "./past-undefined.ts";
 import { infinityAsLimit } from "../eval/verdict/limit-verdict.ts";
-import { withBothTexts } from "./with-both-texts.ts";
+import { answerAll } from "./answer-all.ts";
 import { withEveryOrder } from "./with-every-order.ts";
 import type { Diagnostic } from "../core/diagnostic/index.ts";
 
 export type CheckOptions = OptionsOf<
   | BoundedOptionName
   | "engines"
+  | "keepGoing"
+  | "witnesses"
   | "beyondLength"
   | "looksBeyond"
   | "workers"
@@ -35,7 +37,7 @@ export type CheckOptions = OptionsOf<
  *  reachable state, or no error up to `length` steps. `details.engines` has the result of each engine. The policy
  *  decides when the run ends. */
 export async function check(model: Model, options: CheckOptions = {}): Promise<Checked> {
-  return withBothTexts(model, options, (text, own) =>
+  return answerAll("check", model, options, (text, own) =>
     pastUndefined(text, own, (checkOptions) =>
       withEveryOrder(text, checkOptions, checkWithTlcSemantics, options.engines?.length !== 1),
     ),
@@ -81,7 +83,9 @@ async function checkWithTlcSemantics(given: Model, options: CheckOptions): Promi
 
 /** Whether an option is set that jobs do not support. */
 export const needsThisMachine = (options: Options): boolean =>
-  givenOptions(options).some((name) => name !== "encoding");
+  givenOptions(options).some((name) => name !== "encoding") ||
+  options.keepGoing === true ||
+  options.witnesses !== undefined;
 
 /** Returns the diagnostics that `check` reports about a model before it starts an engine. */
 export function diagnose(model: Model): readonly Diagnostic[] {

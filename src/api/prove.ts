@@ -3,17 +3,27 @@ import type { Model } from "../frontend/model/index.ts";
 import { runAlone } from "../portfolio/run-alone.ts";
 import { prove as strategy } from "../portfolio/strategies/prove.ts";
 import type { OptionsOf } from "./options.ts";
-import { withBothTexts } from "./with-both-texts.ts";
+import { answerAll } from "./answer-all.ts";
 import { withEveryOrder } from "./with-every-order.ts";
 
 export type ProveOptions = OptionsOf<
-  "strategies" | "lemmas" | "encoding" | "seed" | "workers" | "besideOthers" | "profile" | "onProfile" | "onDraft"
+  | "strategies"
+  | "keepGoing"
+  | "witnesses"
+  | "lemmas"
+  | "encoding"
+  | "seed"
+  | "workers"
+  | "besideOthers"
+  | "profile"
+  | "onProfile"
+  | "onDraft"
 >;
 
 /** Proves the properties by inferring an inductive invariant, or finds a counterexample. `details.certificate` has the
  *  invariant, which is parsed again and validated before the proof is reported. */
 export function prove(model: Model, options: ProveOptions = {}): Promise<Checked> {
-  return withBothTexts(model, options, (text, own) =>
+  return answerAll("prove", model, options, (text, own) =>
     withEveryOrder(text, own, (one, given) => runAlone("prove", strategy, one, given)),
   );
 }

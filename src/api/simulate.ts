@@ -4,10 +4,11 @@ import { runAlone } from "../portfolio/run-alone.ts";
 import { simulate as strategy } from "../portfolio/strategies/simulate.ts";
 import type { OptionsOf } from "./options.ts";
 import { isUnlistable } from "../eval/explicit/index.ts";
-import { withBothTexts } from "./with-both-texts.ts";
+import { answerAll } from "./answer-all.ts";
 
 export type SimulateOptions = OptionsOf<
   | "walks"
+  | "witnesses"
   | "length"
   | "seed"
   | "uniform"
@@ -24,7 +25,7 @@ export type SimulateOptions = OptionsOf<
 /** Looks for a violation by guided search, and minimizes its trace. Without one the verdict is `unknown`, and
  *  `details.coverage` says how much the walks have seen. The same seed and number of workers take the same walks. */
 export function simulate(model: Model, options: SimulateOptions = {}): Promise<Checked> {
-  return withBothTexts(model, options, (one, given) => runAlone("simulate", strategy, one, given));
+  return answerAll("simulate", model, options, (one, given) => runAlone("simulate", strategy, one, given));
 }
 
 /** Whether walks gave up on a model that a symbolic search may decide, such as one with a set that cannot be

@@ -71,15 +71,19 @@ function unfinished(other: Checked): Checked {
 
 const worstFirst: readonly Strength[] = ["violated", "unknown", "bounded", "complete"];
 
-/** Selects the worst answer: by strength, then one with an error beyond its bound. Among `unknown` or bounded ones
- *  it takes the shallowest, since its depth must hold for the others too. */
+/** Selects the worst answer: by strength, an unreachable goal after other errors, then one with an error beyond its
+ *  bound. Among `unknown` or bounded ones it takes the shallowest, since its depth must hold for the others too. */
 function worstOf(answers: readonly Swept[]): Checked {
   const rank = ({ answer }: Swept): number => worstFirst.indexOf(strengthOf(answer.verdict));
+  const isAboutGoal = ({ answer: { verdict, details } }: Swept): number =>
+    Number(verdict.kind === "assumption" && details.witnesses?.some(({ name }) => name === verdict.name) === true);
   const isClean = ({ answer }: Swept): number => Number(answer.details.beyond === undefined);
   // A depth is at least -1, so an invalid model comes before every `unknown`.
   const reach = ({ answer: { verdict } }: Swept): number =>
     verdict.kind === "unknown" || (verdict.kind === "holds" && !verdict.complete) ? verdict.depth : -2;
-  const [worst] = answers.toSorted((a, b) => rank(a) - rank(b) || isClean(a) - isClean(b) || reach(a) - reach(b));
+  const [worst] = answers.toSorted(
+    (a, b) => rank(a) - rank(b) || isAboutGoal(a) - isAboutGoal(b) || isClean(a) - isClean(b) || reach(a) - reach(b),
+  );
   return worst.answer;
 }
 

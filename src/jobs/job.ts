@@ -95,6 +95,7 @@ const requestFields: Readonly<Record<keyof ModelRequest, Kind>> = {
   first: "strings",
   typedItf: "boolean",
   unrestricted: "boolean",
+  onlyBehaviours: "boolean",
   primedInit: "boolean",
   mutation: "string",
   comparesSteps: "boolean",

@@ -106,6 +106,12 @@ export interface PlainOptions {
   /** Continue after violated invariants and action properties, like TLC's -continue: `others` has the later ones. A
    *  deadlock or an evaluation error still ends the search. Default false. */
   readonly continue?: boolean;
+  /** Go on after an error, until each invariant, property and deadlock check is answered. `details.furtherErrors` has
+   *  one trace for each further check that fails; `maxErrors` is ignored. Default false. */
+  readonly keepGoing?: boolean;
+  /** State predicates or actions, as names or expressions, that some behaviour must reach within the constraints.
+   *  `details.witnesses` has the result of each. */
+  readonly witnesses?: readonly string[];
   /** One of `solverNames`. Default "auto": the embedded solvers. */
   readonly solver?: string;
   /** The integer encoding: "auto", "mixed", "bits" or "integers". Default "auto". */

@@ -8,6 +8,7 @@ import { restrictionText } from "../eval/verdict/restriction.ts";
 import { type Counterexample, isCounterexample } from "../eval/verdict/verdict.ts";
 import { whyJson } from "./explain-json.ts";
 import { explainObligation, lemmaSentence } from "./failing-lemmas.ts";
+import { type Witness, witnessSentence } from "../answer/witness.ts";
 import type { Report } from "./report.ts";
 
 /** Returns the fields `counterexamplesToInduction` and `lemmaTests` of the JSON report of `induct`. Both are absent if
@@ -46,4 +47,15 @@ function lemmaTestJson(test: LemmaTest, answer: Checked): unknown {
 /** Returns a counterexample in ITF, after the ALIAS. */
 export function traceJson(verdict: Counterexample, { shown, model }: Checked): ItfTrace {
   return toItf(shown(verdict.trace), { source: model.request.spec, description: headline(verdict) }, model);
+}
+
+/** Returns the trace of a witness in ITF, after the ALIAS. */
+export function witnessItf(witness: Extract<Witness, { status: "reached" }>, { model, shown }: Checked): unknown {
+  return toItf(shown(witness.trace), { source: model.request.spec, description: witnessSentence(witness) }, model);
+}
+
+/** Returns an entry of the field `witnesses`. */
+export function witnessJson(witness: Witness, answer: Checked): unknown {
+  if (witness.status !== "reached") return witness;
+  return { ...witness, depth: witness.trace.states.length - 1, trace: witnessItf(witness, answer) };
 }

@@ -10,6 +10,7 @@ import { falseLemmas } from "../answer/lemma-test.ts";
 import { makesFormulas } from "./profile-json.ts";
 import { exportFiles } from "./export-files.ts";
 import { isNew, type OutFile } from "./out-file.ts";
+import { witnessItf } from "./counterexamples-json.ts";
 import { pageFiles } from "./page-files.ts";
 import { recordOf } from "./record.ts";
 import { type TraceFileContext, traceFiles } from "./trace-files.ts";
@@ -65,12 +66,22 @@ function checkedFiles(answer: Checked, times: Times): readonly OutFile[] {
   return [
     ...certificateFiles(details),
     ...(induction === undefined ? counterexamples(answer, times) : inductionFiles(answer, induction, times)),
+    ...witnessFiles(answer),
     ...recordFiles(answer, times.started),
     ...(exported === undefined ? [] : exportFiles(model.name, exported)),
     ...(horn === undefined ? [] : [{ name: `${model.name}.smt2`, text: horn.text }]),
     ...(profile === undefined ? [] : profileFiles(profile, model)),
     ...pageFiles(answer),
   ];
+}
+
+/** Returns the trace of each witness that was reached, numbered by its place among all witnesses. */
+function witnessFiles(answer: Checked): readonly OutFile[] {
+  return (answer.details.witnesses ?? []).flatMap((witness, i) => {
+    if (witness.status !== "reached") return [];
+    const text = `${JSON.stringify(witnessItf(witness, answer), null, 2)}\n`;
+    return [{ name: `${answer.model.name}_Witness${i + 1}.itf.json`, text }];
+  });
 }
 
 /** Returns a module and a configuration for each certificate, and the module for TLAPS. */

@@ -16,15 +16,16 @@ import { type PackedTrace, packTrace } from "../core/trace/index.ts";
 import { printValue } from "../core/value/index.ts";
 import { remember } from "../base/remember.ts";
 import { escapeDot } from "../base/escape.ts";
+import { witnessSentence } from "../answer/witness.ts";
 import { pageTemplate } from "./page-template.node.ts";
 
 /** Returns a self-contained HTML page for each trace of an answer, such as `Spec_Trace1.html`, and the files of the
  *  induction table and the state graph if the answer has them. */
 export function pageFiles(answer: Answer): readonly OutFile[] {
   const isInduction = answer.kind === "checked" && answer.details.induction !== undefined;
-  const filesOf = (pages: readonly TracePage[], stem: string): readonly OutFile[] =>
+  const filesOf = (pages: readonly (TracePage | null)[], stem: string): readonly OutFile[] =>
     pages.flatMap((page, i) => {
-      const text = fillPage(page);
+      const text = page && fillPage(page);
       return text === null ? [] : [{ name: `${answer.model.name}_${stem}${i + 1}.html`, text }];
     });
   const pages = pagesOf(answer);
@@ -34,8 +35,18 @@ export function pageFiles(answer: Answer): readonly OutFile[] {
     ...proofFiles(answer, pages),
     ...traces,
     ...filesOf(pagesOfFalseLemmas(answer), "Trace"),
+    ...filesOf(witnessPages(answer), "Witness"),
     ...graphFiles(answer),
   ];
+}
+
+/** Returns the page of each witness, or null for one that was not reached. */
+export function witnessPages({ model, problem, shown, details }: Checked): readonly (TracePage | null)[] {
+  return (details.witnesses ?? []).map((witness) =>
+    witness.status === "reached"
+      ? pageOfTrace(model, nameSteps(problem, witness.trace), witnessSentence(witness), shown)
+      : null,
+  );
 }
 
 function pagesOfFalseLemmas({ model, problem, shown, details }: Checked): readonly TracePage[] {
@@ -74,7 +85,8 @@ function counterexamplesOf({ model, problem, verdict, others, shown, details }: 
     const reusable = explained?.verdict === found ? explained : undefined;
     return [pageOfCounterexample(model, checkedProblem, found, shown, reusable)];
   };
-  if (details.induction === undefined) return [verdict, ...others].flatMap((found) => pagesIn(problem, found));
+  if (details.induction === undefined)
+    return [verdict, ...others, ...(details.furtherErrors ?? [])].flatMap((found) => pagesIn(problem, found));
   return details.induction.obligations.flatMap((obligation) =>
     obligation.counterexamples.flatMap((found) => pagesIn(problemOfObligation(problem, obligation, found), found)),
   );

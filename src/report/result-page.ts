@@ -4,7 +4,7 @@ import { printValue } from "../core/value/index.ts";
 import type { Obligation, ObligationResult } from "../eval/verdict/obligation.ts";
 import { type Counterexample, isCounterexample } from "../eval/verdict/verdict.ts";
 import type { OutFile } from "./out-file.ts";
-import { fillPage, pagesOf } from "./page-files.ts";
+import { fillPage, pagesOf, witnessPages } from "./page-files.ts";
 import { resultText, worstFirst } from "./text/obligations-text.ts";
 import { toText } from "./text/to-text.ts";
 import type { TracePage } from "./trace-page.ts";
@@ -53,7 +53,8 @@ export function resultPageFiles(answer: Answer): readonly OutFile[] {
 export function resultPage(answer: Answer): ResultPage {
   const { model } = answer;
   const text = toText(answer, { color: false, width: 120 });
-  const traces = pagesOf(answer);
+  const witnessed = answer.kind === "checked" ? witnessPages(answer).filter((page) => page !== null) : [];
+  const traces = [...pagesOf(answer), ...witnessed];
   const proofs = answer.kind === "checked" ? proofsOf(answer) : [];
   const checks = answer.kind === "checked" ? checkRows(answer, proofs) : [];
   const otherTraces = traces.flatMap(({ finding, fails }, trace): readonly CheckRow[] => {
@@ -102,8 +103,16 @@ function checkRows(answer: Checked, proofs: readonly Proof[]): readonly CheckRow
   const { model, details, obligations = [] } = answer;
   // in the order of `pagesOf`
   const verdicts = details.induction?.obligations.flatMap((one) => one.counterexamples);
-  const errors = (verdicts ?? [answer.verdict, ...answer.others]).filter(isCounterexample);
+  const errors = (verdicts ?? [answer.verdict, ...answer.others, ...(details.furtherErrors ?? [])]).filter(
+    isCounterexample,
+  );
   const indexOrNull = (index: number): number | null => (index < 0 ? null : index);
+  const reached = (details.witnesses ?? []).filter(({ status }) => status === "reached").map(({ name }) => name);
+  const traceOf = (check: Obligation): number | null => {
+    if (check.kind === "possible" && reached.includes(check.name))
+      return pagesOf(answer).length + reached.indexOf(check.name);
+    return check.result.status === "violated" ? indexOrNull(errors.findIndex((error) => refutes(error, check))) : null;
+  };
   return worstFirst(obligations).map((check) => {
     const { kind, name, result } = check;
     const definition = kind === "deadlock" ? null : model.lowered?.find(name);
@@ -113,7 +122,7 @@ function checkRows(answer: Checked, proofs: readonly Proof[]): readonly CheckRow
       status: result.status,
       result: resultText(check),
       place: definition == null ? null : describePlace(definition.span, model.sources),
-      trace: result.status === "violated" ? indexOrNull(errors.findIndex((error) => refutes(error, check))) : null,
+      trace: traceOf(check),
       invariant: result.status === "proved" ? indexOrNull(proofs.findIndex(({ proves }) => proves(check))) : null,
     };
   });

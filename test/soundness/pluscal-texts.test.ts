@@ -46,6 +46,13 @@ test.each([
   expect(results).toEqual(expected);
 });
 
+test("a goal that only one text reaches is not decided, and hides no violation in the other", async () => {
+  const model = await modelOf(project(harmless(forced), "OpensAtTop"));
+  const options = { witnesses: ["open /\\ floor = 0"], keepGoing: true, engines: ["explore"], workers: 1 } as const;
+  const answer = await talus.check(model, options);
+  expect([talus.exitCodeOf(answer), answer.details.witnesses?.[0].status]).toEqual([12, "not reached"]);
+});
+
 test.each([
   ["a helper", sample("Gate"), "12 W216 W218"],
   [

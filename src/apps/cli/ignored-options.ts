@@ -57,6 +57,12 @@ const rules: readonly Rule[] = [
     ignores: ["disk", "spill"],
     reason: "without the engine explore",
   },
+  {
+    commands: ["check"],
+    when: ({ options }) => options.keepGoing === true,
+    ignores: ["max-error"],
+    reason: "with --keep-going",
+  },
   { commands: ["explain"], when: ({ json }) => json, ignores: ["markdown"], reason: "with --json" },
   {
     commands: ["mutate"],

@@ -31,6 +31,8 @@ const optionTexts = {
   safety: "properties that the candidate must imply; default: the configured invariants",
   full: "list every obligation with the lemmas that it needs, and all variables of each state",
   lemma: "state predicates to try first as lemmas: names or expressions",
+  witness: "state predicates or actions that must be reachable; returns a trace to each",
+  "keep-going": "answer every check, also after an error",
   mutant: "check only the mutant with this number, and show its trace",
   state: "number of a state of the trace, from 1",
   walks: "number of random walks",
@@ -70,7 +72,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       "Returns a counterexample, a proof, or the depth up to which there is no error.",
     operands: { spec },
     needs: ["spec"],
-    options: [...model, "temporal", "no-deadlock", "length", "beyond-length", "timeout"],
+    options: [...model, "temporal", "no-deadlock", "length", "beyond-length", "witness", "keep-going", "timeout"],
   },
   prove: {
     command: "prove",

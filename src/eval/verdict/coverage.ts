@@ -81,6 +81,10 @@ export const noBehaviours = (problem: Problem): Coverage =>
 export const onlyAssumptions = (ids: readonly ObligationId[]): Coverage =>
   cover(ids, { extent: "all", depth: 0, within: [] });
 
+/** Returns the coverage of goals. Precondition: each has a replayed trace. */
+export const reachedGoals = (goals: readonly { name: string }[]): readonly Coverage[] =>
+  goals.length === 0 ? [] : [cover(idsOf("possible", goals), { extent: "all", depth: 0, within: [] })];
+
 /** Returns the coverage of a search, depth by depth, that these verdicts have ended: none after an error, and otherwise
  *  up to the depth of the first. */
 export function untilStopped(

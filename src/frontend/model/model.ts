@@ -54,6 +54,8 @@ export interface ModelRequest extends TextChoice {
   readonly typedItf?: boolean;
   /** Ignore CONSTRAINT, ACTION_CONSTRAINT, SYMMETRY, VIEW, ALIAS and POSTCONDITION, as Apalache does. Default false. */
   readonly unrestricted?: boolean;
+  /** Ignore SYMMETRY, VIEW, POSTCONDITION, _POSSIBLE and _PERIODIC, for a query about all behaviours. Default false. */
+  readonly onlyBehaviours?: boolean;
   /** `x'` in the initial predicate means `x`, as in Apalache. Default false: it is an error. */
   readonly primedInit?: boolean;
   /** `Guess` of the module Apalache is CHOOSE, as for TLC. Default false: it is a free choice. */

@@ -67,7 +67,7 @@ function readOneText(
   const written = readConfigFile(files.config, host);
   const configFile = request.unrestricted === true ? unrestricted(written) : written;
   const constants = withConstants(configFile.config, request.constants ?? []);
-  const { config } = constants;
+  const config = request.onlyBehaviours === true ? onlyBehaviours(constants.config) : constants.config;
   const given = [constants.given, ...givenIn(request), ...extra].filter(({ entries }) => entries.length > 0);
   const sources: Sources = new Map([
     ...loading.sources,
@@ -222,4 +222,9 @@ function unrestricted(configFile: ReadConfig): ReadConfig {
   const lists = { constraints: [], actionConstraints: [], postconditions: [] };
   const config: Config = { ...configFile.config, ...lists, symmetry: null, view: null, alias: null };
   return { ...configFile, config, diagnostics: [...configFile.diagnostics, ...warnings] };
+}
+
+/** Returns the configuration without the sections that merge states, or that are about a search as a whole. */
+function onlyBehaviours(config: Config | null): Config | null {
+  return config && { ...config, symmetry: null, view: null, postconditions: [], possible: [], periodic: null };
 }

@@ -13,6 +13,18 @@ export function obligationsText(obligations: readonly Obligation[]): string {
 export const worstFirst = (obligations: readonly Obligation[]): readonly Obligation[] =>
   obligations.toSorted((a, b) => rankOf(a) - rankOf(b));
 
+/** Returns the same as a table, with a line for each check. */
+export function obligationsTable(obligations: readonly Obligation[]): string {
+  const rows = obligations
+    .filter(({ kind, result }) => kind !== "assumption" || result.status !== "proved")
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .map((one) => [namesOf([one], obligations)[0].replaceAll(/\s+/g, " "), resultText(one)]);
+  const width = Math.min(maxNameWidth, Math.max(0, ...rows.map(([name]) => name.length)));
+  return rows.map(([name, result]) => `${name.padEnd(width)}  ${result}\n`).join("");
+}
+
+const maxNameWidth = 40;
+
 /** Ranks the worst result first. An unchecked obligation that the command does not require comes last. */
 function rankOf({ required, result }: Obligation): number {
   return { violated: 0, unchecked: required ? 1 : 4, holds: 2, proved: 3 }[result.status];
@@ -30,13 +42,13 @@ function namesOf(group: readonly Obligation[], all: readonly Obligation[]): read
   return [...new Set(names)];
 }
 
-export function resultText({ name, result }: Obligation): string {
+export function resultText({ kind, name, result }: Obligation): string {
   const within = "within" in result && result.within.length > 0 ? ` within ${result.within.join(" and ")}` : "";
   switch (result.status) {
     case "violated":
-      return "violated";
+      return kind === "possible" ? "unreachable" : "violated";
     case "proved":
-      return `proved${within}`;
+      return kind === "possible" ? "reached" : `proved${within}`;
     case "holds":
       return `holds to depth ${result.depth}${within}`;
     case "unchecked":

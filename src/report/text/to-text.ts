@@ -25,7 +25,8 @@ import type { Style } from "./style.ts";
 import { sweepText, verdictSections } from "./verdict-text.ts";
 import { summaryText } from "./summary-text.ts";
 import { traceText } from "./trace-text.ts";
-import { obligationsText } from "./obligations-text.ts";
+import { obligationsTable, obligationsText } from "./obligations-text.ts";
+import { witnessSections } from "./witnesses-text.ts";
 import { learnedText } from "./learned-text.ts";
 import { mutationText } from "./mutation-text.ts";
 import { essential, plain, type Section, textOf, titled, withLead } from "./section.ts";
@@ -107,7 +108,9 @@ function checkedSections(answer: Checked, options: TextOptions): readonly Sectio
   const profile = details.profile === undefined ? "" : `\n${profileText(details.profile, model, options)}`;
   const isListed = options.brief !== true && options.markdown === undefined;
   const checks = isListed ? obligationsText(answer.obligations ?? []) : "";
-  return [...mainSections(answer, options), plain(checks), plain(profile)];
+  const main = [...mainSections(answer, options), ...witnessSections(answer, options)];
+  if (details.hasKeptGoing !== true) return [...main, plain(checks), plain(profile)];
+  return [essential(`${obligationsTable(answer.obligations ?? [])}\n`), ...main, plain(profile)];
 }
 
 /** Returns the verdict and its evidence. The details that an answer has determine the form. */

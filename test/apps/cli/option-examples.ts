@@ -126,6 +126,8 @@ export const examples: Readonly<Record<string, string>> = {
   "split --engine": "explore",
   "--strategy": "houdini",
   "--lemma": "FALSE",
+  "--keep-going": "| --inv Few,Type",
+  "--witness": "Few | @/M.tla --no-deadlock",
   "--mutant": "1 | @/M.tla",
   "--threshold": "100 | @/M.tla --next Jump --no-deadlock",
   "--parts": "1",

@@ -73,6 +73,19 @@ export const searchOptions = {
     byCommand: { split: { text: "split the timed-out jobs in DIR further, and double their time limit" } },
     read: () => ({ options: { continue: true } }),
   },
+  "keep-going": {
+    value: null,
+    text: "go on after an error, and answer each invariant, property and deadlock check",
+    commands: ["check", "prove"],
+    read: () => ({ options: { keepGoing: true } }),
+  },
+  witness: {
+    value: "EXPR,...",
+    text: "state predicates or actions that some behaviour must reach; prints a trace to each",
+    repeatable: true,
+    commands: ["check", "prove", "simulate"],
+    read: (value) => ({ options: { witnesses: value.list() } }),
+  },
   "max-error": {
     value: "N",
     text: "find up to N distinct counterexamples",

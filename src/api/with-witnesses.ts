@@ -1,0 +1,178 @@
+// `--witness`: a goal is the mirror image of an invariant. A counterexample to "never P" is a witness of P, and a proof of
+// it shows that P is unreachable. So the engines search a second model, whose invariants are the negated goals.
+import type { Checked, CommandName, Witness } from "../answer/index.ts";
+import { noSpan } from "../base/span.ts";
+import type { Diagnostic } from "../core/diagnostic/index.ts";
+import { checksOf } from "../core/ir/checks-of.ts";
+import { mayHaveOther, writesRegister } from "../core/ir/effects.ts";
+import type { Problem } from "../core/ir/ir.ts";
+import { evaluationDiagnostic } from "../eval/explicit/catalogue.ts";
+import { unknownIn } from "../eval/verdict/conclude.ts";
+import { reachedGoals } from "../eval/verdict/coverage.ts";
+import { errorIn, isPastAssumptions, refutedIn } from "../eval/verdict/evidence.ts";
+import { isSame, type Obligation } from "../eval/verdict/obligation.ts";
+import { type Finding, isCounterexample, unknownVerdict } from "../eval/verdict/verdict.ts";
+import { configDiagnostic } from "../frontend/config/catalogue.ts";
+import { type Model, resolve } from "../frontend/model/index.ts";
+import { givenFor, including, readModel } from "../frontend/model/read-model.ts";
+import { answerOf } from "../portfolio/obligations/answer-of.ts";
+import { required } from "../portfolio/obligations/list-obligations.ts";
+import { begin } from "../portfolio/run/options.ts";
+import { refused } from "../portfolio/run/refused.ts";
+import { deadlineIn } from "../runtime/clock.ts";
+import type { Command } from "./keep-going.ts";
+import type { Options } from "./options.ts";
+import { textsOf } from "./with-both-texts.ts";
+
+/** A goal of the user, and the checks that hold if it is unreachable. */
+interface Goal {
+  readonly name: string;
+  readonly about: Witness["about"];
+  readonly invariant: string;
+  /** A predicate on the initial states, if the invariant is about steps but the goal about states. */
+  readonly initial?: string;
+}
+
+/** Runs a command with half of the time, and again for the `witnesses` of the options. After an error, that takes
+ *  `keepGoing`. Precondition: the command applies that option. */
+export async function withWitnesses(
+  name: CommandName,
+  model: Model,
+  options: Options,
+  command: Command,
+): Promise<Checked> {
+  const { witnesses = [], timeoutSeconds, onDraft, onProgress } = options;
+  const deadline = deadlineIn(timeoutSeconds ?? null);
+  const [text, otherText] = textsOf(model);
+  const scope = including(text, [givenFor("--witness", witnesses)]);
+  if (model.lowered === null) return command(model, options);
+  const errors = witnessErrors(scope, witnesses);
+  if (errors.length > 0) return refused(name, scope, errors, begin(options));
+  const goals = [...new Set(witnesses)].map((witness) => goalOf(scope, witness));
+  const left = (): number => (deadline.left() ?? Infinity) * 1000;
+  const main = await command(model, {
+    ...options,
+    timeoutSeconds: timeoutSeconds && timeoutSeconds / 2,
+    onDraft: onDraft && ((draft) => onDraft(withGoals(draft, goals), left())),
+  });
+  const unsearched = withGoals(main, goals);
+  const error = errorIn(main);
+  const mayGoOn = error === undefined || (options.keepGoing === true && isPastAssumptions(error));
+  if (main.problem === null || !mayGoOn || options.signal?.aborted === true) return unsearched;
+  const obstacle = otherText === undefined ? obstacleIn(main.problem) : "the PlusCal translation may be out of date";
+  if (obstacle !== undefined) return withGoals(main, goals, undefined, obstacle);
+  onDraft?.(unsearched, left());
+  options.onNote?.("Searching for witnesses.");
+  const checks = {
+    invariants: goals.map(({ invariant }) => invariant),
+    properties: goals.flatMap(({ initial }) => initial ?? []),
+  };
+  const negated = readModel({ ...text.request, ...checks, deadlock: false, onlyBehaviours: true }, model.host);
+  const searched = await command(negated, {
+    ...options,
+    ...{ view: undefined, explain: undefined, profile: undefined, elsewhere: undefined },
+    ...{ onNote: undefined, onFound: undefined, findVacuous: false, keepGoing: true },
+    timeoutSeconds: timeoutSeconds && Math.max(0.001, left() / 1000),
+    onProgress: (progress) => onProgress?.({ ...progress, done: false }),
+    onDraft: onDraft && ((draft) => onDraft(withGoals(main, goals, draft), left())),
+  });
+  return withGoals(main, goals, searched, unknownIn(searched)?.detail);
+}
+
+const isUnrepeatable = mayHaveOther(["print", "assert", "outside", "config", "property", "level"]);
+
+/** Says why the second model could have other behaviours: it evaluates the constraints twice, and the checks never. */
+function obstacleIn(problem: Problem): string | undefined {
+  const { program, checks, liveness, view } = problem;
+  if (checksOf(problem, "restriction").some(({ expr }) => isUnrepeatable(program, expr)))
+    return "a constraint depends on the search, or changes it";
+  const dropped = [...checks, ...liveness, ...(view === null ? [] : [view])];
+  return dropped.some(({ expr }) => writesRegister(program, expr)) ? "a check calls TLCSet" : undefined;
+}
+
+function witnessErrors({ lowered, diagnostics }: Model, witnesses: readonly string[]): readonly Diagnostic[] {
+  if (lowered === null || diagnostics.some(({ severity }) => severity === "error")) return diagnostics;
+  return witnesses.flatMap((name) => {
+    const definition = lowered.find(name);
+    return definition?.level === 3
+      ? [configDiagnostic("E324", { role: "witness", name }, definition.span)]
+      : resolve(lowered, "witness", name).diagnostics;
+  });
+}
+
+/** Invariants are also checked on the states and steps that a constraint cuts off, but those do not count as witnesses. */
+function goalOf({ lowered, config }: Model, name: string): Goal {
+  const [states, steps] = [config?.constraints, config?.actionConstraints].map((all = []) =>
+    all.map(({ text }) => text),
+  );
+  // the lines of the goal keep their alignment
+  const never = (conditions: readonly string[], suffix = ""): string =>
+    `~(${conditions.map((condition) => `${condition} /\\ `).join("")}(\n${name}\n)${suffix})`;
+  const onStep = [...states.map((constraint) => `${constraint}'`), ...steps];
+  if (lowered?.find(name)?.level === 2) return { name, about: "step", invariant: never(onStep) };
+  if (steps.length === 0) return { name, about: "state", invariant: never(states) };
+  return { name, about: "state", invariant: never(onStep, "'"), initial: never(states) };
+}
+
+function witnessOf({ name, about, invariant, initial }: Goal, searched?: Checked): Witness {
+  const isOwn = (check: string | null): boolean => check === invariant || check === initial;
+  const [found] = [...(searched?.findings ?? []), ...(searched?.details.furtherErrors ?? [])]
+    .filter((one) => one.kind === "violated")
+    .filter(({ property }) => isOwn(property))
+    .sort((a, b) => a.trace.states.length - b.trace.states.length);
+  if (found !== undefined) return { name, about, status: "reached", trace: found.trace };
+  const results = (searched?.obligations ?? []).filter((one) => isOwn(one.name)).map(({ result }) => result);
+  const within = [...new Set(results.flatMap((result) => ("within" in result ? result.within : [])))];
+  const depths = results.map((result) =>
+    result.status === "proved" ? Infinity : result.status === "holds" ? result.depth : -1,
+  );
+  const depth = depths.length === (initial === undefined ? 1 : 2) ? Math.min(...depths) : -1;
+  return depth === Infinity
+    ? { name, about, status: "unreachable", within }
+    : { name, about, status: "not reached", depth, within };
+}
+
+/** Adds the goals to an answer, as obligations like those of _POSSIBLE. `searched` is the answer about their negations. */
+function withGoals(main: Checked, goals: readonly Goal[], searched?: Checked, obstacle?: string): Checked {
+  if (main.obligations === undefined) return main;
+  const witnesses = goals.map((goal) => witnessOf(goal, searched));
+  const faults = [...(searched?.findings ?? []), ...(searched?.details.furtherErrors ?? [])]
+    .filter(({ kind }) => kind !== "violated" && kind !== "unknown")
+    .flatMap((fault): readonly Finding[] => {
+      const goal = goals.find(
+        (one) => "property" in fault && [one.invariant, one.initial].includes(fault.property ?? ""),
+      );
+      if (goal !== undefined && isCounterexample(fault) && "property" in fault)
+        return [{ ...fault, property: goal.name }];
+      return errorIn(main) === undefined ? [fault] : []; // an error of the spec may be the one that is known
+    });
+  const hasError = errorIn(main) !== undefined || faults.length > 0;
+  const findings = witnesses.flatMap((witness): readonly Finding[] => {
+    const { name, about: what, status } = witness;
+    if (status === "reached" || hasError) return [];
+    if (status === "not reached")
+      return [unknownVerdict(`${name} was not reached${obstacle === undefined ? "" : `: ${obstacle}`}`)];
+    const diagnostic = { ...evaluationDiagnostic("E538", { name, what }, noSpan), hint: undefined };
+    return [{ kind: "assumption", name, diagnostic }];
+  });
+  const reached = witnesses.filter(({ status }) => status === "reached");
+  // the diagnostic of a fault quotes the negated goal
+  const sources =
+    faults.length === 0 ? main.model.sources : new Map([...main.model.sources, ...(searched?.model.sources ?? [])]);
+  const unreachable = witnesses.filter(({ status }) => status === "unreachable");
+  const answer = answerOf({
+    ...main,
+    warnings: main.warnings.filter(({ code }) => code !== "W310"), // the goals are something to check
+    refuted: [...refutedIn(main), ...unreachable.map(({ name }) => ({ kind: "possible", name }) as const)],
+    model: faults.length === 0 ? main.model : { ...main.model, sources },
+    covered: [...main.covered, ...reachedGoals(reached)],
+    findings: [...main.findings, ...faults, ...findings],
+    obligations: [...main.obligations, ...witnesses.map(({ name }) => required("possible", name))],
+    details: { ...main.details, witnesses },
+    stats: { ...main.stats, wallSeconds: (main.stats.wallSeconds ?? 0) + (searched?.stats.wallSeconds ?? 0) },
+  });
+  // `keepGoing` has joined the results of several rounds, which the evidence does not show
+  const resultOf = (one: Obligation): Obligation =>
+    (one.kind === "possible" ? undefined : main.obligations?.find((own) => isSame(own, one))) ?? one;
+  return { ...answer, obligations: answer.obligations?.map(resultOf) };
+}

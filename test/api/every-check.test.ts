@@ -1,0 +1,163 @@
+// `keepGoing` answers each check, and `witnesses` each goal.
+import { expect, test } from "vitest";
+import { type Checked, exitCodeOf } from "../../src/answer/index.ts";
+import { check, type CheckOptions, prove, simulate } from "../../src/api/index.ts";
+import { sweep } from "../../src/api/sweep.ts";
+import { memoryHost } from "../../src/frontend/model/memory-host.ts";
+import { readModel } from "../../src/frontend/model/read-model.ts";
+import { toJson, toText } from "../../src/report/index.ts";
+import { modelOfLines } from "../soundness/model-of-lines.ts";
+
+const counter = (config: string, next = "x < 9 /\\ x' \\in {x + 1, x + 2}") =>
+  modelOfLines(
+    [
+      "VARIABLE x",
+      "Init == x = 0",
+      `Next == ${next}`,
+      "Spec == Init /\\ [][Next]_x",
+      "Small == x < 3  Medium == x < 7  InRange == x <= 10  Partial == <<TRUE, TRUE>>[x + 1]",
+      "Slow == [][x' = x + 1]_x  Ends == <>(x > 8)",
+      "Below == x < 5  Leap == x' = x + 2  Parity == x % 2",
+      "Never == FALSE  Broken == <<TRUE>>[2]  Guarded == <<TRUE, TRUE>>[x']",
+    ],
+    `SPECIFICATION Spec ${config}`,
+  );
+
+const statuses = ({ obligations = [] }: Checked) =>
+  Object.fromEntries(obligations.map(({ name, result }) => [name, result.status]));
+
+const style = { color: false, width: 120 };
+const only = (engine: "explore" | "diagrams" | "bounded"): CheckOptions => ({ engines: [engine], workers: 1 });
+const commands: readonly [string, (model: Checked["model"], options: CheckOptions) => Promise<Checked>][] = [
+  ["the explicit search", (model, options) => check(model, { ...options, ...only("explore") })],
+  ["the diagrams", (model, options) => check(model, { ...options, ...only("diagrams") })],
+  ["prove", (model, options) => prove(model, { ...options, workers: 1 })],
+];
+
+test.each(commands)("%s keeps going, and answers each check", async (_, command) => {
+  const answer = await command(counter("INVARIANTS Medium InRange Partial Small PROPERTIES Slow Ends"), {
+    keepGoing: true,
+  });
+  expect(statuses(answer)).toEqual({
+    ...{ Small: "violated", Medium: "violated", Slow: "violated", Ends: "violated", "no deadlock": "violated" },
+    ...{ InRange: "proved", Partial: "unchecked" },
+  });
+  expect(exitCodeOf(answer)).toBe(13);
+  expect(toJson(answer).counterexamples).toHaveLength(6);
+  expect(toText(answer, style)).toMatch(/^Medium +violated\n.*^InRange +proved\n\nProperty Slow is violated/ms);
+});
+
+test("an error in Next keeps the other checks from being proved", async () => {
+  const model = counter("INVARIANTS Small InRange", 'Assert(x < 5, "far") /\\ x\' = x + 1');
+  const answer = await check(model, { keepGoing: true, ...only("explore") });
+  expect(statuses(answer)).toEqual({ Small: "violated", InRange: "unchecked", "no deadlock": "unchecked" });
+  expect([exitCodeOf(answer), answer.details.furtherErrors?.[0].kind]).toEqual([12, "assert"]);
+});
+
+const stops = "INVARIANT InRange CHECK_DEADLOCK FALSE";
+
+/** Returns the steps of the trace, or else the status. */
+const outcomes = ({ details: { witnesses = [] } }: Checked) =>
+  witnesses.map((witness) => (witness.status === "reached" ? witness.trace.states.length - 1 : witness.status));
+
+test.each<[string, string, readonly string[], readonly (number | string)[]]>([
+  ["states and steps", "", ["x = 0", "x = 10", "Leap"], [0, 5, 1]],
+  ["an unreachable state and step", "", ["x = 11", "x' = x"], ["unreachable", "unreachable"]],
+  [
+    "a state or a step that a CONSTRAINT cuts off",
+    "CONSTRAINT Below",
+    ["x = 4", "x = 5", "x' = 5"],
+    [2, "unreachable", "unreachable"],
+  ],
+  ["an ACTION_CONSTRAINT", "ACTION_CONSTRAINT Leap", ["x = 0", "x = 2", "x = 1"], [0, 1, "unreachable"]],
+  ["a VIEW that hides the goal", "VIEW Parity", ["x = 8"], [4]],
+])("witnesses of %s", async (_, config, witnesses, expected) => {
+  for (const [, command] of commands) {
+    const answer = await command(counter(`${stops} ${config}`), { witnesses });
+    expect(outcomes(answer)).toEqual(expected);
+    expect([exitCodeOf(answer), statuses(answer).InRange]).toEqual([
+      expected.includes("unreachable") ? 10 : 0,
+      "proved",
+    ]);
+  }
+});
+
+test("a SYMMETRY does not hide a goal that names an element, behind an INSTANCE", async () => {
+  const files = {
+    "Lock.tla":
+      "---- MODULE Lock ----\nCONSTANT P VARIABLE s\nLOCAL Add(p) == s' = s \\cup {p}\nInit == s = {}\nNext == \\E p \\in P : Add(p)\nOnly(p) == s = {p}\n====",
+    "M.tla":
+      "---- MODULE M ----\nEXTENDS TLC\nCONSTANTS a, b VARIABLE held\nL == INSTANCE Lock WITH P <- {a, b}, s <- held\nInit == L!Init\nNext == L!Next\nSym == Permutations({a, b})\n====",
+    "M.cfg": "INIT Init NEXT Next SYMMETRY Sym CONSTANTS a = a b = b",
+  };
+  const answer = await check(readModel({ spec: "M.tla" }, memoryHost(files)), {
+    witnesses: ["L!Only(a)", "L!Only(b)"],
+  });
+  expect([exitCodeOf(answer), outcomes(answer)]).toEqual([0, [1, 1]]);
+});
+
+test("a bound or walks never show that a goal is unreachable", async () => {
+  const options = { witnesses: ["x = 1", "x = 10"], length: 2, workers: 1 };
+  const answers = [
+    await check(counter(stops), { ...options, ...only("bounded") }),
+    await simulate(counter(stops), { ...options, walks: 20 }),
+  ];
+  for (const answer of answers) expect([exitCodeOf(answer), outcomes(answer)]).toEqual([20, [1, "not reached"]]);
+  expect(toText(answers[0], style)).toContain("Witness x = 10 is not reached in up to 2 steps.");
+});
+
+test.each([
+  ["a violation", "INVARIANT Small", "x = 11", 12],
+  ["a goal that cannot be evaluated", stops, "~Partial", 76],
+  ["an unknown name", stops, "Missing", 64],
+  ["a temporal formula", stops, "<>(x = 1)", 64],
+])("%s leads", async (_, config, witness, exitCode) => {
+  expect(exitCodeOf(await check(counter(config), { witnesses: [witness], ...only("explore") }))).toBe(exitCode);
+});
+
+test("no check or goal is decided without an invariant that sets its register", async () => {
+  const withRegister = (invariants: string) =>
+    modelOfLines(
+      [
+        "VARIABLE x  ASSUME TLCSet(1, 0)",
+        "Init == x = 0  Next == x < 5 /\\ x' = x + 1",
+        "Sets == TLCSet(1, x)  SetsAndFails == Sets /\\ x < 2  Gets == TLCGet(1) < 4",
+      ],
+      `INIT Init NEXT Next CHECK_DEADLOCK FALSE INVARIANTS ${invariants}`,
+    );
+  const kept = await check(withRegister("SetsAndFails Gets"), { keepGoing: true, ...only("explore") });
+  expect(statuses(kept)).toMatchObject({ SetsAndFails: "violated", Gets: "unchecked" });
+  const sought = await check(withRegister("Sets"), { witnesses: ["~Gets"], ...only("explore") });
+  expect([exitCodeOf(sought), outcomes(sought)]).toEqual([20, ["not reached"]]);
+});
+
+test.each([
+  ["an invariant of the same name", "INVARIANT Small", 12],
+  ["a POSTCONDITION", "POSTCONDITION Never", 10],
+])("witnesses are sought after the failure of %s", async (_, config, exitCode) => {
+  const options = { witnesses: ["Small", "x = 11"], keepGoing: true, ...only("explore") };
+  const answer = await check(counter(`${config} CHECK_DEADLOCK FALSE`), options);
+  expect([exitCodeOf(answer), outcomes(answer)]).toEqual([exitCode, [0, "unreachable"]]);
+  expect(toText(answer, style)).toMatch(/^x = 11 +unreachable$/m);
+});
+
+test("a later round reports a POSTCONDITION that cannot be evaluated", async () => {
+  const model = counter("INVARIANT Small POSTCONDITION Broken CHECK_DEADLOCK FALSE");
+  const answer = await check(model, { keepGoing: true, ...only("explore") });
+  expect(exitCodeOf(answer)).toBe(12);
+  expect(toText(answer, style)).toContain("E501");
+});
+
+test("a CONSTRAINT guards the ACTION_CONSTRAINT in a goal too", async () => {
+  const model = counter(`${stops} CONSTRAINT Small ACTION_CONSTRAINT Guarded`);
+  expect(outcomes(await check(model, { witnesses: ["x = 3"], ...only("explore") }))).toEqual(["unreachable"]);
+});
+
+test("in a sweep, a violation leads before an unreachable goal", async () => {
+  const model = modelOfLines(
+    ["CONSTANT N VARIABLE x", "Init == x = 0  Next == x < N /\\ x' = x + 1  Small == x < 3"],
+    "INIT Init NEXT Next INVARIANT Small CHECK_DEADLOCK FALSE CONSTANT N = 1",
+  );
+  const options = { witnesses: ["x = 2"], ...only("explore") };
+  expect(exitCodeOf(await sweep(model, [["N=1"], ["N=3"]], options, check))).toBe(12);
+});
