@@ -20,14 +20,18 @@ afterAll(() => temporaryFolders.forEach((path) => rmSync(path, { recursive: true
 test("the guide has pages with commands", ({ expect }) => expect(pages.length).toBeGreaterThan(5));
 
 /** `vitest -u` updates the pages with the current output. */
-test.concurrent.for(pages)("%s shows the current output of its commands", { timeout }, async (name, { expect }) => {
-  const directory = mkdtempSync(join(tmpdir(), "talus-guide-"));
-  temporaryFolders.push(directory);
-  const renewed = await renewPage(readFileSync(guide + name, "utf8"), directory, (words) =>
-    talus.run(words, {}, { directory }),
-  );
-  await expect(renewed).toMatchFileSnapshot(guide + name);
-});
+test.concurrent.for([...pages, "../../SKILL.md"])(
+  "%s shows the current output of its commands",
+  { timeout },
+  async (name, { expect }) => {
+    const directory = mkdtempSync(join(tmpdir(), "talus-guide-"));
+    temporaryFolders.push(directory);
+    const renewed = await renewPage(readFileSync(guide + name, "utf8"), directory, (words) =>
+      talus.run(words, {}, { directory }),
+    );
+    await expect(renewed).toMatchFileSnapshot(guide + name);
+  },
+);
 
 test("the README's output is from the first guide page", ({ expect }) => {
   const output = /^```console\n([^]*?)^```$/m.exec(readFileSync(`${guide}../../README.md`, "utf8"))?.[1];
