@@ -43,5 +43,5 @@ test("a safety violation leads a shorter lasso, and both keep their traces", asy
   expect([exitCodeOf(answer), statuses(answer)]).toMatchObject([12, { Small: "violated", Fills: "violated" }]);
   expect(toText(answer, style)).toContain("Also: Property Fills is violated");
   expect(toJson(answer).counterexamples).toMatchObject([{ property: "Small" }, { property: "Fills" }]);
-  expect(filesOf(answer, new Date(), new Date()).map(({ name }) => name)).toContain("M_Trace2.itf.json");
+  expect(filesOf(answer, new Date(), new Date()).map(({ name }) => name)).toContain("Spec_Trace2.itf.json");
 });

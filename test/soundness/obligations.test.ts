@@ -48,7 +48,7 @@ test.each<[string, (model: Model) => Promise<Checked>, string]>([
     (m) => check(m, { engines: ["proof", "bounded"] }),
     `20 Wrong: ${needsSearch}; no deadlock: proved`,
   ],
-  ["POSTCONDITION Wrong", explore, `10 Wrong: violated; no deadlock: ${stopped}`],
+  ["POSTCONDITION Wrong", explore, "10 Wrong: violated; no deadlock: proved"],
   ["POSTCONDITION Right", (m) => explore(m, { depth: 1 }), `20 Right: ${needsSearch}; no deadlock: holds to depth 1`],
   [
     "PROPERTIES Live Trivial",
