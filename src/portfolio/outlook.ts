@@ -36,10 +36,10 @@ export const outlookOfWalks: Judge = ({ coverage }) =>
   coverage?.guided &&
   (coverage.guided.isGrowing ? { trend: "open", until: tuning.policy.patience.sample } : { trend: "stalled" });
 
-/** Once IC3 has built a frame, the system is finite and IC3 will end. A round of Houdini earns the time for another. */
-export const outlookOfProof: Judge = ({ unit, depth, hasRefutedCandidates }, spent, { trend, until = 0 }) => {
+/** Once IC3 has started, the system is finite and IC3 will end. A round of Houdini earns the time for another. */
+export const outlookOfProof: Judge = ({ unit, hasRefutedCandidates }, spent, { trend, until = 0 }) => {
   const { search, renewal } = tuning.policy.patience;
-  if (unit === "frame" && depth > 0) return { trend: "promising", until: search };
+  if (unit === "frame") return { trend: "promising", until: search };
   return hasRefutedCandidates && { trend, until: Math.max(until, Math.min(search, Math.ceil(renewal * spent))) };
 };
 
