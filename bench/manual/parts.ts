@@ -75,6 +75,7 @@ export function partsOf(root: string): readonly Part[] {
     deep("deep", 17, "development", "--tlc $TLC_SERIAL guided check tlc"),
     inCheckout("endive", 3, "protocols --checkout", "will62794+endive"),
     speed("industry", 3, "bounded"),
+    part("policy", 1, "policy --held-out"),
     consensus("consensus", 14, "models.tsv"),
     inCheckout("examples", 12, "prove --examples", "tlaplus+Examples"),
     reach("reach-held-out", 5, "reserved"),
