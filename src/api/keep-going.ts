@@ -6,6 +6,7 @@ import { distinctIds, isSame, type Obligation } from "../eval/verdict/obligation
 import { type Counterexample, isCounterexample, isError } from "../eval/verdict/verdict.ts";
 import type { Model } from "../frontend/model/index.ts";
 import { withFurtherErrors } from "../portfolio/further-errors.ts";
+import { answerOf } from "../portfolio/obligations/answer-of.ts";
 import { compareResults } from "../portfolio/rank.ts";
 import { deadlineIn } from "../runtime/clock.ts";
 import type { Options } from "./options.ts";
@@ -91,11 +92,9 @@ function joined(rounds: readonly Checked[]): Checked {
   const warnings = [...new Map([...first.warnings, ...later].map((one) => [JSON.stringify(one), one])).values()];
   const wallSeconds = rounds.reduce((sum, { stats }) => sum + (stats.wallSeconds ?? 0), 0);
   const whole = {
-    ...leader,
+    ...(traceless.length === 0 ? leader : answerOf({ ...leader, findings: [...leader.findings, ...traceless] })),
     problem: leader.model.request.inDoubt === first.model.request.inDoubt ? first.problem : leader.problem,
     covered: last.covered,
-    findings: [...leader.findings, ...traceless],
-    others: [...leader.others, ...traceless],
     obligations,
     warnings,
     details,
