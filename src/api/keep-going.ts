@@ -103,11 +103,11 @@ function joined(rounds: readonly Checked[]): Checked {
   return {
     ...withFurtherErrors(whole, errors),
     refuted,
-    model: { ...leader.model, request: { ...leader.model.request, ...checksOf(first) } },
+    model: { ...leader.model, request: { ...leader.model.request, ...requestedChecks(first) } },
   };
 }
 
-const checksOf = ({ model: { request } }: Checked): Partial<Model["request"]> => ({
+const requestedChecks = ({ model: { request } }: Checked): Partial<Model["request"]> => ({
   invariants: request.invariants,
   properties: request.properties,
   deadlock: request.deadlock,

@@ -28,7 +28,7 @@ export interface Runner extends Seat {
   readonly since: number;
 }
 
-/** What a run is waiting for. `standing.ts` derives it from the evidence. */
+/** The termination condition of a run. `standing.ts` derives it from the evidence. */
 export interface Standing {
   readonly awaits:
     | "nothing"

@@ -15,9 +15,8 @@ export const worstFirst = (obligations: readonly Obligation[]): readonly Obligat
 
 /** Returns the same as a table, with a line for each check. */
 export function obligationsTable(obligations: readonly Obligation[]): string {
-  const rows = obligations
+  const rows = worstFirst(obligations)
     .filter(({ kind, result }) => kind !== "assumption" || result.status !== "proved")
-    .toSorted((a, b) => rankOf(a) - rankOf(b))
     .map((one) => [namesOf([one], obligations)[0].replaceAll(/\s+/g, " "), resultText(one)]);
   const width = Math.min(maxNameWidth, Math.max(0, ...rows.map(([name]) => name.length)));
   return rows.map(([name, result]) => `${name.padEnd(width)}  ${result}\n`).join("");
